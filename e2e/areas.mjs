@@ -74,7 +74,7 @@ export const AREAS = {
   security: [
     ...inPackage('client', 'oauth'),
     ...inPackage('engine', 'permissions'),
-    ...inPackage('gateway', 'auth', 'identity'),
+    ...inPackage('gateway', 'auth', 'identity', 'secrets'),
     ...inPackage('rest', 'identity', 'sign-in'),
     ...inPackage('server', 'open-to-others.ts', 'session-secret'),
   ],

@@ -89,6 +89,23 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
     send(server, 'POST', `/process-instances/${waiting.processInstanceKey}/migration`, { body });
   await expect.poll(async () => (await migrate()).status, EVENTUALLY).toBeOneOf([204, 409]);
 
+  // An older partition cannot store priorities, leases or the places of secrets, so these are rejected until the upgrade ends.
+  const urgent = modelToXml(`process ${name}-urgent
+    start: startEvent
+    charge: serviceTask type=${name}-urgent jobPriority=5 in.token="=camunda.secrets.TOKEN"
+    f1: start -> charge`);
+  if ((await deployed(server, urgent, 'urgent.bpmn')).status === 200)
+    await call('POST', '/process-instances', { processDefinitionId: `${name}-urgent` });
+  const filter = { processInstanceKey: waiting.processInstanceKey };
+  for (const [path, request] of [
+    ['/jobs/activation', { ...poll, type: 'unanswered', withLease: true }],
+    ['/jobs/batch-update', { filter, changeset: { priority: 1 } }],
+  ]) {
+    await expect
+      .poll(async () => (await send(server, 'POST', path, { body: request })).status, EVENTUALLY)
+      .toBeOneOf([200, 400, 404, 405, 409]);
+  }
+
   await call('PUT', `/groups/${group}`, { name: `New name of ${group}`, description: '' });
   // An older partition cannot store that a definition is gone with its history.
   const unused = await deployed(

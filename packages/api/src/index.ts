@@ -71,5 +71,6 @@ export * from './types/operation-reference.js';
 export * from './types/process-definitions.js';
 export * from './types/process-instances.js';
 export * from './types/resources.js';
+export * from './types/secrets.js';
 export * from './types/user-tasks.js';
 export * from './types/variables.js';

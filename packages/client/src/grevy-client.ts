@@ -206,6 +206,13 @@ export class GrevyClient implements JobGateway {
     return this.call('UpdateJobTimeout', request, options);
   }
 
+  updateJobPriority(
+    request: messages.UpdateJobPriorityRequest,
+    options?: CallOptions,
+  ): Answer<'UpdateJobPriority'> {
+    return this.call('UpdateJobPriority', request, options);
+  }
+
   setVariables(
     request: WithVariables<messages.SetVariablesRequest>,
     options?: CallOptions,

@@ -52,6 +52,7 @@ const REPEATABLE_CALLS: ReadonlySet<keyof UnaryCalls> = new Set([
   'ThrowError',
   'UpdateJobRetries',
   'UpdateJobTimeout',
+  'UpdateJobPriority',
 ]);
 
 /** Whether a request may be sent twice. A message is published once if it has an id. */

@@ -104,3 +104,9 @@ export const MAX_ATTACHMENT_BYTES = 50 * 1024 * 1024;
 export const SMTP_TIMEOUT_MS = 5 * 60_000;
 /** The page size with which Slack's users and channels are searched for a name. Slack takes less than 1,000. */
 export const SLACK_PAGE_ITEMS = 999;
+
+/** How often a listener reads its `camunda.secrets` again, in ms. The server's own cache lasts as long. */
+export const SECRET_REFRESH_MS = 20_000;
+
+/** References in one request to the server, which takes no more. */
+export const SECRETS_PER_REQUEST = 20;

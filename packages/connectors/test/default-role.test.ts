@@ -1,21 +1,29 @@
 // On a protected server, the role `connectors` is all that the inbound connectors need.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { GrevyClient } from '@grevy/client';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { send } from '@grevy/test-support/rest/rest-calls';
 import { basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
 import { startConnectors } from '../src/index.js';
-import { processXml } from '@grevy/test-support/connectors/connector-models';
-import { catchEvent, message, webhook } from './inbound-models.js';
+import { processXml, taskExtensions } from '@grevy/test-support/connectors/connector-models';
+import { catchEvent, message, startEvent, webhook } from './inbound-models.js';
 import { loopbackResolver, startTarget } from '@grevy/test-support/network/loopback-target';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
+const SECRET = 'a-"secret"-of-the-server';
+const secrets = mkdtempSync(join(tmpdir(), 'grevy-secrets-'));
+const warnings: string[] = [];
 
 let api;
 let admin: GrevyClient;
 let connectors;
 
 beforeAll(async () => {
+  for (const name of ['api-key', 'BOUND']) writeFileSync(join(secrets, name), SECRET);
   api = await startConfiguredApi({
+    CAMUNDA_SECRETS_STORES_FILE_DEFAULT_PATH: secrets,
     CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED: 'true',
     [`${INITIAL}_USERS_0_USERNAME`]: 'ann',
     [`${INITIAL}_USERS_0_PASSWORD`]: 'ann',
@@ -36,16 +44,18 @@ beforeAll(async () => {
     client: optionsOf('robot'),
     allow: ['127.0.0.1'],
     environment: {},
+    secretHosts: { BOUND: ['elsewhere.test'] },
     resolve: loopbackResolver,
     webhookPort: 0,
     discoveryIntervalMs: 20,
-    log: { debug: ignore, info: ignore, warn: ignore, error: ignore },
+    log: { debug: ignore, info: ignore, warn: (line: string) => warnings.push(line), error: ignore },
   });
 });
 afterAll(async () => {
   await connectors.stop(0);
   await admin.close();
   await api.stop();
+  rmSync(secrets, { recursive: true });
 });
 
 const eventually = <T>(check: () => T) => vi.waitFor(check, { timeout: 20_000, interval: 10 });
@@ -97,3 +107,53 @@ it('serves the webhook of an older version while an instance waits there', async
   );
   await completionOf(key);
 });
+
+it('reads the secret of a webhook from the server', async () => {
+  const properties = webhook('guarded', {
+    'inbound.auth.type': 'APIKEY',
+    'inbound.auth.apiKey': '=camunda.secrets.`api-key`',
+    'inbound.auth.apiKeyLocator': '=request.headers.key',
+  });
+  await admin.deployResource({
+    resources: [
+      { name: 'guarded.bpmn', content: Buffer.from(processXml('guarded', startEvent('start', properties))) },
+    ],
+  });
+  const statusFor = async (key: string) =>
+    (await fetch(`${connectors.webhookUrl()}/inbound/guarded`, { method: 'POST', headers: { key } })).status;
+
+  await eventually(async () => expect(await statusFor(SECRET)).toBeLessThan(300));
+  expect(await statusFor('camunda.secrets.api-key')).toBe(401);
+});
+
+it.each([
+  ['`api-key`', 'Not accepted', 1],
+  ['BOUND', 'is bound to other hosts', 0],
+])(
+  'sends the secret %s of a job only where it may go, and masks it in its log',
+  async (name, message, calls) => {
+    const target = await startTarget(({ headers }, response) =>
+      response.writeHead(500, `Not accepted ${headers['x-note']}`).end(),
+    );
+    onTestFinished(() => target.close());
+    const inputs = {
+      method: 'get',
+      url: target.url,
+      headers: `={"x-note": "is " + camunda.secrets.${name}}`,
+    };
+    const task = `<bpmn:serviceTask id="call">${taskExtensions({ type: 'io.camunda:http-json:1', inputs })}</bpmn:serviceTask>`;
+    const xml = processXml(
+      'outbound',
+      `<bpmn:startEvent id="start"/><bpmn:sequenceFlow id="flow" sourceRef="start" targetRef="call"/>${task}`,
+    );
+    await admin.deployResource({ resources: [{ name: 'outbound.bpmn', content: Buffer.from(xml) }] });
+
+    await start('outbound');
+
+    await eventually(() => expect(warnings.join()).toContain(message));
+    expect(target.requests.map(({ headers }) => headers['x-note'])).toEqual(
+      Array(calls).fill(`is ${SECRET}`),
+    );
+    expect(warnings.join()).not.toContain('of-the-server');
+  },
+);

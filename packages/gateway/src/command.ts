@@ -14,6 +14,8 @@ import type { Logger } from './logger.js';
 import type { Reader } from './reader/reader.js';
 import type { CommandSender } from './routing/command-sender.js';
 import type { Partitions } from './routing/partitions.js';
+import type { JobSecrets } from './secrets/job-secrets.js';
+import type { SecretStore } from './secrets/secret-store.js';
 import type { GatewaySettings } from './settings.js';
 import type { Tenants } from './tenants.js';
 
@@ -25,6 +27,8 @@ export interface CommandServices {
   readonly audit: AuditReporter;
   readonly longPolling: LongPolling;
   readonly jobStreams: ClientJobStreams;
+  readonly secrets: SecretStore;
+  readonly jobSecrets: JobSecrets;
   readonly resourceHistory: ResourceHistory;
   readonly reader: Reader;
   readonly tenants: Tenants;
@@ -53,4 +57,9 @@ export type UnaryCommand<Request, Result = unknown> = GatewayCommand<Request, Pr
 /** Part of the requests that a client may give a reference of its own. Every resulting record carries it. */
 export interface Referenced {
   readonly operationReference?: bigint | undefined;
+}
+
+/** Part of the requests about a job that may have been activated with a lease (spec 36 §4). */
+export interface Leased {
+  readonly leaseToken?: string | undefined;
 }

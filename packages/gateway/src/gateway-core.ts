@@ -20,6 +20,10 @@ import type { CreateReaderThread } from './reader/reader-thread.js';
 import { Reader } from './reader/reader.js';
 import { CommandSender } from './routing/command-sender.js';
 import { Partitions } from './routing/partitions.js';
+import { JobSecrets } from './secrets/job-secrets.js';
+import { LocalSecrets } from './secrets/local-secrets.js';
+import type { SecretSource } from './secrets/secret-source.js';
+import { SecretStore } from './secrets/secret-store.js';
 import { DEFAULT_SETTINGS, type GatewaySettings, checkSettings } from './settings.js';
 import { Tenants } from './tenants.js';
 import type { UserTaskSearch } from './user-task-calls.js';
@@ -35,6 +39,8 @@ export interface GatewayCoreOptions {
   readonly resourceHistory?: ResourceHistory | undefined;
   /** For clients in the same process; undefined without a read model. */
   readonly searchUserTasks?: UserTaskSearch | undefined;
+  /** Instead of the files and variables that `settings.secrets` names. */
+  readonly secretSource?: SecretSource | undefined;
   readonly logger?: Logger;
   /** Is told about calls and commands, for metrics. */
   readonly observer?: GatewayObserver;
@@ -91,8 +97,20 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     ['basic', 'oidc'].includes(settings.authentication.mode),
   );
   const undelivered = new UndeliveredJobs(bus, settings.requestTimeoutMs, logger);
-  const longPolling = new LongPolling(bus, partitions, undelivered, settings, logger, runtime);
-  const jobStreams = new ClientJobStreams(bus, runtime, observer, traceContextAdder(settings.tracing));
+  const secrets = new SecretStore(
+    options.secretSource ?? new LocalSecrets(settings.secrets ?? {}),
+    settings,
+    runtime,
+  );
+  const jobSecrets = new JobSecrets(secrets, undelivered, settings.maxMessageSizeBytes);
+  const longPolling = new LongPolling(bus, partitions, undelivered, jobSecrets, settings, logger, runtime);
+  const jobStreams = new ClientJobStreams(
+    bus,
+    runtime,
+    jobSecrets,
+    observer,
+    traceContextAdder(settings.tracing),
+  );
   const commands = new CommandSender(bus, partitions, tenants, settings.requestTimeoutMs, runtime, observer);
   const audit = new AuditReporter({ commands, partitions, runtime, logger, observer });
   const identity = new IdentityFollower({
@@ -125,6 +143,8 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     settings,
     longPolling,
     jobStreams,
+    secrets,
+    jobSecrets,
     ...(options.authenticate === undefined
       ? authenticationOf(settings, identity, logger, runtime, passwords)
       : { authenticate: options.authenticate }),

@@ -59,3 +59,4 @@ export { violationsOfReadyRole } from './identity/ready-role-values.js';
 export { problemsOfInitialData } from './identity/initial-data.js';
 export { areUsersStored, isConfinedToOwnTenants, requireStoredUsers } from './identity/management-rules.js';
 export type { UserTaskRow, UserTaskSearch } from './user-task-calls.js';
+export type { SecretSettings, SecretSource } from './secrets/secret-source.js';

@@ -343,3 +343,34 @@ export const HOLD_TIMEOUT_MS = 60_000;
 
 /** Characters of the id of a bundle; a longer one is rejected. */
 export const MAX_BUNDLE_ID_LENGTH = 256;
+
+/** Largest file of a secret. Kubernetes allows no more. */
+export const MAX_SECRET_BYTES = 1024 * 1024;
+
+/** Values of secrets that a gateway keeps in its cache. The oldest one is read again when it is needed. */
+export const MAX_CACHED_SECRETS = 10_000;
+
+/** How long the reading of a secret may hold up a response, in ms. Jobs that need it are then put off for `SECRET_BACKOFF_MS`. */
+export const MAX_SECRET_WAIT_MS = 500;
+export const SECRET_BACKOFF_MS = 1000;
+
+/** After so long without a result, a secret counts as unreadable, in ms. */
+export const MAX_SECRET_READ_MS = 30_000;
+
+/** How often one round of a poll asks a partition again because jobs could not be given their secrets. */
+export const MAX_REPEATS_FOR_SECRETS = 10;
+
+/** Jobs whose secrets a gateway remembers, in order to mask them in the reports of their workers. */
+export const MAX_JOBS_WITH_SECRETS = 100_000;
+
+/** A shorter value is not masked in a worker's report, because it would occur by chance. */
+export const MIN_MASKED_SECRET_LENGTH = 4;
+
+/** In variables, a shorter value is masked only where it is a whole string. */
+export const MIN_MASKED_SECRET_PART_LENGTH = 8;
+
+/** References in one request to resolve secrets, as in Camunda. */
+export const MAX_RESOLVED_SECRETS = 20;
+
+/** The audit log gets one entry in this time for each caller and revealed secret, in ms: connectors read theirs again and again. */
+export const REVEAL_AUDIT_INTERVAL_MS = 3_600_000;

@@ -14,6 +14,7 @@ import {
 import type { IdentityDataSettings } from './identity/identity-settings.js';
 import { problemsOfInitialData } from './identity/initial-data.js';
 import { DEFAULT_MAX_MESSAGE_SIZE_BYTES } from './limits.js';
+import type { SecretSettings } from './secrets/secret-source.js';
 
 export interface LongPollingSettings {
   readonly enabled: boolean;
@@ -39,6 +40,8 @@ export interface GatewaySettings {
   readonly authentication: AuthenticationSettings;
   readonly connections: ConnectionSettings;
   readonly identityData?: IdentityDataSettings | undefined;
+  /** Where the values of `camunda.secrets.NAME` are. */
+  readonly secrets?: SecretSettings | undefined;
   /** Those of the exporter of traces; with them, jobs have the custom header `traceparent`. */
   readonly tracing?: TracingSettings | undefined;
 }

@@ -21,7 +21,13 @@ async function given({ drained = true, hasNewsDuringRound = false } = {}) {
     ++seen.rounds === 1
       ? Promise.resolve({ kind: 'delivered', satisfied: false, drained })
       : new Promise(() => undefined);
-  const queue = new PollQueue([], undefined, SETTINGS, runRound, () => (seen.isEmptied = true), runtime);
+  const queue = new PollQueue(
+    { tenantIds: [], processIds: undefined, withLease: false },
+    SETTINGS,
+    runRound,
+    () => (seen.isEmptied = true),
+    runtime,
+  );
   const poll = (request = {}) =>
     new Promise((complete) => {
       queue.add({ request: { maxJobs: 2, timeoutMs: 1, waitMs: 10_000, ...request }, client: { complete } });

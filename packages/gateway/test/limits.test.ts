@@ -24,6 +24,8 @@ const request = {
   waitMs: 600_000,
 };
 
+const NO_SECRETS = { inject: <Job>(job: Job) => Promise.resolve(job) };
+
 describe('open polls', () => {
   test('one more than the limit is refused, and again accepted when one has left', async () => {
     const bus = new ScriptedBus();
@@ -33,6 +35,7 @@ describe('open polls', () => {
       bus,
       new Partitions(bus),
       undelivered,
+      NO_SECRETS,
       DEFAULT_SETTINGS,
       SILENT,
       SYSTEM_RUNTIME,
@@ -65,7 +68,7 @@ describe('open polls', () => {
 
 describe('open job streams', () => {
   test('one more than the limit is refused', () => {
-    const streams = new ClientJobStreams(new ScriptedBus(), SYSTEM_RUNTIME);
+    const streams = new ClientJobStreams(new ScriptedBus(), SYSTEM_RUNTIME, NO_SECRETS);
     const errors: GrpcError[] = [];
     const spec = { jobType: 'work', worker: 'w', timeoutMs: 1, fetchVariables: [], tenantIds: [] };
     const newClient = () => ({

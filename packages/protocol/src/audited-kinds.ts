@@ -18,6 +18,7 @@ export const AUDITED_KINDS = [
   'Message',
   'Password',
   'Ready role',
+  'Secret',
   'Signal',
   'Timer',
 ] as const;

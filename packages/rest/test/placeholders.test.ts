@@ -14,7 +14,6 @@ const WHOLE_VALUE = 'The value has just been read in full.';
 
 const CONSTANTS_OF_ENTITIES = {
   'process-instances.suspendedDate': OF_8_10,
-  'jobs.priority': OF_8_10,
   'message-subscriptions.toolName': OF_8_10,
   'message-subscriptions.toolProperties': OF_8_10,
   'message-subscriptions.inboundConnectorType': OF_8_10,
@@ -37,7 +36,7 @@ const EMPTY_LITERALS = {
   'identity/search-in-memory.ts': { hasMoreTotalItems: EXACT_COUNT },
   'inbox/inbox.ts': { hasMoreTotalItems: 'On the last page, the number of all tasks is known.' },
   'inbox/views.ts': { value: NO_RESPONSE },
-  'jobs/activation.ts': { 'jobLeaseToken priority': OF_8_10, variables: NO_RESPONSE },
+  'jobs/activation.ts': { variables: NO_RESPONSE },
   'jobs/statistics.ts': { 'count lastUpdatedAt': EMPTY_CASE },
   'mcp/mcp-server.ts': { id: 'JSON-RPC gives this id to the error for a request that cannot be read.' },
   'operations/cluster-variables.ts': { metadata: OF_8_10 },

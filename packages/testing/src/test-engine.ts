@@ -46,6 +46,7 @@ import { ProcessInstance } from './process/process-instance.js';
 import type { ReadResource, TestResource } from './resources.js';
 import { Tenant, type Connection, type PublishedMessage, type StartOptions } from './tenant.js';
 import { engineLimits, epochMsOf, type TestEngineOptions } from './test-engine-options.js';
+import { testSecrets } from './test-secrets.js';
 import { searchUserTasks } from './user-tasks/search-user-tasks.js';
 import { openUserTasks } from './user-tasks/test-user-task.js';
 import { UserTasks } from './user-tasks/user-tasks.js';
@@ -106,7 +107,8 @@ export class TestEngine {
     this.#gateway = openGateway({
       bus,
       searchUserTasks: (request, access) => Promise.resolve(searchUserTasks(this.records, request, access)),
-      settings: { multiTenancyEnabled: tenants !== undefined },
+      settings: { multiTenancyEnabled: tenants !== undefined, secrets: { allowsUnprotectedApi: true } },
+      secretSource: testSecrets(options.secrets ?? {}),
       authenticate: (authorization) => {
         const { tenantId, sender } = callerOf(authorization);
         return { sender, tenants: tenantId === undefined ? this.#tenantIds : [tenantId] };
@@ -232,7 +234,7 @@ export class TestEngine {
     const { key, value } = job;
     return new WaitingJob(
       async (end) => {
-        const request = jobEndRequest(key, value.retries, end);
+        const request = jobEndRequest(key, value.retries, end, value.leaseToken !== '');
         if (request !== undefined) await this.#write({ ...request, authorizedTenants: this.#tenantIds });
       },
       (retries) => this.write({ valueType: 'JOB', intent: 'UPDATE_RETRIES', key, value: { retries } }),

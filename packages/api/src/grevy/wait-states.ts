@@ -47,6 +47,10 @@ export interface CalledIncident {
 }
 
 interface OpenJob {
+  /** Absent for 0. */
+  readonly priority?: number;
+  /** Present once the job has been activated with a lease: from then on, only a worker with leases gets it. */
+  readonly isLeased?: true;
   readonly jobKey: string;
   readonly jobType: string;
   readonly jobKind: JobKind;

@@ -72,6 +72,7 @@ const WORDS: { readonly [Type in ResourceType]: ResourceWords<PermissionOn<Type>
       UPDATE: 'suspend and cancel',
       CREATE: 'start any kind',
       CREATE_BATCH_OPERATION_RESOLVE_INCIDENT: 'resolve incidents',
+      CREATE_BATCH_OPERATION_UPDATE_JOB: 'update jobs',
       CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE: 'cancel instances',
       CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE: 'migrate instances',
       CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE: 'move tokens',
@@ -83,6 +84,10 @@ const WORDS: { readonly [Type in ResourceType]: ResourceWords<PermissionOn<Type>
   },
   DOCUMENT: { ...named('document'), permissions: { READ: 'download', CREATE: 'upload', DELETE: 'delete' } },
   CLUSTER_VARIABLE: { ...named('cluster variable', 'Variable name'), permissions: MANAGEMENT },
+  SECRET: {
+    ...named('secret', 'Reference, such as camunda.secrets.API_KEY'),
+    permissions: { READ: 'view the name', REVEAL: 'read the value' },
+  },
   EXPRESSION: { ...named('expression'), permissions: { EVALUATE: 'evaluate' } },
   GLOBAL_LISTENER: {
     ...named('global task listener'),

@@ -39,13 +39,13 @@ export const jobResource = resource(
     tenantId: { result: text, filter: textComparisons, sort: true },
     type: { result: text, filter: textComparisons, sort: true },
     worker: { result: text, filter: textComparisons, sort: true },
-    creationTime: { result: nullable(date), filter: dateComparisons },
+    creationTime: { result: nullable(date), filter: dateComparisons, sort: true },
     lastUpdateTime: { result: nullable(date), filter: dateComparisons },
     customHeaders: { result: mapOf(text) },
     failedAttempts: { result: integer },
     rootProcessInstanceKey: { result: nullable(key) },
     businessId: { result: nullable(text) },
-    priority: { result: integer },
+    priority: { result: integer, filter: integerComparisons, sort: true },
   },
 );
 

@@ -4,7 +4,15 @@ import { SearchError } from './search-error.js';
 import type { Filter, Terms } from './terms.js';
 
 /** States of jobs that can still be worked on. */
-export const OPEN_JOB_STATES = ['CREATED', 'FAILED', 'RETRIES_UPDATED', 'TIMED_OUT'];
+export const OPEN_JOB_STATES = [
+  'CREATED',
+  'FAILED',
+  'MIGRATED',
+  'PRIORITY_UPDATED',
+  'RETRIES_UPDATED',
+  'TIMED_OUT',
+  'TIMEOUT_UPDATED',
+];
 
 const STATES: Readonly<Record<string, readonly string[]>> = {
   open: OPEN_JOB_STATES,
@@ -53,6 +61,11 @@ export const JOB_TERMS: Terms = {
       value: 'NUMBER',
       meaning: 'retries that are left, also as in <3',
       filter: (value, term) => ({ retries: integerCondition(value, term) }),
+    },
+    priority: {
+      value: 'NUMBER',
+      meaning: 'priority of the job, also as in >0',
+      filter: (value, term) => ({ priority: integerCondition(value, term) }),
     },
     instance: {
       value: 'KEY',

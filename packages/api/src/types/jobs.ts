@@ -1,11 +1,19 @@
 /** Jobs and their statistics, as the contract has them. */
+import { jobResource } from '../resources/jobs.js';
 import { textComparisons } from '../schema/comparisons.js';
 import { listOf, object } from '../schema/composites.js';
+import { targets } from '../schema/filter.js';
 import { choice, date, document, flag, int64, integer, key, text } from '../schema/scalars.js';
 import { named, nullable, optional } from '../schema/schema.js';
 import { AD_HOC_RESULT } from './ad-hoc-sub-processes.js';
 import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES, TENANT_FILTERS } from './enumerations.js';
 import { TASK_LISTENER_RESULT, userTaskProperties } from './user-tasks.js';
+
+/** A pre-release of 8.10 called it `leaseToken`. */
+const LEASE_TOKEN = { jobLeaseToken: optional(text), leaseToken: optional(text) };
+
+/** `ignoreLease` is Grevy's own: with it, an operator reports on a leased job without the token. */
+const LEASE_OF_REPORT = { ...LEASE_TOKEN, ignoreLease: optional(flag) };
 
 export const activatedJobResult = named(
   'ActivatedJobResult',
@@ -65,6 +73,7 @@ export const jobActivationRequest = named(
     requestTimeout: optional(int64),
     tenantIds: optional(listOf(text)),
     tenantFilter: optional(choice(...TENANT_FILTERS), 'PROVIDED'),
+    withLease: optional(flag),
   }),
 );
 
@@ -80,12 +89,23 @@ export const jobChangeset = named(
   object({
     retries: optional(integer),
     timeout: optional(int64),
+    priority: optional(integer),
+  }),
+);
+
+export const jobBatchUpdateRequest = named(
+  'JobBatchUpdateRequest',
+  object({
+    filter: targets(jobResource.filter),
+    changeset: jobChangeset,
+    operationReference: optional(int64),
   }),
 );
 
 export const jobCompletionRequest = named(
   'JobCompletionRequest',
   object({
+    ...LEASE_OF_REPORT,
     variables: optional(document),
     result: optional(
       named('JobResult', object({ type: optional(text), ...TASK_LISTENER_RESULT, ...AD_HOC_RESULT })),
@@ -96,6 +116,7 @@ export const jobCompletionRequest = named(
 export const jobErrorRequest = named(
   'JobErrorRequest',
   object({
+    ...LEASE_OF_REPORT,
     errorCode: text,
     errorMessage: optional(text),
     variables: optional(document),
@@ -128,6 +149,7 @@ export const jobErrorStatisticsItem = named(
 export const jobFailRequest = named(
   'JobFailRequest',
   object({
+    ...LEASE_OF_REPORT,
     retries: optional(integer, 0),
     errorMessage: optional(text),
     retryBackOff: optional(int64, 0n),
@@ -196,6 +218,7 @@ export const jobTypeStatisticsItem = named(
 export const jobUpdateRequest = named(
   'JobUpdateRequest',
   object({
+    ...LEASE_TOKEN,
     changeset: jobChangeset,
     operationReference: optional(int64),
   }),

@@ -9,6 +9,7 @@ import type { AuditOptions } from './audit.js';
 import type { InstanceOptions } from './instance.js';
 import type { IncidentsOptions } from './incidents.js';
 import type { InstancesOptions } from './instances.js';
+import { jobCommands } from './job-commands.js';
 import type { ListingOptions } from './listing.js';
 import type { MessagesOptions } from './messages.js';
 import type { MigrateOptions } from './migrate.js';
@@ -163,6 +164,7 @@ export function addMonitoringCommands(program: Command): void {
     retry,
     move,
     migrate,
+    ...jobCommands(program, onRest),
   ]) {
     addServerFlags(command);
     // `resolve` has a command of zbctl below it: what stands behind that is its own.

@@ -26,7 +26,7 @@ export function formatReason(
     case 'INCIDENT':
       return `incident ${reason.incidentKey}: ${formatError(reason)}`;
     case 'JOB':
-      return `a worker for jobs of type "${reason.jobType}"${listenerOf(reason)}; ${workersAsking(reason.jobType, jobTypes)}`;
+      return `a worker${reason.isLeased === true ? ' with leases' : ''} for jobs of type "${reason.jobType}"${listenerOf(reason)}; ${workersAsking(reason.jobType, jobTypes)}`;
     case 'JOB_ACTIVATED':
       return `worker "${reason.worker}", which has the job of type "${reason.jobType}"${listenerOf(reason)} until ${formatDate(reason.deadline)}`;
     case 'JOB_BACKOFF':

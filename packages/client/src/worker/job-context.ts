@@ -4,7 +4,7 @@ import { parsedObject, type JsonMapper, type JsonObject, type Variables } from '
 import type { CallOptions } from '../gateway-channel.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import type { RetryPolicy } from '../retry-policy.js';
-import type { JobGateway, JobResultInput } from './job-gateway.js';
+import { type JobGateway, type JobResultInput, referenceTo } from './job-gateway.js';
 import type { LazyAbort } from './lazy-abort.js';
 
 export interface JobFailure {
@@ -102,7 +102,7 @@ export class JobContext {
     await this.#report('completed', () =>
       this.gateway.completeJob(
         {
-          jobKey: this.job.key,
+          ...referenceTo(this.job),
           ...(variables === undefined ? {} : { variables }),
           ...(result === undefined ? {} : { result: resultOf(this.job, result) }),
         },
@@ -116,7 +116,7 @@ export class JobContext {
     await this.#report('failed', () =>
       this.gateway.failJob(
         {
-          jobKey: this.job.key,
+          ...referenceTo(this.job),
           errorMessage,
           retries: retries ?? this.job.retries - 1,
           ...(retryBackOffMs === undefined ? {} : { retryBackOff: retryBackOffMs }),
@@ -134,7 +134,12 @@ export class JobContext {
   async throwError({ errorCode, errorMessage = '', variables }: JobError): Promise<void> {
     await this.#report('errorThrown', () =>
       this.gateway.throwError(
-        { jobKey: this.job.key, errorCode, errorMessage, ...(variables === undefined ? {} : { variables }) },
+        {
+          ...referenceTo(this.job),
+          errorCode,
+          errorMessage,
+          ...(variables === undefined ? {} : { variables }),
+        },
         this.#reportOptions,
       ),
     );

@@ -18,6 +18,16 @@ export type JobResultInput = Omit<JobResult, 'activateElements'> & {
   readonly activateElements?: readonly { readonly elementId?: string; readonly variables?: Variables }[];
 };
 
+/** How a request names a job and, if it has a lease, its activation. */
+export interface JobReference {
+  readonly jobKey: string;
+  readonly jobLeaseToken?: string;
+}
+
+export function referenceTo({ key, jobLeaseToken }: ActivatedJob): JobReference {
+  return jobLeaseToken === undefined ? { jobKey: key } : { jobKey: key, jobLeaseToken };
+}
+
 export interface JobGateway {
   readonly jsonMapper: JsonMapper;
   readonly tracing: Tracing;
@@ -29,7 +39,7 @@ export interface JobGateway {
   ): AsyncIterable<ActivateJobsResponse>;
   streamActivatedJobs(request: StreamActivatedJobsRequest, options: CallOptions): AsyncIterable<ActivatedJob>;
   completeJob(
-    request: { readonly jobKey: string; readonly variables?: Variables; readonly result?: JobResultInput },
+    request: JobReference & { readonly variables?: Variables; readonly result?: JobResultInput },
     options: CallOptions,
   ): Promise<unknown>;
   failJob(
@@ -41,7 +51,7 @@ export interface JobGateway {
     options: CallOptions,
   ): Promise<unknown>;
   updateJobTimeout(
-    request: { readonly jobKey: string; readonly timeout: number },
+    request: JobReference & { readonly timeout: number },
     options: CallOptions,
   ): Promise<unknown>;
 }

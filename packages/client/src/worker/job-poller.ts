@@ -89,6 +89,7 @@ export class JobPoller {
           ...(fetchVariables === undefined ? {} : { fetchVariable: fetchVariables }),
           ...(tenantIds === undefined ? {} : { tenantIds }),
           ...(tenantFilter === undefined ? {} : { tenantFilter }),
+          ...(this.settings.withLease && { withLease: true }),
         },
         { signal: this.stopped },
       );

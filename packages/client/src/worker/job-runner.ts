@@ -10,7 +10,7 @@ import { YIELD_TIMEOUT_MS } from '../limits.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { DEFAULT_RETRY_POLICY, type RetryPolicy } from '../retry-policy.js';
 import { JobContext } from './job-context.js';
-import type { JobGateway } from './job-gateway.js';
+import { type JobGateway, referenceTo } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 import { LazyAbort } from './lazy-abort.js';
 import { renewLease } from './lease-renewal.js';
@@ -152,7 +152,7 @@ export class JobRunner {
     done.abort();
     try {
       await this.gateway.failJob(
-        { jobKey: job.key, retries: job.retries, errorMessage: reason.message },
+        { ...referenceTo(job), retries: job.retries, errorMessage: reason.message },
         { timeoutMs: YIELD_TIMEOUT_MS, retry: false },
       );
     } catch (error) {

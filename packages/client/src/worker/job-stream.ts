@@ -68,6 +68,7 @@ export class JobStream {
         ...(fetchVariables === undefined ? {} : { fetchVariable: fetchVariables }),
         ...(tenantIds === undefined ? {} : { tenantIds }),
         ...(tenantFilter === undefined ? {} : { tenantFilter }),
+        ...(this.settings.withLease && { withLease: true }),
       },
       { signal: this.stopped, timeoutMs: streamLifetimeMs },
     );

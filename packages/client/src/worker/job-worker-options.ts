@@ -34,6 +34,11 @@ export interface JobWorkerOptions {
    * are not.
    */
   readonly renewLeaseForMs?: number;
+  /**
+   * Whether each job comes with a lease token, so that a report is rejected once the job has been activated again. The context
+   * sends the token. A job that has been leased once is never given to a worker without this option.
+   */
+  readonly withLease?: boolean;
   /** Jobs that the worker has at the same time, waiting or running, polled or pushed. */
   readonly maxJobsActive?: number;
   /** Handlers that run at the same time; as many as there may be jobs by default. */
@@ -72,6 +77,7 @@ export interface JobWorkerSettings {
   readonly name: string;
   readonly timeoutMs: number;
   readonly renewLeaseForMs: number;
+  readonly withLease: boolean;
   readonly maxJobsActive: number;
   readonly concurrency: number;
   readonly hasStream: boolean;
@@ -100,6 +106,7 @@ export function workerSettings(options: JobWorkerOptions, runtime: Runtime): Job
     name: options.name ?? 'default',
     timeoutMs: atLeastOne('timeoutMs', options.timeoutMs ?? DEFAULT_JOB_TIMEOUT_MS),
     renewLeaseForMs: options.renewLeaseForMs ?? 0,
+    withLease: options.withLease ?? false,
     maxJobsActive,
     concurrency: atLeastOne('concurrency', options.concurrency ?? maxJobsActive),
     hasStream: options.stream ?? false,

@@ -7,7 +7,7 @@
 import { GatewayError } from '../gateway-error.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { pause } from '../pause.js';
-import type { JobGateway } from './job-gateway.js';
+import { type JobGateway, referenceTo } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 
 /** @param stopped when the job is done */
@@ -25,7 +25,7 @@ export async function renewLease(
     if (stopped.aborted) return;
     try {
       await gateway.updateJobTimeout(
-        { jobKey: job.key, timeout: timeoutMs },
+        { ...referenceTo(job), timeout: timeoutMs },
         { signal: stopped, timeoutMs: Math.max(1, intervalMs), retry: false },
       );
       metrics.leaseRenewed?.();

@@ -11,6 +11,7 @@ import { NOTIFICATION_SETTINGS } from './notification-settings.js';
 import { PROCESSING_SETTINGS } from './processing-settings.js';
 import { REST_SETTINGS } from './rest-settings.js';
 import { READ_MODEL_SETTINGS } from './read-model-settings.js';
+import { SECRET_SETTINGS } from './secret-settings.js';
 import { SECURITY_SETTINGS } from './security-settings.js';
 import { SERVER_SETTINGS } from './server-settings.js';
 
@@ -22,6 +23,7 @@ export const SETTINGS = {
   ...GATEWAY_SETTINGS,
   ...SECURITY_SETTINGS,
   ...IDENTITY_SETTINGS,
+  ...SECRET_SETTINGS,
   ...REST_SETTINGS,
   ...READ_MODEL_SETTINGS,
   ...DOCUMENT_SETTINGS,

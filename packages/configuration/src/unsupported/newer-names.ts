@@ -46,7 +46,7 @@ export const ALTERNATIVES: readonly (readonly [prefixes: readonly string[], advi
   ],
   [['camunda.physical-tenants'], 'Start a server for each physical tenant, or use tenants.'],
   [
-    ['camunda.secrets.stores.aws', 'camunda.secrets.stores.gcp'],
+    ['camunda.secrets.stores'],
     'Mount the secrets as files, and use camunda.secrets.stores.file.default.path instead.',
   ],
   [['camunda.hub'], 'Grevy does not report to Camunda Hub. Its monitor has a page about the cluster.'],

@@ -28,6 +28,8 @@ const SUPPORTED: NamesByTopic = [
       'management.endpoints.web.exposure',
       'camunda.security',
       'grevy.security.readyRoles',
+      'camunda.secrets.stores',
+      'grevy.secrets',
       'grevy.monitor.signIn',
       'grevy.cluster',
     ],
@@ -65,7 +67,7 @@ const SECTIONS: NamesByTopic = [
       ...['camunda.security', 'camunda.api.grpc.ssl', 'camunda.api.grpc.interceptors'],
       ...['camunda.api.rest.filters', `${GATEWAY}.filters`, 'spring.security', 'spring.ssl', 'server.ssl'],
       ...['management.endpoints.access', 'grevy.rest.roles', 'grevy.rest.mask', 'grevy.monitor.signIn'],
-      ...['camunda.secrets.stores.aws', 'camunda.secrets.stores.gcp'],
+      ...['camunda.secrets.stores', 'grevy.secrets'],
     ],
   ],
   [

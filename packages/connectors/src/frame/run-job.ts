@@ -12,6 +12,7 @@ import type { GuardedNetwork } from '../network/guarded-network.js';
 import { replaceSecrets } from '../secrets/replace-secrets.js';
 import { maskingWarning } from '../secrets/secret-mask.js';
 import type { SecretStore } from '../secrets/secret-store.js';
+import { injectedSecretsOf } from '../secrets/server-secrets.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
 import { callDocumentFunctions, FUNCTION_KEY } from './document-functions.js';
 import { compileExpression, durationMs } from './expressions.js';
@@ -50,6 +51,7 @@ export async function runJob(
   const { mask } = secrets;
   let reporter: JobReporter;
   try {
+    for (const [name, value] of injectedSecretsOf(headers, given.variables)) secrets.note(name, value);
     reporter = new JobReporter(headers, job.retries, checkHeaders(headers), secrets);
   } catch (error) {
     return new JobReporter(headers, job.retries, 0, secrets).ofInvalidModel(error);

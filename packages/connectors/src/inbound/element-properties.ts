@@ -1,10 +1,12 @@
 /** Reads the properties of an inbound element, which are text or FEEL and may name secrets (spec 34 §4.1). */
 import type { JsonObject, JsonValue } from '@grevy/client';
+import { nameInSecretReference } from '@grevy/protocol';
 import { ConnectorInputError } from '../errors.js';
 import { compileExpression, durationMs, evaluateExpression } from '../frame/expressions.js';
 import { settingOf, type Settings } from '../frame/output.js';
 import { type Input, input, type InputFields, type InputValues } from '../input.js';
 import { isJsonObject } from '../json.js';
+import { replaceReferences } from '../secrets/server-secrets.js';
 import { PLACEHOLDER, type UsedSecrets } from '../secrets/used-secrets.js';
 
 /**
@@ -24,10 +26,12 @@ export class ElementProperties {
   /** The FEEL text of a property that is always an expression. */
   expression(name: string): string | undefined {
     const text = settingOf(this.settings, name);
+    if (text === undefined) return undefined;
     // A placeholder stands in a string literal, which a quote in the secret must not end.
-    return text?.replace(PLACEHOLDER, (placeholder) =>
+    const replaced = text.replace(PLACEHOLDER, (placeholder) =>
       JSON.stringify(this.secrets.replaceIn(placeholder, text)).slice(1, -1),
     );
+    return replaceReferences(replaced, (secret) => this.secrets.ofServer(secret));
   }
 
   /** Finds a syntax error or a missing secret before the first event does. */
@@ -83,9 +87,14 @@ export class ElementProperties {
   #valueOf(name: string, variables: JsonObject): JsonValue {
     const text = settingOf(this.settings, name);
     if (text === undefined) return null;
-    const value = text.startsWith('=') ? this.evaluate(name, variables) : this.secrets.replaceIn(text);
+    const value = text.startsWith('=') ? this.evaluate(name, variables) : this.#staticValue(text);
     this.secrets.credentials.inInput(name, value);
     return value;
+  }
+
+  #staticValue(text: string): string {
+    const secret = nameInSecretReference(text.trim());
+    return secret === undefined ? this.secrets.replaceIn(text) : this.secrets.ofServer(secret);
   }
 }
 

@@ -4,10 +4,11 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { backoffMs } from '@grevy/protocol/backoff';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ConnectorInputError } from '../errors.js';
-import { FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS } from '../limits.js';
+import { FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS, SECRET_REFRESH_MS } from '../limits.js';
 import { type Log, rewritingLog } from '../log.js';
 import { maskingWarning } from '../secrets/secret-mask.js';
 import { DEFAULT_TENANT } from '../secrets/secret-store.js';
+import { referencedNames } from '../secrets/server-secrets.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
 import type { LazyInboundConnector } from './built-in-inbound-connectors.js';
 import { Correlator } from './correlation.js';
@@ -89,7 +90,7 @@ export class Listener {
   }
 
   async #attempt(lazy: LazyInboundConnector, restarting: AbortSignal): Promise<void> {
-    const connector = await lazy.load();
+    const [connector] = await Promise.all([lazy.load(), this.#loadSecrets()]);
     if (restarting.aborted) return;
     this.#secrets.credentials.declare(connector.credentials);
     const attempt = new AbortController();
@@ -99,6 +100,7 @@ export class Listener {
     const recovery = setTimeout(() => {
       if (!this.#isReportedByConnector) this.#report(undefined);
     }, FIRST_LISTENER_RETRY_MS);
+    const refresh = setInterval(() => void this.#loadSecrets(), SECRET_REFRESH_MS);
     this.#isReportedByConnector = false;
     try {
       await connector.reserve?.(context);
@@ -107,8 +109,15 @@ export class Listener {
         await connector.listen(context.properties.inputs(connector.inputs), context);
     } finally {
       clearTimeout(recovery);
+      clearInterval(refresh);
       attempt.abort();
     }
+  }
+
+  #loadSecrets(): Promise<void> {
+    const { secrets, rest } = this.services;
+    const names = this.#group.flatMap(({ properties }) => Object.values(properties).flatMap(referencedNames));
+    return secrets.ofServer.load(names, this.#group[0].definition.tenantId, rest);
   }
 
   #contextOf(signal: AbortSignal): ListenerContext {

@@ -1,16 +1,17 @@
-/**
- * Where the values of secrets come from (spec 34 §2.4). Each tenant has its own:
- *
- *   the default tenant   SECRET_NAME           <directory>/NAME
- *   the tenant `acme`    SECRET_acme__NAME     <directory>/acme/NAME
- *
- * A name has neither two underscores in a row nor one at its start, so no tenant can spell another's variable.
- */
+/** The connectors' own secrets: variables of the environment and files, apart for each tenant (spec 34 §2.4). */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
+import {
+  decodeSecret,
+  isNoSuchFile,
+  maySpellOtherTenant,
+  secretPathOf,
+  secretVariableOf,
+} from '@grevy/runtime/secret-layout';
+import { UndecodableText } from '@grevy/runtime/text-file';
 import { ConnectorInputError } from '../errors.js';
 import { type HostPattern, parseHostPattern } from '../network/host-pattern.js';
+import { ServerSecrets } from './server-secrets.js';
 
 export interface SecretOptions {
   /** Has the secrets as `SECRET_NAME`; the environment of the process by default. */
@@ -23,9 +24,9 @@ export interface SecretOptions {
 
 export const DEFAULT_TENANT = '<default>';
 
-const NO_SUCH_FILE: ReadonlySet<unknown> = new Set(['ENOENT', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG']);
-
 export class SecretStore {
+  /** Those that models name as `camunda.secrets.NAME`. */
+  readonly ofServer = new ServerSecrets();
   readonly #hosts: ReadonlyMap<string, readonly HostPattern[]>;
 
   /** @throws TypeError for an entry of `secretHosts` that is no host */
@@ -40,18 +41,18 @@ export class SecretStore {
    * @throws ConnectorInputError if the file is not text
    */
   valueOf(name: string, tenantId: string): string | undefined {
-    if (/^_|__/.test(name)) return undefined;
+    if (maySpellOtherTenant(name)) return undefined;
     const { environment = process.env, secretsDirectory } = this.options;
-    const value = environment[variableOf(name, tenantId)];
+    const value = environment[secretVariableOf(name, tenantId)];
     if (value !== undefined || secretsDirectory === undefined) return value;
-    const path = tenantId === DEFAULT_TENANT ? [name] : [tenantId, name];
-    if (!path.every((part) => /^\w[\w.-]*$/.test(part))) return undefined;
+    const path = secretPathOf(name, tenantId);
+    if (path === undefined) return undefined;
     try {
-      return secretOf(readFileSync(join(secretsDirectory, ...path)));
+      return decodeSecret(readFileSync(join(secretsDirectory, ...path)));
     } catch (error) {
       if (error instanceof UndecodableText)
         throw new ConnectorInputError(`The file of the secret '${name}' cannot be read: ${error.message}.`);
-      if (error instanceof Error && 'code' in error && NO_SUCH_FILE.has(error.code)) return undefined;
+      if (isNoSuchFile(error)) return undefined;
       throw error;
     }
   }
@@ -60,15 +61,4 @@ export class SecretStore {
   hostsOf(name: string): readonly HostPattern[] | undefined {
     return this.#hosts.get(name);
   }
-}
-
-/** Editors and `echo` end a file with a line break. @throws UndecodableText */
-function secretOf(file: Uint8Array): string {
-  const text = decodeText(file);
-  if (text.includes('\0')) throw new UndecodableText('it has a NUL character. Save it as UTF-8');
-  return text.replace(/[\r\n]+$/, '');
-}
-
-export function variableOf(name: string, tenantId: string): string {
-  return tenantId === DEFAULT_TENANT ? `SECRET_${name}` : `SECRET_${tenantId}__${name}`;
 }

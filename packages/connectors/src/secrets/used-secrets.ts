@@ -1,11 +1,12 @@
 /** The secrets of one job or listener: it replaces their placeholders, and remembers what to mask and where they may go. */
+import { secretVariableOf } from '@grevy/runtime/secret-layout';
 import { ConnectorInputError } from '../errors.js';
 import { ADDRESS_NOT_ALLOWED } from '../network/address-guard.js';
 import { type Endpoint, formatEndpoint, matchesHost } from '../network/host-pattern.js';
 import { CredentialFinder } from './credential-finder.js';
 import { CredentialMask } from './credential-mask.js';
 import { ErrorMask, type SecretMask } from './secret-mask.js';
-import { type SecretStore, variableOf } from './secret-store.js';
+import type { SecretStore } from './secret-store.js';
 
 /** `{{secrets.NAME}}`, and the old form without braces (spec 34 §2.4). */
 export const PLACEHOLDER = /\{\{\s*secrets\.([^\s{}]+)\s*\}\}|(?<![\w./-])secrets\.(\w+(?:[./-]\w+)*)/g;
@@ -49,16 +50,26 @@ export class UsedSecrets {
           // Without braces it may be prose, such as the name of the file secrets.yaml.
           if (braced === undefined && placeholder !== whole.trim()) return placeholder;
           throw new ConnectorInputError(
-            `The secret '${name}' does not exist. Give the connectors the environment variable ${variableOf(name, this.tenantId)}, or a file in their directory of secrets.`,
+            `The secret '${name}' does not exist. Give the connectors the environment variable ${secretVariableOf(name, this.tenantId)}, or a file in their directory of secrets.`,
           );
         }
-        this.#names.add(name);
-        if (value.trim() !== '') this.#values.add(value);
-        this.#maskInErrors(value);
-        this.credentials.inSecret(name, value);
-        return value;
+        return this.note(name, value);
       },
     );
+  }
+
+  /** The value of `camunda.secrets.NAME` for an inbound element. @throws ConnectorInputError if the server has not given it */
+  ofServer(name: string): string {
+    return this.note(name, this.store.ofServer.valueOf(name, this.tenantId));
+  }
+
+  /** From now on the value is masked, and binds the calls to the hosts of its secret. Returns it. */
+  note(name: string, value: string): string {
+    this.#names.add(name);
+    if (value.trim() !== '') this.#values.add(value);
+    this.#maskInErrors(value);
+    this.credentials.inSecret(name, value);
+    return value;
   }
 
   /** @throws ConnectorInputError if a secret in use is bound to other hosts */

@@ -51,7 +51,7 @@ export class ActivatableJobs {
    */
   keysFor(type: string, tenantIds: readonly string[], withLease: boolean): Keys {
     const sequences: Keys[] = [];
-    for (const tenantId of tenantIds.length > 1 ? new Set(tenantIds) : tenantIds) {
+    for (const tenantId of distinct(tenantIds)) {
       const group = activatableGroup(type, tenantId);
       sequences.push(this.plain.keysOf(group));
       if (this.ranked.headOf(group, UNLEASED) !== undefined)
@@ -65,7 +65,7 @@ export class ActivatableJobs {
   /** How many jobs wait for a worker with leases, counted up to `limit`. */
   countLeased(type: string, tenantIds: readonly string[], limit: number): number {
     let count = 0;
-    for (const tenantId of tenantIds) {
+    for (const tenantId of distinct(tenantIds)) {
       const group = activatableGroup(type, tenantId);
       if (this.ranked.headOf(group, LEASED) === undefined) continue;
       const keys = this.ranked.keysOf(group, LEASED);
@@ -87,6 +87,11 @@ export class ActivatableJobs {
     const next = rest.next();
     return next.done === true ? [] : [{ key: next.value, priority: this.#priorityOf(next.value), rest }];
   }
+}
+
+/** A request may name a tenant twice. */
+function distinct(tenantIds: readonly string[]): Iterable<string> {
+  return tenantIds.length > 1 ? new Set(tenantIds) : tenantIds;
 }
 
 function comesBefore(one: Head, other: Head): boolean {

@@ -1,5 +1,5 @@
 /**
- * Reports to the audit log what leaves no command of its own there: refused changes and changes of documents (ADR 184).
+ * Reports to the audit log what leaves no command of its own there: refused changes, changes of documents and revealed secrets (ADR 184).
  * An entry that no partition takes, as during a rolling upgrade, becomes a line in the server's log.
  */
 import {
@@ -13,8 +13,9 @@ import {
   VALUE_TYPES,
 } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
+import { BoundedMap } from '@grevy/runtime';
 import type { Caller } from '../caller.js';
-import { AUDIT_WAIT_MS } from '../limits.js';
+import { AUDIT_WAIT_MS, MAX_CACHED_SECRETS, REVEAL_AUDIT_INTERVAL_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import type { GatewayObserver } from '../observer.js';
 import type { CommandSender } from '../routing/command-sender.js';
@@ -37,6 +38,8 @@ export interface AuditReporterOptions {
 /** Its promises never reject. They resolve when the entry is on the log, or after `AUDIT_WAIT_MS`. */
 export class AuditReporter {
   readonly #budget: RefusalBudget;
+  /** When each caller's reading of each secret was last reported. */
+  readonly #revealedMs = new BoundedMap<string, number>(MAX_CACHED_SECRETS);
 
   constructor(private readonly options: AuditReporterOptions) {
     this.#budget = new RefusalBudget(options.runtime, (omitted) => void this.#reportOmitted(omitted));
@@ -44,6 +47,15 @@ export class AuditReporter {
 
   changed(change: AuditedChange, actor: Actor): Promise<void> {
     return this.#report(entryOf(change, actor.access, undefined), actor);
+  }
+
+  /** A caller has been given the value of a secret. */
+  async revealed(change: AuditedChange, actor: Actor): Promise<void> {
+    const id = JSON.stringify([actor.access.sender, change.tenantId, change.entityKey]);
+    const nowMs = this.options.runtime.monotonicMs();
+    if (nowMs - (this.#revealedMs.get(id) ?? -Infinity) < REVEAL_AUDIT_INTERVAL_MS) return;
+    this.#revealedMs.set(id, nowMs);
+    await this.changed(change, actor);
   }
 
   async refused(change: AuditedChange, reason: string, actor: Actor): Promise<void> {

@@ -17,6 +17,8 @@ export interface ActivateJobs extends TenantSelection {
   readonly fetchVariables: readonly string[];
   /** Whether the jobs are to come with the business ids of their process instances. */
   readonly fetchesBusinessIds?: boolean;
+  /** Whether each job gets a lease token (spec 36 §4). */
+  readonly withLease?: boolean | undefined;
   /** How long to wait for jobs: 0 stands for the default, a negative time for not at all. */
   readonly requestTimeoutMs: number;
   /** Receives the jobs, and the end of the request. */
@@ -36,6 +38,7 @@ export const activateJobs: GatewayCommand<ActivateJobs, () => void> = {
         maxJobs: request.maxJobs,
         fetchVariables: request.fetchVariables,
         fetchesBusinessIds: request.fetchesBusinessIds,
+        withLease: request.withLease,
         tenantIds: tenants.listOfRequest('ActivateJobs', request, caller.access),
         authorizedTenants: tenants.authorizedFor(caller.access),
         restriction: jobRestrictionOf(caller.access),

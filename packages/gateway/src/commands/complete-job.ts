@@ -13,10 +13,11 @@ import type { Caller } from '../caller.js';
 import type { UnaryCommand } from '../command.js';
 import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
+import { type JobReport, sendReport } from '../jobs/job-report.js';
 import { type GivenVariables, parseVariables } from '../variables.js';
 import { type GivenActivation, parseActivation } from './activate-ad-hoc-elements.js';
 
-export interface CompleteJob {
+export interface CompleteJob extends JobReport {
   readonly jobKey: GivenKey;
   readonly variables: GivenVariables;
   /** If it is given, a job of another type counts as not found. */
@@ -37,24 +38,28 @@ const UPDATE = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
 export const completeJob: UnaryCommand<CompleteJob> = {
   needs: 'operator',
   permission: perResource(UPDATE),
-  execute: (request, caller, { commands, jobStreams }) => {
+  execute: (request, caller, { commands, jobStreams, jobSecrets }) => {
     jobStreams.reported(request.jobKey);
-    const variables = parseVariables(request.variables);
-    const result = parseResult(request.result);
+    const mask = jobSecrets.maskOf(request.jobKey);
+    const variables = mask.variables(parseVariables(request.variables));
+    const result = mask.result(parseResult(request.result));
     const send = (sender: Caller) =>
-      commands.sendByKey(
-        {
-          valueType: 'JOB',
-          intent: 'COMPLETE',
-          keyOfRecord: 'entity',
-          valueFor: () => VALUE_TYPES.JOB.value.create({ type: request.jobType ?? '', variables, result }),
-          unknownKey: (key) => ({
-            rejectionType: 'NOT_FOUND',
-            reason: `Expected to complete job with key '${key}', but no such job was found`,
-          }),
-        },
-        request.jobKey,
-        sender,
+      sendReport(request, (lease) =>
+        commands.sendByKey(
+          {
+            valueType: 'JOB',
+            intent: 'COMPLETE',
+            keyOfRecord: 'entity',
+            valueFor: () =>
+              VALUE_TYPES.JOB.value.create({ type: request.jobType ?? '', variables, ...lease, result }),
+            unknownKey: (key) => ({
+              rejectionType: 'NOT_FOUND',
+              reason: `Expected to complete job with key '${key}', but no such job was found`,
+            }),
+          },
+          request.jobKey,
+          sender,
+        ),
       );
     const { access } = caller;
     if (access.permissions.kind === 'all' || !isPermitted(access.permissions, UPDATE)) return send(caller);

@@ -28,6 +28,7 @@ export type BatchOperationPlan = Pick<
   | 'targetProcessDefinitionKey'
   | 'mappingInstructions'
   | 'mapsEqualIds'
+  | 'jobChanges'
   | 'resubscribedIds'
   | 'moveInstructions'
 >;

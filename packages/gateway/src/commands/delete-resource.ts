@@ -32,7 +32,11 @@ export interface DeleteResource extends Referenced {
 export interface DeletedResource {
   readonly resourceKey: string;
   /** The operation that deletes the history. */
-  readonly batchOperation: CreatedBatchOperation | undefined;
+  readonly batchOperation: HistoryDeletion | undefined;
+}
+
+interface HistoryDeletion extends CreatedBatchOperation {
+  readonly batchOperationType: 'DELETE_DECISION_INSTANCE' | 'DELETE_PROCESS_INSTANCE';
 }
 
 /** The permission to delete a resource, and those with which the read model finds the resource by the same ID. */
@@ -66,7 +70,7 @@ async function deleteWithHistory(
   request: DeleteResource,
   caller: Caller,
   services: CommandServices,
-): Promise<CreatedBatchOperation> {
+): Promise<HistoryDeletion> {
   const { resourceHistory } = services;
   const resourceKey = givenKeyText(request.resourceKey);
   const kind = await resourceHistory
@@ -95,7 +99,7 @@ async function deleteWithHistory(
   if (kind !== 'unknown') await forgetDefinition(request, caller, services);
   // The operation runs whether it is shown in time or not, so the caller gets its key in any case.
   await resourceHistory.showsDeletion(keyToText(created.batchOperationKey), created.itemCount);
-  return created;
+  return { ...created, batchOperationType };
 }
 
 /**

@@ -3,9 +3,10 @@ import { perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import type { GivenKey } from '../given-key.js';
+import { type JobReport, sendReport } from '../jobs/job-report.js';
 import { parseVariables } from '../variables.js';
 
-export interface FailJob {
+export interface FailJob extends JobReport {
   readonly jobKey: GivenKey;
   readonly retries: number;
   readonly retryBackoffMs: number;
@@ -16,24 +17,29 @@ export interface FailJob {
 export const failJob: UnaryCommand<FailJob> = {
   needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: (request, caller, { commands, jobStreams }) => {
+  execute: (request, caller, { commands, jobStreams, jobSecrets }) => {
     jobStreams.reported(request.jobKey);
-    const variables = parseVariables(request.variables);
-    const { retries, errorMessage } = request;
+    const mask = jobSecrets.maskOf(request.jobKey);
+    const variables = mask.variables(parseVariables(request.variables));
+    const errorMessage = mask.message(request.errorMessage);
+    const { retries } = request;
     const retryBackoff = saturatedDurationMs(request.retryBackoffMs);
-    return commands.sendByKey(
-      {
-        valueType: 'JOB',
-        intent: 'FAIL',
-        keyOfRecord: 'entity',
-        valueFor: () => VALUE_TYPES.JOB.value.create({ retries, retryBackoff, errorMessage, variables }),
-        unknownKey: (key) => ({
-          rejectionType: 'NOT_FOUND',
-          reason: `Expected to fail job with key '${key}', but no such job was found`,
-        }),
-      },
-      request.jobKey,
-      caller,
+    return sendReport(request, (lease) =>
+      commands.sendByKey(
+        {
+          valueType: 'JOB',
+          intent: 'FAIL',
+          keyOfRecord: 'entity',
+          valueFor: () =>
+            VALUE_TYPES.JOB.value.create({ retries, retryBackoff, errorMessage, variables, ...lease }),
+          unknownKey: (key) => ({
+            rejectionType: 'NOT_FOUND',
+            reason: `Expected to fail job with key '${key}', but no such job was found`,
+          }),
+        },
+        request.jobKey,
+        caller,
+      ),
     );
   },
 };

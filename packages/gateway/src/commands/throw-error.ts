@@ -2,9 +2,10 @@
 import { perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import type { GivenKey } from '../given-key.js';
+import { type JobReport, sendReport } from '../jobs/job-report.js';
 import { parseVariables } from '../variables.js';
 
-export interface ThrowError {
+export interface ThrowError extends JobReport {
   readonly jobKey: GivenKey;
   readonly errorCode: string;
   readonly errorMessage: string;
@@ -14,23 +15,27 @@ export interface ThrowError {
 export const throwError: UnaryCommand<ThrowError> = {
   needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: (request, caller, { commands, jobStreams }) => {
+  execute: (request, caller, { commands, jobStreams, jobSecrets }) => {
     jobStreams.reported(request.jobKey);
-    const variables = parseVariables(request.variables);
-    const { errorCode, errorMessage } = request;
-    return commands.sendByKey(
-      {
-        valueType: 'JOB',
-        intent: 'THROW_ERROR',
-        keyOfRecord: 'entity',
-        valueFor: () => VALUE_TYPES.JOB.value.create({ errorCode, errorMessage, variables }),
-        unknownKey: (key) => ({
-          rejectionType: 'NOT_FOUND',
-          reason: `Expected to throw an error for job with key '${key}', but no such job was found`,
-        }),
-      },
-      request.jobKey,
-      caller,
+    const mask = jobSecrets.maskOf(request.jobKey);
+    const variables = mask.variables(parseVariables(request.variables));
+    const errorCode = mask.string(request.errorCode);
+    const errorMessage = mask.message(request.errorMessage);
+    return sendReport(request, (lease) =>
+      commands.sendByKey(
+        {
+          valueType: 'JOB',
+          intent: 'THROW_ERROR',
+          keyOfRecord: 'entity',
+          valueFor: () => VALUE_TYPES.JOB.value.create({ errorCode, errorMessage, variables, ...lease }),
+          unknownKey: (key) => ({
+            rejectionType: 'NOT_FOUND',
+            reason: `Expected to throw an error for job with key '${key}', but no such job was found`,
+          }),
+        },
+        request.jobKey,
+        caller,
+      ),
     );
   },
 };

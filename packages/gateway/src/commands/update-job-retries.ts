@@ -1,9 +1,9 @@
 /** Gives a job new retries, usually before its incident is resolved. */
 import { perResource, VALUE_TYPES } from '@grevy/protocol';
-import type { Referenced, UnaryCommand } from '../command.js';
+import type { Leased, Referenced, UnaryCommand } from '../command.js';
 import type { GivenKey } from '../given-key.js';
 
-export interface UpdateJobRetries extends Referenced {
+export interface UpdateJobRetries extends Referenced, Leased {
   readonly jobKey: GivenKey;
   readonly retries: number;
 }
@@ -11,14 +11,14 @@ export interface UpdateJobRetries extends Referenced {
 export const updateJobRetries: UnaryCommand<UpdateJobRetries> = {
   needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: ({ jobKey, retries, operationReference }, caller, { commands }) =>
+  execute: ({ jobKey, retries, leaseToken = '', operationReference }, caller, { commands }) =>
     commands.sendByKey(
       {
         valueType: 'JOB',
         intent: 'UPDATE_RETRIES',
         keyOfRecord: 'entity',
         operationReference,
-        valueFor: () => VALUE_TYPES.JOB.value.create({ retries }),
+        valueFor: () => VALUE_TYPES.JOB.value.create({ retries, leaseToken }),
         // The engine checks the retries before it looks up the job.
         unknownKey: (key) =>
           retries < 1

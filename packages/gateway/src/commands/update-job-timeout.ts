@@ -1,10 +1,10 @@
 /** Gives a worker more, or less, time for a job that it works on. */
 import { perResource, VALUE_TYPES } from '@grevy/protocol';
-import type { Referenced, UnaryCommand } from '../command.js';
+import type { Leased, Referenced, UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import type { GivenKey } from '../given-key.js';
 
-export interface UpdateJobTimeout extends Referenced {
+export interface UpdateJobTimeout extends Referenced, Leased {
   readonly jobKey: GivenKey;
   readonly timeoutMs: number;
 }
@@ -12,14 +12,14 @@ export interface UpdateJobTimeout extends Referenced {
 export const updateJobTimeout: UnaryCommand<UpdateJobTimeout> = {
   needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: ({ jobKey, timeoutMs, operationReference }, caller, { commands }) =>
+  execute: ({ jobKey, timeoutMs, leaseToken = '', operationReference }, caller, { commands }) =>
     commands.sendByKey(
       {
         valueType: 'JOB',
         intent: 'UPDATE_TIMEOUT',
         keyOfRecord: 'entity',
         operationReference,
-        valueFor: () => VALUE_TYPES.JOB.value.create({ timeout: saturatedDurationMs(timeoutMs) }),
+        valueFor: () => VALUE_TYPES.JOB.value.create({ timeout: saturatedDurationMs(timeoutMs), leaseToken }),
         unknownKey: (key) => ({
           rejectionType: 'NOT_FOUND',
           reason: `Expected to update job deadline with key '${key}', but no such job was found`,

@@ -1,31 +1,46 @@
-/** Changes the retries and the timeout of a job, both or nothing (spec 30 §11). */
-import { perResource, VALUE_TYPES } from '@grevy/protocol';
-import type { Referenced, UnaryCommand } from '../command.js';
+/** Changes the retries, the timeout and the priority of a job, all or nothing (spec 30 §11, spec 36 §3). */
+import { type BatchOperationCreationValue, perResource, VALUE_TYPES } from '@grevy/protocol';
+import type { Leased, Referenced, UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { updateJobRetries } from './update-job-retries.js';
 import { updateJobTimeout } from './update-job-timeout.js';
 
-export interface UpdateJob extends Referenced {
+/** An attribute that is undefined stays as it is. */
+export interface JobChangeset {
+  readonly retries?: number | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly priority?: number | undefined;
+}
+
+export interface UpdateJob extends JobChangeset, Referenced, Leased {
   readonly jobKey: GivenKey;
-  /** An attribute that is undefined stays as it is. */
-  readonly retries: number | undefined;
-  readonly timeoutMs: number | undefined;
+}
+
+/** @throws GrpcError (INVALID_ARGUMENT) if nothing is to change */
+export function jobChangesOf({
+  retries,
+  timeoutMs,
+  priority,
+}: JobChangeset): BatchOperationCreationValue['jobChanges'] {
+  const changes = {
+    ...(retries !== undefined && { retries }),
+    ...(timeoutMs !== undefined && { timeout: saturatedDurationMs(timeoutMs) }),
+    ...(priority !== undefined && { priority }),
+  };
+  const changedAttributes = Object.keys(changes);
+  if (changedAttributes.length === 0)
+    throw invalidArgument('At least one of [retries, timeout, priority] is required.');
+  return { retries: -1, timeout: -1, priority: 0, ...changes, changedAttributes };
 }
 
 export const updateJob: UnaryCommand<UpdateJob> = {
   needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: async (request, caller, services) => {
-    const { jobKey, retries, timeoutMs, operationReference } = request;
-    const changes = {
-      ...(retries !== undefined && { retries }),
-      ...(timeoutMs !== undefined && { timeout: saturatedDurationMs(timeoutMs) }),
-    };
-    const changedAttributes = Object.keys(changes);
-    if (changedAttributes.length === 0)
-      throw invalidArgument('At least one of [retries, timeout] is required.');
+    const { jobKey, retries, timeoutMs, leaseToken = '', operationReference } = request;
+    const changes = jobChangesOf(request);
     try {
       return await services.commands.sendByKey(
         {
@@ -33,7 +48,7 @@ export const updateJob: UnaryCommand<UpdateJob> = {
           intent: 'UPDATE',
           keyOfRecord: 'entity',
           operationReference,
-          valueFor: () => VALUE_TYPES.JOB.value.create({ ...changes, changedAttributes }),
+          valueFor: () => VALUE_TYPES.JOB.value.create({ ...changes, leaseToken }),
           unknownKey: (key) => ({
             rejectionType: 'NOT_FOUND',
             reason: `Expected to update job with key '${key}', but no such job was found`,
@@ -43,8 +58,8 @@ export const updateJob: UnaryCommand<UpdateJob> = {
         caller,
       );
     } catch (error) {
-      // Older brokers have a command for each attribute. Two of them would not be "both or nothing".
-      if (error instanceof UpgradeNotFinishedError && changedAttributes.length === 1) {
+      // Older brokers have a command for each attribute. Two of them would not be "all or nothing".
+      if (error instanceof UpgradeNotFinishedError && changes.changedAttributes.length === 1) {
         if (retries !== undefined) return updateJobRetries.execute({ ...request, retries }, caller, services);
         if (timeoutMs !== undefined)
           return updateJobTimeout.execute({ ...request, timeoutMs }, caller, services);

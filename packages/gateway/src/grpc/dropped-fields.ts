@@ -10,14 +10,6 @@ const WireType = { VARINT: 0, LENGTH_DELIMITED: 2 } as const;
 const WIRE_TYPES: Readonly<Partial<Record<string, number>>> = protobuf.types.basic;
 /** Fields of the contract that no handler reads yet. */
 const UNREAD_FIELDS: ReadonlySet<string> = new Set([
-  'ActivateJobsRequest.withLease',
-  'StreamActivatedJobsRequest.withLease',
-  'CompleteJobRequest.jobLeaseToken',
-  'FailJobRequest.jobLeaseToken',
-  'ThrowErrorRequest.jobLeaseToken',
-  'UpdateJobRetriesRequest.jobLeaseToken',
-  'UpdateJobTimeoutRequest.jobLeaseToken',
-
   'CompleteJobRequest.businessId',
   'PublishMessageRequest.businessId',
 ]);

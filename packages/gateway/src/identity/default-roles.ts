@@ -47,6 +47,8 @@ const DEFAULT_ROLES: Readonly<Record<DefaultRoleId, readonly [name: string, gran
       ),
       onAll('MESSAGE', 'CREATE'),
       onAll('DOCUMENT', 'CREATE', 'READ', 'DELETE'),
+      // An inbound connector has no job that could bring its secrets.
+      onAll('SECRET', 'READ', 'REVEAL'),
     ],
   ],
   rpa: ['RPA', [onAll('RESOURCE', 'READ'), onAll('PROCESS_DEFINITION', 'UPDATE_PROCESS_INSTANCE')]],

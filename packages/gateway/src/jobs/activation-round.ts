@@ -9,14 +9,17 @@ import {
   type CommandOutcome,
   type CommandRequest,
   NO_KEY,
+  upgradeNotFinishedMessage,
   VALUE_TYPES,
   type ValueOf,
 } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { CLIENT_GONE, rejected } from '../errors.js';
+import { CLIENT_GONE, rejected, UpgradeNotFinishedError } from '../errors.js';
 import type { GrpcError } from '../grpc/status.js';
+import { MAX_REPEATS_FOR_SECRETS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import { type PartitionTable, eligiblePartitionsFrom } from '../routing/partitions.js';
+import { type JobSecrets, needsSecrets } from '../secrets/job-secrets.js';
 import type { GatewaySettings } from '../settings.js';
 import type { UndeliveredJobs } from './undelivered-jobs.js';
 import type { Poll, PolledJob, PollRequest } from './poll.js';
@@ -42,6 +45,7 @@ export class ActivationRounds {
     private readonly bus: Bus,
     private readonly startPartitions: StartPartitions,
     private readonly undelivered: UndeliveredJobs,
+    private readonly secrets: Pick<JobSecrets, 'inject'>,
     private readonly settings: GatewaySettings,
     private readonly logger: Logger,
   ) {
@@ -54,6 +58,7 @@ export class ActivationRounds {
     let delivered = false;
     let exhausted = false;
     let allResponded = true;
+    let repeats = 0;
     if (remaining < 1) return { kind: 'empty', exhausted };
     for (const partitionId of eligiblePartitionsFrom(table, this.startPartitions.next(jobType, table))) {
       let truncated = true;
@@ -74,16 +79,31 @@ export class ActivationRounds {
         }
         truncated = false;
         if (outcome.kind === 'rejected') return { kind: 'failed', error: rejected(outcome) };
+        if (
+          outcome.kind === 'failed' &&
+          outcome.code === 'UPGRADE_NOT_FINISHED' &&
+          poll.request.withLease === true &&
+          !delivered
+        )
+          return {
+            kind: 'failed',
+            error: new UpgradeNotFinishedError(upgradeNotFinishedMessage('A job lease')),
+          };
         if (outcome.kind === 'failed') {
           allResponded = false;
           exhausted = outcome.code === 'RESOURCE_EXHAUSTED';
           this.logger.debug({ jobType, partitionId, outcome }, 'A partition activated no jobs');
         } else if (outcome.record.valueType === 'JOB_BATCH') {
           const batch = outcome.record.value;
-          remaining -= batch.jobs.length;
-          truncated = batch.truncated;
-          if (batch.jobs.length > 0) {
-            const sent = this.#deliver(poll, batch);
+          let jobs = this.#jobsOf(batch);
+          if (jobs.some(needsSecrets)) jobs = await this.#withSecrets(jobs);
+          remaining -= jobs.length;
+          // Others may wait behind the jobs that have not got their secrets.
+          const hasWithheld = jobs.length < batch.jobs.length;
+          if (hasWithheld) repeats += 1;
+          truncated = hasWithheld ? repeats <= MAX_REPEATS_FOR_SECRETS : batch.truncated;
+          if (jobs.length > 0) {
+            const sent = this.#deliver(poll, jobs);
             if (sent === 'client-gone') return { kind: 'client-gone' };
             if (sent === 'sent') delivered = true;
           }
@@ -91,6 +111,8 @@ export class ActivationRounds {
       }
       if (remaining < 1) break;
     }
+    // The poll ends with what it has, and wakes the next one for the jobs that are left.
+    if (repeats > MAX_REPEATS_FOR_SECRETS) return { kind: 'delivered', satisfied: true, drained: false };
     if (!delivered) return { kind: 'empty', exhausted };
     return { kind: 'delivered', satisfied: remaining < 1, drained: remaining > 0 && allResponded };
   }
@@ -99,12 +121,14 @@ export class ActivationRounds {
     return this.bus.send(activation(request, partitionId, maxJobs), this.settings.requestTimeoutMs);
   }
 
-  /** Sends the jobs of one batch as one message; yields what does not reach the client. */
-  #deliver(
-    { client }: Poll,
-    { jobKeys, jobs, fetchesBusinessIds, businessIds, rootProcessInstanceKeys }: ValueOf<'JOB_BATCH'>,
-  ): 'sent' | 'nothing-fits' | 'client-gone' {
-    const items = jobKeys.flatMap((key, index): readonly PolledJob[] => {
+  #jobsOf({
+    jobKeys,
+    jobs,
+    fetchesBusinessIds,
+    businessIds,
+    rootProcessInstanceKeys,
+  }: ValueOf<'JOB_BATCH'>): readonly PolledJob[] {
+    return jobKeys.flatMap((key, index): readonly PolledJob[] => {
       const job = jobs[index];
       if (job === undefined) return [];
       const traced = this.#addTraceContext({ key, job });
@@ -113,6 +137,16 @@ export class ActivationRounds {
       const rootProcessInstanceKey = rootProcessInstanceKeys.at(index) ?? job.processInstanceKey;
       return [{ ...traced, rootProcessInstanceKey, ...(businessId === '' ? {} : { businessId }) }];
     });
+  }
+
+  /** Leaves out the jobs that have been given back. */
+  async #withSecrets(jobs: readonly PolledJob[]): Promise<readonly PolledJob[]> {
+    const injected = await Promise.all(jobs.map((job) => this.secrets.inject(job)));
+    return injected.filter((job) => job !== undefined);
+  }
+
+  /** Sends the jobs of one batch as one message; yields what does not reach the client. */
+  #deliver({ client }: Poll, items: readonly PolledJob[]): 'sent' | 'nothing-fits' | 'client-gone' {
     if (client.gone) {
       this.undelivered.yieldJobs(items, CLIENT_GONE);
       return 'client-gone';
@@ -148,6 +182,7 @@ function activation(request: PollRequest, partitionId: number, maxJobs: number):
       maxJobsToActivate: maxJobs,
       variables: request.fetchVariables,
       fetchesBusinessIds: request.fetchesBusinessIds ?? false,
+      withLease: request.withLease ?? false,
       tenantIds: request.tenantIds,
       jobKeys: [],
       jobs: [],

@@ -11,6 +11,7 @@ import { shuttingDown, streamRegistrationFailed, tooManyJobStreams } from '../er
 import type { GivenKey } from '../given-key.js';
 import type { GatewayObserver } from '../observer.js';
 import { MAX_OPEN_JOB_STREAMS, MAX_TRACKED_PUSHED_JOBS } from '../limits.js';
+import { type JobSecrets, needsSecrets } from '../secrets/job-secrets.js';
 import { activatedJob } from './activated-job.js';
 import { StreamedClient, type JobStreamClient } from './streamed-client.js';
 import { traceContextAdder } from './trace-context.js';
@@ -36,6 +37,7 @@ export class ClientJobStreams {
   constructor(
     private readonly bus: Bus,
     private readonly runtime: Runtime,
+    private readonly secrets: Pick<JobSecrets, 'inject'>,
     private readonly observer?: GatewayObserver,
     private readonly addTraceContext = traceContextAdder(undefined),
   ) {}
@@ -102,11 +104,25 @@ export class ClientJobStreams {
     if (known !== undefined) return known;
     const clients: StreamedClient[] = [];
     const handle = this.bus.openJobStream(spec, (pushed) =>
-      this.#push(clients, this.addTraceContext(pushed), spec.timeoutMs),
+      this.#prepareAndPush(clients, this.addTraceContext(pushed), spec),
     );
     const stream = { spec, clients, handle };
     this.#shared.set(identity, stream);
     return stream;
+  }
+
+  #prepareAndPush(
+    clients: readonly StreamedClient[],
+    pushed: PushedJob,
+    { withLease, timeoutMs }: JobStreamSpec,
+  ): Promise<boolean> {
+    // A broker of an older version gives no lease, and a worker that has asked for one must not work without it.
+    if (withLease === true && pushed.job.leaseToken === '') return Promise.resolve(false);
+    if (!needsSecrets(pushed)) return this.#push(clients, pushed, timeoutMs);
+    // A job that has been given back for its secrets must not be yielded too.
+    return this.secrets
+      .inject(pushed)
+      .then((job) => job === undefined || this.#push(clients, job, timeoutMs));
   }
 
   async #push(
@@ -155,7 +171,7 @@ function anyTaking(clients: readonly StreamedClient[], random: number): Streamed
   return behind;
 }
 
-/** Equal for streams that may be shared: same type, worker, timeout, variables, tenants and processes. */
+/** Equal for streams that may be shared: same type, worker, timeout, variables, tenants, processes and leases. */
 function identityOf({
   jobType,
   worker,
@@ -163,8 +179,9 @@ function identityOf({
   fetchVariables,
   tenantIds,
   processIds,
+  withLease,
 }: JobStreamSpec): string {
-  return JSON.stringify([jobType, worker, timeoutMs, fetchVariables, tenantIds, processIds]);
+  return JSON.stringify([jobType, worker, timeoutMs, fetchVariables, tenantIds, processIds, withLease]);
 }
 
 const nothingToDo = (): void => undefined;

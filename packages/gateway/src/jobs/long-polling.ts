@@ -9,6 +9,7 @@ import { clientGone, shuttingDown, tooManyPolls, unexpected } from '../errors.js
 import { MAX_OPEN_POLLS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import type { Partitions, PartitionTable } from '../routing/partitions.js';
+import type { JobSecrets } from '../secrets/job-secrets.js';
 import type { GatewaySettings } from '../settings.js';
 import { ActivationRounds, type RoundResult } from './activation-round.js';
 import { CountedPoll } from './counted-poll.js';
@@ -37,11 +38,12 @@ export class LongPolling {
     bus: Bus,
     private readonly partitions: Partitions,
     undelivered: UndeliveredJobs,
+    secrets: Pick<JobSecrets, 'inject'>,
     private readonly settings: GatewaySettings,
     private readonly logger: Logger,
     private readonly runtime: Runtime,
   ) {
-    this.#rounds = new ActivationRounds(bus, new StartPartitions(), undelivered, settings, logger);
+    this.#rounds = new ActivationRounds(bus, new StartPartitions(), undelivered, secrets, settings, logger);
     this.#table = partitions.current();
     this.#unsubscribe = [
       bus.onJobsAvailable((jobType) => this.#jobsAvailable(jobType)),
@@ -104,17 +106,19 @@ export class LongPolling {
   }
 
   #queueOf({ request }: Poll): PollQueue {
-    const { jobType, tenantIds } = request;
+    const { jobType, tenantIds, withLease = false } = request;
     const processIds = request.restriction?.processIds;
     let ofType = this.#queues.get(jobType);
     if (ofType === undefined) this.#queues.set(jobType, (ofType = []));
     let queue = ofType.find(
-      (each) => sameList(each.tenantIds, tenantIds) && sameList(each.processIds, processIds),
+      ({ scope }) =>
+        scope.withLease === withLease &&
+        sameList(scope.tenantIds, tenantIds) &&
+        sameList(scope.processIds, processIds),
     );
     if (queue === undefined) {
       queue = new PollQueue(
-        tenantIds,
-        processIds,
+        { tenantIds, processIds, withLease },
         this.settings.longPolling,
         (poll) => this.#runRound(poll),
         (emptied) => this.#drop(jobType, emptied),

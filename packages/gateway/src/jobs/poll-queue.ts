@@ -1,5 +1,5 @@
 /**
- * The open polls of one job type, one list of tenants and one of processes: who is asking the partitions, and who waits for jobs
+ * The open polls of one job type and one scope: who is asking the partitions, and who waits for jobs
  * (spec 01 §4.1).
  *
  * All polls of a queue see the same jobs. So one that finds nothing speaks for all, and news of one job need not wake
@@ -22,6 +22,14 @@ import type { Poll } from './poll.js';
 
 /** Runs one round; never rejects. */
 export type RunRound = (poll: Poll) => Promise<RoundResult>;
+
+/** What decides, besides their type, which jobs a poll can get. */
+export interface PollScope {
+  readonly tenantIds: readonly string[];
+  /** Undefined for all. */
+  readonly processIds: readonly string[] | undefined;
+  readonly withLease: boolean;
+}
 
 interface Entry {
   readonly poll: Poll;
@@ -47,9 +55,7 @@ export class PollQueue {
   #drained: { readonly timer: Timer; hasSkippedRound: boolean } | undefined;
 
   constructor(
-    readonly tenantIds: readonly string[],
-    /** Undefined for all. */
-    readonly processIds: readonly string[] | undefined,
+    readonly scope: PollScope,
     private readonly settings: LongPollingSettings,
     private readonly runRound: RunRound,
     private readonly onEmptied: (queue: PollQueue) => void,

@@ -18,6 +18,8 @@ export interface PollRequest {
   readonly fetchVariables: readonly string[];
   /** Whether the jobs are to come with the business ids of their process instances. */
   readonly fetchesBusinessIds?: boolean | undefined;
+  /** Whether each job gets a lease token. */
+  readonly withLease?: boolean | undefined;
   readonly tenantIds: readonly string[];
   readonly authorizedTenants: readonly string[];
   /** Only of a caller who may not get the jobs of all processes. */

@@ -52,6 +52,7 @@ function upperBound(job: ValueOf<'JOB'>): number {
     job.bpmnProcessId.length +
     job.elementId.length +
     job.tenantId.length +
+    job.leaseToken.length +
     job.tags.reduce((length, tag) => length + tag.length + 1, 0);
   return FIXED_BYTES + BYTES_PER_UNIT * units;
 }

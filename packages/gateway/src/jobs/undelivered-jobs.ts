@@ -1,8 +1,8 @@
 /**
- * Yields activated jobs that no client received, so that they are available again at once: JOB#FAIL with unchanged
- * retries and no backoff (spec 01 §4.1). If that fails too, the jobs become available when their deadline passes.
+ * Yields activated jobs that no client received, so that they are available again: JOB#FAIL with unchanged
+ * retries (spec 01 §4.1). If that fails too, the jobs become available when their deadline passes.
  */
-import { type Bus, type Key, VALUE_TYPES, type ValueOf, partitionOfKey } from '@grevy/protocol';
+import { type Bus, type InputOf, type Key, partitionOfKey, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import type { Logger } from '../logger.js';
 
 export interface UndeliveredJob {
@@ -20,11 +20,14 @@ export class UndeliveredJobs {
   ) {}
 
   /** Yields the jobs in the background. */
-  yieldJobs(jobs: readonly UndeliveredJob[], errorMessage: string): void {
-    for (const job of jobs) {
-      const sending = this.#fail(job, errorMessage).finally(() => this.#open.delete(sending));
-      this.#open.add(sending);
-    }
+  yieldJobs(jobs: readonly UndeliveredJob[], errorMessage: string, retryBackoff = 0): void {
+    for (const each of jobs)
+      this.#send(each, 'FAIL', { retries: each.job.retries, retryBackoff, errorMessage });
+  }
+
+  /** Raises an incident for the job in the background (spec 36 §7). */
+  reportSecretError(undelivered: UndeliveredJob, errorMessage: string): void {
+    this.#send(undelivered, 'REPORT_SECRET_ERROR', { deadline: undelivered.job.deadline, errorMessage });
   }
 
   /** Resolves when every job that was yielded so far has been answered. */
@@ -32,21 +35,20 @@ export class UndeliveredJobs {
     await Promise.all(this.#open);
   }
 
-  async #fail({ key, job }: UndeliveredJob, errorMessage: string): Promise<void> {
-    const outcome = await this.bus.send(
-      {
-        partitionId: partitionOfKey(key),
-        valueType: 'JOB',
-        intent: 'FAIL',
-        key,
-        value: VALUE_TYPES.JOB.value.create({ retries: job.retries, retryBackoff: 0, errorMessage }),
-        // The gateway acts for itself here, whoever the client was.
-        authorizedTenants: [job.tenantId],
-      },
-      this.requestTimeoutMs,
-    );
-    if (outcome.kind !== 'accepted') {
-      this.logger.warn({ key, jobType: job.type, outcome }, 'A job that reached no client stays locked');
-    }
+  #send({ key, job }: UndeliveredJob, intent: 'FAIL' | 'REPORT_SECRET_ERROR', fields: InputOf<'JOB'>): void {
+    const value = VALUE_TYPES.JOB.value.create({ ...fields, leaseToken: job.leaseToken });
+    // The gateway acts for itself here, whoever the client was.
+    const authorizedTenants = [job.tenantId];
+    const sending = this.bus
+      .send(
+        { partitionId: partitionOfKey(key), valueType: 'JOB', intent, key, value, authorizedTenants },
+        this.requestTimeoutMs,
+      )
+      .then((outcome) => {
+        this.#open.delete(sending);
+        if (outcome.kind !== 'accepted')
+          this.logger.warn({ key, jobType: job.type, outcome }, 'A job that reached no client stays locked');
+      });
+    this.#open.add(sending);
   }
 }

@@ -20,6 +20,7 @@ export const activateJobsRpc: ServerStreamingRpc<'ActivateJobs'> = {
       timeoutMs: durationMs(request.timeout),
       maxJobs: request.maxJobsToActivate,
       fetchVariables: request.fetchVariable,
+      withLease: request.withLease,
       ...tenantSelectionOf(request),
       requestTimeoutMs: durationMs(request.requestTimeout),
       client: new GrpcPollClient(responses),

@@ -6,8 +6,9 @@ import type { JobResultCorrections } from '../grpc/messages.js';
 import { commandRpc } from './unary-rpc.js';
 
 export const completeJobRpc = commandRpc('CompleteJob', completeJob, {
-  request: ({ jobKey, variables, result }) => ({
+  request: ({ jobKey, variables, result, jobLeaseToken }) => ({
     jobKey: givenKeyOf(jobKey),
+    leaseToken: jobLeaseToken,
     variables,
     result: result
       ? { ...result, corrections: result.corrections ? correctionsOf(result.corrections) : undefined }

@@ -4,8 +4,9 @@ import { durationMs, givenKeyOf } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';
 
 export const failJobRpc = commandRpc('FailJob', failJob, {
-  request: ({ jobKey, retries, retryBackOff, errorMessage, variables }) => ({
+  request: ({ jobKey, retries, retryBackOff, errorMessage, variables, jobLeaseToken }) => ({
     jobKey: givenKeyOf(jobKey),
+    leaseToken: jobLeaseToken,
     retries,
     retryBackoffMs: durationMs(retryBackOff),
     errorMessage,

@@ -26,6 +26,7 @@ export const streamActivatedJobsRpc: ServerStreamingRpc<'StreamActivatedJobs', D
         worker: request.worker,
         timeoutMs,
         fetchVariables: request.fetchVariable,
+        withLease: request.withLease,
         tenantIds,
         processIds: jobRestrictionOf(caller.access)?.processIds,
       },

@@ -4,8 +4,9 @@ import { givenKeyOf } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';
 
 export const throwErrorRpc = commandRpc('ThrowError', throwError, {
-  request: ({ jobKey, errorCode, errorMessage, variables }) => ({
+  request: ({ jobKey, errorCode, errorMessage, variables, jobLeaseToken }) => ({
     jobKey: givenKeyOf(jobKey),
+    leaseToken: jobLeaseToken,
     errorCode,
     errorMessage,
     variables,

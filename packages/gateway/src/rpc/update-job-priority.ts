@@ -1,11 +1,20 @@
 /** UpdateJobPriority. */
-import { GrpcError, StatusCode } from '../grpc/status.js';
-import type { UnaryRpc } from './unary-rpc.js';
+import { updateJob } from '../commands/update-job.js';
+import { invalidArgument } from '../errors.js';
+import { givenKeyOf, operationReferenceOf } from '../grpc/int64.js';
+import { commandRpc } from './unary-rpc.js';
 
-export const updateJobPriorityRpc: UnaryRpc<'UpdateJobPriority'> = {
-  name: 'UpdateJobPriority',
-  needs: 'operator',
-  permission: 'none',
-  handle: () =>
-    Promise.reject(new GrpcError(StatusCode.UNIMPLEMENTED, 'UpdateJobPriority is not supported.')),
-};
+export const updateJobPriorityRpc = commandRpc('UpdateJobPriority', updateJob, {
+  request: (message) => {
+    const { jobKey, priority, jobLeaseToken } = message;
+    if (priority === undefined)
+      throw invalidArgument('Expected to update the priority of a job, but no priority was given.');
+    return {
+      jobKey: givenKeyOf(jobKey),
+      priority,
+      leaseToken: jobLeaseToken,
+      operationReference: operationReferenceOf(message),
+    };
+  },
+  response: () => ({}),
+});

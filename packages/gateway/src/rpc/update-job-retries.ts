@@ -8,6 +8,7 @@ export const updateJobRetriesRpc = commandRpc('UpdateJobRetries', updateJobRetri
     jobKey: givenKeyOf(message.jobKey),
     retries: message.retries,
     operationReference: operationReferenceOf(message),
+    leaseToken: message.jobLeaseToken,
   }),
   response: () => ({}),
 });

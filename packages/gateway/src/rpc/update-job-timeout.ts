@@ -8,6 +8,7 @@ export const updateJobTimeoutRpc = commandRpc('UpdateJobTimeout', updateJobTimeo
     jobKey: givenKeyOf(message.jobKey),
     timeoutMs: durationMs(message.timeout),
     operationReference: operationReferenceOf(message),
+    leaseToken: message.jobLeaseToken,
   }),
   response: () => ({}),
 });

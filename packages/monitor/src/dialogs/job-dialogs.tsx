@@ -4,7 +4,7 @@ import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import type { Notice } from '../parts/stage.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
-import { post } from '../server/request.js';
+import { post, send } from '../server/request.js';
 import { callText, commandLine } from '../format/commands.js';
 import { validationErrorOfVariables } from '../format/json.js';
 import { ActionFoot } from './action-foot.js';
@@ -13,7 +13,11 @@ import { TextField, VariablesField } from './variables-field.js';
 interface JobDialogProps {
   readonly jobKey: string;
   readonly elementName: string;
+  /** Whether a worker has activated the job with a lease, whose token an operator does not have. */
+  readonly isLeased: boolean;
 }
+
+const MAX_PRIORITY = 2 ** 31 - 1;
 
 const variablesOf = (text: string) => new JsonText(text.trim() === '' ? '{}' : text);
 
@@ -22,10 +26,14 @@ interface CompleteJobProps extends JobDialogProps {
   readonly result: object | undefined;
 }
 
-export function CompleteJob({ jobKey, elementName, result }: CompleteJobProps) {
+export function CompleteJob({ jobKey, elementName, isLeased, result }: CompleteJobProps) {
   const [variables, setVariables] = useState('{}');
   const path = `/jobs/${jobKey}/completion`;
-  const body = { variables: variablesOf(variables), ...(result && { result }) };
+  const body = {
+    variables: variablesOf(variables),
+    ...(result && { result }),
+    ...(isLeased && { ignoreLease: true }),
+  };
   return (
     <Dialog
       title="Complete job"
@@ -47,7 +55,12 @@ export function CompleteJob({ jobKey, elementName, result }: CompleteJobProps) {
       <SameAs
         command={
           result === undefined
-            ? commandLine('complete', 'job', jobKey, '--variables', jsonOf(body.variables))
+            ? commandLine(
+                ...(isLeased ? ['end-job'] : ['complete', 'job']),
+                jobKey,
+                '--variables',
+                jsonOf(body.variables),
+              )
             : undefined
         }
         call={callText('POST', path, jsonOf(body))}
@@ -56,12 +69,12 @@ export function CompleteJob({ jobKey, elementName, result }: CompleteJobProps) {
   );
 }
 
-export function FailJob({ jobKey, elementName }: JobDialogProps) {
+export function FailJob({ jobKey, elementName, isLeased }: JobDialogProps) {
   const [reason, setReason] = useState('');
   const [tries, setTries] = useState('0');
   const retries = /^\d{1,9}$/.test(tries.trim()) ? Number(tries) : undefined;
   const path = `/jobs/${jobKey}/failure`;
-  const body = { retries: retries ?? 0, errorMessage: reason };
+  const body = { retries: retries ?? 0, errorMessage: reason, ...(isLeased && { ignoreLease: true }) };
   return (
     <Dialog
       title="Fail job"
@@ -87,26 +100,22 @@ export function FailJob({ jobKey, elementName }: JobDialogProps) {
         validationError={retries === undefined ? 'Enter a whole number, 0 or more.' : undefined}
       />
       <SameAs
-        command={commandLine(
-          'fail',
-          'job',
-          jobKey,
-          '--retries',
-          String(body.retries),
-          '--errorMessage',
-          reason,
-        )}
+        command={
+          isLeased
+            ? undefined
+            : commandLine('fail', 'job', jobKey, '--retries', String(body.retries), '--errorMessage', reason)
+        }
         call={callText('POST', path, jsonOf(body))}
       />
     </Dialog>
   );
 }
 
-export function ThrowError({ jobKey, elementName }: JobDialogProps) {
+export function ThrowError({ jobKey, elementName, isLeased }: JobDialogProps) {
   const [errorCode, setErrorCode] = useState('');
   const [errorMessage, setErrorMessage] = useState('');
   const path = `/jobs/${jobKey}/error`;
-  const body = { errorCode, errorMessage };
+  const body = { errorCode, errorMessage, ...(isLeased && { ignoreLease: true }) };
   return (
     <Dialog
       title="Throw error"
@@ -123,15 +132,60 @@ export function ThrowError({ jobKey, elementName }: JobDialogProps) {
       <TextField name="Error code" value={errorCode} onChange={setErrorCode} />
       <TextField name="Message" value={errorMessage} onChange={setErrorMessage} />
       <SameAs
-        command={commandLine(
-          'throwError',
-          'job',
-          jobKey,
-          '--errorCode',
-          errorCode || 'CODE',
-          ...(errorMessage === '' ? [] : ['--errorMessage', errorMessage]),
-        )}
+        command={
+          isLeased
+            ? undefined
+            : commandLine(
+                'throwError',
+                'job',
+                jobKey,
+                '--errorCode',
+                errorCode || 'CODE',
+                ...(errorMessage === '' ? [] : ['--errorMessage', errorMessage]),
+              )
+        }
         call={callText('POST', path, jsonOf(body))}
+      />
+    </Dialog>
+  );
+}
+
+export function ChangePriority({
+  jobKey,
+  elementName,
+  priority: current,
+}: JobDialogProps & { readonly priority: number }) {
+  const [text, setText] = useState(String(current));
+  const priority = Number(text);
+  const isValid = /^-?\d+$/.test(text.trim()) && priority >= -MAX_PRIORITY - 1 && priority <= MAX_PRIORITY;
+  const path = `/jobs/${jobKey}`;
+  const body = { changeset: { priority: isValid ? priority : current } };
+  const change = async (): Promise<Notice> => {
+    await send('PATCH', path, body);
+    return { text: 'Priority changed.' };
+  };
+  return (
+    <Dialog
+      title="Change priority"
+      subtitle={elementName}
+      foot={
+        <ActionFoot
+          effect="Workers that poll get jobs with a higher priority first."
+          action="Change priority"
+          isReady={isValid}
+          send={change}
+        />
+      }
+    >
+      <TextField
+        name="Priority"
+        value={text}
+        onChange={setText}
+        validationError={isValid ? undefined : 'Enter a whole number, such as 10 or -5.'}
+      />
+      <SameAs
+        command={commandLine('prioritize', jobKey, `--to=${body.changeset.priority}`)}
+        call={callText('PATCH', path, jsonOf(body))}
       />
     </Dialog>
   );

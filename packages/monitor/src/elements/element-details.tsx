@@ -127,7 +127,11 @@ function Run({ run, jobs, task, variables }: RunProps) {
   );
 }
 
-function JobFacts({ job: { kind, type, state, worker, failedAttempts, errorMessage } }: { job: Job }) {
+function JobFacts({
+  job: { kind, type, state, priority, worker, failedAttempts, errorMessage },
+}: {
+  job: Job;
+}) {
   const error = summaryOf(errorMessage ?? '');
   return (
     <>
@@ -135,6 +139,7 @@ function JobFacts({ job: { kind, type, state, worker, failedAttempts, errorMessa
         <span class="mono">{type}</span>, {state.toLowerCase().replaceAll('_', ' ')}
         {failedAttempts > 0 && `, ${counted(failedAttempts, 'failed attempt')}`}
       </Fact>
+      {priority !== 0 && <Fact label="Priority">{priority}</Fact>}
       {worker !== '' && <Fact label="Worker">{worker}</Fact>}
       {error !== '' && <Fact label="Last error">{error}</Fact>}
     </>

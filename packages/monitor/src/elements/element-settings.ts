@@ -11,6 +11,7 @@ export interface Setting {
 /** Labels by the name of an element in BPMN or in Zeebe's extensions, and of its attribute. */
 const ATTRIBUTES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   taskDefinition: { type: 'Job type', retries: 'Retries' },
+  jobPriorityDefinition: { priority: 'Job priority' },
   calledElement: { processId: 'Called process', bindingType: 'Binding', versionTag: 'Version tag' },
   calledDecision: {
     decisionId: 'Decision',

@@ -13,6 +13,7 @@ export type ActionName =
   | 'complete'
   | 'fail'
   | 'throw'
+  | 'prioritize'
   | 'complete-task'
   | 'publish'
   | 'broadcast'
@@ -243,15 +244,31 @@ function job(
   { jobTypes, now }: MonitorContext,
 ): ReasonMessages {
   const { jobType: type, failures } = reason;
-  const actions = JOB_ACTIONS[reason.jobKind] ?? WITH_JOB;
-  const tries = failures === 0 ? [] : [triesText(reason)];
+  const actions = [...(JOB_ACTIONS[reason.jobKind] ?? WITH_JOB), 'prioritize' as const];
+  const notes = [
+    ...(reason.priority === undefined ? [] : [`Its priority is ${reason.priority}.`]),
+    ...(failures === 0 ? [] : [triesText(reason)]),
+  ];
+  if (reason.isLeased === true) {
+    return {
+      state: 'active',
+      title: `${elementName} is waiting for a worker with leases`,
+      short: `Waiting for a worker with leases: ${type}`,
+      detail: [
+        `This job has been leased before, so workers that poll for ‘${type}’ without leases skip it.`,
+        ...notes,
+      ].join(' '),
+      ...lastErrorOf(reason),
+      actions,
+    };
+  }
   if (jobTypes === undefined) {
     // Whether anybody asks for it is not known yet.
     return {
       state: 'active',
       title: `${elementName} is waiting for a worker`,
       short: `Waiting for a worker: ${type}`,
-      detail: tries.join(' '),
+      detail: notes.join(' '),
       ...lastErrorOf(reason),
       actions,
     };
@@ -265,7 +282,7 @@ function job(
       short: `Waiting for a worker: ${type}`,
       detail: [
         `${workers.length === 1 ? '1 worker is polling' : `${workers.length} workers are polling`} for ‘${type}’.`,
-        ...tries,
+        ...notes,
       ].join(' '),
       ...lastErrorOf(reason),
       actions,
@@ -281,7 +298,7 @@ function job(
     state: 'idle',
     title,
     short: title,
-    detail: [advice ?? [], lastWorkerText(status), tries].flat().join(' '),
+    detail: [advice ?? [], lastWorkerText(status), notes].flat().join(' '),
     ...lastErrorOf(reason),
     outlook: `The instance continues when ${connector === undefined ? 'a worker starts' : 'the connectors start'}.`,
     actions,

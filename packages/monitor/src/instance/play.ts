@@ -16,7 +16,7 @@ export function stepOf({ reason, elementName }: WaitState): Step | undefined {
     return { text: 'Complete', run: () => openTask(reason.jobKey, elementName, 'complete') };
   }
   if (reason.kind === 'JOB') {
-    const body = { result: resultOfCompletion(reason) };
+    const body = { result: resultOfCompletion(reason), ignoreLease: reason.isLeased };
     return { text: 'Complete', run: () => post(`/jobs/${reason.jobKey}/completion`, body) };
   }
   if (reason.kind === 'TIMER')

@@ -6,7 +6,7 @@ import type { Model } from '../diagram/model.js';
 import { ActivateElement } from '../dialogs/activate-element.js';
 import { openTask } from '../dialogs/complete-task.js';
 import { BroadcastSignal, MeetCondition, PublishMessage } from '../dialogs/event-dialogs.js';
-import { CompleteJob, FailJob, ThrowError } from '../dialogs/job-dialogs.js';
+import { ChangePriority, CompleteJob, FailJob, ThrowError } from '../dialogs/job-dialogs.js';
 import { FireTimer, RescheduleTimer } from '../dialogs/timer-dialogs.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { MissedMessages } from '../messages/near-misses.js';
@@ -26,6 +26,7 @@ const LABELS: Readonly<Record<ActionName, string>> = {
   complete: 'Complete job…',
   fail: 'Fail job…',
   throw: 'Throw error…',
+  prioritize: 'Change priority…',
   'complete-task': 'Complete task…',
   publish: 'Publish message…',
   broadcast: 'Broadcast signal…',
@@ -178,10 +179,15 @@ function openAction(action: ActionName, place: WaitState, tenantId: string, mode
   else if (reason.kind === 'CONDITION')
     openDialog(<MeetCondition {...reason} scopeKey={elementInstanceKey ?? ''} />);
   else if (reason.kind === 'JOB' || reason.kind === 'USER_TASK') {
-    const job = { jobKey: reason.jobKey, elementName };
+    const job = {
+      jobKey: reason.jobKey,
+      elementName,
+      isLeased: reason.kind === 'JOB' && reason.isLeased === true,
+    };
     if (action === 'fail') openDialog(<FailJob {...job} />);
     else if (action === 'throw') openDialog(<ThrowError {...job} />);
     else if (reason.kind === 'USER_TASK') void openTask(reason.jobKey, elementName, 'ask');
+    else if (action === 'prioritize') openDialog(<ChangePriority {...job} priority={reason.priority ?? 0} />);
     else openDialog(<CompleteJob {...job} result={resultOfCompletion(reason)} />);
   }
 }

@@ -23,6 +23,7 @@ const OPERATIONS: Readonly<Record<BatchOperation['batchOperationType'], Operatio
   DELETE_DECISION_DEFINITION: { ...DELETION, item: 'item' },
   ADD_VARIABLE: UPDATE,
   UPDATE_VARIABLE: UPDATE,
+  UPDATE_JOB: { ...UPDATE, item: 'job' },
   MODIFY_PROCESS_INSTANCE: {
     command: 'Move tokens in',
     ongoing: 'Moving tokens in',
@@ -86,6 +87,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   'JOB THROW_ERROR': 'Throw error',
   'JOB UPDATE_RETRIES': 'Update job retries',
   'JOB UPDATE_TIMEOUT': 'Update job timeout',
+  'JOB UPDATE_PRIORITY': 'Update job priority',
   'VARIABLE_DOCUMENT UPDATE': 'Set variables',
   'MESSAGE PUBLISH': 'Publish message',
   'SIGNAL BROADCAST': 'Broadcast signal',

@@ -6,7 +6,7 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
 export const batchOperationItem = object((field) => ({
-  /** The process instance, incident or decision evaluation. The partition of this key executes the item. */
+  /** The process instance, incident, job or decision evaluation. The partition of this key executes the item. */
   itemKey: field.key(),
   /** Which decision of an evaluation, from 1; 0 for the other kinds. */
   decisionNumber: field.int(0),

@@ -3,7 +3,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
+import { STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 import { mappingInstruction } from './process-instance-migration.js';
 
 /** The order is stored: append only. */
@@ -14,8 +14,19 @@ const BATCH_OPERATION_TYPES = [
   'MODIFY_PROCESS_INSTANCE',
   'DELETE_PROCESS_INSTANCE',
   'DELETE_DECISION_INSTANCE',
+  'UPDATE_JOB',
 ] as const;
 export type BatchOperationType = (typeof BATCH_OPERATION_TYPES)[number];
+
+/** The fields of JOB UPDATE. */
+const jobChanges = object((field) => ({
+  changedAttributes: field.identifiers(),
+  retries: field.int(-1),
+  timeout: field.long(-1),
+  priority: field.int(0),
+}));
+
+const NO_JOB_CHANGES = jobChanges.create({});
 
 export const batchOperationCreation = object((field) => ({
   /** No key in a client's command. The partition of the key coordinates the operation. */
@@ -35,6 +46,8 @@ export const batchOperationCreation = object((field) => ({
   /** Of a migration. */
   mapsEqualIds: field.boolean(false),
   resubscribedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
+  /** Of a job update. It always names an attribute, so the operation needs the feature level that knows its type. */
+  jobChanges: field.object(jobChanges, NO_JOB_CHANGES, STORED_ONLY_SINCE_8_10),
 }));
 export type BatchOperationCreationValue = Infer<typeof batchOperationCreation>;
 

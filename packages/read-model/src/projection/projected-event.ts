@@ -5,7 +5,8 @@ import { COMPLETED, TERMINATED } from '../storage/states.js';
 export type ProjectedEvent<V extends ValueType> = Pick<
   RecordOf<V>,
   'key' | 'value' | 'intent' | 'timestamp' | 'position' | 'partitionId'
->;
+> &
+  Partial<Pick<RecordOf<V>, 'brokerVersion'>>;
 
 /** The columns that the end of a process instance or an element instance sets. */
 export interface End {

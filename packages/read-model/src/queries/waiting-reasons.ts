@@ -13,7 +13,7 @@ import type {
   TimerRow,
 } from '../entities/event-subscriptions/row.js';
 import type { IncidentRow } from '../entities/incidents/row.js';
-import { JobPhase, type JobRow } from '../entities/jobs/row.js';
+import { JobPhase, type JobRow, priorityOfJob } from '../entities/jobs/row.js';
 import type { BannedInstanceRow } from '../entities/process-instances/row.js';
 import { JoinModels } from '../entities/sequence-flows/join-models.js';
 import { waitingTokens } from '../entities/sequence-flows/joins.js';
@@ -156,10 +156,13 @@ interface JobColumns extends Pick<
   readonly job: number;
   readonly jobType: string;
   readonly failures: number;
+  readonly priority: number;
+  readonly isLeased: number;
 }
 
 const OF_JOB = `j.key AS job, n.name AS jobType, j.kind, j.listenerEventType, phase, retries, worker, deadlineMs, retryMs,
-  errorMessage, ${failuresOf('j.key')} AS failures`;
+  errorMessage, ${failuresOf('j.key')} AS failures, ${priorityOfJob('j.key')} AS priority,
+  EXISTS (SELECT 1 FROM leasedJobs WHERE job = j.key) AS isLeased`;
 /** The job of a user task is a reason of its own only while it backs off. */
 const OPEN_JOB = `j.instance = ?1 AND phase < ${JobPhase.BLOCKED}
   AND (phase = ${JobPhase.BACKING_OFF} OR NOT EXISTS (SELECT 1 FROM userTasks t WHERE t.key = j.key))`;
@@ -325,6 +328,8 @@ function jobReason(row: JobColumns): WaitingReason {
     retries: row.retries,
     failures: row.failures,
     errorMessage: row.errorMessage ?? '',
+    ...(row.priority !== 0 && { priority: row.priority }),
+    ...(row.isLeased === 1 && { isLeased: true as const }),
   };
   if (row.phase === JobPhase.BACKING_OFF) {
     return { kind: 'JOB_BACKOFF', ...job, retryDate: dateOf(row.retryMs) ?? '' };

@@ -37,7 +37,7 @@ const CHANGEABLE_INSTANCES = {
 
 /**
  * Gives each item that the caller may change once, page by page.
- * @param filter of decision instances if the operation deletes those, otherwise of process instances
+ * @param filter of decision instances or of jobs if the operation is about those, otherwise of process instances
  * @throws {QueryError} as a search with the filter does
  */
 export async function* selectItems(
@@ -51,6 +51,13 @@ export async function* selectItems(
   if (type === 'DELETE_DECISION_INSTANCE') {
     for await (const rows of search('decision-instances', filter)) {
       yield rows.map((row) => itemOf(row.decisionEvaluationInstanceKey, row));
+    }
+  } else if (type === 'UPDATE_JOB') {
+    for await (const rows of search(
+      'jobs',
+      all(filter, field('endTime', { operator: '$exists', value: false })),
+    )) {
+      yield rows.map((row) => itemOf(row.jobKey, row));
     }
   } else if (type === 'RESOLVE_INCIDENT') {
     yield* incidentsWithin(search, all(filter, IS_RUNNING, HAS_INCIDENT), causeConditions(filter));

@@ -18,6 +18,7 @@ export const ITEM_PERMISSIONS: Readonly<Record<BatchOperationType, Permission>> 
   MIGRATE_PROCESS_INSTANCE: 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
   MODIFY_PROCESS_INSTANCE: 'PROCESS_DEFINITION.MODIFY_PROCESS_INSTANCE',
   RESOLVE_INCIDENT: 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
+  UPDATE_JOB: 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
 };
 
 /** The fields that hold no business data. A field that is added later counts as business data until it is listed here. */
@@ -31,6 +32,8 @@ const STRUCTURAL_FIELDS: ReadonlySet<string> = new Set([
   ...['decisionEvaluationKey', 'decisionEvaluationInstanceKey', 'decisionRequirementsKey'],
   ...['decisionDefinitionKey', 'rootDecisionDefinitionKey', 'decisionDefinitionId', 'decisionDefinitionName'],
   ...['decisionDefinitionVersion', 'decisionDefinitionType'],
+  ...['jobKey', 'kind', 'listenerEventType', 'priority', 'retries', 'hasFailedWithRetriesLeft'],
+  ...['creationTime', 'lastUpdateTime', 'deadline', 'endTime'],
 ]);
 
 /** The number of selected items tells whether a filter has matched, so such a filter is a way of reading. */

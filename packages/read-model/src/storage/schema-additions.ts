@@ -16,6 +16,11 @@ CREATE TABLE IF NOT EXISTS historyGaps (
 -- unknown. Retention removes the rows whose jobs an older release has removed.
 CREATE TABLE IF NOT EXISTS listenerResults (job INTEGER PRIMARY KEY, isDenied INTEGER NOT NULL, deniedReason TEXT);
 
+-- The priority of each job that has had another one than 0, and the jobs that have been activated with a lease. No token is stored.
+-- Records have either only from feature level 5 on, after which no older release writes the file.
+CREATE TABLE IF NOT EXISTS jobPriorities (job INTEGER PRIMARY KEY, priority INTEGER NOT NULL);
+CREATE TABLE IF NOT EXISTS leasedJobs (job INTEGER PRIMARY KEY);
+
 -- Each error that a worker has thrown and nothing has caught. The job stays open then, so its own row later loses the error. The
 -- errors that an older release has projected are missing. Retention removes the rows whose jobs an older release has removed.
 CREATE TABLE IF NOT EXISTS uncaughtErrors (

@@ -54,6 +54,7 @@ const COLLECTIONS: Readonly<Record<string, Collection>> = {
   'ready-roles': { entityType: 'AUTHORIZATION', kind: 'Ready role', idNames: ['role'] },
   resources: { entityType: 'RESOURCE' },
   roles: { entityType: 'ROLE', idNames: ['roleId'] },
+  secrets: { entityType: 'RESOURCE', kind: 'Secret' },
   setup: { entityType: 'USER', idNames: ['username'] },
   signals: { entityType: 'RESOURCE', kind: 'Signal', idNames: ['signalName'] },
   tenants: { entityType: 'TENANT', idNames: ['tenantId'] },
@@ -67,6 +68,8 @@ type Action = Partial<Subject> & { readonly operationType?: AuditedOperation };
 /** By the last two segments of the path or by the last one. Without an operation type, the method decides. */
 const ACTIONS: Readonly<Record<string, Action>> = {
   'jobs/activation': { operationType: 'UPDATE', kind: 'Job activation' },
+  'jobs/batch-update': { entityType: 'BATCH', operationType: 'CREATE' },
+  'secrets/resolve': { operationType: 'EVALUATE' },
   'conditionals/evaluation': { operationType: 'CREATE' },
   'import/release': { operationType: 'COMPLETE' },
   'import/abort': { operationType: 'CANCEL' },

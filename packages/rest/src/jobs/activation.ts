@@ -31,6 +31,7 @@ export async function activateJobs(
       maxJobs: request.maxJobsToActivate,
       fetchVariables: request.fetchVariable ?? [],
       fetchesBusinessIds: true,
+      withLease: request.withLease,
       requestTimeoutMs: Number(request.requestTimeout ?? 0n),
       tenantFilter: request.tenantFilter ?? 'PROVIDED',
       tenantIds: request.tenantIds ?? [],
@@ -96,9 +97,9 @@ function jobOf({ key, job, businessId, rootProcessInstanceKey }: PolledJob): Jso
     tags: job.tags,
     rootProcessInstanceKey: rootProcessInstanceKey === undefined ? null : keyToText(rootProcessInstanceKey),
     businessId: businessId ?? null,
-    priority: 0,
+    priority: job.priority,
     physicalTenantId: 'default',
-    jobLeaseToken: null,
+    jobLeaseToken: job.leaseToken || null,
   });
   return new JsonPart(
     `${fields.slice(0, -1)},"customHeaders":${job.customHeaders},"variables":${job.variables}}`,
@@ -126,7 +127,14 @@ function yieldJobs(jobs: readonly PolledJob[], call: Call): void {
   const { gateway } = call.services;
   for (const { key, job } of jobs) {
     const errorMessage = 'Failed to send activated jobs to client';
-    const failure = { jobKey: key, retries: job.retries, errorMessage, retryBackoffMs: 0, variables: '' };
+    const failure = {
+      jobKey: key,
+      leaseToken: job.leaseToken,
+      retries: job.retries,
+      errorMessage,
+      retryBackoffMs: 0,
+      variables: '',
+    };
     // The gateway acts for itself here, whoever the client was.
     const caller = backgroundCaller(narrowedToTenant(FULL_ACCESS, job.tenantId));
     failJob.execute(failure, caller, gateway).catch((error: unknown) => {

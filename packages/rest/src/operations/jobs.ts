@@ -1,18 +1,25 @@
 /** Jobs: activation by workers, their outcome, and their search. */
 import {
+  batchOperationCreatedResult,
   jobActivationRequest,
   jobActivationResult,
+  jobBatchUpdateRequest,
+  type jobChangeset,
   jobCompletionRequest,
   jobErrorRequest,
   jobFailRequest,
   jobUpdateRequest,
+  type Read,
 } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import { completeJob } from '@grevy/gateway/commands/complete-job';
+import { permissionToCreate } from '@grevy/gateway/commands/create-batch-operation';
 import { failJob } from '@grevy/gateway/commands/fail-job';
 import { throwError } from '@grevy/gateway/commands/throw-error';
-import { updateJob } from '@grevy/gateway/commands/update-job';
+import { type JobChangeset, jobChangesOf, updateJob } from '@grevy/gateway/commands/update-job';
 import { EMPTY_DOCUMENT, perResource } from '@grevy/protocol';
+import { startBatchOperation } from '../batch-operation-requests.js';
+import { invalidArgument } from '../problem.js';
 import { NO_CONTENT, ok } from '../response.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
 import { activateJobs } from '../jobs/activation.js';
@@ -46,6 +53,7 @@ export const JOB_OPERATIONS = [
     handle: async ({ path, body }, call) => {
       await call.send(completeJob, {
         jobKey: givenKey(path.jobKey),
+        ...leaseOf(body),
         variables: { document: body.variables ?? EMPTY_DOCUMENT },
         result: body.result,
       });
@@ -63,6 +71,7 @@ export const JOB_OPERATIONS = [
     handle: async ({ path, body }, call) => {
       await call.send(failJob, {
         jobKey: givenKey(path.jobKey),
+        ...leaseOf(body),
         retries: body.retries,
         errorMessage: body.errorMessage ?? '',
         retryBackoffMs: Number(body.retryBackOff),
@@ -82,6 +91,7 @@ export const JOB_OPERATIONS = [
     handle: async ({ path, body }, call) => {
       await call.send(throwError, {
         jobKey: givenKey(path.jobKey),
+        ...leaseOf(body),
         errorCode: body.errorCode,
         errorMessage: body.errorMessage ?? '',
         variables: body.variables ?? '',
@@ -92,20 +102,47 @@ export const JOB_OPERATIONS = [
   operation({
     method: 'PATCH',
     path: '/jobs/{jobKey}',
-    summary: 'Change the retries of a job, or the time that its worker has',
+    summary: 'Change the retries or the priority of a job, or the time that its worker has',
     writes: true,
     permission: updateJob.permission,
     body: jsonBody(jobUpdateRequest),
     response: NO_CONTENT,
     handle: async ({ path, body }, call) => {
-      const { retries, timeout } = body.changeset;
       await call.send(updateJob, {
         jobKey: givenKey(path.jobKey),
-        retries,
-        timeoutMs: timeout === undefined ? undefined : Number(timeout),
+        ...leaseOf(body),
+        ...changesetOf(body.changeset),
         operationReference: body.operationReference,
       });
       return undefined;
     },
   }),
+  operation({
+    method: 'POST',
+    path: '/jobs/batch-update',
+    summary: 'Change the retries, the priority or the timeout of all open jobs that a filter matches',
+    writes: true,
+    permission: permissionToCreate('UPDATE_JOB'),
+    body: jsonBody(jobBatchUpdateRequest),
+    response: ok(batchOperationCreatedResult),
+    handle: ({ body }, call) => {
+      const { filter, changeset } = body;
+      if (filter.kind === 'all' && filter.filters.length === 0)
+        throw invalidArgument('At least one filter condition is required.');
+      if (changeset.retries !== undefined && changeset.retries < 1)
+        throw invalidArgument(`The value for retries is '${changeset.retries}' but must be greater than 0.`);
+      const jobChanges = jobChangesOf(changesetOf(changeset));
+      return startBatchOperation(call, { batchOperationType: 'UPDATE_JOB', jobChanges }, body);
+    },
+  }),
 ];
+
+function changesetOf({ retries, timeout, priority }: Read<typeof jobChangeset>): JobChangeset {
+  return { retries, priority, timeoutMs: timeout === undefined ? undefined : Number(timeout) };
+}
+
+function leaseOf(
+  body: Partial<Pick<Read<typeof jobFailRequest>, 'jobLeaseToken' | 'leaseToken' | 'ignoreLease'>>,
+) {
+  return { leaseToken: body.jobLeaseToken || body.leaseToken, ignoresLease: body.ignoreLease };
+}

@@ -45,6 +45,7 @@ import { openApiOperation } from './open-api.js';
 import { PROCESS_DEFINITION_OPERATIONS } from './process-definitions.js';
 import { PROCESS_INSTANCE_OPERATIONS } from './process-instances.js';
 import { RESOURCE_OPERATIONS } from './resources.js';
+import { SECRET_OPERATIONS } from './secrets.js';
 import { USER_TASK_OPERATIONS } from './user-tasks.js';
 import { VARIABLE_OPERATIONS } from './variables.js';
 import { WAIT_STATE_OPERATIONS } from './wait-states.js';
@@ -71,6 +72,7 @@ const SINGLE: readonly Operation[] = [
   ...BATCH_OPERATION_OPERATIONS,
   ...AUDIT_LOG_OPERATIONS,
   ...DOCUMENT_OPERATIONS,
+  ...SECRET_OPERATIONS,
   ...EXPRESSION_OPERATIONS,
   ...CLOCK_OPERATIONS,
   ...USER_OPERATIONS,

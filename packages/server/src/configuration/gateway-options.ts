@@ -1,4 +1,5 @@
 /** The settings of the gateway. Most go to its parts as the table has them; the others are worked out here. */
+import { statSync } from 'node:fs';
 import {
   authenticationModeOf,
   checksTenants,
@@ -37,6 +38,7 @@ export interface ConfiguredGateway {
 export function gatewayOptions(configuration: Configuration): ConfiguredGateway {
   const { gateway, tls: tlsFiles } = sectionsOf(configuration);
   const tls = tlsKeys(tlsFiles);
+  checkSecretDirectory(gateway.secrets.directory);
   return {
     processes: gatewayProcesses(configuration, usableCores()),
     settings: {
@@ -67,6 +69,15 @@ export function authenticationNotices(configuration: Configuration): readonly st
   if (settings.mode !== 'oidc') return [];
   const { initialData } = identityDataSettings(configuration, settings);
   return [...warningsOfOidc(settings.oidc, initialData?.mappingRules ?? [])];
+}
+
+/** A mistyped path would otherwise show only as an incident for every job with a secret. */
+function checkSecretDirectory(directory: string | undefined): void {
+  if (directory === undefined || statSync(directory, { throwIfNoEntry: false })?.isDirectory() === true)
+    return;
+  throw new ConfigurationError([
+    `camunda.secrets.stores.file.default.path: '${directory}' is not a directory.`,
+  ]);
 }
 
 function clusterName(configuration: Configuration): string {

@@ -7,24 +7,34 @@ import type { JobEnd } from './test-job.js';
 
 /**
  * @param retriesLeft what the job has now; a failure takes one unless it says otherwise
+ * @param ignoresLease for a job that a worker has activated with a lease
  * @returns undefined for a job that nobody answers
  */
-export function jobEndRequest(key: Key, retriesLeft: number, end: JobEnd): CommandRequest<'JOB'> | undefined {
+export function jobEndRequest(
+  key: Key,
+  retriesLeft: number,
+  end: JobEnd,
+  ignoresLease = false,
+): CommandRequest<'JOB'> | undefined {
   const { create } = VALUE_TYPES.JOB.value;
   switch (end.kind) {
     case 'complete': {
-      const value = create({ variables: documentOf(end.variables), result: jobResultOf(end.result) });
+      const value = create({
+        variables: documentOf(end.variables),
+        result: jobResultOf(end.result),
+        ignoresLease,
+      });
       return { ...requestOf('JOB', 'COMPLETE', key, value), sender: senderOf(end) };
     }
     case 'fail': {
       const { errorMessage = '', retries = Math.max(retriesLeft - 1, 0), retryBackOffMs = 0 } = end;
       const variables = documentOf(end.variables);
-      const value = create({ errorMessage, retries, retryBackoff: retryBackOffMs, variables });
+      const value = create({ errorMessage, retries, retryBackoff: retryBackOffMs, variables, ignoresLease });
       return requestOf('JOB', 'FAIL', key, value);
     }
     case 'throwError': {
       const { errorCode, errorMessage = '' } = end;
-      const value = create({ errorCode, errorMessage, variables: documentOf(end.variables) });
+      const value = create({ errorCode, errorMessage, variables: documentOf(end.variables), ignoresLease });
       return requestOf('JOB', 'THROW_ERROR', key, value);
     }
     case 'keep':

@@ -23,6 +23,8 @@ export interface TestJob {
   readonly processId: string;
   readonly processInstanceKey: string;
   readonly retries: number;
+  /** 0 unless the model or an update gives another one. */
+  readonly priority?: number;
   /** `<default>` without tenants. */
   readonly tenantId: string;
   /** Those of the process instance. */
@@ -52,6 +54,7 @@ export function testJob(key: Key, value: ValueOf<'JOB'>): TestJob {
     processId: value.bpmnProcessId,
     processInstanceKey: keyToText(value.processInstanceKey),
     retries: value.retries,
+    priority: value.priority,
     tenantId: value.tenantId,
     tags: value.tags,
     headers: EXACT_JSON.parse(value.customHeaders) as JsonObject,

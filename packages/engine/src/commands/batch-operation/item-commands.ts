@@ -15,6 +15,7 @@ import type { AnyCommandHandler } from '../handler.js';
 import { deleteHistory } from '../history-deletion/delete.js';
 import { resolveIncident } from '../incident/resolve.js';
 import { updateJobRetries } from '../job/update-retries.js';
+import { updateJob } from '../job/update.js';
 import { migrateProcessInstance } from '../process-instance-migration/migrate.js';
 import { modifyProcessInstance } from '../process-instance-modification/modify.js';
 import { cancel } from '../process-instance/cancel.js';
@@ -41,6 +42,8 @@ export function commandsOfItem(
       return isRunning ? [modification(state, itemKey, operation)] : [];
     case 'RESOLVE_INCIDENT':
       return incidentResolution(state, itemKey);
+    case 'UPDATE_JOB':
+      return state.jobs.has(itemKey) ? [jobUpdate(itemKey, operation)] : [];
     case 'DELETE_PROCESS_INSTANCE':
       return [deletion('PROCESS_INSTANCE', item, operation)];
     case 'DELETE_DECISION_INSTANCE':
@@ -127,6 +130,11 @@ function incidentResolution(state: EngineState, key: Key): readonly ItemCommand[
     },
     resolution,
   ];
+}
+
+function jobUpdate(key: Key, { jobChanges }: BatchOperationCreationValue): ItemCommand {
+  const value = VALUE_TYPES.JOB.value.create(jobChanges);
+  return { command: { valueType: 'JOB', intent: 'UPDATE', key, value }, handler: updateJob };
 }
 
 function deletion(

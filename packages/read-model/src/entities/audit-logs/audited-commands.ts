@@ -75,10 +75,12 @@ export const AUDIT_RULES: {
       THROW_ERROR: 'UPDATE',
     },
     // The decision of an agent, which is the result of an ad-hoc sub-process's job, is audited like the work of a person.
+    // So is every report that ignores a lease.
     isRoutine: ({ intent, sender, value }) =>
-      intent === 'COMPLETE'
+      !value.ignoresLease &&
+      (intent === 'COMPLETE'
         ? sender?.kind !== 'user' && value.result.type !== 'AD_HOC_SUB_PROCESS'
-        : intent === 'FAIL' || intent === 'THROW_ERROR',
+        : intent === 'FAIL' || intent === 'THROW_ERROR'),
   },
   USER_TASK: {
     entityType: 'USER_TASK',

@@ -30,6 +30,7 @@ const ITEMS: Readonly<Record<BatchOperationType, readonly [AuditedEntity, Audite
   DELETE_PROCESS_INSTANCE: ['PROCESS_INSTANCE', 'DELETE'],
   DELETE_DECISION_INSTANCE: ['DECISION', 'DELETE'],
   RESOLVE_INCIDENT: ['INCIDENT', 'RESOLVE'],
+  UPDATE_JOB: ['JOB', 'UPDATE'],
 };
 
 export class AuditedBatchItems {
@@ -54,7 +55,10 @@ export class AuditedBatchItems {
     const [entityType, operationType] = ITEMS[batchType];
     const { itemKey } = value;
     const instance =
-      tables.processInstances.find(itemKey)?.key ?? tables.incidents.find(itemKey)?.instance ?? null;
+      tables.processInstances.find(itemKey)?.key ??
+      tables.incidents.find(itemKey)?.instance ??
+      tables.jobs.find(itemKey)?.instance ??
+      null;
     return {
       ...withinInstance(tables, instance, itemKey),
       entityType: AUDITED_ENTITIES.indexOf(entityType),

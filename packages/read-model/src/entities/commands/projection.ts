@@ -17,7 +17,7 @@ const COMMANDS_OF_PEOPLE = new Map<ValueType, readonly string[]>([
   ['AD_HOC_SUB_PROCESS_INSTRUCTION', ['ACTIVATE']],
   ['TIMER', ['FIRE', 'RESCHEDULE']],
   ['INCIDENT', ['RESOLVE']],
-  ['JOB', ['UPDATE_RETRIES', 'UPDATE_TIMEOUT']],
+  ['JOB', ['UPDATE_RETRIES', 'UPDATE_TIMEOUT', 'UPDATE_PRIORITY']],
   ['VARIABLE_DOCUMENT', ['UPDATE']],
   ['SIGNAL', ['BROADCAST']],
 ]);
@@ -40,7 +40,9 @@ const tenantOfInstance = (key: string) =>
 /** A job update is listed by the attribute that it changes, whether it came over REST or over gRPC. */
 function intentOf(command: AnyRecord): string {
   if (command.valueType !== 'JOB' || command.intent !== 'UPDATE') return command.intent;
-  return command.value.changedAttributes.includes('retries') ? 'UPDATE_RETRIES' : 'UPDATE_TIMEOUT';
+  const { changedAttributes } = command.value;
+  if (changedAttributes.includes('retries')) return 'UPDATE_RETRIES';
+  return changedAttributes.includes('priority') ? 'UPDATE_PRIORITY' : 'UPDATE_TIMEOUT';
 }
 
 function isOfPeople(record: AnyRecord): boolean {
@@ -53,7 +55,8 @@ function isCopy({ key, partitionId, valueType }: AnyRecord): boolean {
 }
 
 function isOfBatchItem(record: AnyRecord): boolean {
-  return INTENTS_OF_BATCH_ITEMS.has(record.intent) && isOfPeople(record);
+  const isJobUpdate = record.valueType === 'JOB' && record.intent === 'UPDATE';
+  return (isJobUpdate || INTENTS_OF_BATCH_ITEMS.has(record.intent)) && isOfPeople(record);
 }
 
 export function projectCommands(tables: Tables, { partitionId }: ProjectionStart): Projector<never> {

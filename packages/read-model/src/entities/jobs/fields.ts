@@ -11,7 +11,7 @@ import {
   stateAmong,
   TENANT_OF_ELEMENT,
 } from '../shared-fields.js';
-import { IS_OPEN_JOB, JOB_STATES } from './row.js';
+import { IS_OPEN_JOB, JOB_STATES, priorityOfJob } from './row.js';
 
 /** A job in one of these states has not ended. */
 const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
@@ -20,6 +20,8 @@ const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
   'TIMED_OUT',
   'RETRIES_UPDATED',
   'MIGRATED',
+  'PRIORITY_UPDATED',
+  'TIMEOUT_UPDATED',
 ]);
 
 /** Null unless the job is a completed one of a task listener. */
@@ -44,6 +46,7 @@ export const JOB_FIELDS = searchableOf('jobs', {
       implied: (state) => (OPEN_STATES.has(JOB_STATES[Number(state)]) ? IS_OPEN_JOB : undefined),
     },
     retries: { ...integer('retries'), isRequired: true },
+    priority: { ...integer(priorityOfJob('jobs.key')), isRequired: true, whenMissing: () => 0 },
     worker: text('worker'),
     deadline: date('deadlineMs'),
     hasFailedWithRetriesLeft: boolean(
@@ -61,7 +64,5 @@ export const JOB_FIELDS = searchableOf('jobs', {
     elementInstanceKey: { ...scopeKey('elementInstance'), isRequired: true },
   },
   groupedBy: ['element'],
-  constants: {
-    priority: 0,
-  },
+  constants: {},
 });

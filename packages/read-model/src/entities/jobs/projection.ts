@@ -47,8 +47,13 @@ export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
     case 'RETRIES_UPDATED':
       change(intent, job.phase);
       break;
+    case 'PRIORITY_UPDATED':
+      change(intent, job.phase);
+      notePriority(tables, event.key, value.priority);
+      break;
     case 'TIMEOUT_UPDATED':
-      tables.jobs.change(job, { deadlineMs: value.deadline, updatedMs: event.timestamp });
+      if (isReportedAs8_10(event)) change(intent, job.phase);
+      else tables.jobs.change(job, { deadlineMs: value.deadline, updatedMs: event.timestamp });
       break;
     case 'MIGRATED':
       job.element = tables.elements.idOf(value.processDefinitionKey, value.elementId);
@@ -70,6 +75,19 @@ export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
     job.errorMessage = textOrNull(value.errorMessage);
     tables.jobs.changed(job);
   }
+}
+
+/** Clients of 8.9 cannot read the state TIMEOUT_UPDATED, so only a server that presents itself as 8.10 shows it (`grevy.compatibility`). */
+function isReportedAs8_10({ brokerVersion = '' }: ProjectedEvent<'JOB'>): boolean {
+  return /^8\.\d\d\./.test(brokerVersion);
+}
+
+export function notePriority(tables: Tables, key: number, priority: number): void {
+  tables.statements.add('INSERT OR REPLACE INTO jobPriorities (job, priority) VALUES (?, ?)', key, priority);
+}
+
+export function noteLease(tables: Tables, key: number): void {
+  tables.statements.add('INSERT OR IGNORE INTO leasedJobs (job) VALUES (?)', key);
 }
 
 function noteFailure(tables: Tables, { key, value, position, timestamp }: ProjectedEvent<'JOB'>): void {
@@ -126,6 +144,7 @@ export function applyJobBatch(tables: Tables, event: ProjectedEvent<'JOB_BATCH'>
     job.worker = activated.worker;
     job.deadlineMs = activated.deadline;
     job.retryMs = null;
+    if (value.withLease) noteLease(tables, key);
     tables.jobs.changed(job);
   });
 }
@@ -153,6 +172,7 @@ function createJob(tables: Tables, { key, value, timestamp }: ProjectedEvent<'JO
     errorMessage: null,
   };
   tables.jobs.put(job);
+  if (value.priority !== 0) notePriority(tables, key, value.priority);
   return job;
 }
 

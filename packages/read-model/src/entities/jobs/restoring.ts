@@ -8,7 +8,7 @@ import type { Restoration } from '../../restoring/restoration.js';
 import { HISTORY, PRESENT, type Restoring } from '../../restoring/restoring.js';
 import type { RunningJob } from '../../restoring/running-state.js';
 import { restoreJobBasedTask } from '../user-tasks/restoring.js';
-import { applyJob, elementIdOf } from './projection.js';
+import { applyJob, elementIdOf, noteLease, notePriority } from './projection.js';
 import { IS_OPEN_JOB, JOB_STATES, JobPhase, type JobTables } from './row.js';
 
 const CANCELED = JOB_STATES.indexOf('CANCELED');
@@ -17,6 +17,8 @@ export const JOB_RESTORING: Restoring<JobTables> = {
   fromState: restoreJobs,
   olderRows: {
     jobFailures: HISTORY,
+    jobPriorities: HISTORY,
+    leasedJobs: HISTORY,
     listenerResults: HISTORY,
     uncaughtErrors: HISTORY,
     jobs: { kind: 'history', references: { type: 'names' } },
@@ -62,5 +64,8 @@ function restoreJob(restoration: Restoration, job: RunningJob): void {
     retryMs: phase === 'BACKING_OFF' ? value.recurringTime : null,
     errorMessage: value.errorMessage === '' ? null : value.errorMessage,
   });
+  if (value.priority !== 0) notePriority(tables, key, value.priority);
+  else tables.statements.add('UPDATE jobPriorities SET priority = 0 WHERE job = ?', key);
+  if (value.leaseToken !== '') noteLease(tables, key);
   restoreJobBasedTask(tables, job);
 }

@@ -17,6 +17,8 @@ const ADDED_TO_JOB: TableRule = { ...OF_JOB, expired: 'NOT EXISTS (SELECT 1 FROM
 
 export const JOB_RETENTION: TableRules<JobTables> = {
   jobFailures: OF_JOB,
+  jobPriorities: OF_JOB,
+  leasedJobs: OF_JOB,
   listenerResults: ADDED_TO_JOB,
   uncaughtErrors: ADDED_TO_JOB,
   jobs: PART_OF_INSTANCE,

@@ -5,6 +5,8 @@ export interface JobTables {
   readonly jobFailures: JobFailureRow;
   readonly listenerResults: ListenerResultRow;
   readonly uncaughtErrors: UncaughtErrorRow;
+  readonly jobPriorities: JobPriorityRow;
+  readonly leasedJobs: LeasedJobRow;
   readonly jobs: JobRow;
   readonly jobActivations: JobActivationRow;
 }
@@ -18,6 +20,8 @@ export const JOB_STATES = [
   'RETRIES_UPDATED',
   'TIMED_OUT',
   'MIGRATED',
+  'PRIORITY_UPDATED',
+  'TIMEOUT_UPDATED',
 ] as const;
 
 export type JobState = (typeof JOB_STATES)[number];
@@ -106,6 +110,21 @@ export interface UncaughtErrorRow {
   readonly worker: string;
   readonly code: string;
   readonly message: string;
+}
+
+/** A job without a row has the priority 0. */
+export interface JobPriorityRow {
+  readonly job: number;
+  readonly priority: number;
+}
+
+export interface LeasedJobRow {
+  readonly job: number;
+}
+
+/** @param job SQL for the key of the job */
+export function priorityOfJob(job: string): string {
+  return `coalesce((SELECT priority FROM jobPriorities WHERE job = ${job}), 0)`;
 }
 
 /** The latest activation of a job type. */

@@ -3,7 +3,17 @@ import type { ModelElement } from '../../model-language.js';
 import { CANDIDATE_GROUPS, USERNAMES } from '../steps/identity-names.js';
 import type { Drawing } from './drawing.js';
 import { CONDITIONS } from './event-definitions.js';
-import { DECISION_ID, FORM_ID, JOB_TYPES, LISTENER_TYPES, SCRIPT_ID, VERSION_TAGS } from './names.js';
+import {
+  DECISION_ID,
+  FORM_ID,
+  IMITATED_SECRET_VARIABLE,
+  JOB_TYPES,
+  LISTENER_TYPES,
+  SCRIPT_ID,
+  SECRET_NAME,
+  SECRET_VARIABLE,
+  VERSION_TAGS,
+} from './names.js';
 import { type Attributes, isActivity, isEventSubProcess, setAttributes } from './process-graph.js';
 
 /** As job types, the first expression always fails, and the second fails until the variable `item` is a string. */
@@ -28,6 +38,15 @@ export function drawJob(drawing: Drawing): Attributes {
     type: drawJobType(drawing, JOB_TYPES, 'failing job types'),
     retries: dice.oneOf([undefined, undefined, '1', '=x']),
     'header.region': dice.chance(0.2) ? 'north' : undefined,
+    jobPriority: dice.uses('job priorities', 0.6) ? dice.oneOf(['5', '-5', '=x']) : undefined,
+    ...(dice.uses('secrets', 0.5) && drawSecrets(drawing)),
+  };
+}
+
+function drawSecrets({ dice }: Drawing): Attributes {
+  return {
+    [`in.${SECRET_VARIABLE}`]: `=camunda.secrets.${dice.chance(0.8) ? SECRET_NAME : 'MISSING'}`,
+    [`in.${IMITATED_SECRET_VARIABLE}`]: `="camunda." + "secrets.${SECRET_NAME}"`,
   };
 }
 

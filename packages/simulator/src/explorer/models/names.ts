@@ -54,3 +54,10 @@ export function drawVariables(dice: Dice, probability: number): Record<string, J
   const names = dice.someOf(VARIABLE_NAMES, probability);
   return Object.fromEntries(names.map((name) => [name, drawValue(dice, name)]));
 }
+
+/** Every tenant has this secret, and no other. */
+export const SECRET_NAME = 'KEY';
+export const SECRET_VALUE_PREFIX = 'explored-secret-of-';
+/** An input mapping puts a secret into the first of these variables, and only the text of its reference into the second. */
+export const SECRET_VARIABLE = 'credential';
+export const IMITATED_SECRET_VARIABLE = 'imitation';

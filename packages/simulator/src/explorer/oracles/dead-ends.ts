@@ -82,7 +82,7 @@ class Operator {
       await this.#call('POST /incidents/{incidentKey}/resolution', { incidentKey: keyToText(key) });
     }
     for (const { key } of rowsOf(product, (state) => state.jobs).filter(isOfTask))
-      await this.#call('POST /jobs/{jobKey}/completion', { jobKey: keyToText(key) });
+      await this.#call('POST /jobs/{jobKey}/completion', { jobKey: keyToText(key) }, { ignoreLease: true });
   }
 
   #terminateElements(instanceKey: Key): Promise<void> {

@@ -4,8 +4,10 @@ import { accessOracle } from './access/access-oracle.js';
 import { actorsOracle } from './actors.js';
 import { deadEndsOracle } from './dead-ends.js';
 import { errorsOracle } from './errors.js';
+import { jobActivationsOracle } from './job-activations.js';
 import { replayOracle } from './replay.js';
 import { searchesOracle } from './searches/searches-oracle.js';
+import { secretsOracle } from './secrets.js';
 
 export const ORACLES: readonly CreateOracle[] = [
   // The first, because an internal error explains what the others would report.
@@ -13,6 +15,8 @@ export const ORACLES: readonly CreateOracle[] = [
   replayOracle,
   accessOracle,
   actorsOracle,
+  jobActivationsOracle,
+  secretsOracle,
   deadEndsOracle,
   searchesOracle,
 ];

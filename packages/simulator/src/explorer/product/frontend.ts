@@ -1,10 +1,11 @@
 /** The gateway and the REST API of a simulated broker. They are those of a server, without its ports. */
 import { createHash } from 'node:crypto';
-import type { Logger, PasswordHashing } from '@grevy/gateway';
+import type { Logger, PasswordHashing, SecretSource } from '@grevy/gateway';
 import type { ReadModel } from '@grevy/read-model';
 import { DocumentStore, type ObjectStorage, type ServerState } from '@grevy/rest';
 import { assemble, portlessFrontend } from '@grevy/server/assembly';
 import type { StartedBroker } from '../../simulated-brokers.js';
+import { SECRET_NAME, SECRET_VALUE_PREFIX } from '../models/names.js';
 import type { Request } from '../product.js';
 import { sendGrpc } from './grpc-call.js';
 import type { OpenCall } from './open-call.js';
@@ -34,6 +35,15 @@ const FAST_HASHING: PasswordHashing = {
   verify: async (password, passwordHash) => digestOf(password) === passwordHash,
 };
 
+/** Files would be read at a moment that no seed decides. */
+const SECRETS: SecretSource = {
+  read: async (name, tenantId) =>
+    name === SECRET_NAME
+      ? { kind: 'value', value: SECRET_VALUE_PREFIX + tenantId }
+      : { kind: 'NOT_FOUND', reason: 'it does not exist' },
+  names: async () => [SECRET_NAME],
+};
+
 export async function openFrontend(options: FrontendOptions): Promise<Frontend> {
   const { settings, started, readModel, state, logger } = options;
   if (settings.rest === undefined || settings.documents === undefined)
@@ -55,7 +65,12 @@ export async function openFrontend(options: FrontendOptions): Promise<Frontend> 
     installationSecret: async () => SESSION_SECRET,
     clock: runtime,
   };
-  const gatewayOptions = { settings: settings.gateway?.settings ?? {}, passwords: FAST_HASHING, runtime };
+  const gatewayOptions = {
+    settings: settings.gateway?.settings ?? {},
+    passwords: FAST_HASHING,
+    secretSource: SECRETS,
+    runtime,
+  };
   const server = await assemble(
     // The broker has been started with its cluster, and is stopped with it.
     { start: async () => running, close: () => Promise.resolve() },

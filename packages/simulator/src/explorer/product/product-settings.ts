@@ -18,6 +18,7 @@ function environmentOf({ hasAuthorizations, hasTenants }: Installation): Record<
   return {
     GREVY_DATA_EPHEMERAL: 'true',
     GREVY_MONITOR_ENABLED: 'false',
+    GREVY_SECRETS_ALLOWUNPROTECTEDAPI: 'true',
     // A resting point waits for these checks.
     ZEEBE_BROKER_EXPERIMENTAL_ENGINE_MESSAGES_TTLCHECKERINTERVAL: '100ms',
     ZEEBE_BROKER_EXPERIMENTAL_ENGINE_JOBS_TIMEOUTCHECKERPOLLINGINTERVAL: '100ms',

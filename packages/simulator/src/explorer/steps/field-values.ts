@@ -11,6 +11,7 @@ import {
   LISTENER_TYPES,
   MESSAGE_NAMES,
   PROCESS_IDS,
+  SECRET_NAME,
   SIGNAL_NAMES,
   VARIABLE_NAMES,
 } from '../models/names.js';
@@ -74,6 +75,7 @@ const VALUES: readonly (readonly [RegExp, Value])[] = [
   [/^name$/, oneOf(CLUSTER_VARIABLE_NAMES)],
   [/^value$/, ({ dice }) => drawValue(dice, 'x')],
   [/^metadata$/, oneOf([{}, { team: 'sales', rank: 2 }, { team: 'Sales', rank: '2' }, { rank: 10.5 }])],
+  [/^references$/, oneOf([`camunda.secrets.${SECRET_NAME}`, 'camunda.secrets.MISSING', '../key'])],
   [/^expression$/, oneOf(['=x + 1', '=camunda.vars.env.limit', '=(', 'text'])],
 
   [/^tenantIds?$/, (situation) => situation.anyTenantId()],

@@ -1,5 +1,6 @@
 /** Draws what an authorization grants: a few permissions on one type of resource, for one ID, for `*` or for a property of tasks. */
 import { RESOURCE_PERMISSIONS, type ResourceType, USER_TASK_PROPERTIES } from '@grevy/protocol';
+import { SECRET_NAME } from '../models/names.js';
 import { GROUPS, ROLE_IDS, STORED_TENANT_IDS, USERNAMES } from './identity-names.js';
 
 /** The IDs that the scenario uses, by the type of their resource. A type without IDs is granted for `*` only. */
@@ -23,6 +24,7 @@ const WEIGHTS: Readonly<Record<ResourceType, number>> = {
   DOCUMENT: 1,
   EXPRESSION: 1,
   GLOBAL_LISTENER: 1,
+  SECRET: 1,
   SYSTEM: 1,
   COMPONENT: 0,
   AUTHORIZATION: 1,
@@ -41,6 +43,7 @@ const OWN_IDS: ResourceIds = {
   AUDIT_LOG: ['ADMIN', 'DEPLOYED_RESOURCES', 'USER_TASKS'],
   GROUP: GROUPS.map(({ groupId }) => groupId),
   ROLE: ROLE_IDS,
+  SECRET: [`camunda.secrets.${SECRET_NAME}`],
   TENANT: STORED_TENANT_IDS,
   USER: USERNAMES,
 };

@@ -13,6 +13,7 @@ import { anyOf, drawProbe } from './probes.js';
 import { READ_RULES } from './read-rules.js';
 import type { Verdict } from './request-rule.js';
 import { isDefaultRole, type Rights } from './rights.js';
+import { checkSecretAccess } from './secrets.js';
 import { checkSummary } from './summaries.js';
 import { checkWorkload, WORKLOAD } from './workload.js';
 
@@ -48,6 +49,7 @@ class AccessOracle implements Oracle {
     if (rule === undefined) throw new Violation(`access: ${request.operation} has a rule`, 'It has none.');
     const verdict = rule({ rights, entities: this.#entities, fields: fieldsOf(request) });
     checkEffects(exchange, rights, this.#entities);
+    checkSecretAccess(exchange, rights);
     this.#applyUpTo(undefined);
     if (isUnauthenticated(response)) return;
     checkTenantsShown(exchange, rights, this.#entities);

@@ -53,6 +53,8 @@ export const WITHOUT_COMMAND: Rules = {
   ),
   'POST /documents/{documentId}/links': needs('DOCUMENT', 'CREATE'),
   'DELETE /documents/{documentId}': needs('DOCUMENT', 'DELETE'),
+  // Each reference is permitted or denied by itself, which `secrets.ts` judges.
+  'POST /secrets/resolve': everybody,
 };
 
 export const CHANGE_RULES: Rules = {
@@ -162,6 +164,7 @@ export const CHANGE_RULES: Rules = {
     'POST /process-instances/migration',
     'POST /grevy/process-instances/migration',
   ),
+  'POST /jobs/batch-update': all(batch('UPDATE_JOB'), selects()),
   'POST /decision-instances/deletion': all(
     batch('DELETE_DECISION_INSTANCE'),
     selects('DECISION_DEFINITION', 'READ_DECISION_INSTANCE'),

@@ -55,6 +55,7 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
     ERROR_THROWN: updatesItsProcess,
     RETRIES_UPDATED: updatesItsProcess,
     TIMEOUT_UPDATED: updatesItsProcess,
+    PRIORITY_UPDATED: updatesItsProcess,
     UPDATED: updatesItsProcess,
   },
   JOB_BATCH: {
@@ -214,7 +215,9 @@ function deletesHistory(key: Key, decisionNumber: number, context: EffectContext
 /** The items are judged when they are selected, because a permission that is revoked later does not stop the operation. */
 function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: EffectContext): boolean {
   const { batchOperationType: type, targetProcessDefinitionKey: target } = value;
-  const permission = { RESOLVE_INCIDENT: UPDATE, MIGRATE_PROCESS_INSTANCE: UPDATE }[type as string] ?? type;
+  const permission =
+    { RESOLVE_INCIDENT: UPDATE, UPDATE_JOB: UPDATE, MIGRATE_PROCESS_INSTANCE: UPDATE }[type as string] ??
+    type;
   const items = context.events
     .filter((each) => each.valueType === 'BATCH_OPERATION_CHUNK')
     .filter((chunk) => chunk.value.batchOperationKey === value.batchOperationKey)

@@ -9,7 +9,8 @@ const KEYS = /(?<![\d.])\d{16,19}(?!\d)/g;
 /** The key of an audit entry is made of a position, so it may equal the key of any entity. */
 const AUDIT_LOG_KEYS = /"auditLogKey":"\d+"/g;
 
-const BUSINESS_DATA = /^(variables|values|tags|businessId|waitingJobType)$|error|cause|failure/i;
+const BUSINESS_DATA =
+  /^(variables|values|tags|businessId|waitingJobType|type|worker|isDenied|deniedReason)$|error|cause|failure/i;
 
 export function isDenial({ status }: Response): boolean {
   return status === 403 || status === 'PERMISSION_DENIED';

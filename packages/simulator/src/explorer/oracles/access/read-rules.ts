@@ -66,6 +66,7 @@ export const READ_RULES: Rules = {
   'POST /expression/evaluation': all(needs('EXPRESSION', 'EVALUATE'), (context) =>
     context.fields['scopeKey'] === undefined ? true : sufficient(readsPart('scopeKey'))(context),
   ),
+  'POST /secrets/list': everybody,
 
   ...each(narrowed, ...NARROWED_SEARCHES, ...Object.keys(SUMMARIES)),
   ...each(

@@ -5,6 +5,7 @@ import { ADMINISTRATOR, type Product } from '../../product.js';
 import { everyItemOf } from './entities/batch-operations.js';
 import { DECISION_INSTANCES } from './entities/decisions.js';
 import { activeIncidents } from './entities/incidents.js';
+import { JOBS } from './entities/jobs.js';
 import { PROCESS_INSTANCES } from './entities/process-instances.js';
 import { itemsOf } from './entity.js';
 import { EXCUSED_FILTERS } from './filter-drawing.js';
@@ -22,13 +23,15 @@ const CHANGEABLE: Readonly<Record<string, Item>> = {
   RESOLVE_INCIDENT: { state: 'ACTIVE' },
   DELETE_PROCESS_INSTANCE: { state: { $neq: 'ACTIVE' } },
   DELETE_DECISION_INSTANCE: {},
+  UPDATE_JOB: { endTime: { $exists: false } },
 };
 
 function selectedKeys(type: string, filter: Item, history: History): readonly string[] {
   const changeable = CHANGEABLE[type];
   if (changeable === undefined)
     throw new Error(`The oracle of searches does not know the batch type ${type}.`);
-  const entity = type === 'DELETE_DECISION_INSTANCE' ? DECISION_INSTANCES : PROCESS_INSTANCES;
+  const entity =
+    { DELETE_DECISION_INSTANCE: DECISION_INSTANCES, UPDATE_JOB: JOBS }[type] ?? PROCESS_INSTANCES;
   const keys = matching(matching(itemsOf(entity, history), filter, entity), changeable, entity).map((item) =>
     textIn(item[entity.id[0] ?? '']),
   );

@@ -18,6 +18,7 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /grevy/identity/security',
     'GET /grevy/identity/access',
     'GET /grevy/ready-roles',
+    'POST /secrets/list',
     'POST /grevy/sign-in',
     'POST /grevy/sign-out',
   ],

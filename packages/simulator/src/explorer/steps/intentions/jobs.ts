@@ -23,6 +23,8 @@ export const JOB_INTENTIONS: readonly Intention[] = [
   },
   { operations: /\{jobKey\}\/failure$|^FailJob$/, weight: 5, draw: onJob(fail) },
   { operations: /\{jobKey\}\/error$|^ThrowError$/, weight: 4, draw: onJob(throwError) },
+  { operations: /^UpdateJobPriority$/, weight: 1, draw: onJob(update) },
+  { operations: /\/jobs\/batch-update$/, weight: 1, draw: onJob(updateMany) },
   { operations: /^UpdateJobTimeout$/, weight: 1, draw: onJob(update, /ACTIVATED/) },
   {
     operations: /^PATCH \/jobs\/|^UpdateJobRetries$/,
@@ -37,8 +39,20 @@ function onJob(draw: (situation: Situation, job: Job) => Fields, states = /ACTIV
     const { dice, product } = situation;
     const jobs = replayedRowsOf(product, (state) => state.jobs);
     const job = dice.anyOf(dice.chance(0.95) ? jobs.filter(({ state }) => states.test(state)) : jobs);
-    return job && { jobKey: situation.placeholder('job', job.key), ...draw(situation, job.value) };
+    return (
+      job && {
+        jobKey: situation.placeholder('job', job.key),
+        ...drawLease(situation, job.value),
+        ...draw(situation, job.value),
+      }
+    );
   };
+}
+
+/** Most requests about a leased job have its token. */
+function drawLease({ dice }: Situation, { leaseToken }: Job): Fields {
+  const hasToken = leaseToken !== '' && dice.chance(0.7);
+  return hasToken ? { jobLeaseToken: leaseToken } : {};
 }
 
 function complete(situation: Situation, job: Job): Fields {
@@ -82,6 +96,7 @@ function activate({ dice }: Situation, { type, tenantId }: Job): Fields {
     maxJobsToActivate: dice.integer(1, 3),
     requestTimeout: dice.oneOf([-1, REQUEST_TIMEOUT_MS]),
     tenantIds: [tenantId],
+    withLease: dice.uses('leases', 0.6),
   };
 }
 
@@ -95,5 +110,10 @@ function throwError({ dice }: Situation): Fields {
 
 function update({ dice }: Situation): Fields {
   const [retries, timeout] = [dice.integer(1, 3), dice.oneOf([0, 5000, 60_000])];
-  return { retries, timeout, changeset: { retries } };
+  const priority = dice.oneOf([-5, 0, 9]);
+  return { retries, timeout, priority, changeset: { retries, ...(dice.chance(0.4) && { priority }) } };
+}
+
+function updateMany(situation: Situation, { type }: Job): Fields {
+  return { ...update(situation), filter: { type } };
 }

@@ -43,7 +43,7 @@ function jobOf(history: History, events: Group<JobEvent>): Item {
     kind: value.jobKind,
     listenerEventType: value.jobListenerEventType,
     customHeaders: JSON.parse(created.value.customHeaders) as Json,
-    priority: 0,
+    priority: value.priority,
     state,
     phase,
     isBackingOff: phase === 'WAITING' && isBackingOff(events),

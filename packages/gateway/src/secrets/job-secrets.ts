@@ -1,0 +1,125 @@
+/**
+ * Puts the values of secrets into a job on its way to a worker (spec 36 §7, ADR 225). No partition ever has them.
+ *
+ * Invariant: a job either gets all its secrets, or reaches no worker and is given back to its partition.
+ */
+import {
+  documentEntries,
+  documentFromEntries,
+  INJECTED_SECRETS_HEADER,
+  type InjectedSecret,
+  type JobValue,
+  jsonString,
+  NO_SECRET_PLACES,
+  type PushedJob,
+  replaceStrings,
+  SECRET_REFERENCE_PREFIX,
+  type SecretPlace,
+  secretReferenceOf,
+  stringAt,
+} from '@grevy/protocol';
+import { BoundedMap } from '@grevy/runtime';
+import type { GivenKey } from '../given-key.js';
+import { fitIntoMessage } from '../jobs/response-size.js';
+import type { UndeliveredJobs } from '../jobs/undelivered-jobs.js';
+import { MAX_JOBS_WITH_SECRETS, SECRET_BACKOFF_MS } from '../limits.js';
+import { NO_MASK, ReportMask } from './report-mask.js';
+import type { SecretStore } from './secret-store.js';
+
+/** By the name of the secret. */
+type Values = ReadonlyMap<string, string>;
+
+export function needsSecrets({ job }: PushedJob): boolean {
+  return job.secretPlaces.length > 0;
+}
+
+export class JobSecrets {
+  readonly #given = new BoundedMap<GivenKey, Values>(MAX_JOBS_WITH_SECRETS);
+  readonly #store: SecretStore;
+  readonly #undelivered: UndeliveredJobs;
+  readonly #maxMessageBytes: number;
+
+  constructor(store: SecretStore, undelivered: UndeliveredJobs, maxMessageBytes: number) {
+    this.#store = store;
+    this.#undelivered = undelivered;
+    this.#maxMessageBytes = maxMessageBytes;
+  }
+
+  /** The job with the values; undefined if it has been given back. Never rejects. */
+  async inject<Job extends PushedJob>(activated: Job): Promise<Job | undefined> {
+    if (!needsSecrets(activated)) return activated;
+    const { key, job } = activated;
+    const overwritten = job.secretPlaces.find(({ path, text }) => stringAt(job.variables, path) !== text);
+    if (overwritten !== undefined) return this.#raiseIncident(activated, overwrittenMessage(overwritten));
+    const values = await this.#valuesOf(activated);
+    if (values === undefined) return undefined;
+    const injected = { ...activated, job: withValues(job, values) };
+    if (fitIntoMessage([injected], this.#maxMessageBytes).fitting.length === 0) {
+      const references = [...values.keys()].map(secretReferenceOf).join(', ');
+      const message = `With the values of ${references}, the job is larger than the message size of ${this.#maxMessageBytes} bytes.`;
+      return this.#raiseIncident(activated, message);
+    }
+    this.#given.set(key, values);
+    return injected;
+  }
+
+  /** Masks the values that this gateway has given to the job, in case its worker repeats them. */
+  maskOf(jobKey: GivenKey): ReportMask {
+    const values = this.#given.get(jobKey);
+    return values === undefined ? NO_MASK : new ReportMask(values);
+  }
+
+  async #valuesOf(activated: PushedJob): Promise<Values | undefined> {
+    const { secretPlaces, tenantId } = activated.job;
+    const names = new Set(secretPlaces.flatMap(({ references }) => references.map(({ name }) => name)));
+    const outcomes = await Promise.all(
+      [...names].map(async (name) => [name, await this.#store.resolveIfLoaded(name, tenantId)] as const),
+    );
+    const values = new Map<string, string>();
+    const failures: string[] = [];
+    for (const [name, outcome] of outcomes) {
+      if (outcome?.kind === 'value') values.set(name, outcome.value);
+      else if (outcome !== undefined)
+        failures.push(`Failed to resolve secret '${secretReferenceOf(name)}': ${outcome.reason}.`);
+    }
+    if (failures.length > 0) return this.#raiseIncident(activated, failures.join('\n'));
+    if (values.size === names.size) return values;
+    this.#undelivered.yieldJobs([activated], 'The secrets of the job are not loaded yet', SECRET_BACKOFF_MS);
+    return undefined;
+  }
+
+  #raiseIncident(activated: PushedJob, message: string): undefined {
+    this.#undelivered.reportSecretError(activated, message);
+    return undefined;
+  }
+}
+
+function overwrittenMessage({ path, references }: SecretPlace): string {
+  const names = references.map(({ name }) => `'${secretReferenceOf(name)}'`).join(', ');
+  return (
+    `Failed to inject secret ${names}: the variable at '${path.join('.')}' has been overwritten since the input mapping. ` +
+    'Restore its earlier value, or activate the element anew.'
+  );
+}
+
+function withValues(job: JobValue, values: Values): JobValue {
+  const places = new Map(job.secretPlaces.map((place) => [JSON.stringify(place.path), place]));
+  const injected: InjectedSecret[] = [];
+  const variables = replaceStrings(job.variables, SECRET_REFERENCE_PREFIX, (text, path) => {
+    let result = '';
+    let end = 0;
+    for (const { name, offset } of places.get(JSON.stringify(path))?.references ?? []) {
+      const value = values.get(name) ?? '';
+      result += text.slice(end, offset);
+      injected.push({ name, path, offset: result.length, length: value.length });
+      result += value;
+      end = offset + secretReferenceOf(name).length;
+    }
+    return result + text.slice(end);
+  });
+  const headers = new Map(documentEntries(job.customHeaders)).set(
+    INJECTED_SECRETS_HEADER,
+    jsonString(JSON.stringify(injected)),
+  );
+  return { ...job, variables, customHeaders: documentFromEntries(headers), secretPlaces: NO_SECRET_PLACES };
+}

@@ -1,0 +1,99 @@
+/** The secrets in the files and the environment of the gateway's own machine, in the layout that the connectors have too. */
+import { readdir, readFile, realpath, stat } from 'node:fs/promises';
+import { join, sep } from 'node:path';
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
+import {
+  decodeSecret,
+  isNoSuchFile,
+  maySpellOtherTenant,
+  secretPathOf,
+  secretVariableOf,
+} from '@grevy/runtime/secret-layout';
+import { UndecodableText } from '@grevy/runtime/text-file';
+import { MAX_SECRET_BYTES } from '../limits.js';
+import type { SecretOutcome, SecretSettings, SecretSource } from './secret-source.js';
+
+export class LocalSecrets implements SecretSource {
+  readonly #directory: string | undefined;
+  readonly #environment: NodeJS.ProcessEnv | undefined;
+
+  constructor({ directory, readsEnvironment }: SecretSettings) {
+    this.#directory = directory;
+    this.#environment = readsEnvironment === true ? process.env : undefined;
+  }
+
+  async read(name: string, tenantId: string): Promise<SecretOutcome> {
+    const value = maySpellOtherTenant(name)
+      ? undefined
+      : this.#environment?.[secretVariableOf(name, tenantId)];
+    if (value !== undefined) return { kind: 'value', value };
+    const path = secretPathOf(name, tenantId);
+    const outcome =
+      this.#directory === undefined || path === undefined
+        ? undefined
+        : await readSecretFile(this.#directory, path);
+    return outcome ?? { kind: 'NOT_FOUND', reason: this.#whyNotFound(name, tenantId) };
+  }
+
+  async names(tenantId: string): Promise<readonly string[]> {
+    const prefix = secretVariableOf('', tenantId);
+    const ofEnvironment = Object.keys(this.#environment ?? {})
+      .filter((variable) => variable.startsWith(prefix))
+      .map((variable) => variable.slice(prefix.length))
+      .filter((name) => !maySpellOtherTenant(name));
+    return [...ofEnvironment, ...(await this.#fileNames(tenantId))];
+  }
+
+  async #fileNames(tenantId: string): Promise<readonly string[]> {
+    const ofTenant = tenantId === DEFAULT_TENANT_ID ? [] : secretPathOf(tenantId, DEFAULT_TENANT_ID);
+    if (this.#directory === undefined || ofTenant === undefined) return [];
+    const directory = join(this.#directory, ...ofTenant);
+    const entries = await readdir(directory).catch((error: unknown) => {
+      if (isNoSuchFile(error)) return [];
+      throw error;
+    });
+    // Kubernetes mounts each file as a symbolic link, which `stat` follows.
+    const found = await Promise.all(
+      entries.map((name) => stat(join(directory, name)).catch(() => undefined)),
+    );
+    return entries.filter((_, index) => found[index]?.isFile() === true);
+  }
+
+  #whyNotFound(name: string, tenantId: string): string {
+    const path = secretPathOf(name, tenantId) ?? [tenantId, name];
+    const places = [
+      ...(this.#directory === undefined ? [] : [`the secret store has no file '${path.join('/')}'`]),
+      ...(this.#environment === undefined
+        ? []
+        : [`the server has no environment variable ${secretVariableOf(name, tenantId)}`]),
+    ];
+    if (places.length > 0) return places.join(', and ');
+    return 'the server has no secret store. Set camunda.secrets.stores.file.default.path, or grevy.secrets.readEnvironment';
+  }
+}
+
+/** Undefined if there is no such file. */
+async function readSecretFile(
+  directory: string,
+  path: readonly string[],
+): Promise<SecretOutcome | undefined> {
+  const unreadable = (why: string): SecretOutcome => ({
+    kind: 'UNREADABLE',
+    reason: `its file cannot be read: ${why}`,
+  });
+  try {
+    const [root, file] = await Promise.all([realpath(directory), realpath(join(directory, ...path))]);
+    if (!file.startsWith(join(root, sep)))
+      return unreadable('it is a link that leads out of the secret store');
+    const found = await stat(file);
+    if (!found.isFile()) return undefined;
+    if (found.size > MAX_SECRET_BYTES)
+      return unreadable(`it has more than ${MAX_SECRET_BYTES} bytes (MAX_SECRET_BYTES)`);
+    return { kind: 'value', value: decodeSecret(await readFile(file)) };
+  } catch (error) {
+    if (isNoSuchFile(error)) return undefined;
+    if (error instanceof UndecodableText) return unreadable(error.message);
+    // The message of the platform would tell clients the path on the server.
+    return unreadable(error instanceof Error && 'code' in error ? String(error.code) : 'an unknown error');
+  }
+}

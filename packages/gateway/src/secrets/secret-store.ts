@@ -1,0 +1,103 @@
+/**
+ * The secrets that a gateway may resolve, with their cache (spec 36 §7, ADR 225).
+ *
+ * Invariants: nothing is resolved or listed while the API is open to everybody, unless a setting allows that. A failure that the store
+ * reports at once is not cached, so a secret that was missing is found as soon as it is there.
+ */
+import type { Runtime } from '@grevy/protocol';
+import { BoundedMap } from '@grevy/runtime';
+import { isApiProtected } from '../auth/authentication-settings.js';
+import { MAX_CACHED_SECRETS, MAX_SECRET_READ_MS, MAX_SECRET_WAIT_MS } from '../limits.js';
+import type { GatewaySettings } from '../settings.js';
+import { DEFAULT_SECRET_CACHE_TTL_MS, type SecretOutcome, type SecretSource } from './secret-source.js';
+
+const UNPROTECTED =
+  'the API of this server needs no authentication, so everybody could read it. Switch authentication on, or set grevy.secrets.allowUnprotectedApi';
+
+const TIMED_OUT: SecretOutcome = {
+  kind: 'UNREADABLE',
+  reason: `the secret store has not responded for ${MAX_SECRET_READ_MS / 1000} s (MAX_SECRET_READ_MS)`,
+};
+
+interface Reading {
+  readonly startedMs: number;
+  readonly outcome: Promise<SecretOutcome>;
+  /** Set when the reading has ended. */
+  validUntilMs: number | undefined;
+}
+
+export class SecretStore {
+  /** Why this server resolves no secret at all; undefined if it does. */
+  readonly denial: string | undefined;
+  readonly #readings = new BoundedMap<string, Reading>(MAX_CACHED_SECRETS);
+  readonly #source: SecretSource;
+  readonly #runtime: Runtime;
+  readonly #cacheTtlMs: number;
+
+  constructor(
+    source: SecretSource,
+    { secrets, authentication }: Pick<GatewaySettings, 'secrets' | 'authentication'>,
+    runtime: Runtime,
+  ) {
+    this.#source = source;
+    this.#runtime = runtime;
+    this.#cacheTtlMs = secrets?.cacheTtlMs ?? DEFAULT_SECRET_CACHE_TTL_MS;
+    this.denial =
+      isApiProtected(authentication) || secrets?.allowsUnprotectedApi === true ? undefined : UNPROTECTED;
+  }
+
+  /** Never rejects. */
+  async resolve(name: string, tenantId: string): Promise<SecretOutcome> {
+    if (this.denial !== undefined) return { kind: 'ACCESS_DENIED', reason: this.denial };
+    return (await this.#within(this.#readingOf(name, tenantId), MAX_SECRET_READ_MS)) ?? TIMED_OUT;
+  }
+
+  /** As `resolve`, but undefined while the store is slow. Only the first callers of a reading wait for it at all. */
+  async resolveIfLoaded(name: string, tenantId: string): Promise<SecretOutcome | undefined> {
+    if (this.denial !== undefined) return { kind: 'ACCESS_DENIED', reason: this.denial };
+    const reading = this.#readingOf(name, tenantId);
+    const outcome = await this.#within(reading, MAX_SECRET_WAIT_MS);
+    return outcome ?? (this.#ageMs(reading) >= MAX_SECRET_READ_MS ? TIMED_OUT : undefined);
+  }
+
+  /** @throws Error if the store cannot be read */
+  async names(tenantId: string): Promise<readonly string[]> {
+    return this.denial === undefined ? [...new Set(await this.#source.names(tenantId))].sort() : [];
+  }
+
+  /** A reading that hangs is not repeated, because each would block another thread of the platform. */
+  #readingOf(name: string, tenantId: string): Reading {
+    const id = JSON.stringify([tenantId, name]);
+    const startedMs = this.#runtime.monotonicMs();
+    const known = this.#readings.get(id);
+    if (known !== undefined && startedMs < (known.validUntilMs ?? Infinity)) return known;
+    const outcome = this.#source.read(name, tenantId).then((read) => {
+      // An outcome that was slow to come stays until the jobs that were put off for it are back.
+      const leastMs = this.#ageMs(reading) > MAX_SECRET_WAIT_MS ? DEFAULT_SECRET_CACHE_TTL_MS : 0;
+      const ttlMs = read.kind === 'value' ? Math.max(this.#cacheTtlMs, leastMs) : leastMs;
+      reading.validUntilMs = this.#runtime.monotonicMs() + ttlMs;
+      return read;
+    });
+    const reading: Reading = { startedMs, outcome, validUntilMs: undefined };
+    this.#readings.set(id, reading);
+    return reading;
+  }
+
+  #ageMs({ startedMs }: Reading): number {
+    return this.#runtime.monotonicMs() - startedMs;
+  }
+
+  /** @param maxAgeMs counts from the start of the reading */
+  #within(reading: Reading, maxAgeMs: number): Promise<SecretOutcome | undefined> {
+    if (reading.validUntilMs !== undefined) return reading.outcome;
+    const leftMs = maxAgeMs - this.#ageMs(reading);
+    if (leftMs <= 0) return Promise.resolve(undefined);
+    return new Promise((resolve) => {
+      const timer = this.#runtime.after(leftMs, () => resolve(undefined));
+      void reading.outcome.then((outcome) => {
+        timer.cancel();
+        resolve(outcome);
+      });
+    });
+  }
+}

@@ -1,0 +1,38 @@
+/**
+ * Where the value of a secret is, for the server and for the connectors alike (spec 34 §2.4, spec 36 §7). Each tenant has its own:
+ *
+ *   the default tenant   SECRET_NAME           <directory>/NAME
+ *   the tenant `acme`    SECRET_acme__NAME     <directory>/acme/NAME
+ */
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
+import { decodeText, UndecodableText } from './text-file.js';
+
+const NO_SUCH_FILE: ReadonlySet<unknown> = new Set(['ENOENT', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG']);
+
+export function secretVariableOf(name: string, tenantId: string): string {
+  return tenantId === DEFAULT_TENANT_ID ? `SECRET_${name}` : `SECRET_${tenantId}__${name}`;
+}
+
+/** With two underscores in a row or one at its start, a name could spell the variable of another tenant. */
+export function maySpellOtherTenant(name: string): boolean {
+  return /^_|__/.test(name);
+}
+
+/** The parts of the path below the directory; undefined if the name or the tenant could lead anywhere else. */
+export function secretPathOf(name: string, tenantId: string): readonly string[] | undefined {
+  const path = tenantId === DEFAULT_TENANT_ID ? [name] : [tenantId, name];
+  return path.every((part) => /^\w[\w.-]*$/.test(part)) ? path : undefined;
+}
+
+/** Editors and `echo` end a file with a line break. @throws UndecodableText */
+export function decodeSecret(file: Uint8Array): string {
+  const text = decodeText(file);
+  if (text.includes('\0')) throw new UndecodableText('it has a NUL character. Save it as UTF-8');
+  let end = text.length;
+  while (text[end - 1] === '\n' || text[end - 1] === '\r') end -= 1;
+  return text.slice(0, end);
+}
+
+export function isNoSuchFile(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && NO_SUCH_FILE.has(error.code);
+}

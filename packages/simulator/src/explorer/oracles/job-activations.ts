@@ -1,0 +1,103 @@
+/** Polls go by priority, and leases fence off earlier workers (spec 36 §3, §4). */
+import type { AnyRecord, JobValue, Key, RecordOf } from '@grevy/protocol';
+import { type Oracle, Violation } from '../oracle.js';
+import type { Product } from '../product.js';
+
+export function jobActivationsOracle(product: Product): Oracle {
+  return {
+    inspect() {
+      for (const id of product.partitionIds)
+        checkJobActivations(product.records.filter(({ partitionId }) => partitionId === id));
+    },
+  };
+}
+
+/** @param records of one partition */
+export function checkJobActivations(records: readonly AnyRecord[]): void {
+  const check = new ActivationCheck();
+  for (const record of records) check.read(record);
+}
+
+interface KeyedJob {
+  readonly key: Key;
+  readonly value: JobValue;
+}
+
+const REPORTS: Readonly<Record<string, string>> = {
+  COMPLETED: 'COMPLETE',
+  FAILED: 'FAIL',
+  ERROR_THROWN: 'THROW_ERROR',
+};
+
+class ActivationCheck {
+  /** The jobs that certainly can be activated. One that returns after an incident or a failure is not judged. */
+  readonly #waiting = new Map<Key, JobValue>();
+  readonly #tokens = new Map<Key, string>();
+  readonly #usedTokens = new Set<string>();
+  readonly #commands = new Map<number, RecordOf<'JOB'>>();
+  /** Process instances that have been suspended at some time. */
+  readonly #unjudged = new Set<Key>();
+
+  read(record: AnyRecord): void {
+    if (record.recordType === 'COMMAND' && record.valueType === 'JOB')
+      this.#commands.set(record.position, record);
+    if (record.recordType !== 'EVENT') return;
+    if (record.intent === 'SUSPENDED' && 'processInstanceKey' in record.value)
+      this.#unjudged.add(record.value.processInstanceKey as Key);
+    if (record.valueType === 'JOB') this.#readJob(record);
+    else if (record.valueType === 'JOB_BATCH') this.#readBatch(record);
+    else if (record.valueType === 'INCIDENT') this.#waiting.delete(record.value.jobKey);
+    else if (record.valueType === 'PURGE' || record.valueType === 'ERROR') this.#waiting.clear();
+  }
+
+  #readJob({ key, intent, value, sourceRecordPosition, position }: RecordOf<'JOB'>): void {
+    const staysWaiting = this.#waiting.has(key) && (intent === 'MIGRATED' || intent.endsWith('UPDATED'));
+    if (staysWaiting || ['CREATED', 'TIMED_OUT', 'YIELDED', 'RECURRED_AFTER_BACKOFF'].includes(intent))
+      this.#waiting.set(key, value);
+    else this.#waiting.delete(key);
+    const command = this.#commands.get(sourceRecordPosition);
+    const token = this.#tokens.get(key);
+    if (token === undefined || command?.key !== key || command.intent !== REPORTS[intent]) return;
+    const { leaseToken, ignoresLease, type } = command.value;
+    if (leaseToken !== token && !ignoresLease && type === '')
+      throw new Violation(
+        'jobs: a report on a leased job has its current token',
+        `the record at ${position}`,
+      );
+  }
+
+  #readBatch({ value: batch, position }: RecordOf<'JOB_BATCH'>): void {
+    for (const [index, value] of batch.jobs.entries()) {
+      const key = batch.jobKeys[index];
+      if (key === undefined) continue;
+      this.#waiting.delete(key);
+      const hasNewToken = value.leaseToken !== '' && !this.#usedTokens.has(value.leaseToken);
+      if (batch.withLease ? !hasNewToken : this.#tokens.has(key))
+        throw new Violation(
+          'jobs: each activation of a leased job has a new token',
+          `the record at ${position}`,
+        );
+      if (batch.withLease) this.#tokens.set(key, value.leaseToken);
+      this.#usedTokens.add(value.leaseToken);
+      const isPoll = batch.maxJobsToActivate > 0;
+      if (isPoll && this.#isBehindOther({ key, value }, batch.withLease))
+        throw new Violation(
+          'jobs: a poll gets higher priorities first, and then older jobs',
+          `the record at ${position}`,
+        );
+    }
+  }
+
+  /** Only the jobs of the same process count, because the worker may have no permission for others. */
+  #isBehindOther({ key, value }: KeyedJob, withLease: boolean): boolean {
+    return [...this.#waiting].some(
+      ([otherKey, other]) =>
+        other.type === value.type &&
+        other.tenantId === value.tenantId &&
+        other.bpmnProcessId === value.bpmnProcessId &&
+        !this.#unjudged.has(other.processInstanceKey) &&
+        (withLease || !this.#tokens.has(otherKey)) &&
+        (other.priority === value.priority ? otherKey < key : other.priority > value.priority),
+    );
+  }
+}
