@@ -60,6 +60,9 @@ describe('ActivateJobs', () => {
             deadline: '1700000000123',
             variables: '{"big":18446744073709551615,"f":1.0}',
             tenantId: '<default>',
+            physicalTenantId: 'default',
+            priority: 0,
+            businessId: '',
           },
         ],
       },
@@ -232,7 +235,7 @@ describe('jobs that the client cannot get', () => {
   test('are yielded when they exceed the message size', async () => {
     const { bus, client } = await givenGateway({ settings: { maxMessageSizeBytes } });
     const keys = [makeKey(1, 1), makeKey(1, 2), makeKey(1, 3)];
-    const variables = document(`{"a":"${'x'.repeat(400)}"}`);
+    const variables = document(`{"a":"${'x'.repeat(380)}"}`);
     bus.script = ({ valueType, key }) =>
       valueType === 'JOB' ? jobAnswer(key) : batch(keys, { variables, tenantId: 'a', retries: 7 });
 

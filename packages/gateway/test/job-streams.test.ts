@@ -48,6 +48,7 @@ describe('StreamActivatedJobs', () => {
       { key: '2251799813685250' },
     ]);
     expect([...bus.jobStreams][0]?.spec).toEqual({
+      withLease: false,
       jobType: 'work',
       worker: 'w',
       timeoutMs: 60_000,
