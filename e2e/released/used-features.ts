@@ -106,6 +106,21 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
       .toBeOneOf([200, 400, 404, 405, 409]);
   }
 
+  // An older partition can store neither an assigned business id nor the features of 8.10 in a model. A release has neither.
+  const assigned = await send(
+    server,
+    'POST',
+    `/process-instances/${waiting.processInstanceKey}/business-id-assignment`,
+    { body: { businessId: name } },
+  );
+  expect(assigned.status).toBeOneOf([204, 404, 409, 503]);
+  const message = { name: 'unused', correlationKey: name, timeToLive: 60_000, businessId: name };
+  expect((await send(server, 'POST', '/messages/publication', { body: message })).status).toBeOneOf([
+    200, 400, 409, 503,
+  ]);
+  const tidying = modelToXml(`process ${name}-tidying listeners=cancel:unanswered\n  start: startEvent`);
+  expect((await deployed(server, tidying, 'tidying.bpmn')).status).toBeOneOf([200, 400, 409, 503]);
+
   await call('PUT', `/groups/${group}`, { name: `New name of ${group}`, description: '' });
   // An older partition cannot store that a definition is gone with its history.
   const unused = await deployed(

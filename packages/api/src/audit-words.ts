@@ -37,6 +37,7 @@ export function auditWordsOf(entry: AuditLog): AuditWords {
           (kind && ACTIONS[kind]) ?? `${capitalized(operationType)} ${nounOf(kind ?? entityType)}`,
           entityKey,
           entry.relatedEntityKey && `for ${relatedOf(entry)}`,
+          entry.inboundChannelToolName && `with the MCP tool ${entry.inboundChannelToolName}`,
         ]);
   return { change: change.filter(Boolean).join(' '), detail: detail === entityKey ? '' : detail };
 }

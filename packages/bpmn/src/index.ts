@@ -4,6 +4,7 @@ export { SEMANTICS_LEVELS, type ModelFeature, type Semantics } from './document/
 export { fieldsOfForm, parseForm, propertiesOf, propertyOf, type FormField } from './forms/form-fields.js';
 export { formProblems } from './forms/form-problems.js';
 export type { Binding } from './model/binding.js';
+export { businessIdViolation } from './model/business-id.js';
 export type { BpmnElementType, BpmnEventType } from './model/element-type.js';
 export type * from './model/elements.js';
 export type * from './model/event-definition.js';
@@ -34,7 +35,6 @@ export { CYCLE_FUNCTION } from './timer/cycle-function.js';
 export { dateTimeText, parseDateTime } from './timer/date-time.js';
 export type { Amount, Interval } from './timer/interval.js';
 export { firstOccurrence, nextOccurrence, timerOf, type Timer, type TimerOccurrence } from './timer/timer.js';
-export { isAboutFeatureOf8_10 } from './validation/features-of-8-10.js';
 export type { ModelProblem, ModelRejection } from './validation/report.js';
 export { externalNeeds, startFormReferences, type ExternalNeed } from './warnings/external-needs.js';
 export { checkStraightThroughLoops } from './validation/straight-through-loop.js';

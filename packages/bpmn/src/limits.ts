@@ -33,3 +33,6 @@ export const BPMN_LIMIT_MESSAGES = {
   targetDepth: `Expected a target of at most ${BPMN_LIMITS.maxTargetDepth} nested names, but it has more.`,
   cronLength: `Cron expression is longer than ${BPMN_LIMITS.maxCronLength} characters`,
 } as const;
+
+/** Characters of a business id; a model or a command with a longer one is rejected (spec 30 §7.2). */
+export const MAX_BUSINESS_ID_CHARACTERS = 256;

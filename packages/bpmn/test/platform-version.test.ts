@@ -31,11 +31,16 @@ it('keeps the meaning of a definition that was deployed by an earlier release', 
   expect(readsInputOnce(readDeployedBpmn(file('8.9.0', LOOP), SEMANTICS_LEVELS.ZEEBE_8_3))).toBe(false);
 });
 
-it('still reads a deployed definition that has a feature of 8.10', () => {
-  const start =
-    '<startEvent id="s"><extensionElements><zeebe:agentDefinition/></extensionElements></startEvent>';
-  expect(readBpmn(file('8.10.0', start), { runtime }).ok).toBe(false);
-  expect(readDeployedBpmn(file('8.10.0', start), SEMANTICS_LEVELS.ZEEBE_8_3).ok).toBe(true);
+it('ignores the features of 8.10 in a definition that was deployed before them', () => {
+  const call = `<startEvent id="s"/><callActivity id="c"><extensionElements>
+    <zeebe:calledElement processId="q" businessId="7"/></extensionElements></callActivity>`;
+  const businessIdIn = ({ processes }) => processes[0].elementsById.get('c').businessId?.text;
+  const deployed = readBpmn(file('8.10.0', call), { runtime });
+  expect([businessIdIn(deployed), deployed.semantics.requiredLevel]).toEqual([
+    '7',
+    SEMANTICS_LEVELS.CAMUNDA_8_10,
+  ]);
+  expect(businessIdIn(readDeployedBpmn(file('8.10.0', call), SEMANTICS_LEVELS.CAMUNDA_8_9))).toBeUndefined();
 });
 
 it('rejects start events with two messages of one name, but not in a file of 8.3', () => {

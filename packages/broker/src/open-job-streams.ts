@@ -51,6 +51,7 @@ export class OpenJobStreams implements JobStreamRegistry {
       tenantIds,
       processIds,
       withLease,
+      fetchesBusinessIds: spec.fetchesBusinessIds,
       streamId,
       push,
     };

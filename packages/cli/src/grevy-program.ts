@@ -293,7 +293,18 @@ function addGatewayCommands(program: Command): void {
         await command.cancel(key, gatewayOf(self), options);
       } else await onRest(self, (rest) => command.cancelFound(words, rest, options));
     });
-  for (const command of [status, deploy]) addGatewayFlags(command);
+  const businessId = program
+    .command('business-id')
+    .summary('Assign a business id to a process instance')
+    .description('Give a running process instance its business id, which cannot be changed afterwards')
+    .argument('<key>', 'key of the process instance')
+    .argument('<id>', 'id by which your business knows the instance, such as an order number')
+    .option('--json', 'print JSON')
+    .action(async (key: string, id: string, options: OutputOptions, self: Command) => {
+      const command = await import('./commands/business-id.js');
+      await command.assignBusinessId(key, id, gatewayOf(self), options);
+    });
+  for (const command of [status, deploy, businessId]) addGatewayFlags(command);
   for (const command of [create, cancel]) addServerFlags(command);
   for (const command of [status, deploy, create, cancel]) {
     // `create` and `create instance` both have a flag `--version`: what stands behind the second is its own.

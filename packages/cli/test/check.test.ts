@@ -206,16 +206,12 @@ describe('grevy check', () => {
     ]);
   });
 
-  it('says that a model was made for Camunda 7, or for 8.10', async () => {
+  it('says that a model was made for Camunda 7', async () => {
     const old = bpmn('old', [START, '<serviceTask id="t" camunda:class="A"/>'], {
       platform: 'Camunda Platform',
     });
-    const next = bpmn('next', [
-      START,
-      element('callActivity', 'c', '<zeebe:calledElement processId="x" businessId="1"/>'),
-    ]);
-    const found = await findings({ 'a.bpmn': old, 'b.bpmn': next });
-    expect(found.map(({ kind }) => kind)).toEqual(['camunda-7', 'rejected', 'camunda-7', 'unsupported-8.10']);
+    const found = await findings({ 'a.bpmn': old });
+    expect(found.map(({ kind }) => kind)).toEqual(['camunda-7', 'rejected', 'camunda-7']);
   });
 
   it('accepts start events that read cluster variables', async () => {

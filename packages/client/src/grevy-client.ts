@@ -123,6 +123,14 @@ export class GrevyClient implements JobGateway {
     );
   }
 
+  /** Only for a root instance without one, and only while business ids need not be unique. */
+  assignProcessInstanceBusinessId(
+    request: messages.AssignProcessInstanceBusinessIdRequest,
+    options?: CallOptions,
+  ): Answer<'AssignProcessInstanceBusinessId'> {
+    return this.call('AssignProcessInstanceBusinessId', request, options);
+  }
+
   cancelProcessInstance(
     request: messages.CancelProcessInstanceRequest,
     options?: CallOptions,

@@ -47,6 +47,7 @@ export { DEFAULT_RETRY_POLICY, NO_RETRIES, type RetryPolicy } from './retry-poli
 export type { Attempt, Transport } from './transport.js';
 export type {
   AdHocResult,
+  BusinessIdResult,
   JobContext,
   JobError,
   JobFailure,

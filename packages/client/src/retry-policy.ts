@@ -41,8 +41,9 @@ const REPEATABLE_CALLS: ReadonlySet<keyof UnaryCalls> = new Set([
   'Topology',
   'DeployResource',
   'DeleteResource',
-  // A second cancellation skips the `canceling` task listeners that the first one waits for (ADR 194).
+  // A second cancellation skips the `canceling` and `cancel` listeners that the first one waits for (ADR 194).
   'CancelProcessInstance',
+  'AssignProcessInstanceBusinessId',
   'SetVariables',
   'ResolveIncident',
   'EvaluateDecision',

@@ -21,6 +21,7 @@ export { dueTimers } from './checks/timers.js';
 export { distributionsToResend, type DistributionCycles } from './checks/pending-distributions.js';
 export { queryIdentities } from './commands/identity/query.js';
 export { visibleVariables } from './state/variable-scopes.js';
+export { businessIdOfJob } from './behaviours/business-ids.js';
 export { currentPartitionCount, isReadyPartition } from './behaviours/partitions.js';
 export { scalingProgress } from './commands/scale/scale-up.js';
 export { runningPurge } from './commands/purge/purge.js';

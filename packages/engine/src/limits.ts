@@ -136,9 +136,6 @@ export const MAX_TIME_TO_LIVE_MS = 2 ** 52;
 export const MAX_TAGS = 10;
 export const MAX_TAG_CHARACTERS = 100;
 
-/** Characters of a business id; a creation with a longer one is rejected (spec 30 §7.2). */
-export const MAX_BUSINESS_ID_CHARACTERS = 256;
-
 /**
  * The part of a batch that the items of an input collection may fill. Of a larger one, the variables that it is made of are
  * stored instead (ADR 130).

@@ -50,6 +50,7 @@ describe('StreamActivatedJobs', () => {
     expect([...bus.jobStreams][0]?.spec).toEqual({
       withLease: false,
       jobType: 'work',
+      fetchesBusinessIds: true,
       worker: 'w',
       timeoutMs: 60_000,
       fetchVariables: ['a'],

@@ -28,6 +28,26 @@ const JOB = '<zeebe:taskDefinition type="pay"/>';
 const INPUT = '<zeebe:ioMapping><zeebe:input source="=1" target="a"/></zeebe:ioMapping>';
 
 describe('a BPMN file', () => {
+  test('has no warning about what the Modeler saves for Camunda 8.10', () => {
+    const listener = (
+      eventType: string,
+    ) => `<zeebe:executionListeners><zeebe:executionListener eventType="${eventType}" type="t">
+      <zeebe:taskHeaders><zeebe:header key="k" value="v"/></zeebe:taskHeaders></zeebe:executionListener></zeebe:executionListeners>`;
+    const elements = [
+      `<extensionElements>${listener('cancel')}</extensionElements>`,
+      extended(
+        'serviceTask',
+        `${JOB}<zeebe:agentDefinition agentType="aiAgentTask"/>${listener('beforeAll')}`,
+      ),
+      extended('callActivity', '<zeebe:calledElement processId="p" businessId="=null"/>'),
+      extended(
+        'businessRuleTask',
+        '<zeebe:calledDecision decisionId="d" bindingType="versionTag" versionTag="=tag"/>',
+      ),
+    ];
+    expect(messages(bpmn(elements.join('')))).toEqual([]);
+  });
+
   test('has warnings that name file, line, element and consequence', () => {
     expect(warningsOf(bpmn(extended('serviceTask', JOB + PRIORITY)))).toEqual([
       {

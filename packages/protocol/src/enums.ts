@@ -80,7 +80,7 @@ export const JOB_KINDS = [
 ] as const;
 export type JobKind = (typeof JOB_KINDS)[number];
 
-/** The event that the job of a listener is for; the last five are those of user tasks. The order is stored: append only. */
+/** The event that the job of a listener is for; CREATING to CANCELING are those of user tasks. The order is stored: append only. */
 export const JOB_LISTENER_EVENT_TYPES = [
   'UNSPECIFIED',
   'START',
@@ -90,6 +90,8 @@ export const JOB_LISTENER_EVENT_TYPES = [
   'UPDATING',
   'COMPLETING',
   'CANCELING',
+  'BEFORE_ALL',
+  'CANCEL',
 ] as const;
 export type JobListenerEventType = (typeof JOB_LISTENER_EVENT_TYPES)[number];
 

@@ -14,6 +14,8 @@ export interface SentMessage {
   readonly messageName: string;
   readonly correlationKey: string;
   readonly tenantId: string;
+  /** Absent if it has none. */
+  readonly businessId?: string;
   readonly publishDate: string;
   /** The end of its time to live. */
   readonly expiryDate: string;
@@ -31,6 +33,8 @@ export interface Subscription {
   readonly processInstanceKey: string | null;
   readonly elementInstanceKey: string | null;
   readonly elementId: string;
+  /** That of the instance when it began to wait; absent if it had none. */
+  readonly businessId?: string;
   readonly openDate: string;
   readonly closeDate: string | null;
 }
@@ -41,6 +45,7 @@ const MISS_REASONS = [
   'EXPIRED_BEFORE',
   'SENT_AFTER',
   'TAKEN',
+  'OTHER_BUSINESS_ID',
   'START_LOCKED',
   'START_DEPLOYED_LATER',
   'KEY_CASE',
@@ -111,6 +116,10 @@ function obstacles(message: SentMessage, subscription: Subscription): readonly M
     return [publishDate < openDate ? 'START_DEPLOYED_LATER' : 'START_LOCKED'];
   }
   if (ofProcess.some((receiver) => receiver.elementInstanceKey === elementInstanceKey)) return [];
+  if (message.businessId !== undefined && message.businessId !== subscription.businessId) {
+    const hasWaited = closeDate === null || closeDate > publishDate;
+    return hasWaited && receivers.length === 0 ? ['OTHER_BUSINESS_ID'] : [];
+  }
   if (closeDate !== null && closeDate <= publishDate) return ['SENT_AFTER'];
   if (ofProcess.length > 0) return expiryDate < openDate ? [] : ['TAKEN'];
   return expiryDate <= openDate ? ['EXPIRED_BEFORE'] : [];
@@ -198,8 +207,14 @@ function sentence(reason: MissReason, message: SentMessage, subscription: Subscr
       const who = isOwn ? 'This instance has already' : `The instance ${taker?.processInstanceKey ?? ''} has`;
       return `${who} received the message, and a process receives each message only once.`;
     }
-    case 'START_LOCKED':
-      return `The message did not start the process ${process}, because an instance with the same correlation key was still active.`;
+    case 'OTHER_BUSINESS_ID': {
+      const own = subscription.businessId === undefined ? 'none' : quoted(subscription.businessId);
+      return `The message has the business id ${quoted(message.businessId ?? '')}, but the instance had ${own} when it began to wait.`;
+    }
+    case 'START_LOCKED': {
+      const same = message.businessId === undefined ? 'correlation key' : 'correlation key or business id';
+      return `The message did not start the process ${process}, because an instance with the same ${same} was still active.`;
+    }
     case 'START_DEPLOYED_LATER':
       return `The current version of ${process} was deployed after the message, and start events do not take earlier messages.`;
   }

@@ -253,3 +253,8 @@ function expected(names: string): string {
     );
   return plain.length === 1 ? `Expected is '${plain.join()}'.` : `Expected is one of: ${plain.join(', ')}.`;
 }
+
+/** The event type of a listener's job as a model writes it: `BEFORE_ALL` is `beforeAll`. */
+export function formatListenerEvent(listenerEventType: string): string {
+  return listenerEventType.toLowerCase().replace(/_(.)/g, (_match, letter: string) => letter.toUpperCase());
+}

@@ -8,7 +8,7 @@ const LAST_DATE_MS = Date.UTC(9999, 11, 31);
 
 export interface MessageAttempt extends Pick<
   SentMessage,
-  'messageName' | 'correlationKey' | 'tenantId' | 'rejection'
+  'messageName' | 'correlationKey' | 'tenantId' | 'businessId' | 'rejection'
 > {
   readonly messageId: string;
   readonly publishedMs: number;
@@ -20,12 +20,13 @@ export function messageAttemptOf(record: AnyRecord): MessageAttempt | undefined 
   if (record.valueType !== 'MESSAGE' && record.valueType !== 'MESSAGE_CORRELATION') return undefined;
   const rejection = rejectionOf(record);
   if (rejection === null && record.intent !== 'PUBLISHED') return undefined;
-  const { name: messageName, correlationKey, tenantId } = record.value;
+  const { name: messageName, correlationKey, tenantId, businessId } = record.value;
   const { messageId = '', timeToLive = 0, deadline = 0 } = record.valueType === 'MESSAGE' ? record.value : {};
   // The time to live counts from the command, which may be older than its event.
   const publishedMs = rejection === null && timeToLive <= 0 ? deadline - timeToLive : record.timestamp;
   const expiryMs = rejection === null ? Math.min(Math.max(deadline, publishedMs), LAST_DATE_MS) : publishedMs;
-  return { messageName, correlationKey, tenantId, messageId, rejection, publishedMs, expiryMs };
+  const attempt = { messageName, correlationKey, tenantId, messageId, rejection, publishedMs, expiryMs };
+  return businessId === '' ? attempt : { ...attempt, businessId };
 }
 
 function rejectionOf(record: AnyRecord): SentMessage['rejection'] {

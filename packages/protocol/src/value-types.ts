@@ -8,6 +8,7 @@ import type { AnyObjectSchema, Infer, InferInput } from './schema/description.js
 import {
   SINCE_8_3,
   SINCE_8_9,
+  SINCE_8_10,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
@@ -92,6 +93,10 @@ import { process, processIntents } from './values/process.js';
 import { processEvent, processEventIntents } from './values/process-event.js';
 import { processInstance, processInstanceIntents } from './values/process-instance.js';
 import { processInstanceBatch, processInstanceBatchIntents } from './values/process-instance-batch.js';
+import {
+  processInstanceBusinessId,
+  processInstanceBusinessIdIntents,
+} from './values/process-instance-business-id.js';
 import {
   processInstanceCreation,
   processInstanceCreationIntents,
@@ -671,6 +676,14 @@ export const VALUE_TYPES = {
     since: STORED_ONLY_SINCE_HARDENING,
     owner: 'none',
     consumers: [],
+  },
+  PROCESS_INSTANCE_BUSINESS_ID: {
+    id: 251,
+    value: processInstanceBusinessId,
+    intents: processInstanceBusinessIdIntents,
+    since: SINCE_8_10,
+    owner: 'instance',
+    consumers: ['read model'],
   },
   USER_TASK_ACTOR: {
     id: 243,

@@ -3,6 +3,7 @@ import { FULL_ACCESS, keyFromText } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { MAX_COUNTED_ROWS } from '../src/limits.js';
 import { Projection } from '../src/projection/projection.js';
+import { SCHEMA_ADDITIONS } from '../src/storage/schema-additions.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import { ENTITIES } from '../src/entities/entities.js';
 import { openDatabase } from '../src/storage/open-database.js';
@@ -48,7 +49,8 @@ it('keeps the entries of version 7 under their keys', () => {
       (1, 1, 1, 'DEPLOYMENT', 'CREATE', NULL, NULL, 1, NULL), (1, 2, 2, 'SIGNAL', 'BROADCAST', NULL, NULL, 1, NULL),
       (1, 3, 3, 'JOB', 'UPDATE_RETRIES', ${instance + 1}, ${instance}, 2, 'no such job'),
       (1, 4, 4, 'PROCESS_INSTANCE', 'CANCEL', ${instance}, ${instance}, 1, NULL);
-    ${SCHEMA_STEPS.slice(7).join('')}`);
+    ${SCHEMA_STEPS.slice(7).join('')}
+    ${SCHEMA_ADDITIONS}`);
 
   const page = { kind: 'offset', from: 0, limit: 9 } as const;
   expect(

@@ -175,6 +175,9 @@ export const MAX_COMMON_PATHS = 10;
 /** Characters of the result of an MCP tool. That is about 100,000 tokens, half the context of many language models. */
 export const MAX_TOOL_RESULT_LENGTH = 400_000;
 
+/** Characters of the name of a process's tool, as in the Modeler. A longer name is cut, so that a key still fits into MCP's 128. */
+export const MAX_TOOL_NAME_LENGTH = 100;
+
 /** Items that a search by an MCP tool returns unless it names a limit. */
 export const DEFAULT_TOOL_PAGE_ITEMS = 20;
 

@@ -1,5 +1,5 @@
 /** Searches: all alike but for what is searched, its filter and its order. */
-import { pageOf, RESOURCES, type RowOf, type SearchPage, type SearchRequest } from '@grevy/api';
+import { type Filter, pageOf, RESOURCES, type RowOf, type SearchPage, type SearchRequest } from '@grevy/api';
 import { type EntityKind, type Page, permissionToRead } from '@grevy/read-model';
 import { perResource } from '@grevy/protocol';
 import { ok } from './response.js';
@@ -12,10 +12,12 @@ interface Search {
   readonly path: string;
   readonly summary: string;
   readonly kind: EntityKind;
+  /** For a search that leaves out more than the request does. */
+  readonly narrow?: (filter: Filter, call: Call) => Filter;
 }
 
 /** An operation that searches entities of one kind. */
-export function search({ path, summary, kind }: Search): Operation {
+export function search({ path, summary, kind, narrow }: Search): Operation {
   return operation({
     method: 'POST',
     path,
@@ -25,7 +27,8 @@ export function search({ path, summary, kind }: Search): Operation {
     isShared: true,
     body: optionalJsonBody(RESOURCES[kind].searchRequest),
     response: ok(pageOf(RESOURCES[kind].searchResult)),
-    handle: ({ body }, call) => found(kind, body, call),
+    handle: ({ body }, call) =>
+      found(kind, narrow ? { ...body, filter: narrow(body.filter, call) } : body, call),
   });
 }
 

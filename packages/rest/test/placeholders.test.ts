@@ -14,13 +14,8 @@ const WHOLE_VALUE = 'The value has just been read in full.';
 
 const CONSTANTS_OF_ENTITIES = {
   'process-instances.suspendedDate': OF_8_10,
-  'message-subscriptions.toolName': OF_8_10,
-  'message-subscriptions.toolProperties': OF_8_10,
-  'message-subscriptions.inboundConnectorType': OF_8_10,
   'cluster-variables.kind': OF_8_10,
   'cluster-variables.metadata': OF_8_10,
-  'audit-logs.inboundChannelType': OF_8_10,
-  'audit-logs.inboundChannelToolName': OF_8_10,
 };
 
 /** By the file below `src`: the fields of responses to which it gives an empty literal. */
@@ -39,6 +34,7 @@ const EMPTY_LITERALS = {
   'jobs/activation.ts': { variables: NO_RESPONSE },
   'jobs/statistics.ts': { 'count lastUpdatedAt': EMPTY_CASE },
   'mcp/mcp-server.ts': { id: 'JSON-RPC gives this id to the error for a request that cannot be read.' },
+  'mcp/process-tools.ts': { 'correlationKey properties value': NO_RESPONSE },
   'operations/cluster-variables.ts': { metadata: OF_8_10 },
   'operations/cluster.ts': {
     'c8Links salesPlanType stage': "They describe Camunda's cloud service.",

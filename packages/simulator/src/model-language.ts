@@ -13,6 +13,7 @@
  * Flow nodes get their <incoming> and <outgoing> children from the flows. Attributes without a dot are listed in
  * `writeElement`; what is not known there is a mistake of the test. `definition=cancel` gives an event a definition of a
  * kind that the engine does not know. `listeners=start:prepare,end:audit:5` has event type, job type and retries of each.
+ * `listenerHeader.audit.level=2` gives the listener with the job type `audit` a header.
  * `embeddedForm=f` on a process gives it the form that a task names by `formKey=camunda-forms:bpmn:f`.
  * A value that has double quotes stands in single quotes.
  */
@@ -246,17 +247,20 @@ class XmlWriter {
       .map((listener) => {
         const [eventType, type = '', retries] = listener.split(':');
         const given = retries === undefined ? '' : ` retries="${escape(retries)}"`;
-        return `<zeebe:executionListener eventType="${eventType}" type="${escape(type)}"${given} />`;
+        const opening = `<zeebe:executionListener eventType="${eventType}" type="${escape(type)}"${given}`;
+        const own = taskHeaders(prefixed(`listenerHeader.${type}.`));
+        return own === '' ? `${opening} />` : `${opening}>${own}</zeebe:executionListener>`;
       });
     if (listeners !== undefined)
       parts.push(`<zeebe:executionListeners>${listeners.join('')}</zeebe:executionListeners>`);
-    const headers = prefixed('header.');
-    if (headers.length > 0) {
-      const items = headers.map(
-        ([key, value]) => `<zeebe:header key="${escape(key)}" value="${escape(value)}" />`,
-      );
-      parts.push(`<zeebe:taskHeaders>${items.join('')}</zeebe:taskHeaders>`);
+    parts.push(taskHeaders(prefixed('header.')));
+    const properties = prefixed('property.');
+    if (properties.length > 0) {
+      parts.push('<zeebe:properties>');
+      for (const [name, value] of properties) tag('property', Object.entries({ name, value }));
+      parts.push('</zeebe:properties>');
     }
+    tag('agentDefinition', [['agentType', get('agentType')]]);
     const mappings = [
       ...prefixed('in.').map(
         ([target, source]) => `<zeebe:input source="${escape(source)}" target="${target}" />`,
@@ -287,6 +291,7 @@ class XmlWriter {
     tag('calledElement', [
       ['processId', get('calls')],
       ...bindingOf('calls'),
+      ['businessId', get('businessId')],
       ['propagateAllChildVariables', get('propagateAllChildVariables')],
       ['propagateAllParentVariables', get('propagateAllParentVariables')],
     ]);
@@ -428,4 +433,11 @@ function escape(text: string): string {
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&quot;');
+}
+
+function taskHeaders(headers: readonly (readonly [string, string])[]): string {
+  const items = headers.map(
+    ([key, value]) => `<zeebe:header key="${escape(key)}" value="${escape(value)}" />`,
+  );
+  return items.length === 0 ? '' : `<zeebe:taskHeaders>${items.join('')}</zeebe:taskHeaders>`;
 }

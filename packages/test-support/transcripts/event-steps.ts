@@ -12,10 +12,10 @@ import { keyNamed } from './key-names.js';
 import type { TestCluster } from '../engine/test-cluster.js';
 import type { ClientCluster } from '../engine/client-cluster.js';
 
-/** `publish <name> <correlation key, - for none> ttl=60000 id=x tenant=t {"variables":1}`, to the partition of the key. */
+/** `publish <name> <correlation key, - for none> ttl=60000 id=x tenant=t businessId=b {"variables":1}`, to the partition of the key. */
 export function publish(cluster: Pick<ClientCluster, 'partition' | 'partitions'>, words: readonly string[]) {
   const [name = '', key = '-', ...rest] = words;
-  const isOption = (word: string) => /^(ttl|id|tenant)=/.test(word);
+  const isOption = (word: string) => /^(ttl|id|tenant|businessId)=/.test(word);
   const options = new Map(
     rest.filter(isOption).map((word) => word.split('=') as [name: string, value: string]),
   );
@@ -26,6 +26,7 @@ export function publish(cluster: Pick<ClientCluster, 'partition' | 'partitions'>
     correlationKey,
     timeToLive: Number(options.get('ttl') ?? 0),
     messageId: options.get('id') ?? '',
+    businessId: options.get('businessId') ?? '',
     tenantId: options.get('tenant') ?? DEFAULT_TENANT_ID,
     variables: documentOf(rest.filter((word) => !isOption(word))),
   });

@@ -17,6 +17,8 @@ export interface PublishedMessage {
   /** How long it waits for somebody who wants it, in ms; an hour by default. */
   readonly timeToLive?: number;
   readonly messageId?: string;
+  /** A waiting instance must have it, and an instance that the message starts gets it. */
+  readonly businessId?: string;
 }
 
 export interface StartOptions extends ActorOption {

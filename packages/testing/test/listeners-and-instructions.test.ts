@@ -1,5 +1,7 @@
+import { recordToJsonIn } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { TestEngine } from '../src/index.js';
+import { replay } from '../src/replay/index.js';
 import { model } from './support/model.js';
 
 const order = model(`
@@ -58,4 +60,61 @@ it('moves and terminates tokens by element id through the client', async () => {
     terminateInstructions: [{ elementId: 'ship' }],
   });
   expect(instance.state).toBe('terminated');
+});
+
+it('runs the cancel listeners of an instance that `until` ends, and of a called one that an ad-hoc sub-process cancels', async () => {
+  await using engine = await TestEngine.start();
+  await engine.deploy(
+    model(`
+process agent listeners=cancel:tidy
+  start: startEvent
+  tools: adHocSubProcess type=think agentType=aiAgentSubProcess {
+    call: callActivity calls=search
+  }
+  f1: start -> tools
+process search listeners=cancel:stop
+  begin: startEvent
+  look: serviceTask type=look
+  f2: begin -> look`),
+  );
+  const instance = await engine.start('agent', {}, { until: ['tools'] });
+  await engine.jobAt('tools').complete({}, { activateElements: [{ elementId: 'call' }] });
+
+  await engine.activateElements('tools', [], { cancelRemainingInstances: true });
+  expect(instance.called[0].state).toBe('active');
+  await engine.jobAt('search').complete();
+  expect(instance.called[0].state).toBe('terminated');
+
+  expect(instance.waiting).toEqual([
+    { elementId: 'agent', reason: "for a worker that takes jobs of type 'tidy' (cancel listener)" },
+  ]);
+  await engine.jobAt('agent').complete();
+  expect(instance.state).toBe('terminated');
+});
+
+it('replays a business id that a worker has assigned, and the beforeAll listener that reads it', async () => {
+  await using engine = await TestEngine.start();
+  await engine.deploy(
+    model(`
+process order
+  start: startEvent
+  number: serviceTask type=number
+  each: serviceTask type=each listeners="beforeAll:=camunda.processInstance.businessId" loop.inputCollection="=items"
+  f1: start -> number
+  f2: number -> each`),
+  );
+  const instance = await engine.start('order');
+  await new Promise((resolve) => {
+    const handler = async (_job, context) => resolve(await context.complete({}, { businessId: 'A-1' }));
+    engine.client.openWorker({ type: 'number', handler });
+  });
+  await engine.idle();
+  expect(instance.waiting[0].reason).toBe("for a worker that takes jobs of type 'A-1' (beforeAll listener)");
+  await engine.jobAt('each').complete({ items: [] });
+  expect(instance.state).toBe('completed');
+
+  const { test } = replay(engine.records.map((record) => `${recordToJsonIn('8.10', record)}\n`).join(''));
+
+  expect(test).toContain("businessId: 'A-1' });");
+  expect(test).toContain("jobAt('each').complete({ items: [] })");
 });

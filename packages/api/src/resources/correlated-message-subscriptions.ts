@@ -26,7 +26,7 @@ export const correlatedMessageSubscriptionResource = resource(
     subscriptionKey: { result: key, filter: keyComparisons, sort: true },
     tenantId: { result: text, filter: textComparisons, sort: true },
     rootProcessInstanceKey: { result: nullable(key) },
-    businessId: { result: nullable(text) },
+    businessId: { result: nullable(text), filter: textComparisons, sort: true },
   },
 );
 

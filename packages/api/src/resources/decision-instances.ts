@@ -4,6 +4,7 @@ import {
   choiceComparisonsWithNotIn,
   dateComparisons,
   keyComparisons,
+  textComparisons,
 } from '../schema/comparisons.js';
 import { listOf, object } from '../schema/composites.js';
 import { choice, date, integer, key, text } from '../schema/scalars.js';
@@ -73,7 +74,7 @@ export const decisionInstanceResource = resource(
     decisionRequirementsKey: { filter: keyComparisons },
     result: { result: text },
     rootProcessInstanceKey: { result: nullable(key) },
-    businessId: { result: nullable(text) },
+    businessId: { result: nullable(text), filter: textComparisons, sort: true },
     evaluatedInputs: { result: listOf(evaluatedDecisionInputItem), only: 'get' },
     matchedRules: { result: listOf(matchedDecisionRuleItem), only: 'get' },
   },

@@ -33,7 +33,7 @@ export const messageSubscriptionResource = resource(
     correlationKey: { result: nullable(text), filter: textComparisons, sort: true },
     tenantId: { result: text, filter: textComparisons, sort: true },
     rootProcessInstanceKey: { result: nullable(key) },
-    businessId: { result: nullable(text) },
+    businessId: { result: nullable(text), filter: textComparisons, sort: true },
     messageSubscriptionType: { result: choice(...TYPES), filter: choiceComparisons(...TYPES), sort: true },
     processDefinitionName: { result: nullable(text), filter: textComparisons, sort: true },
     processDefinitionVersion: { result: nullable(integer), filter: integerComparisons, sort: true },

@@ -43,7 +43,7 @@ export const userTaskResource = resource(
     customHeaders: { result: mapOf(text) },
     processName: { result: nullable(text) },
     rootProcessInstanceKey: { result: nullable(key) },
-    businessId: { result: nullable(text) },
+    businessId: { result: nullable(text), filter: textComparisons, sort: true },
     formKey: { result: nullable(key) },
   },
 );

@@ -94,6 +94,8 @@ export const JOB_KINDS = [
 ] as const;
 export const JOB_LISTENER_EVENT_TYPES = [
   'ASSIGNING',
+  'BEFORE_ALL',
+  'CANCEL',
   'CANCELING',
   'COMPLETING',
   'CREATING',

@@ -110,6 +110,7 @@ export const jobCompletionRequest = named(
     result: optional(
       named('JobResult', object({ type: optional(text), ...TASK_LISTENER_RESULT, ...AD_HOC_RESULT })),
     ),
+    businessId: optional(text),
   }),
 );
 

@@ -10,6 +10,7 @@ export const messageCorrelationRequest = named(
     correlationKey: optional(text, ''),
     variables: optional(document),
     tenantId: optional(text),
+    businessId: optional(text),
   }),
 );
 
@@ -31,6 +32,7 @@ export const messagePublicationRequest = named(
     messageId: optional(text),
     variables: optional(document),
     tenantId: optional(text),
+    businessId: optional(text),
   }),
 );
 

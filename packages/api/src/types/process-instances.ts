@@ -244,3 +244,8 @@ export const processInstanceSequenceFlowsQueryResult = named(
     items: listOf(processInstanceSequenceFlowResult),
   }),
 );
+
+export const processInstanceBusinessIdAssignmentInstruction = named(
+  'ProcessInstanceBusinessIdAssignmentInstruction',
+  object({ businessId: text }),
+);

@@ -1,12 +1,15 @@
 /** What `zeebe:versionTag`, `zeebe:linkedResources` and the attribute `bindingType` say (spec 30 §6). */
 import type { XmlElement } from '@grevy/xml';
 import { extensionOf, isZeebe } from '../document/bpmn-document.js';
-import { featureOf8_9, type Semantics } from '../document/semantics.js';
-import type { Binding } from '../model/binding.js';
+import { featureOf8_9, featureOf8_10, type Semantics } from '../document/semantics.js';
+import { isFeel } from '../expression/expression-compiler.js';
+import type { Binding, DecisionBinding } from '../model/binding.js';
 import type { LinkedResource } from '../model/job-definition.js';
+import type { ModelExpressions } from './model-expressions.js';
 
 const VERSION_TAGS = featureOf8_9('version tags');
 const BINDINGS = featureOf8_9('bindings');
+const TAG_EXPRESSIONS = featureOf8_10('expressions as version tags');
 const LINKED_RESOURCES = featureOf8_9('linked resources');
 
 const LATEST: Binding = { type: 'latest' };
@@ -22,6 +25,17 @@ export function bindingOf(reference: XmlElement | undefined, semantics: Semantic
   const type = reference?.attribute('bindingType');
   if ((type !== 'deployment' && type !== 'versionTag') || !semantics.enables(BINDINGS)) return LATEST;
   return type === 'deployment' ? { type } : { type, versionTag: reference?.attribute('versionTag') ?? '' };
+}
+
+export function decisionBindingOf(
+  calledDecision: XmlElement | undefined,
+  semantics: Semantics,
+  expressions: ModelExpressions,
+): DecisionBinding {
+  const binding = bindingOf(calledDecision, semantics);
+  return binding.type === 'versionTag' && isFeel(binding.versionTag) && semantics.enables(TAG_EXPRESSIONS)
+    ? { type: 'evaluatedVersionTag', versionTag: expressions.feel(binding.versionTag) }
+    : binding;
 }
 
 export function linkedResourcesOf(task: XmlElement, semantics: Semantics): readonly LinkedResource[] {

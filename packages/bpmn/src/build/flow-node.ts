@@ -9,7 +9,7 @@ import {
   type BpmnDocument,
 } from '../document/bpmn-document.js';
 import { isMadeFor } from '../document/platform-version.js';
-import { featureOf8_9 } from '../document/semantics.js';
+import { featureOf8_9, featureOf8_10 } from '../document/semantics.js';
 import { isNativeUserTask } from '../document/user-task.js';
 import type { BpmnElementType, BpmnEventType } from '../model/element-type.js';
 import type {
@@ -33,13 +33,14 @@ import type {
   SubProcess,
 } from '../model/elements.js';
 import type { ExecutionListeners } from '../model/execution-listeners.js';
+import type { Expression } from '../model/expression.js';
 import type { VariableMapping } from '../model/variable-mapping.js';
 import { adHocParts } from './ad-hoc-sub-process.js';
-import { bindingOf, linkedResourcesOf } from './bindings.js';
+import { bindingOf, decisionBindingOf, linkedResourcesOf } from './bindings.js';
 import { BuildFailure, missingId } from './build-failure.js';
 import type { Connections, Contents, Draft } from './draft.js';
 import { EventDefinitions, type LinkThrow } from './event-definition.js';
-import { executionListeners, NO_LISTENERS } from './execution-listeners.js';
+import { executionListeners, listenersOfBody, NO_LISTENERS } from './execution-listeners.js';
 import { jobDefinition, userTaskJobDefinition } from './job-definition.js';
 import type { LoopCharacteristics } from '../model/loop-characteristics.js';
 import type { ModelExpressions } from './model-expressions.js';
@@ -47,6 +48,7 @@ import { nativeUserTaskDefinition } from './user-task.js';
 import { variableMapping } from './variable-mapping.js';
 
 const KEY_IN_ACTIVITY_SCOPE = featureOf8_9('correlation keys of boundary events that see input mappings');
+const CALLED_BUSINESS_IDS = featureOf8_10('business ids on call activities');
 
 /** Which mappings an element applies; others are accepted and ignored (spec 10 §4). */
 type Mappings = 'none' | 'output' | 'both';
@@ -226,7 +228,7 @@ export class FlowNodeFactory {
       implementation: 'calledDecision',
       calledDecision: {
         decisionId: this.expressions.attribute(decision, 'decisionId'),
-        binding: bindingOf(decision, this.document.semantics),
+        binding: decisionBindingOf(decision, this.document.semantics, this.expressions),
         resultVariable: decision?.attribute('resultVariable') ?? '',
       },
     };
@@ -240,10 +242,18 @@ export class FlowNodeFactory {
       ...this.#activity(xml, place, 'CALL_ACTIVITY', 'both'),
       processId: this.expressions.attribute(called, 'processId'),
       binding: bindingOf(called, this.document.semantics),
+      businessId: this.#businessIdOf(called),
       propagateAllChildVariables: propagates('propagateAllChildVariables'),
       propagateAllParentVariables: propagates('propagateAllParentVariables'),
       callActivityIndex: this.document.callActivityIndexOf(xml),
     };
+  }
+
+  /** An empty attribute has a meaning too: the called instance does not inherit the id. */
+  #businessIdOf(called: XmlElement | undefined): Expression | undefined {
+    const text = called?.attributes.find(({ name }) => name === 'businessId')?.value;
+    const isGiven = text !== undefined && this.document.semantics.enables(CALLED_BUSINESS_IDS);
+    return isGiven ? this.expressions.read(text) : undefined;
   }
 
   subProcess(xml: XmlElement, place: Place, contents: Contents): SubProcess | EventSubProcess {
@@ -344,7 +354,7 @@ export class FlowNodeFactory {
         mappings === 'none' ? undefined : variableMapping(xml, 'output', expressions, this.document),
       listeners:
         elementType === 'MULTI_INSTANCE_BODY'
-          ? NO_LISTENERS
+          ? listenersOfBody(xml, this.document.semantics, this.expressions)
           : executionListeners(xml, this.document.semantics, this.expressions),
     };
   }

@@ -35,7 +35,7 @@ export function jobDefinition(
   };
 }
 
-/** @param headers those of the element that the listener belongs to, which all its listeners share */
+/** @param headers those of the element that the listener belongs to, with the listener's own */
 export function listenerJobDefinition(
   listener: XmlElement,
   headers: readonly TaskHeader[],
@@ -75,8 +75,12 @@ export function userTaskJobDefinition(
 }
 
 export function taskHeaders(element: XmlElement): readonly TaskHeader[] {
-  const headers =
-    extensionOf(element, 'taskHeaders')?.children.filter((child) => isZeebe(child, 'header')) ?? [];
+  return headersIn(extensionOf(element, 'taskHeaders'));
+}
+
+/** @param list a `zeebe:taskHeaders` */
+export function headersIn(list: XmlElement | undefined): readonly TaskHeader[] {
+  const headers = list?.children.filter((child) => isZeebe(child, 'header')) ?? [];
   return headers.flatMap((header) => {
     const key = header.attribute('key');
     const value = header.attribute('value');

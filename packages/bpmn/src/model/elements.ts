@@ -12,7 +12,7 @@
  *     event sub-processes are directly in it.
  */
 import type { FeelValue } from '@grevy/feel';
-import type { Binding } from './binding.js';
+import type { Binding, DecisionBinding } from './binding.js';
 import type { BpmnElementType, BpmnEventType } from './element-type.js';
 import type {
   CatchEventDefinition,
@@ -41,7 +41,7 @@ interface FlowNodeBase<Type extends BpmnElementType> extends ElementBase<Type> {
   /** Undefined if the model has none, or if the element does not apply them (spec 10 §4). */
   readonly inputMappings: VariableMapping | undefined;
   readonly outputMappings: VariableMapping | undefined;
-  /** Those of a multi-instance activity belong to the inner activity; the body has none. */
+  /** Those of a multi-instance activity belong to the inner activity; the body has only the `beforeAll` listeners. */
   readonly listeners: ExecutionListeners;
 }
 
@@ -199,7 +199,7 @@ export interface DecisionTask extends ActivityBase<'BUSINESS_RULE_TASK'> {
 export interface CalledDecision {
   /** STRING. */
   readonly decisionId: Expression;
-  readonly binding: Binding;
+  readonly binding: DecisionBinding;
   readonly resultVariable: string;
 }
 
@@ -218,6 +218,8 @@ export interface CallActivity extends ActivityBase<'CALL_ACTIVITY'> {
   /** STRING. */
   readonly processId: Expression;
   readonly binding: Binding;
+  /** STRING or NULL. Undefined if the called instance inherits the id of its caller. */
+  readonly businessId: Expression | undefined;
   readonly propagateAllChildVariables: boolean;
   readonly propagateAllParentVariables: boolean;
   /** The position of its id among the sorted ids of all call activities of the file. */

@@ -1,7 +1,10 @@
-/** The jobs that run when an element starts and when it ends, each list in document order (spec 30 §5). */
+/** The jobs that run when an element starts and when it ends, each list in document order (spec 30 §5, spec 36 §5). */
 import type { JobDefinition } from './job-definition.js';
 
 export interface ExecutionListeners {
+  /** Those of a multi-instance body are the `beforeAll` listeners of its activity. */
   readonly start: readonly JobDefinition[];
   readonly end: readonly JobDefinition[];
+  /** Only a process has any. */
+  readonly cancel: readonly JobDefinition[];
 }

@@ -1,5 +1,5 @@
 /** The processes, decisions, forms and resources that the elements of a process refer to (spec 30 §6). */
-import type { Binding } from './binding.js';
+import type { DecisionBinding } from './binding.js';
 import type { ExecutableProcess, ProcessElement } from './elements.js';
 import type { Expression } from './expression.js';
 import type { UserTaskForm } from './job-definition.js';
@@ -11,7 +11,7 @@ export interface Reference {
   readonly kind: ReferenceKind;
   /** Undefined if an expression gives it. */
   readonly targetId: string | undefined;
-  readonly binding: Binding;
+  readonly binding: DecisionBinding;
 }
 
 export function referencesOf(process: ExecutableProcess): readonly Reference[] {

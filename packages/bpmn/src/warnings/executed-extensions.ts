@@ -19,6 +19,7 @@ export interface ExecutedExtension {
 const JOB_TASKS = ['serviceTask', 'sendTask', 'scriptTask', 'businessRuleTask', 'adHocSubProcess'];
 const MAPPED_ACTIVITIES = [...JOB_TASKS, 'userTask', 'receiveTask', 'callActivity', 'subProcess'];
 const MAPPING: ExecutedExtension = { expressions: { source: 'any' }, literals: ['target'] };
+const HEADER: ExecutedExtension = { literals: ['id', 'key', 'value'] };
 const BINDING = ['bindingType', 'versionTag'];
 
 export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = {
@@ -30,7 +31,7 @@ export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = 
   taskHeaders: {
     children: {
       header: {
-        literals: ['id', 'key', 'value'],
+        ...HEADER,
         appliesTo: (owner) =>
           isWorkerJob(owner) || isBpmn(owner, 'userTask') || executionListenersOf(owner).length > 0,
       },
@@ -38,7 +39,11 @@ export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = 
   },
   executionListeners: {
     children: {
-      executionListener: { expressions: { type: 'job-type', retries: 'retries' }, literals: ['eventType'] },
+      executionListener: {
+        expressions: { type: 'job-type', retries: 'retries' },
+        literals: ['eventType'],
+        children: { taskHeaders: { children: { header: HEADER } } },
+      },
     },
   },
   ioMapping: {
@@ -68,13 +73,13 @@ export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = 
     appliesTo: on('adHocSubProcess'),
   },
   calledElement: {
-    expressions: { processId: 'string' },
+    expressions: { processId: 'string', businessId: 'business-id' },
     literals: ['propagateAllChildVariables', 'propagateAllParentVariables', ...BINDING],
     appliesTo: on('callActivity'),
   },
   calledDecision: {
-    expressions: { decisionId: 'string' },
-    literals: ['resultVariable', ...BINDING],
+    expressions: { decisionId: 'string', versionTag: 'string' },
+    literals: ['resultVariable', 'bindingType'],
     appliesTo: on('businessRuleTask'),
   },
   script: { expressions: { expression: 'any' }, literals: ['resultVariable'], appliesTo: on('scriptTask') },
@@ -107,7 +112,8 @@ export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = 
       },
     },
   },
-  // These two are for the programs that read a deployed model, such as task lists and connectors.
+  // These three are for the programs that read a deployed model, such as the monitor, task lists and connectors.
+  agentDefinition: { literals: ['agentType'], appliesTo: on('serviceTask', 'adHocSubProcess') },
   userTaskForm: { literals: ['id'] },
   properties: { children: { property: { literals: ['name', 'value'] } } },
 };

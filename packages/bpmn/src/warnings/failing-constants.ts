@@ -45,6 +45,7 @@ const EXPECTATIONS = {
   },
   identifier: { words: 'a string or a number', isMet: hasType('STRING', 'NUMBER') },
   assignee: { words: 'a string', isMet: hasType('STRING', 'NULL') },
+  'business-id': { words: 'a string or null', isMet: hasType('STRING', 'NULL') },
   'job-type': {
     words: 'a string that is not empty',
     isMet: (value) => typeof value === 'string' && value.trim() !== '',

@@ -572,30 +572,6 @@ cases('extension elements', [
   ],
 ]);
 
-const of8_10 = (extension: string, what: string) =>
-  `e > extensionElements > ${extension}: ${what} is a feature of Camunda 8.10 that is not supported`;
-
-cases('features of Camunda 8.10', [
-  [
-    extended('userTask', '<zeebe:agentDefinition/>'),
-    '',
-    [of8_10('agentDefinition', 'zeebe:agentDefinition')],
-  ],
-  [
-    extended('callActivity', '<zeebe:calledElement processId="c" businessId="=id"/>'),
-    '',
-    [of8_10('calledElement', "The attribute 'businessId'")],
-  ],
-  [
-    extended(
-      'businessRuleTask',
-      '<zeebe:calledDecision decisionId="d" resultVariable="r" bindingType="versionTag" versionTag="=tag"/>',
-    ),
-    '',
-    [of8_10('calledDecision', "An expression as 'versionTag'")],
-  ],
-]);
-
 const onlyOne = (name: string) =>
   `e: Must have exactly one 'zeebe:${name}' extension element when exists. Please check process definition XML and retain only one extension element.`;
 

@@ -180,6 +180,7 @@ function taskCommands(program: Command): readonly Command[] {
     .addOption(new Option('--unassigned', 'only those that nobody has').conflicts('assignee'))
     .option('--group <name>', 'only those with this candidate group')
     .option('--process <id>', 'only those of this process')
+    .option('--business-id <id>', 'only those with this business id')
     .action(async (options: TasksOptions, self: Command) => {
       const command = await import('./tasks.js');
       await onRest(self, (rest) => command.tasks(rest, options));

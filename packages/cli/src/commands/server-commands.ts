@@ -39,7 +39,7 @@ export function addServerCommands(program: Command): void {
       'port for the REST API and the monitor (GREVY_REST_PORT, default 8080 or the next free one)',
     )
     .option('--read-only', 'reject changes through the REST API and the monitor')
-    .option('--mcp', 'serve tools for AI agents under /mcp/cluster (CAMUNDA_MCP_ENABLED)')
+    .option('--mcp', 'serve tools for AI agents under /mcp/cluster and /mcp/processes (CAMUNDA_MCP_ENABLED)')
     .option('--no-read-model', 'keep no history: faster, but searches do not work')
     .option('--no-monitor', 'do not serve the monitor under /operate')
     .option('--connectors', 'run the connectors too, such as REST calls and webhooks')
@@ -68,7 +68,7 @@ export function addServerCommands(program: Command): void {
       'port for the REST API and the monitor (GREVY_REST_PORT, default 8080 or the next free one)',
     )
     .option('--read-only', 'reject changes through the REST API and the monitor')
-    .option('--mcp', 'serve tools for AI agents under /mcp/cluster (CAMUNDA_MCP_ENABLED)')
+    .option('--mcp', 'serve tools for AI agents under /mcp/cluster and /mcp/processes (CAMUNDA_MCP_ENABLED)')
     .option('--nats-url <list>', 'servers of an external NATS (GREVY_NATS_URL)')
     .option('--json', 'write the log as lines of JSON')
     .option(...CONFIG)

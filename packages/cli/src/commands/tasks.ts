@@ -13,6 +13,7 @@ export interface TasksOptions extends ListingOptions {
   readonly unassigned?: boolean;
   readonly group?: string;
   readonly process?: string;
+  readonly businessId?: string;
 }
 
 export interface CompleteTaskOptions extends OutputOptions {
@@ -38,7 +39,7 @@ const COLUMNS: readonly Column<UserTask>[] = [
 ];
 
 export function tasks(rest: RestClient, options: TasksOptions): Promise<void> {
-  const { assignee, unassigned, group, process } = options;
+  const { assignee, unassigned, group, process, businessId } = options;
   return printListing(
     rest,
     {
@@ -49,6 +50,7 @@ export function tasks(rest: RestClient, options: TasksOptions): Promise<void> {
         ...(unassigned === true && { assignee: { $exists: false } }),
         ...(group !== undefined && { candidateGroup: group }),
         ...(process !== undefined && { processDefinitionId: process }),
+        ...(businessId !== undefined && { businessId }),
       },
       sort: [
         { field: 'priority', order: 'DESC' },

@@ -2,7 +2,7 @@
 import type { JobType, WaitingReason, WaitState } from '@grevy/api';
 import { connectorAdvice } from '@grevy/protocol/connector-types';
 import { summaryOf } from '@grevy/protocol/error-messages';
-import { incidentInPlainWords } from '@grevy/protocol/plain-words';
+import { formatListenerEvent, incidentInPlainWords } from '@grevy/protocol/plain-words';
 import { formatDate } from '../terminal/format-date.js';
 
 /** What is wrong, in one line and without a stack trace. */
@@ -63,7 +63,7 @@ export function formatReason(
 }
 
 function listenerOf({ listenerEventType: type }: { readonly listenerEventType: string }): string {
-  return type === 'UNSPECIFIED' ? '' : ` (${type.toLowerCase()} listener)`;
+  return type === 'UNSPECIFIED' ? '' : ` (${formatListenerEvent(type)} listener)`;
 }
 
 function workersAsking(type: string, jobTypes: readonly JobType[]): string {

@@ -8,12 +8,21 @@ export const completeJob: ZbctlCommand = {
   path: ['complete', 'job'],
   usage: '<key>',
   summary: 'Complete a job',
-  flags: [OUTPUT_FLAG, VARIABLES_FLAG],
+  flags: [
+    OUTPUT_FLAG,
+    VARIABLES_FLAG,
+    { name: 'businessId', type: 'string', description: 'Business id to assign to the process instance' },
+  ],
   prepare: (args) => {
     const jobKey = singleKey(args);
     return async ({ client, flags }) => {
       const variables = variablesOf(flags);
-      const response = await client.completeJob({ jobKey, variables });
+      const businessId = flags.text('businessId');
+      const response = await client.completeJob({
+        jobKey,
+        variables,
+        ...(businessId !== '' && { businessId }),
+      });
       printResponse(flags, `Completed job with key '${jobKey}' and variables '${variables}'`, response);
     };
   },

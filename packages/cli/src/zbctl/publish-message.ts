@@ -14,6 +14,11 @@ export const publishMessage: ZbctlCommand = {
     { name: 'correlationKey', type: 'string', description: 'Correlation key of the message' },
     { name: 'messageId', type: 'string', description: 'Unique id of the message' },
     {
+      name: 'businessId',
+      type: 'string',
+      description: 'Business id that a waiting instance must have, and a started one gets',
+    },
+    {
       name: 'ttl',
       type: 'duration',
       default: DEFAULT_TIME_TO_LIVE_MS,
@@ -26,6 +31,7 @@ export const publishMessage: ZbctlCommand = {
     const name = single(args);
     return async ({ client, flags }) => {
       const variables = await variablesOrFileOf(flags);
+      const businessId = flags.text('businessId');
       printJson(
         await client.publishMessage({
           name,
@@ -33,6 +39,7 @@ export const publishMessage: ZbctlCommand = {
           messageId: flags.text('messageId'),
           timeToLive: flags.number('ttl'),
           variables,
+          ...(businessId !== '' && { businessId }),
         }),
       );
     };

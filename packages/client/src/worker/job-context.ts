@@ -49,6 +49,12 @@ export interface TaskListenerResult {
   };
 }
 
+/** What the worker of any job may add to its completion. */
+export interface BusinessIdResult {
+  /** Is assigned to the job's process instance. If that fails, the job is not completed. */
+  readonly businessId?: string;
+}
+
 /** A job is ended once: a second report is refused with an Error. */
 export class JobContext {
   #outcome: Exclude<JobOutcome, 'unreported'> | undefined;
@@ -95,16 +101,21 @@ export class JobContext {
   }
 
   /**
-   * @param result for the job of an ad-hoc sub-process or of a task listener
+   * @param result a business id, or the decision of an ad-hoc sub-process or of a task listener
    * @throws GatewayError if the gateway does not accept it
    */
-  async complete(variables?: Variables, result?: AdHocResult & TaskListenerResult): Promise<void> {
+  async complete(
+    variables?: Variables,
+    result?: AdHocResult & TaskListenerResult & BusinessIdResult,
+  ): Promise<void> {
+    const { businessId, ...decision } = result ?? {};
     await this.#report('completed', () =>
       this.gateway.completeJob(
         {
           ...referenceTo(this.job),
           ...(variables === undefined ? {} : { variables }),
-          ...(result === undefined ? {} : { result: resultOf(this.job, result) }),
+          ...(result === undefined ? {} : { result: resultOf(this.job, decision) }),
+          ...(businessId === undefined ? {} : { businessId }),
         },
         this.#reportOptions,
       ),

@@ -39,7 +39,11 @@ export interface JobGateway {
   ): AsyncIterable<ActivateJobsResponse>;
   streamActivatedJobs(request: StreamActivatedJobsRequest, options: CallOptions): AsyncIterable<ActivatedJob>;
   completeJob(
-    request: JobReference & { readonly variables?: Variables; readonly result?: JobResultInput },
+    request: JobReference & {
+      readonly variables?: Variables;
+      readonly result?: JobResultInput;
+      readonly businessId?: string;
+    },
     options: CallOptions,
   ): Promise<unknown>;
   failJob(

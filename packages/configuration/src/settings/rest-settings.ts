@@ -43,7 +43,8 @@ export const REST_SETTINGS = {
   'camunda.mcp.enabled': toggle({
     default: false,
     alias: '--mcp',
-    documentation: 'Whether AI agents can use the MCP server at `/mcp/cluster` on the port of the REST API.',
+    documentation:
+      'Whether AI agents can use the MCP servers at `/mcp/cluster` and `/mcp/processes` on the port of the REST API.',
   }),
   'server.servlet.contextPath': optionalText({
     documentation: 'Prefix of all paths on the REST port, such as `/orchestration`.',

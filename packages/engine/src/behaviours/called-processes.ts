@@ -1,5 +1,5 @@
 /** The way from a call activity to the process that it calls, and back (spec 11 §11.9). */
-import type { CallActivity } from '@grevy/bpmn';
+import { businessIdViolation, type CallActivity } from '@grevy/bpmn';
 import {
   EMPTY_DOCUMENT,
   keyToText,
@@ -19,11 +19,49 @@ import { canTerminate, isTerminating } from '../state/element-instance.js';
 import { localDocument, visibleVariables } from '../state/variable-scopes.js';
 import { resolveBinding } from './bindings.js';
 import { terminateOrActivateBoundaryEvent } from './boundary-events.js';
-import { evaluateString } from './expressions.js';
+import { evaluateString, evaluateTo, withWarnings } from './expressions.js';
 import { mergeLocal } from './variables.js';
 
+export interface Call {
+  readonly definition: ValueOf<'PROCESS'>;
+  /** Empty for none. */
+  readonly businessId: string;
+}
+
+export function evaluateCall(context: ElementContext<CallActivity>): Call | Failure {
+  const definition = findCalledProcess(context);
+  if (isFailure(definition)) return definition;
+  const businessId = evaluateBusinessId(context);
+  return isFailure(businessId) ? businessId : { definition, businessId };
+}
+
+/** Null means no id, unless a warning shows that it was not meant, as when a variable is missing (spec 36 §6). */
+function evaluateBusinessId({
+  processing,
+  element,
+  key,
+  value,
+}: ElementContext<CallActivity>): string | Failure {
+  const expression = element.businessId;
+  if (expression === undefined) return processing.state.businessIdOf(value.processInstanceKey);
+  if (expression.kind === 'static') return expression.text;
+  const evaluated = evaluateTo(processing, expression, key, ['STRING', 'NULL']);
+  if (isFailure(evaluated)) return evaluated;
+  const { value: businessId, text, warnings } = evaluated;
+  const failure = (reason: string) => new Failure('EXTRACT_VALUE_ERROR', withWarnings(reason, warnings), key);
+  if (typeof businessId !== 'string') {
+    return warnings.length === 0
+      ? ''
+      : failure(`Expected the expression '${text}' to give a business id, but it gave null.`);
+  }
+  const violation = businessIdViolation(businessId);
+  return violation === undefined
+    ? businessId
+    : failure(`${violation}. It is the result of the expression '${text}'.`);
+}
+
 /** The version of the process that the call activity names; it must have a none start event. */
-export function findCalledProcess(context: ElementContext<CallActivity>): ValueOf<'PROCESS'> | Failure {
+function findCalledProcess(context: ElementContext<CallActivity>): ValueOf<'PROCESS'> | Failure {
   const { processing, element, key, value } = context;
   const processId = evaluateString(processing, element.processId, key);
   if (isFailure(processId)) return processId;
@@ -56,14 +94,13 @@ function checkCallDepth(
   );
 }
 
-/** Asks for the process instance, which inherits the business id; its variables are there before its first event. */
+/** Asks for the process instance; its variables are there before its first event. */
 export function startCalledProcess(
   context: ElementContext<CallActivity>,
-  definition: ValueOf<'PROCESS'>,
+  { definition, businessId }: Call,
 ): void {
   const { processing } = context;
   const key = processing.newKey();
-  const businessId = processing.state.businessIdOf(context.value.processInstanceKey);
   const value = VALUE_TYPES.PROCESS_INSTANCE.value.with(valueForProcess(definition, key, context), {
     businessId,
   });

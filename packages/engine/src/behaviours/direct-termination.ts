@@ -7,14 +7,16 @@ import { contextOfInstance, writeTerminated } from '../elements/transitions.js';
 import { canTerminate, type ElementInstance } from '../state/element-instance.js';
 import { releaseThrowEvent } from './compensation-handlers.js';
 import { unsubscribeFromEvents } from './event-subscriptions.js';
+import { startNextListener, waitsForCancelListener } from './execution-listeners.js';
 import { resolveElementIncident } from './incidents.js';
 import { cancelJobOf } from './jobs.js';
 import { cancelUserTask, cancelUserTaskWithoutListeners } from './user-task-lifecycle.js';
 
 export interface DirectTermination {
   /**
-   * If true, a user task with `canceling` listeners and the scopes around it stay ELEMENT_TERMINATING, and end like those of any
-   * other termination (spec 31 §3). If false, no listener is called, and the job or incident of a running one is closed.
+   * If true, a user task with `canceling` listeners, a called process with `cancel` listeners and the scopes around them stay
+   * ELEMENT_TERMINATING, and end like those of any other termination (spec 31 §3).
+   * If false, no listener is called, and the job or incident of a running one is closed.
    */
   readonly callsListeners: boolean;
   /** Asked after each inner element. If it returns true, the other elements are left for a later call. */
@@ -36,9 +38,9 @@ export function terminateContents(context: ElementContext, termination: DirectTe
   const { processing, key, value } = context;
   if (canTerminate(processing.state.instanceOf(key))) {
     processing.event('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, value);
-  }
-  if (termination.callsListeners && processing.state.userTasks.ofElement(key)?.state === 'CANCELING')
+  } else if (termination.callsListeners && isAtItsListeners(context)) {
     return false;
+  }
   cancelJobOf(context);
   resolveElementIncident(processing, key);
   unsubscribeFromEvents(context);
@@ -48,7 +50,15 @@ export function terminateContents(context: ElementContext, termination: DirectTe
   }
   if (!termination.callsListeners) cancelUserTaskWithoutListeners(context);
   else if (!cancelUserTask(context)) return false;
-  return !hasInnerInstance(context);
+  if (hasInnerInstance(context)) return false;
+  return !(termination.callsListeners && startNextListener(context, 'cancel'));
+}
+
+function isAtItsListeners({ processing: { state }, key }: ElementContext): boolean {
+  return (
+    state.userTasks.ofElement(key)?.state === 'CANCELING' ||
+    waitsForCancelListener(state, state.instanceOf(key))
+  );
 }
 
 function hasInnerInstance({ processing: { state }, key }: ElementContext): boolean {

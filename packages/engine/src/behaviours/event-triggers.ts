@@ -141,7 +141,7 @@ export function activateEvent(
   if (event.listeners.start.length > 0) {
     mergeLocal(processing, key, value, variables);
     storeResult(activated, variables);
-    startNextListener(activated, 'START');
+    startNextListener(activated, 'start');
     return;
   }
   writeActivated(activated);

@@ -115,6 +115,7 @@ export function createJob(
     leaseToken: '',
     ignoresLease: false,
     secretPlaces: NO_SECRET_PLACES,
+    businessId: '',
   };
   const jobKey = processing.newEvent('JOB', 'CREATED', jobValue);
   publishWork(processing, jobKey, jobValue);

@@ -11,6 +11,7 @@ import {
   type ValueOf,
 } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
+import { businessIdOfJob } from './business-ids.js';
 import { resolveJobIncident } from './incidents.js';
 import type { EngineState } from '../state/engine-state.js';
 import { visibleVariables } from '../state/variable-scopes.js';
@@ -70,11 +71,14 @@ export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'J
   });
   const variables = variablesOfJob(state, job, stream.fetchVariables);
   const secretPlaces = secretPlacesOfJob(state, job, stream.fetchVariables);
+  // A job that nobody takes comes back in a YIELD command, which every broker has to read.
+  const hasBusinessId = stream.fetchesBusinessIds === true && state.featureLevel.has('ENGINE_OF_8_10');
+  const businessId = hasBusinessId ? businessIdOfJob(state, jobKey, job) : '';
   processing.afterCommit({
     kind: 'push-job',
     push: {
       key: jobKey,
-      job: VALUE_TYPES.JOB.value.with(pushed, { variables, secretPlaces }),
+      job: VALUE_TYPES.JOB.value.with(pushed, { variables, secretPlaces, businessId }),
       streamId: stream.streamId,
     },
   });

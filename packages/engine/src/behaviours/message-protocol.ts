@@ -69,6 +69,7 @@ function sharedFields(subscription: ProcessSide) {
     correlationKey,
     interrupting,
     tenantId,
+    businessId,
   } = subscription;
   return {
     processInstanceKey,
@@ -78,6 +79,7 @@ function sharedFields(subscription: ProcessSide) {
     correlationKey,
     interrupting,
     tenantId,
+    businessId,
   };
 }
 

@@ -1,11 +1,13 @@
-/** Starts processes by messages: at most one instance per correlation key at a time (spec 12 §12.7). */
-import type { Key, ValueOf } from '@grevy/protocol';
+/** Starts processes by messages: at most one instance per correlation key at a time (spec 12 §12.7), and per unique business id. */
+import { NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import type { Processing } from '../kernel/processing.js';
 import type {
   MessageStartEventSubscription,
   MessageStartLock,
 } from '../state/message-start-event-subscriptions.js';
+import type { KeyedMessage } from '../state/messages.js';
+import { holderOfBusinessId } from './business-ids.js';
 import { startProcess } from './process-starts.js';
 
 /** Whether no other instance of the process, started with this correlation key, is alive. An empty key never locks. */
@@ -20,12 +22,33 @@ export function canStartByMessage(
   );
 }
 
+/**
+ * Whether a message may give its business id to a new instance on this partition. A unique id belongs to the partition of its hash,
+ * and a message to that of its correlation key (ADR 227).
+ */
+export function messagesCanGiveBusinessIds({ environment }: Processing): boolean {
+  return environment.enforcesUniqueBusinessIds !== true || environment.partitionCount === 1;
+}
+
+/** Whether both the correlation key and the business id of the message are free in the process. */
+export function canStartNow(
+  processing: Processing,
+  { value: start }: MessageStartEventSubscription,
+  { correlationKey, businessId }: ValueOf<'MESSAGE'>,
+): boolean {
+  if (!canStartByMessage(processing, start.bpmnProcessId, correlationKey)) return false;
+  if (businessId === '') return true;
+  return (
+    messagesCanGiveBusinessIds(processing) && holderOfBusinessId(processing, start, businessId) === undefined
+  );
+}
+
 /** Returns the key of the new process instance. */
 export function startByMessage(
   processing: Processing,
   { key, value }: MessageStartEventSubscription,
   messageKey: Key,
-  { correlationKey, variables }: ValueOf<'MESSAGE'>,
+  { correlationKey, variables, businessId }: ValueOf<'MESSAGE'>,
 ): Key {
   const processInstanceKey = processing.newKey();
   processing.event('MESSAGE_START_EVENT_SUBSCRIPTION', 'CORRELATED', key, {
@@ -34,8 +57,16 @@ export function startByMessage(
     messageKey,
     correlationKey,
     variables,
+    businessId,
   });
-  startProcess(processing, value.processDefinitionKey, processInstanceKey, value.startEventId, variables);
+  startProcess(
+    processing,
+    value.processDefinitionKey,
+    processInstanceKey,
+    value.startEventId,
+    variables,
+    businessId,
+  );
   return processInstanceKey;
 }
 
@@ -53,14 +84,49 @@ export function startByBufferedMessage(
   const { bpmnProcessId, correlationKey } = released;
   // Several instances hold one key if they were migrated to the process while it had no message start event.
   if (!canStartByMessage(processing, bpmnProcessId, correlationKey)) return;
-  const [oldest] = state
-    .messageStartsOf(bpmnProcessId, value.tenantId)
-    .flatMap((subscription) => {
-      const { tenantId, messageName } = subscription.value;
-      const message = state.messages.firstFor({ tenantId, messageName, correlationKey }, bpmnProcessId, now);
-      return message === undefined ? [] : [{ subscription, message }];
+  startByOldest(processing, state.messageStartsOf(bpmnProcessId, value.tenantId), (start) => {
+    const address = { ...start.value, correlationKey };
+    return state.messages.firstToStart(address, bpmnProcessId, now, (message) =>
+      canStartNow(processing, start, message),
+    );
+  });
+}
+
+/**
+ * The same for the business id of a root instance, if ids have to be unique.
+ * @param ended the element instance as it was in the process; nothing happens for any but a root process instance
+ */
+export function startByBufferedMessageWithId(
+  processing: Processing,
+  ended: ValueOf<'PROCESS_INSTANCE'>,
+): void {
+  const { state, environment, now } = processing;
+  const { businessId, bpmnProcessId, tenantId, parentProcessInstanceKey } = ended;
+  if (
+    businessId === '' ||
+    parentProcessInstanceKey !== NO_KEY ||
+    environment.enforcesUniqueBusinessIds !== true
+  )
+    return;
+  if (holderOfBusinessId(processing, ended, businessId) !== undefined) return;
+  startByOldest(processing, state.messageStartsOf(bpmnProcessId, tenantId), (start) =>
+    state.messages.firstToStartWithId(start.value, businessId, now, (message) =>
+      canStartNow(processing, start, message),
+    ),
+  );
+}
+
+function startByOldest(
+  processing: Processing,
+  starts: readonly MessageStartEventSubscription[],
+  firstMessageFor: (start: MessageStartEventSubscription) => KeyedMessage | undefined,
+): void {
+  const [oldest] = starts
+    .flatMap((start) => {
+      const message = firstMessageFor(start);
+      return message === undefined ? [] : [{ start, message }];
     })
     .sort((a, b) => a.message.key - b.message.key);
   if (oldest !== undefined)
-    startByMessage(processing, oldest.subscription, oldest.message.key, oldest.message.value);
+    startByMessage(processing, oldest.start, oldest.message.key, oldest.message.value);
 }

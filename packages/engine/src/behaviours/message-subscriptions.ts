@@ -64,6 +64,7 @@ export function evaluateIdentifier(
 
 export function openMessageSubscription(context: ElementContext, awaited: AwaitedMessage): void {
   const { processing, key, value } = context;
+  const { state } = processing;
   const { event, messageName, correlationKey } = awaited;
   const subscription = {
     processInstanceKey: value.processInstanceKey,
@@ -77,6 +78,7 @@ export function openMessageSubscription(context: ElementContext, awaited: Awaite
     elementId: event.id,
     tenantId: value.tenantId,
     subscriptionPartitionId: subscriptionPartition(correlationKey, processing.environment.partitionCount),
+    businessId: state.featureLevel.has('ENGINE_OF_8_10') ? state.businessIdOf(value.processInstanceKey) : '',
   };
   processing.newEvent('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATING', subscription);
   send(processing, openCommand(subscription));

@@ -1,6 +1,6 @@
 /** Starts a process instance at a message, timer or signal start event (spec 12 §12.7.3). */
 import type { StartEvent } from '@grevy/bpmn';
-import { EMPTY_DOCUMENT, type JsonDocument, type Key, type ValueOf } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, VALUE_TYPES, type JsonDocument, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import { valueForProcess } from '../elements/transitions.js';
 import type { Processing } from '../kernel/processing.js';
@@ -17,6 +17,7 @@ export function startProcess(
   processInstanceKey: Key,
   startEventId: string,
   variables: JsonDocument,
+  businessId = '',
 ): void {
   const definition = processing.state.processDefinitions.getOrThrow(processDefinitionKey).value;
   processing.newEvent('PROCESS_EVENT', 'TRIGGERING', {
@@ -27,7 +28,9 @@ export function startProcess(
     processInstanceKey,
     tenantId: definition.tenantId,
   });
-  const value = valueForProcess(definition, processInstanceKey);
+  const value = VALUE_TYPES.PROCESS_INSTANCE.value.with(valueForProcess(definition, processInstanceKey), {
+    businessId,
+  });
   processing.followUp('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', processInstanceKey, value);
 }
 

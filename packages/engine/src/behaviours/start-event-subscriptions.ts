@@ -55,6 +55,7 @@ export function openStartEventSubscriptions(processing: Processing, definition: 
         processInstanceKey: NO_KEY,
         messageKey: NO_KEY,
         correlationKey: '',
+        businessId: '',
         variables: EMPTY_DOCUMENT,
         tenantId,
       });

@@ -97,6 +97,7 @@ import { broadcastSignal } from './signal/broadcast.js';
 import { triggerSignalBatch } from './signal/trigger-batch.js';
 import { evaluateConditional } from './conditional-evaluation/evaluate.js';
 import { triggerCondition, triggerConditions } from './conditional-subscription/trigger.js';
+import { assignProcessInstanceBusinessId } from './process-instance-business-id/assign.js';
 import { fireTimer, rescheduleTimer } from './timer/operate.js';
 import { cancelTimer } from './timer/cancel.js';
 import { triggerTimer } from './timer/trigger.js';
@@ -234,6 +235,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     CONTINUE_TERMINATING_ELEMENT: continueTerminatingElement,
   },
   PROCESS_INSTANCE_BATCH: { ACTIVATE: activateBatch, TERMINATE: terminateBatch },
+  PROCESS_INSTANCE_BUSINESS_ID: { ASSIGN: assignProcessInstanceBusinessId },
   PROCESS_INSTANCE_CREATION: {
     CREATE: createProcessInstance,
     CREATE_WITH_AWAITING_RESULT: createProcessInstanceWithResult,

@@ -2,7 +2,7 @@
  * Business rule task with a called decision: evaluated at activation with all variables that the task sees; the result
  * reaches the scopes at completion (spec 10 §4.2 and S11, spec 14 §8.3). One with a task definition is a job task.
  */
-import type { DecisionTask } from '@grevy/bpmn';
+import type { Binding, DecisionTask } from '@grevy/bpmn';
 import { documentFromEntries } from '@grevy/protocol';
 import { resolveBinding } from '../behaviours/bindings.js';
 import { writeEvaluation } from '../behaviours/decisions.js';
@@ -20,7 +20,9 @@ function evaluateCalledDecision(context: ElementContext<DecisionTask>): Failure 
   const { processing, element, key, value } = context;
   const decisionId = evaluateString(processing, element.calledDecision.decisionId, key);
   if (isFailure(decisionId)) return decisionId;
-  const decisionKey = resolveBinding(context, 'decision', decisionId, element.calledDecision.binding);
+  const binding = evaluateBinding(context);
+  if (isFailure(binding)) return binding;
+  const decisionKey = resolveBinding(context, 'decision', decisionId, binding);
   if (isFailure(decisionKey)) return decisionKey;
   const decision = processing.state.decisions.getOrThrow(decisionKey);
   const evaluation = writeEvaluation(processing, decision.value, variablesOf(processing, key), {
@@ -36,4 +38,11 @@ function evaluateCalledDecision(context: ElementContext<DecisionTask>): Failure 
   const { resultVariable } = element.calledDecision;
   storeResult(context, documentFromEntries([[resultVariable, evaluation.value.decisionOutput]]));
   return undefined;
+}
+
+function evaluateBinding({ processing, element, key }: ElementContext<DecisionTask>): Binding | Failure {
+  const { binding } = element.calledDecision;
+  if (binding.type !== 'evaluatedVersionTag') return binding;
+  const versionTag = evaluateString(processing, binding.versionTag, key);
+  return isFailure(versionTag) ? versionTag : { type: 'versionTag', versionTag };
 }

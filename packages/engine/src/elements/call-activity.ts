@@ -1,18 +1,17 @@
 /** Call activity: starts another process and waits for it (spec 11 §11.9). */
 import type { CallActivity } from '@grevy/bpmn';
-import type { ValueOf } from '@grevy/protocol';
 import { terminateOrActivateBoundaryEvent } from '../behaviours/boundary-events.js';
-import { findCalledProcess, startCalledProcess } from '../behaviours/called-processes.js';
+import { evaluateCall, startCalledProcess, type Call } from '../behaviours/called-processes.js';
 import { canTerminate } from '../state/element-instance.js';
 import type { ElementProcessor } from './element.js';
 import { requestTermination } from './transitions.js';
 
-export const callActivity: ElementProcessor<CallActivity, ValueOf<'PROCESS'>> = {
-  evaluate: findCalledProcess,
+export const callActivity: ElementProcessor<CallActivity, Call> = {
+  evaluate: evaluateCall,
   subscribes: 'onActivation',
 
-  afterActivated(context, called) {
-    startCalledProcess(context, called);
+  afterActivated(context, call) {
+    startCalledProcess(context, call);
     return 'wait';
   },
 

@@ -10,6 +10,7 @@
  *                          `beforeCompleted`, the compensation subscription
  *     ELEMENT_COMPLETED    outgoing flows, or the end of the path
  *
+ * The start listeners of a multi-instance body are the `beforeAll` listeners, and process.ts calls the `cancel` listeners.
  * A listener is a job, so the element rests there until COMPLETE_EXECUTION_LISTENER lets it go on (spec 30 §5.2).
  * When an incident is resolved, the activation or completion is run again without repeating its first record.
  */
@@ -53,9 +54,11 @@ export function continueCompletion(context: ElementContext): void {
   raiseIfFailed(context, complete(context, processorOf(context)));
 }
 
-/** The next listener, or after the last one the rest of the activation or completion. */
+/** The next listener, or after the last one the rest of the activation, completion or termination. */
 export function continueAfterListener(context: ElementContext): void {
-  const isActivating = context.processing.state.instanceOf(context.key).state === 'ELEMENT_ACTIVATING';
+  const { state } = context.processing.state.instanceOf(context.key);
+  if (state === 'ELEMENT_TERMINATING') return processorOf(context).terminate?.(context);
+  const isActivating = state === 'ELEMENT_ACTIVATING';
   const failure = isActivating ? finishActivation(context) : finishCompletion(context, processorOf(context));
   raiseIfFailed(context, failure);
 }
@@ -86,7 +89,7 @@ function beginActivation(context: ElementContext): Failure | undefined {
 }
 
 function finishActivation(context: ElementContext): Failure | undefined {
-  if (startNextListener(context, 'START')) return undefined;
+  if (startNextListener(context, 'start')) return undefined;
   const { processing, key, value } = context;
   const processor = processorOf(context);
   const evaluated = processor.evaluate?.(context);
@@ -121,7 +124,7 @@ function complete(context: ElementContext, processor: ElementProcessor): Failure
 }
 
 function finishCompletion(context: ElementContext, processor: ElementProcessor): Failure | undefined {
-  if (startNextListener(context, 'END')) return undefined;
+  if (startNextListener(context, 'end')) return undefined;
   const departure = processor.beforeCompleted?.(context);
   if (isFailure(departure)) return departure;
   if (departure === undefined) return completeAndLeave(context, outgoingFlowsOf(context));

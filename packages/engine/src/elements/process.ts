@@ -1,10 +1,16 @@
 /** The process element itself: the topmost scope of a process instance (spec 10 §3, spec 11 §11.7). */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { completeCallingActivity, continueCallingActivity } from '../behaviours/called-processes.js';
-import { messageLockOf, startByBufferedMessage } from '../behaviours/message-start-events.js';
+import { startNextListener } from '../behaviours/execution-listeners.js';
+import {
+  messageLockOf,
+  startByBufferedMessage,
+  startByBufferedMessageWithId,
+} from '../behaviours/message-start-events.js';
 import { answerAwaitedResult } from '../behaviours/process-results.js';
 import { activateTriggeredStartEvent, triggeredStartEvent } from '../behaviours/process-starts.js';
 import { invariant } from '../failure.js';
+import type { MessageStartLock } from '../state/message-start-event-subscriptions.js';
 import { scopeHooks } from './container.js';
 import type { ContainerProcessor, ElementContext } from './element.js';
 import { activateChild, writeTerminated } from './transitions.js';
@@ -32,16 +38,25 @@ export const process: ContainerProcessor<ExecutableProcess> = {
     const lock = messageLockOf(context);
     return () => {
       completeCallingActivity(context);
-      if (lock !== undefined) startByBufferedMessage(context, lock);
+      startWaitingInstances(context, lock);
     };
   },
 
-  ...scopeHooks(terminateProcess),
+  ...scopeHooks((context) => {
+    if (!startNextListener(context, 'cancel')) endTerminatingProcess(context);
+  }),
 };
 
-function terminateProcess(context: ElementContext<ExecutableProcess>): void {
+/** The process has no child left, and its `cancel` listeners are done or skipped. */
+export function endTerminatingProcess(context: ElementContext): void {
   const lock = messageLockOf(context);
   writeTerminated(context);
   continueCallingActivity(context);
+  startWaitingInstances(context, lock);
+}
+
+/** The correlation key and the business id of an instance that has ended are free for buffered messages. */
+function startWaitingInstances(context: ElementContext, lock: MessageStartLock | undefined): void {
   if (lock !== undefined) startByBufferedMessage(context, lock);
+  startByBufferedMessageWithId(context.processing, context.value);
 }

@@ -64,6 +64,7 @@ export function valueFor(
     processDefinitionPath: EMPTY_LIST,
     callingElementPath: EMPTY_LIST,
     startedBy: '',
+    businessIdAssignmentKey: NO_KEY,
   };
 }
 
@@ -92,6 +93,7 @@ export function valueForProcess(
     processDefinitionPath: EMPTY_LIST,
     callingElementPath: EMPTY_LIST,
     startedBy: '',
+    businessIdAssignmentKey: NO_KEY,
   };
 }
 

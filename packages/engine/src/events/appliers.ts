@@ -127,6 +127,7 @@ import {
 } from './identity.js';
 import { lowestKeyRaised } from './lowest-key.js';
 import { inputCollectionEvaluated } from './multi-instance.js';
+import { businessIdAssigned } from './process-instance-business-id.js';
 import {
   changingTaskMigrated,
   userTaskChanged,
@@ -236,6 +237,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     ELEMENT_MIGRATED: [elementMigrated],
     SEQUENCE_FLOW_DELETED: [sequenceFlowDeleted],
   },
+  PROCESS_INSTANCE_BUSINESS_ID: { ASSIGNED: [businessIdAssigned] },
   PROCESS_INSTANCE_CREATION: { CREATED: [processInstanceCreated] },
   PROCESS_INSTANCE_MIGRATION: {
     MIGRATED: [noChange],

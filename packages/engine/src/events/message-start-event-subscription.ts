@@ -13,12 +13,14 @@ export const messageStartEventSubscriptionCreated: Applier<'MESSAGE_START_EVENT_
   subscriptions.table.put(key, { key, value });
 };
 
-/** The process has got the message; the instance locks its correlation key until it ends. */
+/** The process has got the message; the instance holds its correlation key and its business id until it ends. */
 export const messageStartEventSubscriptionCorrelated: Applier<'MESSAGE_START_EVENT_SUBSCRIPTION'> = (
   state,
   _key,
-  { bpmnProcessId, correlationKey, messageKey, processInstanceKey },
+  value,
 ) => {
+  const { bpmnProcessId, correlationKey, messageKey, processInstanceKey } = value;
+  if (value.businessId !== '') state.businessIds.put(processInstanceKey, value);
   state.messages.mark(messageKey, bpmnProcessId);
   if (correlationKey === '') return;
   const lock = { processInstanceKey, bpmnProcessId, correlationKey };

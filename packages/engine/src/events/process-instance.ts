@@ -71,8 +71,12 @@ export const elementActivated: Applier<'PROCESS_INSTANCE'> = (state, key, { loop
 };
 export const elementCompleting: Applier<'PROCESS_INSTANCE'> = (state, key) =>
   setState(state, key, 'ELEMENT_COMPLETING');
-export const elementTerminating: Applier<'PROCESS_INSTANCE'> = (state, key) =>
+export const elementTerminating: Applier<'PROCESS_INSTANCE'> = (state, key, value) => {
   setState(state, key, 'ELEMENT_TERMINATING');
+  if (value.bpmnElementType !== 'PROCESS' || state.modelElement(value).listeners.cancel.length === 0) return;
+  // The count of the start or end listeners at which the process may have rested is not that of its `cancel` listeners.
+  state.elementInstances.put(key, { ...state.instanceOf(key), startedListeners: 0 });
+};
 
 export const elementCompleted: Applier<'PROCESS_INSTANCE'> = (state, key, value) => {
   storeResultOfCalledProcess(state, key, value);
@@ -335,7 +339,7 @@ function remove(state: EngineState, key: Key): void {
   state.elementInstances.delete(key);
 }
 
-/** A called instance only inherits the business id of its root. */
+/** The business id of a called instance need not be unique. */
 function holdsBusinessId({ businessId, parentProcessInstanceKey }: Value): boolean {
   return businessId !== '' && parentProcessInstanceKey === NO_KEY;
 }

@@ -6,6 +6,7 @@ export interface OpenJobStream {
   readonly timeoutMs: number;
   readonly fetchVariables: readonly string[];
   readonly withLease?: boolean | undefined;
+  readonly fetchesBusinessIds?: boolean | undefined;
 }
 
 export interface JobStreamRegistry {

@@ -24,6 +24,11 @@ export function addressText({ tenantId, messageName, correlationKey }: MessageAd
   return `${tenantId}\u0000${messageName.length}\u0000${messageName}${correlationKey}`;
 }
 
+/** An address together with a business id, as one text. */
+export function addressTextWithId(address: MessageAddress, businessId: string): string {
+  return `${businessId.length}\u0000${businessId}${addressText(address)}`;
+}
+
 export function addressOf({ tenantId, name, correlationKey }: ValueOf<'MESSAGE'>): MessageAddress {
   return { tenantId, messageName: name, correlationKey };
 }

@@ -48,7 +48,7 @@ export const elementInstance = object((field) => ({
   startedMs: field.long(0),
   /** In a process with an inclusive join: the targets of the tokens that are on their way (token-positions.ts). */
   approachedElementIds: field.identifiers(),
-  /** How many execution listeners of its present activation or completion have been given a job. */
+  /** How many execution listeners of its present activation, completion or termination have been given a job. */
   startedListeners: field.int(0),
   /** Of an ad-hoc sub-process: it completes as soon as it has no child left. */
   completionConditionFulfilled: field.boolean(false),

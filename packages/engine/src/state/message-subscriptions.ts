@@ -2,7 +2,7 @@
 import { isKey, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
-import { addressText, type MessageAddress } from './buffered-message.js';
+import { addressText, addressTextWithId, type MessageAddress } from './buffered-message.js';
 import { EndedSubscriptions } from './ended-subscriptions.js';
 import { GroupHeadsIndex } from './table/group-heads-index.js';
 import { GroupIndex } from './table/group-index.js';
@@ -33,6 +33,15 @@ export class MessageSubscriptions {
       ? undefined
       : { group: addressText(value), subgroup: value.bpmnProcessId, order: value.elementInstanceKey },
   );
+  readonly #waitingWithId = new GroupHeadsIndex<MessageSubscription>(({ correlating, value }) =>
+    correlating || value.businessId === ''
+      ? undefined
+      : {
+          group: addressTextWithId(value, value.businessId),
+          subgroup: value.bpmnProcessId,
+          order: value.elementInstanceKey,
+        },
+  );
   readonly #correlating = new GroupIndex<MessageSubscription, number>(({ correlating }) =>
     correlating ? CORRELATING : undefined,
   );
@@ -43,6 +52,7 @@ export class MessageSubscriptions {
       this.#byElement,
       this.#waiting,
       this.#correlating,
+      this.#waitingWithId,
     ]);
   }
 
@@ -50,13 +60,28 @@ export class MessageSubscriptions {
     return this.#get(this.#byElement.find(elementInstanceKey, messageName));
   }
 
-  /** Of every process the oldest subscription that waits for such a message, ascending by element instance. */
-  firstWaitingOfEachProcess(address: MessageAddress): readonly MessageSubscription[] {
-    return this.#waiting.headsOf(addressText(address)).flatMap((key) => this.#get(key) ?? []);
+  /**
+   * Of every process the oldest subscription that waits for such a message, ascending by element instance.
+   * @param businessId that of the message; without one, the ids of the subscriptions do not matter
+   */
+  firstWaitingOfEachProcess(address: MessageAddress, businessId: string): readonly MessageSubscription[] {
+    const keys =
+      businessId === ''
+        ? this.#waiting.headsOf(addressText(address))
+        : this.#waitingWithId.headsOf(addressTextWithId(address, businessId));
+    return keys.flatMap((key) => this.#get(key) ?? []);
   }
 
-  firstWaitingOf(address: MessageAddress, bpmnProcessId: string): MessageSubscription | undefined {
-    return this.#get(this.#waiting.headOf(addressText(address), bpmnProcessId));
+  firstWaitingOf(
+    address: MessageAddress,
+    businessId: string,
+    bpmnProcessId: string,
+  ): MessageSubscription | undefined {
+    return this.#get(
+      businessId === ''
+        ? this.#waiting.headOf(addressText(address), bpmnProcessId)
+        : this.#waitingWithId.headOf(addressTextWithId(address, businessId), bpmnProcessId),
+    );
   }
 
   /** The subscriptions whose element has not answered yet, ascending by key. */

@@ -2,8 +2,9 @@
  * The index that finds the next message of a process, however many there are that it has got and that have expired
  * (spec 12 §12.3.3).
  */
+import type { MessageValue } from '@grevy/protocol';
 import { MAX_PASSED_PLACES } from '../limits.js';
-import { addressOf, addressText, type BufferedMessage } from './buffered-message.js';
+import type { BufferedMessage } from './buffered-message.js';
 import { GroupHeadsIndex, type GroupPlace } from './table/group-heads-index.js';
 
 /** Up to where messages of a place had expired at a time: they will not be alive again. */
@@ -12,35 +13,46 @@ interface Passed {
   readonly now: number;
 }
 
-/** Of every address the messages that the same processes have got, oldest first. */
+/** The group of a message in one index; undefined if the index leaves the message out. */
+type GroupOf = (message: MessageValue) => string | undefined;
+
+/** Of every group, such as an address, the messages that the same processes have got, oldest first. */
 export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
   /** What only wants to be looked at once: messages may wait for their expiry in great numbers. By place, in memory. */
   readonly #passed = new Map<string, Passed>();
 
-  constructor() {
-    super(placeOf);
+  readonly #groupOf: GroupOf;
+
+  constructor(groupOf: GroupOf) {
+    super((message, key) => placeOf(groupOf, message, key));
+    this.#groupOf = groupOf;
   }
 
-  /** The oldest message of the same place as `message` that is alive at `now`, if it is older than another one. */
+  /** The oldest message of the same place as `message` that is alive at `now` and wanted, if it is older than another one. */
   firstAlive(
     message: BufferedMessage,
     now: number,
     youngerKey: number | undefined,
     deadlineOf: (key: number) => number,
+    isWanted: (key: number) => boolean,
   ): number | undefined {
-    const { group, subgroup } = placeOf(message, 0);
+    const { group = '', subgroup = '' } = placeOf(this.#groupOf, message, 0) ?? {};
     const place = textOf({ group, subgroup });
     const passed = this.#passed.get(place);
     const fromKey = passed !== undefined && passed.now <= now ? passed.beforeKey : 0;
     let expiredKey: number | undefined;
     let aliveKey: number | undefined;
+    let hasSkipped = false;
     for (const key of this.keysOf(group, subgroup, fromKey)) {
       if (youngerKey !== undefined && key > youngerKey) break;
-      if (deadlineOf(key) > now) {
+      if (deadlineOf(key) <= now) {
+        if (!hasSkipped) expiredKey = key;
+      } else if (isWanted(key)) {
         aliveKey = key;
         break;
+      } else {
+        hasSkipped = true;
       }
-      expiredKey = key;
     }
     if (expiredKey !== undefined) {
       if (this.#passed.size >= MAX_PASSED_PLACES) this.#passed.clear();
@@ -49,28 +61,35 @@ export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
     return aliveKey;
   }
 
-  /** The messages with the same address that the same processes have got. */
+  /** The messages of the same group that the same processes have got. */
   keysBeside(message: BufferedMessage): readonly number[] {
-    const { group, subgroup } = placeOf(message, 0);
-    return [...this.keysOf(group, subgroup, 0)];
+    const place = placeOf(this.#groupOf, message, 0);
+    return place === undefined ? [] : [...this.keysOf(place.group, place.subgroup, 0)];
   }
 
   /** A message may come to a place, or back to it, among those that were passed. */
   override added(key: number, message: BufferedMessage): void {
     super.added(key, message);
-    if (this.#passed.size === 0) return;
-    const place = textOf(placeOf(message, key));
+    const added = this.#passed.size === 0 ? undefined : placeOf(this.#groupOf, message, key);
+    if (added === undefined) return;
+    const place = textOf(added);
     const passed = this.#passed.get(place);
     if (passed !== undefined && key < passed.beforeKey) this.#passed.delete(place);
   }
 }
 
-function placeOf({ value, correlatedProcessIds }: BufferedMessage, key: number): GroupPlace {
+function placeOf(
+  groupOf: GroupOf,
+  { value, correlatedProcessIds }: BufferedMessage,
+  key: number,
+): GroupPlace | undefined {
+  const group = groupOf(value);
+  if (group === undefined) return undefined;
   const subgroup =
     correlatedProcessIds.length < 2
       ? (correlatedProcessIds[0] ?? '')
       : [...correlatedProcessIds].sort().join('\u0000');
-  return { group: addressText(addressOf(value)), subgroup, order: key };
+  return { group, subgroup, order: key };
 }
 
 function textOf({ group, subgroup }: Pick<GroupPlace, 'group' | 'subgroup'>): string {

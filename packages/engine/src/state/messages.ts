@@ -6,6 +6,7 @@ import { isKey, type Key, type ValueOf } from '@grevy/protocol';
 import {
   addressOf,
   addressText,
+  addressTextWithId,
   bufferedMessage,
   type BufferedMessage,
   type MessageAddress,
@@ -17,9 +18,31 @@ import { GroupIndex } from './table/group-index.js';
 import type { Table } from './table/table.js';
 import type { TableSet } from './table/table-set.js';
 
+export interface KeyedMessage {
+  readonly key: Key;
+  readonly value: ValueOf<'MESSAGE'>;
+}
+
+/** The address of a subscription, with its business id if it has one. */
+type Receiver = MessageAddress & { readonly businessId?: string };
+
+type Group = readonly [index: MessagesByAddress, group: string];
+
+type IsWanted = (message: ValueOf<'MESSAGE'>) => boolean;
+
 export class Messages {
   readonly table: Table<BufferedMessage>;
-  readonly #byAddress = new MessagesByAddress();
+  readonly #withoutBusinessId = new MessagesByAddress((message) =>
+    message.businessId === '' ? addressText(addressOf(message)) : undefined,
+  );
+  /** These three have the other messages: for subscriptions, and for start events whose correlation key or id has become free. */
+  readonly #byAddressAndBusinessId = withBusinessId((message) =>
+    addressTextWithId(addressOf(message), message.businessId),
+  );
+  readonly #withAnyBusinessId = withBusinessId((message) => addressText(addressOf(message)));
+  readonly #byNameAndBusinessId = withBusinessId(({ tenantId, name, businessId }) =>
+    nameTextWithId({ tenantId, messageName: name }, businessId),
+  );
   readonly #byId = new GroupIndex<BufferedMessage, string>(({ value }) =>
     value.messageId === '' ? undefined : messageIdText(value),
   );
@@ -30,7 +53,14 @@ export class Messages {
     this.table = tables.table(
       'messages',
       entityCodec(bufferedMessage, ({ value }) => value.variables.length),
-      [this.#byAddress, this.#byId, this.deadlines],
+      [
+        this.#withoutBusinessId,
+        this.#byId,
+        this.deadlines,
+        this.#byAddressAndBusinessId,
+        this.#withAnyBusinessId,
+        this.#byNameAndBusinessId,
+      ],
     );
   }
 
@@ -39,25 +69,68 @@ export class Messages {
     return !this.#byId.isEmpty(messageIdText(value));
   }
 
-  /**
-   * The oldest message that is still alive and that the process has not got yet. It costs as much as there are different
-   * sets of processes that have got messages of the address.
-   */
-  firstFor(
+  /** The oldest message for a subscription that is still alive and that the process has not got yet. */
+  firstFor(receiver: Receiver, bpmnProcessId: string, now: number): KeyedMessage | undefined {
+    const groups: Group[] = [[this.#withoutBusinessId, addressText(receiver)]];
+    if (receiver.businessId)
+      groups.push([this.#byAddressAndBusinessId, addressTextWithId(receiver, receiver.businessId)]);
+    return this.#firstOf(groups, bpmnProcessId, now, () => true);
+  }
+
+  /** The same for a start event, which takes messages with any business id. */
+  firstToStart(
     address: MessageAddress,
     bpmnProcessId: string,
     now: number,
-  ): { readonly key: Key; readonly value: ValueOf<'MESSAGE'> } | undefined {
-    const deadlineOf = (key: number) => this.table.get(key)?.value.deadline ?? -Infinity;
+    isWanted: IsWanted,
+  ): KeyedMessage | undefined {
+    return this.#firstOf(this.#groupsOf(address), bpmnProcessId, now, isWanted);
+  }
+
+  /** The same among the messages with one business id and any correlation key. */
+  firstToStartWithId(
+    start: Pick<MessageAddress, 'tenantId' | 'messageName'> & { readonly bpmnProcessId: string },
+    businessId: string,
+    now: number,
+    isWanted: IsWanted,
+  ): KeyedMessage | undefined {
+    const group: Group = [this.#byNameAndBusinessId, nameTextWithId(start, businessId)];
+    return this.#firstOf([group], start.bpmnProcessId, now, isWanted);
+  }
+
+  /** It costs as much as there are unwanted messages, and different sets of processes that have got messages of the groups. */
+  #firstOf(
+    groups: readonly Group[],
+    bpmnProcessId: string,
+    now: number,
+    isWanted: IsWanted,
+  ): KeyedMessage | undefined {
+    const valueOf = (key: number) => this.table.get(key)?.value;
+    const deadlineOf = (key: number) => valueOf(key)?.deadline ?? -Infinity;
+    const isWantedKey = (key: number) => {
+      const value = valueOf(key);
+      return value !== undefined && isWanted(value);
+    };
     let key: number | undefined;
-    for (const head of this.#byAddress.headsOf(addressText(address))) {
-      if (key !== undefined && head > key) break;
-      const message = this.table.get(head);
-      if (message === undefined || message.correlatedProcessIds.includes(bpmnProcessId)) continue;
-      key = this.#byAddress.firstAlive(message, now, key, deadlineOf) ?? key;
+    for (const [index, group] of groups) {
+      for (const head of index.headsOf(group)) {
+        if (key !== undefined && head > key) break;
+        const message = this.table.get(head);
+        if (message === undefined || message.correlatedProcessIds.includes(bpmnProcessId)) continue;
+        key = index.firstAlive(message, now, key, deadlineOf, isWantedKey) ?? key;
+      }
     }
-    const value = key === undefined ? undefined : this.table.get(key)?.value;
+    const value = key === undefined ? undefined : valueOf(key);
     return value !== undefined && key !== undefined && isKey(key) ? { key, value } : undefined;
+  }
+
+  /** All messages of an address are in these groups. */
+  #groupsOf(address: MessageAddress): readonly Group[] {
+    const text = addressText(address);
+    return [
+      [this.#withoutBusinessId, text],
+      [this.#withAnyBusinessId, text],
+    ];
   }
 
   /** The process has got the message. */
@@ -70,11 +143,13 @@ export class Messages {
 
   /** The messages of an address that a process has got. */
   markedFor(address: MessageAddress, bpmnProcessId: string): readonly Key[] {
-    const keys = this.#byAddress.headsOf(addressText(address)).flatMap((head) => {
-      const message = this.table.get(head);
-      const isMarked = message?.correlatedProcessIds.includes(bpmnProcessId) === true;
-      return isMarked ? this.#byAddress.keysBeside(message) : [];
-    });
+    const keys = this.#groupsOf(address).flatMap(([index, group]) =>
+      index.headsOf(group).flatMap((head) => {
+        const message = this.table.get(head);
+        const isMarked = message?.correlatedProcessIds.includes(bpmnProcessId) === true;
+        return isMarked ? index.keysBeside(message) : [];
+      }),
+    );
     return keys.filter(isKey);
   }
 
@@ -90,6 +165,17 @@ export class Messages {
     const correlatedProcessIds = message.correlatedProcessIds.filter((id) => id !== bpmnProcessId);
     this.table.put(messageKey, { ...message, correlatedProcessIds });
   }
+}
+
+function withBusinessId(groupOf: (message: ValueOf<'MESSAGE'>) => string): MessagesByAddress {
+  return new MessagesByAddress((message) => (message.businessId === '' ? undefined : groupOf(message)));
+}
+
+function nameTextWithId(
+  { tenantId, messageName }: Pick<MessageAddress, 'tenantId' | 'messageName'>,
+  businessId: string,
+): string {
+  return addressTextWithId({ tenantId, messageName, correlationKey: '' }, businessId);
 }
 
 function messageIdText(value: ValueOf<'MESSAGE'>): string {

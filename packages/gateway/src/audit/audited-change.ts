@@ -21,6 +21,8 @@ export interface AuditedChange {
   readonly related?: { readonly type: OwnerType; readonly id: string } | undefined;
   /** The tenant that the request names, which need not be one of the caller's. */
   readonly tenantId?: string | undefined;
+  /** The MCP tool of a process that was called. */
+  readonly toolName?: string | undefined;
 }
 
 /** @param refusal why the change was refused; undefined if it was made */
@@ -37,6 +39,7 @@ export function entryOf(change: AuditedChange, access: Access, refusal: string |
     tenantId: tenantOf(change, access),
     description: formatAuditDescription({ kind, detail }),
     isRefused: refusal !== undefined,
+    toolName: shortened(change.toolName ?? '', MAX_AUDITED_ID_LENGTH),
   };
 }
 

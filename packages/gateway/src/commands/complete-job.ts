@@ -23,6 +23,8 @@ export interface CompleteJob extends JobReport {
   /** If it is given, a job of another type counts as not found. */
   readonly jobType?: string;
   readonly result?: GivenJobResult | undefined;
+  /** To be assigned to the job's process instance. If that fails, the job is not completed. */
+  readonly businessId?: string | undefined;
 }
 
 /** What the worker of an ad-hoc sub-process or of a task listener has decided. Other jobs ignore it (spec 30 §11). */
@@ -43,6 +45,8 @@ export const completeJob: UnaryCommand<CompleteJob> = {
     const mask = jobSecrets.maskOf(request.jobKey);
     const variables = mask.variables(parseVariables(request.variables));
     const result = mask.result(parseResult(request.result));
+    if (request.businessId === '') throw invalidArgument('Expected the business id not to be empty.');
+    const businessId = mask.string(request.businessId ?? '');
     const send = (sender: Caller) =>
       sendReport(request, (lease) =>
         commands.sendByKey(
@@ -51,7 +55,13 @@ export const completeJob: UnaryCommand<CompleteJob> = {
             intent: 'COMPLETE',
             keyOfRecord: 'entity',
             valueFor: () =>
-              VALUE_TYPES.JOB.value.create({ type: request.jobType ?? '', variables, ...lease, result }),
+              VALUE_TYPES.JOB.value.create({
+                type: request.jobType ?? '',
+                variables,
+                ...lease,
+                result,
+                businessId,
+              }),
             unknownKey: (key) => ({
               rejectionType: 'NOT_FOUND',
               reason: `Expected to complete job with key '${key}', but no such job was found`,

@@ -1,5 +1,6 @@
 /** Publishes a message that is not buffered, and waits until a process instance has got it (spec 30 §11). */
 import {
+  type Key,
   type MessageCorrelationValue,
   NO_KEY,
   noSubscriptionReason,
@@ -15,6 +16,9 @@ export interface CorrelateMessage {
   readonly correlationKey: string;
   readonly variables: string;
   readonly tenantId: string;
+  readonly businessId?: string | undefined;
+  /** For the call of an MCP tool, which starts only its own process definition. */
+  readonly tool?: { readonly toolName: string; readonly processDefinitionKey: Key };
 }
 
 /** NOT_FOUND always means that no instance has got the message, so that it can be sent again. */
@@ -27,8 +31,15 @@ export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelation
   execute: async (request, caller, { commands, tenants }) => {
     const variables = parseVariables(request.variables);
     const tenantId = tenants.ofRequest('CorrelateMessage', request.tenantId, caller.access);
-    const { name, correlationKey } = request;
-    const value = VALUE_TYPES.MESSAGE_CORRELATION.value.create({ name, correlationKey, variables, tenantId });
+    const { name, correlationKey, businessId = '', tool } = request;
+    const value = VALUE_TYPES.MESSAGE_CORRELATION.value.create({
+      name,
+      correlationKey,
+      variables,
+      tenantId,
+      businessId,
+      ...tool,
+    });
     const command = { valueType: 'MESSAGE_CORRELATION', intent: 'CORRELATE', key: NO_KEY, value } as const;
     const outcome = await commands
       .sendTo(commands.partitionOfMessage(correlationKey), command, caller)

@@ -12,6 +12,7 @@ export interface PublishMessage {
   readonly timeToLiveMs: number;
   readonly variables: GivenVariables;
   readonly tenantId: string;
+  readonly businessId?: string | undefined;
 }
 
 export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; readonly tenantId: string }> =
@@ -22,7 +23,7 @@ export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; r
       authorize(caller.access, 'MESSAGE.CREATE', request.name);
       const variables = parseVariables(request.variables);
       const tenantId = tenants.ofRequest('PublishMessage', request.tenantId, caller.access);
-      const { name, correlationKey, messageId } = request;
+      const { name, correlationKey, messageId, businessId = '' } = request;
       const timeToLive = saturatedDurationMs(request.timeToLiveMs);
       const value = VALUE_TYPES.MESSAGE.value.create({
         name,
@@ -31,6 +32,7 @@ export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; r
         timeToLive,
         variables,
         tenantId,
+        businessId,
       });
       const { key } = await commands.sendTo(
         commands.partitionOfMessage(correlationKey),

@@ -8,11 +8,6 @@ import { MAX_REPORTED_FIELDS } from '../limits.js';
 const WireType = { VARINT: 0, LENGTH_DELIMITED: 2 } as const;
 /** Of the scalar types. */
 const WIRE_TYPES: Readonly<Partial<Record<string, number>>> = protobuf.types.basic;
-/** Fields of the contract that no handler reads yet. */
-const UNREAD_FIELDS: ReadonlySet<string> = new Set([
-  'CompleteJobRequest.businessId',
-  'PublishMessageRequest.businessId',
-]);
 
 /**
  * One sentence for each such field.
@@ -38,9 +33,6 @@ function collect(
     const field = type.fieldsById[number];
     if (field === undefined || wireType !== wireTypeOf(field)) {
       if (!skipsEmptyValue(reader, wireType)) sentences.add(sentence(type, number, prefix));
-    } else if (UNREAD_FIELDS.has(`${type.name}.${field.name}`)) {
-      if (!skipsEmptyValue(reader, wireType))
-        sentences.add(`The field '${prefix}${field.name}' is not supported.`);
     } else if (field.resolvedType instanceof protobuf.Type) {
       const length = reader.uint32();
       collect(field.resolvedType, reader, reader.pos + length, `${prefix}${field.name}.`, sentences);

@@ -3,7 +3,8 @@ import { type Key, NO_KEY, userTaskOfHeaders, type ValueOf } from '@grevy/protoc
 import { int64OfKey } from '../grpc/int64.js';
 import { type ActivatedJob, JobKind, ListenerEventType, type UserTaskProperties } from '../grpc/messages.js';
 
-export function activatedJob(key: Key, job: ValueOf<'JOB'>): ActivatedJob {
+/** @param businessId a pushed job has it in its value, and a polled job beside it */
+export function activatedJob(key: Key, job: ValueOf<'JOB'>, businessId = job.businessId): ActivatedJob {
   return {
     key: int64OfKey(key),
     type: job.type,
@@ -25,7 +26,7 @@ export function activatedJob(key: Key, job: ValueOf<'JOB'>): ActivatedJob {
     priority: job.priority,
     ...(job.leaseToken !== '' && { jobLeaseToken: job.leaseToken }),
     physicalTenantId: 'default',
-    businessId: '',
+    businessId,
     ...(job.jobKind === 'TASK_LISTENER' && { userTask: userTaskOf(job) }),
   };
 }

@@ -103,7 +103,7 @@ export class ClientJobStreams {
     const known = this.#shared.get(identity);
     if (known !== undefined) return known;
     const clients: StreamedClient[] = [];
-    const handle = this.bus.openJobStream(spec, (pushed) =>
+    const handle = this.bus.openJobStream({ ...spec, fetchesBusinessIds: true }, (pushed) =>
       this.#prepareAndPush(clients, this.addTraceContext(pushed), spec),
     );
     const stream = { spec, clients, handle };

@@ -1,7 +1,7 @@
 /** Fits the jobs of a batch into one response message (spec 01 §4.1). */
-import type { PushedJob, ValueOf } from '@grevy/protocol';
 import { activatedJobSize } from '../grpc/contract.js';
 import { activatedJob } from './activated-job.js';
+import type { PolledJob } from './poll.js';
 
 /** Most bytes that a UTF-16 unit takes in UTF-8. */
 const BYTES_PER_UNIT = 3;
@@ -12,11 +12,11 @@ const FIXED_BYTES = 256;
  * Splits a batch into the jobs that fit a message of `maxBytes`, and the rest. Jobs are taken in order; one that does
  * not fit is left out, later ones may still be taken.
  */
-export function fitIntoMessage<J extends PushedJob>(
+export function fitIntoMessage<J extends PolledJob>(
   jobs: readonly J[],
   maxBytes: number,
 ): { readonly fitting: readonly J[]; readonly tooMany: readonly J[] } {
-  if (jobs.reduce((sum, { job }) => sum + upperBound(job), 0) <= maxBytes) {
+  if (jobs.reduce((sum, job) => sum + upperBound(job), 0) <= maxBytes) {
     return { fitting: jobs, tooMany: [] };
   }
   const fitting: { readonly job: J; readonly size: number }[] = [];
@@ -24,7 +24,7 @@ export function fitIntoMessage<J extends PushedJob>(
   let jobBytes = 0;
   let messageBytes = 0;
   for (const job of jobs) {
-    const size = activatedJobSize(activatedJob(job.key, job.job));
+    const size = activatedJobSize(activatedJob(job.key, job.job, job.businessId));
     if (jobBytes + size > maxBytes) {
       tooMany.push(job);
       continue;
@@ -43,7 +43,7 @@ export function fitIntoMessage<J extends PushedJob>(
 }
 
 /** Cheap bound of a job's size, which spares encoding it twice in all but extreme cases. */
-function upperBound(job: ValueOf<'JOB'>): number {
+function upperBound({ job, businessId = '' }: PolledJob): number {
   const units =
     job.variables.length +
     job.customHeaders.length +
@@ -53,6 +53,7 @@ function upperBound(job: ValueOf<'JOB'>): number {
     job.elementId.length +
     job.tenantId.length +
     job.leaseToken.length +
+    businessId.length +
     job.tags.reduce((length, tag) => length + tag.length + 1, 0);
   return FIXED_BYTES + BYTES_PER_UNIT * units;
 }

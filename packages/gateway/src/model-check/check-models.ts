@@ -1,11 +1,5 @@
 /** Everything that can be said about a set of files without a server. */
-import {
-  externalNeeds,
-  isAboutFeatureOf8_10,
-  referencesOf,
-  startFormReferences,
-  type ExternalNeed,
-} from '@grevy/bpmn';
+import { externalNeeds, referencesOf, startFormReferences, type ExternalNeed } from '@grevy/bpmn';
 import type { FeelRuntime } from '@grevy/feel';
 import { formWarnings, isFormFile } from '../model-warnings/form-warnings.js';
 import { warnedParts } from '../model-warnings/model-warnings.js';
@@ -40,8 +34,7 @@ function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Fin
   const document = parsed?.ok === true ? parsed.document : undefined;
   const places = new ModelPlaces(document);
   for (const problem of model.problems) {
-    const kind = isAboutFeatureOf8_10(problem.message) ? 'unsupported-8.10' : 'rejected';
-    yield { ...places.of(problem), kind, message: problemInPlainWords(problem.message) };
+    yield { ...places.of(problem), kind: 'rejected', message: problemInPlainWords(problem.message) };
   }
   if (isFormFile(model.name) && model.resource !== undefined) {
     for (const { text, ...place } of formWarnings(model.content)) {
@@ -49,15 +42,10 @@ function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Fin
     }
   }
   if (document === undefined) return;
-  // What is rejected as a feature of 8.10 is also unknown to the warnings.
-  const unsupportedLines = new Set(
-    model.problems.filter(({ message }) => isAboutFeatureOf8_10(message)).map(({ line }) => line),
-  );
   // A deployment evaluates some constants itself, such as the timer of a start event.
   const rejectedIds = new Set(model.problems.map((problem) => places.of(problem).elementId));
   for (const warning of warningsOf(model.name, document)) {
-    if (warning.kind === 'failing-constant' && rejectedIds.has(warning.elementId)) continue;
-    if (warning.kind !== 'ignored' || !unsupportedLines.has(warning.line)) yield warning;
+    if (warning.kind !== 'failing-constant' || !rejectedIds.has(warning.elementId)) yield warning;
   }
   for (const need of externalNeeds(document)) yield findingOf(need);
 

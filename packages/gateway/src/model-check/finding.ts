@@ -8,7 +8,6 @@ export type Severity = 'error' | 'warning' | 'note';
 const SEVERITIES = {
   unreadable: 'error',
   rejected: 'error',
-  'unsupported-8.10': 'error',
   'camunda-7': 'warning',
   ignored: 'warning',
   loop: 'warning',

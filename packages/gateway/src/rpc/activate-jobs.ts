@@ -1,11 +1,10 @@
 /** ActivateJobs. */
-import type { PushedJob } from '@grevy/protocol';
 import { activateJobs } from '../commands/activate-jobs.js';
 import { durationMs } from '../grpc/int64.js';
 import type { ActivateJobsResponse } from '../grpc/messages.js';
 import type { GrpcError } from '../grpc/status.js';
 import { activatedJob } from '../jobs/activated-job.js';
-import type { PollClient } from '../jobs/poll.js';
+import type { PollClient, PolledJob } from '../jobs/poll.js';
 import type { Responses, ServerStreamingRpc } from './server-streaming-rpc.js';
 import { tenantSelectionOf } from './tenant-selection.js';
 
@@ -21,6 +20,7 @@ export const activateJobsRpc: ServerStreamingRpc<'ActivateJobs'> = {
       maxJobs: request.maxJobsToActivate,
       fetchVariables: request.fetchVariable,
       withLease: request.withLease,
+      fetchesBusinessIds: true,
       ...tenantSelectionOf(request),
       requestTimeoutMs: durationMs(request.requestTimeout),
       client: new GrpcPollClient(responses),
@@ -37,8 +37,8 @@ class GrpcPollClient implements PollClient {
     return this.responses.gone;
   }
 
-  send(jobs: readonly PushedJob[]): void {
-    this.responses.send({ jobs: jobs.map(({ key, job }) => activatedJob(key, job)) });
+  send(jobs: readonly PolledJob[]): void {
+    this.responses.send({ jobs: jobs.map(({ key, job, businessId }) => activatedJob(key, job, businessId)) });
   }
 
   complete(): void {

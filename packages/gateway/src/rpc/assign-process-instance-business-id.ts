@@ -1,13 +1,16 @@
 /** AssignProcessInstanceBusinessId. */
-import { GrpcError, StatusCode } from '../grpc/status.js';
-import type { UnaryRpc } from './unary-rpc.js';
+import { assignBusinessId } from '../commands/assign-business-id.js';
+import { givenKeyOf } from '../grpc/int64.js';
+import { commandRpc } from './unary-rpc.js';
 
-export const assignProcessInstanceBusinessIdRpc: UnaryRpc<'AssignProcessInstanceBusinessId'> = {
-  name: 'AssignProcessInstanceBusinessId',
-  needs: 'operator',
-  permission: 'none',
-  handle: () =>
-    Promise.reject(
-      new GrpcError(StatusCode.UNIMPLEMENTED, 'AssignProcessInstanceBusinessId is not supported.'),
-    ),
-};
+export const assignProcessInstanceBusinessIdRpc = commandRpc(
+  'AssignProcessInstanceBusinessId',
+  assignBusinessId,
+  {
+    request: ({ processInstanceKey, businessId }) => ({
+      processInstanceKey: givenKeyOf(processInstanceKey),
+      businessId,
+    }),
+    response: () => ({}),
+  },
+);

@@ -6,10 +6,11 @@ import type { JobResultCorrections } from '../grpc/messages.js';
 import { commandRpc } from './unary-rpc.js';
 
 export const completeJobRpc = commandRpc('CompleteJob', completeJob, {
-  request: ({ jobKey, variables, result, jobLeaseToken }) => ({
+  request: ({ jobKey, variables, result, jobLeaseToken, businessId }) => ({
     jobKey: givenKeyOf(jobKey),
     leaseToken: jobLeaseToken,
     variables,
+    businessId,
     result: result
       ? { ...result, corrections: result.corrections ? correctionsOf(result.corrections) : undefined }
       : undefined,

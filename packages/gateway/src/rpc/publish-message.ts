@@ -4,13 +4,14 @@ import { durationMs, int64OfKey } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';
 
 export const publishMessageRpc = commandRpc('PublishMessage', publishMessage, {
-  request: ({ name, correlationKey, messageId, timeToLive, variables, tenantId }) => ({
+  request: ({ name, correlationKey, messageId, timeToLive, variables, tenantId, businessId }) => ({
     name,
     correlationKey,
     messageId,
     timeToLiveMs: durationMs(timeToLive),
     variables,
     tenantId,
+    businessId,
   }),
   response: ({ key, tenantId }) => ({ key: int64OfKey(key), tenantId }),
 });

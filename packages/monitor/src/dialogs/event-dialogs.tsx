@@ -22,9 +22,15 @@ export function PublishMessage({
 }) {
   const [name, setName] = useState(messageName);
   const [key, setKey] = useState(correlationKey);
+  const [businessId, setBusinessId] = useState('');
   const [variables, setVariables] = useState('{}');
   const path = '/messages/publication';
-  const body = { name, correlationKey: key, variables: variablesOf(variables) };
+  const body = {
+    name,
+    correlationKey: key,
+    ...(businessId === '' ? {} : { businessId }),
+    variables: variablesOf(variables),
+  };
   return (
     <Dialog
       title="Publish message"
@@ -43,6 +49,7 @@ export function PublishMessage({
     >
       <TextField name="Name" value={name} onChange={setName} validationError={whyNot(name)} />
       <TextField name="Correlation key" value={key} onChange={setKey} />
+      <TextField name="Business ID (optional)" value={businessId} onChange={setBusinessId} />
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs
         command={commandLine(
@@ -51,6 +58,7 @@ export function PublishMessage({
           name,
           '--correlationKey',
           key,
+          ...(businessId === '' ? [] : ['--businessId', businessId]),
           '--variables',
           jsonOf(body.variables),
         )}

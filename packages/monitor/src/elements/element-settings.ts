@@ -12,7 +12,13 @@ export interface Setting {
 const ATTRIBUTES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   taskDefinition: { type: 'Job type', retries: 'Retries' },
   jobPriorityDefinition: { priority: 'Job priority' },
-  calledElement: { processId: 'Called process', bindingType: 'Binding', versionTag: 'Version tag' },
+  calledElement: {
+    processId: 'Called process',
+    bindingType: 'Binding',
+    versionTag: 'Version tag',
+    businessId: 'Business ID',
+  },
+  agentDefinition: { agentType: 'Agent' },
   calledDecision: {
     decisionId: 'Decision',
     resultVariable: 'Result variable',
@@ -101,6 +107,8 @@ function settingsIn(node: Element): readonly Setting[] {
     const [label, left, sign, right] = pair;
     return [{ label, value: `${valueOf(left)} ${sign} ${valueOf(right)}` }];
   }
+  if (node.localName === 'property' && valueOf('name') === 'io.camunda.tool:name')
+    return [{ label: 'MCP tool', value: valueOf('value') }];
   const label = TEXTS[node.localName];
   if (label !== undefined) return [{ label, value: textOf(node) }];
   return Object.entries(ATTRIBUTES[node.localName] ?? {}).map(([attribute, name]) => ({

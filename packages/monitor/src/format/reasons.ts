@@ -2,7 +2,7 @@
 import type { JobType, WaitingReason, WaitState, Worker } from '@grevy/api';
 import { CONNECTOR_NAMES, connectorAdvice, HOW_TO_START_CONNECTORS } from '@grevy/protocol/connector-types';
 import { summaryOf } from '@grevy/protocol/error-messages';
-import { incidentInPlainWords, isOutOfRetries } from '@grevy/protocol/plain-words';
+import { formatListenerEvent, incidentInPlainWords, isOutOfRetries } from '@grevy/protocol/plain-words';
 import type { StateName } from '../parts/icon.js';
 import type { Names } from '../people/names.js';
 import { counted, numberText } from './numbers.js';
@@ -182,7 +182,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
 /** The element, or the listener of it whose job is open. */
 function subjectOf({ elementName, reason }: WaitState): string {
   if (!('listenerEventType' in reason) || reason.listenerEventType === 'UNSPECIFIED') return elementName;
-  return `The ${reason.listenerEventType.toLowerCase()} listener of ${elementName}`;
+  return `The ${formatListenerEvent(reason.listenerEventType)} listener of ${elementName}`;
 }
 
 export function branchesText(reason: Extract<WaitingReason, { kind: 'JOIN' }>): string {

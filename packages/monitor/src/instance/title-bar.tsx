@@ -1,6 +1,7 @@
 /** The bar above an instance: what it is, who called it, and what can be done to all of it. */
 import { OUTCOME_WORDS, outcomeOf } from '../format/outcome.js';
 import { setQuery, toInstance, toProcess } from '../address.js';
+import { AssignBusinessId } from '../dialogs/assign-business-id.js';
 import { CancelInstance } from '../dialogs/cancel.js';
 import { MakeTest } from '../dialogs/make-test.js';
 import { MoveTokens } from '../dialogs/move-tokens.js';
@@ -53,6 +54,18 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
             </span>
           )}
           {facts !== undefined && <Labels facts={facts} />}
+          {!isPast &&
+            instance?.state === 'ACTIVE' &&
+            instance.businessId === null &&
+            instance.parentProcessInstanceKey === null && (
+              <WriteButton
+                class="link"
+                needs={NEEDS.updateInstance(processId)}
+                onClick={() => openDialog(<AssignBusinessId processInstanceKey={instanceKey} />)}
+              >
+                Add business ID…
+              </WriteButton>
+            )}
         </p>
       </div>
       <div class="end">

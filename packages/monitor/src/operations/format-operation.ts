@@ -77,6 +77,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   'PROCESS_INSTANCE_CREATION CREATE_WITH_AWAITING_RESULT': 'Start instance and await result',
   'PROCESS_INSTANCE CANCEL': 'Cancel instance',
   'PROCESS_INSTANCE_MODIFICATION MODIFY': 'Move tokens',
+  'PROCESS_INSTANCE_BUSINESS_ID ASSIGN': 'Assign business ID',
   'PROCESS_INSTANCE_MIGRATION MIGRATE': 'Migrate instance',
   'AD_HOC_SUB_PROCESS_INSTRUCTION ACTIVATE': 'Activate elements',
   'TIMER FIRE': 'Fire timer',

@@ -127,6 +127,8 @@ export interface JobStreamSpec {
   readonly processIds?: readonly string[] | undefined;
   /** Whether each job gets a new lease token. An older broker would ignore it. */
   readonly withLease?: boolean | undefined;
+  /** Whether pushed jobs have their business ids. An older standalone gateway could not read them. */
+  readonly fetchesBusinessIds?: boolean | undefined;
 }
 
 export interface PushedJob {

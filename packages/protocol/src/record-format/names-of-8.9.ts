@@ -18,7 +18,10 @@ const INCIDENT_TYPES: Nearest<typeof ERROR_TYPES, 'AD_HOC_SUB_PROCESS_NO_RETRIES
 
 const KINDS_OF_JOBS: Nearest<typeof JOB_KINDS, 'AD_HOC_SUB_PROCESS'> = {};
 
-const LISTENER_EVENT_TYPES: Nearest<typeof JOB_LISTENER_EVENT_TYPES, 'CANCELING'> = {};
+const LISTENER_EVENT_TYPES: Nearest<typeof JOB_LISTENER_EVENT_TYPES, 'CANCELING'> = {
+  BEFORE_ALL: 'START',
+  CANCEL: 'END',
+};
 
 const BY_ENUMERATION = new Map<readonly string[], Replacements>([
   [BPMN_ELEMENT_TYPES, ELEMENT_TYPES],

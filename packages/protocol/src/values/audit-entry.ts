@@ -6,6 +6,7 @@ import { DEFAULT_TENANT_ID } from '../enums.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 
 /** The entities of the audit log's category ADMIN. */
 export const AUDITED_IDENTITIES = [
@@ -71,6 +72,8 @@ export const auditEntry = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   description: field.string(''),
   isRefused: field.boolean(false),
+  /** The MCP tool of a process whose call was refused; empty for other entries. */
+  toolName: field.identifier('', STORED_ONLY_SINCE_8_10),
 }));
 export type AuditEntryValue = Infer<typeof auditEntry>;
 

@@ -88,6 +88,8 @@ export const job = object((field) => ({
   ignoresLease: field.boolean(false, STORED_ONLY_SINCE_8_10),
   /** Only beside the `variables` of an activation: where the gateway puts the values of secrets (spec 36 §7). */
   secretPlaces: field.listOf(secretPlace, STORED_ONLY_SINCE_8_10),
+  /** In COMPLETE and COMPLETED: the id to assign to the process instance. In a pushed job: the job's own (ADR 227). */
+  businessId: field.identifier('', SINCE_8_10),
 }));
 export type JobValue = Infer<typeof job>;
 

@@ -5,7 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { SINCE_8_10, STORED_ONLY_SINCE_8_9, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 
 export const messageCorrelation = object((field) => ({
   name: field.identifier(),
@@ -20,6 +20,10 @@ export const messageCorrelation = object((field) => ({
   processInstanceKey: field.key(NO_KEY),
   /** In CORRELATING: the message subscriptions that are given the message. */
   subscriptionKeys: field.keys(STORED_ONLY_SINCE_8_9),
+  businessId: field.identifier('', SINCE_8_10),
+  /** These two in the call of an MCP tool, whose message starts only this process definition (ADR 228). */
+  toolName: field.identifier('', STORED_ONLY_SINCE_8_10),
+  processDefinitionKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
 }));
 export type MessageCorrelationValue = Infer<typeof messageCorrelation>;
 

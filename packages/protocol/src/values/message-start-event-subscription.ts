@@ -5,6 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { SINCE_8_10 } from '../schema/since.js';
 
 export const messageStartEventSubscription = object((field) => ({
   processDefinitionKey: field.key(NO_KEY),
@@ -17,6 +18,8 @@ export const messageStartEventSubscription = object((field) => ({
   correlationKey: field.identifier(''),
   variables: field.document(EMPTY_DOCUMENT),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
+  /** In CORRELATED: that of the message and of the created instance. */
+  businessId: field.identifier('', SINCE_8_10),
 }));
 export type MessageStartEventSubscriptionValue = Infer<typeof messageStartEventSubscription>;
 

@@ -5,7 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
+import { SINCE_8_10, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 
 export const messageSubscription = object((field) => ({
   processInstanceKey: field.key(),
@@ -20,6 +20,8 @@ export const messageSubscription = object((field) => ({
   /** Message payload, in CORRELATING and CORRELATED. */
   variables: field.document(EMPTY_DOCUMENT),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
+  /** That of the process instance when the subscription was opened. */
+  businessId: field.identifier('', SINCE_8_10),
 }));
 export type MessageSubscriptionValue = Infer<typeof messageSubscription>;
 

@@ -4,6 +4,7 @@ import { EMPTY_DOCUMENT } from '../json-text.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { SINCE_8_10 } from '../schema/since.js';
 
 export const message = object((field) => ({
   name: field.identifier(),
@@ -17,6 +18,8 @@ export const message = object((field) => ({
   deadline: field.long(-1),
   variables: field.document(EMPTY_DOCUMENT),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
+  /** Empty for none. A waiting instance must have it, and a started instance gets it (spec 36 §6). */
+  businessId: field.identifier('', SINCE_8_10),
 }));
 export type MessageValue = Infer<typeof message>;
 

@@ -4,7 +4,12 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9, STORED_ONLY, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
+import {
+  SINCE_8_9,
+  STORED_ONLY,
+  STORED_ONLY_SINCE_8_10,
+  STORED_ONLY_SINCE_HARDENING,
+} from '../schema/since.js';
 import { elementPathFields } from './element-paths.js';
 
 export const processInstance = object((field) => ({
@@ -27,12 +32,14 @@ export const processInstance = object((field) => ({
   loopCardinality: field.int(0, STORED_ONLY),
   /** As the next one, only in the records of the process itself (spec 30 §7.1). */
   tags: field.identifiers(SINCE_8_9),
-  /** Empty if the instance has none. A called instance has that of its caller (spec 30 §7.2). */
+  /** Empty if the instance has none. A called instance gets it from its call activity (spec 36 §6). */
   businessId: field.identifier('', SINCE_8_9),
   /** Only in ELEMENT_ACTIVATING and ELEMENT_MIGRATED. */
   ...elementPathFields(field),
   /** Only in the records of a root process itself: the username of the person who has started it, else empty (ADR 203). */
   startedBy: field.identifier('', STORED_ONLY_SINCE_HARDENING),
+  /** If the business id was assigned later: the key of that event. Only what has a higher key has the id (ADR 227). */
+  businessIdAssignmentKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
 }));
 export type ProcessInstanceValue = Infer<typeof processInstance>;
 

@@ -5,7 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY } from '../schema/since.js';
+import { SINCE_8_10, STORED_ONLY } from '../schema/since.js';
 
 export const processMessageSubscription = object((field) => ({
   processInstanceKey: field.key(),
@@ -23,6 +23,8 @@ export const processMessageSubscription = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** Partition that the correlation key selects. */
   subscriptionPartitionId: field.int(-1, STORED_ONLY),
+  /** That of the process instance when the subscription was opened. */
+  businessId: field.identifier('', SINCE_8_10),
 }));
 export type ProcessMessageSubscriptionValue = Infer<typeof processMessageSubscription>;
 

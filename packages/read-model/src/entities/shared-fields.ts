@@ -68,8 +68,21 @@ function rootKey(source: Source): Field {
   };
 }
 
-/** An instance cannot change its business id, so the current id is also the one that it had when the row was created. */
-export const BUSINESS_ID_OF_INSTANCE = newer(text(ofInstance('businessId')));
+/**
+ * The business id that the instance had when a row was created (ADR 227).
+ * @param createdKey the column with the key that was issued then
+ */
+export function businessIdAtCreation(table: string, createdKey = 'key'): Field {
+  const source = `(SELECT owner.businessId FROM processInstances owner WHERE owner.key = ${table}.instance AND NOT EXISTS (
+    SELECT 1 FROM businessIdAssignments later WHERE later.instance = owner.key AND later.assignment > ${table}.${createdKey}))`;
+  return newer({
+    ...text(source),
+    equals: (businessId) => ({
+      sql: `(${table}.instance IN (SELECT key FROM processInstances WHERE businessId = ?) AND ${source} IS NOT NULL)`,
+      parameters: [businessId],
+    }),
+  });
+}
 
 /** A condition for rows with the column `instance`. */
 export function instanceHasTag(tag: Json): Condition {

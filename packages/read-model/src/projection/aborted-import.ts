@@ -12,7 +12,7 @@ import type { Database } from '../storage/sqlite.js';
 
 /** They tell who has done what, also to an import. */
 const KEPT_TABLES: readonly string[] = ['auditLog', 'commands'];
-const OTHER_IMPORTED_TABLES: readonly string[] = ['messages', 'importParts'];
+const OTHER_IMPORTED_TABLES: readonly string[] = ['messages', 'messageBusinessIds', 'importParts'];
 
 /** Must run inside a transaction, after all earlier rows of the partition have been written. */
 export function removeImportedRows(database: Database, partitionId: number): void {

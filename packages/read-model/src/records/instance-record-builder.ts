@@ -7,7 +7,7 @@ import type { CorrelationRow } from '../entities/correlated-message-subscription
 import type { ElementInstanceRow } from '../entities/element-instances/row.js';
 import type { IncidentRow } from '../entities/incidents/row.js';
 import { JOB_STATES, type JobFailureRow, type JobRow } from '../entities/jobs/row.js';
-import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
+import type { BusinessIdAssignmentRow, ProcessInstanceRow } from '../entities/process-instances/row.js';
 import { USER_TASK_STATES, type UserTaskRow } from '../entities/user-tasks/row.js';
 import type { Database } from '../storage/sqlite.js';
 import { COMPLETED, TERMINATED } from '../storage/states.js';
@@ -95,6 +95,7 @@ export class InstanceRecordBuilder {
     ) {
       this.#gap ??= 'Somebody has fired or rescheduled one of its timers, which a test cannot repeat.';
     }
+    this.#addAssignment();
     this.#addMessages();
     this.#addJobs();
     this.#addIncidents();
@@ -108,6 +109,22 @@ export class InstanceRecordBuilder {
   get #times() {
     const { since, startedMs, until, endedMs, state } = this.instance;
     return { since, startedMs, until: until ?? 0, endedMs: endedMs ?? 0, state };
+  }
+
+  get #assignment(): BusinessIdAssignmentRow | undefined {
+    return this.#rows<BusinessIdAssignmentRow>('SELECT * FROM businessIdAssignments WHERE instance = ?')[0];
+  }
+
+  get #businessIdAtStart(): string {
+    return this.#assignment === undefined ? (this.instance.businessId ?? '') : '';
+  }
+
+  #addAssignment(): void {
+    const assignment = this.#assignment;
+    if (assignment === undefined) return;
+    const value = { ...this.#place, businessId: this.instance.businessId ?? '' };
+    const draft = { at: assignment.since, timestamp: assignment.assignedMs };
+    this.list.add({ ...draft, valueType: 'PROCESS_INSTANCE_BUSINESS_ID', intent: 'ASSIGNED', value });
   }
 
   /** @returns the command that has started the instance, if that command may have reached other instances too */
@@ -138,7 +155,7 @@ export class InstanceRecordBuilder {
     if (isByMessage.length > 0) return undefined;
     const startInstructions =
       first === undefined || first.type === 'START_EVENT' ? [] : [{ elementId: first.elementId }];
-    const businessId = this.instance.businessId ?? '';
+    const businessId = this.#businessIdAtStart;
     const value = { ...this.#place, variables: this.#values.atStart(at), startInstructions, businessId };
     this.list.add({ ...cause, valueType: 'PROCESS_INSTANCE_CREATION', intent: 'CREATED', value });
     return undefined;
@@ -267,7 +284,7 @@ export class InstanceRecordBuilder {
       const draft = { at, timestamp: row.correlatedMs, intent: 'CORRELATED' } as const;
       const { elementId } = row;
       if (row.elementInstance === null) {
-        const start = { ...value, startEventId: elementId };
+        const start = { ...value, startEventId: elementId, businessId: this.#businessIdAtStart };
         this.list.add({ ...draft, valueType: 'MESSAGE_START_EVENT_SUBSCRIPTION', value: start });
       } else {
         const waiting = { ...value, elementId, elementInstanceKey: row.elementInstance as Key };

@@ -61,6 +61,15 @@ CREATE INDEX IF NOT EXISTS instancesByStarter ON instanceStarters (username, sta
 -- older release writes the file.
 CREATE TABLE IF NOT EXISTS importParts (root INTEGER, part INTEGER, value BLOB NOT NULL, PRIMARY KEY (root, part));
 
+-- The event that has given a running instance its business id. Rows with lower keys do not have that id (ADR 227). This table and
+-- the next two get rows only from feature level 5 on, after which no older release writes the file.
+CREATE TABLE IF NOT EXISTS businessIdAssignments (
+  instance INTEGER PRIMARY KEY, assignment INTEGER NOT NULL, since INTEGER NOT NULL, assignedMs INTEGER NOT NULL
+);
+CREATE TABLE IF NOT EXISTS messageBusinessIds (message INTEGER PRIMARY KEY, businessId TEXT NOT NULL);
+-- The MCP tool whose call an entry of the audit log records.
+CREATE TABLE IF NOT EXISTS auditedToolCalls (entry INTEGER PRIMARY KEY, toolName TEXT NOT NULL);
+
 -- For the deletion of a process instance. SQLite maintains the index under every release.
 CREATE INDEX IF NOT EXISTS batchOperationItemsByInstance ON batchOperationItems (instance);
 `;

@@ -79,6 +79,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   activation: { entityType: 'PROCESS_INSTANCE', operationType: 'MODIFY', kind: 'Ad-hoc activation' },
   assignee: { operationType: 'UNASSIGN' },
   assignment: { operationType: 'ASSIGN' },
+  'business-id-assignment': { operationType: 'UPDATE' },
   cancellation: { operationType: 'CANCEL' },
   completion: { operationType: 'COMPLETE' },
   deletion: { operationType: 'DELETE' },

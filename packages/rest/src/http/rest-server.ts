@@ -34,7 +34,7 @@ import {
   REQUEST_RECEIVE_TIMEOUT_MS,
 } from '../limits.js';
 import { mcpOperation } from '../mcp/mcp-operation.js';
-import { MCP_PATH } from '../mcp/mcp-path.js';
+import { isMcpPath } from '../mcp/mcp-path.js';
 import type { Operation } from '../operation.js';
 import { notImplemented } from '../operations/not-implemented.js';
 import { Positions, POSITION_HEADER } from '../positions.js';
@@ -77,10 +77,12 @@ export interface RestServerSettings
   readonly formOrigins?: readonly string[];
   /** Whether the operations on tenants are served; true by default. */
   readonly hasTenantsApi?: boolean;
-  /** Whether the MCP server is served under `/mcp/cluster`; false by default. */
+  /** Whether the MCP servers are served under `/mcp`; false by default. */
   readonly hasMcp?: boolean;
   /** The newest version of the API that the server reports; by default the newest that it has. */
   readonly apiVersion?: string | undefined;
+  /** Whether a search of message subscriptions has each start event once, as in Camunda 8.10; false by default. */
+  readonly listsStartEventsOnce?: boolean;
   /** Names of variables whose values it does not show; `*` stands for any characters. */
   readonly maskedVariables?: readonly string[];
   /** Undefined without TLS. The files that the keys were read from are followed: renewed ones need no restart. */
@@ -325,8 +327,8 @@ export class RestServer {
 
   #operationOf({ incoming: { request }, url, address }: BrowserRequest) {
     const pathname = withoutPhysicalTenant(url.pathname, request.headers);
-    if (pathname === MCP_PATH)
-      return { operation: mcpOperation(request, this.settings.hasMcp), pathValues: [] };
+    if (isMcpPath(pathname))
+      return { operation: mcpOperation(pathname, request, this.settings.hasMcp), pathValues: [] };
     const parts = pathname.startsWith(`${ROOT}/`) ? decodedParts(pathname.slice(ROOT.length + 1)) : undefined;
     const method = request.method === 'HEAD' ? 'GET' : (request.method ?? 'GET');
     const route = parts === undefined ? undefined : this.#router.route(method, parts);

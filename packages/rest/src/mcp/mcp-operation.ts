@@ -1,13 +1,17 @@
-/** The endpoint of the Model Context Protocol (spec 33 §4, ADR 159), as far as it is needed before the first request. */
+/** An endpoint of the Model Context Protocol (spec 33 §4, ADR 159), as far as it is needed before the first request. */
 import type { IncomingMessage } from 'node:http';
 import { isFromOtherOrigin } from '@grevy/runtime';
 import { fileBody } from '../http/request-body.js';
 import { type Operation, operation } from '../operation.js';
 import { forbidden, notFound, Problem } from '../problem.js';
-import { MCP_PATH } from './mcp-path.js';
+import type { McpPath } from './mcp-path.js';
 
 /** @throws Problem if the endpoint is disabled, or does not take this request */
-export function mcpOperation({ method, headers }: IncomingMessage, isEnabled = false): Operation {
+export function mcpOperation(
+  path: McpPath,
+  { method, headers }: IncomingMessage,
+  isEnabled = false,
+): Operation {
   if (!isEnabled) {
     throw notFound('The MCP server is disabled. Start the server with --mcp or camunda.mcp.enabled=true.');
   }
@@ -18,7 +22,7 @@ export function mcpOperation({ method, headers }: IncomingMessage, isEnabled = f
   }
   return operation({
     method,
-    path: MCP_PATH,
+    path,
     summary: 'One message of the Model Context Protocol',
     // Each tool is checked as the operations that it calls.
     writes: false,
@@ -27,7 +31,7 @@ export function mcpOperation({ method, headers }: IncomingMessage, isEnabled = f
     response: { status: 200, contentType: 'application/json' },
     handle: async ({ body }, call) => {
       const { serveMcp } = await import('./mcp-server.js');
-      return serveMcp(headers, body, call);
+      return serveMcp(path, headers, body, call);
     },
   });
 }

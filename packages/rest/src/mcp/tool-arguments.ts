@@ -11,10 +11,15 @@ export type ToolArguments = ReadonlyMap<string, JsonText>;
  * @throws Problem
  */
 export function argumentsIn(message: Uint8Array): ToolArguments {
-  const params = membersOf(parseJson(message, 'The request')).get('params');
-  const given = [...membersOf(membersOf(params).get('arguments'))].filter(([, json]) => json !== 'null');
+  const given = [...rawArgumentsIn(message)].filter(([, json]) => json !== 'null');
   for (const [name, json] of given) if (name !== 'variables') rejectRoundedKeys(name, json);
   return new Map(given);
+}
+
+/** The arguments as they were sent. @throws Problem */
+export function rawArgumentsIn(message: Uint8Array): ToolArguments {
+  const params = membersOf(parseJson(message, 'The request')).get('params');
+  return membersOf(membersOf(params).get('arguments'));
 }
 
 /** Empty for anything but an object. */

@@ -7,7 +7,7 @@ import { problemOf } from '../problem.js';
 import type { RestResponse } from '../response.js';
 import { callOperation } from './call-operation.js';
 import { inputSchemaOf } from './input-schema.js';
-import type { ToolArguments } from './tool-arguments.js';
+import { argumentsIn, type ToolArguments } from './tool-arguments.js';
 
 /** @throws as an operation does */
 export type RunTool = (operation: Operation, given: ToolArguments, call: Call) => Promise<RestResponse>;
@@ -30,7 +30,8 @@ export interface Tool {
   readonly writes: boolean;
   readonly ifTooLarge: string;
   isListedFor(call: Call): boolean;
-  run(given: ToolArguments, call: Call): Promise<RestResponse>;
+  /** @param message the whole request `tools/call` */
+  run(message: Uint8Array, call: Call): Promise<RestResponse>;
 }
 
 export function tool(definition: Definition): Tool {
@@ -47,11 +48,11 @@ export function tool(definition: Definition): Tool {
     ifTooLarge: ifTooLarge ?? `The user can get it with ${operation.method} /v2${operation.path}.`,
     isListedFor: (call) =>
       !(writes && call.services.isReadOnly) && (isRestricted !== true || isAllowed(operation, call)),
-    run: (given, call) => run(operation, given, call),
+    run: (message, call) => run(operation, argumentsIn(message), call),
   };
 }
 
-function isAllowed(operation: Operation, call: Call): boolean {
+export function isAllowed(operation: Operation, call: Call): boolean {
   try {
     call.checkRole(operation.needs);
     checkPermission(operation, call);

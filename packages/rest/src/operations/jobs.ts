@@ -56,6 +56,7 @@ export const JOB_OPERATIONS = [
         ...leaseOf(body),
         variables: { document: body.variables ?? EMPTY_DOCUMENT },
         result: body.result,
+        businessId: body.businessId,
       });
       return undefined;
     },

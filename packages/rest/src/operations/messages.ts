@@ -14,6 +14,7 @@ import { EMPTY_DOCUMENT, keyToText } from '@grevy/protocol';
 import { ok } from '../response.js';
 import { jsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
+import { asksForKindOfEvent, withStartEventsOnce } from '../messages/start-event-copies.js';
 import { search } from '../search.js';
 
 export const MESSAGE_OPERATIONS = [
@@ -33,6 +34,7 @@ export const MESSAGE_OPERATIONS = [
         messageId: body.messageId ?? '',
         variables: { document: body.variables ?? EMPTY_DOCUMENT },
         tenantId: body.tenantId ?? '',
+        businessId: body.businessId,
       });
       return { tenantId, messageKey: keyToText(key) };
     },
@@ -46,8 +48,14 @@ export const MESSAGE_OPERATIONS = [
     body: jsonBody(messageCorrelationRequest),
     response: ok(messageCorrelationResult),
     handle: async ({ body }, call) => {
-      const { name, correlationKey, variables = '', tenantId = '' } = body;
-      const correlation = await call.send(correlateMessage, { name, correlationKey, variables, tenantId });
+      const { name, correlationKey, variables = '', tenantId = '', businessId } = body;
+      const correlation = await call.send(correlateMessage, {
+        name,
+        correlationKey,
+        variables,
+        tenantId,
+        businessId,
+      });
       return {
         tenantId: correlation.tenantId,
         messageKey: keyToText(correlation.messageKey),
@@ -59,6 +67,8 @@ export const MESSAGE_OPERATIONS = [
     path: '/message-subscriptions/search',
     summary: 'Search what waits for messages',
     kind: 'message-subscriptions',
+    narrow: (filter, { services }) =>
+      services.listsStartEventsOnce || asksForKindOfEvent(filter) ? withStartEventsOnce(filter) : filter,
   }),
   search({
     path: '/correlated-message-subscriptions/search',

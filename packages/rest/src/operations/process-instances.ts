@@ -3,6 +3,7 @@ import {
   createProcessInstanceResult,
   listOf,
   operationReferenceRequest,
+  processInstanceBusinessIdAssignmentInstruction,
   processInstanceCallHierarchyEntry,
   processInstanceCreationInstruction,
   processInstanceElementStatisticsQueryResult,
@@ -11,6 +12,7 @@ import {
   processInstanceSequenceFlowsQueryResult,
 } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
+import { assignBusinessId } from '@grevy/gateway/commands/assign-business-id';
 import { cancelProcessInstance } from '@grevy/gateway/commands/cancel-process-instance';
 import { migrateProcessInstance } from '@grevy/gateway/commands/migrate-process-instance';
 import { modifyProcessInstance } from '@grevy/gateway/commands/modify-process-instance';
@@ -77,6 +79,22 @@ export const PROCESS_INSTANCE_OPERATIONS = [
         operationReference: body.operationReference,
       };
       await call.send(cancelProcessInstance, request);
+      return undefined;
+    },
+  }),
+  operation({
+    method: 'POST',
+    path: '/process-instances/{processInstanceKey}/business-id-assignment',
+    summary: 'Give a running process instance its business id',
+    writes: true,
+    permission: assignBusinessId.permission,
+    body: jsonBody(processInstanceBusinessIdAssignmentInstruction),
+    response: NO_CONTENT,
+    handle: async ({ path, body: { businessId } }, call) => {
+      await call.send(assignBusinessId, {
+        processInstanceKey: givenKey(path.processInstanceKey),
+        businessId,
+      });
       return undefined;
     },
   }),

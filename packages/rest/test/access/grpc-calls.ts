@@ -12,7 +12,8 @@ export async function callAll(
   known: Known,
   names: readonly string[] = RPC_NAMES,
 ) {
-  const fields = { ...NEUTRAL, ...known, variables: '{"a":1}', version: -1, requestTimeout: 0 };
+  const { businessId, ...neutral } = NEUTRAL;
+  const fields = { ...neutral, ...known, variables: '{"a":1}', version: -1, requestTimeout: 0 };
   const file = { name: 'quick.bpmn', content: Buffer.from(quickProcess('quick', 'any')) };
   const message = {
     ...fields,
@@ -25,12 +26,14 @@ export async function callAll(
   const outcomes = [];
   for (const name of names) {
     const calls = new GatewayCalls(gatewayAddress, headersFor(name));
+    // Only the assignment needs a business id. With one, a message or a completion would mean something else.
+    const request = name === 'AssignProcessInstanceBusinessId' ? { ...message, businessId } : message;
     const answer =
       name === 'StreamActivatedJobs'
         ? streamedJobs(calls, message)
         : name === 'ActivateJobs'
           ? calls.collect(name, { ...message, requestTimeout: -1 })
-          : calls.call(name, message);
+          : calls.call(name, request);
     const { code, text } = await answer.then(
       (response) => ({ code: status.OK, text: JSON.stringify(response) }),
       (error) => ({ code: error.code as status, text: String(error.details) }),

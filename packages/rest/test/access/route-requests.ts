@@ -65,6 +65,7 @@ export const NEUTRAL: Known = {
     section: 'INSTANCES',
   },
   documentId: 'any',
+  businessId: 'any',
   changeset: { retries: 1 },
   value: 1,
 };
@@ -82,6 +83,7 @@ const ONLY_WHERE_REQUIRED = [
   'retries',
   'endTime',
   'dueDate',
+  'businessId',
 ];
 
 /** The schema of a route's body, and a function that follows the references in it. */

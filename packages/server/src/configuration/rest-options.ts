@@ -39,6 +39,7 @@ export function restOptions(
     hasTenantsApi: configuration.value(SETTINGS['camunda.security.multiTenancy.apiEnabled']),
     hasMcp: configuration.value(SETTINGS['camunda.mcp.enabled']),
     apiVersion: apiVersion(configuration),
+    listsStartEventsOnce: configuration.value(SETTINGS['grevy.compatibility']) === '8.10',
     formOrigins: formOrigins(configuration),
     groupsClaim: configuration.value(SETTINGS['grevy.tasklist.groupsClaim']) ?? 'groups',
     roles: roleSettings(configuration),

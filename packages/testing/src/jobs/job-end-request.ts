@@ -23,6 +23,7 @@ export function jobEndRequest(
         variables: documentOf(end.variables),
         result: jobResultOf(end.result),
         ignoresLease,
+        businessId: end.result?.businessId ?? '',
       });
       return { ...requestOf('JOB', 'COMPLETE', key, value), sender: senderOf(end) };
     }

@@ -1,5 +1,12 @@
 /** Ends the jobs of one type as a test says, in place of the application's worker. */
-import type { AdHocResult, JobError, JobFailure, TaskListenerResult, Variables } from '@grevy/client';
+import type {
+  AdHocResult,
+  BusinessIdResult,
+  JobError,
+  JobFailure,
+  TaskListenerResult,
+  Variables,
+} from '@grevy/client';
 import type { JobEnd, TestJob } from './test-job.js';
 
 /** A value, or what makes it of a job. */
@@ -16,11 +23,11 @@ export class StandIn {
 
   /**
    * Completes the job with these variables.
-   * @param result for the job of an ad-hoc sub-process
+   * @param result a business id to assign, or the decision for the job of an ad-hoc sub-process
    */
   complete(
     variables?: PerJob<Variables | undefined>,
-    result?: PerJob<AdHocResult & TaskListenerResult>,
+    result?: PerJob<AdHocResult & TaskListenerResult & BusinessIdResult>,
   ): this {
     return this.#then((job) => ({
       kind: 'complete',

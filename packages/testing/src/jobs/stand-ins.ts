@@ -1,5 +1,6 @@
 /** The stand-ins of a test engine, by job type. They work with the partitions directly: no gateway, no waiting. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
+import { businessIdOfJob } from '@grevy/engine';
 import { NO_KEY, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { DEFAULT_JOB_TIMEOUT_MS, JOBS_PER_ACTIVATION } from '../limits.js';
 import { requestOf } from '../partition/command-requests.js';
@@ -44,10 +45,13 @@ export class StandIns {
   takeUserTasks(): void {
     const standIn = this.#byType.get(USER_TASK_JOB_TYPE);
     if (standIn === undefined) return;
-    for (const { key, value } of this.partitions.all.flatMap(({ state }) => userTasksAsJobs(state))) {
+    const tasks = this.partitions.all.flatMap(({ state }) =>
+      userTasksAsJobs(state).map((task) => ({ state, ...task })),
+    );
+    for (const { state, key, value } of tasks) {
       if (this.#takenUserTasks.has(key)) continue;
       this.#takenUserTasks.add(key);
-      this.#handle(testJob(key, value), key, standIn);
+      this.#handle(testJob(key, value, businessIdOfJob(state, key, value)), key, standIn);
     }
   }
 
@@ -65,14 +69,15 @@ export class StandIns {
       timeout: DEFAULT_JOB_TIMEOUT_MS,
       maxJobsToActivate: JOBS_PER_ACTIVATION,
       tenantIds: this.tenantIds,
+      fetchesBusinessIds: true,
     });
     const request = requestOf('JOB_BATCH', 'ACTIVATE', NO_KEY, value, this.tenantIds);
     this.partitions.submit({ ...request, partitionId }, (outcome) => {
       if (outcome.kind !== 'accepted' || outcome.record.valueType !== 'JOB_BATCH') return;
-      const { jobKeys, jobs } = outcome.record.value;
+      const { jobKeys, jobs, businessIds } = outcome.record.value;
       for (const [index, job] of jobs.entries()) {
         const key = jobKeys[index];
-        if (key !== undefined) this.#handle(testJob(key, job), key, standIn);
+        if (key !== undefined) this.#handle(testJob(key, job, businessIds[index] ?? ''), key, standIn);
       }
       if (jobs.length > 0) this.#activate(type, partitionId, standIn);
     });

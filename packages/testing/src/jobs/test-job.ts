@@ -2,6 +2,7 @@
 import {
   EXACT_JSON,
   type AdHocResult,
+  type BusinessIdResult,
   type JobError,
   type JobFailure,
   type JsonObject,
@@ -18,7 +19,7 @@ export interface TestJob {
   readonly elementId: string;
   /** `BPMN_ELEMENT` for the work of the element itself. */
   readonly kind: JobKind;
-  /** `START` or `END` for the job of an execution listener; `COMPLETING` and the like for that of a task listener. */
+  /** `START`, `END`, `BEFORE_ALL` or `CANCEL` for the job of an execution listener; `COMPLETING` and the like for that of a task listener. */
   readonly listenerEventType: JobListenerEventType;
   readonly processId: string;
   readonly processInstanceKey: string;
@@ -29,6 +30,8 @@ export interface TestJob {
   readonly tenantId: string;
   /** Those of the process instance. */
   readonly tags: readonly string[];
+  /** That of the process instance when the job was created; empty for none. */
+  readonly businessId: string;
   readonly headers: JsonObject;
   readonly variables: JsonObject;
 }
@@ -37,14 +40,14 @@ export type JobEnd =
   | ({
       readonly kind: 'complete';
       readonly variables: Variables | undefined;
-      readonly result?: (AdHocResult & TaskListenerResult) | undefined;
+      readonly result?: (AdHocResult & TaskListenerResult & BusinessIdResult) | undefined;
     } & ActorOption)
   | ({ readonly kind: 'fail' } & Partial<JobFailure>)
   | ({ readonly kind: 'throwError' } & JobError)
   /** The job is taken and never answered: it times out. */
   | { readonly kind: 'keep' };
 
-export function testJob(key: Key, value: ValueOf<'JOB'>): TestJob {
+export function testJob(key: Key, value: ValueOf<'JOB'>, businessId: string): TestJob {
   return {
     key: keyToText(key),
     type: value.type,
@@ -57,6 +60,7 @@ export function testJob(key: Key, value: ValueOf<'JOB'>): TestJob {
     priority: value.priority,
     tenantId: value.tenantId,
     tags: value.tags,
+    businessId,
     headers: EXACT_JSON.parse(value.customHeaders) as JsonObject,
     variables: EXACT_JSON.parse(value.variables) as JsonObject,
   };

@@ -1,5 +1,12 @@
 /** The job that waits at one element now, for a test that ends it once: `engine.jobAt('check')`. */
-import type { AdHocResult, JobError, JobFailure, TaskListenerResult, Variables } from '@grevy/client';
+import type {
+  AdHocResult,
+  BusinessIdResult,
+  JobError,
+  JobFailure,
+  TaskListenerResult,
+  Variables,
+} from '@grevy/client';
 import type { EngineState } from '@grevy/engine';
 import type { Key, ValueOf } from '@grevy/protocol';
 import type { ActorOption } from '../actor.js';
@@ -16,10 +23,10 @@ export class WaitingJob {
     private readonly setRetries: (retries: number) => Promise<void>,
   ) {}
 
-  /** @param result for the job of an ad-hoc sub-process or of a task listener; for a user task, who completes it */
+  /** @param result a business id to assign, or the decision for the job of an ad-hoc sub-process or of a task listener; for a user task, who completes it */
   complete(
     variables?: Variables,
-    { as, ...result }: AdHocResult & TaskListenerResult & ActorOption = {},
+    { as, ...result }: AdHocResult & TaskListenerResult & BusinessIdResult & ActorOption = {},
   ): Promise<void> {
     return this.end({
       kind: 'complete',

@@ -1,6 +1,7 @@
 /** Where the tokens of a process instance are, and what each of them waits for. */
 import type { EngineState } from '@grevy/engine';
 import type { Key } from '@grevy/protocol';
+import { formatListenerEvent } from '@grevy/protocol/plain-words';
 
 type ElementInstance = ReturnType<EngineState['instanceOf']>;
 
@@ -79,7 +80,7 @@ function jobReason(state: EngineState, jobKey: Key): readonly string[] {
   if (job === undefined) return [];
   const { type, worker, deadline, recurringTime, errorMessage, jobListenerEventType } = job.value;
   const listener =
-    jobListenerEventType === 'UNSPECIFIED' ? '' : ` (${jobListenerEventType.toLowerCase()} listener)`;
+    jobListenerEventType === 'UNSPECIFIED' ? '' : ` (${formatListenerEvent(jobListenerEventType)} listener)`;
   if (job.backingOff) {
     return [
       `to retry its job of type '${type}'${listener} ${dateText(recurringTime)}; it has failed: ${errorMessage}`,

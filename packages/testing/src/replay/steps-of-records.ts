@@ -99,7 +99,8 @@ class StepReader {
       };
       this.#start(record, { kind: 'start', processId, variables, ...options, ...this.#actor(record) });
     } else if (isOwn && record.kind === 'EVENT MESSAGE_START_EVENT_SUBSCRIPTION CORRELATED') {
-      this.#start(record, this.#message(record));
+      const businessId = record.text('businessId');
+      this.#start(record, { ...this.#message(record), ...(businessId !== '' && { businessId }) });
     } else if (isOwn && record.kind === 'EVENT TIMER TRIGGERED') {
       const durationMs = Math.max(record.number('dueDate') - this.#nowMs, 0);
       this.#start(record, { kind: 'advance', durationMs });
@@ -113,7 +114,7 @@ class StepReader {
     if (step.kind === 'advance') this.#nowMs += step.durationMs;
   }
 
-  #message(record: RecordLine): Step {
+  #message(record: RecordLine): Extract<Step, { readonly kind: 'publish' }> {
     const name = record.text('messageName');
     const correlationKey = record.text('correlationKey');
     const variables = record.variables();
@@ -222,6 +223,8 @@ class StepReader {
           this.#add(record, { kind: 'modify', ...this.#modification(record, modified) });
         return;
       }
+      case 'EVENT PROCESS_INSTANCE_BUSINESS_ID ASSIGNED':
+        return this.#add(record, { kind: 'assignBusinessId', businessId: record.text('businessId') });
       case 'EVENT PROCESS_INSTANCE_MIGRATION MIGRATED':
         throw new RefusedStep('Somebody has migrated this instance, which a test cannot repeat.');
     }

@@ -141,9 +141,15 @@ export class ScenarioEngine {
         return this.#submit(activationRequest(key, step.activateElements, step.isCancelRemainingInstances));
       }
       case 'publish': {
-        const { name, correlationKey, timeToLiveMs: timeToLive } = step;
+        const { name, correlationKey, timeToLiveMs: timeToLive, businessId = '' } = step;
         const variables = documentOf(step.variables);
-        const value = VALUE_TYPES.MESSAGE.value.create({ name, correlationKey, timeToLive, variables });
+        const value = VALUE_TYPES.MESSAGE.value.create({
+          name,
+          correlationKey,
+          timeToLive,
+          variables,
+          businessId,
+        });
         return this.#submit(requestOf('MESSAGE', 'PUBLISH', NO_KEY, value));
       }
       case 'broadcast': {
@@ -179,6 +185,10 @@ export class ScenarioEngine {
       }
       case 'modify':
         return this.#modify(step);
+      case 'assignBusinessId': {
+        const value = VALUE_TYPES.PROCESS_INSTANCE_BUSINESS_ID.value.create({ businessId: step.businessId });
+        return this.#submit(requestOf('PROCESS_INSTANCE_BUSINESS_ID', 'ASSIGN', this.#rootKey(), value));
+      }
       case 'cancel': {
         const value = VALUE_TYPES.PROCESS_INSTANCE.value.create({});
         return this.#submit(requestOf('PROCESS_INSTANCE', 'CANCEL', this.#rootKey(), value));

@@ -85,10 +85,11 @@ function stepLine(step: Step, name: string): string {
       return `await engine.jobAt(${placeOf(step)}).throwError(${object(fields)});`;
     }
     case 'publish': {
-      const { name: messageName, correlationKey, timeToLiveMs } = step;
+      const { name: messageName, correlationKey, timeToLiveMs, businessId } = step;
+      const id = businessId === undefined ? undefined : `businessId: ${text(businessId)}`;
       const key = correlationKey === '' ? undefined : `correlationKey: ${text(correlationKey)}`;
       const ttl = timeToLiveMs === USUAL_TTL_MS ? undefined : `timeToLive: ${timeToLiveMs}`;
-      return `await engine.publish(${text(messageName)}, ${object([key, field(step), ttl])});`;
+      return `await engine.publish(${text(messageName)}, ${object([key, id, field(step), ttl])});`;
     }
     case 'broadcast':
       return `await engine.broadcast(${listed(text(step.signalName), variablesOf(step))});`;
@@ -107,6 +108,8 @@ function stepLine(step: Step, name: string): string {
     }
     case 'modify':
       return `await engine.client.modifyProcessInstance(${modification(step, name)});`;
+    case 'assignBusinessId':
+      return `await engine.client.assignProcessInstanceBusinessId({ processInstanceKey: ${name}.key, businessId: ${text(step.businessId)} });`;
     case 'cancel':
       return `await engine.client.cancelProcessInstance({ processInstanceKey: ${name}.key });`;
   }

@@ -44,6 +44,8 @@ export function stepText(step: Step): string {
       const terminated = step.terminate.map(({ elementId }) => `'${elementId}' is terminated`);
       return `by hand, ${[...activated, ...terminated].join(', ')}`;
     }
+    case 'assignBusinessId':
+      return `the instance gets the business id '${step.businessId}'`;
     case 'cancel':
       return 'the instance is cancelled';
   }

@@ -46,7 +46,9 @@ export type Step =
       readonly correlationKey: string;
       readonly variables: VariablesText;
       readonly timeToLiveMs: number;
+      readonly businessId?: string;
     }
+  | { readonly kind: 'assignBusinessId'; readonly businessId: string }
   | { readonly kind: 'broadcast'; readonly signalName: string; readonly variables: VariablesText }
   | { readonly kind: 'evaluateConditional'; readonly variables: VariablesText }
   | { readonly kind: 'advance'; readonly durationMs: number }

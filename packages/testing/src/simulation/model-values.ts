@@ -30,6 +30,8 @@ export class ModelValues {
   /** Names in correlation keys: who sends messages knows them, so they stay as they are. */
   readonly #constant = new Set<string>();
   readonly #examples = new Map<string, JsonObject>();
+  /** An expression that gives the version tag of a decision is tried with these. */
+  readonly #decisionTags: readonly string[];
 
   constructor(
     processes: readonly ExecutableProcess[],
@@ -37,6 +39,10 @@ export class ModelValues {
     forms: readonly string[],
   ) {
     declareFormTypes(this.#variables, files, forms);
+    this.#decisionTags = files
+      .flatMap((root) => [...descendants(root, 'decision')])
+      .flatMap((decision) => [...descendants(decision, 'versionTag')])
+      .flatMap((tag) => tag.attribute('value') ?? []);
     const processIds = dynamicCallTargets(processes);
     for (const { elements } of processes)
       for (const element of elements) this.#readElement(element, processIds);
@@ -91,8 +97,8 @@ export class ModelValues {
 
   #readElement(element: ProcessElement, processIds: readonly string[]): void {
     if (element.elementType === 'SEQUENCE_FLOW') return this.#read(element.condition, 'boolean');
-    const { start, end } = element.listeners;
-    for (const job of [...start, ...end, ...('job' in element ? [element.job] : [])]) {
+    const { start, end, cancel } = element.listeners;
+    for (const job of [...start, ...end, ...cancel, ...('job' in element ? [element.job] : [])]) {
       this.#read(job.type, 'string');
       this.#read(job.retries, 'number');
     }
@@ -108,8 +114,12 @@ export class ModelValues {
     }
     if ('calledDecision' in element) {
       this.#read(element.calledDecision.decisionId, 'string');
+      const { binding } = element.calledDecision;
+      if (binding.type === 'evaluatedVersionTag')
+        this.#reader.place(binding.versionTag.text)?.add(...this.#decisionTags);
       this.#written.add(element.calledDecision.resultVariable);
     }
+    if ('businessId' in element) this.#read(element.businessId, 'string');
     if ('processId' in element && element.processId.kind === 'feel') {
       this.#reader.place(element.processId.text)?.add(...processIds);
     }

@@ -129,7 +129,7 @@ function callOf(
   const [first = '', ...others] = words;
   const variables = words.find((word) => word.startsWith('{')) === undefined ? '{}' : jsonFrom(words);
   const options = new Map(
-    words.filter((word) => /^[a-z]+=/.test(word)).map((word) => word.split('=') as [string, string]),
+    words.filter((word) => /^[a-zA-Z]+=/.test(word)).map((word) => word.split('=') as [string, string]),
   );
   const jobKey = () =>
     newest(engine, first, ({ valueType, value }) => valueType === 'JOB' && value.elementId === first);
@@ -175,6 +175,7 @@ function callOf(
         correlationKey: words[1] === undefined || words[1] === '-' ? '' : words[1],
         timeToLive: options.get('ttl') ?? 0,
         messageId: options.get('id') ?? '',
+        businessId: options.get('businessId') ?? '',
         ...ofTenant,
         variables,
       });

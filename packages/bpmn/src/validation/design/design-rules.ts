@@ -3,7 +3,6 @@
  * of concrete ones; an element's violations are reported in this order.
  */
 import { ACTIVITIES, FLOW_ELEMENTS, FLOW_NODES, SUB_PROCESSES } from '../../document/element-kinds.js';
-import { EXTENSIONS_OF_8_10 } from '../features-of-8-10.js';
 import type { RuleTable } from '../rule.js';
 import { activityRule } from './activity.js';
 import { adHocSubProcessRule } from './ad-hoc-sub-process.js';
@@ -94,6 +93,5 @@ export const DESIGN_RULES: RuleTable = {
     [['calledElement', 'calledDecision', 'formDefinition'], bindingRule],
     [['linkedResource'], linkedResourceRule],
     [['userTaskForm'], attributes.userTaskFormRule],
-    ...EXTENSIONS_OF_8_10,
   ],
 };

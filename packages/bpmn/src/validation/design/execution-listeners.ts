@@ -1,13 +1,11 @@
-/** Which elements may have which execution listeners (spec 30 §5.1), and what of them is not supported (spec 30 §13). */
+/** Which elements may have which execution listeners (spec 30 §5.1, spec 36 §5). */
 import type { XmlElement } from '@grevy/xml';
 import { childOf, extensionsOf, isZeebe } from '../../document/bpmn-document.js';
 import { FLOW_NODES, SUPPORTED_FLOW_ELEMENTS } from '../../document/element-kinds.js';
-import { executionListenersOf } from '../../document/execution-listeners.js';
-import { unsupportedFeatureOf8_10 } from '../features-of-8-10.js';
+import { executionListenersOf, LISTENER_EVENT_TYPES } from '../../document/execution-listeners.js';
 import type { Rule } from '../rule.js';
 
 const OWNERS = ['process', ...[...FLOW_NODES].filter((name) => SUPPORTED_FLOW_ELEMENTS.has(name))];
-const EVENT_TYPES_OF_8_10 = ['beforeAll', 'cancel'];
 
 /** For `zeebe:executionListeners`. */
 export const executionListenersRule: Rule = function* (list) {
@@ -38,13 +36,11 @@ export const executionListenerRule: Rule = function* (listener) {
     if (!listener.attribute(name)?.trim()) yield `Attribute '${name}' must be present and not empty`;
   }
   const eventType = listener.attribute('eventType') ?? '';
-  if (EVENT_TYPES_OF_8_10.includes(eventType)) {
-    yield unsupportedFeatureOf8_10(`An execution listener of type '${eventType}'`);
-  } else if (eventType.trim() !== '' && eventType !== 'start' && eventType !== 'end') {
-    yield `Attribute 'eventType' must be one of: start, end, but was '${eventType}'`;
+  if (eventType.trim() !== '' && !LISTENER_EVENT_TYPES.some((known) => known === eventType)) {
+    yield `Attribute 'eventType' must be one of: ${LISTENER_EVENT_TYPES.join(', ')}, but was '${eventType}'`;
   }
-  if (listener.children.some((child) => isZeebe(child, 'taskHeaders') && child.children.length > 0)) {
-    yield unsupportedFeatureOf8_10('zeebe:taskHeaders inside an execution listener');
+  if (listener.children.filter((child) => isZeebe(child, 'taskHeaders')).length > 1) {
+    yield "Must have at most one 'zeebe:taskHeaders' element";
   }
 };
 
@@ -55,6 +51,12 @@ function* unsupportedEventTypes(owner: XmlElement, used: ReadonlySet<string | un
   if (localName === 'boundaryEvent' && childOf(owner, 'compensateEventDefinition') !== undefined) {
     yield unsupported("'start' and 'end'", '[compensation] boundary events');
     return;
+  }
+  if (used.has('beforeAll') && childOf(owner, 'multiInstanceLoopCharacteristics') === undefined) {
+    yield "Execution listeners of type 'beforeAll' are only supported by multi-instance activities";
+  }
+  if (used.has('cancel') && localName !== 'process') {
+    yield "Execution listeners of type 'cancel' are only supported by the process";
   }
   if (used.has('start')) {
     if (localName === 'startEvent') yield unsupported("'start'", 'start events');

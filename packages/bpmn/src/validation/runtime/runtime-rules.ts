@@ -2,6 +2,7 @@
 import { textOf } from '../../document/bpmn-document.js';
 import type { DeploymentEvaluation } from '../../expression/evaluation-failure.js';
 import type { ExpressionCompiler } from '../../expression/expression-compiler.js';
+import { businessIdViolation } from '../../model/business-id.js';
 import type { RuleTable } from '../rule.js';
 import { adHocExpressionsRule } from './ad-hoc-expressions.js';
 import { attributeRule, checkStaticDate, checkStaticList, textRule } from './expression-rules.js';
@@ -45,8 +46,11 @@ export function runtimeRules(compiler: ExpressionCompiler, deployment: Deploymen
       [['executionListener', 'taskListener'], attributeRule(compiler, { type: OPTIONAL, retries: OPTIONAL })],
       [['publishMessage'], publishMessageRule(compiler)],
       [['taskHeaders'], taskHeadersRule],
-      [['calledElement'], attributeRule(compiler, { processId: MANDATORY })],
-      [['calledDecision'], attributeRule(compiler, { decisionId: MANDATORY })],
+      [
+        ['calledElement'],
+        attributeRule(compiler, { processId: MANDATORY, businessId: { checkStatic: businessIdViolation } }),
+      ],
+      [['calledDecision'], attributeRule(compiler, { decisionId: MANDATORY, versionTag: OPTIONAL })],
       [['script'], attributeRule(compiler, { expression: MANDATORY_FEEL })],
       [
         ['assignmentDefinition'],

@@ -3,7 +3,7 @@ import { keyToText, type Key } from '@grevy/protocol';
 import { areConditionsSuspended, resumeConditions } from '../../behaviours/conditions.js';
 import { publishWork } from '../../behaviours/jobs.js';
 import { continueChange } from '../../behaviours/user-task-lifecycle.js';
-import { continueActivation, continueCompletion } from '../../elements/lifecycle.js';
+import { continueActivation, continueAfterListener, continueCompletion } from '../../elements/lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import { InvariantError } from '../../failure.js';
@@ -56,12 +56,16 @@ export const resolveIncident = guarded<'INCIDENT', Incident & { readonly key: Ke
   },
 });
 
-/** Runs the failed activation or completion again, inside this command and without a command record of its own. */
+/** Runs the failed activation, completion or `cancel` listeners again, inside this command and without a command record of its own. */
 function retryFailedStep(
   processing: Processing,
   incidentKey: Key,
   instance: ElementInstance | undefined,
 ): void {
+  if (instance?.state === 'ELEMENT_TERMINATING' && instance.value.bpmnElementType === 'PROCESS') {
+    continueAfterListener(contextOf(processing, ELEMENTS, instance.key, instance.value));
+    return;
+  }
   if (instance?.state !== 'ELEMENT_ACTIVATING' && instance?.state !== 'ELEMENT_COMPLETING') {
     throw new InvariantError(
       `Expected to continue processing after incident ${keyToText(incidentKey)} resolved, but failed command not found`,

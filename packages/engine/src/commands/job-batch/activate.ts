@@ -1,5 +1,6 @@
 /** JOB_BATCH ACTIVATE: a worker asks for jobs of a type (spec 13 §4). */
 import { DEFAULT_TENANT_ID, isKey, keyToText, type Key, type ValueOf } from '@grevy/protocol';
+import { businessIdOfJob } from '../../behaviours/business-ids.js';
 import { raiseJobIncident } from '../../behaviours/incidents.js';
 import { newLeaseToken } from '../../behaviours/job-leases.js';
 import { secretPlacesOfJob, variablesOfJob } from '../../behaviours/jobs.js';
@@ -102,7 +103,7 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
       secretPlaces: secretPlacesOfJob(state, job.value, request.variables),
       leaseToken: request.withLease ? newLeaseToken(processing, jobs.length) : '',
     };
-    const businessId = request.fetchesBusinessIds ? state.businessIdOf(value.processInstanceKey) : undefined;
+    const businessId = request.fetchesBusinessIds ? businessIdOfJob(state, key, value) : undefined;
     if (!size.take(value, businessId)) return { keys, jobs, businessIds, tooLarge: { key, job: value } };
     keys.push(key);
     jobs.push(value);

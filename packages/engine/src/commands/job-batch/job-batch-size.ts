@@ -29,7 +29,7 @@ export class JobBatchSize {
   take(job: Job, businessId?: string): boolean {
     // In the record, a business id takes as much space as one more tag would, and the key of the root instance no more than another.
     const stored = businessId === undefined ? job : { ...job, tags: [...job.tags, businessId, SPACE_OF_KEY] };
-    return this.#record.take(stored) && this.#answer.take(job);
+    return this.#record.take(stored) && this.#answer.take(businessId ? stored : job);
   }
 }
 

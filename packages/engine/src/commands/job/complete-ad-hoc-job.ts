@@ -1,6 +1,7 @@
 /** JOB COMPLETE for the job of an ad-hoc sub-process: its result says what the sub-process does next (spec 30 §4.5). */
 import { VALUE_TYPES, type AdHocSubProcessInstructionValue, type JobValue, type Key } from '@grevy/protocol';
 import { isAdHocSubProcess } from '../../behaviours/ad-hoc-instructions.js';
+import { assignBusinessIdOfCompletion } from '../../behaviours/business-ids.js';
 import { mergePropagating } from '../../behaviours/variables.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
@@ -30,6 +31,7 @@ export function completeAdHocJob(processing: Processing, jobKey: Key, completed:
     processing.rejectAndRespond(violation.type, violation.reason);
     return;
   }
+  assignBusinessIdOfCompletion(processing, completed);
   processing.event('JOB', 'COMPLETED', jobKey, completed);
   processing.respond('JOB', 'COMPLETED', jobKey, completed);
   mergePropagating(processing, key, value, completed.variables);

@@ -1,5 +1,6 @@
 /** JOB COMPLETE for the job of a task listener: its result may correct or deny the change of the task (spec 31 §5). */
 import { EMPTY_DOCUMENT, keyToText, VALUE_TYPES, type JobValue, type Key } from '@grevy/protocol';
+import { assignBusinessIdOfCompletion } from '../../behaviours/business-ids.js';
 import { attributeViolation } from '../../behaviours/user-task-attributes.js';
 import { canBeDenied } from '../../behaviours/user-task-lifecycle.js';
 import { invariant } from '../../failure.js';
@@ -19,6 +20,7 @@ export function completeTaskListenerJob(processing: Processing, jobKey: Key, com
     );
     return;
   }
+  assignBusinessIdOfCompletion(processing, completed);
   processing.event('JOB', 'COMPLETED', jobKey, completed);
   processing.respond('JOB', 'COMPLETED', jobKey, completed);
 

@@ -2,6 +2,7 @@
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import { VALUE_TYPES, type JobValue, type UserTaskValue } from '@grevy/protocol';
 import { completerOf, writeActor } from '../../behaviours/actors.js';
+import { assignBusinessIdOfCompletion, assignmentRejection } from '../../behaviours/business-ids.js';
 import { storeResult } from '../../behaviours/event-triggers.js';
 import { completeListener } from '../../behaviours/execution-listeners.js';
 import { checkLease } from '../../behaviours/job-leases.js';
@@ -20,6 +21,9 @@ import { checkState, findJob, noSuchJob, REPORTABLE_STATES, type KeyedJob } from
 /** Programs that complete a task as a job, with the key that a search has given them, also work with a native one. */
 type Completed = KeyedJob | UserTaskValue;
 
+const NO_ID_WITH_USER_TASK =
+  'Expected to assign a business id with the completion of a job, but the key is that of a user task. Assign the id to the process instance instead';
+
 export const completeJob = guarded<'JOB', Completed>({
   find(processing, { key, value }) {
     const { jobs, userTasks } = processing.state;
@@ -34,7 +38,9 @@ export const completeJob = guarded<'JOB', Completed>({
   needs: (subject, _command, granted) =>
     isUserTask(subject) ? toChangeUserTask('COMPLETE', subject, granted) : toUpdateInstance(subject),
   process(processing, subject, { value }) {
-    if (isUserTask(subject)) completeNativeUserTask(processing, subject, value.variables, '');
+    if (isUserTask(subject) && value.businessId !== '')
+      processing.rejectAndRespond('INVALID_ARGUMENT', NO_ID_WITH_USER_TASK);
+    else if (isUserTask(subject)) completeNativeUserTask(processing, subject, value.variables, '');
     // The person who completes a job-based user task has not activated its job.
     else if (value.type !== '' || checkLease(processing, subject, 'complete', value))
       completeCheckedJob(processing, subject, value);
@@ -49,16 +55,25 @@ function isUserTask(subject: Completed): subject is UserTaskValue {
 export function completeCheckedJob(
   processing: Processing,
   job: KeyedJob,
-  { variables, result }: JobValue,
+  { variables, result, businessId }: JobValue,
 ): void {
   if (!checkState(processing, job, 'complete', REPORTABLE_STATES)) return;
+  if (businessId !== '') {
+    const rejection = assignmentRejection(
+      processing,
+      processing.state.instanceOf(job.value.processInstanceKey),
+      businessId,
+    );
+    if (rejection !== undefined) return processing.rejectWith(rejection);
+  }
   const { key } = job;
   if (job.value.jobKind === 'AD_HOC_SUB_PROCESS')
-    return completeAdHocJob(processing, key, { ...job.value, variables, result });
+    return completeAdHocJob(processing, key, { ...job.value, variables, result, businessId });
   if (job.value.jobKind === 'TASK_LISTENER')
-    return completeTaskListenerJob(processing, key, { ...job.value, variables, result });
+    return completeTaskListenerJob(processing, key, { ...job.value, variables, result, businessId });
   const task = job.value.type === USER_TASK_JOB_TYPE ? jobBasedUserTask(processing, key) : undefined;
-  const completed = VALUE_TYPES.JOB.value.with(job.value, { variables });
+  const completed = VALUE_TYPES.JOB.value.with(job.value, { variables, businessId });
+  assignBusinessIdOfCompletion(processing, completed);
   processing.event('JOB', 'COMPLETED', key, completed);
   processing.respond('JOB', 'COMPLETED', key, completed);
 

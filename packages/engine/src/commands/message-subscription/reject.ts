@@ -14,7 +14,11 @@ export const rejectMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> =
     if (rejected !== undefined) subscriptionHasEnded(processing, rejected);
     const message = state.messages.table.get(value.messageKey);
     if (message === undefined) return;
-    const other = state.messageSubscriptions.firstWaitingOf(value, value.bpmnProcessId);
+    const other = state.messageSubscriptions.firstWaitingOf(
+      value,
+      message.value.businessId,
+      value.bpmnProcessId,
+    );
     if (other === undefined) return;
     sendToElement(processing, correlate(processing, other, value.messageKey, message.value.variables));
   },

@@ -2,11 +2,13 @@
  * MESSAGE PUBLISH: a client publishes a message (spec 12 §12.2.2). It is given to elements that wait for it, starts
  * processes, and stays buffered while its time to live lasts.
  */
-import { deliverMessage, receiversOf } from '../../behaviours/message-delivery.js';
+import { businessIdRejection, deliverMessage, receiversOf } from '../../behaviours/message-delivery.js';
 import type { CommandHandler } from '../handler.js';
 
 export const publishMessage: CommandHandler<'MESSAGE'> = {
   process(processing, { value, timestamp }) {
+    const rejection = businessIdRejection(processing, value);
+    if (rejection !== undefined) return processing.rejectWith(rejection);
     if (value.messageId !== '' && processing.state.messages.hasId(value)) {
       processing.rejectAndRespond(
         'ALREADY_EXISTS',

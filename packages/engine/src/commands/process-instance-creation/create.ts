@@ -1,8 +1,10 @@
 /**
  * PROCESS_INSTANCE_CREATION CREATE and CREATE_WITH_AWAITING_RESULT: a client starts a process (spec 10 §3.1, §3.2, §3.3).
  */
+import { businessIdViolation } from '@grevy/bpmn';
 import { keyToText, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import { senderOf } from '../../behaviours/actors.js';
+import { holderOfBusinessId } from '../../behaviours/business-ids.js';
 import { ScopeSubscriptionError } from '../../behaviours/element-activation.js';
 import { mergeLocal } from '../../behaviours/variables.js';
 import { ELEMENTS } from '../../elements/registry.js';
@@ -11,7 +13,6 @@ import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { forbidden, guarded, type NeededPermission, onProcess } from '../../permissions/guarded.js';
 import type { ProcessDefinition } from '../../state/process-definition.js';
-import { businessIdConflict, businessIdViolation } from './business-id.js';
 import { runtimeInstructionViolation } from './runtime-instruction-rules.js';
 import { startInstructionViolation } from './start-instruction-rules.js';
 import { activateStartInstructions } from './start-instructions.js';
@@ -77,9 +78,13 @@ function create(
     processing.rejectAndRespond('INVALID_ARGUMENT', violation);
     return undefined;
   }
-  const conflict = businessIdConflict(processing, definition.value, businessId);
-  if (conflict !== undefined) {
-    processing.rejectAndRespond('ALREADY_EXISTS', conflict);
+  const holder = holderOfBusinessId(processing, definition.value, businessId);
+  if (holder !== undefined) {
+    processing.rejectAndRespond(
+      'ALREADY_EXISTS',
+      `Expected to create an instance of process '${bpmnProcessId}' with business id '${businessId}', ` +
+        `but an active instance with this business id already exists (key ${keyToText(holder)})`,
+    );
     return undefined;
   }
 

@@ -2,6 +2,7 @@
  * Whether a follow-up command of the process instance still waits in the log (spec 30 §8.3). It speaks of the source process,
  * so the client is to try again. The engine cannot see the log, and concludes it from a state in which no element rests.
  */
+import { waitsForCancelListener } from '../../behaviours/execution-listeners.js';
 import { inclusiveJoinViolation } from '../../behaviours/inclusive-join.js';
 import { isInterruptedByInstruction } from '../../behaviours/runtime-instructions.js';
 import { isActive, isTerminating, type ElementInstance } from '../../state/element-instance.js';
@@ -32,9 +33,13 @@ export function hasCommandInFlight(migration: Migration, mapped: MappedInstance)
   );
 }
 
-/** Whether the element's task is being canceled, or all that is in the element is terminating. Children are checked in their turn. */
+/**
+ * Whether the element's task or the process itself is at such a listener, or all that is in the element is terminating. Children are
+ * checked in their turn.
+ */
 export function waitsForCancelingListeners(state: EngineState, instance: ElementInstance): boolean {
   if (state.userTasks.ofElement(instance.key)?.state === 'CANCELING') return true;
+  if (waitsForCancelListener(state, instance)) return true;
   const called = state.elementInstances.get(instance.calledChildInstanceKey);
   const inner = called === undefined ? [...state.childrenOf(instance.key)] : [called];
   return inner.length > 0 && inner.every(isTerminating);

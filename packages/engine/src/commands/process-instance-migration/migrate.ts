@@ -4,6 +4,7 @@
  */
 import { keyToText, type ChangedEventValue, type Key, type ValueOf } from '@grevy/protocol';
 import { fireInclusiveJoins } from '../../behaviours/inclusive-join.js';
+import { startByBufferedMessageWithId } from '../../behaviours/message-start-events.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
@@ -45,6 +46,8 @@ export function migrateOrReject(
   // In the target process, a join may have nothing left to wait for.
   for (const { instance, tokens } of plan.elements)
     if (tokens.length > 0) fireInclusiveJoins(processing, instance.key);
+  // For the process that the instance has left, its business id is free.
+  startByBufferedMessageWithId(processing, subject.instance.value);
   const { key } = subject.instance;
   const migrated = { ...value, changedEvents: value.reportsChangedEvents ? changedEventsOf(plan) : [] };
   processing.event('PROCESS_INSTANCE_MIGRATION', 'MIGRATED', key, migrated);

@@ -5,7 +5,9 @@ import {
   terminateDirectly,
   type DirectTermination,
 } from '../../behaviours/direct-termination.js';
+import { startByBufferedMessageWithId } from '../../behaviours/message-start-events.js';
 import { continueTermination } from '../../elements/lifecycle.js';
+import { endTerminatingProcess } from '../../elements/process.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -67,7 +69,8 @@ export function isEmpty(scope: ElementInstance): boolean {
 function finishTermination(processing: Processing, { key, value }: ElementInstance): void {
   const context = contextOf(processing, ELEMENTS, key, value);
   terminateContents(context, WITHOUT_LISTENERS);
-  continueTermination(context);
+  if (value.bpmnElementType === 'PROCESS') endTerminatingProcess(context);
+  else continueTermination(context);
 }
 
 function terminate(processing: Processing, { key, value }: ElementInstance): void {
@@ -75,4 +78,5 @@ function terminate(processing: Processing, { key, value }: ElementInstance): voi
     throw new CalledInstanceTerminationError(`Process instance ${key} was created by a call activity`);
   }
   terminateDirectly(contextOf(processing, ELEMENTS, key, value), WITHOUT_LISTENERS);
+  startByBufferedMessageWithId(processing, value);
 }

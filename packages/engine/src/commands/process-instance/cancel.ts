@@ -1,5 +1,5 @@
 /** PROCESS_INSTANCE CANCEL: a client ends a process instance (spec 10 §3.5). A second cancellation waits for no listener. */
-import { keyToText } from '@grevy/protocol';
+import { keyToText, NO_KEY } from '@grevy/protocol';
 import { notFound } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
 import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
@@ -32,7 +32,8 @@ export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
     } else {
       processing.followUp('PROCESS_INSTANCE', 'TERMINATE_ELEMENT', key, value);
     }
-    // Standalone gateways are upgraded last, and an older one cannot read who has started the instance.
-    processing.respond('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, { ...value, startedBy: '' });
+    // Standalone gateways are upgraded last, and an older one cannot read these fields.
+    const response = { ...value, startedBy: '', businessIdAssignmentKey: NO_KEY };
+    processing.respond('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, response);
   },
 });

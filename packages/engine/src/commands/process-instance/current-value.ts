@@ -7,7 +7,7 @@ import type { ProcessInstanceValue } from '../../elements/element.js';
 import { valueFor } from '../../elements/transitions.js';
 import type { EngineState } from '../../state/engine-state.js';
 
-/** The value of a command for an element instance that exists. */
+/** The value of a command for an element instance that exists. A process may also have got its business id meanwhile. */
 export function currentValue(
   state: EngineState,
   key: Key,
@@ -16,7 +16,7 @@ export function currentValue(
   const stored = state.elementInstances.get(key)?.value ?? value;
   const isMigrated =
     stored.processDefinitionKey !== value.processDefinitionKey || stored.elementId !== value.elementId;
-  return isMigrated ? stored : value;
+  return isMigrated || stored.businessId !== value.businessId ? stored : value;
 }
 
 /** The value of a command that activates an element: the one with the same id, if the migrated scope has it. */

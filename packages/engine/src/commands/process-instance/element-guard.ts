@@ -2,6 +2,7 @@
  * Decides whether an element command is legal in the present state (the table of spec 10 §2.4).
  * Violations are normal: commands of a branch that was interrupted meanwhile are still in the queue.
  */
+import { waitsForCancelListener } from '../../behaviours/execution-listeners.js';
 import { inclusiveJoinViolation } from '../../behaviours/inclusive-join.js';
 import { isInterruptedByInstruction } from '../../behaviours/runtime-instructions.js';
 import type { ExecutableElement } from '../../elements/element.js';
@@ -34,10 +35,16 @@ export function completionViolation(state: EngineState, key: Key, value: Value):
   return flowScopeViolation(state, value) ?? liveChildren(instance) ?? triggeredCondition(state, instance);
 }
 
-/** The reason why an element that rests in its activation or completion, at a listener or an incident, may not go on. */
+/** The reason why an element that rests at a listener or an incident may not go on. */
 export function continuationViolation(state: EngineState, key: Key): string | undefined {
   const instance = state.elementInstances.get(key);
   if (instance === undefined) return noInstance(key);
+  if (instance.state === 'ELEMENT_TERMINATING' && instance.value.bpmnElementType === 'PROCESS') {
+    // The command of a start or end listener may have waited in the log while the termination began.
+    return waitsForCancelListener(state, instance)
+      ? "Expected process instance to have no open 'cancel' listener, but it had one."
+      : liveChildren(instance);
+  }
   if (instance.state !== 'ELEMENT_ACTIVATING' && instance.state !== 'ELEMENT_COMPLETING') {
     return wrongState(instance, "'ELEMENT_ACTIVATING' or one of '[ELEMENT_COMPLETING]'");
   }

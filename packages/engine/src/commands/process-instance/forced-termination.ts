@@ -1,7 +1,7 @@
-/** Ends a process instance that is already terminating, without waiting for `canceling` listeners (spec 31 §5.1, ADR 194). */
+/** Ends a process instance that is already terminating, without waiting for `canceling` and `cancel` listeners (spec 31 §5.1, ADR 194). */
 import { NO_KEY } from '@grevy/protocol';
 import { terminateContents } from '../../behaviours/direct-termination.js';
-import { continueTermination } from '../../elements/lifecycle.js';
+import { endTerminatingProcess } from '../../elements/process.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -23,7 +23,7 @@ export function forceTermination(processing: Processing, { key, value }: Element
     return isFull || terminated >= MAX_CHILDREN_PER_BATCH_COMMAND;
   };
   if (terminateContents(process, { callsListeners: false, pausesAfterElement })) {
-    continueTermination(process);
+    endTerminatingProcess(process);
   } else if (state.featureLevel.has('HARDENING')) {
     processing.followUpInNextBatch('PROCESS_INSTANCE_BATCH', 'TERMINATE', processing.newKey(), {
       processInstanceKey: key,

@@ -32,7 +32,7 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
       return;
     }
     // A message that was under way while the instance was migrated speaks of the old process.
-    const { elementId, interrupting, bpmnProcessId } = subscription.value;
+    const { elementId, interrupting, bpmnProcessId, businessId } = subscription.value;
     const instance = state.elementInstances.get(elementInstanceKey);
     if (instance === undefined || !canTriggerElement(processing, instance, elementId)) {
       rejectCorrelation(
@@ -43,7 +43,7 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
       );
       return;
     }
-    const correlated = { ...value, bpmnProcessId, elementId, interrupting };
+    const correlated = { ...value, bpmnProcessId, elementId, interrupting, businessId };
     processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'CORRELATED', subscription.key, correlated);
     const scope = contextOf(processing, ELEMENTS, instance.key, instance.value);
     triggerCatchEvent(scope, catchEventById(scope, elementId), value.variables);

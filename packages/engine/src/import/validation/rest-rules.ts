@@ -3,7 +3,7 @@
  * an element instance whose next step was a command on the source's log would stay for ever.
  */
 import type { CatchEvent, Expression } from '@grevy/bpmn';
-import { NOT_REPORTED } from '@grevy/protocol';
+import { NOT_REPORTED, type JobListenerEventType } from '@grevy/protocol';
 import { catchEventsOf } from '../../behaviours/event-subscriptions.js';
 import type { FindingKind } from '../findings.js';
 import { isContainer, type Hierarchy, type Node } from './hierarchy.js';
@@ -29,6 +29,20 @@ function hasJobDefinition({ element }: Node): boolean {
   );
 }
 
+/** The state in which an element instance waits for each type of execution listener that it can have. */
+function listenerStatesOf({ element }: Node): Partial<Record<JobListenerEventType, Node['entry']['state']>> {
+  if (element.elementType === 'MULTI_INSTANCE_BODY') return { BEFORE_ALL: 'ELEMENT_ACTIVATING' };
+  const states = { START: 'ELEMENT_ACTIVATING', END: 'ELEMENT_COMPLETING' } as const;
+  return element.elementType === 'PROCESS' ? { ...states, CANCEL: 'ELEMENT_TERMINATING' } : states;
+}
+
+/** The `cancel` listeners of a process run after its last child has ended. */
+function isAtCancelListeners({ entry, element, children }: Node): boolean {
+  return (
+    entry.state === 'ELEMENT_TERMINATING' && element.listeners.cancel.length > 0 && children.length === 0
+  );
+}
+
 function jobViolation(node: Node): Violation {
   const { entry, element, job, jobIncident, userTask } = node;
   if (jobIncident !== undefined && jobIncident.value.jobKey !== job?.key)
@@ -42,7 +56,7 @@ function jobViolation(node: Node): Violation {
     return ['inconsistent-entry', 'has an activated job with an incident'];
 
   if (jobKind === 'EXECUTION_LISTENER') {
-    const state = { START: 'ELEMENT_ACTIVATING', END: 'ELEMENT_COMPLETING' }[String(jobListenerEventType)];
+    const state = listenerStatesOf(node)[jobListenerEventType];
     // Without the count, the listener would run once more.
     const isAwaited = entry.state === state && entry.startedListeners > 0;
     return isAwaited
@@ -87,10 +101,14 @@ function userTaskViolation({ entry, element, userTask, job, incident }: Node): V
 }
 
 /** Resolving an incident repeats the step that has failed, so there must be one. */
-function incidentViolation({ entry, element, incident, userTask, job }: Node): Violation {
+function incidentViolation(node: Node): Violation {
+  const { entry, element, incident, userTask, job } = node;
   if (incident === undefined) return undefined;
   if (element.elementType === 'PROCESS' && incident.value.errorType === 'CONDITION_ERROR') return undefined;
-  const hasStep = isInTransition(entry) || (userTask !== undefined && userTask.state !== 'CREATED');
+  const hasStep =
+    isInTransition(entry) ||
+    isAtCancelListeners(node) ||
+    (userTask !== undefined && userTask.state !== 'CREATED');
   return hasStep && job === undefined
     ? undefined
     : ['inconsistent-entry', 'has an incident, but no step that could be repeated'];
@@ -165,6 +183,7 @@ function stateViolation(node: Node): Violation {
       : ['not-at-rest', `is in state ${entry.state} without an incident or the job of a listener`];
   }
   if (entry.state === 'ELEMENT_TERMINATING') {
+    if (isAtCancelListeners(node) && (job ?? incident) !== undefined) return undefined;
     const waits = userTask !== undefined || (inner.length > 0 && inner.every(isTerminating));
     return waits ? undefined : ['not-at-rest', 'is being terminated, and waits for no listener'];
   }

@@ -57,6 +57,14 @@ export const AUDIT_RULES: {
     awaitsOwnEvent: true,
   },
   PROCESS_INSTANCE: { entityType: 'PROCESS_INSTANCE', operations: { CANCEL: 'CANCEL' } },
+  PROCESS_INSTANCE_BUSINESS_ID: { entityType: 'PROCESS_INSTANCE', operations: { ASSIGN: 'UPDATE' } },
+  // Of all messages, only the call of an MCP tool is audited. It creates an instance on behalf of an agent.
+  MESSAGE_CORRELATION: {
+    entityType: 'PROCESS_INSTANCE',
+    operations: { CORRELATE: 'CREATE' },
+    isAudited: ({ value }) => value.toolName !== '',
+    awaitsOwnEvent: true,
+  },
   PROCESS_INSTANCE_MODIFICATION: { entityType: 'PROCESS_INSTANCE', operations: { MODIFY: 'MODIFY' } },
   PROCESS_INSTANCE_MIGRATION: { entityType: 'PROCESS_INSTANCE', operations: { MIGRATE: 'MIGRATE' } },
   // The published entity types have none for a timer, so it counts as a change of its instance.
@@ -75,9 +83,10 @@ export const AUDIT_RULES: {
       THROW_ERROR: 'UPDATE',
     },
     // The decision of an agent, which is the result of an ad-hoc sub-process's job, is audited like the work of a person.
-    // So is every report that ignores a lease.
+    // So is every report that ignores a lease or assigns a business id.
     isRoutine: ({ intent, sender, value }) =>
       !value.ignoresLease &&
+      value.businessId === '' &&
       (intent === 'COMPLETE'
         ? sender?.kind !== 'user' && value.result.type !== 'AD_HOC_SUB_PROCESS'
         : intent === 'FAIL' || intent === 'THROW_ERROR'),
@@ -137,7 +146,6 @@ export const AUDIT_RULES: {
   CONDITIONAL_EVALUATION: NOT_AUDITED,
   JOB_BATCH: NOT_AUDITED,
   MESSAGE: NOT_AUDITED,
-  MESSAGE_CORRELATION: NOT_AUDITED,
   PURGE: NOT_AUDITED,
   SIGN_OUT: NOT_AUDITED,
   SCALE: NOT_AUDITED,

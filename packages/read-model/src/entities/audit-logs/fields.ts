@@ -17,6 +17,7 @@ import {
   enumeration,
   type Field,
   key,
+  newer,
   referOptionally,
   type Source,
   text,
@@ -58,6 +59,9 @@ const BATCH_TYPE = `coalesce(batchType, CASE WHEN batch IS NOT NULL THEN (
 const AGENT_ELEMENT_ID = `(CASE WHEN ${isAbout('JOB')} AND operationType = ${AUDITED_OPERATIONS.indexOf('COMPLETE')} THEN (
   SELECT e.elementId FROM jobs j JOIN elements e ON e.id = j.element
   WHERE j.key = auditLog.entityKey AND j.instance = auditLog.instance AND j.kind = ${JOB_KINDS.indexOf('AD_HOC_SUB_PROCESS')}) END)`;
+
+const ofToolCall = (value: string): string =>
+  `(SELECT ${value} FROM auditedToolCalls WHERE entry = auditLog.key)`;
 
 export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
   table: 'auditLog',
@@ -101,11 +105,10 @@ export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
     userTaskKey: { ...ENTITY_KEY, source: 'userTask', toJson: key('userTask').toJson },
     relatedEntityKey: text('assignee'),
     relatedEntityType: text("iif(assignee IS NULL, NULL, coalesce(assigneeType, 'USER'))"),
+    inboundChannelType: newer(text(ofToolCall("'MCP'"))),
+    inboundChannelToolName: newer(text(ofToolCall('toolName'))),
   },
-  constants: {
-    inboundChannelType: null,
-    inboundChannelToolName: null,
-  },
+  constants: {},
 });
 
 /** The entries of the processes whose instances the caller may read, and those of the user tasks that it may read (spec 32 §4). */

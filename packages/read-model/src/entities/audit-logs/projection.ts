@@ -154,6 +154,7 @@ export class AuditLog {
     // The rejection of the command follows the ERROR event.
     if (valueType === 'ERROR') return;
     if (valueType === 'VARIABLE_DOCUMENT' && record.intent === 'UPDATING') return;
+    if (valueType === 'MESSAGE_CORRELATION' && record.intent === 'CORRELATING') return;
     if (valueType === 'USER_TASK' && recordType !== 'COMMAND_REJECTION') {
       const isOwn = row.entityType === USER_TASK || row.awaitedType === 'VARIABLE_DOCUMENT';
       if (isOwn && (row.userTask ?? record.key) === record.key)
@@ -210,7 +211,7 @@ export class AuditLog {
     );
   }
 
-  #add({ position, timestamp }: AnyRecord, subject: Subject): AuditRow {
+  #add({ position, timestamp, value }: AnyRecord, subject: Subject): AuditRow {
     const row: AuditRow = {
       key: makeKey(this.partitionId, position),
       timestampMs: timestamp,
@@ -237,6 +238,12 @@ export class AuditLog {
       assigneeType: null,
     };
     this.tables.auditLog.put(Object.assign(row, subject));
+    if ('toolName' in value && value.toolName !== '')
+      this.tables.statements.add(
+        'INSERT OR REPLACE INTO auditedToolCalls VALUES (?, ?)',
+        row.key,
+        value.toolName,
+      );
     return row;
   }
 }

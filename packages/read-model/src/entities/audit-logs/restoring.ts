@@ -4,5 +4,5 @@ import type { AuditLogTables } from './row.js';
 
 export const AUDIT_LOG_RESTORING: Restoring<AuditLogTables> = {
   fromState: ONLY_HISTORY,
-  olderRows: { auditLog: HISTORY },
+  olderRows: { auditedToolCalls: HISTORY, auditLog: HISTORY },
 };

@@ -2,7 +2,14 @@
 import type { TableDescription } from '../../storage/row-table.js';
 
 export interface AuditLogTables {
+  readonly auditedToolCalls: AuditedToolCallRow;
   readonly auditLog: AuditRow;
+}
+
+/** Only the entry of an MCP tool's call has this row. */
+export interface AuditedToolCallRow {
+  readonly entry: number;
+  readonly toolName: string;
 }
 
 export const AuditResult = { FAIL: 0, SUCCESS: 1 } as const;

@@ -32,6 +32,8 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       return {
         tenantId: authorizedTenants.includes(value.tenantId) ? value.tenantId : tenantOfSender(command),
       };
+    case 'MESSAGE_CORRELATION':
+      return { tenantId: value.tenantId, definition: value.processDefinitionKey };
     case 'RESOURCE_DELETION': {
       const { tenantId, isKnown } = placeOf(tables, command);
       const resource = value.resourceKey;
@@ -123,6 +125,9 @@ export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): 
   switch (valueType) {
     case 'DEPLOYMENT':
       return { entityKey: key, deployment: key };
+    case 'PROCESS_INSTANCE_BUSINESS_ID':
+      return { description: `Business ID '${value.businessId}' assigned` };
+    case 'MESSAGE_CORRELATION':
     case 'PROCESS_INSTANCE_CREATION': {
       const { processInstanceKey: instance, processDefinitionKey: definition, tenantId } = value;
       return { entityKey: instance, instance, definition, tenantId };

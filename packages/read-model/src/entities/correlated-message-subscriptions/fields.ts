@@ -3,7 +3,7 @@ import { date, integer, key, text } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import {
-  BUSINESS_ID_OF_INSTANCE,
+  businessIdAtCreation,
   ofDefinition,
   PROCESS_ID,
   ROOT_OF_INSTANCE,
@@ -28,7 +28,7 @@ export const CORRELATION_FIELDS = searchableOf('correlated-message-subscriptions
     elementInstanceKey: scopeKey('elementInstance'),
     processInstanceKey: key('instance'),
     rootProcessInstanceKey: ROOT_OF_INSTANCE,
-    businessId: BUSINESS_ID_OF_INSTANCE,
+    businessId: businessIdAtCreation('correlations', 'subscription'),
     processDefinitionKey: key('definition'),
     processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
     tenantId: text(ofDefinition('definition', TENANT_ID)),

@@ -2,7 +2,7 @@
 import { type Key, keyFromText, keyToText } from '@grevy/protocol';
 import { date, enumeration, type Field, integer, json, key, text } from '../../search/field.js';
 import { searchableOf } from '../../search/searchable-of.js';
-import { BUSINESS_ID_OF_INSTANCE, ROOT_OF_INSTANCE, scopeKey } from '../shared-fields.js';
+import { businessIdAtCreation, ROOT_OF_INSTANCE, scopeKey } from '../shared-fields.js';
 import { DECISION_STATES } from './row.js';
 
 /** The key of a decision instance is the key of its evaluation, a dash, and the number of the decision in that evaluation. */
@@ -47,7 +47,7 @@ export const DECISION_INSTANCE_FIELDS = searchableOf('decision-instances', {
     elementInstanceKey: scopeKey('elementInstance'),
     processInstanceKey: key('instance'),
     rootProcessInstanceKey: ROOT_OF_INSTANCE,
-    businessId: BUSINESS_ID_OF_INSTANCE,
+    businessId: businessIdAtCreation('decisionInstances', 'evaluation'),
     processDefinitionKey: key('definition'),
     tenantId: text('tenantId'),
   },

@@ -28,7 +28,7 @@ import { applyJob } from '../jobs/projection.js';
 import { JobPhase } from '../jobs/row.js';
 import { applyProcessMessageSubscription } from '../message-subscriptions/projection.js';
 import { changeInstance } from '../process-instances/counters.js';
-import { instanceOf, keepStarter } from '../process-instances/projection.js';
+import { assignBusinessId, instanceOf, keepStarter } from '../process-instances/projection.js';
 import { tokensImported } from '../sequence-flows/joins.js';
 import { applyUserTask, attributeColumns, followJob } from '../user-tasks/projection.js';
 import { applyVariable } from '../variables/projection.js';
@@ -79,6 +79,7 @@ function projectElement(rows: ImportedRows, entry: ImportedElementInstance): voi
     changeInstance(tables, row, { startedMs });
     tables.processInstances.put(row);
     keepStarter(tables, row, value.startedBy);
+    assignBusinessId(tables, row, value);
     tables.changes.touch(key, value.processDefinitionKey);
   } else {
     const row = elementOf(tables, event);

@@ -13,6 +13,7 @@ import {
 import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
 import { applyTimer } from '../event-subscriptions/projection.js';
+import { keepBusinessId } from '../messages/projection.js';
 import { projectHierarchy } from './hierarchy-rows.js';
 import type { ImportPartRow } from './row.js';
 
@@ -95,5 +96,6 @@ function applyMessages(tables: Tables, { value, timestamp }: RecordOf<'IMPORT'>)
       rejection: null,
       receivers: null,
     });
+    keepBusinessId(tables, entry.key, entry.value.businessId);
   }
 }

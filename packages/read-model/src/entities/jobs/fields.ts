@@ -4,7 +4,7 @@ import { boolean, date, enumeration, integer, json, key, optionalBoolean, text }
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import {
-  BUSINESS_ID_OF_INSTANCE,
+  businessIdAtCreation,
   PLACE,
   PROCESS_OF_ELEMENT,
   scopeKey,
@@ -36,7 +36,7 @@ export const JOB_FIELDS = searchableOf('jobs', {
   isReplicated: false,
   fields: {
     ...PLACE,
-    businessId: BUSINESS_ID_OF_INSTANCE,
+    businessId: businessIdAtCreation('jobs'),
     jobKey: { ...key('key'), isRequired: true },
     type: text({ column: 'type', table: 'names', key: 'id', of: 'name' }),
     kind: enumeration('kind', JOB_KINDS),

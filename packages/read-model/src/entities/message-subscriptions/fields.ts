@@ -13,7 +13,7 @@ import {
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import {
-  BUSINESS_ID_OF_INSTANCE,
+  businessIdAtCreation,
   ofDefinition,
   PROCESS_ID,
   ROOT_OF_INSTANCE,
@@ -51,7 +51,7 @@ export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions',
     elementInstanceKey: scopeKey('elementInstance'),
     processInstanceKey: key('instance'),
     rootProcessInstanceKey: ROOT_OF_INSTANCE,
-    businessId: BUSINESS_ID_OF_INSTANCE,
+    businessId: businessIdAtCreation('messageSubscriptions'),
     processDefinitionKey: key('definition'),
     processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
     processDefinitionName: newer(text(ofDefinition('definition', 'name'))),

@@ -27,7 +27,14 @@ export function applyMessageAttempt(tables: Tables, record: AnyRecord): void {
   // A rejected message has no key. The negated position of its record cannot collide with a real key.
   const position: number = makeKey(record.partitionId, record.position);
   const key = attempt.rejection === null ? record.key : -position;
-  tables.messages.put({ key, ...attempt, receivers: null });
+  const { businessId, ...columns } = attempt;
+  tables.messages.put({ key, ...columns, receivers: null });
+  keepBusinessId(tables, key, businessId);
+}
+
+export function keepBusinessId({ statements }: Tables, messageKey: number, businessId = ''): void {
+  if (businessId !== '')
+    statements.add('INSERT OR REPLACE INTO messageBusinessIds VALUES (?, ?)', messageKey, businessId);
 }
 
 export function applyMessageReceiver(tables: Tables, event: ReceiverEvent): void {

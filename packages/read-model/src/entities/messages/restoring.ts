@@ -4,5 +4,5 @@ import type { MessageTables } from './row.js';
 
 export const MESSAGE_RESTORING: Restoring<MessageTables> = {
   fromState: 'The state that the engine hands over has no buffered messages.',
-  olderRows: { messages: HISTORY },
+  olderRows: { messageBusinessIds: HISTORY, messages: HISTORY },
 };

@@ -10,6 +10,8 @@ const OTHER_RECEIVERS = `json_each(receivers) WHERE json_extract(value, '$.proce
 
 const IS_RECEIVED = 'key IN (SELECT message FROM correlations WHERE instance = ?1)';
 
+const LACKS_MESSAGE = 'NOT EXISTS (SELECT 1 FROM messages WHERE key = messageBusinessIds.message)';
+
 export const MESSAGE_RETENTION: TableRules<MessageTables> = {
   messages: {
     partition: partitionOf('abs(key)'),
@@ -18,5 +20,12 @@ export const MESSAGE_RETENTION: TableRules<MessageTables> = {
       `UPDATE messages SET receivers = (SELECT json_group_array(json(value)) FROM ${OTHER_RECEIVERS}) WHERE ${IS_RECEIVED}`,
     ],
     expired: 'publishedMs < ?1 AND expiryMs < ?1',
+  },
+  messageBusinessIds: {
+    partition: partitionOf('abs(message)'),
+    sharedWithInstance: [
+      `DELETE FROM messageBusinessIds WHERE message IN (SELECT message FROM correlations WHERE instance = ?1) AND ${LACKS_MESSAGE}`,
+    ],
+    expired: LACKS_MESSAGE,
   },
 };

@@ -2,7 +2,14 @@
 import type { TableDescription } from '../../storage/row-table.js';
 
 export interface MessageTables {
+  readonly messageBusinessIds: MessageBusinessIdRow;
   readonly messages: MessageRow;
+}
+
+/** Only a message with a business id has this row. */
+export interface MessageBusinessIdRow {
+  readonly message: number;
+  readonly businessId: string;
 }
 
 export interface MessageRow {

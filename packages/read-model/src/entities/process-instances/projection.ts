@@ -1,4 +1,4 @@
-/** Projects the PROCESS_INSTANCE events of processes, and the ERROR events that ban an instance. */
+/** Projects the PROCESS_INSTANCE events of processes, the assignments of business ids, and the ERROR events that ban an instance. */
 import { endOf, type ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
@@ -10,11 +10,12 @@ import type { ProcessInstanceRow } from './row.js';
 
 type Event = ProjectedEvent<'PROCESS_INSTANCE'>;
 
-export type ProcessInstanceEvents = 'PROCESS_INSTANCE' | 'ERROR';
+export type ProcessInstanceEvents = 'PROCESS_INSTANCE' | 'PROCESS_INSTANCE_BUSINESS_ID' | 'ERROR';
 
 export function projectProcessInstances(tables: Tables): Projector<ProcessInstanceEvents> {
   return {
     PROCESS_INSTANCE: (event) => applyProcessInstance(tables, event),
+    PROCESS_INSTANCE_BUSINESS_ID: (event) => applyAssignment(tables, event),
     ERROR: (event) => banInstance(tables, event),
   };
 }
@@ -68,6 +69,7 @@ function startInstance(tables: Tables, event: Event, since: number): ProcessInst
   };
   tables.processInstances.put(row);
   keepStarter(tables, row, value.startedBy);
+  assignBusinessId(tables, row, value);
   countInstance(tables, row, 1);
   if (known === undefined && since > 0) countStart(tables, value.tenantId, timestamp);
   const caller = row.parentElement === null ? undefined : tables.elementInstances.find(row.parentElement);
@@ -83,6 +85,33 @@ export function keepStarter(
 ): void {
   if (username !== '')
     statements.add('INSERT OR REPLACE INTO instanceStarters VALUES (?, ?, ?)', key, username, startedMs);
+}
+
+function applyAssignment(tables: Tables, event: ProjectedEvent<'PROCESS_INSTANCE_BUSINESS_ID'>): void {
+  const { processInstanceKey, processDefinitionKey, businessId } = event.value;
+  const row = tables.processInstances.find(processInstanceKey);
+  if (row === undefined) return;
+  tables.changes.touch(processInstanceKey, processDefinitionKey);
+  assignBusinessId(tables, row, { businessId, businessIdAssignmentKey: event.key }, event);
+}
+
+/** Does nothing for an id that the instance was created with. An assignment that is repeated keeps its first time. */
+export function assignBusinessId(
+  tables: Tables,
+  row: ProcessInstanceRow,
+  { businessId, businessIdAssignmentKey }: Pick<Event['value'], 'businessId' | 'businessIdAssignmentKey'>,
+  { position, timestamp } = { position: 0, timestamp: 0 },
+): void {
+  if (businessIdAssignmentKey < 0) return;
+  row.businessId = businessId;
+  tables.processInstances.put(row);
+  tables.statements.add(
+    'INSERT OR IGNORE INTO businessIdAssignments VALUES (?, ?, ?, ?)',
+    row.key,
+    businessIdAssignmentKey,
+    position,
+    timestamp,
+  );
 }
 
 function endInstance(tables: Tables, event: Event): void {

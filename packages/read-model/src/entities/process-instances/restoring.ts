@@ -18,7 +18,7 @@ import { endUnseenElementInstances, restoreElementInstance } from '../element-in
 import { tokensOf } from '../sequence-flows/restoring.js';
 import { changeInstance } from './counters.js';
 import { FinishedCounts } from './finished-counts.js';
-import { instanceOf, keepStarter } from './projection.js';
+import { assignBusinessId, instanceOf, keepStarter } from './projection.js';
 import type { ProcessInstanceTables } from './row.js';
 
 /** Establishes the invariant of `start-order.ts` again. */
@@ -35,6 +35,7 @@ export const PROCESS_INSTANCE_RESTORING: Restoring<ProcessInstanceTables> = {
   fromState: restoreInstances,
   olderRows: {
     bannedInstances: HISTORY,
+    businessIdAssignments: HISTORY,
     instanceStarters: HISTORY,
     processInstances: HISTORY,
     instanceCounts: {
@@ -83,6 +84,7 @@ function restoreInstance(restoration: Restoration, element: RunningElement): voi
   const { tables } = restoration;
   const row = instanceOf(tables, restoration.eventOf<'PROCESS_INSTANCE'>(element, 'ELEMENT_ACTIVATED'));
   changeInstance(tables, row, { incidents: 0, tokens: tokensOf(tables, element) });
+  if (row.businessId === null) assignBusinessId(tables, row, element.value);
   if (row.startedMs !== 0) return;
   changeInstance(tables, row, { startedMs: element.startedMs });
   // The start is a fixed column, which is written only with the whole row.

@@ -15,6 +15,7 @@ const BY_OWN_KEY: TableRule = { partition: partitionOf('key'), ofInstance: 'key 
 
 export const PROCESS_INSTANCE_RETENTION: TableRules<ProcessInstanceTables> = {
   bannedInstances: BY_OWN_KEY,
+  businessIdAssignments: PART_OF_INSTANCE,
   instanceStarters: PART_OF_INSTANCE,
   processInstances: BY_OWN_KEY,
   instanceCounts: COUNTER,

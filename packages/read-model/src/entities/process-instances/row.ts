@@ -4,6 +4,7 @@ import type { UnknownOutcome } from '../../storage/states.js';
 
 export interface ProcessInstanceTables {
   readonly bannedInstances: BannedInstanceRow;
+  readonly businessIdAssignments: BusinessIdAssignmentRow;
   readonly instanceStarters: InstanceStarterRow;
   readonly processInstances: ProcessInstanceRow & UnknownOutcome;
   readonly instanceCounts: InstanceCountRow;
@@ -31,7 +32,7 @@ export interface ProcessInstanceRow {
   tokens: string | null;
   /** A JSON list; null for none. */
   readonly tags: string | null;
-  readonly businessId: string | null;
+  businessId: string | null;
 }
 
 export const PROCESS_INSTANCES_TABLE: TableDescription<ProcessInstanceRow> = {
@@ -55,6 +56,16 @@ export interface BannedInstanceRow {
   readonly key: number;
   readonly position: number;
   readonly message: string;
+}
+
+/** Only an instance that has got its business id while it ran has this row. */
+export interface BusinessIdAssignmentRow {
+  readonly instance: number;
+  /** The key of the event. */
+  readonly assignment: number;
+  /** This and `assignedMs` are 0 if the assignment is before the kept history. */
+  readonly since: number;
+  readonly assignedMs: number;
 }
 
 /** Only a root instance that a person has started has this row. */

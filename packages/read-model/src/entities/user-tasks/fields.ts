@@ -15,7 +15,7 @@ import { searchableOf } from '../../search/searchable-of.js';
 import { ALWAYS, isAmong, join } from '../../search/sql-conditions.js';
 import { NO_DATE_MS } from '../../storage/column-values.js';
 import {
-  BUSINESS_ID_OF_INSTANCE,
+  businessIdAtCreation,
   instanceHasTag,
   ofDefinition,
   ofElement,
@@ -67,7 +67,7 @@ export const USER_TASK_FIELDS = searchableOf('user-tasks', {
     elementInstanceKey: { ...scopeKey('elementInstance'), isRequired: true },
     processInstanceKey: { ...key('instance'), isRequired: true },
     rootProcessInstanceKey: ROOT_OF_INSTANCE,
-    businessId: BUSINESS_ID_OF_INSTANCE,
+    businessId: businessIdAtCreation('userTasks'),
     processDefinitionKey: key(ofElement('definition')),
     processDefinitionId: text(PROCESS_OF_ELEMENT),
     processDefinitionVersion: integer(ofElement(ofDefinition('definition', 'version'))),

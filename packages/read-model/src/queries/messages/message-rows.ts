@@ -7,7 +7,7 @@ import type { MessageSubscriptionRow } from '../../entities/message-subscription
 import { receiversIn } from '../../entities/messages/projection.js';
 import type { MessageRow } from '../../entities/messages/row.js';
 import type { ProcessRow } from '../../entities/process-definitions/row.js';
-import { ofDefinition, PROCESS_ID, TENANT_ID } from '../../entities/shared-fields.js';
+import { businessIdAtCreation, ofDefinition, PROCESS_ID, TENANT_ID } from '../../entities/shared-fields.js';
 import { type Condition, dateText, type Source, valueOf } from '../../search/field.js';
 import { matchingCondition } from '../../search/matching.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
@@ -25,7 +25,19 @@ interface Selection {
   readonly limit: number;
 }
 
-type SubscriptionWithProcess = MessageSubscriptionRow & Pick<ProcessRow, 'processId' | 'tenantId'>;
+interface WithBusinessId {
+  readonly businessId: string | null;
+}
+
+type SubscriptionWithProcess = MessageSubscriptionRow &
+  Pick<ProcessRow, 'processId' | 'tenantId'> &
+  WithBusinessId;
+
+const BUSINESS_ID_OF_MESSAGE = '(SELECT businessId FROM messageBusinessIds WHERE message = messages.key)';
+const BUSINESS_ID_OF_SUBSCRIPTION = valueOf(
+  businessIdAtCreation('messageSubscriptions').source,
+  'messageSubscriptions',
+);
 
 const ofProcess = (source: Source) => valueOf(ofDefinition('definition', source), 'messageSubscriptions');
 
@@ -48,8 +60,9 @@ export class MessageRows {
     const tenants = tenantCondition(this.database, 'tenantId', this.access);
     const { sql, parameters } = join([holds(IS_PASSED), ...where, tenants], 'AND');
     return this.database
-      .prepare<MessageRow>(
-        `SELECT * FROM messages INDEXED BY ${index} WHERE ${sql} ORDER BY publishedMs DESC LIMIT ?`,
+      .prepare<MessageRow & WithBusinessId>(
+        `SELECT *, ${BUSINESS_ID_OF_MESSAGE} AS businessId
+         FROM messages INDEXED BY ${index} WHERE ${sql} ORDER BY publishedMs DESC LIMIT ?`,
       )
       .all(...parameters, limit)
       .map((row) => this.#messageOf(row));
@@ -61,7 +74,8 @@ export class MessageRows {
     if (sql === NEVER.sql) return [];
     return this.database
       .prepare<SubscriptionWithProcess>(
-        `SELECT *, ${ofProcess(PROCESS_ID)} AS processId, ${ofProcess(TENANT_ID)} AS tenantId
+        `SELECT *, ${ofProcess(PROCESS_ID)} AS processId, ${ofProcess(TENANT_ID)} AS tenantId,
+           ${BUSINESS_ID_OF_SUBSCRIPTION} AS businessId
          FROM messageSubscriptions INDEXED BY ${index} WHERE ${sql} ORDER BY ${newestBy} DESC LIMIT ?`,
       )
       .all(...parameters, limit)
@@ -75,7 +89,7 @@ export class MessageRows {
     return { sql, parameters: [this.nowMs] };
   }
 
-  #messageOf(row: MessageRow): ListedMessage {
+  #messageOf(row: MessageRow & WithBusinessId): ListedMessage {
     const rejection = row.rejection as SentMessage['rejection'];
     const readable = scopeOfPermission(this.access.permissions, READ_INSTANCES);
     const unreceived = row.expiryMs > this.nowMs ? 'BUFFERED' : 'EXPIRED';
@@ -85,6 +99,7 @@ export class MessageRows {
       correlationKey: row.correlationKey,
       messageId: row.messageId,
       tenantId: row.tenantId,
+      ...(row.businessId !== null && { businessId: row.businessId }),
       state: rejection !== null ? 'REJECTED' : row.receivers !== null ? 'CORRELATED' : unreceived,
       publishDate: dateText(row.publishedMs),
       expiryDate: dateText(row.expiryMs),
@@ -105,6 +120,7 @@ function subscriptionOf(row: SubscriptionWithProcess): Subscription {
     processInstanceKey: keyTextOf(row.instance),
     elementInstanceKey: keyTextOf(row.elementInstance),
     elementId: row.elementId,
+    ...(row.businessId !== null && { businessId: row.businessId }),
     openDate: dateText(row.openedMs ?? row.updatedMs),
     closeDate: row.isOpen === 1 ? null : dateOf(row.updatedMs),
   };

@@ -146,7 +146,9 @@ function addAdHocPath(drawing: Drawing): void {
 
 function makeMultiInstance(drawing: Drawing): void {
   const activity = drawActivity(drawing);
-  if (activity !== undefined) setAttributes(activity, drawLoop(drawing));
+  if (activity === undefined) return;
+  setAttributes(activity, drawLoop(drawing));
+  decorate(drawing, activity);
 }
 
 /** The new start event leads where the first one does. */

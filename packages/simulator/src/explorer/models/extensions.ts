@@ -4,6 +4,7 @@ import { CANDIDATE_GROUPS, USERNAMES } from '../steps/identity-names.js';
 import type { Drawing } from './drawing.js';
 import { CONDITIONS } from './event-definitions.js';
 import {
+  BUSINESS_IDS,
   DECISION_ID,
   FORM_ID,
   IMITATED_SECRET_VARIABLE,
@@ -64,12 +65,18 @@ export function drawScriptTask(drawing: Drawing): Attributes {
 
 export function drawBusinessRuleTask(drawing: Drawing): Attributes {
   if (drawing.dice.chance(0.2)) return drawJob(drawing);
-  return { decision: DECISION_ID, result: 'x', ...drawBinding(drawing) };
+  const { dice, isModern } = drawing;
+  const isEvaluated = isModern && dice.uses('expressions as version tags', 0.3);
+  const versionTag = () => dice.oneOf(['=item', ...VERSION_TAGS.map((tag) => `="${tag}"`)]);
+  const binding = isEvaluated ? { binding: 'versionTag', versionTag: versionTag() } : drawBinding(drawing);
+  return { decision: DECISION_ID, result: 'x', ...binding };
 }
 
 export function drawCallActivity(drawing: Drawing): Attributes {
-  const { dice, callableIds } = drawing;
+  const { dice, callableIds, isModern } = drawing;
+  const hasOwnId = isModern && dice.uses('business ids of called instances', 0.5);
   return {
+    businessId: hasOwnId ? dice.oneOf([...BUSINESS_IDS, '', '=item', '=null']) : undefined,
     calls: dice.anyOf(callableIds) ?? 'undeployed',
     propagateAllChildVariables: dice.oneOf([undefined, 'true', 'false']),
     propagateAllParentVariables: dice.oneOf([undefined, undefined, 'false']),
@@ -137,15 +144,30 @@ export function decorate(drawing: Drawing, element: ModelElement): void {
     listeners: listenersOf(executionEventsOf(element), 'execution listeners', 0.2),
     taskListeners: listenersOf(taskEvents, 'task listeners', 0.35),
     ...drawMappings(drawing, element),
+    ...drawProperties(drawing, element),
   });
 }
 
-/** Spec 30 §5.1. */
+/** Only the search of message subscriptions shows these. */
+function drawProperties({ dice }: Drawing, { attributes }: ModelElement): Attributes {
+  const some = (value: string) => (attributes.has('onMessage') && dice.chance(0.3) ? value : undefined);
+  return {
+    'property.io.camunda.tool:name': some('order'),
+    'property.inbound.type': some('io.camunda:webhook:1'),
+  };
+}
+
+/** Spec 30 §5.1 and spec 36 §5. */
 function executionEventsOf({ type, attributes }: ModelElement): readonly string[] {
   if (attributes.has('compensatedBy')) return [];
   const hasStart = type !== 'startEvent' && type !== 'boundaryEvent';
   const hasEnd = !type.endsWith('Gateway') && !(type === 'endEvent' && attributes.has('error'));
-  return [...(hasStart ? ['start'] : []), ...(hasEnd ? ['end', 'end'] : [])];
+  return [
+    ...(hasStart ? ['start'] : []),
+    ...(hasEnd ? ['end', 'end'] : []),
+    ...(attributes.has('loop.inputCollection') ? ['beforeAll', 'beforeAll'] : []),
+    ...(type === 'process' ? ['cancel', 'cancel', 'cancel'] : []),
+  ];
 }
 
 /** A mapping copies a variable into another scope under the same name, or overwrites it. */

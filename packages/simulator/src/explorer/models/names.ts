@@ -14,6 +14,7 @@ export const THROWN_SIGNALS = ['alarm', 'closed'] as const;
 export const MESSAGE_NAMES = [...START_MESSAGES, ...THROWN_MESSAGES] as const;
 export const SIGNAL_NAMES = [...START_SIGNALS, ...THROWN_SIGNALS] as const;
 
+export const BUSINESS_IDS = ['order-1', 'order-2'];
 export const CORRELATION_KEYS = ['k', 'k', 'l'] as const;
 export const ERROR_CODES = ['late', 'lost'] as const;
 export const JOB_TYPES = ['work', 'pack'] as const;

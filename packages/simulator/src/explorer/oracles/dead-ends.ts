@@ -64,15 +64,19 @@ class Operator {
     throw new Violation('dead ends: an operator can end every instance', detail);
   }
 
-  /** Completes the jobs of the `canceling` listeners of all instances, and resolves the incidents of these listeners. */
+  /** Completes the jobs of the `canceling` and `cancel` listeners of all instances, and resolves the incidents of these listeners. */
   async #workOffListeners(): Promise<void> {
     const { product } = this;
     const tasks = rowsOf(product, (state) => state.userTasks.native).filter(
       ({ state }) => state === 'CANCELING',
     );
-    const isOfTask = ({ value }: { readonly value: { readonly elementInstanceKey: Key } }) =>
+    const terminating = rowsOf(product, (state) => state.elementInstances).filter(
+      ({ state, value }) => state === 'ELEMENT_TERMINATING' && value.bpmnElementType === 'PROCESS',
+    );
+    const isOfListener = ({ value }: { readonly value: { readonly elementInstanceKey: Key } }) =>
+      terminating.some(({ key }) => key === value.elementInstanceKey) ||
       tasks.some((task) => task.value.elementInstanceKey === value.elementInstanceKey);
-    for (const { key, value } of rowsOf(product, (state) => state.incidents).filter(isOfTask)) {
+    for (const { key, value } of rowsOf(product, (state) => state.incidents).filter(isOfListener)) {
       if (value.jobKey > 0)
         await this.#call(
           'PATCH /jobs/{jobKey}',
@@ -81,7 +85,7 @@ class Operator {
         );
       await this.#call('POST /incidents/{incidentKey}/resolution', { incidentKey: keyToText(key) });
     }
-    for (const { key } of rowsOf(product, (state) => state.jobs).filter(isOfTask))
+    for (const { key } of rowsOf(product, (state) => state.jobs).filter(isOfListener))
       await this.#call('POST /jobs/{jobKey}/completion', { jobKey: keyToText(key) }, { ignoreLease: true });
   }
 

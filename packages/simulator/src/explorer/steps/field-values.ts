@@ -1,6 +1,7 @@
 /** The values of request fields by their names, for the fields that no intention decides. */
 import type { KeyKind } from '../keys.js';
 import {
+  BUSINESS_IDS,
   CLUSTER_VARIABLE_NAMES,
   CORRELATION_KEYS,
   DECISION_ID,
@@ -67,6 +68,7 @@ const VALUES: readonly (readonly [RegExp, Value])[] = [
   [/[eE]lementId$|^scopeId$/, elementId],
   [/^decision(Definition)?Id$/, () => DECISION_ID],
   [/^(type|jobType)$/, oneOf([...JOB_TYPES, ...LISTENER_TYPES])],
+  [/^businessId$/, oneOf(BUSINESS_IDS)],
   [/^messageName$/, oneOf(MESSAGE_NAMES)],
   [/^signalName$/, oneOf(SIGNAL_NAMES)],
   [/^errorCode$/, oneOf(ERROR_CODES)],

@@ -89,7 +89,7 @@ export const CHANGE_RULES: Rules = {
     `POST ${INSTANCE}/migration`,
     `POST /grevy${INSTANCE}/migration`,
   ),
-  AssignProcessInstanceBusinessId: onInstance(UPDATE),
+  ...each(onInstance(UPDATE), 'AssignProcessInstanceBusinessId', `POST ${INSTANCE}/business-id-assignment`),
   [`POST ${INSTANCE}/deletion`]: onInstance('DELETE_PROCESS_INSTANCE'),
   [`POST ${INSTANCE}/incident-resolution`]: all(batch('RESOLVE_INCIDENT'), sufficient(onInstance(UPDATE))),
   ...each(

@@ -76,6 +76,9 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
     CREATED: ({ value }, { rights }) => rights.onProcess(CREATE, value.bpmnProcessId),
   },
   PROCESS_INSTANCE: { ELEMENT_TERMINATING: cancels, ELEMENT_TERMINATED: cancels },
+  PROCESS_INSTANCE_BUSINESS_ID: {
+    ASSIGNED: ({ value }, context) => onProcessOf(value.processInstanceKey, UPDATE, context),
+  },
   PROCESS_INSTANCE_MODIFICATION: {
     MODIFIED: ({ value }, context) =>
       [value.processInstanceKey, ...value.terminateInstructions.map((each) => each.elementInstanceKey)]

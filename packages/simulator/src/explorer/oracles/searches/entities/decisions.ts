@@ -4,7 +4,7 @@ import { type Entity, itemsOf } from '../entity.js';
 import type { History } from '../history.js';
 import { dateOf, groupsOf, type Item, keyOrNull } from '../item.js';
 import { isLatestVersion } from './process-definitions.js';
-import { instanceFields } from './scopes.js';
+import { businessIdAt, instanceFields } from './scopes.js';
 
 export const DECISION_REQUIREMENTS: Entity = {
   id: ['decisionRequirementsKey'],
@@ -69,12 +69,16 @@ function isDeleted(history: History, { key }: Evaluation, number: number): boole
     .some(({ value }) => value.resourceKey === key && [0, number].includes(value.decisionNumber));
 }
 
-function decisionsOf(history: History, { key, intent, value, timestamp }: Evaluation): readonly Item[] {
+function decisionsOf(
+  history: History,
+  { key, intent, value, timestamp, position }: Evaluation,
+): readonly Item[] {
   return value.evaluatedDecisions.map((decision, index) => {
     const hasFailed = intent === 'FAILED' && decision.decisionId === value.failedDecisionId;
     const isKnownType = ['DECISION_TABLE', 'LITERAL_EXPRESSION'].includes(decision.decisionType);
     return {
       ...instanceFields(history, value.processInstanceKey),
+      businessId: businessIdAt(history, value.processInstanceKey, position),
       decisionEvaluationInstanceKey: `${keyToText(key)}-${index + 1}`,
       decisionEvaluationKey: keyToText(key),
       decisionDefinitionKey: keyToText(decision.decisionKey),

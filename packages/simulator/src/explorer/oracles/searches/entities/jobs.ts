@@ -5,6 +5,7 @@ import type { Entity } from '../entity.js';
 import type { History } from '../history.js';
 import { dateOf, type Group, type Item, lastOf, textOrNull } from '../item.js';
 import { placeFields } from './incidents.js';
+import { businessIdAt } from './scopes.js';
 
 type JobEvent = RecordOf<'JOB'>;
 
@@ -38,6 +39,7 @@ function jobOf(history: History, events: Group<JobEvent>): Item {
   const isListenerResult = value.jobKind === 'TASK_LISTENER' && state === 'COMPLETED';
   return {
     ...placeFields(history, value, last.position),
+    businessId: businessIdAt(history, value.processInstanceKey, created.position),
     jobKey: keyToText(key),
     type: value.type,
     kind: value.jobKind,

@@ -1,24 +1,30 @@
 /** Message subscriptions of elements and of start events, and the messages that were correlated to them. */
-import { keyToText, NO_KEY, type RecordOf } from '@grevy/protocol';
-import type { Entity } from '../entity.js';
+import { type Key, keyToText, NO_KEY, type RecordOf } from '@grevy/protocol';
+import { meets } from '../comparison.js';
+import type { Condition, Entity } from '../entity.js';
 import type { History } from '../history.js';
 import { dateOf, type Group, type Item, lastOf } from '../item.js';
-import { definitionFields } from './process-definitions.js';
-import { definitionKeyAt, instanceFields } from './scopes.js';
+import { definitionFields, definitionOf } from './process-definitions.js';
+import { businessIdAt, definitionKeyAt, instanceFields } from './scopes.js';
 
 type ElementEvent = RecordOf<'PROCESS_MESSAGE_SUBSCRIPTION'>;
 type StartEvent = RecordOf<'MESSAGE_START_EVENT_SUBSCRIPTION'>;
 
-const WITHOUT_TOOL = {
-  toolName: null,
-  toolProperties: {},
-  extensionProperties: {},
-  inboundConnectorType: null,
-};
+/** A filter by such a field finds a start event once, and not once for each partition. */
+const withoutCopies =
+  (field: string): Condition =>
+  (item, operand) =>
+    item['isCopy'] !== true && meets(item[field] ?? null, operand);
 
 export const MESSAGE_SUBSCRIPTIONS: Entity = {
   id: ['messageSubscriptionKey'],
   key: 'messageSubscriptionKey',
+  conditions: Object.fromEntries(
+    ['messageSubscriptionType', 'toolName', 'inboundConnectorType'].map((field) => [
+      field,
+      withoutCopies(field),
+    ]),
+  ),
   itemsOf: (history) => [
     ...history
       .lifeCyclesOf('PROCESS_MESSAGE_SUBSCRIPTION')
@@ -38,7 +44,6 @@ function ofElement(history: History, events: Group<ElementEvent>): Item {
   const opened = events.findLast((event) => /^(CREAT|MIGRAT)/.test(event.intent)) ?? events[0];
   return {
     ...elementFields(history, opened, isOpen ? Infinity : opened.position),
-    ...WITHOUT_TOOL,
     messageSubscriptionKey: keyToText(key),
     messageSubscriptionType: 'PROCESS_EVENT',
     messageSubscriptionState: state,
@@ -53,7 +58,7 @@ function ofStartEvent(history: History, events: Group<StartEvent>): Item {
   return {
     ...startEventFields(history, events[0]),
     ...instanceFields(history, NO_KEY),
-    ...WITHOUT_TOOL,
+    isCopy: events[0].partitionId > 1,
     correlationKey: null,
     messageSubscriptionKey: keyToText(key),
     messageSubscriptionType: 'START_EVENT',
@@ -82,11 +87,15 @@ export const CORRELATED_MESSAGE_SUBSCRIPTIONS: Entity = {
       })),
 };
 
-function elementFields(history: History, { value }: ElementEvent, position: number): Item {
+function elementFields(history: History, { key, value }: ElementEvent, position: number): Item {
   const { processInstanceKey, elementId, messageName, correlationKey } = value;
+  const definitionKey = definitionKeyAt(history, processInstanceKey, position);
+  const opening = history.eventsOf('PROCESS_MESSAGE_SUBSCRIPTION').find((event) => event.key === key);
   return {
-    ...definitionFields(history, definitionKeyAt(history, processInstanceKey, position)),
+    ...definitionFields(history, definitionKey),
+    ...propertyFields(history, definitionKey, elementId),
     ...instanceFields(history, processInstanceKey),
+    businessId: businessIdAt(history, processInstanceKey, opening?.position ?? 0),
     elementInstanceKey: keyToText(value.elementInstanceKey),
     elementId,
     messageName,
@@ -94,10 +103,28 @@ function elementFields(history: History, { value }: ElementEvent, position: numb
   };
 }
 
-function startEventFields(history: History, { value }: StartEvent): Item {
+function propertyFields(history: History, processDefinitionKey: Key, elementId: string): Item {
+  const properties = (definitionOf(history, processDefinitionKey).properties.get(elementId) ?? []).map(
+    (each) => [each.attribute('name') ?? '', each.attribute('value') ?? ''] as const,
+  );
+  const all = Object.fromEntries(properties);
+  const toolProperties = Object.fromEntries(
+    properties.filter(([name]) => name.startsWith('io.camunda.tool:')),
+  );
+  return {
+    toolName: all['io.camunda.tool:name'] ?? null,
+    toolProperties,
+    extensionProperties: toolProperties,
+    inboundConnectorType: all['inbound.type'] ?? null,
+  };
+}
+
+function startEventFields(history: History, { value, position }: StartEvent): Item {
   return {
     ...definitionFields(history, value.processDefinitionKey),
+    ...propertyFields(history, value.processDefinitionKey, value.startEventId),
     ...instanceFields(history, value.processInstanceKey),
+    businessId: businessIdAt(history, value.processInstanceKey, position),
     elementInstanceKey: null,
     elementId: value.startEventId,
     messageName: value.messageName,

@@ -8,6 +8,8 @@ import { groupsOf, type Item, textOrNull } from '../item.js';
 export interface Definition {
   readonly item: Item;
   readonly elementNames: ReadonlyMap<string | undefined, string | undefined>;
+  /** The `zeebe:properties` of each element. */
+  readonly properties: ReadonlyMap<string | undefined, readonly XmlElement[]>;
 }
 
 export const PROCESS_DEFINITIONS: Entity = {
@@ -76,7 +78,13 @@ function definitionsOf(history: History): ReadonlyMap<Key, Definition> {
       const names = [...descendantsOf(process)].map(
         (each) => [each.attribute('id'), each.attribute('name')] as const,
       );
-      return [value.processDefinitionKey, { item, elementNames: new Map(names) }];
+      const properties = [...descendantsOf(process)].map(
+        (each) => [each.attribute('id'), extensionOf(each, 'properties')?.children ?? []] as const,
+      );
+      return [
+        value.processDefinitionKey,
+        { item, elementNames: new Map(names), properties: new Map(properties) },
+      ];
     }),
   );
 }

@@ -67,13 +67,22 @@ export function lifeCycleFields({ events, state, end }: Scope): Item {
 /** The fields by which other entities name their process instance. They are null without one. */
 export function instanceFields(history: History, key: Key): Item {
   if (key < 0) return { processInstanceKey: null, rootProcessInstanceKey: null, businessId: null, tags: [] };
-  const { businessId, tags } = scopeOf(history, key).events[0].value;
+  const { tags } = scopeOf(history, key).events[0].value;
   return {
     processInstanceKey: keyToText(key),
     rootProcessInstanceKey: keyToText(lastOf(ancestorsOf(history, key)).key),
-    businessId: textOrNull(businessId),
+    businessId: businessIdAt(history, key, Infinity),
     tags,
   };
+}
+
+/** The business id of the process instance when the record at this position of its partition was written. */
+export function businessIdAt(history: History, processInstanceKey: Key, position: number): string | null {
+  if (processInstanceKey < 0) return null;
+  const assignment = history
+    .eventsOf('PROCESS_INSTANCE_BUSINESS_ID')
+    .find((event) => event.value.processInstanceKey === processInstanceKey && event.position < position);
+  return textOrNull((assignment ?? scopeOf(history, processInstanceKey).events[0]).value.businessId);
 }
 
 /** The definition of the process instance when the record at this position of its partition was written. */

@@ -9,7 +9,7 @@ import { hasVariables } from '../variable-filters.js';
 import { placeFields } from './incidents.js';
 import { endOf, jobLifeCycles } from './jobs.js';
 import { definitionOf } from './process-definitions.js';
-import { ancestorsOf } from './scopes.js';
+import { businessIdAt, ancestorsOf } from './scopes.js';
 import { currentVariables, knownVariables, variablesOfScope } from './variables.js';
 
 const RESERVED = 'io.camunda.zeebe:';
@@ -44,6 +44,7 @@ function nativeTask(history: History, events: Group<RecordOf<'USER_TASK'>>): Ite
   const settled = steps.findLast((step) => !step.intent.endsWith('ING'));
   return {
     ...taskFields(history, lastOf(events)),
+    businessId: businessIdAt(history, value.processInstanceKey, events[0].position),
     ...attributeFields(settled?.value ?? { ...events[0].value, assignee: '' }),
     state: hasEnded || intent.endsWith('ING') ? waitingState : 'CREATED',
     creationDate: dateOf(value.creationTimestamp),
@@ -64,6 +65,7 @@ function jobBasedTask(history: History, events: Group<RecordOf<'JOB'>>): Item {
   const isLinked = /^\d+$/.test(header('formKey'));
   return {
     ...taskFields(history, lastOf(events)),
+    businessId: businessIdAt(history, value.processInstanceKey, events[0].position),
     ...attributeFields(
       changed?.value ?? {
         assignee: header('assignee'),

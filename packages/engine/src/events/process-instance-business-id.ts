@@ -1,0 +1,9 @@
+/** PROCESS_INSTANCE_BUSINESS_ID ASSIGNED: the process instance has the id from now on (spec 36 §6). */
+import type { Applier } from './applier.js';
+
+export const businessIdAssigned: Applier<'PROCESS_INSTANCE_BUSINESS_ID'> = (state, key, assigned) => {
+  const instance = state.instanceOf(assigned.processInstanceKey);
+  const value = { ...instance.value, businessId: assigned.businessId, businessIdAssignmentKey: key };
+  state.elementInstances.put(instance.key, { ...instance, value });
+  state.businessIds.put(instance.key, assigned);
+};

@@ -1,0 +1,26 @@
+/** Every partition has its own subscription for a message start event. Clients of 8.10 expect to find the event once (spec 36 §8). */
+import type { Filter } from '@grevy/api';
+import { keyToText, makeKey } from '@grevy/protocol';
+import { allOf, anyOf, where } from '../inbox/views.js';
+
+/** No client of 8.9 sends these fields, so the results of such clients stay as they were. */
+const KINDS_OF_EVENTS: ReadonlySet<string> = new Set([
+  'messageSubscriptionType',
+  'toolName',
+  'inboundConnectorType',
+]);
+
+const IS_NO_COPY = anyOf(
+  where('processInstanceKey', { operator: '$exists', value: true }),
+  where('messageSubscriptionKey', { operator: '$lt', value: keyToText(makeKey(2, 0)) }),
+);
+
+export function asksForKindOfEvent(filter: Filter): boolean {
+  if (filter.kind === 'field') return KINDS_OF_EVENTS.has(filter.field);
+  return 'filters' in filter && filter.filters.some(asksForKindOfEvent);
+}
+
+/** Keeps the subscriptions of the first partition for start events. */
+export function withStartEventsOnce(filter: Filter): Filter {
+  return allOf(filter, IS_NO_COPY);
+}
