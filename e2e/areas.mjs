@@ -40,6 +40,11 @@ export const AREAS = {
     ...inPackage('server', 'gateways', 'standalone-gateway.ts'),
   ],
   history: ['packages/api', 'packages/read-model', ...inPackage('server', 'read-model')],
+  import: [
+    'packages/import',
+    ...inPackage('cli', 'import'),
+    ...inPackage('engine', 'commands/import', 'import'),
+  ],
   install: [
     'Dockerfile',
     'compose.cluster.yaml',

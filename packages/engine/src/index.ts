@@ -29,3 +29,4 @@ export { querySignOut } from './commands/sign-out.js';
 export { startImportDryRun, type DryRunTarget, type ImportDryRun } from './import/dry-run.js';
 export { holdViolation } from './import/hold.js';
 export { queryImport } from './import/query.js';
+export { keyOfResource } from './import/validation/check-resource.js';

@@ -3,6 +3,7 @@
  * After a crash it sends everything again, and the server answers UNCHANGED for what it has.
  */
 import { IMPORT_PATHS, type ImportResults } from '@grevy/api';
+import { keyOfResource } from '@grevy/engine';
 import { entryToJson, keyToText } from '@grevy/protocol';
 import type { Bundle } from '../bundle/bundle.js';
 import { INSTANCE_REQUESTS_IN_FLIGHT, SHARED_DATA_REQUESTS_IN_FLIGHT } from '../limits.js';
@@ -14,7 +15,7 @@ import { ImportError } from './import-error.js';
 import { formatStored, type ImportCounts, importIdOf, readImportState } from './import-status.js';
 import { pipeline } from './pipeline.js';
 import { batchesOf, partsOf, type RequestItem } from './request-batches.js';
-import { keyOfMessage, keyOfResource, Selection } from './selection.js';
+import { keyOfMessage, Selection } from './selection.js';
 import type { ServerConnection } from './server-connection.js';
 import { applySharedData, planSharedData } from './shared-data/shared-data-plan.js';
 

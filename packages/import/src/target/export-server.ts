@@ -8,6 +8,7 @@ import { lacksReadModel, type ServerConnection } from './server-connection.js';
 import { readHierarchies, readMessages, readResources } from './server-state.js';
 import { isBuiltIn } from './shared-data/identity-plan.js';
 import {
+  readCaller,
   readClusterVariables,
   readGlobalListeners,
   readIdentity,
@@ -95,10 +96,7 @@ async function findingsOfHiddenTenants(
   server: ServerConnection,
   identity: readonly IdentityEntity[],
 ): Promise<readonly Finding[]> {
-  const { tenants } = await server.json<{ tenants: readonly { tenantId: string }[] }>(
-    'GET',
-    '/authentication/me',
-  );
+  const { tenants } = await readCaller(server);
   const own = new Set([DEFAULT_TENANT_ID, ...tenants.map(({ tenantId }) => tenantId)]);
   const hidden = identity.flatMap(({ type, value }) =>
     type === 'CONTAINER' && value.containerType === 'TENANT' && !own.has(value.id) ? [value.id] : [],

@@ -1,5 +1,6 @@
 /** What is imported of a bundle once the keys of `--skip` are left out (spec 37 §6). */
-import { type EntryOf, type Key, type MessageEntry, NO_KEY, type ResourceEntry } from '@grevy/protocol';
+import { keyOfResource } from '@grevy/engine';
+import { type EntryOf, type Key, type MessageEntry, type ResourceEntry } from '@grevy/protocol';
 import { type Bundle, readWhole } from '../bundle/bundle.js';
 import type { Hierarchy } from '../bundle/bundle-item.js';
 
@@ -70,21 +71,6 @@ export function processInstanceKeysOf({ entries }: Hierarchy): readonly Key[] {
 
 export function keyOfMessage({ type, value }: MessageEntry): Key {
   return type === 'START_LOCK' ? value.processInstanceKey : value.key;
-}
-
-export function keyOfResource({ type, value }: ResourceEntry): Key {
-  switch (type) {
-    case 'PROCESS':
-      return value.value.processDefinitionKey;
-    case 'DECISION_REQUIREMENTS':
-      return value.value.decisionRequirementsKey;
-    case 'FORM':
-      return value.value.formKey;
-    case 'RESOURCE':
-      return value.value.resourceKey;
-    case 'DELETED_VERSION':
-      return NO_KEY;
-  }
 }
 
 /** The engine does not remember the versions of deleted decisions. */

@@ -1,12 +1,12 @@
 /** `grevy import check`: takes a bundle through the engine's own validation, one hierarchy at a time, and changes nothing (spec 37 §6). */
 import type { AuthorizationResult } from '@grevy/api';
-import { type ImportDryRun, startImportDryRun } from '@grevy/engine';
+import { type ImportDryRun, keyOfResource, startImportDryRun } from '@grevy/engine';
 import { DEFAULT_TENANT_ID, type Key, keyFromText, keyToText } from '@grevy/protocol';
 import { type Bundle, type BundleLists, readWhole } from '../../bundle/bundle.js';
 import type { Finding, Hierarchy } from '../../bundle/bundle-item.js';
 import type { OnProgress } from '../import-progress.js';
 import { type ImportState, readImportState } from '../import-status.js';
-import { keyOfMessage, keyOfResource, processInstanceKeysOf, Selection } from '../selection.js';
+import { keyOfMessage, processInstanceKeysOf, Selection } from '../selection.js';
 import type { ServerConnection } from '../server-connection.js';
 import { type Note, noteIfAny } from '../shared-data/shared-data.js';
 import { planSharedData } from '../shared-data/shared-data-plan.js';
@@ -167,7 +167,7 @@ class BundleCheck {
     const serverFindings = server &&
       state && [
         ...findingsOfState(bundle, this.#counts, state),
-        ...(await findingsOfTenants(server, this.#tenantIds)),
+        ...(await findingsOfTenants(server, bundle, [...this.#tenantIds])),
         ...(await findingsOfStores(server, documents.storeIds)),
         ...findingsOfPlan(plan),
       ];

@@ -1,10 +1,11 @@
 /** Whether a server can take a bundle (spec 37 §3). */
-import type { Bundle } from '../../bundle/bundle.js';
+import { CONTAINER_TYPES, qualifiedId } from '@grevy/protocol';
+import { type Bundle, readWhole } from '../../bundle/bundle.js';
 import type { Finding } from '../../bundle/bundle-item.js';
 import { problemOfStore } from '../documents.js';
 import { type ImportCounts, importIdOf, type ImportState } from '../import-status.js';
 import type { ServerConnection } from '../server-connection.js';
-import { readSecuritySettings } from '../shared-data/read-shared-data.js';
+import { readCaller, readSecuritySettings } from '../shared-data/read-shared-data.js';
 import type { Conflict } from '../shared-data/shared-data.js';
 import type { WholePlan } from '../shared-data/shared-data-plan.js';
 
@@ -63,17 +64,40 @@ export function findingsOfState(
 /** @param tenantIds other than the default tenant */
 export async function findingsOfTenants(
   server: ServerConnection,
-  tenantIds: ReadonlySet<string>,
+  bundle: Bundle,
+  tenantIds: readonly string[],
 ): Promise<readonly Finding[]> {
-  if (tenantIds.size === 0 || (await readSecuritySettings(server)).checksTenants) return [];
-  return [
-    {
-      kind: 'multi-tenancy-disabled',
-      verdict: 'derived',
-      reason: `The bundle has the tenants ${[...tenantIds].join(', ')}, but the server has multi-tenancy disabled.`,
-      remedy: 'Enable multi-tenancy, or clients reach only the default tenant.',
-    },
-  ];
+  if (tenantIds.length === 0) return [];
+  const { checksTenants, ownMemberships } = await readSecuritySettings(server);
+  if (!checksTenants) {
+    const reason = `The bundle has the tenants ${tenantIds.join(', ')}, but the server has multi-tenancy disabled.`;
+    const remedy = 'Enable multi-tenancy, or clients reach only the default tenant.';
+    return [{ kind: 'multi-tenancy-disabled', verdict: 'derived', reason, remedy }];
+  }
+  // The memberships of the bundle count too, because they are imported first.
+  const { username, tenants } = await readCaller(server);
+  const own = new Set([
+    qualifiedId('USER', username),
+    qualifiedId('CLIENT', username),
+    ...ownMemberships.map(({ containerType, containerId }) => qualifiedId(containerType, containerId)),
+    ...tenants.map(({ tenantId }) => qualifiedId('TENANT', tenantId)),
+  ]);
+  const memberships = (await readWhole(bundle, 'identity')).flatMap(({ type, value }) =>
+    type === 'MEMBERSHIP' ? [value] : [],
+  );
+  for (const type of CONTAINER_TYPES) {
+    for (const { containerType, containerId, memberType, memberId } of memberships)
+      if (containerType === type && own.has(qualifiedId(memberType, memberId)))
+        own.add(qualifiedId(type, containerId));
+  }
+  return tenantIds
+    .filter((tenantId) => !own.has(qualifiedId('TENANT', tenantId)))
+    .map((tenantId) => ({
+      kind: 'tenant-access',
+      verdict: 'rejected',
+      reason: `You are not a member of the tenant '${tenantId}', and the bundle does not make you one.`,
+      remedy: 'Run "grevy tenant create ID" and "grevy tenant add ID --role admin".',
+    }));
 }
 
 export async function findingsOfStores(

@@ -27,6 +27,16 @@ export function readSecuritySettings(server: ServerConnection): Promise<Security
   return server.json('GET', SECURITY_PATH);
 }
 
+interface Caller {
+  /** Of a user or a client. */
+  readonly username: string;
+  readonly tenants: readonly { readonly tenantId: string }[];
+}
+
+export function readCaller(server: ServerConnection): Promise<Caller> {
+  return server.json('GET', '/authentication/me');
+}
+
 /** It includes the default roles with their authorizations, and the default tenant. */
 export async function readIdentity(
   server: ServerConnection,
