@@ -10,8 +10,14 @@ import { recount } from '../restoring/recount.js';
 import { WHILE_OPEN } from '../retention/table-rule.js';
 import type { Database } from '../storage/sqlite.js';
 
-/** They tell who has done what, also to an import. */
-const KEPT_TABLES: readonly string[] = ['auditLog', 'commands'];
+/** The first two tell who has done what, also to an import. The engine keeps the entities of the others. */
+const KEPT_TABLES: readonly string[] = [
+  'auditLog',
+  'commands',
+  'clusterVariables',
+  'clusterVariableMetadata',
+  'globalListeners',
+];
 const OTHER_IMPORTED_TABLES: readonly string[] = ['messages', 'messageBusinessIds', 'importParts'];
 
 /** Must run inside a transaction, after all earlier rows of the partition have been written. */
