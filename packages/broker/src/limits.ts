@@ -200,3 +200,6 @@ export const CLOCK_CHANGE_TIMEOUT_MS = 15_000;
 
 /** Characters of the output collections that an exporter keeps in memory. Others are rebuilt from the log (ADR 171). */
 export const MAX_EXPORTED_LISTS_LENGTH = 32 * 1024 * 1024;
+
+/** The shortest pause between two checks for draining definitions that have lost their last instance. */
+export const DRAINING_CHECK_MS = 200;

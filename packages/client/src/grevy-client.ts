@@ -4,7 +4,7 @@
  * Requests and answers have the names of the protocol (gateway.proto). Beside that, variables may be objects, the
  * tenant of the settings is filled in, and calls that wait at the gateway get time to do so.
  */
-import type { Runtime } from '@grevy/protocol';
+import type { Runtime, SuspensionCallName } from '@grevy/protocol';
 import { resolveSettings, type ClientOptions, type ClientSettings } from './client-settings.js';
 import { GatewayChannel, type CallOptions } from './gateway-channel.js';
 import { GrpcTransport } from './grpc/grpc-transport.js';
@@ -19,7 +19,9 @@ import {
 import { WAITING_CALL_GRACE_MS } from './limits.js';
 import type { DeploymentWarnings } from '@grevy/protocol/model-warnings';
 import type * as messages from '@grevy/protocol/gateway-messages/client';
+import { suspensionAttempt, type SuspensionRequest } from './rest/suspension.js';
 import { UserTaskClient } from './rest/user-task-client.js';
+import type { Transport } from './transport.js';
 import type { JobGateway, JobResultInput } from './worker/job-gateway.js';
 import type { JobWorkerOptions } from './worker/job-worker-options.js';
 import { JobWorker, type CloseOptions } from './worker/job-worker.js';
@@ -45,6 +47,7 @@ export class GrevyClient implements JobGateway {
   readonly settings: ClientSettings;
   readonly userTasks: UserTaskClient;
   readonly #channel: GatewayChannel;
+  readonly #transport: Transport | undefined;
   readonly #workers = new Set<JobWorker>();
   #isClosing = false;
 
@@ -52,6 +55,7 @@ export class GrevyClient implements JobGateway {
   constructor(options: ClientOptions = {}) {
     this.settings = resolveSettings(options);
     this.#channel = new GatewayChannel(this.settings, options.transport ?? new GrpcTransport(this.settings));
+    this.#transport = options.transport;
     this.userTasks = new UserTaskClient(this.#channel, this.settings, options.transport);
   }
 
@@ -136,6 +140,19 @@ export class GrevyClient implements JobGateway {
     options?: CallOptions,
   ): Answer<'CancelProcessInstance'> {
     return this.call('CancelProcessInstance', request, options);
+  }
+
+  /**
+   * Nothing moves in the instance until it is resumed. The call goes to the REST API.
+   * @throws GatewayError (FAILED_PRECONDITION) if the instance is suspended already
+   */
+  suspendProcessInstance(request: SuspensionRequest, options?: CallOptions): Promise<void> {
+    return this.#changeSuspension('SuspendProcessInstance', request, options);
+  }
+
+  /** @throws GatewayError (FAILED_PRECONDITION) if the instance is not suspended */
+  resumeProcessInstance(request: SuspensionRequest, options?: CallOptions): Promise<void> {
+    return this.#changeSuspension('ResumeProcessInstance', request, options);
   }
 
   modifyProcessInstance(
@@ -306,6 +323,19 @@ export class GrevyClient implements JobGateway {
 
   #withText<R extends { readonly variables?: Variables }>(request: R): R & { readonly variables: string } {
     return { ...request, variables: variablesText(request.variables, this.jsonMapper) };
+  }
+
+  async #changeSuspension(
+    name: SuspensionCallName,
+    request: SuspensionRequest,
+    options: CallOptions | undefined,
+  ): Promise<void> {
+    await this.#channel.call(
+      name,
+      suspensionAttempt(name, request, this.settings, this.#transport),
+      false,
+      options,
+    );
   }
 
   #tenant(): { readonly tenantId?: string } {

@@ -4,13 +4,13 @@
  * The `around` hooks run what they are given and return its result, so a span that is active meanwhile becomes the
  * parent of what happens inside.
  */
-import type { UserTaskCallName } from '@grevy/protocol';
+import type { SuspensionCallName, UserTaskCallName } from '@grevy/protocol';
 import type { StatusName } from './gateway-error.js';
 import type { ActivatedJob, ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 
-export type { UserTaskCallName };
+export type { SuspensionCallName, UserTaskCallName };
 
-export type CallName = keyof UnaryCalls | keyof ServerStreamingCalls | UserTaskCallName;
+export type CallName = keyof UnaryCalls | keyof ServerStreamingCalls | UserTaskCallName | SuspensionCallName;
 
 export interface CallInfo {
   /** As in `CompleteJob`. */

@@ -3,7 +3,7 @@
  *
  * Requests and answers are messages as clients see them. A transport knows neither credentials nor retries nor hooks.
  */
-import type { UserTaskCall, UserTaskCallName } from '@grevy/protocol';
+import type { SuspensionCall, SuspensionCallName, UserTaskCall, UserTaskCallName } from '@grevy/protocol';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 
 /** One attempt to make a call. */
@@ -37,6 +37,9 @@ export interface Transport {
   /** Makes one attempt of a call for user tasks. Without this method, such calls go to the REST API. */
   readonly userTask?:
     ((name: UserTaskCallName, request: UserTaskCall, attempt: Attempt) => Promise<object>) | undefined;
+  /** The same for suspending and resuming a process instance. */
+  readonly suspension?:
+    ((name: SuspensionCallName, request: SuspensionCall, attempt: Attempt) => Promise<unknown>) | undefined;
   /** Calls that are under way get their answers; there are no later ones. */
   close(): void;
 }

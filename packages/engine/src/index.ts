@@ -12,6 +12,8 @@ export { batchOperationSteps, failAbandonedSelection } from './checks/batch-oper
 export { dueListenerConfiguration } from './checks/global-listeners.js';
 export { dueGroupNames } from './checks/group-names.js';
 export { dueLowestKey } from './checks/lowest-key.js';
+export { dueReadyRoleUpgrade } from './checks/ready-roles.js';
+export { drainedDefinitions } from './checks/drained-definitions.js';
 export { dueJobBackoffs } from './checks/job-backoffs.js';
 export { dueJobTimeouts } from './checks/job-timeouts.js';
 export { expiredMessages } from './checks/message-expiry.js';

@@ -81,6 +81,7 @@ const withoutReadModel = (): Promise<never> =>
 const WITHOUT_HISTORY: ResourceHistory = {
   kindOf: withoutReadModel,
   itemsOf: withoutReadModel,
+  hasRunningInstances: withoutReadModel,
   showsDeletion: withoutReadModel,
 };
 

@@ -2,7 +2,7 @@
  * The calls of the gateway for clients in the same process. They are authenticated, counted and refused as those over
  * gRPC are; messages stay objects.
  */
-import type { GatewayCalls, LocalCall, LocalStream, UserTaskCallName } from '@grevy/protocol';
+import type { GatewayCalls, LocalCall, LocalStream, SuspensionCall } from '@grevy/protocol';
 import { handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import type { Caller } from './caller.js';
 import { callerOf, grpcErrorOf, type GatewayServices } from './gateway-service.js';
@@ -13,6 +13,7 @@ import { GrpcError, StatusCode } from './grpc/status.js';
 import type { MethodHandler, ResponseStream } from './grpc/transport.js';
 import { isStreaming, isUnary, STREAMING_RPCS, UNARY_RPCS } from './rpc/rpc-tables.js';
 import { StreamResponses } from './rpc/stream-responses.js';
+import { changeSuspension, isSuspensionCall } from './suspension-calls.js';
 import { isUserTaskCall, USER_TASK_CALLS, type UserTaskSearch } from './user-task-calls.js';
 
 export class InProcessCalls implements GatewayCalls {
@@ -26,7 +27,11 @@ export class InProcessCalls implements GatewayCalls {
   ) {}
 
   async unary(name: string, request: object, call: LocalCall): Promise<object> {
-    if (isUserTaskCall(name)) return this.#userTask(name, request, call);
+    const { services, searchUserTasks: search } = this;
+    if (isUserTaskCall(name))
+      return this.#withoutRpc(name, () => USER_TASK_CALLS[name](request, { call, services, search }));
+    if (isSuspensionCall(name))
+      return this.#withoutRpc(name, () => changeSuspension(name, request as SuspensionCall, call, services));
     if (!isUnary(name)) throw unknownCall(name);
     this.#openCalls += 1;
     const calls = this.#observedCalls(name, 'unary');
@@ -64,13 +69,13 @@ export class InProcessCalls implements GatewayCalls {
     });
   }
 
-  async #userTask(name: UserTaskCallName, request: object, call: LocalCall): Promise<object> {
-    const { services, searchUserTasks: search } = this;
+  /** A call that only the REST API has. */
+  async #withoutRpc(name: string, handle: () => Promise<object>): Promise<object> {
     this.#openCalls += 1;
     try {
-      return await USER_TASK_CALLS[name](request, { call, services, search });
+      return await handle();
     } catch (error) {
-      throw grpcErrorOf(error, name, services.logger);
+      throw grpcErrorOf(error, name, this.services.logger);
     } finally {
       this.#callEnded();
     }

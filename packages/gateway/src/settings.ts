@@ -29,6 +29,8 @@ export interface LongPollingSettings {
 export interface GatewaySettings {
   /** Answered by Topology. Some clients parse it as a semantic version. */
   readonly gatewayVersion: string;
+  /** Whether DeleteResource lets a definition with running instances drain, as `/v2` does. Zeebe 8.3 rejects it (ADR 222). */
+  readonly drainsOverGrpc: boolean;
   /** Answered by Topology: the name of the cluster. */
   readonly clusterId: string;
   /** How long the gateway waits for a broker's answer, in ms. */
@@ -48,6 +50,7 @@ export interface GatewaySettings {
 
 export const DEFAULT_SETTINGS: GatewaySettings = {
   gatewayVersion: '8.3.13',
+  drainsOverGrpc: false,
   clusterId: 'zeebe-cluster',
   requestTimeoutMs: 15_000,
   maxMessageSizeBytes: DEFAULT_MAX_MESSAGE_SIZE_BYTES,

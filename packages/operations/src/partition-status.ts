@@ -47,6 +47,9 @@ export interface PartitionStatus {
   readonly waitingCommands: number;
   readonly openIncidents: number;
   readonly bannedInstances: number;
+  /** These two are undefined until the state is loaded. */
+  readonly suspendedInstances?: number | undefined;
+  readonly drainingDefinitions?: number | undefined;
   /** Published messages that wait to be correlated. */
   readonly bufferedMessages: number;
   /** Undefined until the state is loaded. */

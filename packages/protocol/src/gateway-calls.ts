@@ -46,8 +46,16 @@ export interface UserTaskCall {
   readonly body?: string;
 }
 
+/** The calls that suspend and resume a process instance, which gRPC lacks too. */
+export type SuspensionCallName = 'SuspendProcessInstance' | 'ResumeProcessInstance';
+
+export interface SuspensionCall {
+  readonly processInstanceKey: string;
+  readonly includeCalledInstances: boolean;
+}
+
 export interface GatewayCalls {
-  /** @param name as in `CompleteJob`, or a `UserTaskCallName` with a `UserTaskCall` as its request. Rejects with a `CallFailure`. */
+  /** @param name as in `CompleteJob`, or a `UserTaskCallName` or `SuspensionCallName` with its call as the request. Rejects with a `CallFailure`. */
   unary(name: string, request: object, call: LocalCall): Promise<object>;
   stream(name: string, request: object, stream: LocalStream): void;
 }

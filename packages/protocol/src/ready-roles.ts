@@ -1,5 +1,11 @@
 /** The ready roles: what each is for, and the authorizations into which it expands (spec 32 §5, ADR 205). */
-import { ANY_RESOURCE, type PermissionOn, type ResourceType, USER_TASK_PROPERTIES } from './permissions.js';
+import {
+  ANY_RESOURCE,
+  type PermissionOn,
+  type PermissionType,
+  type ResourceType,
+  USER_TASK_PROPERTIES,
+} from './permissions.js';
 
 export const READY_ROLE_IDS = ['requester', 'clerk', 'operator', 'worker', 'deployer'] as const;
 export type ReadyRoleId = (typeof READY_ROLE_IDS)[number];
@@ -111,6 +117,7 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
           'UPDATE_PROCESS_INSTANCE',
           'MODIFY_PROCESS_INSTANCE',
           'CANCEL_PROCESS_INSTANCE',
+          'SUSPEND_PROCESS_INSTANCE',
           'DELETE_PROCESS_INSTANCE',
           'READ_USER_TASK',
           'CLAIM_USER_TASK',
@@ -127,6 +134,7 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
           'CREATE_BATCH_OPERATION_RESOLVE_INCIDENT',
           'CREATE_BATCH_OPERATION_UPDATE_JOB',
           'CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE',
+          'CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE',
           'CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE',
           'CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE',
           'CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE',
@@ -168,6 +176,13 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
     rows: [row('all', 'RESOURCE', ['CREATE'], 'Deploy any file.')],
   },
 };
+
+/** What the roles have gained with feature level 5. Those who had a role by then get these once (ADR 221). */
+export const PERMISSIONS_GAINED_WITH_8_10: readonly PermissionType[] = [
+  'SUSPEND_PROCESS_INSTANCE',
+  'CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE',
+  'CREATE_BATCH_OPERATION_UPDATE_JOB',
+];
 
 export function isReadyRoleId(text: string): text is ReadyRoleId {
   return READY_ROLE_IDS.some((id) => id === text);

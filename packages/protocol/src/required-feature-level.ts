@@ -2,7 +2,7 @@
 import type { CommandOutcome } from './bus/bus.js';
 import type { Sender } from './record.js';
 import { nameIn8_3 } from './record-format/names-of-8.3.js';
-import { nameIn8_9 } from './record-format/names-of-8.9.js';
+import { isTypeNewerThan8_9, nameIn8_9 } from './record-format/names-of-8.9.js';
 import type { AnyObjectSchema, FieldKind } from './schema/description.js';
 import { isDefault } from './schema/field.js';
 import { SINCE_8_9, SINCE_8_10 } from './schema/since.js';
@@ -54,7 +54,8 @@ function levelOfObject(schema: AnyObjectSchema, object: object): number {
 function levelOfValue(kind: FieldKind, value: unknown): number {
   if (kind.name === 'object') return levelOfObject(kind.schema, value as object);
   if (kind.name === 'enumeration') {
-    if (nameIn8_9(kind.names, value as string) !== value) return SINCE_8_10.featureLevel;
+    if (nameIn8_9(kind.names, value as string) !== value || isTypeNewerThan8_9(value as string))
+      return SINCE_8_10.featureLevel;
     return nameIn8_3(kind.names, value as string) === value ? 0 : SINCE_8_9.featureLevel;
   }
   if (kind.name === 'list') {

@@ -6,13 +6,13 @@
 import type { CommandIntent, EventIntent, IntentMap } from './schema/intents.js';
 import type { AnyObjectSchema, Infer, InferInput } from './schema/description.js';
 import {
+  type Since,
   SINCE_8_3,
   SINCE_8_9,
   SINCE_8_10,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
-  type Since,
 } from './schema/since.js';
 import {
   adHocSubProcessInstruction,
@@ -89,6 +89,11 @@ import {
 } from './values/message-start-event-subscription.js';
 import { messageSubscription, messageSubscriptionIntents } from './values/message-subscription.js';
 import { multiInstance, multiInstanceIntents } from './values/multi-instance.js';
+import { processDraining, processDrainingIntents } from './values/process-draining.js';
+import {
+  processInstanceSuspension,
+  processInstanceSuspensionIntents,
+} from './values/process-instance-suspension.js';
 import { process, processIntents } from './values/process.js';
 import { processEvent, processEventIntents } from './values/process-event.js';
 import { processInstance, processInstanceIntents } from './values/process-instance.js';
@@ -683,6 +688,22 @@ export const VALUE_TYPES = {
     intents: processInstanceBusinessIdIntents,
     since: SINCE_8_10,
     owner: 'instance',
+    consumers: ['read model'],
+  },
+  PROCESS_INSTANCE_SUSPENSION: {
+    id: 247,
+    value: processInstanceSuspension,
+    intents: processInstanceSuspensionIntents,
+    since: SINCE_8_10,
+    owner: 'instance',
+    consumers: ['read model', 'story'],
+  },
+  PROCESS_DRAINING: {
+    id: 248,
+    value: processDraining,
+    intents: processDrainingIntents,
+    since: STORED_ONLY_SINCE_8_10,
+    owner: 'none',
     consumers: ['read model'],
   },
   USER_TASK_ACTOR: {

@@ -17,18 +17,19 @@ import { ATTACHMENT_CODEC } from '../../engine/src/delivery/attachment.js';
 import {
   commandOfEntry,
   DEFAULT_LIMITS,
+  drainedDefinitions,
+  type DueCommand,
   dueJobBackoffs,
   dueJobTimeouts,
   dueTimers,
   EMPTY_ATTACHMENT,
   Engine,
-  EngineState,
-  expiredMessages,
-  NO_JOB_STREAMS,
-  type DueCommand,
   type EngineEnvironment,
   type EngineLimits,
   type EngineResponse,
+  EngineState,
+  expiredMessages,
+  NO_JOB_STREAMS,
   type PostCommitTask,
 } from '../../engine/src/index.js';
 
@@ -168,6 +169,7 @@ export class EngineDriver {
     for (const check of checks) {
       this.receive(check(this.state, this.now, Number.MAX_SAFE_INTEGER, () => false).commands);
     }
+    this.receive(drainedDefinitions(this.state));
   }
 
   /** How often a broker that started with the test would have looked for expired messages by now. */

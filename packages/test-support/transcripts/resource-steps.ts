@@ -64,12 +64,21 @@ function textOf(blocks: readonly TranscriptBlock[], name: string): string {
   return block.kind === 'model' ? modelToXml(block.text) : block.text;
 }
 
-/** `delete order`, `delete k3`, `delete tenant=t k3`: the newest definition with this id, or what has this key. */
+/**
+ * `delete order`, `delete k3`, `delete tenant=t k3`: the newest definition with this id, or what has this key.
+ * With `drain=true` running instances do not prevent it, and `history=true` deletes their history.
+ */
 export function deleteResource(driver: EngineDriver, words: readonly string[]) {
-  const { options, rest } = optionsOf(words, ['tenant']);
+  const { options, rest } = optionsOf(words, ['tenant', 'drain', 'history']);
   const resourceKey = keyNamed(rest[0]) ?? resourceNamed(driver, rest[0] ?? '');
   const tenants = [options.get('tenant') ?? '<default>'];
-  return driver.send('RESOURCE_DELETION', 'DELETE', resourceKey, { resourceKey }, tenants);
+  return driver.send(
+    'RESOURCE_DELETION',
+    'DELETE',
+    resourceKey,
+    { resourceKey, mayDrain: options.has('drain'), deletesHistory: options.has('history') },
+    tenants,
+  );
 }
 
 /** The newest definition with this id. */

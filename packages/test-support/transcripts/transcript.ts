@@ -233,6 +233,19 @@ export class TranscriptPlayer {
         return responseLine(driver.send('INCIDENT', 'RESOLVE', this.#incident(), {}));
       case 'cancel':
         return responseLine(driver.send('PROCESS_INSTANCE', 'CANCEL', this.#processInstance(argument), {}));
+      case 'suspend-instance':
+      case 'resume-instance':
+        // `suspend-instance p called`: with the instances that it has called.
+        return responseLine(
+          driver.send(
+            'PROCESS_INSTANCE_SUSPENSION',
+            verb === 'suspend-instance' ? 'SUSPEND' : 'RESUME',
+            this.#processInstance(words[0] ?? ''),
+            {
+              includesCalledInstances: words[1] === 'called',
+            },
+          ),
+        );
       case 'pause':
         driver.pause();
         return undefined;

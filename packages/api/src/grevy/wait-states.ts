@@ -66,6 +66,8 @@ interface OpenJob {
 /** Dates are ISO 8601, `…Date` null if there is none. */
 export type WaitingReason =
   | { readonly kind: 'BANNED'; readonly message: string; readonly position: number }
+  /** `suspendedBy` is a username or a client id; null without authentication. */
+  | { readonly kind: 'SUSPENDED'; readonly suspendedBy: string | null; readonly suspendedDate: string }
   | {
       readonly kind: 'INCIDENT';
       readonly incidentKey: string;

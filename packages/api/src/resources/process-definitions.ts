@@ -16,7 +16,10 @@ export const processDefinitionResource = resource(
     tenantId: { result: text, filter: text, sort: true },
     processDefinitionKey: { result: key, filter: key, sort: true },
     hasStartForm: { result: flag, filter: flag },
-    state: { result: choice('ACTIVE', 'DELETED'), filter: choice('ACTIVE', 'DELETED') },
+    state: {
+      result: choice('ACTIVE', 'DELETED', 'DRAINING'),
+      filter: choice('ACTIVE', 'DELETED', 'DRAINING'),
+    },
   },
 );
 

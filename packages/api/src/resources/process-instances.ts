@@ -16,7 +16,11 @@ import {
 } from '../schema/filter.js';
 import { choice, date, flag, integer, key, text } from '../schema/scalars.js';
 import { named, nullable, type Read } from '../schema/schema.js';
-import { ELEMENT_INSTANCE_STATES, PROCESS_INSTANCE_STATES } from '../types/enumerations.js';
+import {
+  ELEMENT_INSTANCE_STATES,
+  PROCESS_INSTANCE_STATES,
+  RUNNING_INSTANCE_STATES,
+} from '../types/enumerations.js';
 import { resource } from './resource.js';
 
 export const processInstanceResource = resource(
@@ -63,11 +67,16 @@ export const processInstanceResource = resource(
     processDefinitionVersionTag: { result: nullable(text), filter: textComparisons, sort: true },
     processDefinitionKey: { result: key, filter: keyComparisons, sort: true },
     rootProcessInstanceKey: { result: nullable(key) },
-    suspendedDate: { result: nullable(date) },
+    suspendedDate: { result: nullable(date), filter: dateComparisons, sort: true },
   },
 );
 
 export type ProcessInstance = Read<typeof processInstanceResource.searchResult>;
+
+/** Whether a process instance is active or suspended. */
+export function isRunning({ state }: { readonly state: string }): boolean {
+  return RUNNING_INSTANCE_STATES.some((running) => running === state);
+}
 
 /** The definition is given by the path, so this filter has no fields for it. */
 const FIELDS_WITHIN_DEFINITION = Object.fromEntries(

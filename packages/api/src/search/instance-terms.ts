@@ -7,10 +7,14 @@ import { anyValueFilter, typedVariableFilter, variableFilter } from './value-ter
 const STATES: Readonly<Record<string, Filter>> = {
   active: { state: 'ACTIVE' },
   incident: { state: 'ACTIVE', hasIncident: true },
+  suspended: { state: 'SUSPENDED' },
   completed: { state: 'COMPLETED' },
   canceled: { state: 'TERMINATED' },
   any: {},
 };
+
+/** Active and suspended instances. The filter does not name `SUSPENDED`, which an older server would reject. */
+export const RUNNING_INSTANCES: Filter = { endDate: { $exists: false } };
 
 /** The states that `state:` accepts. */
 export const INSTANCE_STATE_NAMES = Object.keys(STATES);

@@ -55,6 +55,8 @@ export const BATCH_OPERATION_TYPES = [
   'MIGRATE_PROCESS_INSTANCE',
   'MODIFY_PROCESS_INSTANCE',
   'RESOLVE_INCIDENT',
+  'RESUME_PROCESS_INSTANCE',
+  'SUSPEND_PROCESS_INSTANCE',
   'UPDATE_JOB',
   'UPDATE_VARIABLE',
 ] as const;
@@ -117,7 +119,9 @@ export const JOB_STATES = [
   'TIMEOUT_UPDATED',
 ] as const;
 export const MESSAGE_SUBSCRIPTION_STATES = ['CORRELATED', 'CREATED', 'DELETED', 'MIGRATED'] as const;
-export const PROCESS_INSTANCE_STATES = ['ACTIVE', 'COMPLETED', 'TERMINATED'] as const;
+export const PROCESS_INSTANCE_STATES = ['ACTIVE', 'COMPLETED', 'SUSPENDED', 'TERMINATED'] as const;
+/** The states of a process instance that has not ended. */
+export const RUNNING_INSTANCE_STATES = ['ACTIVE', 'SUSPENDED'] as const;
 export const TENANT_FILTERS = ['PROVIDED', 'ASSIGNED'] as const;
 export const USER_TASK_STATES = [
   'CREATING',

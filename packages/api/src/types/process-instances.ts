@@ -249,3 +249,13 @@ export const processInstanceBusinessIdAssignmentInstruction = named(
   'ProcessInstanceBusinessIdAssignmentInstruction',
   object({ businessId: text }),
 );
+
+/** Ours: the instances that an instance has called, directly or not, are suspended or resumed with it. */
+const SUSPENSION_FIELDS = { operationReference: optional(int64), includeCalledInstances: optional(flag) };
+
+export const suspensionRequest = object(SUSPENSION_FIELDS);
+
+export const suspensionBatchOperationRequest = object({
+  filter: targets(processInstanceResource.filter),
+  ...SUSPENSION_FIELDS,
+});

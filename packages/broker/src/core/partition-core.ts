@@ -278,6 +278,7 @@ export class PartitionCore {
     this.#writer.reset();
     const turn = new Turn(this.engine, this.#exchange, start, this.#skippedCommands, this.#writer);
     const queues = { bans: this.#bans, incoming: this.#incoming, logged: this.#logged };
+    if (this.#bans.length > 0) this.#checks.instanceBanned();
     const result = turn.run(queues, !this.#isPaused, elapsedMs);
     for (const command of result.processed) this.#checks.commandProcessed(command);
     for (const command of result.skippedCommands) this.#checks.commandProcessed(command);

@@ -25,6 +25,7 @@ import { BatchOperationScheduler } from './batch-operation-scheduler.js';
 import type { CheckOutlet } from './check-outlet.js';
 import { DEFAULT_CHECKS, type CheckSettings } from './check-settings.js';
 import type { DeliveryBarrier } from './command-exchange.js';
+import { DrainingCheck } from './draining-check.js';
 import type { Moment } from './moment.js';
 import { Period } from './period.js';
 import { SubscriptionRepeater } from './subscription-repeater.js';
@@ -65,6 +66,7 @@ export class ScheduledChecks {
   readonly #termCommands: TermCommands;
   readonly #repeater: SubscriptionRepeater;
   readonly #batchOperations: BatchOperationScheduler;
+  readonly #draining: DrainingCheck;
   /** The earliest date at which a timer or a backoff ends, and the pause before it is checked. */
   #next: { readonly dueDate: number; readonly pause: Period } | undefined;
   #wasOnHold: boolean;
@@ -85,6 +87,7 @@ export class ScheduledChecks {
     this.#messageExpiry = new Period(settings.messageExpiryPeriodMs, at);
     this.#repeater = new SubscriptionRepeater(state, outlet, at);
     this.#batchOperations = new BatchOperationScheduler(state, outlet, at);
+    this.#draining = new DrainingCheck(state, outlet, at);
     this.dueAt(earlier(state.jobBackoffs.earliest, state.timers.dueDates.earliest), at);
   }
 
@@ -135,7 +138,13 @@ export class ScheduledChecks {
     if (this.#messageExpiry.isOver(at)) this.#run('EXPIRE', at);
     this.#repeater.check(at);
     this.#batchOperations.check(at);
+    this.#draining.check(at);
     if (restUntil(this.#next?.dueDate, this.#next?.pause, at) === 0) this.#checkDueDates(at);
+  }
+
+  /** No command is behind a ban by an operator, which may take the last instance from a draining definition. */
+  instanceBanned(): void {
+    this.#draining.stateChanged();
   }
 
   /** A command of the log was processed: the check that wrote it may go on. */
@@ -145,6 +154,7 @@ export class ScheduledChecks {
     if ((this.#wasOnHold || command.valueType === 'IMPORT') && !isOnHold) this.resumed();
     this.#wasOnHold = isOnHold;
     this.#repeater.stateChanged();
+    this.#draining.stateChanged();
     this.#batchOperations.commandProcessed(command);
     if (command.sourceRecordPosition !== -1 || !isCheck(command.intent)) return;
     const name = command.intent;
@@ -164,6 +174,7 @@ export class ScheduledChecks {
       restUntil(jobDeadlines.earliest, this.#jobTimeouts, at),
       restUntil(messages.deadlines.earliest, this.#messageExpiry, at),
       this.#batchOperations.restMs(at),
+      this.#draining.restMs(at),
     );
   }
 

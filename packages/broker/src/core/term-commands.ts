@@ -3,10 +3,11 @@
  * and those that complete an upgrade. Each waits until every broker of the cluster can read it.
  */
 import {
+  type DueCommand,
   dueGroupNames,
   dueListenerConfiguration,
   dueLowestKey,
-  type DueCommand,
+  dueReadyRoleUpgrade,
   type Engine,
 } from '@grevy/engine';
 import { FEATURE_LEVELS } from '@grevy/protocol';
@@ -31,6 +32,7 @@ const TERM_COMMANDS: readonly TermCommand[] = [
     find: ({ state, environment }) => dueListenerConfiguration(state, environment.globalListeners ?? []),
   },
   { featureLevel: FEATURE_LEVELS.HARDENING, find: ({ state }) => dueGroupNames(state) },
+  { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10, find: ({ state }) => dueReadyRoleUpgrade(state) },
 ];
 
 export class TermCommands {

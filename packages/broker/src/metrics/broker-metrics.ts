@@ -34,6 +34,16 @@ export class BrokerMetrics {
       (status) => status.bannedInstances,
     );
     this.#gauge(
+      'grevy_suspended_instances',
+      'Number of suspended process instances',
+      (status) => status.suspendedInstances ?? 0,
+    );
+    this.#gauge(
+      'zeebe_process_definitions_draining_count',
+      'Number of deleted process definitions that still have running instances',
+      (status) => status.drainingDefinitions ?? 0,
+    );
+    this.#gauge(
       'zeebe_buffered_messages_count',
       'Number of published messages that wait to be correlated',
       (status) => status.bufferedMessages,

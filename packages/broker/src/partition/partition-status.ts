@@ -18,6 +18,8 @@ export function statusOfLeader(partition: Partition): ProcessingStatus {
     waitingCommands: partition.waitingCommands,
     openIncidents: state.incidents.size,
     bannedInstances: state.bannedInstances.size,
+    suspendedInstances: state.suspensions.table.size,
+    drainingDefinitions: state.drainingDefinitions.own.length,
     bufferedMessages: state.messages.table.size,
     clock: state.clock.setting,
   };

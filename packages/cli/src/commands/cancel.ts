@@ -1,6 +1,6 @@
 /** `grevy cancel`: ends one process instance, or all that a search finds. */
 import type { ProcessInstance } from '@grevy/api';
-import { both, INSTANCE_TERMS, selectionOf } from '@grevy/api/search';
+import { both, INSTANCE_TERMS, RUNNING_INSTANCES, selectionOf } from '@grevy/api/search';
 import type { RestClient } from '../rest/rest-client.js';
 import { GREVY_CLIENT, withClient, type GatewayOptions } from '../terminal/gateway-options.js';
 import { keyArgument } from '../terminal/key-argument.js';
@@ -21,7 +21,7 @@ export function cancelFound(
   rest: RestClient,
   options: BatchOptions,
 ): Promise<void> {
-  const isRoot = { state: 'ACTIVE', parentProcessInstanceKey: { $exists: false } };
+  const isRoot = { ...RUNNING_INSTANCES, parentProcessInstanceKey: { $exists: false } };
   return runBatchOperation<ProcessInstance>(
     rest,
     {

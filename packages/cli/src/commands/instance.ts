@@ -51,7 +51,7 @@ export async function instance(key: string, rest: RestClient, options: InstanceO
     const view = await viewOf(processInstanceKey, rest);
     // One line for each change, so that programs can follow.
     screen.show(options.json === true ? JSON.stringify(view) : formatLines(await formatView(view, rest)));
-    if (view.instance.state !== 'ACTIVE') return;
+    if (view.instance.endDate !== null) return;
     await delay(WATCH_PAUSE_MS);
   }
 }
@@ -134,6 +134,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
       width,
     ),
     traced === undefined ? '' : `The whole message: grevy incidents --trace key:${traced.incidentKey}`,
+    instance.state === 'SUSPENDED' ? `To let it go on: grevy resume ${key}` : '',
     incidents.length === 0 ? '' : `When the cause is fixed: grevy retry ${key}`,
   ];
   return sections.filter((section) => section !== '').join('\n\n');

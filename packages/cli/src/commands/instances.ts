@@ -98,5 +98,6 @@ export function formatState({ state, hasIncident, isOutcomeUnknown }: ProcessIns
   if (isOutcomeUnknown) return 'unknown';
   if (state === 'TERMINATED') return 'canceled';
   if (state === 'COMPLETED') return 'completed';
+  if (state === 'SUSPENDED') return 'suspended';
   return hasIncident ? 'incident' : 'active';
 }

@@ -15,7 +15,7 @@ import {
   formatChangedEvent,
   resubscribableIds,
 } from '@grevy/api/changed-event-words';
-import { both, INSTANCE_TERMS, selectionOf, type Filter } from '@grevy/api/search';
+import { both, type Filter, INSTANCE_TERMS, RUNNING_INSTANCES, selectionOf } from '@grevy/api/search';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../limits.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
@@ -57,7 +57,7 @@ export async function migrate(
   options: MigrateOptions,
 ): Promise<void> {
   const mappingInstructions = (options.map ?? []).flatMap((each) => each.split(',')).map(instructionOf);
-  const running = both(selectionOf(words, INSTANCE_TERMS), { state: 'ACTIVE' });
+  const running = both(selectionOf(words, INSTANCE_TERMS), RUNNING_INSTANCES);
   const target = await targetOf(await sourceOf(running, rest), options.to, rest);
   const resubscribeElementIds = options.resubscribe
     ?.flatMap((each) => each.split(','))

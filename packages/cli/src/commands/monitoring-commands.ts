@@ -14,6 +14,7 @@ import type { ListingOptions } from './listing.js';
 import type { MessagesOptions } from './messages.js';
 import type { MigrateOptions } from './migrate.js';
 import type { ResolveOptions, RetryOptions } from './resolve.js';
+import type { SuspensionOptions } from './suspend.js';
 import type { CompleteTaskOptions, TasksOptions } from './tasks.js';
 
 export function addMonitoringCommands(program: Command): void {
@@ -165,11 +166,43 @@ export function addMonitoringCommands(program: Command): void {
     move,
     migrate,
     ...jobCommands(program, onRest),
+    ...suspensionCommands(program),
   ]) {
     addServerFlags(command);
     // `resolve` has a command of zbctl below it: what stands behind that is its own.
     command.enablePositionalOptions();
   }
+}
+
+/** `grevy suspend` and `grevy resume`. */
+function suspensionCommands(program: Command): readonly Command[] {
+  const commands = [
+    [
+      'suspend',
+      'Suspend process instances',
+      'Suspend a process instance, or all active ones that a search finds. Nothing moves in them until they are resumed.',
+    ],
+    [
+      'resume',
+      'Resume suspended process instances',
+      'Resume a suspended process instance, or all suspended ones that a search finds',
+    ],
+  ] as const;
+  return commands.map(([name, summary, description]) =>
+    program
+      .command(name)
+      .summary(summary)
+      .description(description)
+      .argument('<key...>', 'key of the process instance, or search terms as for "grevy instances"')
+      .option('--with-called', `also ${name} the instances that it has called, directly or not`)
+      .option('--dry-run', 'only show what would be done')
+      .option('--yes', 'do not ask for confirmation')
+      .option('--json', 'print JSON')
+      .action(async (words: readonly string[], options: SuspensionOptions, self: Command) => {
+        const command = await import('./suspend.js');
+        await onRest(self, (rest) => command.changeSuspension(name, words, rest, options));
+      }),
+  );
 }
 
 /** `grevy tasks`, and the commands below it. */

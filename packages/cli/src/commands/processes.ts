@@ -12,7 +12,10 @@ type Row = ProcessDefinition & { readonly running: number; readonly withIncident
 
 const COLUMNS: readonly Column<Row>[] = [
   { title: 'PROCESS', cell: (row) => row.processDefinitionId, canBeCut: true },
-  { title: 'VERSION', cell: (row) => String(row.version) },
+  {
+    title: 'VERSION',
+    cell: ({ version, state }) => (state === 'DRAINING' ? `${version} (draining)` : String(version)),
+  },
   { title: 'VERSION TAG', cell: (row) => row.versionTag ?? '', canBeCut: true },
   { title: 'RUNNING', cell: (row) => String(row.running) },
   { title: 'WITH INCIDENT', cell: (row) => String(row.withIncident) },

@@ -23,6 +23,8 @@ export function formatReason(
   switch (reason.kind) {
     case 'BANNED':
       return `nothing any more: an error of the engine has stopped the instance: ${reason.message}`;
+    case 'SUSPENDED':
+      return `its resumption: suspended${reason.suspendedBy === null ? '' : ` by ${reason.suspendedBy}`} at ${formatDate(reason.suspendedDate)}`;
     case 'INCIDENT':
       return `incident ${reason.incidentKey}: ${formatError(reason)}`;
     case 'JOB':

@@ -3,7 +3,15 @@
  *
  * Invariant: neither side sees an object that the other may change.
  */
-import type { CallFailure, GatewayCalls, Runtime, UserTaskCall, UserTaskCallName } from '@grevy/protocol';
+import type {
+  CallFailure,
+  GatewayCalls,
+  Runtime,
+  SuspensionCall,
+  SuspensionCallName,
+  UserTaskCall,
+  UserTaskCallName,
+} from '@grevy/protocol';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 import { warningsOfAnswer } from '@grevy/protocol/model-warnings';
 import { answerForm } from '../answer-form.js';
@@ -50,6 +58,12 @@ class InProcessTransport implements Transport {
 
   readonly userTask = (name: UserTaskCallName, request: UserTaskCall, attempt: Attempt): Promise<object> =>
     this.#call(name, request, attempt, (answer) => JSON.parse(JSON.stringify(answer)) as object);
+
+  readonly suspension = (
+    name: SuspensionCallName,
+    request: SuspensionCall,
+    attempt: Attempt,
+  ): Promise<unknown> => this.#call(name, request, attempt, () => undefined);
 
   stream<N extends keyof ServerStreamingCalls>(
     name: N,

@@ -24,6 +24,21 @@ export function subscriptionHasEnded(processing: Processing, subscription: Messa
     endCorrelation(processing, correlation, NO_KEY);
 }
 
+/** The message of a subscription that has ended goes on to another one. @param ended as it was before */
+export function awaitInstead(
+  processing: Processing,
+  ended: MessageSubscription,
+  next: MessageSubscription,
+): void {
+  const correlation = correlationOf(processing, ended);
+  if (correlation === undefined) return;
+  const subscriptionKeys = [...correlation.subscriptionKeys.filter((key) => key !== ended.key), next.key];
+  processing.event('MESSAGE_CORRELATION', 'CORRELATING', correlation.messageKey, {
+    ...correlation,
+    subscriptionKeys,
+  });
+}
+
 /** @param processInstanceKey `NO_KEY` if no instance has got the message */
 export function endCorrelation(
   processing: Processing,

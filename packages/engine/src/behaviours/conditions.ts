@@ -11,6 +11,7 @@ import { MAX_TRIGGERS_PER_COMMAND } from '../limits.js';
 import type { ConditionalSubscription } from '../state/conditional-subscriptions.js';
 import type { EngineState } from '../state/engine-state.js';
 import { evaluationContextOf, type EvaluationContext } from './expressions.js';
+import { deferConditions } from './suspension.js';
 
 export interface VariableChange {
   readonly scopeKey: Key;
@@ -52,6 +53,13 @@ export function evaluateConditions(
   subscriptions: readonly ConditionalSubscription[],
 ): void {
   const { state } = processing;
+  if (state.suspensions.has(processInstanceKey)) {
+    return deferConditions(
+      processing,
+      processInstanceKey,
+      subscriptions.map(({ key }) => key),
+    );
+  }
   const interruptedScopes = new Set<Key>();
   const met: ConditionalSubscription[] = [];
   for (const subscription of subscriptions.toSorted(outerFirst)) {

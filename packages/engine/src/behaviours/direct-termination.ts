@@ -10,6 +10,7 @@ import { unsubscribeFromEvents } from './event-subscriptions.js';
 import { startNextListener, waitsForCancelListener } from './execution-listeners.js';
 import { resolveElementIncident } from './incidents.js';
 import { cancelJobOf } from './jobs.js';
+import { releaseListenersOfTermination } from './suspension.js';
 import { cancelUserTask, cancelUserTaskWithoutListeners } from './user-task-lifecycle.js';
 
 export interface DirectTermination {
@@ -38,6 +39,7 @@ export function terminateContents(context: ElementContext, termination: DirectTe
   const { processing, key, value } = context;
   if (canTerminate(processing.state.instanceOf(key))) {
     processing.event('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, value);
+    releaseListenersOfTermination(processing, key);
   } else if (termination.callsListeners && isAtItsListeners(context)) {
     return false;
   }

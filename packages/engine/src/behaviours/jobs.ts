@@ -12,6 +12,7 @@ import {
 } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import { businessIdOfJob } from './business-ids.js';
+import { isSuspended } from '../state/suspended-elements.js';
 import { resolveJobIncident } from './incidents.js';
 import type { EngineState } from '../state/engine-state.js';
 import { visibleVariables } from '../state/variable-scopes.js';
@@ -33,6 +34,7 @@ export function cancelJobOf(context: ElementContext): void {
  */
 export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
   const { state, environment } = processing;
+  if (isSuspended(state, job)) return;
   const stream = environment.jobStreams.streamFor(
     job.type,
     job.tenantId,

@@ -105,7 +105,7 @@ export function correlatedAcknowledgement(subscription: ProcessSide): AnyProtoco
 }
 
 /** The element of the CORRELATE command cannot take the message. */
-export function rejectCommand(correlate: ProcessSide): AnyProtocolCommand {
+export function rejectCommand(correlate: ProcessSide): ProtocolCommand<'MESSAGE_SUBSCRIPTION'> {
   const {
     processInstanceKey,
     elementInstanceKey,
@@ -125,6 +125,11 @@ export function rejectCommand(correlate: ProcessSide): AnyProtocolCommand {
     interrupting: false,
     tenantId,
   });
+}
+
+/** As `rejectCommand`, for an element whose process instance is suspended. */
+export function declineCommand(correlate: ProcessSide): AnyProtocolCommand {
+  return { ...rejectCommand(correlate), intent: 'DECLINE' };
 }
 
 function toMessages(

@@ -13,7 +13,7 @@ export function isOfStartEvent({ value }: SignalSubscription): boolean {
   return value.catchEventInstanceKey === NO_KEY;
 }
 
-/** An element that cannot take the signal now misses it, and so does one that the sender may not update. */
+/** An element that cannot take the signal now misses it, and so does one that is suspended or that the sender may not update. */
 export function triggerWaitingElement(
   processing: Processing,
   { value }: SignalSubscription,
@@ -22,6 +22,7 @@ export function triggerWaitingElement(
   if (signal.isRestricted && !signal.permittedProcessIds.includes(value.bpmnProcessId)) return;
   const instance = processing.state.elementInstances.get(value.catchEventInstanceKey);
   if (instance === undefined || !canTriggerElement(processing, instance, value.catchEventId)) return;
+  if (processing.state.suspensions.has(instance.value.processInstanceKey)) return;
   const scope = contextOf(processing, ELEMENTS, instance.key, instance.value);
   triggerCatchEvent(scope, catchEventById(scope, value.catchEventId), signal.variables);
 }

@@ -119,7 +119,7 @@ export function repeatTimer(
 export function moveTimer(processing: Processing, timer: Timer, dueDate: number): Timer {
   cancelTimer(processing, timer);
   const value = { ...timer.value, dueDate };
-  return { key: writeCreated(processing, value), value };
+  return processing.state.timers.table.getOrThrow(writeCreated(processing, value));
 }
 
 export function cancelTimer(processing: Processing, { key, value }: Timer): void {

@@ -26,6 +26,16 @@ import {
 } from './import/release.js';
 import { importResource } from './import/resource.js';
 import { reportSecretError } from './job/report-secret-error.js';
+import { declineMessage } from './message-subscription/decline.js';
+import { endDraining, startDraining } from './process-draining/report.js';
+import {
+  continueResuming,
+  continueSuspending,
+  resumeInstance,
+  suspendInstance,
+} from './process-instance-suspension/change.js';
+import { releaseSuspendedWork } from './process-instance-suspension/release.js';
+import { reopenSubscription } from './process-message-subscription/reopen.js';
 import { clearPartition, finishPurge, flushPartition, startPurge } from './purge/purge.js';
 import { changeClock } from './clock/change.js';
 import { acknowledge } from './command-distribution/acknowledge.js';
@@ -41,7 +51,7 @@ import { deleteHistory } from './history-deletion/delete.js';
 import { containerHandlers, createInitialAdmin, identityHandlers } from './identity/change.js';
 import { initializeIdentities } from './identity/initialize.js';
 import { changePassword } from './identity/password.js';
-import { grantReadyRole, revokeReadyRole } from './identity/ready-roles.js';
+import { grantReadyRole, revokeReadyRole, upgradeReadyRoles } from './identity/ready-roles.js';
 import { changeGroupNames } from './group-names/change.js';
 import { publishGroupNames } from './group-names/publish.js';
 import { resolveOpenTasks } from './group-names/resolve-open-tasks.js';
@@ -164,7 +174,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   GROUP_NAMES: { CHANGE: changeGroupNames, PUBLISH: publishGroupNames, RESOLVE: resolveOpenTasks },
   LOWEST_KEY: { RAISE: raiseLowestKey },
   PASSWORD: { CHANGE: changePassword },
-  READY_ROLE: { GRANT: grantReadyRole, REVOKE: revokeReadyRole },
+  READY_ROLE: { GRANT: grantReadyRole, REVOKE: revokeReadyRole, UPGRADE: upgradeReadyRoles },
   IDENTITY_SETUP: { INITIALIZE: initializeIdentities, APPLY: initializeIdentities },
   // The partition answers it without a record: see identity/query.ts.
   IDENTITY_QUERY: { QUERY: SKIPPED },
@@ -223,6 +233,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     CREATE: createMessageSubscription,
     CORRELATE: acknowledgeCorrelation,
     REJECT: rejectMessageSubscription,
+    DECLINE: declineMessage,
     DELETE: deleteMessageSubscription,
     MIGRATE: migrateMessageSubscription,
   },
@@ -244,6 +255,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     CREATE: acknowledgeOpening,
     CORRELATE: correlateMessage,
     DELETE: acknowledgeClosing,
+    REOPEN: reopenSubscription,
   },
   SIGNAL: { BROADCAST: broadcastSignal, TRIGGER_BATCH: triggerSignalBatch },
   CONDITIONAL_SUBSCRIPTION: { TRIGGER: triggerCondition, TRIGGER_BATCH: triggerConditions },
@@ -251,6 +263,14 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   TIMER: { TRIGGER: triggerTimer, CANCEL: cancelTimer, FIRE: fireTimer, RESCHEDULE: rescheduleTimer },
   PROCESS_INSTANCE_MIGRATION: { MIGRATE: migrateProcessInstance, CHECK: checkMigration },
   PROCESS_INSTANCE_MODIFICATION: { MODIFY: modifyProcessInstance },
+  PROCESS_INSTANCE_SUSPENSION: {
+    SUSPEND: suspendInstance,
+    RESUME: resumeInstance,
+    CONTINUE_SUSPENDING: continueSuspending,
+    CONTINUE_RESUMING: continueResuming,
+    RELEASE: releaseSuspendedWork,
+  },
+  PROCESS_DRAINING: { START: startDraining, END: endDraining },
   RESOURCE_DELETION: { DELETE: deleteResource },
   USER_TASK: {
     ASSIGN: assignUserTask,

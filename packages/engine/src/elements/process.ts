@@ -1,6 +1,7 @@
 /** The process element itself: the topmost scope of a process instance (spec 10 §3, spec 11 §11.7). */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { completeCallingActivity, continueCallingActivity } from '../behaviours/called-processes.js';
+import { deleteHistoryIfDraining } from '../behaviours/drained-history.js';
 import { startNextListener } from '../behaviours/execution-listeners.js';
 import {
   messageLockOf,
@@ -37,6 +38,7 @@ export const process: ContainerProcessor<ExecutableProcess> = {
     answerAwaitedResult(context);
     const lock = messageLockOf(context);
     return () => {
+      deleteHistoryIfDraining(context.processing, context.value);
       completeCallingActivity(context);
       startWaitingInstances(context, lock);
     };

@@ -3,6 +3,7 @@ import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import { EMPTY_LIST } from '@grevy/protocol/schema';
 import { deleteEndingSubscriptions } from '../behaviours/compensation-subscriptions.js';
+import { deleteHistoryIfDraining } from '../behaviours/drained-history.js';
 import { interruptAfter } from '../behaviours/runtime-instructions.js';
 import { InvariantError } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
@@ -137,8 +138,12 @@ export function writeTerminated(context: ElementContext): void {
   const { processing, key, value } = context;
   deleteEndingSubscriptions(context);
   processing.event('PROCESS_INSTANCE', 'ELEMENT_TERMINATED', key, value);
-  if (value.bpmnElementType === 'PROCESS') processing.takeAwaitedResult(key);
-  else interruptAfter(context);
+  if (value.bpmnElementType === 'PROCESS') {
+    processing.takeAwaitedResult(key);
+    deleteHistoryIfDraining(processing, value);
+  } else {
+    interruptAfter(context);
+  }
 }
 
 export function informScopeOfTermination(context: ElementContext): void {

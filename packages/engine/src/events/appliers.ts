@@ -36,6 +36,15 @@ import {
   resourceImported,
   subscriptionsOpened,
 } from './import.js';
+import { drainingEnded, drainingStarted } from './process-draining.js';
+import {
+  commandDeferred,
+  commandReleased,
+  conditionsDeferred,
+  instanceResumed,
+  instanceSuspended,
+  jobReleased,
+} from './process-instance-suspension.js';
 import { cleared, purgeCompleted, purged } from './purge.js';
 import { definitionsCopied, partitionCountsSet, startEventsCopied } from './scale.js';
 import { clockOffsetSet, clockPinned } from './clock.js';
@@ -123,6 +132,7 @@ import {
   IDENTITY_APPLIERS,
   initialEntriesRemembered,
   readyRoleAssigned,
+  readyRolesUpgraded,
   readyRoleUnassigned,
 } from './identity.js';
 import { lowestKeyRaised } from './lowest-key.js';
@@ -224,6 +234,15 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
   DECISION_EVALUATION: { EVALUATED: [noChange], FAILED: [noChange] },
   FORM: { CREATED: [formCreated], DELETED: [formDeleted] },
   RESOURCE: { CREATED: [resourceCreated], DELETED: [resourceRemoved] },
+  PROCESS_INSTANCE_SUSPENSION: {
+    SUSPENDED: [instanceSuspended],
+    RESUMED: [instanceResumed],
+    COMMAND_DEFERRED: [commandDeferred],
+    CONDITIONS_DEFERRED: [conditionsDeferred],
+    JOB_RELEASED: [jobReleased],
+    COMMAND_RELEASED: [commandReleased],
+  },
+  PROCESS_DRAINING: { STARTED: [drainingStarted], ENDED: [drainingEnded] },
   RESOURCE_DELETION: { DELETING: [noChange], DELETED: [resourceDeleted] },
   PROCESS: { CREATED: [processCreated], DELETING: [processDeleting], DELETED: [processDeleted] },
   PROCESS_INSTANCE: {
@@ -348,6 +367,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     REVOKED: [noChange],
     ASSIGNED: [readyRoleAssigned],
     UNASSIGNED: [readyRoleUnassigned],
+    UPGRADED: [readyRolesUpgraded],
   },
   IDENTITY_QUERY: { QUERIED: [noChange] },
   IMPORT: {

@@ -35,3 +35,7 @@ export const CONTAINER_APPLIERS = {
   ENTITY_ADDED: [identitySet],
   ENTITY_REMOVED: [identityDeleted],
 } as const;
+
+export const readyRolesUpgraded: Applier<'READY_ROLE'> = (state) => {
+  state.identities.markReadyRolesUpgraded();
+};

@@ -2,6 +2,7 @@
 import { NO_CATCH_EVENT_FOUND, NO_KEY, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { withoutElementPaths } from '../state/element-paths.js';
 import type { EngineState } from '../state/engine-state.js';
+import { waitingStateOf } from '../state/suspended-elements.js';
 import type { Applier } from './applier.js';
 import { restartTaskListeners } from './user-task.js';
 
@@ -23,7 +24,11 @@ export const incidentResolved: Applier<'INCIDENT'> = (state, key, value) => {
     const element = state.elementInstances.get(jobValue.elementInstanceKey);
     if (element !== undefined) jobValue = { ...jobValue, elementId: element.value.elementId };
   }
-  state.jobs.put(value.jobKey, { state: 'ACTIVATABLE', backingOff: false, value: jobValue });
+  state.jobs.put(value.jobKey, {
+    state: waitingStateOf(state, jobValue),
+    backingOff: false,
+    value: jobValue,
+  });
 };
 
 export const incidentMigrated: Applier<'INCIDENT'> = (state, key, logged) => {

@@ -11,11 +11,12 @@ import { InvariantError } from '../failure.js';
 import { copyOf } from '../state/element-instance.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { Job } from '../state/job.js';
+import { waitingStateOf } from '../state/suspended-elements.js';
 import type { Applier } from './applier.js';
 import { countTaskListener } from './user-task.js';
 
 export const jobCreated: Applier<'JOB'> = (state, key, value) => {
-  state.jobs.insert(key, { state: 'ACTIVATABLE', backingOff: false, value });
+  state.jobs.insert(key, { state: waitingStateOf(state, value), backingOff: false, value });
   if (value.jobKind === 'TASK_LISTENER') countTaskListener(state, value.elementInstanceKey);
   const instance = state.elementInstances.get(value.elementInstanceKey);
   if (instance === undefined) return;
@@ -46,13 +47,13 @@ export const jobRemoved: Applier<'JOB'> = (state, key, value) => {
 
 /** TIMED_OUT, YIELDED and RECURRED_AFTER_BACKOFF: the job can be handed out again. */
 export const jobActivatable: Applier<'JOB'> = (state, key, value) => {
-  put(state, key, { state: 'ACTIVATABLE', backingOff: false, value });
+  put(state, key, { state: waitingStateOf(state, value), backingOff: false, value });
 };
 
 export const jobFailed: Applier<'JOB'> = (state, key, value) => {
   const backingOff = value.retries > 0 && value.retryBackoff > 0;
   const activatable = value.retries > 0 && !backingOff;
-  put(state, key, { state: activatable ? 'ACTIVATABLE' : 'FAILED', backingOff, value });
+  put(state, key, { state: activatable ? waitingStateOf(state, value) : 'FAILED', backingOff, value });
 };
 
 /** RETRIES_UPDATED, TIMEOUT_UPDATED, PRIORITY_UPDATED and MIGRATED: the job stays in its state. */

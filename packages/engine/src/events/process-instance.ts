@@ -332,6 +332,7 @@ function remove(state: EngineState, key: Key): void {
   if (state.runtimeInstructions.size > 0) state.runtimeInstructions.delete(key);
   if (state.taskCompletions.size > 0) state.taskCompletions.delete(key);
   if (state.inputCollections.size > 0) state.inputCollections.delete(key);
+  if (value.bpmnElementType === 'PROCESS') state.suspensions.forget(key);
   const compensations = state.compensationSubscriptions;
   if (!compensations.isEmpty) {
     for (const ending of [...compensations.endingWith(key)]) compensations.table.delete(ending.key);

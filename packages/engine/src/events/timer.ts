@@ -3,7 +3,7 @@ import type { Applier } from './applier.js';
 
 /** CREATED and MIGRATED: the record holds the whole timer. */
 export const timerCreated: Applier<'TIMER'> = (state, key, value) => {
-  state.timers.table.put(key, { key, value });
+  state.timers.table.put(key, { key, value, isSuspended: state.suspensions.has(value.processInstanceKey) });
 };
 
 /** TRIGGERED and CANCELED: a repeating timer goes on as a new one. */

@@ -8,6 +8,7 @@
  */
 import type { AnyRecord, Key } from '@grevy/protocol';
 import { isDistributed } from '../behaviours/command-distribution.js';
+import { deferIfSuspended } from '../behaviours/suspension.js';
 import type { DueCommand } from '../checks/due-command.js';
 import { handlerOf } from '../commands/handlers.js';
 import { applyAttachment, ATTACHMENT_CODEC, type Attachment } from '../delivery/attachment.js';
@@ -150,7 +151,8 @@ export class Engine {
       next = batch.nextFollowUp()
     ) {
       processing.startCommand(next);
-      if (!isBanned(this.state, next)) processCommand(processing, next);
+      if (!isBanned(this.state, next) && !deferIfSuspended(processing, next))
+        processCommand(processing, next);
       batch.commandCompleted();
     }
     checkFeatureLevel(this.state, batch.records);

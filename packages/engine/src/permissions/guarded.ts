@@ -18,6 +18,7 @@ import {
 import type { CommandHandler } from '../commands/handler.js';
 import type { Processing } from '../kernel/processing.js';
 import { Rejection } from '../kernel/rejection.js';
+import { rejectIfSuspended } from './suspended-instances.js';
 
 export interface NeededPermission {
   readonly permission: Permission;
@@ -55,7 +56,7 @@ export function guarded<V extends ValueType, Subject>(guard: Guard<V, Subject>):
     process(processing, command) {
       const subject = check(processing, command);
       if (subject instanceof Rejection) processing.rejectWith(subject);
-      else guard.process(processing, subject, command);
+      else if (!rejectIfSuspended(processing)) guard.process(processing, subject, command);
     },
   };
 }

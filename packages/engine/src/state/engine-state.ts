@@ -22,6 +22,7 @@ import { decisionRequirements, type DecisionRequirements } from './decision-requ
 import { decision, type Decision } from './decision.js';
 import { deletedResource } from './deleted-resource.js';
 import { deployedVersions } from './deployed-versions.js';
+import { DrainingDefinitions } from './draining-definitions.js';
 import { entityCodec } from './entity-codec.js';
 import { elementInstance, type ElementInstance } from './element-instance.js';
 import { isBoundaryTarget } from './event-scope-rules.js';
@@ -64,6 +65,7 @@ import { runtimeInstructions } from './runtime-instructions.js';
 import { Scaling } from './scaling.js';
 import { SignOuts } from './sign-outs.js';
 import { SignalSubscriptions } from './signal-subscriptions.js';
+import { Suspensions } from './suspensions.js';
 import { DueIndex } from './table/due-index.js';
 import { GroupIndex } from './table/group-index.js';
 import { IndexesOfPart } from './table/indexes-of-part.js';
@@ -99,6 +101,9 @@ export class EngineState {
   readonly #variablesByName = new UniqueIndex<Variable>((variable) => variable);
   readonly activatableJobs: ActivatableJobs = new ActivatableJobs(
     (key) => this.jobs.getOrThrow(key).value.priority,
+  );
+  readonly #suspendedJobs = new GroupIndex<Job, number>(({ state, value }) =>
+    state === 'SUSPENDED' ? value.processInstanceKey : undefined,
   );
   readonly #incidentsByElement = new GroupIndex<Incident, number>(({ value }) =>
     value.jobKey > 0 ? undefined : keyOrNone(value.elementInstanceKey),
@@ -141,6 +146,8 @@ export class EngineState {
   readonly resourceVersions;
   readonly taggedVersions: TaggedVersions;
   readonly bannedInstances;
+  readonly suspensions: Suspensions;
+  readonly drainingDefinitions: DrainingDefinitions;
   readonly businessIds: BusinessIds;
   readonly runtimeInstructions;
   readonly messages: Messages;
@@ -188,6 +195,7 @@ export class EngineState {
       this.jobDeadlines,
       this.jobBackoffs,
       this.activatableJobs.ranked,
+      this.#suspendedJobs,
     ]);
     this.incidents = tables.table('incidents', entityCodec(incident), [
       this.#incidentsByElement,
@@ -213,6 +221,8 @@ export class EngineState {
     this.processMessageSubscriptions = new ProcessMessageSubscriptions(tables);
     this.messageStartEventSubscriptions = new MessageStartEventSubscriptions(tables);
     this.timers = new Timers(tables);
+    this.suspensions = new Suspensions(tables);
+    this.drainingDefinitions = new DrainingDefinitions(tables, partitionId);
     this.signalSubscriptions = new SignalSubscriptions(tables);
     this.processStartTriggers = new ProcessStartTriggers(tables);
     this.batchOperations = new BatchOperations(tables, partitionId);
@@ -345,6 +355,11 @@ export class EngineState {
 
   // Jobs and incidents
 
+  /** Keys of the jobs of a process instance that are in the state SUSPENDED, ascending. */
+  suspendedJobs(processInstanceKey: Key, fromKey?: Key): Iterable<number> {
+    return this.#suspendedJobs.keysOf(processInstanceKey, fromKey);
+  }
+
   incidentOfElement(elementInstanceKey: Key): Key | undefined {
     return asKey(this.#incidentsByElement.first(elementInstanceKey));
   }
@@ -364,6 +379,12 @@ export class EngineState {
   messageStartsOf(bpmnProcessId: string, tenantId: string): readonly MessageStartEventSubscription[] {
     const key = this.latestProcess(bpmnProcessId, tenantId)?.value.processDefinitionKey;
     return key === undefined ? [] : this.messageStartEventSubscriptions.ofDefinition(key);
+  }
+
+  /** A definition that can get new instances: one that is not draining. */
+  activeProcess(processDefinitionKey: Key): ProcessDefinition | undefined {
+    const definition = this.processDefinitions.get(processDefinitionKey);
+    return definition?.deleting === true ? undefined : definition;
   }
 
   processByVersion(bpmnProcessId: string, version: number, tenantId: string): ProcessDefinition | undefined {

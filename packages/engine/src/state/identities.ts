@@ -23,6 +23,8 @@ const summary = object((field) => ({
   lastDeletionKey: field.key(NO_KEY),
   /** Whether the role `admin` has ever had a member. */
   hasHadAdministrator: field.boolean(false),
+  /** Whether the owners of ready roles have what those roles have gained with feature level 5. */
+  areReadyRolesUpgraded: field.boolean(false),
 }));
 type Summary = Infer<typeof summary>;
 
@@ -102,6 +104,10 @@ export class Identities {
     const keys = [this.#byId, this.#byOwner, this.#byContainer].flatMap((index) => [...index.keysOf(id)]);
     for (const key of keys) this.#entries.delete(key);
     this.#summary.put(ONLY_ROW, { ...this.summary, lastChangeKey: changeKey, lastDeletionKey: changeKey });
+  }
+
+  markReadyRolesUpgraded(): void {
+    this.#summary.put(ONLY_ROW, { ...this.summary, areReadyRolesUpgraded: true });
   }
 
   /** A purge has emptied the tables. As after any deletion, gateways have to copy everything again. */

@@ -2,7 +2,8 @@
 import { VALUE_TYPES } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 
-const JOB_STATES = ['ACTIVATABLE', 'ACTIVATED', 'FAILED', 'ERROR_THROWN'] as const;
+/** A SUSPENDED job would be activatable if its process instance were not suspended (ADR 221). */
+const JOB_STATES = ['ACTIVATABLE', 'ACTIVATED', 'FAILED', 'ERROR_THROWN', 'SUSPENDED'] as const;
 export type JobState = (typeof JOB_STATES)[number];
 
 export const job = object((field) => ({

@@ -54,6 +54,9 @@ export const TABLE_SCOPES = {
   'batch-operations': 'local',
   'business-ids': 'local',
   'compensation-subscriptions': 'local',
+  'deferred-commands': 'local',
+  // A new partition does not get a draining definition, so it need not know its state either.
+  'draining-definitions': 'local',
   'element-instances': 'local',
   'history-deletion-count': 'local',
   'history-deletions': 'local',
@@ -74,6 +77,7 @@ export const TABLE_SCOPES = {
   'process-message-subscriptions': 'local',
   'process-start-triggers': 'local',
   'runtime-instructions': 'local',
+  suspensions: 'local',
   'task-completions': 'local',
   'user-task-job-attributes': 'local',
   'user-tasks': 'local',

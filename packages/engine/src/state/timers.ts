@@ -10,6 +10,8 @@ import type { TableSet } from './table/table-set.js';
 export const timer = object((field) => ({
   key: field.key(),
   value: field.object(VALUE_TYPES.TIMER.value),
+  /** Its process instance is suspended, so it is never due. */
+  isSuspended: field.boolean(false),
 }));
 export type Timer = Infer<typeof timer>;
 
@@ -19,7 +21,9 @@ export class Timers {
   readonly #byOwner = new GroupIndex<Timer, number>(({ value }) =>
     value.elementInstanceKey > 0 ? value.elementInstanceKey : value.processDefinitionKey,
   );
-  readonly dueDates = new DueIndex<Timer>(({ value }) => [value.dueDate, value.elementInstanceKey]);
+  readonly dueDates = new DueIndex<Timer>(({ value, isSuspended }) =>
+    isSuspended ? undefined : [value.dueDate, value.elementInstanceKey],
+  );
 
   constructor(tables: TableSet) {
     this.table = tables.table('timers', entityCodec(timer), [this.#byOwner, this.dueDates]);

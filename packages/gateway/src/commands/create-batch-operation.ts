@@ -31,6 +31,7 @@ export type BatchOperationPlan = Pick<
   | 'jobChanges'
   | 'resubscribedIds'
   | 'moveInstructions'
+  | 'includesCalledInstances'
 >;
 
 type Pages = Iterable<readonly BatchOperationItem[]> | AsyncIterable<readonly BatchOperationItem[]>;
@@ -59,7 +60,8 @@ export const createBatchOperation: UnaryCommand<CreateBatchOperation, CreatedBat
 export function permissionToCreate(
   kind: BatchOperationType | 'DELETE_PROCESS_DEFINITION' | 'DELETE_DECISION_DEFINITION',
 ): AnyPermission {
-  return [`BATCH.CREATE_BATCH_OPERATION_${kind}`, 'BATCH.CREATE'];
+  const permitted = kind === 'RESUME_PROCESS_INSTANCE' ? 'SUSPEND_PROCESS_INSTANCE' : kind;
+  return [`BATCH.CREATE_BATCH_OPERATION_${permitted}`, 'BATCH.CREATE'];
 }
 
 /** For a caller whose permission has been checked. */

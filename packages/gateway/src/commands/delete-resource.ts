@@ -8,6 +8,7 @@ import {
   perResource,
   scopeOfPermission,
   VALUE_TYPES,
+  type ValueOf,
   withAllPermissions,
   withScopes,
 } from '@grevy/protocol';
@@ -27,11 +28,13 @@ import { authorize } from '../authorize.js';
 export interface DeleteResource extends Referenced {
   readonly resourceKey: GivenKey;
   readonly deleteHistory?: boolean | undefined;
+  /** Whether a process definition with running instances drains instead of being rejected; by default, as the settings say for gRPC. */
+  readonly mayDrain?: boolean;
 }
 
 export interface DeletedResource {
   readonly resourceKey: string;
-  /** The operation that deletes the history. */
+  /** The operation that deletes the history. A definition that drains has none that would delete all of it. */
   readonly batchOperation: HistoryDeletion | undefined;
 }
 
@@ -70,7 +73,7 @@ async function deleteWithHistory(
   request: DeleteResource,
   caller: Caller,
   services: CommandServices,
-): Promise<HistoryDeletion> {
+): Promise<HistoryDeletion | undefined> {
   const { resourceHistory } = services;
   const resourceKey = givenKeyText(request.resourceKey);
   const kind = await resourceHistory
@@ -88,14 +91,22 @@ async function deleteWithHistory(
     if (!isGone || kind === 'unknown') throw error;
     await authorizeForDeleted(resourceKey, kind, caller.access, services);
   }
+  const isDraining =
+    kind === 'process' &&
+    (await resourceHistory
+      .hasRunningInstances(resourceKey, withAllPermissions(caller.access))
+      .catch(historyUnavailable));
   // Only now, so that an instance that has ended a moment before the deletion is among them.
   const items = await resourceHistory.itemsOf(resourceKey, caller.access).catch(historyUnavailable);
+  if (isDraining && items.length === 0) return undefined;
   const batchOperationType = kind === 'decisions' ? 'DELETE_DECISION_INSTANCE' : 'DELETE_PROCESS_INSTANCE';
   const created = await logBatchOperation(
     { plan: { batchOperationType }, items: [items], operationReference: request.operationReference },
     caller,
     services.commands,
   );
+  // The partitions delete the history of the other instances as they end, and then that of the definition (ADR 222).
+  if (isDraining) return undefined;
   if (kind !== 'unknown') await forgetDefinition(request, caller, services);
   // The operation runs whether it is shown in time or not, so the caller gets its key in any case.
   await resourceHistory.showsDeletion(keyToText(created.batchOperationKey), created.itemCount);
@@ -147,10 +158,26 @@ async function forgetDefinition(
   }
 }
 
-function sendDeletion(
+async function sendDeletion(
   request: DeleteResource,
   caller: Caller,
-  { commands }: CommandServices,
+  { commands, settings }: CommandServices,
+): Promise<void> {
+  const { mayDrain = settings.drainsOverGrpc, deleteHistory = false } = request;
+  try {
+    await sendCommand(request, { mayDrain, deletesHistory: mayDrain && deleteHistory }, caller, commands);
+  } catch (error) {
+    // During a rolling upgrade no definition drains, as in the older release.
+    if (!(mayDrain && error instanceof UpgradeNotFinishedError)) throw error;
+    await sendCommand(request, { mayDrain: false, deletesHistory: false }, caller, commands);
+  }
+}
+
+function sendCommand(
+  request: DeleteResource,
+  draining: Omit<ValueOf<'RESOURCE_DELETION'>, 'resourceKey'>,
+  caller: Caller,
+  commands: CommandServices['commands'],
 ): Promise<unknown> {
   return commands.sendByKey(
     {
@@ -158,7 +185,7 @@ function sendDeletion(
       intent: 'DELETE',
       keyOfRecord: 'entity',
       operationReference: request.operationReference,
-      valueFor: (resourceKey) => VALUE_TYPES.RESOURCE_DELETION.value.create({ resourceKey }),
+      valueFor: (resourceKey) => VALUE_TYPES.RESOURCE_DELETION.value.create({ resourceKey, ...draining }),
       unknownKey: (key) => ({
         rejectionType: 'NOT_FOUND',
         reason: `Expected to delete resource but no resource found with key \`${key}\``,

@@ -96,8 +96,8 @@ export function CancelInstances({ count, filter, terms }: CancelInstancesProps) 
       )}
       {items !== undefined && items < count && (
         <p class="soft">
-          Skips {numberText(count - items)} of the {numberText(count)} selected. You can cancel only active
-          instances that have no parent, of processes on which you have the permission
+          Skips {numberText(count - items)} of the {numberText(count)} selected. You can cancel only active or
+          suspended instances that have no parent, of processes on which you have the permission
           CANCEL_PROCESS_INSTANCE.
         </p>
       )}

@@ -9,12 +9,12 @@ export const OUTCOME_WORDS: Readonly<Record<Outcome, string>> = {
   unknown: STATE_WORDS.unknown,
 };
 
-/** Undefined while it is active. */
+/** Undefined while it is active or suspended. */
 export function outcomeOf(instance: {
   readonly state: string;
   readonly isOutcomeUnknown: boolean;
 }): Outcome | undefined {
   if (instance.isOutcomeUnknown) return 'unknown';
-  if (instance.state === 'ACTIVE') return undefined;
+  if (instance.state === 'ACTIVE' || instance.state === 'SUSPENDED') return undefined;
   return instance.state === 'COMPLETED' ? 'done' : 'cancelled';
 }

@@ -55,6 +55,14 @@ const JOB_ACTIONS: Readonly<Record<string, readonly ActionName[]>> = {
 /** A worker that has asked within this time counts as there: between two requests it works. */
 const WORKER_GONE_MS = 60_000;
 
+/** In a suspended instance no wait ends, by itself or by hand, and no worker is missing. */
+export function whileSuspended(place: WaitState, around: MonitorContext): ReasonMessages {
+  const words = messageOf(place, { ...around, jobTypes: undefined });
+  if (words.state === 'suspended') return words;
+  const state = words.state === 'incident' ? words.state : 'wait';
+  return { ...words, state, outlook: 'Continues after the instance is resumed.', actions: [] };
+}
+
 export function messageOf(place: WaitState, around: MonitorContext): ReasonMessages {
   const { elementType, reason } = place;
   const elementName = subjectOf(place);
@@ -67,6 +75,16 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
         detail: `The error occurred at record ${numberText(reason.position)}. This instance cannot continue; start a new one.`,
         actions: [],
       };
+    case 'SUSPENDED': {
+      const by = reason.suspendedBy === null ? '' : ` by ${reason.suspendedBy}`;
+      return {
+        state: 'suspended',
+        title: `This instance was suspended${by}`,
+        short: `Suspended${by}`,
+        detail: 'Nothing moves until it is resumed.',
+        actions: [],
+      };
+    }
     case 'INCIDENT':
       return incident(elementName, reason);
     case 'JOB':

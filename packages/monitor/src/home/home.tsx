@@ -1,9 +1,10 @@
 /** What needs somebody, in words; and all processes. */
 import type { FinishedInstances, ProcessDefinition, ProcessStatistics, SearchPage } from '@grevy/api';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { DEFAULT_TENANT, toProcess } from '../address.js';
+import { DEFAULT_TENANT, toInstances, toProcess } from '../address.js';
 import { FirstStart } from '../first-start/first-start.js';
 import { STATE_WORDS } from '../format/states.js';
+import { SUSPENDED_FILTER, useSuspendedCount } from '../instances/suspended-count.js';
 import { State } from '../parts/icon.js';
 import { get, post } from '../server/request.js';
 import { useQuery, useNewDefinitions } from '../server/use-query.js';
@@ -23,6 +24,7 @@ const FIRST_PROCESSES = 40;
 export function Home() {
   const processes = useQuery('processes', runningProcesses).value;
   const findings = useQuery('troubles', latestIncidentsAndIdleJobs).value;
+  const suspended = useSuspendedCount(processes && {});
   const newDefinitions = useNewDefinitions();
   // Only versions come from them: the list does not wait for these.
   const definitions = useQuery(
@@ -51,6 +53,13 @@ export function Home() {
             <Quiet processes={processes ?? []} />
           ) : (
             <Loading />
+          )}
+          {suspended > 0 && (
+            <p class="lead">
+              <a class="link" href={toInstances(SUSPENDED_FILTER)}>
+                {counted(suspended, 'instance is', 'instances are')} suspended
+              </a>
+            </p>
           )}
         </section>
         <Processes list={processes} definitions={definitions?.items ?? []} />

@@ -95,6 +95,7 @@ export function momentAt(
 
 /** Elements whose jobs nobody asks for. */
 export function idleElementIdsOf(facts: InstanceFacts | undefined): ReadonlySet<string> {
+  if (facts?.instance.state === 'SUSPENDED') return new Set();
   const now = Date.now();
   const idleTypes = new Set(
     (facts?.jobTypes ?? [])

@@ -86,7 +86,7 @@ interface LoadedProps {
 
 function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedProps) {
   const timeline = useMemo(
-    () => timelineOf(facts?.steps.steps ?? [], facts?.instance.state === 'ACTIVE', (id) => nameIn(model, id)),
+    () => timelineOf(facts?.steps.steps ?? [], facts?.instance.endDate === null, (id) => nameIn(model, id)),
     [facts, model],
   );
   const lastIndex = Math.max(0, timeline.moments.length - 1);
@@ -223,7 +223,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
           }}
           changed={changedVariables(instanceKey, moment, facts?.steps.steps ?? [], position)}
           editing={
-            isPast || facts?.instance.state !== 'ACTIVE'
+            isPast || facts?.instance.endDate !== null
               ? undefined
               : {
                   needs: NEEDS.updateInstance(processId),

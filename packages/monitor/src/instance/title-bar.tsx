@@ -1,4 +1,5 @@
 /** The bar above an instance: what it is, who called it, and what can be done to all of it. */
+import { ChangeSuspension } from '../dialogs/suspension.js';
 import { OUTCOME_WORDS, outcomeOf } from '../format/outcome.js';
 import { setQuery, toInstance, toProcess } from '../address.js';
 import { AssignBusinessId } from '../dialogs/assign-business-id.js';
@@ -36,6 +37,8 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
   const copyKey = <CopyButton label="Copy the key of the instance" text={() => instanceKey} />;
   const moment = timeline.moments[at];
   const running = facts?.runningElements ?? [];
+  const isSuspended = instance?.state === 'SUSPENDED';
+  const calledCount = facts?.places.filter(({ reason }) => reason.kind === 'CALLED_PROCESS').length ?? 0;
   return (
     <div class="title-bar">
       <div class="instance-title">
@@ -109,6 +112,25 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
                 >
                   Move tokens…
                 </WriteButton>
+              </>
+            )}
+            {instance?.endDate === null && (
+              <>
+                <WriteButton
+                  needs={NEEDS.suspendInstance(processId)}
+                  class={isSuspended ? 'primary' : ''}
+                  onClick={() =>
+                    openDialog(
+                      <ChangeSuspension
+                        change={isSuspended ? 'resume' : 'suspend'}
+                        processInstanceKey={instanceKey}
+                        hasCalledInstances={calledCount > 0}
+                      />,
+                    )
+                  }
+                >
+                  {isSuspended ? 'Resume…' : 'Suspend…'}
+                </WriteButton>
                 <WriteButton
                   needs={NEEDS.migrateInstance(processId)}
                   onClick={() => openDialog(<Migrate scope={instance} processInstanceKey={instanceKey} />)}
@@ -122,9 +144,7 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
                       <CancelInstance
                         processInstanceKey={instanceKey}
                         running={[...new Set(running.map(({ elementName }) => elementName))]}
-                        calledCount={
-                          facts?.places.filter(({ reason }) => reason.kind === 'CALLED_PROCESS').length ?? 0
-                        }
+                        calledCount={calledCount}
                       />,
                     )
                   }
@@ -144,8 +164,9 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
 function Facts({ facts: { instance, callers, steps } }: { facts: InstanceFacts }) {
   const { state, hasIncident, startDate, endDate, processDefinitionId, tenantId } = instance;
   const { processDefinitionVersion: version, processDefinitionVersionTag: versionTag } = instance;
-  const sign = outcomeOf(instance) ?? (hasIncident ? 'incident' : 'active');
-  const word = { ...OUTCOME_WORDS, incident: STATE_WORDS.incident, active: STATE_WORDS.active }[sign];
+  const sign =
+    outcomeOf(instance) ?? (state === 'SUSPENDED' ? 'suspended' : hasIncident ? 'incident' : 'active');
+  const word = { ...STATE_WORDS, ...OUTCOME_WORDS }[sign];
   const colour = sign === 'incident' ? 'red' : sign === 'active' ? 'blue' : '';
   const duration = durationText(between(startDate, endDate));
   return (
@@ -154,9 +175,7 @@ function Facts({ facts: { instance, callers, steps } }: { facts: InstanceFacts }
         <State name={sign} size={11} label="" />
         <b>{word}</b>
       </span>
-      {sign !== 'unknown' && (
-        <span>{state === 'ACTIVE' ? `Started ${duration} ago` : `Took ${duration}`}</span>
-      )}
+      {sign !== 'unknown' && <span>{endDate === null ? `Started ${duration} ago` : `Took ${duration}`}</span>}
       {steps.startedBy !== undefined && (
         <span>
           Requested by <UserName username={steps.startedBy} />

@@ -14,7 +14,7 @@ import { ofDefinition, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { outcomeOf } from '../format/outcome.js';
 import { counted, numberText } from '../format/numbers.js';
-import { messageOf } from '../format/reasons.js';
+import { messageOf, whileSuspended } from '../format/reasons.js';
 import { STATE_WORDS } from '../format/states.js';
 import { between, durationText, timeText } from '../format/times.js';
 import type { InstanceFacts } from './instance-facts.js';
@@ -41,8 +41,8 @@ interface WhyProps {
 /** At a time: a task that is repeated for a long list waits for as many things. */
 const SHOWN_REASONS = 50;
 
-/** Incidents first, then what nobody works on, then what goes on by itself. */
-const RANK = ['incident', 'idle', 'active', 'wait'];
+/** A suspension first, then incidents, then what nobody works on, then what goes on by itself. */
+const RANK = ['suspended', 'incident', 'idle', 'active', 'wait'];
 
 export function Why({
   facts,
@@ -55,6 +55,7 @@ export function Why({
   pastDate,
   onFix,
 }: WhyProps) {
+  const isSuspended = facts?.instance.state === 'SUSPENDED';
   const around = {
     names: useNames(),
     jobTypes: facts?.jobTypes,
@@ -69,7 +70,10 @@ export function Why({
         [elementId, drawnIdOf(elementId)].includes(selected) ||
         targetOf(reason) === selected,
     )
-    .map((place) => ({ place, words: messageOf(place, around) }))
+    .map((place) => ({
+      place,
+      words: isSuspended ? whileSuspended(place, around) : messageOf(place, around),
+    }))
     .sort((a, b) => RANK.indexOf(a.words.state) - RANK.indexOf(b.words.state));
   const definitionKey = facts?.instance.processDefinitionKey;
   const groups = useQuery(
@@ -82,9 +86,11 @@ export function Why({
   const more = reasons.length - limit;
   const past = pastElements.filter(({ elementId }) => selected === undefined || elementId === selected);
   const offersActivation = reasons.some(({ words }) => words.actions.includes('activate'));
-  const adHocKey = isPast || offersActivation ? undefined : activeAdHocKey(facts, selected);
+  const adHocKey = isPast || isSuspended || offersActivation ? undefined : activeAdHocKey(facts, selected);
   // A multi-instance element only sums up its items, which are listed too.
-  const count = reasons.filter(({ place }) => place.reason.kind !== 'MULTI_INSTANCE').length;
+  const count = reasons.filter(
+    ({ place }) => !['MULTI_INSTANCE', 'SUSPENDED'].includes(place.reason.kind),
+  ).length;
   const title =
     selected !== undefined
       ? nameIn(model, selected)
@@ -205,7 +211,7 @@ function nothingText(
   }
   const entries = history.rows.filter(({ entry }) => entry.elementId === selected).map(({ entry }) => entry);
   const last = entries.at(-1);
-  if (last === undefined) return instance.state === 'ACTIVE' ? 'Not reached yet.' : 'Not reached.';
+  if (last === undefined) return instance.endDate === null ? 'Not reached yet.' : 'Not reached.';
   if (last.isOutcomeUnknown) return 'The outcome is unknown, because part of the history is missing.';
   if (entries.some(({ state }) => state === 'ACTIVE')) return 'Active. Elements inside it are still running.';
   const took = last.startDate === null ? '' : ` after ${durationText(between(last.startDate, last.endDate))}`;

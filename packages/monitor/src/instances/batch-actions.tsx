@@ -1,6 +1,7 @@
 /** The rarer things to do with selected instances. Moving and migrating need a model, and so one process. */
 import { DeleteInstances } from '../dialogs/batch-delete.js';
 import { MoveInstances } from '../dialogs/batch-move.js';
+import { ChangeSuspensions } from '../dialogs/suspension.js';
 import type { ProcessScope } from '../migration/definitions.js';
 import { Migrate } from '../migration/migrate.js';
 import { openDialog } from '../parts/stage.js';
@@ -19,6 +20,15 @@ export function BatchActions({ count, selection, within }: BatchActionsProps) {
   const scope = processDefinitionId === undefined ? undefined : { ...within, processDefinitionId };
   return (
     <>
+      {(['suspend', 'resume'] as const).map((change) => (
+        <WriteButton
+          key={change}
+          needs={NEEDS.batchSuspend(processDefinitionId)}
+          onClick={() => openDialog(<ChangeSuspensions change={change} count={count} {...selection} />)}
+        >
+          {change === 'suspend' ? 'Suspend…' : 'Resume…'}
+        </WriteButton>
+      ))}
       {scope !== undefined && (
         <>
           <WriteButton

@@ -11,6 +11,7 @@ import { DEFAULT_FILTER, filterTextOf, parsedFilter, queryOf, valueOfTerm, witho
 const STATES: Readonly<Record<string, string>> = {
   active: STATE_WORDS.active,
   incident: STATE_WORDS.incident,
+  suspended: STATE_WORDS.suspended,
   completed: STATE_WORDS.completed,
   canceled: STATE_WORDS.canceled,
   any: 'Any state',

@@ -36,7 +36,7 @@ export function filterTextOf(query: URLSearchParams): string | undefined {
   const isOn = (name: string) => query.get(name) === 'true';
   const states = [
     ...(isOn('active') ? ['active'] : isOn('incidents') ? ['incident'] : []),
-    ...['completed', 'canceled'].filter(isOn),
+    ...['suspended', 'completed', 'canceled'].filter(isOn),
   ];
   const flowNode = query.get('flowNodeId') ?? query.get('elementId');
   if (states.length === 0 && flowNode === null) return undefined;
@@ -58,7 +58,8 @@ export function withElement(text: string, elementId: string | undefined): string
   const others = withoutTerms(text, 'cause', ...ELEMENT_TERMS);
   if (elementId === undefined) return others;
   const state = valueOfTerm(text, 'state');
-  const name = state === 'incident' ? 'blocked' : state === 'active' ? 'at' : 'element';
+  const name =
+    state === 'incident' ? 'blocked' : state === 'active' || state === 'suspended' ? 'at' : 'element';
   return `${others} ${lineOf([{ name, value: elementId }])}`.trim();
 }
 

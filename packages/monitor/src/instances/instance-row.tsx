@@ -47,7 +47,13 @@ export function InstanceRow({
   const took =
     outcome === 'unknown' ? '' : ` after ${durationText(between(instance.startDate, instance.endDate))}`;
   const why = outcome === undefined ? (words?.short ?? '') : OUTCOME_WORDS[outcome] + took;
-  const sign = outcome ?? (instance.hasIncident ? 'incident' : (words?.state ?? 'active'));
+  const sign =
+    outcome ??
+    (instance.state === 'SUSPENDED'
+      ? 'suspended'
+      : instance.hasIncident
+        ? 'incident'
+        : (words?.state ?? 'active'));
   return (
     <tr data-row tabIndex={-1} data-open={to} class={isChosen ? 'on' : ''} aria-rowindex={number}>
       <td class="tick">

@@ -30,7 +30,7 @@ export function useWaitStates(
   const from = Math.floor(first / ROWS_PER_QUERY) * ROWS_PER_QUERY;
   const keys = rows
     .slice(from, reasonsFor(seenEnd))
-    .filter(({ state, processInstanceKey }) => state === 'ACTIVE' && !isTold.has(processInstanceKey))
+    .filter(({ endDate, processInstanceKey }) => endDate === null && !isTold.has(processInstanceKey))
     .map(({ processInstanceKey }) => processInstanceKey)
     .slice(0, MAX_KEYS);
   const query = keys.join(',');

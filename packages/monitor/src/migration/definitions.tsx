@@ -30,7 +30,7 @@ export async function definitionsOf(scope: ProcessScope, signal: AbortSignal): P
     post<SearchPage<ProcessDefinition>>('/process-definitions/search', request, signal),
   ]);
   const others = latest.items.filter((each) => each.processDefinitionId !== scope.processDefinitionId);
-  return { sources, targets: [...versions, ...others].filter(({ state }) => state !== 'DELETED') };
+  return { sources, targets: [...versions, ...others].filter(({ state }) => state === 'ACTIVE') };
 }
 
 /** @param ownId of the process whose name goes without saying */

@@ -16,6 +16,13 @@ const DELETION = { command: 'Delete', ongoing: 'Deleting', done: 'Deleted' };
 
 const OPERATIONS: Readonly<Record<BatchOperation['batchOperationType'], OperationWords>> = {
   CANCEL_PROCESS_INSTANCE: { command: 'Cancel', ongoing: 'Canceling', done: 'Canceled', item: 'instance' },
+  SUSPEND_PROCESS_INSTANCE: {
+    command: 'Suspend',
+    ongoing: 'Suspending',
+    done: 'Suspended',
+    item: 'instance',
+  },
+  RESUME_PROCESS_INSTANCE: { command: 'Resume', ongoing: 'Resuming', done: 'Resumed', item: 'instance' },
   RESOLVE_INCIDENT: { command: 'Retry', ongoing: 'Retrying', done: 'Retried', item: 'incident' },
   DELETE_PROCESS_INSTANCE: { ...DELETION, item: 'instance' },
   DELETE_DECISION_INSTANCE: { ...DELETION, item: 'decision instance' },
@@ -76,6 +83,8 @@ const COMMANDS: Readonly<Record<string, string>> = {
   'PROCESS_INSTANCE_CREATION CREATE': 'Start instance',
   'PROCESS_INSTANCE_CREATION CREATE_WITH_AWAITING_RESULT': 'Start instance and await result',
   'PROCESS_INSTANCE CANCEL': 'Cancel instance',
+  'PROCESS_INSTANCE_SUSPENSION SUSPEND': 'Suspend instance',
+  'PROCESS_INSTANCE_SUSPENSION RESUME': 'Resume instance',
   'PROCESS_INSTANCE_MODIFICATION MODIFY': 'Move tokens',
   'PROCESS_INSTANCE_BUSINESS_ID ASSIGN': 'Assign business ID',
   'PROCESS_INSTANCE_MIGRATION MIGRATE': 'Migrate instance',

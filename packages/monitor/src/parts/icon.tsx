@@ -2,7 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { STATE_WORDS } from '../format/states.js';
 
-export type StateName = 'incident' | 'active' | 'idle' | 'wait' | 'done' | 'cancelled' | 'unknown';
+export type StateName =
+  'incident' | 'active' | 'idle' | 'wait' | 'suspended' | 'done' | 'cancelled' | 'unknown';
 
 const line = (path: string, width = 1.5) => (
   <path d={path} fill="none" stroke="currentColor" stroke-width={width} />
@@ -23,6 +24,7 @@ const SHAPES = {
       stroke-dasharray="3.2 1.83"
     />
   ),
+  suspended: <path d="M3.5 2.5h3.2v11H3.5zM9.3 2.5h3.2v11H9.3z" fill="currentColor" />,
   done: line('m2.8 8.6 3.4 3.4 7-7.6', 1.8),
   cancelled: line('m4 4 8 8m0-8-8 8', 1.8),
   unknown: line('M5 5.6a3 3 0 1 1 4.4 2.6C8.5 8.7 8 9.2 8 10.4M8 12.2V14', 1.8),
@@ -61,6 +63,7 @@ const STATE_TEXTS: Readonly<Record<StateName, string>> = {
   active: STATE_WORDS.active,
   idle: STATE_WORDS.noWorker,
   wait: STATE_WORDS.waiting,
+  suspended: STATE_WORDS.suspended,
   done: STATE_WORDS.completed,
   cancelled: STATE_WORDS.canceled,
   unknown: STATE_WORDS.unknown,

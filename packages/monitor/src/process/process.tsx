@@ -14,6 +14,7 @@ import {
   withElement,
 } from '../instances/filter.js';
 import { InstanceTable } from '../instances/instance-table.js';
+import { SUSPENDED_FILTER, useSuspendedCount } from '../instances/suspended-count.js';
 import { Migrate } from '../migration/migrate.js';
 import { State } from '../parts/icon.js';
 import { Permitted } from '../parts/permitted.js';
@@ -84,6 +85,10 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
   const jobTypes = useJobTypes(concerns);
   const now = Date.now();
   const mayReadInstances = useDeniedText(NEEDS.readInstances(processDefinitionId)) === undefined;
+  const suspended = useSuspendedCount(
+    mayReadInstances && chosenKeys.length > 0 ? { processDefinitionKey: { $in: chosenKeys } } : undefined,
+    concerns,
+  );
   const numbers = counts && {
     ...counts,
     idleElementIds: (jobTypes ?? [])
@@ -138,6 +143,18 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
               <b>{numberText(numbers.withIncident)}</b>
               <span class="wide-only"> with incident</span>
             </a>
+          )}
+          {suspended > 0 && (
+            <a href={toList(SUSPENDED_FILTER)}>
+              <State name="suspended" size={11} />
+              <b>{numberText(suspended)}</b>
+              <span class="wide-only"> suspended</span>
+            </a>
+          )}
+          {chosen.length === 1 && newest?.state === 'DRAINING' && (
+            <span title="This version was deleted. It starts no instances, and is removed after its last one has ended.">
+              Draining
+            </span>
           )}
         </p>
         <div class="end">

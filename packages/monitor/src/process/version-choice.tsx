@@ -10,7 +10,10 @@ interface VersionChoiceProps {
   readonly text: string | undefined;
 }
 
+const STATE_NOTES = { ACTIVE: '', DRAINING: ' (draining)', DELETED: ' (deleted)' } as const;
+
 export function VersionChoice({ versions, chosen, text }: VersionChoiceProps) {
+  const latest = versions.find(({ state }) => state === 'ACTIVE');
   return (
     <select
       aria-label="Version"
@@ -23,11 +26,11 @@ export function VersionChoice({ versions, chosen, text }: VersionChoiceProps) {
       }
     >
       {versions.length > 1 && <option value="all">All versions</option>}
-      {versions.map(({ version, versionTag }, index) => (
+      {versions.map(({ version, versionTag, state }) => (
         <option key={version} value={version}>
           Version {version}
           {versionTag === null ? '' : ` · ${versionTag}`}
-          {index === 0 ? ' (latest)' : ''}
+          {version === latest?.version ? ' (latest)' : STATE_NOTES[state]}
         </option>
       ))}
     </select>

@@ -16,6 +16,7 @@ const readInstances = onProcess('READ_PROCESS_INSTANCE');
 const startInstance = onProcess('CREATE_PROCESS_INSTANCE');
 const updateInstance = onProcess('UPDATE_PROCESS_INSTANCE');
 const cancelInstance = onProcess('CANCEL_PROCESS_INSTANCE');
+const suspendInstance = onProcess('SUSPEND_PROCESS_INSTANCE');
 
 /** The dialogs for moving and migrating take their elements from the definition. */
 const moveTokens: OfProcess = (id) => [...onProcess('MODIFY_PROCESS_INSTANCE')(id), ...readDefinition(id)];
@@ -71,6 +72,8 @@ export const NEEDS = {
   /** Setting variables, retrying incidents, every change of a job or a timer, ad-hoc activation, and broadcasting a signal. */
   updateInstance,
   cancelInstance,
+  /** Also for resuming. */
+  suspendInstance,
   moveTokens,
   migrateInstance,
   completeTask,
@@ -84,6 +87,10 @@ export const NEEDS = {
   batchCancel: (id: string | undefined) => [
     ...cancelInstance(id),
     ...createBatch('CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE'),
+  ],
+  batchSuspend: (id: string | undefined) => [
+    ...suspendInstance(id),
+    ...createBatch('CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE'),
   ],
   batchMove: (id: string | undefined) => [
     ...moveTokens(id),

@@ -15,6 +15,8 @@ const BATCH_OPERATION_TYPES = [
   'DELETE_PROCESS_INSTANCE',
   'DELETE_DECISION_INSTANCE',
   'UPDATE_JOB',
+  'SUSPEND_PROCESS_INSTANCE',
+  'RESUME_PROCESS_INSTANCE',
 ] as const;
 export type BatchOperationType = (typeof BATCH_OPERATION_TYPES)[number];
 
@@ -48,6 +50,8 @@ export const batchOperationCreation = object((field) => ({
   resubscribedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
   /** Of a job update. It always names an attribute, so the operation needs the feature level that knows its type. */
   jobChanges: field.object(jobChanges, NO_JOB_CHANGES, STORED_ONLY_SINCE_8_10),
+  /** Of a suspension or a resumption. */
+  includesCalledInstances: field.boolean(false, STORED_ONLY_SINCE_8_10),
 }));
 export type BatchOperationCreationValue = Infer<typeof batchOperationCreation>;
 

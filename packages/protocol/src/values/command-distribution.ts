@@ -13,6 +13,7 @@ import { groupNames } from './group-names.js';
 import { importValue } from './import.js';
 import { message } from './message.js';
 import { messageSubscription } from './message-subscription.js';
+import { processDraining } from './process-draining.js';
 import { purge } from './purge.js';
 import { resourceDeletion } from './resource-deletion.js';
 import { scale } from './scale.js';
@@ -38,6 +39,7 @@ export const EXCHANGED_VALUES = {
   SCALE: scale,
   GROUP_NAMES: groupNames,
   IMPORT: importValue,
+  PROCESS_DRAINING: processDraining,
 } as const;
 
 export type DistributedValueType = 'NULL_VAL' | keyof typeof EXCHANGED_VALUES;

@@ -5,7 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_10, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
+import { SINCE_8_10, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 
 export const messageSubscription = object((field) => ({
   processInstanceKey: field.key(),
@@ -40,4 +40,6 @@ export const messageSubscriptionIntents = {
   MIGRATED: event(10),
   /** Our own: the buffered messages that the subscription's process has received count as received by this one (ADR 196). */
   RECEIPTS_MIGRATED: event(100, STORED_ONLY_SINCE_HARDENING),
+  /** Our own: as REJECT, from a suspended instance, which will subscribe again (ADR 221). */
+  DECLINE: banningCommand(110, STORED_ONLY_SINCE_8_10),
 } as const;

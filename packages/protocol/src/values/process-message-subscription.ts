@@ -5,7 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_10, STORED_ONLY } from '../schema/since.js';
+import { SINCE_8_10, STORED_ONLY_SINCE_8_10, STORED_ONLY } from '../schema/since.js';
 
 export const processMessageSubscription = object((field) => ({
   processInstanceKey: field.key(),
@@ -39,4 +39,6 @@ export const processMessageSubscriptionIntents = {
   DELETED: event(7),
   /** Of later versions (spec 03 §12). */
   MIGRATED: event(8),
+  /** Our own: a resumed instance subscribes again after it has declined a message (ADR 221). */
+  REOPEN: banningCommand(110, STORED_ONLY_SINCE_8_10),
 } as const;

@@ -3,6 +3,7 @@ import { ROLE_SCOPE_KINDS } from '../ready-roles.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 import { OWNER_TYPES } from './identity.js';
 
 const scope = object((field) => ({ kind: field.enumeration(ROLE_SCOPE_KINDS), id: field.identifier() }));
@@ -27,4 +28,7 @@ export const readyRoleIntents = {
   /** The owner has the role for one more scope. */
   ASSIGNED: event(4),
   UNASSIGNED: event(5),
+  /** Gives the owners of ready roles the permissions that their roles have gained with Camunda 8.10 (ADR 221). */
+  UPGRADE: command(6, STORED_ONLY_SINCE_8_10),
+  UPGRADED: event(7, STORED_ONLY_SINCE_8_10),
 } as const;

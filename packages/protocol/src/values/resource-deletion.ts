@@ -3,11 +3,16 @@ import { DEFAULT_TENANT_JSON } from '../enums.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 
 export const resourceDeletion = object(
   (field) => ({
     /** Key of the process definition or of the decision requirements graph. */
     resourceKey: field.key(),
+    /** Whether a process definition with running instances drains. Otherwise its deletion is rejected (ADR 222). */
+    mayDrain: field.boolean(false, STORED_ONLY_SINCE_8_10),
+    /** Whether the history of the instances that drain is to be deleted. */
+    deletesHistory: field.boolean(false, STORED_ONLY_SINCE_8_10),
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );

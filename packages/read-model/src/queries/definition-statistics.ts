@@ -1,5 +1,7 @@
-/** Running instances with and without incidents, by process or by version of a process. */
+/** Active instances with and without incidents, by process or by version of a process. Suspended ones are not among them. */
 import type { Access } from '@grevy/protocol';
+import { IS_DRAINING } from '../entities/process-definitions/fields.js';
+import { SUSPENDED_BY_DEFINITION } from '../entities/process-instances/suspension.js';
 import { added, combined, EVERY_ROW, mergedStatistics } from '../merging/combined-rows.js';
 import { hasNoValues, type QueryDefinition, type QueryShards } from './query-definition.js';
 import { pageOf } from './result-rows.js';
@@ -28,8 +30,8 @@ const BY_PROCESS = {
   // With `max`, SQLite takes the other columns from the row that has the maximum.
   latestProcessDefinitionName: 'iif(max(version), name, NULL)',
   hasMultipleVersions: 'count(*) > 1',
-  activeInstancesWithoutIncidentCount: 'coalesce(sum(fine.n), 0)',
-  activeInstancesWithIncidentCount: 'coalesce(sum(troubled.n), 0)',
+  activeInstancesWithoutIncidentCount: 'coalesce(sum(fine.n), 0) - coalesce(sum(suspended.fine), 0)',
+  activeInstancesWithIncidentCount: 'coalesce(sum(troubled.n), 0) - coalesce(sum(suspended.troubled), 0)',
 };
 
 const BY_VERSION = {
@@ -38,14 +40,15 @@ const BY_VERSION = {
   processDefinitionName: 'name',
   tenantId: 'tenantId',
   processDefinitionVersion: 'version',
-  activeInstancesWithoutIncidentCount: 'coalesce(fine.n, 0)',
-  activeInstancesWithIncidentCount: 'coalesce(troubled.n, 0)',
+  activeInstancesWithoutIncidentCount: 'coalesce(fine.n, 0) - coalesce(suspended.fine, 0)',
+  activeInstancesWithIncidentCount: 'coalesce(troubled.n, 0) - coalesce(suspended.troubled, 0)',
 };
 
 /** Gives one row for each definition. In this join order, the definitions of a process are together without sorting. */
 const DEFINITIONS = `FROM processes p CROSS JOIN definitions ON process = p.id
   LEFT JOIN instanceCounts fine ON fine.definition = definitions.key AND fine.state = ${ACTIVE}
-  LEFT JOIN instanceCounts troubled ON troubled.definition = definitions.key AND troubled.state = ${WITH_INCIDENT}`;
+  LEFT JOIN instanceCounts troubled ON troubled.definition = definitions.key AND troubled.state = ${WITH_INCIDENT}
+  LEFT JOIN (${SUSPENDED_BY_DEFINITION}) suspended ON suspended.definition = definitions.key`;
 
 const FIELDS = [
   'processDefinitionId',
@@ -57,7 +60,7 @@ const FIELDS = [
 ];
 
 /** Definitions that were deleted count as long as instances of them run. */
-const EXISTING = '(isDeleted = 0 OR fine.n > 0 OR troubled.n > 0)';
+const EXISTING = `(isDeleted = 0 OR fine.n > 0 OR troubled.n > 0 OR ${IS_DRAINING})`;
 
 export const DEFINITION_STATISTICS: QueryDefinition<DefinitionStatisticsQuery, DefinitionStatistics> = {
   permission: READ_INSTANCES,

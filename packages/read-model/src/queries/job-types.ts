@@ -1,6 +1,7 @@
 /** Lists the job types with the number of their waiting, activated and failed jobs. */
 import type { JobTypeStatus } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
+import { SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
 import { ofInstance, ofProcess } from '../entities/shared-fields.js';
 import { combined, compareTexts } from '../merging/combined-rows.js';
 import { typeWithinTenant } from '../entities/jobs/job-activations.js';
@@ -38,7 +39,12 @@ export function jobTypes(
   _query: JobTypesQuery,
   access: Access,
 ): readonly JobTypeStatus[] {
-  const visible = processCondition(database, (column) => ofInstance(ofProcess(column)), access);
+  const permitted = processCondition(database, (column) => ofInstance(ofProcess(column)), access);
+  // The job of a suspended instance does not wait for a worker. The index has no instances, so they are read only if need be.
+  const hasSuspended = database.prepare(`SELECT 1 FROM ${SUSPENDED_KEYS} LIMIT 1`).get() !== undefined;
+  const visible = hasSuspended
+    ? { ...permitted, sql: `(phase IN (1, 3) OR instance NOT IN ${SUSPENDED_KEYS}) AND ${permitted.sql}` }
+    : permitted;
   return database
     .prepare<JobTypeRow>(
       // The counts come from an index, and only one job of each type is read.

@@ -2,6 +2,7 @@
 import type { OwnRequest } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
+import { SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
 import { ofProcess } from '../entities/shared-fields.js';
 import type { Masking } from '../masking/masking.js';
 import type { Condition } from '../search/field.js';
@@ -52,7 +53,8 @@ type RequestRow = Omit<ProcessInstanceRow, 'process'> &
     readonly processId: string;
     readonly tenantId: string;
     readonly name: string | null;
-    readonly isBanned: number;
+    /** Whether it is banned or suspended. */
+    readonly isStopped: number;
   };
 
 function requests(database: Database, query: RequestsQuery, access: Access): readonly FoundRequest[] {
@@ -106,15 +108,15 @@ export function requestRows(
     : 'processInstances i NOT INDEXED LEFT JOIN instanceStarters s ON s.instance = i.key';
   return {
     sql: `SELECT i.*, p.processId, p.tenantId, (SELECT name FROM definitions d WHERE d.key = i.definition) AS name,
-        EXISTS (SELECT 1 FROM bannedInstances b WHERE b.key = i.key) AS isBanned
+        EXISTS (SELECT 1 FROM bannedInstances b WHERE b.key = i.key) OR i.key IN ${SUSPENDED_KEYS} AS isStopped
       FROM ${tables} CROSS JOIN processes p ON p.id = i.process
       WHERE ${sql} ORDER BY ${place.map((column) => `${column} DESC`).join()} LIMIT ?`,
     parameters: [...parameters, limit],
   };
 }
 
-function stateOf({ state, incidents, isBanned, isOutcomeUnknown }: RequestRow): OwnRequest['state'] {
-  if (state === ACTIVE) return incidents > 0 || isBanned === 1 ? 'DELAYED' : 'ACTIVE';
+function stateOf({ state, incidents, isStopped, isOutcomeUnknown }: RequestRow): OwnRequest['state'] {
+  if (state === ACTIVE) return incidents > 0 || isStopped === 1 ? 'DELAYED' : 'ACTIVE';
   if (isOutcomeUnknown === 1) return 'ENDED';
   return state === COMPLETED ? 'COMPLETED' : 'CANCELED';
 }

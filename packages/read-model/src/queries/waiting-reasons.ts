@@ -14,7 +14,7 @@ import type {
 } from '../entities/event-subscriptions/row.js';
 import type { IncidentRow } from '../entities/incidents/row.js';
 import { JobPhase, type JobRow, priorityOfJob } from '../entities/jobs/row.js';
-import type { BannedInstanceRow } from '../entities/process-instances/row.js';
+import type { BannedInstanceRow, SuspendedInstanceRow } from '../entities/process-instances/row.js';
 import { JoinModels } from '../entities/sequence-flows/join-models.js';
 import { waitingTokens } from '../entities/sequence-flows/joins.js';
 import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
@@ -37,7 +37,7 @@ export const WAITING_REASONS: QueryDefinition<WaitingReasonsQuery, readonly Wait
     masking.ofInstances(waitStates, [processInstanceKey, ...waitStates.map(failedInstanceOf)]),
 };
 
-/** Incidents come first, including those of called instances. Boundary events and event sub-processes come last. */
+/** A suspension comes first, and then incidents, including those of called instances. Boundary events and event sub-processes come last. */
 export function waitingReasons(
   database: Database,
   { processInstanceKey }: WaitingReasonsQuery,
@@ -52,7 +52,7 @@ export function waitingReasons(
 
 function rankOf(waitState: WaitState): number {
   const { elementId, elementType, reason } = waitState;
-  if (reason.kind === 'BANNED' || reason.kind === 'INCIDENT') return 0;
+  if (reason.kind === 'BANNED' || reason.kind === 'SUSPENDED' || reason.kind === 'INCIDENT') return 0;
   if (failedInstanceOf(waitState) !== undefined) return 1;
   const isOwnEvent = !('targetElementId' in reason) || reason.targetElementId === elementId;
   return isOwnEvent || elementType === 'EVENT_BASED_GATEWAY' ? 2 : 3;
@@ -121,6 +121,17 @@ function finder<Columns>({ query, reasonOf }: ReasonQuery<Columns>): WaitStateFi
 const BANNED = finder<Pick<BannedInstanceRow, 'position' | 'message'>>({
   query: `${OF_PROCESS}, b.position, b.message FROM processInstances i JOIN bannedInstances b ON b.key = i.key ${PROCESS_WAITING}`,
   reasonOf: ({ message, position }) => ({ kind: 'BANNED', message, position }),
+});
+
+const SUSPENDED = finder<Pick<SuspendedInstanceRow, 'suspendedBy'> & { waitsMs: number }>({
+  query: `
+    ${OF_PROCESS}, s.suspendedBy, s.suspendedMs AS waitsMs
+    FROM processInstances i JOIN suspendedInstances s ON s.instance = i.key ${PROCESS_WAITING}`,
+  reasonOf: ({ suspendedBy, waitsMs }) => ({
+    kind: 'SUSPENDED',
+    suspendedBy,
+    suspendedDate: dateOf(waitsMs),
+  }),
 });
 
 const OF_CAUSE = '(SELECT count(*) FROM incidents other WHERE other.cause = x.cause AND other.state = 0)';
@@ -303,6 +314,7 @@ const COMPENSATION = finder({
 
 const REASONS: readonly WaitStateFinder[] = [
   BANNED,
+  SUSPENDED,
   INCIDENT,
   JOB,
   USER_TASK,

@@ -48,6 +48,8 @@ export interface RunningState {
   /** The last purge, with the position of the command that has deleted the state. Absent if there was no purge. */
   readonly purge?: Purge & { readonly commandPosition: number };
   readonly processes: readonly StateEntry<'PROCESS'>[];
+  /** One entry for each definition and each partition on which it drains. */
+  readonly drainingDefinitions: readonly ValueOf<'PROCESS_DRAINING'>[];
   readonly decisionRequirements: readonly StateEntry<'DECISION_REQUIREMENTS'>[];
   readonly decisions: readonly StateEntry<'DECISION'>[];
   readonly forms: readonly StateEntry<'FORM'>[];
@@ -55,6 +57,9 @@ export interface RunningState {
   /** The process instances and their element instances, in ascending order of their keys. */
   readonly elements: Iterable<RunningElement>;
   readonly jobs: Iterable<RunningJob>;
+  readonly suspensions: Iterable<
+    StateEntry<'PROCESS_INSTANCE_SUSPENSION'> & { readonly suspendedMs: number }
+  >;
   /** The native user tasks. */
   readonly userTasks: Iterable<RunningUserTask>;
   readonly globalListeners: readonly ValueOf<'GLOBAL_LISTENER'>[];

@@ -13,8 +13,8 @@ export interface Criterion {
   readonly isIndexedWherePresent?: boolean;
   /** The reference to the table that has the value, if the sorted rows only refer to it. */
   readonly of?: Reference;
-  /** The numbers of an enumeration are written into the SQL, because SQLite finds a partial index only then. */
-  readonly isEnumeration?: boolean;
+  /** For an enumeration: the condition for one of its numbers. The number is in the SQL, because SQLite finds a partial index only then. */
+  readonly groupCondition?: (value: number) => string;
 }
 
 export function cursorText(values: readonly SqlValue[]): string {

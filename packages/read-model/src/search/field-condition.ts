@@ -169,6 +169,10 @@ function mentions(list: string, item: Json): Condition {
   return { sql: `instr(${list}, ?) > 0`, parameters: [JSON.stringify(String(item))] };
 }
 
+export function matchesConstant(constant: Json, comparison: Comparison): boolean {
+  return compareConstant(constant, comparison) === ALWAYS;
+}
+
 /** A constant field has the same value in all rows, so it is compared without SQL. */
 function compareConstant(constant: Json, comparison: Comparison): Condition {
   switch (comparison.operator) {

@@ -50,6 +50,8 @@ export interface Field {
   readonly equals?: (value: SqlValue) => Condition;
   /** Builds all conditions on the field, if its column cannot be compared directly. */
   readonly compared?: (comparison: Comparison) => Condition;
+  /** For an enumeration whose source is no plain column: a condition for the rows with one value that finds their index. */
+  readonly groupCondition?: (value: number) => string;
   /** Whether a partial index has the rows that have a value, sorted by that value. */
   readonly isIndexedWherePresent?: boolean;
   /** The expression for an ascending order, if rows without a value must come last there too. */

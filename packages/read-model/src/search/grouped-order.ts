@@ -36,10 +36,12 @@ export function keysByGroups(
     const { sql, parameters } = join([matching, place], 'AND');
     const select = (group: string) =>
       database.prepare<SortedKey>(
-        `SELECT key, ${values} FROM ${table} WHERE ${column} = ${group} AND ${sql} ORDER BY ${sorting} LIMIT ?`,
+        `SELECT key, ${values} FROM ${table} WHERE ${group} AND ${sql} ORDER BY ${sorting} LIMIT ?`,
       );
-    if (first.isEnumeration === true) return (group, rows) => select(String(group)).all(...parameters, rows);
-    const statement = select('?');
+    const { groupCondition } = first;
+    if (groupCondition !== undefined)
+      return (group, rows) => select(groupCondition(Number(group))).all(...parameters, rows);
+    const statement = select(`${column} = ?`);
     return (group, rows) => statement.all(group, ...parameters, rows);
   };
   const readAll = reader(ALWAYS);

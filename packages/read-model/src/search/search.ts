@@ -154,10 +154,13 @@ function orderOf(
 /** The reference through which the rows with the same sort value can be found, if there is one. */
 function groupsOf(
   { groupedBy }: Searchable,
-  { source, names }: Field,
-): Pick<Criterion, 'of' | 'isEnumeration'> {
+  { source, names, groupCondition }: Field,
+): Pick<Criterion, 'of' | 'groupCondition'> {
   if (typeof source !== 'string') return { of: source };
   if (names === undefined || groupedBy?.includes(source) !== true) return {};
   const table = `(SELECT value AS id FROM json_each('${JSON.stringify(Object.keys(names).map(Number))}'))`;
-  return { of: { column: source, table, key: 'id', of: 'id' }, isEnumeration: true };
+  return {
+    of: { column: source, table, key: 'id', of: 'id' },
+    groupCondition: groupCondition ?? ((value) => `${source} = ${value}`),
+  };
 }

@@ -53,7 +53,12 @@ export interface Searchable {
   /** The element instance of a row, for filters by local variable. */
   readonly localVariablesOf?: VariablesOf;
   /** A table of counters that has some of the fields. It gives exact totals for the filters that use no other fields. */
-  readonly counters?: { readonly table: string; readonly fields: Readonly<Record<string, Field>> };
+  readonly counters?: {
+    readonly table: string;
+    /** A query that stands in for the table. */
+    readonly rows?: string;
+    readonly fields: Readonly<Record<string, Field>>;
+  };
   /**
    * The columns by which `grouped-order.ts` can read a list. Each is an indexed reference to another table, or an enumeration
    * whose values have many rows or an index.

@@ -120,8 +120,9 @@ function countedTotal(
     isReplicated: false,
   };
   const { sql, parameters } = matchingCondition(database, counts, filter, access);
+  const from = counters.rows === undefined ? counters.table : `(${counters.rows}) AS ${counters.table}`;
   const sum = database
-    .prepare<{ n: number | null }>(`SELECT sum(n) AS n FROM ${counters.table} WHERE ${sql}`)
+    .prepare<{ n: number | null }>(`SELECT sum(n) AS n FROM ${from} WHERE ${sql}`)
     .get(...parameters);
   return sum?.n ?? 0;
 }

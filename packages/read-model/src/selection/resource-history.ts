@@ -7,7 +7,7 @@ import { SELECTION_WAIT_MS } from '../limits.js';
 import type { EntityKind, Filter } from '../query.js';
 import type { ReadModel } from '../read-model.js';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
-import { equals, selectItems } from './select-items.js';
+import { equals, IS_RUNNING, selectItems } from './select-items.js';
 import { hasWholeSelection, showsBatchOperation } from './shown-batch-operation.js';
 
 /** The last durable position of each partition that has a leader, and how many partitions there are. */
@@ -48,6 +48,11 @@ export function resourceHistoryOf(
         for await (const page of selection) items.push(...page);
       }
       return items;
+    },
+    async hasRunningInstances(resourceKey, access) {
+      await catchUp(readModel, await logEnds());
+      const filters = [filtersOf(resourceKey).ofProcess, IS_RUNNING];
+      return hasAny(readModel, 'process-instances', { kind: 'all', filters }, access);
     },
     showsDeletion: (batchOperationKey, itemCount) =>
       showsBatchOperation(readModel, batchOperationKey, hasWholeSelection(itemCount), runtime),

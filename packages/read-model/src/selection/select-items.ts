@@ -1,5 +1,5 @@
 /** The items of a batch operation: what its filter matches, as far as the operation can change it (ADR 124). */
-import type { RowOf } from '@grevy/api';
+import { type RowOf, RUNNING_INSTANCE_STATES } from '@grevy/api';
 import {
   type Access,
   type BatchOperationItem,
@@ -21,7 +21,8 @@ type Search = <Kind extends EntityKind>(
   filter: Filter,
 ) => AsyncGenerator<readonly RowOf<Kind>[], void, undefined>;
 
-const IS_RUNNING = equals('state', 'ACTIVE');
+const IS_ACTIVE = equals('state', 'ACTIVE');
+export const IS_RUNNING = field('state', { operator: '$in', value: RUNNING_INSTANCE_STATES });
 const HAS_INCIDENT = equals('hasIncident', true);
 
 const CHANGEABLE_INSTANCES = {
@@ -32,7 +33,9 @@ const CHANGEABLE_INSTANCES = {
   ),
   DELETE_PROCESS_INSTANCE: field('state', { operator: '$in', value: ['COMPLETED', 'TERMINATED'] }),
   MIGRATE_PROCESS_INSTANCE: IS_RUNNING,
-  MODIFY_PROCESS_INSTANCE: IS_RUNNING,
+  MODIFY_PROCESS_INSTANCE: IS_ACTIVE,
+  RESUME_PROCESS_INSTANCE: equals('state', 'SUSPENDED'),
+  SUSPEND_PROCESS_INSTANCE: IS_ACTIVE,
 } as const;
 
 /**
@@ -60,7 +63,7 @@ export async function* selectItems(
       yield rows.map((row) => itemOf(row.jobKey, row));
     }
   } else if (type === 'RESOLVE_INCIDENT') {
-    yield* incidentsWithin(search, all(filter, IS_RUNNING, HAS_INCIDENT), causeConditions(filter));
+    yield* incidentsWithin(search, all(filter, IS_ACTIVE, HAS_INCIDENT), causeConditions(filter));
   } else {
     for await (const rows of search('process-instances', all(filter, CHANGEABLE_INSTANCES[type]))) {
       yield rows.map((row) => itemOf(row.processInstanceKey, row));

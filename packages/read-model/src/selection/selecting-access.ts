@@ -19,12 +19,14 @@ export const ITEM_PERMISSIONS: Readonly<Record<BatchOperationType, Permission>> 
   MODIFY_PROCESS_INSTANCE: 'PROCESS_DEFINITION.MODIFY_PROCESS_INSTANCE',
   RESOLVE_INCIDENT: 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
   UPDATE_JOB: 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
+  RESUME_PROCESS_INSTANCE: 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE',
+  SUSPEND_PROCESS_INSTANCE: 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE',
 };
 
 /** The fields that hold no business data. A field that is added later counts as business data until it is listed here. */
 const STRUCTURAL_FIELDS: ReadonlySet<string> = new Set([
   ...['tenantId', 'state', 'startDate', 'endDate', 'evaluationDate', 'batchOperationId', 'batchOperationKey'],
-  'isOutcomeUnknown',
+  ...['isOutcomeUnknown', 'suspendedDate'],
   ...['processInstanceKey', 'parentProcessInstanceKey', 'parentElementInstanceKey', 'elementInstanceKey'],
   ...['processDefinitionKey', 'processDefinitionId', 'processDefinitionName'],
   ...['processDefinitionVersion', 'processDefinitionVersionTag'],

@@ -72,4 +72,11 @@ CREATE TABLE IF NOT EXISTS auditedToolCalls (entry INTEGER PRIMARY KEY, toolName
 
 -- For the deletion of a process instance. SQLite maintains the index under every release.
 CREATE INDEX IF NOT EXISTS batchOperationItemsByInstance ON batchOperationItems (instance);
+
+-- The process instances that are suspended now. Their own rows stay those of running instances. Records suspend an instance only
+-- from feature level 5 on, after which no older release writes the file. The same holds for the next table.
+CREATE TABLE IF NOT EXISTS suspendedInstances (instance INTEGER PRIMARY KEY, suspendedMs INTEGER NOT NULL, suspendedBy TEXT);
+
+-- The partitions on which a deleted process definition still has running instances.
+CREATE TABLE IF NOT EXISTS drainingDefinitions (definition INTEGER, partition INTEGER, PRIMARY KEY (definition, partition)) WITHOUT ROWID;
 `;

@@ -43,6 +43,7 @@ import { MESSAGE_OPERATIONS } from './messages.js';
 import { MESSAGE_SUBSCRIPTION_STATISTICS } from './message-subscription-statistics.js';
 import { openApiOperation } from './open-api.js';
 import { PROCESS_DEFINITION_OPERATIONS } from './process-definitions.js';
+import { SUSPENSION_OPERATIONS } from './process-instance-suspension.js';
 import { PROCESS_INSTANCE_OPERATIONS } from './process-instances.js';
 import { RESOURCE_OPERATIONS } from './resources.js';
 import { SECRET_OPERATIONS } from './secrets.js';
@@ -57,6 +58,7 @@ const SINGLE: readonly Operation[] = [
   MESSAGE_SUBSCRIPTION_STATISTICS,
   ...PROCESS_INSTANCE_OPERATIONS,
   ...PROCESS_INSTANCE_BATCH_OPERATIONS,
+  ...SUSPENSION_OPERATIONS,
   ...ELEMENT_INSTANCE_OPERATIONS,
   ...WAIT_STATE_OPERATIONS,
   ...VARIABLE_OPERATIONS,

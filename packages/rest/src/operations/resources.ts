@@ -106,6 +106,7 @@ export const RESOURCE_OPERATIONS = [
       const { resourceKey, batchOperation } = await call.send(deleteResource, {
         ...body,
         resourceKey: givenKey(path.resourceKey),
+        mayDrain: true,
       });
       return {
         resourceKey,

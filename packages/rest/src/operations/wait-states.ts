@@ -26,13 +26,17 @@ export const WAIT_STATE_OPERATIONS = [
   operation({
     method: 'GET',
     path: '/process-instances/{processInstanceKey}/statistics/wait-states',
-    summary: 'How many places wait at each element of an instance',
+    summary: 'How many instances of each element are waiting in a process instance',
     writes: false,
     permission: READS_INSTANCES,
     response: ok(object({ items: listOf(object({ elementId: text, waitingCount: int64 })) })),
     handle: async ({ path: { processInstanceKey } }, call) => {
       const counts = new Map<unknown, number>();
-      for (const { elementId } of await waitStatesOfInstance(processInstanceKey, call)) {
+      const waits = await waitStatesOfInstance(processInstanceKey, call);
+      // An element instance counts once, however many things it waits for.
+      for (const elementId of new Map(
+        waits.map((wait) => [wait.elementInstanceKey, wait.elementId]),
+      ).values()) {
         counts.set(elementId, (counts.get(elementId) ?? 0) + 1);
       }
       return { items: [...counts].map(([elementId, waitingCount]) => ({ elementId, waitingCount })) };

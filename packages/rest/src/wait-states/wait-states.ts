@@ -1,5 +1,5 @@
 /** What elements wait for, in the form that the contract has for it. The reasons come from the read model. */
-import { MAX_PAGE_ITEMS, type ProcessInstance, type WaitState } from '@grevy/api';
+import { MAX_PAGE_ITEMS, type ProcessInstance, RUNNING_INSTANCE_STATES, type WaitState } from '@grevy/api';
 import type { Filter, Row } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import { MAX_WAITING_INSTANCES } from '../limits.js';
@@ -54,7 +54,7 @@ async function instancesOf(filter: Filter, call: Call) {
   const filters: readonly Filter[] = isNamed
     ? [isAmong('processInstanceKey', value)]
     : [
-        { kind: 'field', field: 'state', comparison: { operator: '$eq', value: 'ACTIVE' } },
+        isAmong('state', RUNNING_INSTANCE_STATES),
         ...(roots.length > 0 ? [isAmong('rootProcessInstanceKey', roots)] : []),
       ];
   const { items, totalItems, hasMoreTotalItems } = await readModel.search(

@@ -45,6 +45,7 @@ export function gatewayOptions(configuration: Configuration): ConfiguredGateway 
       ...DEFAULT_SETTINGS,
       ...gateway,
       gatewayVersion: REPORTED_VERSIONS[configuration.value(SETTINGS['grevy.compatibility'])],
+      drainsOverGrpc: configuration.value(SETTINGS['grevy.compatibility']) !== '8.3',
       clusterId:
         configuration.value(SETTINGS['zeebe.broker.cluster.clusterId']) ?? clusterName(configuration),
       maxMessageSizeBytes: configuration.value(SETTINGS['zeebe.broker.network.maxMessageSize']),

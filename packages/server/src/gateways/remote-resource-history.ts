@@ -21,6 +21,10 @@ export class RemoteResourceHistory implements ResourceHistory {
     return this.#request('itemsOf', parameters) as Result<'itemsOf'>;
   }
 
+  hasRunningInstances(...parameters: Arguments<'hasRunningInstances'>): Result<'hasRunningInstances'> {
+    return this.#request('hasRunningInstances', parameters) as Result<'hasRunningInstances'>;
+  }
+
   showsDeletion(...parameters: Arguments<'showsDeletion'>): Result<'showsDeletion'> {
     return this.#request('showsDeletion', parameters) as Result<'showsDeletion'>;
   }

@@ -1,10 +1,11 @@
 /** What runs in a partition, from the engine's state, as the read model takes it. */
 import type { EngineState } from '@grevy/engine';
 import type { RunningElement, RunningJob, RunningState } from '@grevy/read-model';
-import type { Key, ValueOf } from '@grevy/protocol';
+import { type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 
 const JOB_PHASES = {
   ACTIVATABLE: 'WAITING',
+  SUSPENDED: 'WAITING',
   ACTIVATED: 'ACTIVATED',
   FAILED: 'BLOCKED',
   ERROR_THROWN: 'BLOCKED',
@@ -17,12 +18,18 @@ export function runningState(state: EngineState, position: number): RunningState
     position,
     purge: { changeId: purgedId, key: purgedKey, commandPosition },
     processes: entitiesOf(state.processDefinitions),
+    drainingDefinitions: state.drainingDefinitions.all,
     decisionRequirements: entitiesOf(state.decisionRequirements),
     decisions: entitiesOf(state.decisions),
     forms: entitiesOf(state.forms),
     resources: entitiesOf(state.resources),
     elements: elementsOf(state),
     jobs: jobsOf(state),
+    suspensions: each(state.suspensions.table, (key, { actor, suspendedMs }) => {
+      const { processDefinitionKey } = state.instanceOf(key).value;
+      const value = VALUE_TYPES.PROCESS_INSTANCE_SUSPENSION.value.create({ processDefinitionKey, actor });
+      return { key, value, suspendedMs };
+    }),
     userTasks: each(state.userTasks.native, (key, task) => ({ key, value: task.value, state: task.state })),
     globalListeners: state.globalListeners.all,
     incidents: each(state.incidents, (key, { value, createdMs }) => ({ key, value, createdMs })),

@@ -20,6 +20,10 @@ export class ProcessAssertions {
     return this.#assert(CHECKS.beActive(this.instance));
   }
 
+  isSuspended(): this {
+    return this.#assert(CHECKS.beSuspended(this.instance));
+  }
+
   hasCompleted(): this {
     return this.#assert(CHECKS.haveCompleted(this.instance));
   }

@@ -29,6 +29,7 @@ export type Equals = (actual: unknown, expected: unknown) => boolean;
 
 export const CHECKS = {
   beActive: (instance: ProcessInstance) => stateCheck(instance, 'active', 'be active'),
+  beSuspended: (instance: ProcessInstance) => stateCheck(instance, 'suspended', 'be suspended'),
   haveCompleted: (instance: ProcessInstance) => stateCheck(instance, 'completed', 'have completed'),
   haveTerminated: (instance: ProcessInstance) => stateCheck(instance, 'terminated', 'have been terminated'),
 

@@ -13,6 +13,7 @@ import {
 /** What `expect(instance)` offers; `R` is what a matcher returns there. */
 export interface ProcessMatchers<R = void> {
   toBeActive(): R;
+  toBeSuspended(): R;
   toHaveCompleted(): R;
   toHaveTerminated(): R;
   /** Elements or sequence flows by their ids, in this order; others may lie between them. */
@@ -51,6 +52,7 @@ function matcher<A extends readonly unknown[]>(
 /** For `expect.extend(processMatchers)`. */
 export const processMatchers = {
   toBeActive: matcher(CHECKS.beActive),
+  toBeSuspended: matcher(CHECKS.beSuspended),
   toHaveCompleted: matcher(CHECKS.haveCompleted),
   toHaveTerminated: matcher(CHECKS.haveTerminated),
   toHavePassed: matcher(CHECKS.havePassed),

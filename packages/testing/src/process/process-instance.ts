@@ -10,7 +10,7 @@ import { openIncidents, type ProcessIncident } from './open-incidents.js';
 import { storyOf } from './story.js';
 import { waitingTokens, type WaitingToken } from './waiting-token.js';
 
-export type ProcessInstanceState = 'active' | 'completed' | 'terminated';
+export type ProcessInstanceState = 'active' | 'suspended' | 'completed' | 'terminated';
 
 export interface PassedElement {
   readonly elementId: string;
@@ -41,7 +41,8 @@ export class ProcessInstance {
       ({ key, intent }) =>
         key === this.instanceKey && (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED'),
     );
-    if (end === undefined) return 'active';
+    if (end === undefined)
+      return this.partition.state.suspensions.has(this.instanceKey) ? 'suspended' : 'active';
     return end.intent === 'ELEMENT_COMPLETED' ? 'completed' : 'terminated';
   }
 

@@ -41,6 +41,10 @@ function eventText(record: AnyRecord, processInstanceKey: Key): string | undefin
       if (intent === 'RESOLVED') return `'${elementId}': the incident is resolved`;
       return `'${elementId}': incident ${errorType}: ${shortened(errorMessage)}`;
     }
+    case 'PROCESS_INSTANCE_SUSPENSION':
+      return intent === 'SUSPENDED' || intent === 'RESUMED'
+        ? `the instance is ${intent.toLowerCase()}`
+        : undefined;
     case 'RUNTIME_INSTRUCTION':
       return `the instance was started to run until '${record.value.elementId}' has ended`;
     case 'TIMER':

@@ -14,7 +14,12 @@ export interface WaitingToken {
 /** The tokens of a process instance, innermost elements only, in the order in which they came there. */
 export function waitingTokens(state: EngineState, processInstanceKey: Key): readonly WaitingToken[] {
   const instance = state.elementInstances.get(processInstanceKey);
-  return instance === undefined ? [] : tokensIn(state, instance);
+  const tokens = instance === undefined ? [] : tokensIn(state, instance);
+  if (!state.suspensions.has(processInstanceKey)) return tokens;
+  return tokens.map(({ elementId, reason }) => ({
+    elementId,
+    reason: `for the instance to be resumed, and then ${reason}`,
+  }));
 }
 
 function tokensIn(state: EngineState, scope: ElementInstance): readonly WaitingToken[] {

@@ -175,7 +175,12 @@ export function observed({ state, passed, incidents }: ProcessInstance): readonl
     ...incidents.map(({ errorType, elementId }) => {
       return `toHaveIncident({ errorType: ${text(errorType)}, elementId: ${text(elementId)} })`;
     }),
-    { active: 'toBeActive()', completed: 'toHaveCompleted()', terminated: 'toHaveTerminated()' }[state],
+    {
+      active: 'toBeActive()',
+      suspended: 'toBeSuspended()',
+      completed: 'toHaveCompleted()',
+      terminated: 'toHaveTerminated()',
+    }[state],
   ];
 }
 

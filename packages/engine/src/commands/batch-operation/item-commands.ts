@@ -18,6 +18,13 @@ import { updateJobRetries } from '../job/update-retries.js';
 import { updateJob } from '../job/update.js';
 import { migrateProcessInstance } from '../process-instance-migration/migrate.js';
 import { modifyProcessInstance } from '../process-instance-modification/modify.js';
+import {
+  changedInstances,
+  resumeInstance,
+  RESUMING,
+  suspendInstance,
+  SUSPENDING,
+} from '../process-instance-suspension/change.js';
 import { cancel } from '../process-instance/cancel.js';
 
 export interface ItemCommand {
@@ -40,6 +47,10 @@ export function commandsOfItem(
       return isRunning ? [migration(itemKey, operation)] : [];
     case 'MODIFY_PROCESS_INSTANCE':
       return isRunning ? [modification(state, itemKey, operation)] : [];
+    case 'SUSPEND_PROCESS_INSTANCE':
+      return isRunning ? suspensionChange(state, 'SUSPEND', itemKey, operation) : [];
+    case 'RESUME_PROCESS_INSTANCE':
+      return isRunning ? suspensionChange(state, 'RESUME', itemKey, operation) : [];
     case 'RESOLVE_INCIDENT':
       return incidentResolution(state, itemKey);
     case 'UPDATE_JOB':
@@ -54,6 +65,19 @@ export function commandsOfItem(
 function cancellation(key: Key): ItemCommand {
   const value = VALUE_TYPES.PROCESS_INSTANCE.value.create({});
   return { command: { valueType: 'PROCESS_INSTANCE', intent: 'CANCEL', key, value }, handler: cancel };
+}
+
+/** An instance that is in the wanted state already is skipped. */
+function suspensionChange(
+  state: EngineState,
+  intent: 'SUSPEND' | 'RESUME',
+  key: Key,
+  { includesCalledInstances }: BatchOperationCreationValue,
+): readonly ItemCommand[] {
+  const [change, handler] = intent === 'SUSPEND' ? [SUSPENDING, suspendInstance] : [RESUMING, resumeInstance];
+  if (changedInstances(state, change, key, includesCalledInstances).length === 0) return [];
+  const value = VALUE_TYPES.PROCESS_INSTANCE_SUSPENSION.value.create({ includesCalledInstances });
+  return [{ command: { valueType: 'PROCESS_INSTANCE_SUSPENSION', intent, key, value }, handler }];
 }
 
 function migration(

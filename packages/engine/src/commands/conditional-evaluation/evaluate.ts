@@ -39,7 +39,7 @@ function candidatesOf(
 ): Candidates | Rejection {
   const { state } = processing;
   if (processDefinitionKey !== NO_KEY) {
-    const definition = state.processDefinitions.get(processDefinitionKey);
+    const definition = state.activeProcess(processDefinitionKey);
     if (definition?.value.tenantId === tenantId)
       return new Map([[processDefinitionKey, definition.value.bpmnProcessId]]);
     return notFound(

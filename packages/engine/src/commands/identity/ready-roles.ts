@@ -12,6 +12,7 @@ import {
   isReadyRoleId,
   mergedAuthorizations,
   NO_KEY,
+  PERMISSIONS_GAINED_WITH_8_10,
   qualifiedId,
   type ReadyRoleId,
   type ReadyRoleValue,
@@ -23,6 +24,7 @@ import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { MAX_IDENTITY_ENTRIES } from '../../limits.js';
 import { guarded } from '../../permissions/guarded.js';
+import type { EngineState } from '../../state/engine-state.js';
 import type { Identities } from '../../state/identities.js';
 import type { CommandHandler } from '../handler.js';
 import { writeChange } from './change.js';
@@ -73,6 +75,44 @@ function changeReadyRole(
       processing.respond('READY_ROLE', intent, NO_KEY, result);
     },
   });
+}
+
+/** Adds the new permissions to the authorizations that ready roles have made. One that was deleted by hand stays deleted. */
+export const upgradeReadyRoles: CommandHandler<'READY_ROLE'> = {
+  process(processing) {
+    const { identities } = processing.state;
+    if (identities.summary.areReadyRolesUpgraded)
+      return processing.reject(
+        'INVALID_STATE',
+        'Expected to upgrade the ready roles, but they are up to date',
+      );
+    for (const needed of authorizationsOf(allAssignments(identities)).values()) {
+      const stored = storedFor(identities, needed);
+      const gained = PERMISSIONS_GAINED_WITH_8_10.filter(
+        (each) => needed.permissionTypes.includes(each) && stored?.permissionTypes.includes(each) === false,
+      );
+      if (stored === undefined || gained.length === 0) continue;
+      const value = { ...stored, permissionTypes: [...stored.permissionTypes, ...gained] };
+      writeChange(processing, 'UPDATE', { type: 'AUTHORIZATION', value });
+    }
+    writeUpgraded(processing);
+  },
+};
+
+export function allAssignments(identities: Identities): readonly RoleAssignment[] {
+  return [...identities.changedAfter(NO_KEY)].flatMap(
+    ([, { entity }]) => (entity && assignmentOfEntity(entity)) ?? [],
+  );
+}
+
+/** An installation without older roles never needs the upgrade, which would restore a permission that was taken away by then. */
+function isFirstRoleOf8_10({ identities, featureLevel }: EngineState): boolean {
+  if (identities.summary.areReadyRolesUpgraded || !featureLevel.has('ENGINE_OF_8_10')) return false;
+  return allAssignments(identities).length === 0;
+}
+
+function writeUpgraded(processing: Processing): void {
+  processing.event('READY_ROLE', 'UPGRADED', NO_KEY, VALUE_TYPES.READY_ROLE.value.create({}));
 }
 
 /** Adds what is missing, so granting a role again restores the permissions that were taken from it one by one. */
@@ -134,6 +174,7 @@ function planToRevoke(identities: Identities, request: Request): RolePlan | Reje
 }
 
 export function writeRolePlan(processing: Processing, { event, assignments, changes }: RolePlan): void {
+  if (assignments.length > 0 && isFirstRoleOf8_10(processing.state)) writeUpgraded(processing);
   for (const [change, value] of changes) writeChange(processing, change, { type: 'AUTHORIZATION', value });
   for (const { scope, ...assignment } of assignments) {
     const value = VALUE_TYPES.READY_ROLE.value.create({ ...assignment, scopes: [scope] });

@@ -8,8 +8,8 @@ export interface KeyedJob extends Pick<Job, 'state' | 'value'> {
   readonly key: Key;
 }
 
-/** States in which a worker may report an outcome; a job need not have been activated. */
-export const REPORTABLE_STATES: readonly JobState[] = ['ACTIVATABLE', 'ACTIVATED'];
+/** States in which a worker may report an outcome; a job need not have been activated, nor released after a resumption. */
+export const REPORTABLE_STATES: readonly JobState[] = ['ACTIVATABLE', 'ACTIVATED', 'SUSPENDED'];
 
 /**
  * The job, if it belongs to a tenant of the sender.

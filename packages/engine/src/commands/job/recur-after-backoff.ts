@@ -22,6 +22,7 @@ export const recurJobAfterBackoff: CommandHandler<'JOB'> = {
 function whyNot(job: Job | undefined): string {
   switch (job?.state) {
     case 'ACTIVATABLE':
+    case 'SUSPENDED':
       return 'it is already activable';
     case 'ACTIVATED':
       return 'it is already activated';

@@ -25,6 +25,7 @@ function whyNot(job: Job | undefined): string {
     case 'ACTIVATED':
       return 'it has not timed out';
     case 'ACTIVATABLE':
+    case 'SUSPENDED':
       return 'it must be activated first';
     case 'FAILED':
       return 'it is marked as failed and is not activated';

@@ -144,7 +144,7 @@ function findProcess(processing: Processing, value: Creation): ProcessDefinition
       'Expected at least a bpmnProcessId or a key greater than -1, but none given',
     );
   }
-  const definition = state.processDefinitions.get(processDefinitionKey);
+  const definition = state.activeProcess(processDefinitionKey);
   if (definition !== undefined && definition.value.tenantId === tenantId) return definition;
   return notFound(
     `Expected to find process definition with key '${keyToText(processDefinitionKey)}', but none found`,

@@ -13,6 +13,21 @@ import { isOpenScope, type MappedInstance, type Migration, type Violation } from
 export const CONCURRENT_COMMAND: Violation =
   'a concurrent command was executed on the process instance. Please retry the migration.';
 
+/** The deferred commands of timers and subscriptions go by keys alone. All others speak of the source process. */
+export function deferredStep({
+  processing: { state },
+  processInstanceKey,
+}: Migration): Violation | undefined {
+  const goByKeys = ['TIMER', 'PROCESS_MESSAGE_SUBSCRIPTION', 'CONDITIONAL_SUBSCRIPTION'];
+  for (const [, { commandValue }] of state.suspensions.commandsOf(processInstanceKey)) {
+    if (goByKeys.includes(commandValue?.type ?? '')) continue;
+    return state.suspensions.has(processInstanceKey)
+      ? 'it is suspended in the middle of a step, such as the end of a called instance. Resume it, so that it finishes that step.'
+      : CONCURRENT_COMMAND;
+  }
+  return undefined;
+}
+
 export function hasCommandInFlight(migration: Migration, mapped: MappedInstance): boolean {
   const { state } = migration.processing;
   const { instance } = mapped;

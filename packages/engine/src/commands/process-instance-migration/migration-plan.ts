@@ -4,6 +4,7 @@ import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { type NeededPermission, onProcess } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
+import { deferredStep } from './concurrent-commands.js';
 import { planElement, type ElementPlan } from './element-plan.js';
 import { mapInstance } from './element-rules.js';
 import { isViolation, type Migration, type Violation } from './migration.js';
@@ -52,6 +53,13 @@ export function planMigration(
   { mappingInstructions, mapsEqualIds, resubscribedIds }: ValueOf<'PROCESS_INSTANCE_MIGRATION'>,
 ): MigrationPlan | Rejection {
   const { state } = processing;
+  if (state.activeProcess(targetDefinition.processDefinitionKey) === undefined) {
+    return new Rejection(
+      'INVALID_STATE',
+      `Expected to migrate process instance '${keyToText(instance.key)}' but the target process definition ` +
+        `'${keyToText(targetDefinition.processDefinitionKey)}' has been deleted, and is draining.`,
+    );
+  }
   const migration: Migration = {
     processing,
     processInstanceKey: instance.key,
@@ -78,7 +86,7 @@ function planInstance(migration: Migration, root: ElementInstance): MigrationPla
   const instance = `process instance '${keyToText(root.key)}'`;
   const elements = migration.processing.state.bannedInstances.has(root.key)
     ? 'it is banned.'
-    : planElements(migration, root);
+    : (deferredStep(migration) ?? planElements(migration, root));
   if (isViolation(elements))
     return new Rejection('INVALID_STATE', `Expected to migrate ${instance} but ${elements}`);
   const part = partThatNeedsUpgrade(migration, elements);

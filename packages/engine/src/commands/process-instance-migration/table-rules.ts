@@ -33,6 +33,7 @@ export const MIGRATION_RULES = {
   'message-start-locks': 'startLock',
 
   'banned-instances': 'rejected',
+  'deferred-commands': 'rejected',
   'pending-distributions': 'rejected',
   'import-parts': 'rejected',
   'import-receipts': 'rejected',
@@ -42,6 +43,7 @@ export const MIGRATION_RULES = {
 
   'batch-operation-chunks': 'keys only',
   'history-deletions': 'keys only',
+  suspensions: 'keys only',
   'user-task-job-attributes': 'keys only',
 
   'batch-operations': 'no instance',
@@ -53,6 +55,7 @@ export const MIGRATION_RULES = {
   'decision-versions': 'no instance',
   decisions: 'no instance',
   'deleted-resources': 'no instance',
+  'draining-definitions': 'no instance',
   'feature-level': 'no instance',
   'form-versions': 'no instance',
   forms: 'no instance',

@@ -1,6 +1,7 @@
 /** PROCESS_INSTANCE ACTIVATE_ELEMENT: an element comes to life (spec 10 §2.3). */
 import { NO_KEY } from '@grevy/protocol';
 import { fireInclusiveJoins } from '../../behaviours/inclusive-join.js';
+import { inheritSuspension } from '../../behaviours/suspension.js';
 import { continueActivation } from '../../elements/lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
@@ -21,6 +22,7 @@ export const activateElement: CommandHandler<'PROCESS_INSTANCE'> = {
     }
     const instanceKey = key === NO_KEY ? processing.newKey() : key;
     processing.event('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING', instanceKey, value);
+    if (value.bpmnElementType === 'PROCESS') inheritSuspension(processing, value);
     const context = contextOf(processing, ELEMENTS, instanceKey, value);
     if (context.process.hasInclusiveJoin) fireInclusiveJoins(processing, value.flowScopeKey);
     continueActivation(context);

@@ -1,4 +1,5 @@
 /** PROCESS_INSTANCE TERMINATE_ELEMENT: an element is ended from outside (spec 10 §2.3, §3.5.2). */
+import { releaseListenersOfTermination } from '../../behaviours/suspension.js';
 import { continueTermination } from '../../elements/lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
@@ -16,6 +17,7 @@ export const terminateElement: CommandHandler<'PROCESS_INSTANCE'> = {
       return;
     }
     processing.event('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, value);
+    releaseListenersOfTermination(processing, key);
     continueTermination(contextOf(processing, ELEMENTS, key, value));
   },
 

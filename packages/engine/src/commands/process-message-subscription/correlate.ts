@@ -1,10 +1,17 @@
 /** PROCESS_MESSAGE_SUBSCRIPTION CORRELATE: a message has arrived for an element (spec 12 §12.3.2). */
-import { keyToText, type RejectionType, type ValueOf } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, keyToText, type RejectionType, type ValueOf } from '@grevy/protocol';
 import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/event-triggers.js';
-import { correlatedAcknowledgement, rejectCommand, send } from '../../behaviours/message-protocol.js';
+import {
+  correlatedAcknowledgement,
+  declineCommand,
+  rejectCommand,
+  send,
+} from '../../behaviours/message-protocol.js';
+import { defer } from '../../behaviours/suspension.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
+import type { ProcessMessageSubscription } from '../../state/process-message-subscriptions.js';
 import type { CommandHandler } from '../handler.js';
 
 export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = {
@@ -43,6 +50,8 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
       );
       return;
     }
+    if (state.suspensions.has(value.processInstanceKey))
+      return declineMessage(processing, subscription, value);
     const correlated = { ...value, bpmnProcessId, elementId, interrupting, businessId };
     processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'CORRELATED', subscription.key, correlated);
     const scope = contextOf(processing, ELEMENTS, instance.key, instance.value);
@@ -60,4 +69,17 @@ function rejectCorrelation(
 ): void {
   processing.reject(rejectionType, reason);
   send(processing, rejectCommand(command));
+}
+
+/** The instance is suspended. The other side closes the subscription, which is reopened on resuming (ADR 221). */
+function declineMessage(
+  processing: Processing,
+  { key, state, value }: ProcessMessageSubscription,
+  command: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>,
+): void {
+  // An opening that is not acknowledged would be repeated, and fetch the message again and again.
+  if (state === 'OPENING') processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATED', key, value);
+  const reopened = { ...value, variables: EMPTY_DOCUMENT };
+  defer(processing, { valueType: 'PROCESS_MESSAGE_SUBSCRIPTION', intent: 'REOPEN', key, value: reopened });
+  send(processing, declineCommand(command));
 }

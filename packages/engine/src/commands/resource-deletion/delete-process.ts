@@ -1,8 +1,8 @@
 /**
  * Deletes a process definition (spec 14 §5). The version before the latest one takes over what that waited for with its
- * start events.
+ * start events. A definition with running instances drains, and is removed after the last one (spec 36 §8).
  */
-import { NO_BYTES, type ProcessValue } from '@grevy/protocol';
+import { NO_BYTES, type ProcessValue, type ValueOf } from '@grevy/protocol';
 import { isAddedPartition } from '../../behaviours/partitions.js';
 import {
   cancelStartTimers,
@@ -11,8 +11,13 @@ import {
   openStartEventSubscriptions,
 } from '../../behaviours/start-event-subscriptions.js';
 import type { Processing } from '../../kernel/processing.js';
+import { reportDraining } from '../process-draining/report.js';
 
-export function deleteProcess(processing: Processing, definition: ProcessValue): void {
+export function deleteProcess(
+  processing: Processing,
+  definition: ProcessValue,
+  { deletesHistory }: ValueOf<'RESOURCE_DELETION'>,
+): void {
   const { state } = processing;
   const { processDefinitionKey, bpmnProcessId, tenantId } = definition;
   const wasLatest =
@@ -29,5 +34,12 @@ export function deleteProcess(processing: Processing, definition: ProcessValue):
       openStartEventSubscriptions(processing, previous.value);
     }
   }
-  processing.newEvent('PROCESS', 'DELETED', deleted);
+  if (!state.hasRunningInstances(processDefinitionKey)) {
+    processing.newEvent('PROCESS', 'DELETED', deleted);
+    return;
+  }
+  const { partitionId } = state;
+  const draining = { processDefinitionKey, bpmnProcessId, tenantId, partitionId, deletesHistory };
+  processing.newEvent('PROCESS_DRAINING', 'STARTED', draining);
+  reportDraining(processing, 'START', draining);
 }

@@ -30,7 +30,9 @@ const deleteForClient = guarded<'RESOURCE_DELETION', DeletableResource>({
   },
   needs: (resource) => [resource],
   process(processing, resource, { value }) {
-    if (!checkUnused(processing, resource)) return;
+    if (processing.state.drainingDefinitions.of(resource.key).length > 0)
+      return repeatDeletion(processing, value);
+    if (!checkUnused(processing, value)) return;
     const key = processing.newKey();
     writeDeletion(processing, key, value);
     distribute(processing, key, {
@@ -49,7 +51,7 @@ export const deleteResource: CommandHandler<'RESOURCE_DELETION'> = {
   },
 };
 
-/** A rejected command is not acknowledged, so it comes again: until the resource is there and has no instances left. */
+/** A rejected command is not acknowledged, so it comes again: until the resource is there, and may drain or has no instances left. */
 function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_DELETION'>): void {
   const { resourceKey } = command.value;
   if (!processing.state.deletedResources.has(resourceKey)) {
@@ -57,7 +59,7 @@ function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_D
     if (!awaitsDefinitions(processing)) {
       const resource = findResource(processing.state, resourceKey);
       if (resource === undefined) return processing.rejectWith(noSuchResource(resourceKey));
-      if (!checkUnused(processing, resource)) return;
+      if (!checkUnused(processing, command.value)) return;
     }
     writeDeletion(processing, command.key, command.value);
   }
@@ -75,7 +77,7 @@ function findResource(state: EngineState, key: Key): DeletableResource | undefin
     permission,
     resourceId,
   });
-  const process = state.processDefinitions.get(key)?.value;
+  const process = state.processDefinitions.get(key)?.value ?? state.drainingDefinitions.of(key)[0];
   if (process !== undefined) return found('RESOURCE.DELETE_PROCESS', process.bpmnProcessId, process);
   const graph = state.decisionRequirements.get(key)?.value;
   if (graph !== undefined) return found('RESOURCE.DELETE_DRD', graph.decisionRequirementsId, graph);
@@ -89,14 +91,30 @@ function noSuchResource(key: Key): Rejection {
   return notFound(`Expected to delete resource but no resource found with key \`${keyToText(key)}\``);
 }
 
-/** Returns whether no instance of the resource runs, and rejects the command if one does. */
-function checkUnused(processing: Processing, { key }: DeletableResource): boolean {
-  if (!processing.state.hasRunningInstances(key)) return true;
-  processing.rejectAndRespond(
-    'INVALID_STATE',
-    `Expected to delete resource with key \`${keyToText(key)}\` but there are still running instances`,
-  );
+/** Returns whether the resource may drain or has no running instance, and rejects the command otherwise. */
+function checkUnused(
+  processing: Processing,
+  { resourceKey, mayDrain }: ValueOf<'RESOURCE_DELETION'>,
+): boolean {
+  if (mayDrain || !processing.state.hasRunningInstances(resourceKey)) return true;
+  processing.rejectAndRespond('INVALID_STATE', stillRunning(resourceKey));
   return false;
+}
+
+function stillRunning(key: Key): string {
+  return `Expected to delete resource with key \`${keyToText(key)}\` but there are still running instances`;
+}
+
+/** The definition is draining already, so nothing changes. */
+function repeatDeletion(processing: Processing, value: ValueOf<'RESOURCE_DELETION'>): void {
+  if (!value.mayDrain) return processing.rejectAndRespond('INVALID_STATE', stillRunning(value.resourceKey));
+  if (value.deletesHistory) {
+    const reason = `${stillRunning(value.resourceKey)}. The definition is draining: delete its history after they have ended`;
+    return processing.rejectAndRespond('INVALID_STATE', reason);
+  }
+  const key = processing.newEvent('RESOURCE_DELETION', 'DELETING', value);
+  processing.respond('RESOURCE_DELETION', 'DELETING', key, value);
+  processing.event('RESOURCE_DELETION', 'DELETED', key, value);
 }
 
 function writeDeletion(processing: Processing, key: Key, value: ValueOf<'RESOURCE_DELETION'>): void {
@@ -104,7 +122,7 @@ function writeDeletion(processing: Processing, key: Key, value: ValueOf<'RESOURC
   processing.event('RESOURCE_DELETION', 'DELETING', key, value);
   processing.respond('RESOURCE_DELETION', 'DELETING', key, value);
   const process = state.processDefinitions.get(value.resourceKey);
-  if (process !== undefined) deleteProcess(processing, process.value);
+  if (process !== undefined) deleteProcess(processing, process.value, value);
   const graph = state.decisionRequirements.get(value.resourceKey);
   if (graph !== undefined) deleteDecisionRequirements(processing, graph.value);
   const form = state.forms.get(value.resourceKey);

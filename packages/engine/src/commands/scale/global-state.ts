@@ -62,8 +62,12 @@ export function nextPage(
 
 function definitionTables(state: EngineState): Record<TableWithScope<'copied'>, CopiedTable> {
   const { clusterVariables } = state;
+  const activeProcesses = {
+    keys: () => state.processDefinitions.keys(),
+    get: (key: Key) => state.activeProcess(key),
+  };
   return {
-    'process-definitions': copied(state.processDefinitions, ({ value }) => ({ type: 'PROCESS', value })),
+    'process-definitions': copied(activeProcesses, ({ value }) => ({ type: 'PROCESS', value })),
     'decision-requirements': copied(state.decisionRequirements, ({ value }) => ({
       type: 'DECISION_REQUIREMENTS',
       value,

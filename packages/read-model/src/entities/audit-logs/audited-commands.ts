@@ -57,6 +57,10 @@ export const AUDIT_RULES: {
     awaitsOwnEvent: true,
   },
   PROCESS_INSTANCE: { entityType: 'PROCESS_INSTANCE', operations: { CANCEL: 'CANCEL' } },
+  PROCESS_INSTANCE_SUSPENSION: {
+    entityType: 'PROCESS_INSTANCE',
+    operations: { SUSPEND: 'SUSPEND', RESUME: 'RESUME' },
+  },
   PROCESS_INSTANCE_BUSINESS_ID: { entityType: 'PROCESS_INSTANCE', operations: { ASSIGN: 'UPDATE' } },
   // Of all messages, only the call of an MCP tool is audited. It creates an instance on behalf of an agent.
   MESSAGE_CORRELATION: {
@@ -175,6 +179,7 @@ export const AUDIT_RULES: {
   MESSAGE_SUBSCRIPTION: INTERNAL,
   MULTI_INSTANCE: INTERNAL,
   PROCESS: INTERNAL,
+  PROCESS_DRAINING: INTERNAL,
   PROCESS_EVENT: INTERNAL,
   PROCESS_INSTANCE_BATCH: INTERNAL,
   PROCESS_INSTANCE_RESULT: INTERNAL,

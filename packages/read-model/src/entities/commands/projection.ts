@@ -13,6 +13,7 @@ const COMMANDS_OF_PEOPLE = new Map<ValueType, readonly string[]>([
   ['RESOURCE_DELETION', ['DELETE']],
   ['PROCESS_INSTANCE', ['CANCEL']],
   ['PROCESS_INSTANCE_BUSINESS_ID', ['ASSIGN']],
+  ['PROCESS_INSTANCE_SUSPENSION', ['SUSPEND', 'RESUME']],
   ['PROCESS_INSTANCE_MODIFICATION', ['MODIFY']],
   ['PROCESS_INSTANCE_MIGRATION', ['MIGRATE']],
   ['AD_HOC_SUB_PROCESS_INSTRUCTION', ['ACTIVATE']],
@@ -28,6 +29,8 @@ const DISTRIBUTED: ReadonlySet<string> = new Set(['DEPLOYMENT', 'RESOURCE_DELETI
 /** Only a batch operation writes follow-up commands with these intents, and it processes each of them at once. */
 const INTENTS_OF_BATCH_ITEMS: ReadonlySet<string> = new Set([
   'CANCEL',
+  'SUSPEND',
+  'RESUME',
   'MODIFY',
   'MIGRATE',
   'RESOLVE',

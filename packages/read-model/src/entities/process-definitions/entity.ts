@@ -10,7 +10,7 @@ import type { ProcessDefinitionTables } from './row.js';
 export const PROCESS_DEFINITIONS: SearchableEntity<
   'process-definitions',
   ProcessDefinitionTables,
-  'PROCESS'
+  'PROCESS' | 'PROCESS_DRAINING'
 > = {
   ...PROCESS_DEFINITION_FIELDS,
   projection: projectProcessDefinitions,

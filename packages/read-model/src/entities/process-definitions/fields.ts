@@ -4,6 +4,9 @@ import { READ_DEFINITIONS } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import { PROCESS_ID, TENANT_ID } from '../shared-fields.js';
 
+/** A condition for a row of `definitions`. */
+export const IS_DRAINING = '(definitions.key IN (SELECT definition FROM drainingDefinitions))';
+
 export const PROCESS_DEFINITION_FIELDS = searchableOf('process-definitions', {
   table: 'definitions',
   tenantId: TENANT_ID,
@@ -21,7 +24,7 @@ export const PROCESS_DEFINITION_FIELDS = searchableOf('process-definitions', {
     versionTag: text('versionTag'),
     tenantId: text(TENANT_ID),
     hasStartForm: boolean('startFormId IS NOT NULL'),
-    state: enumeration('isDeleted', ['ACTIVE', 'DELETED']),
+    state: enumeration(`(isDeleted + ${IS_DRAINING})`, ['ACTIVE', 'DELETED', 'DRAINING']),
   },
   hidden: {
     isLatestVersion: boolean(`(isDeleted = 0 AND NOT EXISTS (

@@ -1,4 +1,5 @@
-/** Projects PROCESS events. */
+/** Projects PROCESS and PROCESS_DRAINING events. */
+import type { ProcessDrainingValue } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
@@ -6,8 +7,25 @@ import { inTransaction } from '../../storage/transaction.js';
 import { isKnown, keepDeployment, keepResource, markDeleted } from '../resources/deployed-rows.js';
 import { describeProcess } from './model-description.js';
 
-export function projectProcessDefinitions(tables: Tables): Projector<'PROCESS'> {
-  return { PROCESS: (event) => applyProcess(tables, event) };
+export function projectProcessDefinitions(tables: Tables): Projector<'PROCESS' | 'PROCESS_DRAINING'> {
+  return {
+    PROCESS: (event) => applyProcess(tables, event),
+    PROCESS_DRAINING: ({ intent, value }) => applyDraining(tables, value, intent === 'STARTED'),
+  };
+}
+
+/** Every partition repeats these events in the same order, so the row ends up as the last event leaves it. */
+export function applyDraining(tables: Tables, value: ProcessDrainingValue, isDraining: boolean): void {
+  const { processDefinitionKey: key, partitionId } = value;
+  const { database } = tables;
+  tables.changes.touch(-1, key);
+  const change = isDraining
+    ? 'INSERT OR IGNORE INTO drainingDefinitions VALUES (?, ?)'
+    : 'DELETE FROM drainingDefinitions WHERE definition = ? AND partition = ?';
+  inTransaction(database, () => {
+    database.prepare(change).run(key, partitionId);
+    markDeleted(tables, 'definitions', key);
+  });
 }
 
 export function applyProcess(tables: Tables, { value, intent }: ProjectedEvent<'PROCESS'>): void {

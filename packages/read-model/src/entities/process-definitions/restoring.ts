@@ -1,6 +1,6 @@
 /** Restores the process definitions that were deployed in a gap. */
-import { HISTORY, type Restoring } from '../../restoring/restoring.js';
-import { applyProcess } from './projection.js';
+import { HISTORY, PRESENT, type Restoring } from '../../restoring/restoring.js';
+import { applyDraining, applyProcess } from './projection.js';
 import type { ProcessDefinitionTables } from './row.js';
 
 export const PROCESS_DEFINITION_RESTORING: Restoring<ProcessDefinitionTables> = {
@@ -8,10 +8,13 @@ export const PROCESS_DEFINITION_RESTORING: Restoring<ProcessDefinitionTables> = 
   fromState: (restoration) => {
     const { tables, running } = restoration;
     for (const entry of running.processes) applyProcess(tables, restoration.eventOf(entry, 'CREATED'));
+    tables.database.exec('DELETE FROM drainingDefinitions');
+    for (const value of running.drainingDefinitions) applyDraining(tables, value, true);
   },
   olderRows: {
     processes: { kind: 'numbered', id: 'id', uniqueKey: ['processId', 'tenantId'] },
     definitions: HISTORY,
+    drainingDefinitions: PRESENT,
     elements: { kind: 'numbered', id: 'id', uniqueKey: ['definition', 'elementId'] },
     inboundElements: HISTORY,
   },

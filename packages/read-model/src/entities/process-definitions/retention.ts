@@ -7,4 +7,5 @@ export const PROCESS_DEFINITION_RETENTION: TableRules<ProcessDefinitionTables> =
   definitions: DEPLOYED,
   elements: { ...DEPLOYED, resourceKey: 'definition' },
   inboundElements: { ...DEPLOYED, resourceKey: 'definition' },
+  drainingDefinitions: { partition: null, resourceKey: 'definition', kept: 'A record removes each row.' },
 };

@@ -5,6 +5,7 @@ export interface ProcessDefinitionTables {
   readonly definitions: DefinitionRow;
   readonly elements: ElementRow;
   readonly inboundElements: InboundElementRow;
+  readonly drainingDefinitions: DrainingDefinitionRow;
 }
 
 /** All versions of a process share this row. */
@@ -46,4 +47,11 @@ export interface InboundElementRow {
   readonly toolName: string | null;
   /** A JSON object. */
   readonly toolProperties: string;
+}
+
+/** A definition that has such a row is marked as deleted too. */
+export interface DrainingDefinitionRow {
+  readonly definition: number;
+  /** The partition that has running instances, whichever partition has projected that. */
+  readonly partition: number;
 }

@@ -3,12 +3,13 @@ import type { Filter } from '../../query.js';
 import {
   boolean,
   date,
-  enumeration,
   type Field,
   integer,
   json,
   key,
   keyLiteral,
+  newer,
+  referOptionally,
   text,
 } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
@@ -25,6 +26,7 @@ import {
   stateAmong,
   TENANT_ID,
 } from '../shared-fields.js';
+import { COUNTED_INSTANCE_STATE, COUNTS_WITH_SUSPENDED, INSTANCE_STATE } from './suspension.js';
 
 /** SQL for the time since which the history of an instance's partition is complete. */
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
@@ -76,7 +78,8 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
     /** False if the instance started at an unknown time before `startDate`. */
     isStartDateExact: boolean('startedMs > 0'),
     endDate: date('endedMs'),
-    state: stateAmong(LIFE_STATES),
+    state: INSTANCE_STATE,
+    suspendedDate: newer(date(referOptionally('key', 'suspendedInstances', 'instance', 'suspendedMs'))),
     isOutcomeUnknown: boolean('isOutcomeUnknown = 1'),
     hasIncident: HAS_INCIDENT,
     tenantId: text(TENANT_ID),
@@ -86,8 +89,8 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
     tags: json('tags', []),
     businessId: { ...text('businessId'), isIndexedWherePresent: true },
   },
-  groupedBy: ['process', 'definition', 'state'],
-  constants: { suspendedDate: null },
+  groupedBy: ['process', 'definition', INSTANCE_STATE.source],
+  constants: {},
   special: { tags: hasTag },
   related: {
     elementId: {
@@ -139,12 +142,13 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
   variablesOf: { column: 'key', in: 'instance', instance: 'key' },
   counters: {
     table: 'instanceCounts',
+    rows: COUNTS_WITH_SUSPENDED,
     fields: {
       processDefinitionKey: key('definition'),
       processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
       processDefinitionName: text(ofDefinition('definition', 'name')),
       processDefinitionVersion: integer(ofDefinition('definition', 'version')),
-      state: enumeration('CASE state WHEN 3 THEN 0 ELSE state END', LIFE_STATES),
+      state: COUNTED_INSTANCE_STATE,
       hasIncident: boolean('state = 3'),
       tenantId: text(ofDefinition('definition', TENANT_ID)),
     },

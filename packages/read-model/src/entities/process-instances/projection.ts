@@ -1,4 +1,4 @@
-/** Projects the PROCESS_INSTANCE events of processes, the assignments of business ids, and the ERROR events that ban an instance. */
+/** Projects the PROCESS_INSTANCE events of processes, their business ids and suspensions, and the ERROR events that ban an instance. */
 import { endOf, type ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
@@ -7,15 +7,17 @@ import { ACTIVE } from '../../storage/states.js';
 import { countStart } from '../usage/projection.js';
 import { changeInstance, countInstance } from './counters.js';
 import type { ProcessInstanceRow } from './row.js';
+import { applySuspension, forgetSuspension } from './suspension.js';
 
 type Event = ProjectedEvent<'PROCESS_INSTANCE'>;
 
-export type ProcessInstanceEvents = 'PROCESS_INSTANCE' | 'PROCESS_INSTANCE_BUSINESS_ID' | 'ERROR';
+export type ProcessInstanceEvents = 'PROCESS_INSTANCE' | 'PROCESS_INSTANCE_BUSINESS_ID' | 'PROCESS_INSTANCE_SUSPENSION' | 'ERROR';
 
 export function projectProcessInstances(tables: Tables): Projector<ProcessInstanceEvents> {
   return {
     PROCESS_INSTANCE: (event) => applyProcessInstance(tables, event),
     PROCESS_INSTANCE_BUSINESS_ID: (event) => applyAssignment(tables, event),
+    PROCESS_INSTANCE_SUSPENSION: (event) => applySuspension(tables, event),
     ERROR: (event) => banInstance(tables, event),
   };
 }
@@ -117,6 +119,8 @@ export function assignBusinessId(
 function endInstance(tables: Tables, event: Event): void {
   const row = instanceOf(tables, event);
   changeInstance(tables, row, endOf(event));
+  // A suspended instance cannot complete.
+  if (event.intent === 'ELEMENT_TERMINATED') forgetSuspension(tables, row.key);
   tables.finishedCounts.add(row.process, Math.floor(event.timestamp / HOUR_MS));
 }
 

@@ -8,7 +8,7 @@ import {
   updateFromOlder,
 } from '../../restoring/older-file/merge-statements.js';
 import type { Restoration } from '../../restoring/restoration.js';
-import { HISTORY, type Restoring } from '../../restoring/restoring.js';
+import { HISTORY, PRESENT, type Restoring } from '../../restoring/restoring.js';
 import type { RunningElement } from '../../restoring/running-state.js';
 import { HOUR_MS, KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import { HOURLY_COUNT_ROWS } from '../../storage/hourly-count-rows.js';
@@ -20,6 +20,7 @@ import { changeInstance } from './counters.js';
 import { FinishedCounts } from './finished-counts.js';
 import { assignBusinessId, instanceOf, keepStarter } from './projection.js';
 import type { ProcessInstanceTables } from './row.js';
+import { applySuspension } from './suspension.js';
 
 /** Establishes the invariant of `start-order.ts` again. */
 const START_ORDER = `UPDATE main.partitions SET startsBackMs = coalesce((
@@ -37,6 +38,7 @@ export const PROCESS_INSTANCE_RESTORING: Restoring<ProcessInstanceTables> = {
     bannedInstances: HISTORY,
     businessIdAssignments: HISTORY,
     instanceStarters: HISTORY,
+    suspendedInstances: PRESENT,
     processInstances: HISTORY,
     instanceCounts: {
       kind: 'counters',
@@ -70,6 +72,7 @@ function restoreInstances(restoration: Restoration): void {
     if (element.value.bpmnElementType === 'PROCESS') restoreInstance(restoration, element);
     else restoreElementInstance(restoration, element);
   });
+  restoreSuspensions(restoration);
   const ended = { state: TERMINATED, endedMs: nowMs, until: running.position, incidents: 0, tokens: null };
   endUnseenElementInstances(restoration, living, ended);
   for (const key of restoration.endedUnseen('processInstances', `state = ${ACTIVE}`, living)) {
@@ -77,6 +80,20 @@ function restoreInstances(restoration: Restoration): void {
     if (row !== undefined) changeInstance(tables, row, ended);
     tables.statements.add('UPDATE processInstances SET isOutcomeUnknown = 1 WHERE key = ?', key);
   }
+}
+
+function restoreSuspensions(restoration: Restoration): void {
+  const { tables, running, partitionId } = restoration;
+  tables.statements.add(
+    `DELETE FROM suspendedInstances WHERE instance / ${KEYS_PER_PARTITION} = ?`,
+    partitionId,
+  );
+  restoration.each(running.suspensions, (suspension) =>
+    applySuspension(
+      tables,
+      restoration.eventOf<'PROCESS_INSTANCE_SUSPENSION'>(suspension, 'SUSPENDED', suspension.suspendedMs),
+    ),
+  );
 }
 
 /** The count of incidents starts at zero, because restoring the incidents counts each of them again. */

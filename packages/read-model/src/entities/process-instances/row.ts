@@ -6,6 +6,7 @@ export interface ProcessInstanceTables {
   readonly bannedInstances: BannedInstanceRow;
   readonly businessIdAssignments: BusinessIdAssignmentRow;
   readonly instanceStarters: InstanceStarterRow;
+  readonly suspendedInstances: SuspendedInstanceRow;
   readonly processInstances: ProcessInstanceRow & UnknownOutcome;
   readonly instanceCounts: InstanceCountRow;
   readonly hourlyCounts: HourlyCountRow;
@@ -74,6 +75,14 @@ export interface InstanceStarterRow {
   readonly username: string;
   /** The same as in the row of the instance. */
   readonly startedMs: number;
+}
+
+/** The row exists while the instance is suspended. */
+export interface SuspendedInstanceRow {
+  readonly instance: number;
+  readonly suspendedMs: number;
+  /** A username or a client id; null without authentication. */
+  readonly suspendedBy: string | null;
 }
 
 export interface InstanceCountRow {

@@ -18,6 +18,8 @@ const COUNTS = [
     'RESOLVE_INCIDENT',
     'How many incidents a resolution with this filter would resolve',
   ],
+  ['suspension', 'SUSPEND_PROCESS_INSTANCE', 'How many instances a suspension with this filter would select'],
+  ['resumption', 'RESUME_PROCESS_INSTANCE', 'How many instances a resumption with this filter would select'],
   ['modification', 'MODIFY_PROCESS_INSTANCE', 'How many instances a modification with this filter would try'],
   ['deletion', 'DELETE_PROCESS_INSTANCE', 'How many instances a deletion with this filter would remove'],
 ] as const;

@@ -10,6 +10,7 @@ import {
   instanceSteps,
   int64,
   integer,
+  isRunning,
   key,
   listedInstance,
   listOf,
@@ -96,7 +97,7 @@ export const INSTANCE_OPERATIONS = [
     handle: async ({ body: { reasonsOf, caseName, ...request } }, call) => {
       if (reasonsOf > MAX_QUERIED_INSTANCES) throw tooMany(reasonsOf);
       const result = await listWithCases(request, caseName.trim(), call);
-      const running = result.items.filter(({ state }) => state === 'ACTIVE');
+      const running = result.items.filter(isRunning);
       const processInstanceKeys = running
         .slice(0, reasonsOf)
         .map(({ processInstanceKey }) => processInstanceKey);

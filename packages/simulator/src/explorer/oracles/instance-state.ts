@@ -66,7 +66,12 @@ export function checkWaitStates(product: Product): void {
     if (instances.some(({ key }) => key === value.compensationHandlerInstanceKey))
       owners.add(value.throwEventInstanceKey);
   }
+  // A suspended instance may rest in the middle of any step.
+  const midStep = rowsOf(product, (state) => state.suspensions.deferredCommands).map(
+    (each) => each.processInstanceKey,
+  );
   for (const { key, state, value, takenSequenceFlows } of instances) {
+    if (midStep.includes(value.processInstanceKey)) continue;
     const waitsAtJoin = takenSequenceFlows.length > 0;
     const waitsForActivation = value.bpmnElementType === 'AD_HOC_SUB_PROCESS';
     if (owners.has(key) || (state === 'ELEMENT_ACTIVATED' && (waitsAtJoin || waitsForActivation))) continue;

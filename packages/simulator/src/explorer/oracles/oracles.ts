@@ -8,6 +8,7 @@ import { jobActivationsOracle } from './job-activations.js';
 import { replayOracle } from './replay.js';
 import { searchesOracle } from './searches/searches-oracle.js';
 import { secretsOracle } from './secrets.js';
+import { suspensionOracle } from './suspension.js';
 
 export const ORACLES: readonly CreateOracle[] = [
   // The first, because an internal error explains what the others would report.
@@ -17,6 +18,7 @@ export const ORACLES: readonly CreateOracle[] = [
   actorsOracle,
   jobActivationsOracle,
   secretsOracle,
+  suspensionOracle,
   deadEndsOracle,
   searchesOracle,
 ];

@@ -1,12 +1,13 @@
 /** Whether a partition has anything left to do at the present time of the wall clock. */
 import type { Partition } from '@grevy/broker';
 import {
+  drainedDefinitions,
   dueJobBackoffs,
   dueJobTimeouts,
   dueTimers,
+  type EngineState,
   expiredMessages,
   pendingSubscriptions,
-  type EngineState,
 } from '@grevy/engine';
 import { EndlessScenario } from '../product.js';
 
@@ -44,6 +45,7 @@ export function pendingWork(view: PartitionView): string | undefined {
     return 'a distribution is pending';
   if (pendingSubscriptions(state).next().done !== true) return 'a message subscription is pending';
   if (state.batchOperations.hasAny('execute')) return 'a batch operation is running';
+  if (drainedDefinitions(state).length > 0) return 'a definition has drained';
   if (hasRejectedTimer(state, nowMs)) throw new EndlessScenario();
   const due = DUE_CHECKS.find(([, check]) => check(state, nowMs, 1, () => false).commands.length > 0);
   return due && `${due[0]} is due`;

@@ -28,6 +28,7 @@ import {
 
 const UPDATE = 'UPDATE_PROCESS_INSTANCE';
 const CREATE = 'CREATE_PROCESS_INSTANCE';
+const SUSPEND = 'SUSPEND_PROCESS_INSTANCE';
 const EVALUATE = 'CREATE_DECISION_INSTANCE';
 const INSTANCE = '/process-instances/{processInstanceKey}';
 
@@ -77,6 +78,11 @@ export const CHANGE_RULES: Rules = {
     'POST /process-instances',
   ),
   ...each(onInstance('CANCEL_PROCESS_INSTANCE'), 'CancelProcessInstance', `POST ${INSTANCE}/cancellation`),
+  ...each(
+    withCalled(onInstance(SUSPEND), undefined),
+    `POST ${INSTANCE}/suspension`,
+    `POST ${INSTANCE}/resumption`,
+  ),
   ...each(
     modifies,
     'ModifyProcessInstance',
@@ -156,6 +162,11 @@ export const CHANGE_RULES: Rules = {
   ),
 
   'POST /process-instances/cancellation': all(batch('CANCEL_PROCESS_INSTANCE'), selects()),
+  ...each(
+    withCalled(all(batch(SUSPEND), selects()), false),
+    'POST /process-instances/suspension',
+    'POST /process-instances/resumption',
+  ),
   'POST /process-instances/incident-resolution': all(batch('RESOLVE_INCIDENT'), selects()),
   'POST /process-instances/modification': all(batch('MODIFY_PROCESS_INSTANCE'), selects()),
   'POST /process-instances/deletion': all(batch('DELETE_PROCESS_INSTANCE'), selects()),
@@ -244,6 +255,16 @@ function modifies(context: RequestContext): Verdict {
   const verdict = onInstance(permission)(context);
   const isNamed = /elementInstanceKey/i.test(JSON.stringify(context.fields));
   return verdict === true && isNamed && !context.rights.onProcess(permission, '*') ? undefined : verdict;
+}
+
+/** @param otherwise the verdict on a request for called instances by a caller who may not suspend every process */
+function withCalled(rule: Rule, otherwise: Verdict): Rule {
+  return (context) => {
+    const verdict = rule(context);
+    const mayLackOne =
+      context.fields['includeCalledInstances'] === true && !context.rights.onProcess(SUSPEND, '*');
+    return verdict === true && mayLackOne ? otherwise : verdict;
+  };
 }
 
 function deletesResource(context: RequestContext): Verdict {

@@ -43,6 +43,12 @@ const migrates: Rule<'PROCESS_INSTANCE_MIGRATION'> = ({ key, value }, context) =
   onProcessOf(key, UPDATE, context) && onProcessOf(value.targetProcessDefinitionKey, UPDATE, context);
 const cancels: Rule<'PROCESS_INSTANCE'> = ({ key }, context) =>
   onProcessOf(key, 'CANCEL_PROCESS_INSTANCE', context);
+/** Called instances have events of their own. */
+const suspends: Rule<'PROCESS_INSTANCE_SUSPENSION'> = ({ intent }, context) =>
+  context.events
+    .filter((each) => each.valueType === 'PROCESS_INSTANCE_SUSPENSION' && each.intent === intent)
+    .every(({ key }) => onProcessOf(key, 'SUSPEND_PROCESS_INSTANCE', context));
+
 const controlsBatch: Rule<'BATCH_OPERATION_LIFECYCLE_MANAGEMENT'> = ({ value }, { rights, entities }) =>
   rights.has('BATCH', 'UPDATE') &&
   entities.tenantsOfBatch(value.batchOperationKey)?.every((id) => rights.hasTenant(id)) === true;
@@ -51,6 +57,8 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   JOB: {
     // A job-based user task is a job for workers, and a task for people.
     COMPLETED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),
+    // The result for a suspended instance is rejected, and gives the job back.
+    YIELDED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),
     FAILED: updatesItsProcess,
     ERROR_THROWN: updatesItsProcess,
     RETRIES_UPDATED: updatesItsProcess,
@@ -79,6 +87,7 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   PROCESS_INSTANCE_BUSINESS_ID: {
     ASSIGNED: ({ value }, context) => onProcessOf(value.processInstanceKey, UPDATE, context),
   },
+  PROCESS_INSTANCE_SUSPENSION: { SUSPENDED: suspends, RESUMED: suspends },
   PROCESS_INSTANCE_MODIFICATION: {
     MODIFIED: ({ value }, context) =>
       [value.processInstanceKey, ...value.terminateInstructions.map((each) => each.elementInstanceKey)]
@@ -217,10 +226,9 @@ function deletesHistory(key: Key, decisionNumber: number, context: EffectContext
 
 /** The items are judged when they are selected, because a permission that is revoked later does not stop the operation. */
 function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: EffectContext): boolean {
-  const { batchOperationType: type, targetProcessDefinitionKey: target } = value;
-  const permission =
-    { RESOLVE_INCIDENT: UPDATE, UPDATE_JOB: UPDATE, MIGRATE_PROCESS_INSTANCE: UPDATE }[type as string] ??
-    type;
+  const { targetProcessDefinitionKey: target } = value;
+  const type = value.batchOperationType.replace('RESUME', 'SUSPEND');
+  const permission = { RESOLVE_INCIDENT: UPDATE, UPDATE_JOB: UPDATE, MIGRATE_PROCESS_INSTANCE: UPDATE }[type] ?? type;
   const items = context.events
     .filter((each) => each.valueType === 'BATCH_OPERATION_CHUNK')
     .filter((chunk) => chunk.value.batchOperationKey === value.batchOperationKey)

@@ -82,6 +82,8 @@ export const READ_RULES: Rules = {
     ...below(
       'POST /grevy/process-instances',
       '/cancellation/count',
+      '/suspension/count',
+      '/resumption/count',
       '/incident-resolution/count',
       '/modification/count',
       '/deletion/count',

@@ -22,6 +22,8 @@ export const SUMMARIES: Readonly<Record<string, string>> = {
   'GET /grevy/job-types': READ,
   'GET /grevy/commands': READ,
   'POST /grevy/process-instances/cancellation/count': 'CANCEL_PROCESS_INSTANCE',
+  'POST /grevy/process-instances/suspension/count': 'SUSPEND_PROCESS_INSTANCE',
+  'POST /grevy/process-instances/resumption/count': 'SUSPEND_PROCESS_INSTANCE',
   'POST /grevy/process-instances/incident-resolution/count': 'UPDATE_PROCESS_INSTANCE',
   'POST /grevy/process-instances/modification/count': 'MODIFY_PROCESS_INSTANCE',
   'POST /grevy/process-instances/deletion/count': 'DELETE_PROCESS_INSTANCE',

@@ -6,7 +6,7 @@ import { everyItemOf } from './entities/batch-operations.js';
 import { DECISION_INSTANCES } from './entities/decisions.js';
 import { activeIncidents } from './entities/incidents.js';
 import { JOBS } from './entities/jobs.js';
-import { PROCESS_INSTANCES } from './entities/process-instances.js';
+import { PROCESS_INSTANCES, RUNNING } from './entities/process-instances.js';
 import { itemsOf } from './entity.js';
 import { EXCUSED_FILTERS } from './filter-drawing.js';
 import { matching } from './filter.js';
@@ -17,11 +17,13 @@ import { drawFilter } from './search-check.js';
 
 /** For each type of operation, the items that it can change. */
 const CHANGEABLE: Readonly<Record<string, Item>> = {
-  CANCEL_PROCESS_INSTANCE: { state: 'ACTIVE', parentProcessInstanceKey: { $exists: false } },
-  MIGRATE_PROCESS_INSTANCE: { state: 'ACTIVE' },
+  CANCEL_PROCESS_INSTANCE: { ...RUNNING, parentProcessInstanceKey: { $exists: false } },
+  SUSPEND_PROCESS_INSTANCE: { state: 'ACTIVE' },
+  RESUME_PROCESS_INSTANCE: { state: 'SUSPENDED' },
+  MIGRATE_PROCESS_INSTANCE: RUNNING,
   MODIFY_PROCESS_INSTANCE: { state: 'ACTIVE' },
   RESOLVE_INCIDENT: { state: 'ACTIVE' },
-  DELETE_PROCESS_INSTANCE: { state: { $neq: 'ACTIVE' } },
+  DELETE_PROCESS_INSTANCE: { state: { $in: ['COMPLETED', 'TERMINATED'] } },
   DELETE_DECISION_INSTANCE: {},
   UPDATE_JOB: { endTime: { $exists: false } },
 };

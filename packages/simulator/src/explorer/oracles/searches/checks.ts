@@ -122,6 +122,8 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'GET /grevy/process-definitions/{processDefinitionKey}/heat-map': performance.heatMap,
 
   'POST /grevy/process-instances/cancellation/count': countOf('CANCEL_PROCESS_INSTANCE'),
+  'POST /grevy/process-instances/suspension/count': countOf('SUSPEND_PROCESS_INSTANCE'),
+  'POST /grevy/process-instances/resumption/count': countOf('RESUME_PROCESS_INSTANCE'),
   'POST /grevy/process-instances/incident-resolution/count': countOf('RESOLVE_INCIDENT'),
   'POST /grevy/process-instances/modification/count': countOf('MODIFY_PROCESS_INSTANCE'),
   'POST /grevy/process-instances/deletion/count': countOf('DELETE_PROCESS_INSTANCE'),

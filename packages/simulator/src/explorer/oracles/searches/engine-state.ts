@@ -5,7 +5,7 @@ import { ELEMENT_INSTANCES } from './entities/element-instances.js';
 import { INCIDENTS } from './entities/incidents.js';
 import { JOBS } from './entities/jobs.js';
 import { MESSAGE_SUBSCRIPTIONS } from './entities/message-subscriptions.js';
-import { PROCESS_INSTANCES } from './entities/process-instances.js';
+import { PROCESS_INSTANCES, RUNNING } from './entities/process-instances.js';
 import { scopesOf } from './entities/scopes.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { VARIABLES } from './entities/variables.js';
@@ -23,6 +23,7 @@ interface OpenEntities {
 
 const JOB_PHASES = {
   ACTIVATABLE: 'WAITING',
+  SUSPENDED: 'WAITING',
   ACTIVATED: 'ACTIVATED',
   FAILED: 'BLOCKED',
   ERROR_THROWN: 'BLOCKED',
@@ -31,11 +32,15 @@ const JOB_PHASES = {
 const OPEN: Readonly<Record<string, OpenEntities>> = {
   'process instances': {
     entity: PROCESS_INSTANCES,
-    isOpen: () => ({ state: 'ACTIVE' }),
+    isOpen: () => RUNNING,
     inState: (state) =>
       entriesOf(state.elementInstances)
         .filter(([, { value }]) => value.bpmnElementType === 'PROCESS')
-        .map(([key]) => ({ processInstanceKey: keyToText(key), ...definitionOf(state, key) })),
+        .map(([key]) => ({
+          processInstanceKey: keyToText(key),
+          state: state.suspensions.has(key) ? 'SUSPENDED' : 'ACTIVE',
+          ...definitionOf(state, key),
+        })),
   },
   'element instances': {
     entity: ELEMENT_INSTANCES,

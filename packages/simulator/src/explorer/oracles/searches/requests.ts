@@ -86,7 +86,8 @@ function requestOf(history: History, root: Scope): Item {
     ({ value, state }) => value.bpmnElementType === 'END_EVENT' && state === 'COMPLETED',
   );
   const hasOwnEnd = ends.some(({ value }) => value.flowScopeKey === root.key);
-  const running = instance['hasIncident'] === true ? 'DELAYED' : 'ACTIVE';
+  const running =
+    instance['hasIncident'] === true || instance['state'] === 'SUSPENDED' ? 'DELAYED' : 'ACTIVE';
   return {
     ...instance,
     processName: instance['processDefinitionName'] ?? null,

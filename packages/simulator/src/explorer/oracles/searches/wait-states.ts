@@ -20,7 +20,7 @@ const SEARCHED_INSTANCES = 100;
 type Wait = readonly [string, Item];
 
 export const waitStates: Check = async (operation, inspection) => {
-  const running = itemsOf(PROCESS_INSTANCES, inspection.history).filter(({ state }) => state === 'ACTIVE');
+  const running = itemsOf(PROCESS_INSTANCES, inspection.history).filter(({ endDate }) => endDate === null);
   if (running.length > SEARCHED_INSTANCES) return;
   const rules = { id: ['elementInstanceKey', 'details'] };
   await checkSearch({ operation, items: waitStatesOf(inspection), rules }, inspection);
@@ -35,7 +35,7 @@ export const waitStatesByElement: Check = async (operation, inspection) => {
   );
   const expected = groupsOf(ofInstance, ({ elementId }) => elementId).map((group) => ({
     ...group[0],
-    waitingCount: group.length,
+    waitingCount: new Set(group.map(({ elementInstanceKey }) => elementInstanceKey)).size,
   }));
   const query = { operation, path: pathOf(operation, sample) };
   expectItems(query, await readItems(query, inspection), expected, ['elementId']);

@@ -19,6 +19,8 @@ export const INSTANCE_INTENTIONS: readonly Intention[] = [
   },
   { operations: /^CreateProcessInstanceWithResult$/, weight: 1, draw: createWithResult },
   { operations: /\{processInstanceKey\}\/cancellation$|^CancelProcessInstance$/, weight: 4, draw: running },
+  { operations: /\{processInstanceKey\}\/suspension$/, weight: 4, draw: running },
+  { operations: /\{processInstanceKey\}\/resumption$/, weight: 8, draw: suspended },
   { operations: /\{processInstanceKey\}\/incident-resolution$/, weight: 1, draw: running },
   { operations: /\{processInstanceKey\}\/deletion$/, weight: 2, draw: ended },
   { operations: /\{elementInstanceKey\}\/variables$|^SetVariables$/, weight: 6, draw: setVariables },
@@ -29,7 +31,11 @@ export const INSTANCE_INTENTIONS: readonly Intention[] = [
     draw: resolve,
   },
   { operations: /\/ad-hoc-activities\//, weight: 6, isEssential: true, draw: activateAdHoc },
-  { operations: /\/process-instances\/(cancellation|incident-resolution|deletion)/, weight: 4, draw: batch },
+  {
+    operations: /\/process-instances\/(cancellation|suspension|resumption|incident-resolution|deletion)/,
+    weight: 4,
+    draw: batch,
+  },
 ];
 
 /** The elements at which a token can be put. */
@@ -111,6 +117,14 @@ function createWithResult(situation: Situation): Fields | undefined {
 function running(situation: Situation): Fields | undefined {
   const instance = situation.dice.anyOf(situation.processInstances);
   return instance && { processInstanceKey: situation.placeholderOfInstance(instance) };
+}
+
+function suspended(situation: Situation): Fields | undefined {
+  const keys = replayedRowsOf(situation.product, (state) => state.suspensions.table).map(({ key }) => key);
+  const key = situation.dice.anyOf(keys);
+  return key === undefined
+    ? undefined
+    : { processInstanceKey: situation.placeholder('processInstance', key) };
 }
 
 function ended({ dice, keys }: Situation): Fields | undefined {

@@ -1,5 +1,5 @@
 /** Process definitions, and the names that their models give to elements. */
-import { type Key, keyToText } from '@grevy/protocol';
+import { type Key, keyToText, type RecordOf } from '@grevy/protocol';
 import { descendantsOf, parseXml, type XmlElement } from '@grevy/xml';
 import type { Entity } from '../entity.js';
 import type { History } from '../history.js';
@@ -73,7 +73,7 @@ function definitionsOf(history: History): ReadonlyMap<Key, Definition> {
         tenantId: value.tenantId,
         hasNoneStartEvent: process.children.some(isNoneStartEvent),
         hasStartForm: startForms.some(isFormOfGrevy),
-        state: events.some(({ intent }) => intent === 'DELETED') ? 'DELETED' : 'ACTIVE',
+        state: stateOf(events),
       };
       const names = [...descendantsOf(process)].map(
         (each) => [each.attribute('id'), each.attribute('name')] as const,
@@ -87,6 +87,13 @@ function definitionsOf(history: History): ReadonlyMap<Key, Definition> {
       ];
     }),
   );
+}
+
+/** It drains while a partition has begun to delete it and has not finished. */
+function stateOf(events: readonly RecordOf<'PROCESS'>[]): string {
+  const count = (wanted: string) => events.filter(({ intent }) => intent === wanted).length;
+  if (count('DELETING') > count('DELETED')) return 'DRAINING';
+  return count('DELETED') > 0 ? 'DELETED' : 'ACTIVE';
 }
 
 function processIn(resource: Uint8Array, processId: string): XmlElement {

@@ -3,7 +3,7 @@ import { keyToText } from '@grevy/protocol';
 import { type Entity, itemsOf } from '../entity.js';
 import { meetsEach, onOneOf } from '../filter.js';
 import type { History } from '../history.js';
-import { type Item, keyOrNull } from '../item.js';
+import { dateOf, type Item, keyOrNull } from '../item.js';
 import { hasValues, hasVariables } from '../variable-filters.js';
 import { BATCH_OPERATION_ITEMS } from './batch-operations.js';
 import { ELEMENT_INSTANCES } from './element-instances.js';
@@ -12,6 +12,9 @@ import { JOBS } from './jobs.js';
 import { definitionFields } from './process-definitions.js';
 import { ancestorsOf, instanceFields, lifeCycleFields, type Scope, scopesOf } from './scopes.js';
 import { currentVariables, knownVariables } from './variables.js';
+
+/** A filter for the instances that have not ended. */
+export const RUNNING: Item = { state: { $in: ['ACTIVE', 'SUSPENDED'] } };
 
 export const PROCESS_INSTANCES: Entity = {
   id: ['processInstanceKey'],
@@ -48,7 +51,7 @@ function instanceOf(history: History, instance: Scope): Item {
     hasIncident: activeIncidentsWithin(history, key).length > 0,
     hadIncident: hadIncidentWithin(history, key),
     isStartDateExact: true,
-    suspendedDate: null,
+    ...suspensionFields(history, instance),
     ancestorKeys: ancestorsOf(history, key).map((scope) => keyToText(scope.key)),
     everyProcessId: history.computed(processIdsOf),
     variables: currentVariables(history, key),
@@ -68,6 +71,15 @@ function instanceOf(history: History, instance: Scope): Item {
       batchOperationId: batchOperationKey,
     })),
   };
+}
+
+function suspensionFields(history: History, { key, state }: Scope): Item {
+  const last = history
+    .eventsOf('PROCESS_INSTANCE_SUSPENSION')
+    .findLast((event) => event.key === key && ['SUSPENDED', 'RESUMED'].includes(event.intent));
+  return state === 'ACTIVE' && last?.intent === 'SUSPENDED'
+    ? { state: 'SUSPENDED', suspendedDate: dateOf(last.timestamp) }
+    : { suspendedDate: null };
 }
 
 function processIdsOf(history: History): readonly string[] {

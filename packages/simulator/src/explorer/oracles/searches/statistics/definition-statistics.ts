@@ -39,7 +39,7 @@ export const instancesByVersion: Check = async (operation, inspection) => {
 /** A deleted definition is listed as long as instances of it run. */
 function versionsOf(history: History): readonly Item[] {
   return itemsOf(PROCESS_DEFINITIONS, history)
-    .filter((version) => version['state'] === 'ACTIVE' || runningIn([version], history).length > 0)
+    .filter((version) => version['state'] !== 'DELETED' || runningIn([version], history).length > 0)
     .sort((one, other) => Number(one['version']) - Number(other['version']));
 }
 

@@ -1,6 +1,7 @@
 /** The statistics of the jobs that were created in a period (docs/reference/rest.md, "Statistics"). */
 import { keyToText } from '@grevy/protocol';
 import { JOBS, jobLifeCycles } from '../entities/jobs.js';
+import { PROCESS_INSTANCES } from '../entities/process-instances.js';
 import { itemsOf } from '../entity.js';
 import {
   type Check,
@@ -113,7 +114,13 @@ export const jobsByError = jobsBy(
 
 /** Compares the counts. The other fields describe the workers that poll, which no record shows. */
 export const openJobsByType: Check = async (operation, inspection) => {
-  const open = itemsOf(JOBS, inspection.history).filter(({ phase }) => phase !== 'ENDED');
+  const suspended = itemsOf(PROCESS_INSTANCES, inspection.history).filter(
+    ({ state }) => state === 'SUSPENDED',
+  );
+  const isHeld = (job: Item) =>
+    job['phase'] === 'WAITING' &&
+    suspended.some(({ processInstanceKey }) => processInstanceKey === job['processInstanceKey']);
+  const open = itemsOf(JOBS, inspection.history).filter((job) => job['phase'] !== 'ENDED' && !isHeld(job));
   const expected = groupsOf(open, ({ type }) => type).map((jobs) => {
     const count = (wanted: string) => jobs.filter(({ phase }) => phase === wanted).length;
     return { ...jobs[0], waiting: count('WAITING'), activated: count('ACTIVATED'), failed: count('BLOCKED') };

@@ -113,7 +113,7 @@ export const slowestInstances: Check = async (operation, inspection) => {
     { completed: listed('completed'), running: listed('running') },
     {
       completed: longest(completedIn(items, period)),
-      running: longest(items.filter(({ state }) => state === 'ACTIVE')),
+      running: longest(items.filter(({ endDate }) => endDate === null)),
     },
   );
 };

@@ -1,0 +1,10 @@
+/** Draining process definitions whose last instance on this partition has ended, has been migrated or is banned (ADR 222). */
+import { NO_KEY } from '@grevy/protocol';
+import type { EngineState } from '../state/engine-state.js';
+import type { DueCommand } from './due-command.js';
+
+export function drainedDefinitions(state: EngineState): readonly DueCommand[] {
+  return state.drainingDefinitions.own
+    .filter(({ processDefinitionKey }) => !state.hasRunningInstances(processDefinitionKey))
+    .map((value) => ({ valueType: 'PROCESS_DRAINING', intent: 'END', key: NO_KEY, value }));
+}

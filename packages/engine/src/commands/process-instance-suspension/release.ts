@@ -1,0 +1,56 @@
+/**
+ * PROCESS_INSTANCE_SUSPENSION RELEASE: hands out the jobs of a resumed instance and writes its deferred commands, as many as one
+ * batch holds and as are fair to other instances (ADR 221).
+ *
+ * Invariant: a deferred command starts a batch of its own, behind all that is on the log. A subscription is therefore reopened only
+ * after the command that has closed it.
+ */
+import { type CommandIntentOf, type DeferredValueType, isKey, type Key, NO_KEY } from '@grevy/protocol';
+import { publishWork } from '../../behaviours/jobs.js';
+import { suspensionValue } from '../../behaviours/suspension.js';
+import type { Processing } from '../../kernel/processing.js';
+import { MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';
+import { isSuspended } from '../../state/suspended-elements.js';
+import type { CommandHandler } from '../handler.js';
+
+export const releaseSuspendedWork: CommandHandler<'PROCESS_INSTANCE_SUSPENSION'> = {
+  process(processing, { value }) {
+    const { state, batch, environment } = processing;
+    const { processInstanceKey } = value;
+    const released = suspensionValue({ processInstanceKey });
+    let count = 0;
+    const isFull = () =>
+      count >= MAX_CHILDREN_PER_BATCH_COMMAND ||
+      (count > 0 && !batch.hasCapacityFor(environment.limits.maxBatchBytes / 2));
+
+    for (const key of state.suspendedJobs(
+      processInstanceKey,
+      value.nextJobKey > 0 ? value.nextJobKey : undefined,
+    )) {
+      const job = state.jobs.getOrThrow(key).value;
+      if (!isKey(key) || isSuspended(state, job)) continue;
+      if (isFull()) return continueLater(processing, processInstanceKey, key);
+      processing.event('PROCESS_INSTANCE_SUSPENSION', 'JOB_RELEASED', key, released);
+      publishWork(processing, key, job);
+      count += 1;
+    }
+    // The instance is being canceled, or has been suspended again.
+    if (state.suspensions.has(processInstanceKey)) return;
+    for (const [key, { commandKey, commandIntent, commandValue }] of state.suspensions.commandsOf(
+      processInstanceKey,
+    )) {
+      if (isFull()) return continueLater(processing, processInstanceKey, NO_KEY);
+      processing.event('PROCESS_INSTANCE_SUSPENSION', 'COMMAND_RELEASED', key, released);
+      // The record has kept the intent of the command as a string.
+      const intent = commandIntent as CommandIntentOf<DeferredValueType>;
+      if (commandValue !== null)
+        processing.followUpInNextBatch(commandValue.type, intent, commandKey, commandValue.value);
+      count += 1;
+    }
+  },
+};
+
+function continueLater(processing: Processing, processInstanceKey: Key, nextJobKey: Key): void {
+  const value = suspensionValue({ processInstanceKey, nextJobKey });
+  processing.followUpInNextBatch('PROCESS_INSTANCE_SUSPENSION', 'RELEASE', processInstanceKey, value);
+}

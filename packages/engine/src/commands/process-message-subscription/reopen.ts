@@ -1,0 +1,23 @@
+/**
+ * PROCESS_MESSAGE_SUBSCRIPTION REOPEN: the instance has declined a message while it was suspended, which has closed the side of the
+ * messages. It subscribes again, and gets the oldest message that is still buffered (ADR 221).
+ */
+import { EMPTY_DOCUMENT, keyToText, NO_KEY } from '@grevy/protocol';
+import { openCommand, send } from '../../behaviours/message-protocol.js';
+import type { CommandHandler } from '../handler.js';
+
+export const reopenSubscription: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = {
+  process(processing, { key }) {
+    const subscription = processing.state.processMessageSubscriptions.table.get(key);
+    if (subscription === undefined || subscription.state === 'CLOSING') {
+      processing.reject(
+        'NOT_FOUND',
+        `Expected to reopen process message subscription with key '${keyToText(key)}', but it has been closed`,
+      );
+      return;
+    }
+    const value = { ...subscription.value, messageKey: NO_KEY, variables: EMPTY_DOCUMENT };
+    processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATING', key, value);
+    send(processing, openCommand(value));
+  },
+};

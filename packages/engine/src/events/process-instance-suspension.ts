@@ -1,0 +1,47 @@
+/** PROCESS_INSTANCE_SUSPENSION events (spec 36 §2, ADR 221). */
+import type { Key } from '@grevy/protocol';
+import type { EngineState } from '../state/engine-state.js';
+import { elementsWithin } from '../state/suspended-elements.js';
+import type { Applier } from './applier.js';
+
+type SuspensionApplier = Applier<'PROCESS_INSTANCE_SUSPENSION'>;
+
+/** Jobs and timers leave the indexes that polls and checks read. One record does that for an instance of any size. */
+export const instanceSuspended: SuspensionApplier = (state, key, value, suspendedMs) => {
+  const { actor, includesCalledInstances } = value;
+  state.suspensions.table.put(key, { suspendedMs, actor, includesCalledInstances, changedConditionKeys: [] });
+  for (const element of elementsWithin(state, key)) {
+    const job = state.jobs.get(element.jobKey);
+    if (job?.state === 'ACTIVATABLE') state.jobs.put(element.jobKey, { ...job, state: 'SUSPENDED' });
+    markTimers(state, element.key, true);
+  }
+};
+
+/** The jobs come back one by one with JOB_RELEASED, because a job stream gets each of them by a record. */
+export const instanceResumed: SuspensionApplier = (state, key) => {
+  state.suspensions.table.delete(key);
+  for (const element of elementsWithin(state, key)) markTimers(state, element.key, false);
+};
+
+export const commandDeferred: SuspensionApplier = (state, key, value) => {
+  state.suspensions.deferredCommands.put(key, value);
+};
+
+export const commandReleased: SuspensionApplier = (state, key) => {
+  state.suspensions.deferredCommands.delete(key);
+};
+
+export const conditionsDeferred: SuspensionApplier = ({ suspensions }, key, { subscriptionKeys }) => {
+  const suspension = suspensions.table.getOrThrow(key);
+  const changedConditionKeys = [...suspension.changedConditionKeys, ...subscriptionKeys];
+  suspensions.table.put(key, { ...suspension, changedConditionKeys });
+};
+
+export const jobReleased: SuspensionApplier = (state, key) => {
+  state.jobs.put(key, { ...state.jobs.getOrThrow(key), state: 'ACTIVATABLE' });
+};
+
+function markTimers({ timers }: EngineState, elementInstanceKey: Key, isSuspended: boolean): void {
+  for (const timer of timers.ofOwner(elementInstanceKey))
+    timers.table.put(timer.key, { ...timer, isSuspended });
+}

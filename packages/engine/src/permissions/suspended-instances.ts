@@ -1,0 +1,79 @@
+/**
+ * Rejects the commands of clients for a suspended process instance (spec 36 §2, ADR 221). `guarded` asks after it has compared the
+ * permissions, so that nobody else learns of the suspension.
+ */
+import {
+  type AnyRecord,
+  type Key,
+  keyToText,
+  NO_KEY,
+  owningInstanceOf,
+  type RecordOf,
+} from '@grevy/protocol';
+import type { Processing } from '../kernel/processing.js';
+import type { EngineState } from '../state/engine-state.js';
+import { type ElementReference, isSuspended } from '../state/suspended-elements.js';
+
+const JOB_RESULTS: readonly string[] = ['COMPLETE', 'FAIL', 'THROW_ERROR', 'REPORT_SECRET_ERROR'];
+
+/** Returns whether the current command has been rejected. */
+export function rejectIfSuspended(processing: Processing): boolean {
+  const { state, command } = processing;
+  if (state.suspensions.isEmpty) return false;
+  const suspended = elementsChangedBy(state, command).find(
+    (element) => element && isSuspended(state, element),
+  );
+  if (suspended === undefined) return false;
+  processing.rejectAndRespond(
+    'INVALID_STATE',
+    `Expected process instance with key '${keyToText(suspended.processInstanceKey)}' to be active, but it is suspended. ` +
+      `Resume it first`,
+  );
+  if (command.valueType === 'JOB' && JOB_RESULTS.includes(command.intent)) yieldJob(processing, command);
+  return true;
+}
+
+/** The worker is done with the job, so the next one need not wait for the timeout. YIELD checks the lease of that worker. */
+function yieldJob(processing: Processing, { key, value: { leaseToken } }: RecordOf<'JOB'>): void {
+  const job = processing.state.jobs.get(key);
+  if (job?.state === 'ACTIVATED') processing.followUp('JOB', 'YIELD', key, { ...job.value, leaseToken });
+}
+
+/** Empty for what a suspended instance allows. Any other command that names an instance is rejected, also one that is added later. */
+function elementsChangedBy(
+  state: EngineState,
+  command: AnyRecord,
+): readonly (ElementReference | undefined)[] {
+  switch (command.valueType) {
+    case 'PROCESS_INSTANCE':
+    case 'PROCESS_INSTANCE_MIGRATION':
+    case 'PROCESS_INSTANCE_SUSPENSION':
+      return [];
+    case 'JOB':
+    case 'USER_TASK':
+      return [(state.jobs.get(command.key) ?? state.userTasks.native.get(command.key))?.value];
+    case 'INCIDENT':
+      return [state.incidents.get(command.key)?.value];
+    case 'TIMER':
+      return [state.timers.get(command.key)?.value ?? instanceWith(state, command.value.processInstanceKey)];
+    case 'AD_HOC_SUB_PROCESS_INSTRUCTION':
+      return [instanceWith(state, command.value.adHocSubProcessInstanceKey)];
+    case 'VARIABLE_DOCUMENT':
+      // The variables of a user task are an update of the task, which calls its listeners.
+      return [state.userTasks.ofElement(command.value.scopeKey)?.value];
+    case 'PROCESS_INSTANCE_MODIFICATION': {
+      const { processInstanceKey, terminateInstructions } = command.value;
+      const keys = [processInstanceKey, ...terminateInstructions.map((each) => each.elementInstanceKey)];
+      return keys.map((key) => instanceWith(state, key));
+    }
+    default: {
+      const key = owningInstanceOf(command);
+      return key === undefined ? [] : [instanceWith(state, key === NO_KEY ? command.key : key)];
+    }
+  }
+}
+
+function instanceWith(state: EngineState, elementInstanceKey: Key): ElementReference | undefined {
+  const processInstanceKey = state.elementInstances.get(elementInstanceKey)?.value.processInstanceKey;
+  return processInstanceKey === undefined ? undefined : { processInstanceKey, elementInstanceKey };
+}

@@ -1,0 +1,40 @@
+/** Which elements a suspension holds (spec 36 §2). Appliers and handlers go by the same rule. */
+import type { Key } from '@grevy/protocol';
+import { type ElementInstance, isTerminating } from './element-instance.js';
+import type { EngineState } from './engine-state.js';
+import type { JobState } from './job.js';
+
+/** What a job, a user task or an incident says about its place. */
+export interface ElementReference {
+  readonly processInstanceKey: Key;
+  readonly elementInstanceKey: Key;
+}
+
+/**
+ * A cancellation must come to its end, so the listeners of what it terminates run. The elements that it has not reached yet stay
+ * suspended: no worker gets their jobs in the meantime.
+ */
+export function isSuspended(state: EngineState, element: ElementReference): boolean {
+  if (!state.suspensions.has(element.processInstanceKey)) return false;
+  return ![element.processInstanceKey, element.elementInstanceKey].every((key) => {
+    const instance = state.elementInstances.get(key);
+    return instance !== undefined && isTerminating(instance);
+  });
+}
+
+/** The state of a job that waits for a worker. */
+export function waitingStateOf(state: EngineState, job: ElementReference): JobState {
+  return isSuspended(state, job) ? 'SUSPENDED' : 'ACTIVATABLE';
+}
+
+/** An element instance and all inside of it, without called instances. */
+export function* elementsWithin(
+  state: EngineState,
+  scopeKey: Key,
+): Generator<ElementInstance, void, undefined> {
+  const pending = [state.instanceOf(scopeKey)];
+  for (const instance of pending) {
+    yield instance;
+    if (instance.childCount > 0) for (const child of state.childrenOf(instance.key)) pending.push(child);
+  }
+}

@@ -1,0 +1,60 @@
+/** The suspended process instances, and the engine's own commands that wait for a resumption (spec 36 §2, ADR 221). */
+import { isKey, type Key, type ProcessInstanceSuspensionValue, VALUE_TYPES } from '@grevy/protocol';
+import { type Infer, object } from '@grevy/protocol/schema';
+import { entityCodec } from './entity-codec.js';
+import { GroupIndex } from './table/group-index.js';
+import type { TableSet } from './table/table-set.js';
+import type { Table } from './table/table.js';
+
+const suspension = object((field) => ({
+  suspendedMs: field.long(),
+  actor: field.identifier(''),
+  /** A process that the instance is just calling is suspended as soon as it begins. */
+  includesCalledInstances: field.boolean(false),
+  /** The conditional subscriptions whose variables have changed since. */
+  changedConditionKeys: field.keys(),
+}));
+
+export type Suspension = Infer<typeof suspension>;
+
+export class Suspensions {
+  /** By the key of the process instance. */
+  readonly table: Table<Suspension>;
+  /** By the key of COMMAND_DEFERRED, which is the order in which they were deferred. */
+  readonly deferredCommands: Table<ProcessInstanceSuspensionValue>;
+  readonly #commandsByInstance = new GroupIndex<ProcessInstanceSuspensionValue, number>(
+    ({ processInstanceKey }) => processInstanceKey,
+  );
+
+  constructor(tables: TableSet) {
+    this.table = tables.table('suspensions', entityCodec(suspension));
+    this.deferredCommands = tables.table(
+      'deferred-commands',
+      entityCodec(VALUE_TYPES.PROCESS_INSTANCE_SUSPENSION.value),
+      [this.#commandsByInstance],
+    );
+  }
+
+  get isEmpty(): boolean {
+    return this.table.size === 0;
+  }
+
+  has(processInstanceKey: Key): boolean {
+    return this.table.size > 0 && this.table.has(processInstanceKey);
+  }
+
+  /** Oldest first. The table may change between two steps. */
+  *commandsOf(processInstanceKey: Key): Generator<readonly [Key, ProcessInstanceSuspensionValue]> {
+    if (this.deferredCommands.size === 0) return;
+    for (const key of this.#commandsByInstance.keysOf(processInstanceKey)) {
+      if (isKey(key)) yield [key, this.deferredCommands.getOrThrow(key)];
+    }
+  }
+
+  /** The process instance has ended. */
+  forget(processInstanceKey: Key): void {
+    if (this.table.size > 0) this.table.delete(processInstanceKey);
+    if (this.deferredCommands.size === 0) return;
+    for (const key of this.#commandsByInstance.keysOf(processInstanceKey)) this.deferredCommands.delete(key);
+  }
+}

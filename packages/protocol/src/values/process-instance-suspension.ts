@@ -1,0 +1,65 @@
+/** PROCESS_INSTANCE_SUSPENSION (spec 36 §2, ADR 221): a process instance is suspended or resumed, and what waits meanwhile. */
+import { DEFAULT_TENANT_ID } from '../enums.js';
+import { NO_KEY } from '../key.js';
+import type { Infer } from '../schema/description.js';
+import { command, event } from '../schema/intents.js';
+import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
+import { compensationSubscription } from './compensation-subscription.js';
+import { conditionalSubscription } from './conditional-subscription.js';
+import { processInstanceBatch } from './process-instance-batch.js';
+import { processInstance } from './process-instance.js';
+import { processMessageSubscription } from './process-message-subscription.js';
+import { timer } from './timer.js';
+
+/** The values of the engine's own commands that wait for a resumption. The order is stored: append only. */
+const DEFERRED_VALUES = {
+  PROCESS_INSTANCE: processInstance,
+  PROCESS_INSTANCE_BATCH: processInstanceBatch,
+  TIMER: timer,
+  CONDITIONAL_SUBSCRIPTION: conditionalSubscription,
+  COMPENSATION_SUBSCRIPTION: compensationSubscription,
+  PROCESS_MESSAGE_SUBSCRIPTION: processMessageSubscription,
+} as const;
+
+export type DeferredValueType = keyof typeof DEFERRED_VALUES;
+
+export const processInstanceSuspension = object((field) => ({
+  /** A client's command names the instance by its key alone. */
+  processInstanceKey: field.key(NO_KEY),
+  processDefinitionKey: field.key(NO_KEY),
+  bpmnProcessId: field.identifier(''),
+  tenantId: field.identifier(DEFAULT_TENANT_ID),
+  /** Whether the instances that this one has called, directly or not, are suspended or resumed with it. */
+  includesCalledInstances: field.boolean(false),
+  /** The username or client id of the sender; empty without authentication. */
+  actor: field.identifier(''),
+  /** These three in COMMAND_DEFERRED. */
+  commandKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
+  commandIntent: field.identifier('', STORED_ONLY_SINCE_8_10),
+  commandValue: field.variant(DEFERRED_VALUES, STORED_ONLY_SINCE_8_10),
+  /** CONDITIONS_DEFERRED: the conditional subscriptions whose variables have changed. */
+  subscriptionKeys: field.keys(STORED_ONLY_SINCE_8_10),
+  /** RELEASE: the job with which it goes on. */
+  nextJobKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
+}));
+
+export type ProcessInstanceSuspensionValue = Infer<typeof processInstanceSuspension>;
+
+export const processInstanceSuspensionIntents = {
+  SUSPEND: command(0),
+  SUSPENDED: event(1),
+  RESUME: command(2),
+  RESUMED: event(3),
+  /** These two go on with the called instances that did not fit into the batch before. */
+  CONTINUE_SUSPENDING: command(4, STORED_ONLY_SINCE_8_10),
+  CONTINUE_RESUMING: command(5, STORED_ONLY_SINCE_8_10),
+  COMMAND_DEFERRED: event(6, STORED_ONLY_SINCE_8_10),
+  CONDITIONS_DEFERRED: event(7, STORED_ONLY_SINCE_8_10),
+  /** Releases the next part of the jobs and commands that have waited. */
+  RELEASE: command(8, STORED_ONLY_SINCE_8_10),
+  /** Its key is that of the job. */
+  JOB_RELEASED: event(9, STORED_ONLY_SINCE_8_10),
+  /** Its key is that of COMMAND_DEFERRED. */
+  COMMAND_RELEASED: event(10, STORED_ONLY_SINCE_8_10),
+} as const;

@@ -1,0 +1,93 @@
+/**
+ * The state SUSPENDED of process instances (ADR 221). The column `state` does not have it, so that the partial indexes of running
+ * instances, retention and restoring treat a suspended instance like any other that runs.
+ */
+import type { Comparison } from '@grevy/api';
+import { PROCESS_INSTANCE_STATES } from '@grevy/api';
+import type { ProjectedEvent } from '../../projection/projected-event.js';
+import type { Tables } from '../../projection/tables.js';
+import { matchesConstant } from '../../search/field-condition.js';
+import { type Condition, enumeration, type Field } from '../../search/field.js';
+import { join } from '../../search/sql-conditions.js';
+import { ACTIVE, COMPLETED, COUNTED_STATE, TERMINATED, WITH_INCIDENT } from '../../storage/states.js';
+
+type State = (typeof PROCESS_INSTANCE_STATES)[number];
+
+/** SQL for the keys of the suspended instances. */
+export const SUSPENDED_KEYS = '(SELECT instance FROM suspendedInstances)';
+
+const IS_SUSPENDED = `processInstances.key IN ${SUSPENDED_KEYS}`;
+
+const CONDITIONS: Readonly<Record<State, string>> = {
+  ACTIVE: `(state = ${ACTIVE} AND NOT ${IS_SUSPENDED})`,
+  COMPLETED: `state = ${COMPLETED}`,
+  SUSPENDED: IS_SUSPENDED,
+  TERMINATED: `state = ${TERMINATED}`,
+};
+
+const numberOf = (state: State) => PROCESS_INSTANCE_STATES.indexOf(state);
+
+/** The index in `PROCESS_INSTANCE_STATES`, for a row of instances or of their counters. */
+function stateNumber(isSuspended: string): string {
+  return `CASE WHEN state = ${COMPLETED} THEN ${numberOf('COMPLETED')} WHEN state = ${TERMINATED} THEN ${numberOf('TERMINATED')}
+    WHEN ${isSuspended} THEN ${numberOf('SUSPENDED')} ELSE ${numberOf('ACTIVE')} END`;
+}
+
+const STATE_OF_ROW = `(${stateNumber(IS_SUSPENDED)})`;
+
+export const INSTANCE_STATE = {
+  ...enumeration(STATE_OF_ROW, PROCESS_INSTANCE_STATES),
+  source: STATE_OF_ROW,
+  groupCondition: (number) => CONDITIONS[PROCESS_INSTANCE_STATES[number] ?? 'ACTIVE'],
+  compared: stateCondition,
+} satisfies Field;
+
+/** Each part of the condition is that of a partial index. */
+function stateCondition(comparison: Comparison): Condition {
+  const states = PROCESS_INSTANCE_STATES.filter((state) => matchesConstant(state, comparison));
+  const ended = states.filter((state) => state === 'COMPLETED' || state === 'TERMINATED');
+  const running = states.filter((state) => state === 'ACTIVE' || state === 'SUSPENDED');
+  const parts = [
+    ...(running.length === 2 ? [`state = ${ACTIVE}`] : running.map((state) => CONDITIONS[state])),
+    ...(ended.length === 2 ? [`state <> ${ACTIVE}`] : ended.map((state) => CONDITIONS[state])),
+  ];
+  const condition = join(
+    parts.map((sql) => ({ sql, parameters: [] })),
+    'OR',
+  );
+  return { ...condition, subset: running.length > 0 && ended.length === 0 ? 'active' : undefined };
+}
+
+/** The rows of `instanceCounts`, with the suspended instances moved into rows of their own. */
+export const COUNTS_WITH_SUSPENDED = `
+  SELECT definition, state, 0 AS isSuspended, n FROM instanceCounts
+  UNION ALL SELECT definition, state, isSuspended, iif(isSuspended, n, -n) FROM (
+    SELECT definition, ${COUNTED_STATE} AS state, count(*) AS n
+    FROM suspendedInstances CROSS JOIN processInstances ON key = instance GROUP BY 1, 2
+  ) CROSS JOIN (SELECT 0 AS isSuspended UNION ALL SELECT 1)`;
+
+export const COUNTED_INSTANCE_STATE = enumeration(`(${stateNumber('isSuspended')})`, PROCESS_INSTANCE_STATES);
+
+/** For each definition, how many suspended instances have no incident and how many have one. */
+export const SUSPENDED_BY_DEFINITION = `
+  SELECT definition, sum(${COUNTED_STATE} = ${ACTIVE}) AS fine, sum(${COUNTED_STATE} = ${WITH_INCIDENT}) AS troubled
+  FROM suspendedInstances CROSS JOIN processInstances ON key = instance GROUP BY 1`;
+
+export function applySuspension(
+  tables: Tables,
+  { key, intent, value, timestamp }: ProjectedEvent<'PROCESS_INSTANCE_SUSPENSION'>,
+): void {
+  if (intent !== 'SUSPENDED' && intent !== 'RESUMED') return;
+  tables.changes.touch(key, value.processDefinitionKey);
+  if (intent === 'RESUMED') return forgetSuspension(tables, key);
+  tables.statements.add(
+    'INSERT OR REPLACE INTO suspendedInstances VALUES (?, ?, ?)',
+    key,
+    timestamp,
+    value.actor || null,
+  );
+}
+
+export function forgetSuspension({ statements }: Tables, processInstanceKey: number): void {
+  statements.add('DELETE FROM suspendedInstances WHERE instance = ?', processInstanceKey);
+}

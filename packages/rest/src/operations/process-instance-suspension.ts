@@ -1,0 +1,62 @@
+/** Suspending and resuming process instances, singly and in batch operations (spec 36 §2). */
+import { batchOperationCreatedResult, suspensionBatchOperationRequest, suspensionRequest } from '@grevy/api';
+import { authorize, givenKey } from '@grevy/gateway';
+import { permissionToCreate } from '@grevy/gateway/commands/create-batch-operation';
+import {
+  resumeProcessInstance,
+  suspendProcessInstance,
+} from '@grevy/gateway/commands/suspend-process-instance';
+import { startBatchOperation } from '../batch-operation-requests.js';
+import { jsonBody, optionalJsonBody } from '../http/request-body.js';
+import { operation } from '../operation.js';
+import { NO_CONTENT, ok } from '../response.js';
+
+const CHANGES = [
+  {
+    name: 'suspension',
+    command: suspendProcessInstance,
+    batchOperationType: 'SUSPEND_PROCESS_INSTANCE',
+    summary: 'Suspend a process instance: nothing moves in it until it is resumed',
+    summaryOfBatch: 'Suspend all active instances that a filter lets through',
+  },
+  {
+    name: 'resumption',
+    command: resumeProcessInstance,
+    batchOperationType: 'RESUME_PROCESS_INSTANCE',
+    summary: 'Resume a suspended process instance',
+    summaryOfBatch: 'Resume all suspended instances that a filter lets through',
+  },
+] as const;
+
+export const SUSPENSION_OPERATIONS = CHANGES.flatMap(
+  ({ name, command, batchOperationType, summary, summaryOfBatch }) => [
+    operation({
+      method: 'POST',
+      path: `/process-instances/{processInstanceKey}/${name}`,
+      summary,
+      writes: true,
+      permission: command.permission,
+      body: optionalJsonBody(suspensionRequest),
+      response: NO_CONTENT,
+      handle: async ({ path, body }, call) => {
+        await call.send(command, { ...body, processInstanceKey: givenKey(path.processInstanceKey) });
+        return undefined;
+      },
+    }),
+    operation({
+      method: 'POST',
+      path: `/process-instances/${name}`,
+      summary: summaryOfBatch,
+      writes: true,
+      permission: permissionToCreate(batchOperationType),
+      body: jsonBody(suspensionBatchOperationRequest),
+      response: ok(batchOperationCreatedResult),
+      handle: ({ body }, call) => {
+        const { includeCalledInstances: includesCalledInstances = false } = body;
+        // The items of an operation are executed without permissions, and may have called any process.
+        if (includesCalledInstances) authorize(call.access, 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE');
+        return startBatchOperation(call, { batchOperationType, includesCalledInstances }, body);
+      },
+    }),
+  ],
+);

@@ -1,0 +1,95 @@
+/** Nothing moves in a suspended instance, nothing stays behind after a resumption, and a draining definition gets no instance (spec 36 §2, §8). */
+import type { AnyRecord, Key } from '@grevy/protocol';
+import { rowsOf } from '../engine-rows.js';
+import { type Oracle, Violation } from '../oracle.js';
+import type { Product } from '../product.js';
+
+/** The events that only an instance has which goes on. */
+const PROGRESS: ReadonlySet<string> = new Set([
+  'PROCESS_INSTANCE ELEMENT_COMPLETING',
+  'PROCESS_INSTANCE SEQUENCE_FLOW_TAKEN',
+  'PROCESS_INSTANCE_MODIFICATION MODIFIED',
+  'TIMER TRIGGERED',
+  'PROCESS_MESSAGE_SUBSCRIPTION CORRELATED',
+  'CONDITIONAL_SUBSCRIPTION TRIGGERED',
+  'JOB COMPLETED',
+  'JOB FAILED',
+  'JOB ERROR_THROWN',
+  'JOB_BATCH ACTIVATED',
+  'USER_TASK ASSIGNING',
+  'USER_TASK UPDATING',
+  'USER_TASK COMPLETING',
+]);
+
+export function suspensionOracle(product: Product): Oracle {
+  let checkedRecords = 0;
+  const suspended = new Set<Key>();
+  /** Each as `<partition> <definition>`. */
+  const deleted = new Set<string>();
+  const follow = (event: AnyRecord): void => {
+    const { valueType, intent, key, value, partitionId } = event;
+    if (valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent === 'SUSPENDED') suspended.add(key);
+    if (valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent === 'RESUMED') suspended.delete(key);
+    if (valueType === 'PROCESS' && intent === 'DELETING')
+      deleted.add(`${partitionId} ${value.processDefinitionKey}`);
+    if (valueType === 'PROCESS_INSTANCE' && value.bpmnElementType === 'PROCESS') {
+      // The listeners of a cancellation run.
+      if (intent === 'ELEMENT_TERMINATING') suspended.delete(key);
+      const isGained = intent === 'ELEMENT_ACTIVATING' || intent === 'ELEMENT_MIGRATED';
+      if (isGained && deleted.has(`${partitionId} ${value.processDefinitionKey}`))
+        throw new Violation('draining: a deleted definition gets no instance', `${key} has ${intent}`);
+    }
+    const moved = PROGRESS.has(`${valueType} ${intent}`)
+      ? instancesOf(event).find((each) => suspended.has(each))
+      : undefined;
+    if (moved !== undefined)
+      throw new Violation(`suspension: a suspended instance has no ${valueType} ${intent}`, String(moved));
+  };
+  const inspect = (): void => {
+    for (const record of product.records.slice(checkedRecords))
+      if (record.recordType === 'EVENT') follow(record);
+    checkedRecords = product.records.length;
+    checkNothingStaysBehind(product);
+  };
+  return { afterCall: inspect, inspect };
+}
+
+function instancesOf({ valueType, value }: AnyRecord): readonly Key[] {
+  if (valueType === 'JOB_BATCH') return value.jobs.map(({ processInstanceKey }) => processInstanceKey);
+  return 'processInstanceKey' in value ? [value.processInstanceKey] : [];
+}
+
+function checkNothingStaysBehind(product: Product): void {
+  const suspended = new Set(rowsOf(product, (state) => state.suspensions.table).map(({ key }) => key));
+  const ofMessages = rowsOf(product, (state) => state.messageSubscriptions.table);
+  const isClosed = ({
+    value,
+  }: {
+    readonly value: { readonly elementInstanceKey: Key; readonly messageName: string };
+  }) =>
+    !ofMessages.some(
+      (other) =>
+        other.value.elementInstanceKey === value.elementInstanceKey &&
+        other.value.messageName === value.messageName,
+    );
+  const held = {
+    job: rowsOf(product, (state) => state.jobs).filter(({ state }) => state === 'SUSPENDED'),
+    timer: rowsOf(product, (state) => state.timers.table).filter(({ isSuspended }) => isSuspended),
+    command: rowsOf(product, (state) => state.suspensions.deferredCommands).map((value) => ({ value })),
+    'message subscription': rowsOf(product, (state) => state.processMessageSubscriptions.table)
+      .filter(({ value }) => hasBeenSuspended(product, value.processInstanceKey))
+      .filter(isClosed),
+  };
+  for (const [kind, rows] of Object.entries(held)) {
+    const left = rows.find(({ value }) => !suspended.has(value.processInstanceKey));
+    if (left !== undefined)
+      throw new Violation(
+        `suspension: no ${kind} stays behind after a resumption`,
+        JSON.stringify(left.value),
+      );
+  }
+}
+
+function hasBeenSuspended({ records }: Product, processInstanceKey: Key): boolean {
+  return records.some(({ intent, key }) => intent === 'SUSPENDED' && key === processInstanceKey);
+}
