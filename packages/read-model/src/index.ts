@@ -95,6 +95,7 @@ export type * from './queries/start-form.js';
 export type * from './queries/usage.js';
 export type * from './queries/variable-changes.js';
 export type * from './queries/variable-values.js';
+export type * from './queries/wait-states/wait-states.js';
 export type * from './queries/waiting-reasons.js';
 export { describeProcess } from './entities/process-definitions/model-description.js';
 export { clusterVariableId } from './entities/cluster-variables/fields.js';

@@ -39,9 +39,6 @@ export const POSITION_TIMEOUT_MS = 10_000;
 /** How long a read waits for the effect of the same client's commands before it, in ms; then it goes on. */
 export const FOLLOW_UP_TIMEOUT_MS = 1_000;
 
-/** Running instances that a search for wait states looks at if its filter names none. */
-export const MAX_WAITING_INSTANCES = 100;
-
 /** Clients whose next read waits for the effect of their commands; the most silent one is forgotten first. */
 export const MAX_FOLLOWED_CLIENTS = 10_000;
 

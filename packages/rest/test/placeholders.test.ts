@@ -13,7 +13,6 @@ const EXACT_COUNT = 'Everything is counted.';
 const WHOLE_VALUE = 'The value has just been read in full.';
 
 const CONSTANTS_OF_ENTITIES = {
-  'process-instances.suspendedDate': OF_8_10,
   'cluster-variables.kind': OF_8_10,
   'cluster-variables.metadata': OF_8_10,
 };

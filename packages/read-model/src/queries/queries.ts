@@ -20,6 +20,7 @@ import type {
   WaitState,
   StartTimer,
 } from '@grevy/api';
+import type { Page } from '../query.js';
 import type { MessageOverviewQuery } from './messages/message-overview.js';
 import type { Candidates, CandidatesQuery } from './messages/near-miss-candidates.js';
 import type { CallHierarchyEntry, CallHierarchyQuery } from './call-hierarchy.js';
@@ -58,6 +59,7 @@ import type { TenantUsage, UsageQuery } from './usage.js';
 import type { VariableChangesQuery } from './variable-changes.js';
 import type { VariableNamesQuery } from './variable-names.js';
 import type { VariableValues, VariableValuesQuery } from './variable-values.js';
+import type { PlacedWaitState, WaitStatesQuery } from './wait-states/wait-states.js';
 import type { WaitingReasonsQuery } from './waiting-reasons.js';
 
 interface QueryType<Input, Result> {
@@ -110,5 +112,6 @@ export interface Queries {
   readonly 'variable-changes': QueryType<VariableChangesQuery, readonly VariableChange[]>;
   readonly 'variable-names': QueryType<VariableNamesQuery, readonly string[]>;
   readonly 'variable-values': QueryType<VariableValuesQuery, readonly VariableValues[]>;
+  readonly 'wait-states': QueryType<WaitStatesQuery, Page<PlacedWaitState>>;
   readonly 'waiting-reasons': QueryType<WaitingReasonsQuery, readonly WaitState[]>;
 }

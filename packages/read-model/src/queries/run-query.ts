@@ -42,6 +42,7 @@ import { USAGE } from './usage.js';
 import { VARIABLE_CHANGES } from './variable-changes.js';
 import { VARIABLE_NAMES } from './variable-names.js';
 import { VARIABLE_VALUES } from './variable-values.js';
+import { WAIT_STATES } from './wait-states/wait-states.js';
 import { WAITING_REASONS } from './waiting-reasons.js';
 import { narrowedToProcessesWith } from '../search/permissions.js';
 
@@ -91,6 +92,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'variable-changes': VARIABLE_CHANGES,
   'variable-names': VARIABLE_NAMES,
   'variable-values': VARIABLE_VALUES,
+  'wait-states': WAIT_STATES,
   'waiting-reasons': WAITING_REASONS,
 };
 

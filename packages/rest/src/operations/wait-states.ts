@@ -1,26 +1,44 @@
 /** Why elements wait. */
-import { elementWaitStateResource, int64, listOf, object, pageOf, text } from '@grevy/api';
+import {
+  elementWaitStateResource,
+  int64,
+  listOf,
+  object,
+  pageOf,
+  text,
+  type WaitingReason,
+} from '@grevy/api';
 import { ok } from '../response.js';
 import { optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
-import { pageOfRows } from '../rows.js';
 import { searchResult } from '../search.js';
-import { waitStates, waitStatesOfInstance } from '../wait-states/wait-states.js';
 import { READS_INSTANCES } from '../permissions.js';
+
+/** The waiting reasons that are wait states in the contract. `/grevy` shows the others too. */
+const WAIT_STATE_REASONS: ReadonlySet<WaitingReason['kind']> = new Set([
+  'JOB',
+  'JOB_ACTIVATED',
+  'JOB_BACKOFF',
+  'USER_TASK',
+  'TIMER',
+  'MESSAGE',
+  'SIGNAL',
+  'CONDITION',
+]);
 
 export const WAIT_STATE_OPERATIONS = [
   operation({
     method: 'POST',
     path: '/element-instances/wait-states/search',
-    summary: 'What elements wait for, in the instances that the filter names, or in the first 100 that run',
+    summary: 'What elements wait for',
     writes: false,
     permission: READS_INSTANCES,
     body: optionalJsonBody(elementWaitStateResource.searchRequest),
     response: ok(pageOf(elementWaitStateResource.searchResult)),
-    handle: async ({ body }, call) => {
-      const { rows, isIncomplete } = await waitStates(body.filter, call);
-      const page = pageOfRows(rows, 'elementInstanceKey', body);
-      return searchResult({ ...page, hasMoreTotalItems: isIncomplete });
+    handle: async ({ body: { filter, sort, page } }, call) => {
+      const readModel = await call.readModel();
+      const found = await readModel.ask('wait-states', { filter, sort, page }, call.access);
+      return searchResult({ ...found, items: found.items.map(({ waitState }) => waitState) });
     },
   }),
   operation({
@@ -31,14 +49,13 @@ export const WAIT_STATE_OPERATIONS = [
     permission: READS_INSTANCES,
     response: ok(object({ items: listOf(object({ elementId: text, waitingCount: int64 })) })),
     handle: async ({ path: { processInstanceKey } }, call) => {
-      const counts = new Map<unknown, number>();
-      const waits = await waitStatesOfInstance(processInstanceKey, call);
+      const readModel = await call.readModel();
+      const places = await readModel.ask('waiting-reasons', { processInstanceKey }, call.access);
+      const waits = places.filter(({ reason }) => WAIT_STATE_REASONS.has(reason.kind));
       // An element instance counts once, however many things it waits for.
-      for (const elementId of new Map(
-        waits.map((wait) => [wait.elementInstanceKey, wait.elementId]),
-      ).values()) {
-        counts.set(elementId, (counts.get(elementId) ?? 0) + 1);
-      }
+      const elementIds = new Map(waits.map((wait) => [wait.elementInstanceKey, wait.elementId]));
+      const counts = new Map<string, number>();
+      for (const elementId of elementIds.values()) counts.set(elementId, (counts.get(elementId) ?? 0) + 1);
       return { items: [...counts].map(([elementId, waitingCount]) => ({ elementId, waitingCount })) };
     },
   }),

@@ -75,7 +75,7 @@ const GUARDED = {
     },
     timer('daily', 'timeCycle', 'R/P1D', 'startEvent'),
   ),
-  // A definition with running instances could not be deleted in any case.
+  // The cases that delete a definition must not drain the one that the other cases use.
   'unused.bpmn': modelOf(`${MARKER}-unused`, { step: task('unused') }),
   'guarded.form': JSON.stringify({ id: MARKER, type: 'default', components: [] }),
   'guarded.rpa': JSON.stringify({ id: MARKER, script: MARKER }),

@@ -89,6 +89,7 @@ class PartReadModel extends RequestingReadModel {
     const { name, query, access } = request;
     if (name === 'requests') return unavailable('Own requests');
     if (name === 'variable-names') return unavailable('The search for variable names');
+    if (name === 'wait-states') return unavailable('The search for wait states');
     if (name === 'cases') return () => casesBySearching(this, query as CasesQuery, access);
     if (name !== 'variable-values') return undefined;
     return () => variableValuesBySearching(this, query as VariableValuesQuery, access);

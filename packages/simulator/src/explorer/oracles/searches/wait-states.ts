@@ -4,7 +4,6 @@ import { type Key, keyToText } from '@grevy/protocol';
 import { entriesOf } from './engine-state.js';
 import { JOBS } from './entities/jobs.js';
 import { MESSAGE_SUBSCRIPTIONS } from './entities/message-subscriptions.js';
-import { PROCESS_INSTANCES } from './entities/process-instances.js';
 import { instanceFields, scopesOf } from './entities/scopes.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { itemsOf } from './entity.js';
@@ -13,15 +12,10 @@ import { type Check, expectItems, type Inspection, pick, readItems } from './ins
 import { groupsOf, type Item, textIn, withFields } from './item.js';
 import { checkSearch, pathOf } from './search-check.js';
 
-/** A search that names no instance looks at this many. */
-const SEARCHED_INSTANCES = 100;
-
 /** The key of the element instance that waits, and the details. */
 type Wait = readonly [string, Item];
 
 export const waitStates: Check = async (operation, inspection) => {
-  const running = itemsOf(PROCESS_INSTANCES, inspection.history).filter(({ endDate }) => endDate === null);
-  if (running.length > SEARCHED_INSTANCES) return;
   const rules = { id: ['elementInstanceKey', 'details'] };
   await checkSearch({ operation, items: waitStatesOf(inspection), rules }, inspection);
 };
