@@ -121,6 +121,16 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   const tidying = modelToXml(`process ${name}-tidying listeners=cancel:unanswered\n  start: startEvent`);
   expect((await deployed(server, tidying, 'tidying.bpmn')).status).toBeOneOf([200, 400, 409, 503]);
 
+  // An older partition can store neither a suspension nor a draining definition. A release has no routes for the first.
+  for (const change of ['suspension', 'resumption', 'suspension']) {
+    const ask = () =>
+      send(server, 'POST', `/process-instances/${waiting.processInstanceKey}/${change}`, { body: {} });
+    await expect.poll(async () => (await ask()).status, EVENTUALLY).toBeOneOf([204, 404, 409]);
+  }
+  const drain = () =>
+    send(server, 'POST', `/resources/${waiting.processDefinitionKey}/deletion`, { body: {} });
+  await expect.poll(async () => (await drain()).status, EVENTUALLY).toBeOneOf([200, 409]);
+
   await call('PUT', `/groups/${group}`, { name: `New name of ${group}`, description: '' });
   // An older partition cannot store that a definition is gone with its history.
   const unused = await deployed(

@@ -34,6 +34,21 @@ describe('grevy retry', () => {
   });
 });
 
+describe('grevy suspend and grevy resume', () => {
+  it('suspend one instance, and resume those that a search finds', async () => {
+    const key = await scene.create();
+
+    expect((await scene.grevy('suspend', key)).stdout).toBe(`Suspended process instance ${key}\n`);
+    expect((await scene.grevy('instance', key)).stdout).toContain(`To let it go on: grevy resume ${key}`);
+    expect((await scene.grevy('resume', 'state:suspended', '--yes')).stdout).toContain(
+      'Resumed 1 process instance',
+    );
+
+    expect(await stateOf(key)).toMatchObject({ state: 'ACTIVE' });
+    await scene.client.cancelProcessInstance({ processInstanceKey: key });
+  });
+});
+
 describe('grevy resolve', () => {
   it('resolves the incidents that a search finds, and no others', async () => {
     const [fixed, other] = [await scene.fail('card service 503'), await scene.fail('no such customer')];

@@ -285,12 +285,10 @@ describe('a target with another routing', () => {
   it('rejects a business id that it could not keep unique', () => {
     const moved = exportedState(
       clusterWith(1, ORDER_FILES, (source) =>
-        source
-          .partition(1)
-          .send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, {
-            bpmnProcessId: 'order',
-            businessId: FOREIGN,
-          }),
+        source.partition(1).send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, {
+          bpmnProcessId: 'order',
+          businessId: FOREIGN,
+        }),
       ),
     );
     expect([dryRunOn(2, moved), dryRunOn(2, moved, { enforcesUniqueBusinessIds: true })]).toEqual([
@@ -305,5 +303,46 @@ describe('a target with another routing', () => {
     );
     const moved = exportedState(clusterWith(1, [started], (source) => publish(source, 'go', FOREIGN)));
     expect([dryRunOn(1, moved), dryRunOn(2, moved)]).toEqual([[], ['routing-differs']]);
+  });
+});
+
+describe('what Camunda 8.10 adds', () => {
+  const SHIPPING = modelToXml(`process shipping
+    start: startEvent
+    pack: serviceTask type=pack
+    late: boundaryEvent attachedTo=pack timeDuration=PT1H
+    f1: start -> pack`);
+  const running = () =>
+    clusterWith(1, [file(SHIPPING)], (cluster) => cluster.partition(1).create('shipping'));
+
+  it('keeps a suspended instance suspended, with its job and its timer', () => {
+    const source = running();
+    const [{ rootKey }] = exportedState(source).hierarchies;
+    source
+      .partition(1)
+      .send('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND', rootKey, { processInstanceKey: rootKey });
+    const target = new TestCluster(1);
+    const waiting = () => {
+      const { jobs, timers } = target.partition(1).state;
+      return [[...jobs.entries()].map(([, { state }]) => state), timers.dueDates.earliest !== undefined];
+    };
+
+    expect(importState(target, exportedState(source))).toEqual([]);
+    sendImport(target, 1, 'RELEASE');
+
+    expect(waiting()).toEqual([['SUSPENDED'], false]);
+    target
+      .partition(1)
+      .send('PROCESS_INSTANCE_SUSPENSION', 'RESUME', rootKey, { processInstanceKey: rootKey });
+    expect(waiting()).toEqual([['ACTIVATABLE'], true]);
+  });
+
+  it('does not begin an export while a definition drains', () => {
+    const source = running();
+    source
+      .partition(1)
+      .send('RESOURCE_DELETION', 'DELETE', NO_KEY, { resourceKey: makeKey(1, 1), mayDrain: true });
+
+    expect(sendImport(source, 1, 'HOLD').outcome).toContain('is draining');
   });
 });

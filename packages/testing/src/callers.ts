@@ -12,7 +12,7 @@ export interface TestCaller {
 
 /** The same transport, whose calls say who makes them. */
 export function callsOf(caller: TestCaller, transport: Transport): Transport {
-  const { userTask } = transport;
+  const { userTask, suspension } = transport;
   const named = <A extends { readonly headers: ReadonlyMap<string, string> }>(attempt: A): A => ({
     ...attempt,
     headers: new Map([...attempt.headers, ['authorization', PREFIX + JSON.stringify(caller)]]),
@@ -27,6 +27,7 @@ export function callsOf(caller: TestCaller, transport: Transport): Transport {
       return (attempt) => call(named(attempt));
     },
     userTask: userTask && ((name, request, attempt) => userTask(name, request, named(attempt))),
+    suspension: suspension && ((name, request, attempt) => suspension(name, request, named(attempt))),
     close: () => transport.close(),
   };
 }

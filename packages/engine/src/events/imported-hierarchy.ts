@@ -22,6 +22,7 @@ import { NO_PATHS, withoutElementPaths } from '../state/element-paths.js';
 import type { EngineState } from '../state/engine-state.js';
 import { hasEventScope, isBoundaryTarget, isInterruptingTarget } from '../state/event-scope-rules.js';
 import { NEW_EVENT_SCOPE, NO_EVENT_SCOPE } from '../state/event-scope.js';
+import { waitingStateOf } from '../state/suspended-elements.js';
 import { countTokens } from '../state/taken-sequence-flows.js';
 import { NO_CHANGE } from '../state/user-tasks.js';
 import { compensationSubscriptionSet } from './compensation-subscription.js';
@@ -88,6 +89,14 @@ function writeElement(state: EngineState, entry: ImportedElementInstance): void 
     };
     state.runtimeInstructions.put(key, instructions);
   }
+  const { suspendedMs, suspendedBy: actor, changedConditionKeys } = entry;
+  if (suspendedMs > 0)
+    state.suspensions.table.put(key, {
+      suspendedMs,
+      actor,
+      includesCalledInstances: false,
+      changedConditionKeys,
+    });
   if (taskCompletions.length > 0) state.taskCompletions.put(key, { completions: taskCompletions });
 }
 
@@ -138,9 +147,10 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
 
   JOB({ state, jobsWithIncident }, { key, value, state: given, hasTaskAttributes, taskAttributes }) {
     const hasIncident = jobsWithIncident.has(key);
+    const waitingState = hasIncident ? 'FAILED' : waitingStateOf(state, value);
     state.jobs.insert(key, {
       // Zeebe leaves a job activatable that has an incident because it is too large to be handed out.
-      state: given === 'ACTIVATABLE' && hasIncident ? 'FAILED' : given,
+      state: given === 'ACTIVATABLE' ? waitingState : given,
       backingOff: given === 'FAILED' && !hasIncident,
       value: VALUE_TYPES.JOB.value.with(value, { variables: EMPTY_DOCUMENT }),
     });

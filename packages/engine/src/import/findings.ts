@@ -9,6 +9,7 @@ const KINDS = {
     'rejected',
     'Resume the source for a moment, pause it and read it again. If the instance is stuck in the source, repair or cancel it there.',
   ],
+  'suspended-step': ['rejected', 'Resume the instance in the source, and read the source again.'],
   'banned-instance': ['rejected', 'Skip the instance, and start a new one in its place.'],
   'inconsistent-entry': ['rejected', READ_AGAIN],
   'broken-call-link': ['rejected', READ_AGAIN],

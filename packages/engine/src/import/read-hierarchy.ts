@@ -44,6 +44,13 @@ export function readHierarchy(state: EngineState, root: ElementInstance): ReadHi
         key,
         'has a message subscription that is being opened or closed',
       );
+    if (state.suspensions.commandsOf(key).next().done !== true)
+      findings.add(
+        'suspended-step',
+        'The process instance',
+        key,
+        'is suspended, and has a step or a message to catch up on',
+      );
     for (const type of ENTRY_TYPES) {
       // Each reader gives the content of its own type.
       for (const value of READERS[type](state, instance)) entries.push({ type, value } as InstanceEntry);
@@ -69,6 +76,7 @@ const READERS: Readers = {
   ELEMENT_INSTANCE(state, instance) {
     const { key, loopCardinality } = instance;
     const instructions = state.runtimeInstructions.get(key);
+    const suspension = state.suspensions.table.get(key);
     return [
       {
         key,
@@ -88,6 +96,9 @@ const READERS: Readers = {
         isInterruptedByInstruction: instructions?.isInterrupted === true,
         conditionalTriggers: instance.conditionalTriggers,
         acceptsOnlyBoundaryEvents: instance.eventScope.interrupted,
+        suspendedMs: suspension === undefined ? 0 : Math.max(1, suspension.suspendedMs),
+        suspendedBy: suspension?.actor ?? '',
+        changedConditionKeys: suspension?.changedConditionKeys ?? [],
       },
     ];
   },
@@ -118,7 +129,9 @@ const READERS: Readers = {
     present(state.jobs.get(key)).map(({ value, state: jobState }) => {
       const taskAttributes = state.userTasks.jobAttributes.get(key);
       const attributes = taskAttributes && { hasTaskAttributes: true, taskAttributes };
-      return INSTANCE_ENTRIES.JOB.create({ key, value, state: jobState, ...attributes });
+      // The suspension of a job follows from that of its process instance.
+      const ownState = jobState === 'SUSPENDED' ? 'ACTIVATABLE' : jobState;
+      return INSTANCE_ENTRIES.JOB.create({ key, value, state: ownState, ...attributes });
     }),
 
   USER_TASK: (state, { key }) =>

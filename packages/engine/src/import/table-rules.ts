@@ -15,6 +15,7 @@ export const IMPORT_RULES = {
   'element-instances': 'ELEMENT_INSTANCE',
   'runtime-instructions': 'ELEMENT_INSTANCE',
   'task-completions': 'ELEMENT_INSTANCE',
+  suspensions: 'ELEMENT_INSTANCE',
   'input-collections': 'INPUT_COLLECTION',
   'process-start-triggers': 'EVENT_TRIGGER',
   variables: 'VARIABLE',
@@ -51,6 +52,9 @@ export const IMPORT_RULES = {
   'banned-instances': 'not moved',
   'deleted-resources': 'not moved',
   'message-correlations': 'not moved',
+  // An instance with a deferred command is a finding, and an export does not begin while a definition drains.
+  'deferred-commands': 'not moved',
+  'draining-definitions': 'not moved',
 
   'import-parts': 'progress',
   'import-receipts': 'progress',

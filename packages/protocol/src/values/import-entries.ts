@@ -70,6 +70,11 @@ const elementInstance = object((field) => ({
   conditionalTriggers: field.long(0),
   /** Needed only where a modification has ended an interruption: the event sub-processes of the scope stay closed. */
   acceptsOnlyBoundaryEvents: field.boolean(false),
+  /** Of a process instance: when it was suspended, in epoch milliseconds; 0 if it is not suspended. */
+  suspendedMs: field.long(0),
+  /** These two of a suspended one: who has suspended it, and the conditional subscriptions whose variables have changed since. */
+  suspendedBy: field.identifier(''),
+  changedConditionKeys: field.keys(),
 }));
 
 /** Tokens that wait on one incoming flow of a joining gateway. */

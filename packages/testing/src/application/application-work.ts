@@ -61,6 +61,7 @@ export class ApplicationWork {
       },
       // Not counted: a change may wait for a task listener that the test has yet to complete.
       userTask: transport.userTask,
+      suspension: transport.suspension,
       close: () => transport.close(),
     };
   }

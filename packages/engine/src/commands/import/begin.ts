@@ -1,11 +1,12 @@
 /** IMPORT BEGIN and ABORT, and HOLD and LIFT of an export: the steps that need no preparation (spec 37 §4). */
 import {
-  IMPORT_KEY_GAP,
-  MAX_KEY_COUNTER,
-  NO_KEY,
   type CommandIntentOf,
   type EventIntentOf,
+  IMPORT_KEY_GAP,
   type ImportValue,
+  keyToText,
+  MAX_KEY_COUNTER,
+  NO_KEY,
 } from '@grevy/protocol';
 import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions.js';
 import { UNTOUCHED_TABLES } from '../../import/table-rules.js';
@@ -60,8 +61,17 @@ export const abortImport = holdStep('abort an import', {
 });
 
 export const holdForExport = holdStep('hold the server for an export', {
-  check: (processing) =>
-    processing.state.imports.status.hold === 'EXPORT' ? 'done' : obstacleOf(processing),
+  check(processing) {
+    const { imports, drainingDefinitions } = processing.state;
+    if (imports.status.hold === 'EXPORT') return 'done';
+    // A bundle cannot say that a definition is deleted, so the target would start new instances of it.
+    const [draining] = drainingDefinitions.all;
+    if (draining === undefined) return obstacleOf(processing);
+    const key = keyToText(draining.processDefinitionKey);
+    return {
+      violation: `the deleted process definition ${key} is draining. Migrate or end its instances first`,
+    };
+  },
   ...plainStep('HOLD', 'HELD'),
 });
 

@@ -21,7 +21,9 @@ export const declineMessage: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {
     }
     const { messageKey, variables, bpmnProcessId } = declined.value;
     processing.event('MESSAGE_SUBSCRIPTION', 'REJECTED', key, { ...value, bpmnProcessId });
-    const next = messageSubscriptions.firstWaitingOf(value, bpmnProcessId);
+    // A message without a time to live is gone. It may have been meant for the business id of this instance alone.
+    const { businessId } = (processing.state.messages.table.get(messageKey) ?? declined).value;
+    const next = messageSubscriptions.firstWaitingOf(value, businessId, bpmnProcessId);
     if (next === undefined) return subscriptionHasEnded(processing, declined);
     awaitInstead(processing, declined, next);
     sendToElement(processing, correlate(processing, next, messageKey, variables));

@@ -197,6 +197,14 @@ function checkOwnFields(hierarchy: Hierarchy, { entry, process, element }: Node)
   )
     hierarchy.report('inconsistent-entry', entry, 'has runtime instructions, but is no process instance');
 
+  const { suspendedMs } = entry;
+  if (suspendedMs !== 0 && (element.elementType !== 'PROCESS' || suspendedMs < 0 || !areDates(suspendedMs)))
+    hierarchy.report(
+      'inconsistent-entry',
+      entry,
+      'is suspended, but is no process instance or has an impossible time',
+    );
+
   if (entry.interruptingElementId === '') return;
   const cause = process.elementsById.get(entry.interruptingElementId);
   const interrupts =

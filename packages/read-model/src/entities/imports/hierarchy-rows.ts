@@ -29,6 +29,7 @@ import { JobPhase } from '../jobs/row.js';
 import { applyProcessMessageSubscription } from '../message-subscriptions/projection.js';
 import { changeInstance } from '../process-instances/counters.js';
 import { assignBusinessId, instanceOf, keepStarter } from '../process-instances/projection.js';
+import { keepSuspension } from '../process-instances/suspension.js';
 import { tokensImported } from '../sequence-flows/joins.js';
 import { applyUserTask, attributeColumns, followJob } from '../user-tasks/projection.js';
 import { applyVariable } from '../variables/projection.js';
@@ -80,6 +81,7 @@ function projectElement(rows: ImportedRows, entry: ImportedElementInstance): voi
     tables.processInstances.put(row);
     keepStarter(tables, row, value.startedBy);
     assignBusinessId(tables, row, value);
+    if (entry.suspendedMs > 0) keepSuspension(tables, key, entry.suspendedMs, entry.suspendedBy);
     tables.changes.touch(key, value.processDefinitionKey);
   } else {
     const row = elementOf(tables, event);

@@ -9,7 +9,6 @@ import {
   key,
   keyLiteral,
   newer,
-  referOptionally,
   text,
 } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
@@ -26,7 +25,13 @@ import {
   stateAmong,
   TENANT_ID,
 } from '../shared-fields.js';
-import { COUNTED_INSTANCE_STATE, COUNTS_WITH_SUSPENDED, INSTANCE_STATE } from './suspension.js';
+import {
+  COUNTED_INSTANCE_STATE,
+  COUNTS_WITH_SUSPENDED,
+  INSTANCE_STATE,
+  SUSPENDED_DATE,
+  suspendedDateCondition,
+} from './suspension.js';
 
 /** SQL for the time since which the history of an instance's partition is complete. */
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
@@ -79,7 +84,7 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
     isStartDateExact: boolean('startedMs > 0'),
     endDate: date('endedMs'),
     state: INSTANCE_STATE,
-    suspendedDate: newer(date(referOptionally('key', 'suspendedInstances', 'instance', 'suspendedMs'))),
+    suspendedDate: newer(SUSPENDED_DATE),
     isOutcomeUnknown: boolean('isOutcomeUnknown = 1'),
     hasIncident: HAS_INCIDENT,
     tenantId: text(TENANT_ID),
@@ -92,6 +97,7 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
   groupedBy: ['process', 'definition', INSTANCE_STATE.source],
   constants: {},
   special: { tags: hasTag },
+  lookUps: { suspendedDate: suspendedDateCondition },
   related: {
     elementId: {
       ...OF_ELEMENTS,

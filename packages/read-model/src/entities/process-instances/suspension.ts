@@ -6,8 +6,9 @@ import type { Comparison } from '@grevy/api';
 import { PROCESS_INSTANCE_STATES } from '@grevy/api';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Tables } from '../../projection/tables.js';
-import { matchesConstant } from '../../search/field-condition.js';
-import { type Condition, enumeration, type Field } from '../../search/field.js';
+import { compare, matchesConstant } from '../../search/field-condition.js';
+import { type Condition, date, enumeration, type Field } from '../../search/field.js';
+import type { LookUp } from '../../search/searchable.js';
 import { join } from '../../search/sql-conditions.js';
 import { ACTIVE, COMPLETED, COUNTED_STATE, TERMINATED, WITH_INCIDENT } from '../../storage/states.js';
 
@@ -58,6 +59,20 @@ function stateCondition(comparison: Comparison): Condition {
   return { ...condition, subset: running.length > 0 && ended.length === 0 ? 'active' : undefined };
 }
 
+export const SUSPENDED_DATE = date(
+  '(SELECT suspendedMs FROM suspendedInstances WHERE instance = processInstances.key)',
+);
+
+/** Reads the few suspended instances, if no other can meet the comparison. */
+export const suspendedDateCondition: LookUp = (database, comparison) => {
+  if (matchesConstant(null, comparison)) return undefined;
+  const { sql, parameters } = compare(database, date('suspendedMs'), 'suspendedDate', comparison);
+  return {
+    sql: `processInstances.key IN (SELECT instance FROM suspendedInstances WHERE ${sql})`,
+    parameters,
+  };
+};
+
 /** The rows of `instanceCounts`, with the suspended instances moved into rows of their own. */
 export const COUNTS_WITH_SUSPENDED = `
   SELECT definition, state, 0 AS isSuspended, n FROM instanceCounts
@@ -80,11 +95,21 @@ export function applySuspension(
   if (intent !== 'SUSPENDED' && intent !== 'RESUMED') return;
   tables.changes.touch(key, value.processDefinitionKey);
   if (intent === 'RESUMED') return forgetSuspension(tables, key);
-  tables.statements.add(
+  keepSuspension(tables, key, timestamp, value.actor);
+}
+
+/** @param actor empty if nobody has signed in */
+export function keepSuspension(
+  { statements }: Tables,
+  processInstanceKey: number,
+  suspendedMs: number,
+  actor: string,
+): void {
+  statements.add(
     'INSERT OR REPLACE INTO suspendedInstances VALUES (?, ?, ?)',
-    key,
-    timestamp,
-    value.actor || null,
+    processInstanceKey,
+    suspendedMs,
+    actor || null,
   );
 }
 

@@ -18,7 +18,10 @@ import { ACTIVE } from '../../storage/states.js';
 import { maskEachEntry, type QueryDefinition } from '../query-definition.js';
 import { WAIT_KINDS, type WaitKind } from './wait-kinds.js';
 
-export type WaitStatesQuery = Pick<Query, 'filter' | 'sort' | 'page'>;
+export interface WaitStatesQuery extends Pick<Query, 'filter' | 'sort' | 'page'> {
+  /** Asks for the rows that one of several read models can contribute to the page. */
+  readonly isPart?: true;
+}
 
 export interface PlacedWaitState {
   readonly processInstanceKey: string;
@@ -29,8 +32,11 @@ export interface PlacedWaitState {
 
 export const WAIT_STATES: QueryDefinition<WaitStatesQuery, Page<PlacedWaitState>> = {
   permission: READ_INSTANCES,
-  run: firstWaitStates,
-  merge: async (query, shards) => mergedPage(query, await shards.askAll(query)),
+  run(database, query, access) {
+    const part = firstWaitStates(database, query, access);
+    return query.isPart === true ? part : mergedPage(query, [part]);
+  },
+  merge: async (query, shards) => mergedPage(query, await shards.askAll({ ...query, isPart: true })),
   mask: async (page, query, masking) => ({ ...page, items: await maskEachEntry(page.items, query, masking) }),
 };
 

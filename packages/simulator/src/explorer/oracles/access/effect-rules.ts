@@ -228,7 +228,8 @@ function deletesHistory(key: Key, decisionNumber: number, context: EffectContext
 function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: EffectContext): boolean {
   const { targetProcessDefinitionKey: target } = value;
   const type = value.batchOperationType.replace('RESUME', 'SUSPEND');
-  const permission = { RESOLVE_INCIDENT: UPDATE, UPDATE_JOB: UPDATE, MIGRATE_PROCESS_INSTANCE: UPDATE }[type] ?? type;
+  const permission =
+    { RESOLVE_INCIDENT: UPDATE, UPDATE_JOB: UPDATE, MIGRATE_PROCESS_INSTANCE: UPDATE }[type] ?? type;
   const items = context.events
     .filter((each) => each.valueType === 'BATCH_OPERATION_CHUNK')
     .filter((chunk) => chunk.value.batchOperationKey === value.batchOperationKey)
