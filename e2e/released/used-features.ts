@@ -33,6 +33,9 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   const note = () =>
     send(server, 'PUT', `/cluster-variables/global/${name.replace('-', '_')}`, { body: noted });
   await expect.poll(async () => (await note()).status, EVENTUALLY).toBeOneOf([200, 400, 409]);
+  // An older partition cannot store the commands of an import. Without a hold this one changes nothing. A release lacks the route.
+  const lift = () => send(server, 'POST', '/grevy/import/hold/lift');
+  await expect.poll(async () => (await lift()).status, EVENTUALLY).toBeOneOf([200, 404, 409]);
   await call('POST', '/global-task-listeners', { id: name, type: 'unused', eventTypes: ['updating'] });
   const document = new FormData();
   document.append('file', new Blob([name]), 'note.txt');

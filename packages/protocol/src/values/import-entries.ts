@@ -157,7 +157,7 @@ export const INSTANCE_ENTRIES = {
   MESSAGE_SUBSCRIPTION: object((field) => ({
     ...entityFields(field),
     value: field.object(processMessageSubscription),
-    /** The key of the side of the message, if the source knows it. */
+    /** The key that the side of the message had, if the source knows it. Nothing refers to it, so the target issues a new one. */
     messageSideKey: field.key(NO_KEY),
   })),
   SIGNAL_SUBSCRIPTION: object((field) => ({

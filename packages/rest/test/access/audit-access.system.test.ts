@@ -131,7 +131,7 @@ describe('a refused change', () => {
       await response.arrayBuffer();
       if (response.status !== 403) continue;
       const results = (await search(server, ADMIN, { actorId })).items.map(({ result }) => result);
-      const isChange = operation.writes || path.includes('/links');
+      const isChange = operation.writes || path.includes('/links') || path.endsWith('/import/state');
       expect(results, `${method} ${path}`).toEqual(isChange ? ['FAIL'] : []);
     }
   }, 120_000);

@@ -7,6 +7,7 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { DONE, partitionScaling, refusal, type ClusterActions, type Refusal } from '@grevy/scaling';
 import { Coordinator, COORDINATING_PARTITION_ID } from '@grevy/scaling/changes';
 import { runningPurge } from './purge-partitions.js';
+import { runningHold } from './running-hold.js';
 
 export interface ScalingBroker {
   readonly broker: Broker;
@@ -33,7 +34,7 @@ export function startCoordinator({ broker, cluster, backups, logger }: ScalingBr
     actions,
     isSingleBroker,
     isLeader: () => isSingleBroker || leadsCoordinatingPartition(broker),
-    findConflict: async () => (await runningPurge(broker.bus)) ?? (await runningBackup(backups)),
+    findConflict: async () => (await runningPurge(broker.bus)) ?? (await runningHold(broker.bus)) ?? (await runningBackup(backups)),
     runtime: SYSTEM_RUNTIME,
     logger,
   });
