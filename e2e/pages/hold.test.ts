@@ -1,7 +1,7 @@
 // During an import, the monitor and the task list show the imported instances and say why nothing moves.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { seriousFindings } from '@grevy/test-support/browser/accessibility';
-import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
+import { CHROMIUM, drawn, MonitorBrowser } from '@grevy/test-support/browser/browser';
 import { WAITING_ORDER, WAITING_PAYMENT } from '@grevy/test-support/models/waiting-orders';
 import { applyState, exportState, importCall } from '@grevy/test-support/rest/import-calls';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
@@ -34,25 +34,33 @@ describe.skipIf(CHROMIUM === undefined)('a server that is on hold', { timeout: 1
   it('adds no partitions', async () => {
     const body = JSON.stringify({ partitions: { count: 2 } });
     const headers = { 'content-type': 'application/json' };
-    const response = await fetch(`http://${server.managementAddress}/actuator/cluster`, { method: 'PATCH', headers, body });
-    expect([response.status, await response.text()]).toEqual([409, expect.stringContaining('on hold for an import')]);
+    const response = await fetch(`http://${server.managementAddress}/actuator/cluster`, {
+      method: 'PATCH',
+      headers,
+      body,
+    });
+    expect([response.status, await response.text()]).toEqual([
+      409,
+      expect.stringContaining('on hold for an import'),
+    ]);
   });
 
   it('says so in the task list, which has the imported task', async () => {
     const page = await browser.openAddress('/tasklist/');
+    await page.getByRole('textbox').first().fill('ada');
+    await page.keyboard.press('Enter');
+    await page.getByText('approve').first().waitFor();
     await page.getByText('Tasks cannot be changed while they are being moved').waitFor();
-    await page.screenshot({ path: '/tmp/state/tasks.png' });
     expect(await seriousFindings(page)).toEqual([]);
   });
 
   it('says so in the monitor until the import is released', async () => {
     const page = await browser.open(`/processes/${orderKey}`);
     const banner = page.getByRole('status').filter({ hasText: 'The server is on hold for an import.' });
+    await drawn(page);
     await page.getByText(/2024/).first().waitFor();
-    await page.screenshot({ path: '/tmp/state/instance.png' });
     await banner.getByRole('button', { name: 'Details' }).click();
-    await page.getByRole('dialog').getByText('grevy import release').waitFor();
-    await page.screenshot({ path: '/tmp/state/dialog.png' });
+    await page.getByRole('dialog').getByText('an administrator releases it').waitFor();
     expect(await seriousFindings(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await importCall(server, 'release');

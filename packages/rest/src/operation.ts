@@ -110,7 +110,11 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
       : readOrRefuse(permission, call, (reader) => definition.handle(request, reader));
   const needs = definition.needs ?? (writes ? 'operator' : 'viewer');
   // A link to a document stores nothing, but needs more than a viewer's role. A dry run needs the rights of a change.
-  const route = { method, path, isChange: (writes || (needs !== 'viewer' && method !== 'GET')) && !path.endsWith('dry-run') };
+  const route = {
+    method,
+    path,
+    isChange: (writes || (needs !== 'viewer' && method !== 'GET')) && !path.endsWith('dry-run'),
+  };
 
   const read = async (request: RawRequest): Promise<OperationRequest<P, Q, B>> => {
     const place = new Place('', [], clientOptions);

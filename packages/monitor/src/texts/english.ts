@@ -146,7 +146,7 @@ export const ENGLISH = {
     select: (name: string) => `Select ${name}`,
     selectAll: 'Select all',
     selected: (count: number) => `${count} selected`,
-    onHold: 'Tasks cannot be changed while they are being moved to another server. What you type is kept.',
+    onHold: 'Tasks cannot be changed while they are being moved between servers. What you type is kept.',
     offline: 'No connection to the server. What you type is kept. Trying again.',
   },
   task: {

@@ -211,7 +211,7 @@ export const GERMAN: Texts = {
     selectAll: 'Alle auswählen',
     selected: (count) => `${count} ausgewählt`,
     onHold:
-      'Aufgaben können nicht geändert werden, solange sie auf einen anderen Server umziehen. Ihre Eingaben bleiben erhalten.',
+      'Aufgaben können nicht geändert werden, solange sie zwischen Servern umziehen. Ihre Eingaben bleiben erhalten.',
     offline: 'Keine Verbindung zum Server. Ihre Eingaben bleiben erhalten. Es wird weiter versucht.',
   },
   task: {

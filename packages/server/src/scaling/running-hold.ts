@@ -1,5 +1,12 @@
 /** A partition that is on hold rejects the command that adds partitions, so no change of the cluster begins during a hold. */
-import { DEFAULT_TENANT_ID, holdReason, IMPORT_PARTITION_ID, NO_KEY, VALUE_TYPES, type Bus } from '@grevy/protocol';
+import {
+  DEFAULT_TENANT_ID,
+  holdReason,
+  IMPORT_PARTITION_ID,
+  NO_KEY,
+  VALUE_TYPES,
+  type Bus,
+} from '@grevy/protocol';
 import { refusal, type Refusal } from '@grevy/scaling';
 import { PURGE_TIMEOUT_MS } from '../limits.js';
 

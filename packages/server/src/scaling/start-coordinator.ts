@@ -34,7 +34,8 @@ export function startCoordinator({ broker, cluster, backups, logger }: ScalingBr
     actions,
     isSingleBroker,
     isLeader: () => isSingleBroker || leadsCoordinatingPartition(broker),
-    findConflict: async () => (await runningPurge(broker.bus)) ?? (await runningHold(broker.bus)) ?? (await runningBackup(backups)),
+    findConflict: async () =>
+      (await runningPurge(broker.bus)) ?? (await runningHold(broker.bus)) ?? (await runningBackup(backups)),
     runtime: SYSTEM_RUNTIME,
     logger,
   });
