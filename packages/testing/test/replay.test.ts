@@ -297,6 +297,22 @@ describe('an instance whose path depends on who has acted', () => {
       .map((record) => recordToJsonIn('8.9', record))
       .join('\n');
 
+  it('takes the variables of a job from its command, if the event has none as in the format 8.10', async () => {
+    await using engine = await TestEngine.start();
+    await engine.deploy(
+      model('process paying\n  start: startEvent\n  pay: serviceTask type=pay\n  f1: start -> pay'),
+    );
+    engine.jobs('pay').complete({ receipt: 7 });
+    await engine.start('paying');
+    const records = engine.records.map((record) =>
+      record.valueType === 'JOB' && record.intent === 'COMPLETED'
+        ? { ...record, value: { ...record.value, variables: '{}' } }
+        : record,
+    );
+
+    expect(replay(exported({ records })).test).toContain('complete({ receipt: 7 })');
+  });
+
   it('is repeated with the same people, and with the denial of a listener', async () => {
     await using engine = await TestEngine.start();
     await engine.deploy(model(claim('native=true taskListeners=completing:check')));

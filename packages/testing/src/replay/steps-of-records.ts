@@ -53,6 +53,8 @@ class StepReader {
   /** When the timers of the instance are due in the test. */
   readonly #timers = new Map<string, number>();
   readonly #signals = new Map<string, string>();
+  /** The last command that completes each job. In the record format 8.10, its event may lack the variables. */
+  readonly #completions = new Map<string, RecordLine>();
 
   constructor(
     private readonly records: readonly RecordLine[],
@@ -69,6 +71,7 @@ class StepReader {
     if (record.kind === 'EVENT SIGNAL_SUBSCRIPTION CREATED') {
       this.#signals.set(record.text('catchEventInstanceKey'), record.text('signalName'));
     }
+    if (record.kind === 'COMMAND JOB COMPLETE') this.#completions.set(record.key, record);
     if (record.kind === 'EVENT VARIABLE_DOCUMENT UPDATED') this.#readVariables(record);
     if (record.kind === 'EVENT AD_HOC_SUB_PROCESS_INSTRUCTION ACTIVATED') this.#readActivation(record);
     const isCommandToInstance =
@@ -237,7 +240,8 @@ class StepReader {
       return { kind: 'deny', ...place, deniedReason: result.text('deniedReason') };
     const details =
       job.text('jobKind') === 'AD_HOC_SUB_PROCESS' ? { result: decisionOf(result) } : this.#actor(job);
-    return { kind: 'complete', ...place, variables: job.variables(), ...details };
+    const completion = job.variables() === '{}' ? (this.#completions.get(job.key) ?? job) : job;
+    return { kind: 'complete', ...place, variables: completion.variables(), ...details };
   }
 
   #actor(event: RecordLine): ActorOption {
