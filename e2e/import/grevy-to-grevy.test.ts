@@ -94,7 +94,11 @@ beforeAll(async () => {
   });
   await call(source, 'POST', '/tenants', { tenantId: 'acme', name: 'Acme' });
   await call(source, 'POST', '/cluster-variables/global', `{"name":"limits","value":${LIMITS}}`);
-  await call(source, 'POST', '/cluster-variables/tenants/acme', { name: 'region', value: 'EU' });
+  await call(source, 'POST', '/cluster-variables/tenants/acme', {
+    name: 'region',
+    value: 'EU',
+    metadata: { rank: 2 },
+  });
   await call(source, 'POST', '/global-task-listeners', {
     id: 'audit',
     type: 'audit',
@@ -288,7 +292,10 @@ describe('a move from Grevy to Grevy', { timeout: 120_000 }, () => {
     await call(rita, 'POST', `/user-tasks/${task.userTaskKey}/completion`, {});
 
     expect((await call(target, 'GET', '/cluster-variables/global/limits')).value).toBe(LIMITS);
-    expect((await call(target, 'GET', '/cluster-variables/tenants/acme/region')).value).toBe('"EU"');
+    expect(await call(target, 'GET', '/cluster-variables/tenants/acme/region')).toMatchObject({
+      value: '"EU"',
+      metadata: { rank: 2 },
+    });
     expect(await search(target, 'global-task-listeners')).toEqual(
       await search(source, 'global-task-listeners'),
     );

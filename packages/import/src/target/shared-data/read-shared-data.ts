@@ -15,6 +15,7 @@ import {
   type ContainerType,
   entityOfAssignment,
   type IdentityEntity,
+  type JsonDocument,
   type JsonText,
   keyFromText,
   NO_KEY,
@@ -93,13 +94,14 @@ export async function readClusterVariables(
   server: ServerConnection,
 ): Promise<SharedData['clusterVariables']> {
   const found = await server.search<ClusterVariable>('/cluster-variables/search?truncateValues=false');
-  return found.map(({ name, value, scope, tenantId }) =>
+  return found.map(({ name, value, scope, tenantId, metadata }) =>
     // The API returns the text that the engine has stored.
     VALUE_TYPES.CLUSTER_VARIABLE.value.create({
       name,
       value: value as JsonText,
       scope,
       tenantId: tenantId ?? '',
+      metadata: JSON.stringify(metadata) as JsonDocument,
     }),
   );
 }

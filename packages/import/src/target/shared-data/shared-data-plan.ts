@@ -98,10 +98,10 @@ function planVariables(
   const additions: Addition[] = [];
   const conflicts: Conflict[] = [];
   for (const variable of wanted) {
-    const { name, value, scope, tenantId } = variable;
+    const { name, value, scope, tenantId, metadata } = variable;
     const about = { kind: 'cluster-variable', subject: subjectOf(variable) } as const;
     const path = `/cluster-variables/${scope === 'TENANT' ? `tenants/${encodeURIComponent(tenantId)}` : 'global'}`;
-    const body = `{"name":${JSON.stringify(name)},"value":${value}}`;
+    const body = `{"name":${JSON.stringify(name)},"value":${value},"metadata":${metadata}}`;
     const other = values.get(about.subject);
     if (other === undefined) additions.push({ ...about, request: { method: 'POST', path, body } });
     else if (other !== value) conflicts.push({ ...about, reason: 'The server has it with another value' });
