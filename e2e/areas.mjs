@@ -4,6 +4,7 @@ const inPackage = (name, ...folders) => folders.map((folder) => `packages/${name
 
 export const AREAS = {
   clients: [
+    'packages/api',
     'packages/client',
     ...inPackage('cli', 'zbctl'),
     ...inPackage('gateway', 'commands', 'jobs', 'rpc'),

@@ -1,20 +1,28 @@
 // Version 10 of the Python client `camunda-orchestration-sdk`, unmodified. It is made for Camunda 8.10, and throws if a response
-// lacks a property of that version. So every operation that both sides know is called once, with data in its response.
+// lacks a property of that version. Its source distribution has no tests, so every operation is called here, with data in its response.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
+import { contractOf } from '@grevy/test-support/clients/client-contract';
 import { DriverProcess } from '@grevy/test-support/clients/driver-process';
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { pythonRest10Driver } from '@grevy/test-support/clients/toolchains';
 import { startServer } from '@grevy/test-support/server/running-server';
-import { OPERATIONS } from '../../packages/rest/src/operations/operations.js';
 
 const program = await pythonRest10Driver();
 
 const FILES = {
   'work.bpmn': modelToXml(`
-    process work
+    process work versionTag=stable
       start: startEvent
       task: serviceTask type=work
+      f1: start -> task`),
+  'leased.bpmn': modelToXml(`
+    process leased
+      start: startEvent
+      task: serviceTask type=leased
       f1: start -> task`),
   'order.bpmn': modelToXml(`
     process order
@@ -52,6 +60,7 @@ const PERIOD = { from: '2020-01-01T00:00:00+00:00', to: '2100-01-01T00:00:00+00:
 
 describe.skipIf(program === undefined)('version 10 of the Python client', () => {
   let server, client, deployments, order;
+  let secrets: string;
   const called = new Set<string>();
 
   /** Strings are parameters of the path, and an object is the body. */
@@ -83,13 +92,19 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
   const ofOrder = (filter = {}) => ({ filter: { processInstanceKey: order, ...filter } });
 
   beforeAll(async () => {
-    server = await startServer(['--ephemeral', '--controlled-clock']);
+    secrets = mkdtempSync(join(tmpdir(), 'grevy-secrets-'));
+    writeFileSync(join(secrets, 'TOKEN'), 'a secret');
+    server = await startServer(['--ephemeral', '--controlled-clock'], {
+      CAMUNDA_SECRETS_STORES_FILE_DEFAULT_PATH: secrets,
+      GREVY_SECRETS_ALLOWUNPROTECTEDAPI: 'true',
+    });
     client = await DriverProcess.start(program, `http://${server.restAddress}/v2`);
     ({ deployments } = await call('create_deployment', { files: FILES }));
   });
   afterAll(async () => {
     await client?.close();
     await server?.stop();
+    rmSync(secrets, { recursive: true });
   });
 
   it('runs its worker, whose jobs have the business id of their instance', async () => {
@@ -111,6 +126,7 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
       components: { active: ['operate', 'tasklist', 'admin'] },
     });
     for (const name of ['get_status', 'get_license', 'get_authentication']) await call(name);
+    expect(await call('search_own_authorizations')).toMatchObject({ authorizationsEnabled: false });
     const options = { start_time: PERIOD.from, end_time: PERIOD.to, with_tenants: true };
     expect(await call('get_usage_metrics', undefined, options)).toMatchObject({ processInstances: 3 });
   });
@@ -126,6 +142,11 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
     for (const end of ['', '_xml']) await call(`get_decision_requirements${end}`, decisionRequirementsKey);
     const { resourceKey } = deployed('resource');
     await call('get_resource', resourceKey);
+    expect(await items('search_resources', { filter: { resourceId: { $like: 'rob*' } } })).toMatchObject([
+      { resourceKey },
+    ]);
+    expect(await call('get_resource_content_binary', resourceKey)).toBe(FILES['robot.rpa']);
+    expect(await call('get_form_by_key', deployed('form').formKey)).toMatchObject({ formId: 'details' });
     expect(await call('get_resource_content', resourceKey)).toMatchObject({ id: 'robot' });
     await call('delete_resource', resourceKey, {});
   });
@@ -151,6 +172,14 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
       elements: [{ elementId: 'wrap' }],
     });
     await call('get_variable', (await items('search_variables', ofOrder()))[0].variableKey);
+    expect(await items('search_process_definition_variable_names', definitionKeyOf('order'))).toContainEqual({
+      name: 'total',
+    });
+    const evaluation = { expression: '=[total, camunda.secrets.TOKEN]', scope_key: order };
+    expect(await call('evaluate_expression', evaluation)).toMatchObject({
+      result: [200, 'camunda.secrets.TOKEN'],
+      referencedSecrets: [{ secretName: 'TOKEN' }],
+    });
     await items('get_process_definition_statistics', definitionKeyOf('order'));
     await items('get_process_definition_instance_statistics');
     await items('get_process_definition_instance_version_statistics', {
@@ -159,7 +188,10 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
   });
 
   it('works on a user task', async () => {
-    const [{ userTaskKey: key }] = await items('search_user_tasks', ofOrder({ elementId: 'review' }));
+    const [{ userTaskKey: key }] = await items(
+      'search_user_tasks',
+      ofOrder({ $or: [{ elementId: 'review' }, { assignee: 'nobody' }] }),
+    );
     await call('assign_user_task', key, { assignee: 'ann' });
     await call('update_user_task', key, { changeset: { priority: 80 } });
     await call('unassign_user_task', key);
@@ -219,6 +251,48 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
     expect(await call('evaluate_expression', { expression: '=1 + 1' })).toMatchObject({ result: 2 });
   });
 
+  it('runs a worker with leases, and changes the priorities of jobs', async () => {
+    const request = {
+      jobType: 'leased',
+      processDefinitionId: 'leased',
+      businessIds: [null],
+      withLease: true,
+    };
+    expect((await client.call('work', request)).result).toMatchObject([{ variables: { isLeased: true } }]);
+
+    const filter = { processInstanceKey: await start('leased') };
+    const [{ jobKey }] = await items('search_jobs', { filter });
+    await call('update_job', jobKey, { changeset: { priority: 5 } });
+    await items('search_jobs', { filter: { ...filter, priority: 5 }, sort: [{ field: 'creationTime' }] });
+    await call('update_jobs_batch_operation', { filter, changeset: { priority: 9 } });
+    await items('search_jobs', { filter: { ...filter, priority: { $gt: 5 } } });
+  });
+
+  it('suspends and resumes an instance, and gives it a business id', async () => {
+    const key = await start('work', { processDefinitionVersionTag: 'stable' });
+    const filter = { processInstanceKey: key };
+    const inState = (state: string) => items('search_process_instances', { filter: { ...filter, state } });
+    await call('assign_process_instance_business_id', key, { businessId: 'C-1' });
+    await call('suspend_process_instance', key, {});
+    expect(await inState('SUSPENDED')).toMatchObject([
+      { businessId: 'C-1', suspendedDate: expect.any(String) },
+    ]);
+    await call('resume_process_instance', key, {});
+    await call('suspend_process_instances_batch_operation', { filter });
+    await inState('SUSPENDED');
+    await call('resume_process_instances_batch_operation', { filter });
+    await inState('ACTIVE');
+  });
+
+  it('lists and resolves secrets', async () => {
+    const [known, unknown] = ['TOKEN', 'OTHER'].map((name) => `camunda.secrets.${name}`);
+    expect(await call('list_secrets')).toEqual({ references: [known] });
+    expect(await call('resolve_secrets', { references: [known, unknown] })).toMatchObject({
+      resolved: [{ reference: known, value: 'a secret' }],
+      errors: [{ reference: unknown, code: 'NOT_FOUND' }],
+    });
+  });
+
   it('changes instances, alone and in batch operations', async () => {
     const key = await start('work');
     const filter = { processInstanceKey: key };
@@ -256,12 +330,17 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
 
   it('manages cluster variables, global listeners, documents and the clock', async () => {
     for (const [scope, ...tenant] of [['global'], ['tenant', '<default>']]) {
-      await call(`create_${scope}_cluster_variable`, ...tenant, { name: 'limits', value: { days: 1 } });
+      await call(`create_${scope}_cluster_variable`, ...tenant, {
+        name: 'limits',
+        value: { days: 1 },
+        metadata: { rank: 2 },
+      });
       await call(`update_${scope}_cluster_variable`, ...tenant, 'limits', { value: { days: 2 } });
       expect(await call(`get_${scope}_cluster_variable`, ...tenant, 'limits')).toMatchObject({
         kind: 'JSON',
+        metadata: { rank: 2 },
       });
-      await items('search_cluster_variables');
+      await items('search_cluster_variables', { filter: { metadata: { rank: { $gt: 1 } } } });
       await call(`delete_${scope}_cluster_variable`, ...tenant, 'limits');
     }
     const listener = { type: 'notify', eventTypes: ['creating'] };
@@ -328,12 +407,15 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
     );
   });
 
-  it('has called every operation that both sides know', async () => {
-    const withoutNames = (route: string) => route.replaceAll(/\{\w+\}/g, '{}');
-    const served = new Set(OPERATIONS.map(({ method, path }) => withoutNames(`${method} ${path}`)));
-    const { result: routes } = await client.call('routes', {});
-    const shared = Object.keys(routes).filter((name) => served.has(withoutNames(routes[name])));
-    expect(shared.length).toBeGreaterThanOrEqual(185);
-    expect(shared.filter((name) => !called.has(name))).toEqual([]);
+  it('is told what to use instead of each operation that it has not called', async () => {
+    const { operations } = await contractOf(program);
+    const others = Object.keys(operations).filter((name) => !called.has(name));
+    const notImplemented = {
+      status: 501,
+      detail: expect.stringMatching(/^Grevy does not implement \S+ .*[uU]se /),
+    };
+    for (const name of others)
+      expect((await client.call('unserved', { name })).result, name).toEqual(notImplemented);
+    expect([called.size, others.length]).toEqual([198, 46]);
   });
 });

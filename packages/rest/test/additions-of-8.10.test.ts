@@ -228,7 +228,7 @@ describe('a physical tenant', () => {
 it.each([
   ['POST', '/v2/backups/runtime', 501, 'grevy backup'],
   ['POST', '/cluster/v2/exporting/pause', 501, '/actuator/exporting/pause'],
-  ['GET', '/v2/cluster/v2/topology', 501, 'GET /v2/topology'],
+  ['GET', '/cluster/v2/topology', 501, 'GET /v2/topology'],
   ['GET', '/physical-tenants/default/v2/agent-instances/1', 501, '/v2/element-instances/search'],
   ['GET', '/v2/topology/brokers', 404, 'no endpoint'],
 ])('%s %s gives %i and says "%s"', async (method, path, code, words) => {

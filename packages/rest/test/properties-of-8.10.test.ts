@@ -1,4 +1,4 @@
-// Responses have the properties that clients of 8.10 require (spec 20 §9). `e2e/clients/python-client-10.test.ts` has such a client.
+// Responses have the properties that clients of 8.10 require (spec 36 §1). `e2e/clients/python-client-10.test.ts` has such a client.
 import { upgradeNotFinished } from '@grevy/protocol';
 import { expect, it, vi } from 'vitest';
 import { orderScene } from './order-scene.js';

@@ -113,17 +113,20 @@ export class ContractComparison {
     if (models.length === 0) return [];
     const sent = this.#alternatives(shapes);
     if (sent.length === 0 && path === '') return ['has no body'];
-    return sent.flatMap((shape) => {
-      const ofModels = models.map((properties) =>
-        Object.entries(properties).flatMap(([name, { types: inner, isRequired }]) => {
-          const property = shape.properties?.[name];
-          if (isRequired && shape.required?.includes(name) !== true) return [`${path}.${name}`];
-          return property === undefined ? [] : this.#missing(inner, [property], `${path}.${name}`);
-        }),
-      );
-      // The client takes the first of its models that can hold the value.
-      return ofModels.reduce((fewest, each) => (each.length < fewest.length ? each : fewest));
-    });
+    // An object without a description, such as the details of a wait state, is left to the calls of the client.
+    return sent
+      .filter((shape) => !takesAnything(shape))
+      .flatMap((shape) => {
+        const ofModels = models.map((properties) =>
+          Object.entries(properties).flatMap(([name, { types: inner, isRequired }]) => {
+            const property = shape.properties?.[name];
+            if (isRequired && shape.required?.includes(name) !== true) return [`${path}.${name}`];
+            return property === undefined ? [] : this.#missing(inner, [property], `${path}.${name}`);
+          }),
+        );
+        // The client takes the first of its models that can hold the value.
+        return ofModels.reduce((fewest, each) => (each.length < fewest.length ? each : fewest));
+      });
   }
 
   #unknown(types: Types, shapes: readonly Shape[], path: string): readonly string[] {

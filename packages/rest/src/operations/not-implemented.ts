@@ -1,8 +1,7 @@
 /** The operations of Camunda 8.10 that Grevy does not have, and what it has instead (spec 36 §9). */
 import { Problem } from '../problem.js';
 
-/** Clients whose address ends with `/v2` may put the paths of the whole cluster below it. */
-const ROOT = /^(\/v2)?\/cluster\/v2(?=\/)|^\/v2(?=\/)/;
+const ROOT = /^(\/cluster)?\/v2(?=\/)/;
 
 /** By the first part of the path. */
 const ALTERNATIVES: readonly (readonly [names: readonly string[], advice: string])[] = [

@@ -12,12 +12,11 @@ import re
 import sys
 from contextlib import suppress
 from datetime import datetime
-from pathlib import Path
+from types import SimpleNamespace
 
 import attrs
-import camunda_orchestration_sdk
 from camunda_orchestration_sdk import CamundaAsyncClient, CamundaClient, WorkerConfig, models
-from camunda_orchestration_sdk.errors import MissingRequiredFieldError
+from camunda_orchestration_sdk.errors import ApiError, MissingRequiredFieldError
 from camunda_orchestration_sdk.types import File
 
 CONFIGURATION = {"CAMUNDA_REST_ADDRESS": sys.argv[1], "CAMUNDA_AUTH_STRATEGY": "NONE"}
@@ -73,19 +72,20 @@ REQUESTS = {
 }
 
 
-async def work(jobType, processDefinitionId, businessIds):
+async def work(jobType, processDefinitionId, businessIds, withLease=False):
     """Runs the client's worker until an instance for each business id has completed, and returns their results."""
     worker_client = CamundaAsyncClient(configuration=CONFIGURATION)
 
     async def handle(job):
-        return {"seen": [job.business_id, job.priority, job.physical_tenant_id]}
+        return {"seen": [job.business_id, job.priority, job.physical_tenant_id], "isLeased": job.job_lease_token is not None}
 
     def create(business_id):
         body = {"processDefinitionId": processDefinitionId, "awaitCompletion": True, "requestTimeout": 60_000}
         data = models.ProcessCreationById.from_dict(body | ({"businessId": business_id} if business_id else {}))
         return worker_client.create_process_instance(data=data)
 
-    worker_client.create_job_worker(WorkerConfig(job_type=jobType, job_timeout_milliseconds=60_000), handle)
+    configuration = WorkerConfig(job_type=jobType, job_timeout_milliseconds=60_000, with_lease=withLease)
+    worker_client.create_job_worker(configuration, handle)
     workers = asyncio.create_task(worker_client.run_workers())
     instances = asyncio.gather(*map(create, businessIds))
     await asyncio.wait([workers, instances], return_when=asyncio.FIRST_COMPLETED)
@@ -94,14 +94,20 @@ async def work(jobType, processDefinitionId, businessIds):
     return instances.result()
 
 
-def routes():
-    """The method and the path of each operation that the client knows, by its name."""
-    sources = Path(camunda_orchestration_sdk.__file__).parent.glob("api/*/*.py")
-    found = {path.stem: re.search(r'"method": "(\w+)",\s*"url": "([^"]+)"', path.read_text("utf-8")) for path in sources}
-    return {name: f"{route[1].upper()} {route[2]}" for name, route in found.items() if route}
+def unserved(name):
+    """Calls an operation with placeholders for its parameters and an empty body, for the sake of its error."""
+    method = getattr(client, name)
+    required = [each for each in inspect.signature(method).parameters.values() if each.default is each.empty]
+    given = {each.name: PLACEHOLDERS.get(each.name, "1") for each in required if each.kind is not each.VAR_KEYWORD}
+    try:
+        method(**given)
+    except ApiError as error:
+        return {"status": error.status_code, "detail": json.loads(error.content)["detail"]}
 
 
-OWN_CALLS = {"work": lambda **request: asyncio.run(work(**request)), "routes": routes}
+PLACEHOLDERS = {"data": SimpleNamespace(to_dict=dict), "mode": SimpleNamespace(value="RECOVERING")}
+
+OWN_CALLS = {"work": lambda **request: asyncio.run(work(**request)), "unserved": unserved}
 
 for line in sys.stdin.buffer:
     request = json.loads(line)
