@@ -176,7 +176,7 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
           )}
           <WriteButton
             needs={NEEDS.startInstance(processDefinitionId)}
-            disabled={newest === undefined}
+            disabled={newest?.state !== 'ACTIVE'}
             onClick={() => newest && openDialog(<StartInstance definition={newest} />)}
           >
             Start instance…
