@@ -41,7 +41,7 @@ describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', { timeout:
       ['home', ['Retry 3…', 'Server: Healthy']],
       ['incident', ['Fix and retry…', 'Complete task…', 'Edit…']],
       ['job', ['Complete job…', 'Fail job…', 'Throw error…', 'Move tokens…', 'Cancel…', 'Make a test…']],
-      ['message', ['Publish message…']],
+      ['message', ['Publish message…', 'Add business ID…']],
       ['signal', ['Broadcast signal…']],
       ['process', ['Start instance…']],
     ] as const)('on the page with the %s', async (name, buttons) => {

@@ -119,3 +119,21 @@ describe('grevy move', () => {
     await scene.client.cancelProcessInstance({ processInstanceKey: key });
   });
 });
+
+describe('grevy business-id', () => {
+  it('assigns an id once', async () => {
+    const key = await scene.create();
+    expect(await scene.grevy('business-id', key, 'A-1')).toEqual({
+      exitCode: 0,
+      stdout: `Process instance ${key} has the business id A-1\n`,
+      stderr: '',
+    });
+    expect((await scene.grevy('instances', 'businessId:A-1')).stdout).toContain(key);
+    const completion = ['complete', 'job', await scene.jobOf(key), '--businessId', 'A-2'];
+    expect(await scene.grevy(...completion)).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining('it has another one already') as string,
+    });
+    await scene.client.cancelProcessInstance({ processInstanceKey: key });
+  });
+});

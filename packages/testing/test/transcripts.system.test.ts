@@ -125,11 +125,16 @@ function effectsOf(isCall: boolean, lines: readonly string[]): readonly string[]
 }
 
 const OF_THE_GATEWAY: ReadonlySet<string> = new Set(['processDefinitionKey=0', 'decisionKey=0', '<default>']);
+/** A gateway asks for these with every poll. */
+const BESIDE_POLLED_JOBS = / (fetchesBusinessIds=true|(businessIds|rootProcessInstanceKeys)=\[[^\]]*\])/g;
 
 /** What was on a log has its fields in another order than what never was. */
 function withoutOrder(line: string): string {
   const [, head = '', rest = ''] = /^((?:P\d+ )?\S+ \S+ \S+)(.*)$/.exec(line) ?? [];
-  const fields = rest.split(/[\s{}[\],]+/).filter((field) => field !== '' && !OF_THE_GATEWAY.has(field));
+  const fields = rest
+    .replace(BESIDE_POLLED_JOBS, '')
+    .split(/[\s{}[\],]+/)
+    .filter((field) => field !== '' && !OF_THE_GATEWAY.has(field));
   return [head, ...fields.sort()].join(' ');
 }
 
