@@ -69,8 +69,10 @@ function playerOf(transcript: Transcript): TranscriptPlayer {
 function continueInNewCluster(transcript: Transcript, source: TranscriptPlayer, stepCount: number): void {
   const place = `after step ${stepCount}, '${transcript.steps[stepCount - 1]?.command}'`;
   const moved = exportedState(source.cluster);
-  if (moved.hierarchies.some(({ findings }) => findings.some(({ kind }) => kind === 'banned-instance')))
-    return;
+  const kinds = moved.hierarchies.flatMap(({ findings }) => findings.map(({ kind }) => kind));
+  // An export names these instances instead of moving them, and does not begin while a definition drains.
+  if (kinds.includes('banned-instance') || kinds.includes('suspended-step')) return;
+  if ([...source.cluster.partition(1).state.drainingDefinitions.all].length > 0) return;
 
   const target = playerOf(transcript);
   const { cluster } = target;
