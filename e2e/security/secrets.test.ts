@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { GrevyClient } from '@grevy/client';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-in-process';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
@@ -11,7 +11,7 @@ import { basic } from '@grevy/test-support/server/configured-api';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import { type RunningServer, startServer } from '@grevy/test-support/server/running-server';
 
-const EVENTUALLY = { timeout: 30_000, interval: 50 };
+const EVENTUALLY = { timeout: 15_000, interval: 100 };
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
 const DEFAULT = '<default>';
 /** Every value has this, and nothing else has. */
@@ -78,22 +78,19 @@ beforeAll(async () => {
     ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
     ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(kept, 'backups'),
     ZEEBE_LOG_LEVEL: 'trace',
+    MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true',
     GREVY_COMPATIBILITY: '8.10',
   });
-  await expect
-    .poll(
-      async () => (await request('POST', '/tenants', { tenantId: 'acme', name: 'Acme' })).status,
-      EVENTUALLY,
-    )
-    .toBe(201);
+  await vi.waitUntil(
+    async () => (await request('POST', '/tenants', { tenantId: 'acme', name: 'Acme' })).status === 201,
+    EVENTUALLY,
+  );
   await request('PUT', '/tenants/acme/users/ann');
   for (const tenantId of [DEFAULT, 'acme'])
-    await expect
-      .poll(
-        async () => (await deployed(server, MODEL, 'pay.bpmn', basic('ann', 'ann'), tenantId)).status,
-        EVENTUALLY,
-      )
-      .toBe(200);
+    await vi.waitUntil(
+      async () => (await deployed(server, MODEL, 'pay.bpmn', basic('ann', 'ann'), tenantId)).status === 200,
+      EVENTUALLY,
+    );
   client = new GrevyClient({
     address: server.address,
     environment: {},
@@ -101,8 +98,8 @@ beforeAll(async () => {
   });
 });
 afterAll(async () => {
-  await client.close();
   await server.stop();
+  await client.close();
   rmSync(root, { recursive: true });
 });
 
@@ -135,7 +132,7 @@ it('pushes a job with its secret and a lease, which the command line can overrid
   const pushed = stream.next();
   const management = new ManagementCalls(server.managementAddress);
   await expect
-    .poll(async () => JSON.stringify((await management.get('/actuator/jobstreams')).body), EVENTUALLY)
+    .poll(async () => (await management.get('/actuator/jobstreams')).text, EVENTUALLY)
     .toContain('pushed');
   await start('pushed');
 
@@ -150,7 +147,7 @@ it('pushes a job with its secret and a lease, which the command line can overrid
   });
   expect(await poll('pushed', { requestTimeout: -1 })).toEqual([]);
   await expect
-    .poll(async () => (await management.get('/actuator/prometheus')).body, EVENTUALLY)
+    .poll(async () => (await management.get('/actuator/prometheus')).text, EVENTUALLY)
     .toMatch(/^zeebe_job_events_total\{.*action="skipped".*\} 1$/m);
   expect((await grevy('prioritize', job.key, '--to', '-4')).stdout).toBe('Set 1 job to the priority -4.\n');
   expect((await grevy('jobs', 'priority:<0')).stdout).toContain(job.key);
@@ -236,8 +233,8 @@ it('reveals and lists only what the caller may, and audits it', async () => {
 });
 
 it.each([
-  ['CAMUNDA_SECRETS_STORES_AWS_DEFAULT_REGION', 'eu-west-1', 'one secret store, of files'],
-  ['CAMUNDA_SECRETS_STORES_GCP_DEFAULT_PROJECTID', 'shop', 'one secret store, of files'],
+  ['CAMUNDA_SECRETS_STORES_AWS_DEFAULT_REGION', 'eu-west-1', 'Mount the secrets as files'],
+  ['CAMUNDA_SECRETS_STORES_GCP_DEFAULT_PROJECTID', 'shop', 'Mount the secrets as files'],
   ['CAMUNDA_SECRETS_STORES_FILE_DEFAULT_PATH', join(root, 'missing'), 'is not a directory'],
 ])('does not start with %s', async (name, value, message) => {
   await expect(startServer(['--ephemeral'], { [name]: value })).rejects.toThrow(message);
@@ -247,9 +244,9 @@ it('has kept no value in its data, its exported records, a backup, its metrics o
   const management = new ManagementCalls(server.managementAddress);
   await management.post('/actuator/backups', { backupId: 1 });
   await expect
-    .poll(async () => (await management.get('/actuator/backups/1')).body, EVENTUALLY)
-    .toMatchObject({ state: 'COMPLETED' });
-  const metrics = (await management.get('/actuator/prometheus')).body;
+    .poll(async () => (await management.get('/actuator/backups/1')).text, EVENTUALLY)
+    .toContain('"COMPLETED"');
+  const metrics = (await management.get('/actuator/prometheus')).text;
   await server.stop();
 
   const files = readdirSync(kept, { recursive: true, withFileTypes: true })
