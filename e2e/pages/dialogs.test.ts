@@ -40,7 +40,18 @@ describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', { timeout:
     it.each([
       ['home', ['Retry 3…', 'Server: Healthy']],
       ['incident', ['Fix and retry…', 'Complete task…', 'Edit…']],
-      ['job', ['Complete job…', 'Fail job…', 'Throw error…', 'Move tokens…', 'Cancel…', 'Make a test…']],
+      [
+        'job',
+        [
+          'Complete job…',
+          'Fail job…',
+          'Throw error…',
+          'Change priority…',
+          'Move tokens…',
+          'Cancel…',
+          'Make a test…',
+        ],
+      ],
       ['message', ['Publish message…', 'Add business ID…']],
       ['signal', ['Broadcast signal…']],
       ['process', ['Start instance…']],
