@@ -61,6 +61,24 @@ describe('the shadow run', () => {
     });
   });
 
+  it('finds an instance alike whose job had another priority, a lease and an incident about a secret', async () => {
+    const driver = new EngineDriver({ environment: { random: Math.random } });
+    driver.deploy([file(ORDER.replace('type=check', 'type=check in.key="=camunda.secrets.MISSING"'))]);
+    driver.create('order', '{"count":5}');
+    const [[key]] = driver.state.jobs.entries();
+    driver.send('JOB', 'UPDATE', key, { changedAttributes: ['priority'], priority: 3 });
+    const poll = { type: 'check', timeout: 1000, maxJobsToActivate: 1, withLease: true };
+    const [{ deadline, leaseToken }] = driver.send('JOB_BATCH', 'ACTIVATE', -1, poll).record.value.jobs;
+    driver.send('JOB', 'REPORT_SECRET_ERROR', key, { deadline, leaseToken, errorMessage: 'Missing' });
+    const incident = driver.records.findLast(({ valueType }) => valueType === 'INCIDENT');
+    driver.send('INCIDENT', 'RESOLVE', incident.key, {});
+    expect(driver.send('JOB', 'COMPLETE', key, { leaseToken })).toMatchObject({ kind: 'accepted' });
+
+    const { total } = await reportOf(exportedLines(driver.records, '8.10', false));
+
+    expect(total).toMatchObject({ alike: 1, different: 0, notRepeated: 0 });
+  });
+
   it('finds a changed variable at the element that has written it', async () => {
     const { total, processes } = await reportOf(replaced(recorded(), '"value":"15"', '"value":"16"'));
     expect(total).toMatchObject({ alike: 1, different: 1 });

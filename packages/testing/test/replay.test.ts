@@ -1,6 +1,7 @@
 import {
   GROUP_ASSIGNMENT_ACTION,
   keyFromText,
+  keyToText,
   recordInFormat,
   recordToJson,
   recordToJsonIn,
@@ -372,4 +373,22 @@ describe('an instance whose path depends on who has acted', () => {
       'calls started by() or completed by(), and these records do not',
     );
   });
+});
+
+it('replays an instance whose job had another priority, a lease and an incident about a secret', async () => {
+  await using engine = await TestEngine.start();
+  await engine.deploy(model(ORDER.replace('type=charge', 'type=charge in.key="=camunda.secrets.MISSING"')));
+  await engine.start('order', { orderId: 'A-7' });
+  const jobKey = keyToText(engine.records.findLast(({ valueType }) => valueType === 'JOB').key);
+  await engine.client.updateJobPriority({ jobKey, priority: 3 });
+  const poll = { type: 'charge', timeout: 1000, maxJobsToActivate: 1, requestTimeout: -1, withLease: true };
+  for await (const { jobs } of engine.client.activateJobs(poll)) expect(jobs).toEqual([]);
+  await engine.idle();
+  await engine.resolveIncidentAt('charge');
+  await engine.jobAt('charge').complete();
+
+  const { test, resources } = replay(linesOf(engine));
+
+  await runTest(test, resources);
+  expect(test).toContain("toHavePassed('start', 'charge')");
 });

@@ -32,7 +32,7 @@ const REPLAYED: ReadonlySet<ValueType> = new Set([
 
 /** These are written in batches of their own, and change nothing that a replay could see. */
 const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
-  ...['TIMED_OUT', 'TIMEOUT_UPDATED', 'YIELDED', 'RECURRED_AFTER_BACKOFF'].map((intent) => `JOB ${intent}`),
+  ...['TIMED_OUT', 'TIMEOUT_UPDATED', 'PRIORITY_UPDATED', 'YIELDED', 'RECURRED_AFTER_BACKOFF'].map((intent) => `JOB ${intent}`),
   ...['CREATED', 'DELETED'].map((intent) => `PROCESS_MESSAGE_SUBSCRIPTION ${intent}`),
 ]);
 
@@ -42,6 +42,8 @@ export function neededForReplay(event: AnyRecord): AnyRecord | undefined {
   // A start timer belongs to the definition. Whether a job is too large to be activated depends on what its worker asks for.
   if (event.valueType === 'TIMER' && event.value.elementInstanceKey < 0) return undefined;
   if (event.valueType === 'INCIDENT' && event.value.errorType === 'MESSAGE_SIZE_EXCEEDED' && event.value.jobKey > 0) return undefined;
+  // Whether a secret is found depends on the gateway.
+  if (event.valueType === 'INCIDENT' && event.value.errorType === 'SECRET_RESOLUTION_ERROR') return undefined;
   return event.valueType === 'DECISION_EVALUATION'
     ? { ...event, value: { ...event.value, evaluatedDecisions: [] } }
     : event;

@@ -1,7 +1,7 @@
 /**
  * Rebuilds the records of one process instance from its history: the elements that it ran, and the input that it got from outside.
  */
-import { BPMN_ELEMENT_TYPES, counterOfKey, JOB_KINDS, type Key, NO_KEY } from '@grevy/protocol';
+import { BPMN_ELEMENT_TYPES, counterOfKey, ERROR_TYPES, JOB_KINDS, type Key, NO_KEY } from '@grevy/protocol';
 import type { CommandRow } from '../entities/commands/row.js';
 import type { CorrelationRow } from '../entities/correlated-message-subscriptions/row.js';
 import type { ElementInstanceRow } from '../entities/element-instances/row.js';
@@ -16,6 +16,9 @@ import { Order, type RecordList } from './record-list.js';
 import { VariableWrites } from './variable-writes.js';
 
 const SECOND_MS = 1_000;
+
+/** A gateway raises this incident, so it does not occur in a replay. */
+const SECRET_ERROR = ERROR_TYPES.indexOf('SECRET_RESOLUTION_ERROR');
 
 export interface InstanceProcess {
   readonly bpmnProcessId: string;
@@ -411,7 +414,8 @@ export class InstanceRecordBuilder {
     >(
       `SELECT x.key, x.job, x.elementInstance, x.until, e.elementId, c.position, c.sentMs
        FROM incidents x JOIN elements e ON e.id = x.element JOIN commands c ON c.instance = x.instance AND c.target = x.key
-       WHERE x.instance = ? AND x.until IS NOT NULL AND c.valueType = 'INCIDENT' AND c.result = 1`,
+       WHERE x.instance = ? AND x.until IS NOT NULL AND c.valueType = 'INCIDENT' AND c.result = 1
+         AND x.errorType <> ${SECRET_ERROR}`,
     );
     for (const row of resolved) {
       const value = {

@@ -209,6 +209,8 @@ class StepReader {
         return;
       }
       case 'EVENT INCIDENT RESOLVED':
+        // A gateway has raised this one, and the jobs of a replay pass no gateway.
+        if (record.text('errorType') === 'SECRET_RESOLUTION_ERROR') return;
         // Otherwise the incident has ended with its element.
         if (this.#isCommanded(record, 'COMMAND INCIDENT RESOLVE')) {
           const elementId = record.text('elementId');
