@@ -56,8 +56,11 @@ const NOT_IN_A_TEST_ENGINE = /^(lose|reverse|repeat-|deploy-of-8\.3|send CLOCK)/
 const WITHOUT_CALL = /^(task|listener) /;
 /** Lease tokens are random in a test engine; job-features.test.ts covers them. */
 const WITH_LEASE = / lease=true/;
+/** These play the gateway's part too, which in a test engine resolves the secrets; job-features.test.ts covers that. */
+const WITH_SECRETS = /^commands\/job-secret-/;
 const playable = transcripts.filter(
-  ([, { steps }]) =>
+  ([name, { steps }]) =>
+    !WITH_SECRETS.test(name) &&
     !steps.some(
       ({ command }) =>
         NOT_IN_A_TEST_ENGINE.test(command) || WITHOUT_CALL.test(command) || WITH_LEASE.test(command),

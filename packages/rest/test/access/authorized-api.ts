@@ -32,6 +32,8 @@ export const ADMIN = caller('admin', onAll(EVERY_PERMISSION, ['*']));
 export async function startAuthorizedApi(options: Parameters<typeof startEmbeddedApi>[0] = {}) {
   return startEmbeddedApi({
     ...options,
+    // The settings do not know of the authentication below.
+    settings: { secrets: { allowsUnprotectedApi: true }, ...options.settings },
     authenticate: (authorization) => {
       if (authorization === undefined) throw new GrpcError(StatusCode.UNAUTHENTICATED, 'Who is it?');
       const { sub, permissions, tenants } = claimsOf(bearerTokenOf(authorization));

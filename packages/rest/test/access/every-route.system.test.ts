@@ -36,6 +36,8 @@ const WITHOUT_TENANT_DATA = [
   ...['/grevy/import', '/grevy/import/hold', '/grevy/import/state'],
   // The scene has no stored names. `people.test.ts` shows who gets them.
   '/grevy/people/names/search',
+  // The scene has no secrets. `e2e/security/secrets.test.ts` shows that each tenant has its own.
+  '/secrets/list',
   // The scene has no start timer.
   '/grevy/process-definitions/{processDefinitionKey}/start-timers',
   ...['/global-task-listeners/search', '/global-task-listeners/{id}'],

@@ -153,6 +153,7 @@ describe.each(Object.entries(UNPERMITTED))('a caller with %s', WALK, (_, headers
       ),
     ).toEqual({
       'POST /jobs/activation': { jobs: [] },
+      'POST /secrets/resolve': { resolved: [], errors: [expect.objectContaining({ code: 'ACCESS_DENIED' })] },
       'POST /grevy/process-instances/migration-dry-run': expect.objectContaining({ checked: 0 }),
       // The scene has no timer, and nothing waits for its signal. `permissions.test.ts` has both.
       'POST /grevy/timers/{timerKey}/firing': 404,

@@ -66,6 +66,8 @@ export const NEUTRAL: Known = {
   },
   documentId: 'any',
   businessId: 'any',
+  references: 'camunda.secrets.any',
+  priority: 1,
   changeset: { retries: 1 },
   value: 1,
 };
@@ -81,6 +83,7 @@ const ONLY_WHERE_REQUIRED = [
   'to',
   'timestamp',
   'retries',
+  'priority',
   'endTime',
   'dueDate',
   'businessId',
