@@ -74,9 +74,10 @@ describe('the shadow run', () => {
     driver.send('INCIDENT', 'RESOLVE', incident.key, {});
     expect(driver.send('JOB', 'COMPLETE', key, { leaseToken })).toMatchObject({ kind: 'accepted' });
 
-    const { total } = await reportOf(exportedLines(driver.records, '8.10', false));
-
-    expect(total).toMatchObject({ alike: 1, different: 0, notRepeated: 0 });
+    for (const format of ['8.9', '8.10'] as const) {
+      const { total } = await reportOf(exportedLines(driver.records, format, false));
+      expect(total, format).toMatchObject({ alike: 1, different: 0, notRepeated: 0 });
+    }
   });
 
   it('finds a changed variable at the element that has written it', async () => {

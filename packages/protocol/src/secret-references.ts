@@ -23,3 +23,8 @@ export interface InjectedSecret {
   readonly offset: number;
   readonly length: number;
 }
+
+/** The record formats before 8.10 give it the type IO_MAPPING_ERROR, which no other incident of a job has. */
+export function isSecretIncident(errorType: string, isOfJob: boolean): boolean {
+  return isOfJob && (errorType === 'SECRET_RESOLUTION_ERROR' || errorType === 'IO_MAPPING_ERROR');
+}

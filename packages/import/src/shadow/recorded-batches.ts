@@ -2,7 +2,7 @@
  * Divides the events of an instance into the batches that have written them, and finds the inputs: the events that tell what
  * has reached the instance from outside. Exporters usually leave commands out, so only events are used.
  */
-import { partitionOfKey, type AnyRecord, type ValueType } from '@grevy/protocol';
+import { type AnyRecord, isSecretIncident, partitionOfKey, type ValueType } from '@grevy/protocol';
 
 export interface RecordedBatch {
   /** An input that is written behind its effects stands first here. */
@@ -32,7 +32,9 @@ const REPLAYED: ReadonlySet<ValueType> = new Set([
 
 /** These are written in batches of their own, and change nothing that a replay could see. */
 const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
-  ...['TIMED_OUT', 'TIMEOUT_UPDATED', 'PRIORITY_UPDATED', 'YIELDED', 'RECURRED_AFTER_BACKOFF'].map((intent) => `JOB ${intent}`),
+  ...['TIMED_OUT', 'TIMEOUT_UPDATED', 'PRIORITY_UPDATED', 'YIELDED', 'RECURRED_AFTER_BACKOFF'].map(
+    (intent) => `JOB ${intent}`,
+  ),
   ...['CREATED', 'DELETED'].map((intent) => `PROCESS_MESSAGE_SUBSCRIPTION ${intent}`),
 ]);
 
@@ -41,9 +43,15 @@ export function neededForReplay(event: AnyRecord): AnyRecord | undefined {
   if (!REPLAYED.has(event.valueType) || WITHOUT_EFFECT.has(kindOf(event))) return undefined;
   // A start timer belongs to the definition. Whether a job is too large to be activated depends on what its worker asks for.
   if (event.valueType === 'TIMER' && event.value.elementInstanceKey < 0) return undefined;
-  if (event.valueType === 'INCIDENT' && event.value.errorType === 'MESSAGE_SIZE_EXCEEDED' && event.value.jobKey > 0) return undefined;
+  if (
+    event.valueType === 'INCIDENT' &&
+    event.value.errorType === 'MESSAGE_SIZE_EXCEEDED' &&
+    event.value.jobKey > 0
+  )
+    return undefined;
   // Whether a secret is found depends on the gateway.
-  if (event.valueType === 'INCIDENT' && event.value.errorType === 'SECRET_RESOLUTION_ERROR') return undefined;
+  if (event.valueType === 'INCIDENT' && isSecretIncident(event.value.errorType, event.value.jobKey > 0))
+    return undefined;
   return event.valueType === 'DECISION_EVALUATION'
     ? { ...event, value: { ...event.value, evaluatedDecisions: [] } }
     : event;
@@ -114,7 +122,6 @@ function inputsOf(events: readonly AnyRecord[], late: AnyRecord | undefined): Re
     const isInput =
       event === late ||
       ALWAYS_INPUTS.has(kindOf(event)) ||
-      
       // A batch operation gives a job new retries and resolves its incident in one batch.
       (kindOf(event) === 'INCIDENT RESOLVED' && late === undefined && inputs.size === index) ||
       (index === 0 && (LEADING_INPUTS.has(kindOf(event)) || isCancellation(event)));

@@ -4,6 +4,7 @@
  * Time: on a server things take milliseconds, in a test none. So time passes only where the instance waited for it, and the
  * order of events decides, not the clock.
  */
+import { isSecretIncident } from '@grevy/protocol';
 import type { ActorOption } from '../actor.js';
 import { RefusedStep } from '../scenario/scenario-engine.js';
 import type { AdHocDecision, ElementPlace, Modification, Step } from '../scenario/step.js';
@@ -210,7 +211,7 @@ class StepReader {
       }
       case 'EVENT INCIDENT RESOLVED':
         // A gateway has raised this one, and the jobs of a replay pass no gateway.
-        if (record.text('errorType') === 'SECRET_RESOLUTION_ERROR') return;
+        if (isSecretIncident(record.text('errorType'), record.text('jobKey') !== '-1')) return;
         // Otherwise the incident has ended with its element.
         if (this.#isCommanded(record, 'COMMAND INCIDENT RESOLVE')) {
           const elementId = record.text('elementId');
