@@ -43,7 +43,7 @@ class ActivationCheck {
       this.#commands.set(record.position, record);
     if (record.recordType !== 'EVENT') return;
     if (record.intent === 'SUSPENDED' && 'processInstanceKey' in record.value)
-      this.#unjudged.add(record.value.processInstanceKey as Key);
+      this.#unjudged.add(record.value.processInstanceKey);
     if (record.valueType === 'JOB') this.#readJob(record);
     else if (record.valueType === 'JOB_BATCH') this.#readBatch(record);
     else if (record.valueType === 'INCIDENT') this.#waiting.delete(record.value.jobKey);
