@@ -54,7 +54,7 @@ function levelOfObject(schema: AnyObjectSchema, object: object): number {
 function levelOfValue(kind: FieldKind, value: unknown): number {
   if (kind.name === 'object') return levelOfObject(kind.schema, value as object);
   if (kind.name === 'enumeration') {
-    if (nameIn8_9(kind.names, value as string) !== value || isTypeNewerThan8_9(value as string))
+    if (nameIn8_9(kind.names, value as string) !== value || isTypeNewerThan8_9(value))
       return SINCE_8_10.featureLevel;
     return nameIn8_3(kind.names, value as string) === value ? 0 : SINCE_8_9.featureLevel;
   }
