@@ -10,6 +10,7 @@ import {
   type Key,
 } from '@grevy/protocol';
 import { DEFAULT_MAX_CALL_DEPTH } from '../../limits.js';
+import type { FindingKind } from '../findings.js';
 import { differingOwnerField, isContainer, type Hierarchy, type Node } from './hierarchy.js';
 import { areDates } from './source-values.js';
 
@@ -46,6 +47,9 @@ function nodeOf(
 ): Node | undefined {
   const { state, nodes, rootKey } = hierarchy;
   const { key, value } = entry;
+  const reject = (kind: FindingKind, problem: string): undefined => {
+    hierarchy.report(kind, entry, problem);
+  };
   // Timers and subscriptions name their owner by a key that may also be that of a definition.
   const isInState =
     state.elementInstances.has(key) ||
@@ -56,12 +60,10 @@ function nodeOf(
   const definition = state.processDefinitions.get(value.processDefinitionKey)?.value;
   if (definition?.tenantId !== value.tenantId) {
     const problem = `needs the process definition ${keyToText(value.processDefinitionKey)}, which its tenant does not have`;
-    return void hierarchy.report('unknown-definition', entry, problem);
+    return reject('unknown-definition', problem);
   }
   if (definition.bpmnProcessId !== value.bpmnProcessId || definition.version !== value.version)
-    return void hierarchy.report(
-      'inconsistent-entry',
-      entry,
+    return reject('inconsistent-entry',
       'has another process id or version than its definition',
     );
 
@@ -69,7 +71,7 @@ function nodeOf(
   const element = elementIn(process, value);
   if (element === undefined) {
     const problem = `is of type ${value.bpmnElementType}, but the process '${process.id}' has no such element`;
-    return void hierarchy.report('model-mismatch', entry, problem);
+    return reject('model-mismatch', problem);
   }
 
   const parent = key === rootKey ? undefined : nodes.get(parentKeyOf(entry));
