@@ -63,9 +63,7 @@ function nodeOf(
     return reject('unknown-definition', problem);
   }
   if (definition.bpmnProcessId !== value.bpmnProcessId || definition.version !== value.version)
-    return reject('inconsistent-entry',
-      'has another process id or version than its definition',
-    );
+    return reject('inconsistent-entry', 'has another process id or version than its definition');
 
   const process = state.processModel(value.processDefinitionKey);
   const element = elementIn(process, value);
