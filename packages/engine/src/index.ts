@@ -32,3 +32,5 @@ export { startImportDryRun, type DryRunTarget, type ImportDryRun } from './impor
 export { holdViolation } from './import/hold.js';
 export { queryImport } from './import/query.js';
 export { keyOfResource } from './import/validation/check-resource.js';
+export { inRunningOrder } from './state/global-listeners.js';
+export { compareStoredText } from './state/storage-order.js';

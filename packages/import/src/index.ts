@@ -32,3 +32,9 @@ export {
 } from './records/record-source.js';
 export { SortedSpill, type SortedLine } from './records/sorted-spill.js';
 export { shadowRun, type ShadowRunOptions } from './shadow/shadow-run.js';
+export { readRecords, type RecordOptions } from './readers/records/read-records.js';
+export { DueDates } from './readers/rest/due-dates.js';
+export { readSearches, type SearchOptions } from './readers/rest/read-searches.js';
+export { isStateDump, readStateDumps } from './readers/state-dump/read-state-dumps.js';
+export { sourcePositions } from './readers/state-dump/source-positions.js';
+export { type Assignees, fetchAssignees, withAssignees } from './readers/tasklist-assignees.js';

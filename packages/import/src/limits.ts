@@ -90,3 +90,12 @@ export const MAX_ZONE_SEARCHES = 2;
 export const MAX_REPORTED_CAUSES = 100;
 export const MAX_REPORTED_EXAMPLES = 3;
 export const MAX_REPORTED_VALUE_LENGTH = 400;
+/** Attempts of one request to a source that limits the rate of requests, and the longest pause between them, in ms. */
+export const MAX_RATE_LIMITED_ATTEMPTS = 10;
+export const MAX_RATE_LIMIT_PAUSE_MS = 30_000;
+
+/** Keys in the filter of one search of a source. Some databases take no more than 1,000 values in a list. */
+export const KEYS_PER_SEARCH = 500;
+
+/** How many keys a partition may have issued after the newest one that its searches show. */
+export const UNSEEN_KEY_COUNT = 2 ** 36;

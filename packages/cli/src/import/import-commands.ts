@@ -6,6 +6,7 @@ import type { OutputOptions } from '../terminal/output.js';
 import type { CheckBundleOptions } from './check.js';
 import type { EndOptions } from './end.js';
 import type { ExportOptions } from './export.js';
+import { addReadCommand } from './read-command.js';
 import type { SelectionOptions } from './selection-options.js';
 
 export function addImportCommands(program: Command): void {
@@ -15,6 +16,7 @@ export function addImportCommands(program: Command): void {
     .description(
       'Import the running instances of Camunda 8 or of another Grevy, with the same keys. The steps are read, check, apply, verify and release.',
     );
+  addReadCommand(group);
   addServerSteps(group);
   addExport(program);
 }

@@ -19,14 +19,19 @@ export async function checkOptionsOf({
   skip,
   runningInstances,
 }: SelectionOptions): Promise<CheckOptions> {
-  if (runningInstances !== undefined && !/^\d{1,15}$/.test(runningInstances))
-    throw new UsageFailure(`--running-instances needs a number such as 1200, but got "${runningInstances}"`);
   return {
     nowMs: Date.now(),
     accept,
     skip: skip === undefined ? undefined : await readKeys(skip),
-    runningInstances: runningInstances === undefined ? undefined : Number(runningInstances),
+    runningInstances: runningInstancesOf(runningInstances),
   };
+}
+
+/** @throws UsageFailure */
+export function runningInstancesOf(text: string | undefined): number | undefined {
+  if (text !== undefined && !/^\d{1,15}$/.test(text))
+    throw new UsageFailure(`--running-instances needs a number such as 1200, but got "${text}"`);
+  return text === undefined ? undefined : Number(text);
 }
 
 /** One key in each line. A `#` begins a comment. */

@@ -14,8 +14,8 @@ export interface JsonItem {
   readonly isUnfinished: boolean;
 }
 
-/** A list at the top, or the list `records` of a log that zdb has printed. */
-const LIST_START = /^\s*(?:\{\s*"records"\s*:\s*)?\[/;
+/** A list at the top, or the list of a log or a state that zdb has printed. */
+const LIST_START = /^\s*(?:\{\s*"(?:records|data)"\s*:\s*)?\[/;
 const START_LENGTH = 64;
 
 /** @throws Error if the file cannot be read, decompressed or decoded, or its list does not end */

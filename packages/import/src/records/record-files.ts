@@ -157,7 +157,7 @@ function partitionByKey(members: Members): number | undefined {
   return key === undefined || partitionOfKey(key) < 1 ? undefined : partitionOfKey(key);
 }
 
-function reasonOf(error: unknown): string {
+export function reasonOf(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   if (code === 'ENOENT') return 'there is no such file or folder';
   if (code === 'Z_BUF_ERROR') return 'the compressed data breaks off. Copy the file again';

@@ -1,0 +1,191 @@
+/** The definitions, decisions, forms and scripts that a source has, and the highest version of each id. */
+import { type ExecutableProcess, type FlowNode, readDeployedBpmn } from '@grevy/bpmn';
+import {
+  type EntryOf,
+  type Key,
+  keyToText,
+  IMPORT_PARTITION_ID,
+  partitionOfKey,
+  NO_BYTES,
+  RESOURCE_ENTRIES,
+  type ResourceEntry,
+  type ValueOf,
+} from '@grevy/protocol';
+import type { BundleItem, Finding } from '../bundle/bundle-item.js';
+import { finding } from './findings.js';
+
+type DeletedVersion = EntryOf<'DELETED_VERSION'>;
+export type DeployedEntry = Exclude<ResourceEntry, { type: 'DELETED_VERSION' }>;
+
+/** Plain data, so that an incremental reading can save it. */
+export interface ResourceData {
+  readonly entries: Map<Key, DeployedEntry>;
+  readonly decisions: Map<Key, ValueOf<'DECISION'>>;
+  readonly startTimers: Map<Key, EntryOf<'TIMER'>>;
+  readonly highestVersions: Map<string, DeletedVersion>;
+  /** Definitions whose deletion waits for their instances. */
+  readonly deleting: Set<Key>;
+}
+
+export class DeployedResources {
+  /** Undefined for a file that Grevy cannot read. The check of the bundle says why. */
+  readonly #models = new Map<Key, ExecutableProcess | undefined>();
+
+  constructor(
+    readonly data: ResourceData = {
+      entries: new Map(),
+      decisions: new Map(),
+      startTimers: new Map(),
+      highestVersions: new Map(),
+      deleting: new Set(),
+    },
+  ) {}
+
+  /** Not every source has the checksum, and the import computes it anyway. */
+  addProcess(value: ValueOf<'PROCESS'>, createdMs = 0): void {
+    this.#add(value.processDefinitionKey, {
+      type: 'PROCESS',
+      value: RESOURCE_ENTRIES.PROCESS.create({ value: { ...value, checksum: NO_BYTES }, createdMs }),
+    });
+  }
+
+  addDecisionRequirements(value: ValueOf<'DECISION_REQUIREMENTS'>, createdMs = 0): void {
+    this.#add(value.decisionRequirementsKey, {
+      type: 'DECISION_REQUIREMENTS',
+      value: { value, createdMs, decisions: [] },
+    });
+  }
+
+  addForm(value: ValueOf<'FORM'>, createdMs = 0): void {
+    this.#add(value.formKey, { type: 'FORM', value: { value, createdMs } });
+  }
+
+  addResource(value: ValueOf<'RESOURCE'>, createdMs = 0): void {
+    this.#add(value.resourceKey, { type: 'RESOURCE', value: { value, createdMs } });
+  }
+
+  delete(key: Key): void {
+    this.data.entries.delete(key);
+    this.data.deleting.delete(key);
+    this.#models.delete(key);
+  }
+
+  /** The next version of an id follows this one, even if it has been deleted. */
+  noteVersion(version: DeletedVersion): void {
+    const id = idOf(version);
+    const known = this.data.highestVersions.get(id);
+    if (known === undefined || known.version < version.version) this.data.highestVersions.set(id, version);
+  }
+
+  definition(key: Key): ValueOf<'PROCESS'> | undefined {
+    const entry = this.data.entries.get(key);
+    return entry?.type === 'PROCESS' ? entry.value.value : undefined;
+  }
+
+  model(key: Key): ExecutableProcess | undefined {
+    if (this.#models.has(key)) return this.#models.get(key);
+    const definition = this.definition(key);
+    if (definition === undefined) return undefined;
+    const read = readDeployedBpmn({ name: definition.resourceName, bytes: definition.resource });
+    const model = read.ok ? read.processes.find(({ id }) => id === definition.bpmnProcessId) : undefined;
+    this.#models.set(key, model);
+    return model;
+  }
+
+  /** A multi-instance activity shares its id with its body. */
+  element(value: ValueOf<'PROCESS_INSTANCE'>): ExecutableProcess | FlowNode | undefined {
+    const model = this.model(value.processDefinitionKey);
+    if (value.bpmnElementType === 'PROCESS') return model;
+    const element = model?.elementsById.get(value.elementId);
+    if (element?.elementType === 'SEQUENCE_FLOW') return undefined;
+    const isInner =
+      element?.elementType === 'MULTI_INSTANCE_BODY' && value.bpmnElementType !== 'MULTI_INSTANCE_BODY';
+    return isInner ? element.innerActivity : element;
+  }
+
+  /** @param usedKeys the definitions that have running instances */
+  *items(usedKeys: ReadonlySet<Key>): Generator<BundleItem, readonly Finding[]> {
+    const findings: Finding[] = [];
+    const deletedVersions = new Map(this.data.highestVersions);
+    const decisions = groupedBy(this.data.decisions.values(), (each) => each.decisionRequirementsKey);
+    // After the deletion of a version, every partition has the timers of the previous one, and would start an instance (spec 14 §5).
+    const ownTimers = [...this.data.startTimers.values()].filter(
+      ({ key }) => partitionOfKey(key) === IMPORT_PARTITION_ID,
+    );
+    const timers = groupedBy(ownTimers, (each) => each.value.processDefinitionKey);
+    const kept = [...this.data.entries]
+      .filter(([key]) => !this.data.deleting.has(key) || usedKeys.has(key))
+      .sort(([a], [b]) => a - b);
+    const latestKeys = new Map(
+      kept.flatMap(([key, entry]) =>
+        [versionOf(entry) ?? []].flat().map((each) => [idOf(each), key] as const),
+      ),
+    );
+    for (const [key, entry] of kept) {
+      const version = versionOf(entry);
+      if (this.data.deleting.has(key)) {
+        const name = `Version ${version?.version} of '${version?.id}' (${keyToText(key)})`;
+        findings.push(
+          finding(
+            'deleted-definition',
+            `${name} is being deleted, and still has instances. It is imported as an ordinary version, and can be started again.`,
+          ),
+        );
+      }
+      if (version !== undefined && deletedVersions.get(idOf(version))?.version === version.version)
+        deletedVersions.delete(idOf(version));
+      if (entry.type === 'PROCESS') {
+        // Only the latest version has start events, even if that is one that the source is deleting.
+        const isLatest = version !== undefined && latestKeys.get(idOf(version)) === key;
+        const value = { ...entry.value, startTimers: isLatest ? (timers.get(key) ?? []) : [] };
+        yield { kind: 'resource', entry: { ...entry, value } };
+      } else if (entry.type === 'DECISION_REQUIREMENTS') {
+        const value = { ...entry.value, decisions: decisions.get(key) ?? [] };
+        decisions.delete(key);
+        yield { kind: 'resource', entry: { ...entry, value } };
+      } else {
+        yield { kind: 'resource', entry };
+      }
+    }
+    for (const value of deletedVersions.values())
+      yield { kind: 'resource', entry: { type: 'DELETED_VERSION', value } };
+    for (const { decisionId, version } of [...decisions.values()].flat()) {
+      const reason = `The source has version ${version} of the decision '${decisionId}', but not its file.`;
+      findings.push(finding('missing-definition', reason));
+    }
+    return findings;
+  }
+
+  /** Every partition of the source has a copy of each resource; the first one counts. */
+  #add(key: Key, entry: DeployedEntry): void {
+    if (this.data.entries.has(key)) return;
+    this.data.entries.set(key, entry);
+    const version = versionOf(entry);
+    if (version !== undefined) this.noteVersion(version);
+  }
+}
+
+/** Decisions take the number of a deleted version again, so theirs is not kept. */
+function versionOf({ type, value: { value } }: DeployedEntry): DeletedVersion | undefined {
+  if (type === 'DECISION_REQUIREMENTS' || !('version' in value)) return undefined;
+  const id =
+    'bpmnProcessId' in value ? value.bpmnProcessId : 'formId' in value ? value.formId : value.resourceId;
+  return { resourceType: type, id, tenantId: value.tenantId, version: value.version };
+}
+
+function idOf({ resourceType, tenantId, id }: DeletedVersion): string {
+  return JSON.stringify([resourceType, tenantId, id]);
+}
+
+export function groupedBy<Item, Group>(
+  items: Iterable<Item>,
+  groupOf: (item: Item) => Group,
+): Map<Group, Item[]> {
+  const groups = new Map<Group, Item[]>();
+  for (const item of items) {
+    const group = groups.get(groupOf(item));
+    if (group === undefined) groups.set(groupOf(item), [item]);
+    else group.push(item);
+  }
+  return groups;
+}

@@ -1,0 +1,18 @@
+/** What the readers have to know about the elements of a model. */
+import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
+
+export function joinsTokens({ elementType }: FlowNode): boolean {
+  return elementType === 'PARALLEL_GATEWAY' || elementType === 'INCLUSIVE_GATEWAY';
+}
+
+/** Whether an event with variables activates the element, which keeps them as its trigger while its start is held up. */
+export function holdsEventWhileActivating(element: ExecutableProcess | FlowNode): boolean {
+  if (element.elementType === 'PROCESS')
+    return element.startEvents.some((event) => event !== element.noneStartEvent);
+  if (element.elementType === 'EVENT_SUB_PROCESS') return holdsEventWhileActivating(element.startEvent);
+  const isActivatedByEvent =
+    element.elementType === 'START_EVENT' ||
+    element.elementType === 'BOUNDARY_EVENT' ||
+    (element.elementType === 'INTERMEDIATE_CATCH_EVENT' && element.isBehindEventBasedGateway);
+  return isActivatedByEvent && ['MESSAGE', 'SIGNAL', 'ERROR'].includes(element.eventType);
+}

@@ -1,0 +1,86 @@
+/** Everything that a reader can find wrong with a source, with its verdict and its remedy (spec 37 §2). */
+import type { Finding } from '../bundle/bundle-item.js';
+
+const OTHER_SOURCE = 'read a state dump or exported records instead';
+const LET_IT_END = 'let the instance end in the source, or skip it and start it again';
+
+const KINDS = {
+  'not-at-rest': ['rejected', 'Resume the source for a moment, pause it again, and repeat the reading.'],
+  'banned-instance': [
+    'rejected',
+    'A banned instance does not run in the source either. Skip it, and start it again.',
+  ],
+  incomplete: ['rejected', `Restore the missing records or read a state dump. Otherwise ${LET_IT_END}.`],
+  'missing-definition': [
+    'rejected',
+    `Read a source that still has the deployment, such as a state dump. Otherwise ${LET_IT_END}.`,
+  ],
+  'missing-instances': [
+    'rejected',
+    'Count again while the source is paused. If the numbers still differ, restore the missing records or read a state dump.',
+  ],
+  'missing-partitions': ['derived', 'Name the records of all partitions.'],
+  'uncounted-instances': [
+    'derived',
+    'Count the running process instances in the source, including called ones, and give the number with --running-instances.',
+  ],
+  'deleted-definition': ['derived', 'Delete the definition again when its instances have ended.'],
+  'running-batch-operation': [
+    'derived',
+    'Let the batch operation end in the source, or cancel it. Its remaining items are not processed after the import.',
+  ],
+  'unacknowledged-message': [
+    'derived',
+    'Resume the source for a moment, pause it again, and repeat the reading.',
+  ],
+  'event-variables': [
+    'derived',
+    'Let the element go on in the source, or export the value type PROCESS_EVENT, or set the variables after the import.',
+  ],
+  'secret-references': [
+    'derived',
+    'Let the element complete in the source, or activate it again after the release, so that its input mappings run.',
+  ],
+  'unchecked-position': [
+    'derived',
+    'For the cut-over, pause the source, take a snapshot, and give --positions.',
+  ],
+  'not-in-dump': ['rejected', 'Let the instance move on in the source, or read exported records instead.'],
+  'derived-start-lock': [
+    'derived',
+    'Read exported records instead, or publish no start message for a running case.',
+  ],
+  'orphaned-rows': [
+    'derived',
+    'They cannot take effect in the source either, so the finding can be accepted.',
+  ],
+  'guessed-memberships': [
+    'derived',
+    'Compare the members of groups, roles and tenants with the source before the release.',
+  ],
+  'suspended-instance': [
+    'derived',
+    'Resume the instance in the source, or accept that it misses these events.',
+  ],
+  'unknown-assignees': ['derived', 'Give the address of Tasklist with --tasklist.'],
+  'not-in-searches': ['derived', `Publish or deploy these again after the release, or ${OTHER_SOURCE}.`],
+  'unsearchable-state': ['rejected', `Let the instance move on in the source, or ${OTHER_SOURCE}.`],
+  'missing-permission': ['derived', 'Read with credentials that may read everything.'],
+  'derived-timer': ['derived', `Give the exact due date with --due-dates, or ${OTHER_SOURCE}.`],
+  'unknown-due-date': ['rejected', `Give the due date with --due-dates, or ${OTHER_SOURCE}.`],
+  'derived-completion': ['derived', `Let the ad-hoc sub-process end in the source, or ${OTHER_SOURCE}.`],
+  'deployment-binding': [
+    'derived',
+    `Migrate the instances to a new deployment after the release, or ${OTHER_SOURCE}.`,
+  ],
+  'unused-due-date': ['derived', 'Correct the line in the file of due dates, or remove it.'],
+  'derived-start-timer': ['derived', `Give the next due date with --due-dates, or ${OTHER_SOURCE}.`],
+  'derived-backoff': ['derived', `Let the job be retried in the source, or ${OTHER_SOURCE}.`],
+} as const satisfies Readonly<Record<string, readonly [Finding['verdict'], string]>>;
+
+export type FindingKind = keyof typeof KINDS;
+
+export function finding(kind: FindingKind, reason: string): Finding {
+  const [verdict, remedy] = KINDS[kind];
+  return { kind, verdict, reason, remedy };
+}

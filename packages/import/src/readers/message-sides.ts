@@ -1,0 +1,57 @@
+/** The side of a message subscription that lives with the messages, on the partition of its correlation key (spec 12 §12.3). */
+import { type Key, keyToText } from '@grevy/protocol';
+import type { Finding } from '../bundle/bundle-item.js';
+import { groupedBy } from './deployed-resources.js';
+import { finding } from './findings.js';
+import { entriesOfType, putEntry, type RunningInstance } from './running-instances.js';
+
+export interface MessageSide {
+  readonly key: Key;
+  readonly processInstanceKey: Key;
+  readonly elementInstanceKey: Key;
+  readonly messageName: string;
+  readonly correlationKey: string;
+  /** A message is on its way to the process instance, which has not confirmed it. */
+  readonly isCorrelating: boolean;
+}
+
+export class MessageSides {
+  /** Those of the instances that have not been joined yet. */
+  readonly #byInstance: Map<Key, MessageSide[]>;
+
+  constructor(sides: Iterable<MessageSide>) {
+    this.#byInstance = groupedBy(sides, ({ processInstanceKey }) => processInstanceKey);
+  }
+
+  /** Gives the subscriptions of an instance the keys of their other sides. */
+  join({ key, elements }: RunningInstance): readonly Finding[] {
+    const sides = this.#byInstance.get(key);
+    if (sides === undefined) return [];
+    this.#byInstance.delete(key);
+    const byElement = groupedBy(sides, ({ elementInstanceKey }) => elementInstanceKey);
+    for (const element of elements) {
+      for (const entry of entriesOfType(element, 'MESSAGE_SUBSCRIPTION')) {
+        const { messageName, correlationKey } = entry.value;
+        const side = byElement
+          .get(element.key)
+          ?.find((each) => each.messageName === messageName && each.correlationKey === correlationKey);
+        if (side !== undefined)
+          putEntry(element, { type: 'MESSAGE_SUBSCRIPTION', value: { ...entry, messageSideKey: side.key } });
+      }
+    }
+    const correlating = sides.find(({ isCorrelating }) => isCorrelating);
+    return correlating === undefined ? [] : [finding('not-at-rest', underWay(correlating))];
+  }
+
+  /** A message for an instance that has ended would return, and could then reach another instance. */
+  remainingFindings(): readonly Finding[] {
+    const correlating = [...this.#byInstance.values()].flat().filter(({ isCorrelating }) => isCorrelating);
+    return correlating.map((side) =>
+      finding('unacknowledged-message', `${underWay(side)} That instance has ended.`),
+    );
+  }
+}
+
+function underWay({ messageName, processInstanceKey }: MessageSide): string {
+  return `The message '${messageName}' is on its way to the process instance ${keyToText(processInstanceKey)}.`;
+}

@@ -1,0 +1,137 @@
+/** Folds the events of resources, identity data, cluster variables, global listeners and batch operations. */
+import { inRunningOrder } from '@grevy/engine';
+import {
+  entityOfValue,
+  type IdentityEntity,
+  type IdentityValueType,
+  idOfEntity,
+  type Key,
+  partitionOfKey,
+  qualifiedId,
+} from '@grevy/protocol';
+import type { EventOf, FoldedState } from './folded-state.js';
+
+/** All partitions get what is global, but this one takes the commands. */
+export const FIRST_PARTITION_ID = 1;
+
+interface ResourceEvent {
+  readonly intent: 'CREATED' | 'DELETING' | 'DELETED';
+  readonly partitionId: number;
+}
+
+/** @param add is called for CREATED */
+export function foldResource(
+  { resources, global }: FoldedState,
+  event: ResourceEvent,
+  key: Key,
+  add: () => void,
+): void {
+  const partitions = global.partitionsOfResources.get(key) ?? new Set();
+  if (event.intent === 'CREATED') {
+    global.partitionsOfResources.set(key, partitions.add(event.partitionId));
+    return add();
+  }
+  if (event.intent === 'DELETED') partitions.delete(event.partitionId);
+  if (partitions.size === 0) {
+    global.partitionsOfResources.delete(key);
+    resources.delete(key);
+  }
+  // The key is remembered for the partitions that have not been read yet.
+  resources.data.deleting.add(key);
+}
+
+export function foldProcess(state: FoldedState, event: EventOf<'PROCESS'>): void {
+  const { bpmnProcessId: id, tenantId, version, processDefinitionKey } = event.value;
+  state.resources.noteVersion({ resourceType: 'PROCESS', id, tenantId, version });
+  foldResource(state, event, processDefinitionKey, () =>
+    state.resources.addProcess(event.value, event.timestamp),
+  );
+}
+
+export function foldDecision(
+  { resources }: FoldedState,
+  { intent, value, partitionId }: EventOf<'DECISION'>,
+): void {
+  if (partitionId !== FIRST_PARTITION_ID) return;
+  if (intent === 'CREATED') resources.data.decisions.set(value.decisionKey, value);
+  else resources.data.decisions.delete(value.decisionKey);
+}
+
+export function foldIdentity(
+  { global: { identities } }: FoldedState,
+  event: EventOf<IdentityValueType>,
+): void {
+  if (event.partitionId !== FIRST_PARTITION_ID) return;
+  const entity = entityOfValue(event.value);
+  const id = idOfEntity(entity);
+  if (event.intent !== 'DELETED' && event.intent !== 'ENTITY_REMOVED') {
+    identities.set(id, entity);
+    return;
+  }
+  identities.delete(id);
+  if (entity.type === 'MEMBERSHIP' || entity.type === 'AUTHORIZATION') return;
+  // A namesake must not inherit the memberships and authorizations.
+  for (const [otherId, other] of identities) if (referencesOf(other).includes(id)) identities.delete(otherId);
+}
+
+function referencesOf({ type, value }: IdentityEntity): readonly string[] {
+  if (type === 'AUTHORIZATION') return [qualifiedId(value.ownerType, value.ownerId)];
+  if (type !== 'MEMBERSHIP') return [];
+  return [qualifiedId(value.containerType, value.containerId), qualifiedId(value.memberType, value.memberId)];
+}
+
+export function foldClusterVariable(
+  { global }: FoldedState,
+  { intent, value, partitionId }: EventOf<'CLUSTER_VARIABLE'>,
+): void {
+  if (partitionId !== FIRST_PARTITION_ID) return;
+  const id = JSON.stringify([value.scope, value.scope === 'TENANT' ? value.tenantId : '', value.name]);
+  if (intent === 'DELETED') global.clusterVariables.delete(id);
+  else global.clusterVariables.set(id, value);
+}
+
+export function foldGlobalListener(
+  { global }: FoldedState,
+  { intent, value, partitionId }: EventOf<'GLOBAL_LISTENER'>,
+): void {
+  const others = global.globalListeners.get(partitionId)?.filter(({ id }) => id !== value.id) ?? [];
+  global.globalListeners.set(partitionId, intent === 'DELETED' ? others : inRunningOrder([...others, value]));
+}
+
+/** The configured listeners replace those that were configured, and those of the API that have one of their ids. */
+export function foldConfiguredListeners(
+  { global }: FoldedState,
+  { value, partitionId }: EventOf<'GLOBAL_LISTENER_BATCH'>,
+): void {
+  const ids = new Set(value.listeners.map(({ id }) => id));
+  const others =
+    global.globalListeners.get(partitionId)?.filter(({ id, source }) => source === 'API' && !ids.has(id)) ??
+    [];
+  global.globalListeners.set(partitionId, inRunningOrder([...others, ...value.listeners]));
+}
+
+/** The partition of its key coordinates a batch operation, and knows when all partitions are done. */
+export function foldBatchOperation(
+  { global }: FoldedState,
+  {
+    intent,
+    value,
+    partitionId,
+  }: EventOf<'BATCH_OPERATION_CREATION'> | EventOf<'BATCH_OPERATION_LIFECYCLE_MANAGEMENT'>,
+): void {
+  const key = value.batchOperationKey;
+  if (partitionOfKey(key) !== partitionId) return;
+  if (intent === 'CREATED') global.runningBatchOperations.add(key);
+  else if (intent === 'COMPLETED' || intent === 'CANCELED' || intent === 'FAILED')
+    global.runningBatchOperations.delete(key);
+}
+
+/** The import itself brings resources to all partitions, but a signal that has reached only some would be lost. */
+export function foldDistribution(
+  { global }: FoldedState,
+  { key, intent, value }: EventOf<'COMMAND_DISTRIBUTION'>,
+): void {
+  global.highestNamedPartitionId = Math.max(global.highestNamedPartitionId, value.partitionId);
+  if (intent === 'STARTED' && value.valueType === 'SIGNAL') global.signalsUnderWay.add(key);
+  if (intent === 'FINISHED') global.signalsUnderWay.delete(key);
+}

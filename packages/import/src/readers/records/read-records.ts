@@ -1,0 +1,158 @@
+/** Reads the running instances of a source from the records that it has exported (spec 37 §2 B, ADR 217). */
+import { keyToText, makeKey, partitionOfKey } from '@grevy/protocol';
+import type { BundleItem, Finding, SourceReading, SourceSummary } from '../../bundle/bundle-item.js';
+import { type RecordSource, UnreadableSource } from '../../records/record-source.js';
+import { holdsEventWhileActivating, joinsTokens } from '../element-rules.js';
+import { finding } from '../findings.js';
+import { MessageSides } from '../message-sides.js';
+import { entriesOfType, type RunningElement, type RunningInstance } from '../running-instances.js';
+import { foldRecord } from './fold-event.js';
+import { FoldedState } from './folded-state.js';
+import { FIRST_PARTITION_ID } from './global-events.js';
+import { loadState, saveState } from './saved-state.js';
+
+export interface RecordOptions {
+  /** A file in which the state is kept, so that the next reading continues from there. */
+  readonly progressFile?: string | undefined;
+  /** How many process instances run in the source, including called ones. An idle one may have no record left. */
+  readonly runningInstances?: number | undefined;
+  /** Gets the number of records that have been read, every now and then. */
+  readonly onProgress?: ((records: number) => void) | undefined;
+}
+
+const RECORDS_PER_UPDATE = 5_000;
+
+export async function* readRecords(source: RecordSource, options: RecordOptions = {}): SourceReading {
+  const { progressFile } = options;
+  const state = progressFile === undefined ? new FoldedState() : await loadState(progressFile);
+  await foldSource(state, source, options);
+  // What an earlier reading has missed stays missing.
+  const known = new Map([...state.global.findings, ...source.findings()].map((each) => [each.reason, each]));
+  state.global.findings = [...known.values()].filter(({ kind }) => kind !== 'missing-partitions');
+  if (progressFile !== undefined) await saveState(progressFile, state);
+  const findings = [
+    ...state.global.findings,
+    ...(yield* itemsOf(state)),
+    ...countFindings(state, options.runningInstances),
+  ];
+  return summaryOf(state, findings);
+}
+
+async function foldSource(
+  state: FoldedState,
+  source: RecordSource,
+  { onProgress, progressFile }: RecordOptions,
+): Promise<void> {
+  let count = 0;
+  for (const { partitionId } of source.partitions) {
+    const last = state.global.partitions.get(partitionId);
+    const [lastPosition, lastTimestamp] = [last?.lastPosition ?? 0, last?.lastTimestamp];
+    // The last record is read again, to tell whether the progress is that of this source.
+    for await (const record of source.read(partitionId, { afterPosition: Math.max(0, lastPosition - 1) })) {
+      if (record.position === lastPosition && record.timestamp !== lastTimestamp) {
+        throw new UnreadableSource(
+          `${progressFile} has the progress of another source: the records at position ${lastPosition} of partition ${partitionId} differ.`,
+        );
+      }
+      foldRecord(state, record);
+      if (++count % RECORDS_PER_UPDATE === 0) onProgress?.(count);
+    }
+  }
+}
+
+function* itemsOf(state: FoldedState): Generator<BundleItem, readonly Finding[]> {
+  const { instances, resources, messages, global } = state;
+  const findings = [...(yield* resources.items(new Set(instances.definitionKeys())))];
+  const sides = new MessageSides(global.messageSides.values());
+  yield* instances.items(resources, (instance) => [
+    ...sides.join(instance),
+    ...restFindings(state, instance),
+  ]);
+  for (const value of messages.values())
+    yield { kind: 'message', entry: { type: 'BUFFERED_MESSAGE', value } };
+  for (const entity of global.identities.values()) yield { kind: 'identity', entity };
+  for (const value of global.clusterVariables.values()) yield { kind: 'cluster-variable', value };
+  for (const value of global.globalListeners.get(FIRST_PARTITION_ID) ?? [])
+    yield { kind: 'global-listener', value };
+  for (const key of global.runningBatchOperations)
+    findings.push(finding('running-batch-operation', `The batch operation ${keyToText(key)} has not ended.`));
+  for (const key of global.signalsUnderWay)
+    findings.push(finding('not-at-rest', `The signal ${keyToText(key)} has not reached all partitions.`));
+  return [...findings, ...sides.remainingFindings()];
+}
+
+/** What shows that an instance has not come to rest, beyond what the engine sees in its entries. */
+function restFindings(
+  state: FoldedState,
+  { elements, openingSubscriptionKeys }: RunningInstance,
+): readonly Finding[] {
+  const opening = [...(openingSubscriptionKeys ?? [])].map((key) =>
+    finding('not-at-rest', `The message subscription ${keyToText(key)} is still being opened.`),
+  );
+  return [...opening, ...[...elements].flatMap((element) => elementFindings(state, element))];
+}
+
+function elementFindings({ resources, global }: FoldedState, running: RunningElement): readonly Finding[] {
+  const { instance, requestedElementIds = [] } = running;
+  if (instance === undefined) return [];
+  const name = `'${instance.value.elementId}' (${keyToText(running.key)})`;
+  const model = resources.model(instance.value.processDefinitionKey);
+  const approachedIds = entriesOfType(running, 'WAITING_TOKENS').flatMap(({ sequenceFlowId }) => {
+    const flow = model?.elementsById.get(sequenceFlowId);
+    return flow?.elementType === 'SEQUENCE_FLOW' && !joinsTokens(flow.target) ? [flow.target.id] : [];
+  });
+  if (instance.state === 'ELEMENT_ACTIVATED') {
+    const [id] = [...approachedIds, ...requestedElementIds];
+    return id === undefined ? [] : [finding('not-at-rest', `A token in ${name} is on its way to '${id}'.`)];
+  }
+  const element = resources.element(instance.value);
+  const missesEvent =
+    instance.state === 'ELEMENT_ACTIVATING' &&
+    !global.valueTypes.has('PROCESS_EVENT') &&
+    element !== undefined &&
+    holdsEventWhileActivating(element);
+  return missesEvent
+    ? [finding('event-variables', `The records do not have the event that may have activated ${name}.`)]
+    : [];
+}
+
+function countFindings({ instances }: FoldedState, counted: number | undefined): readonly Finding[] {
+  const found = `The records show ${instances.size} running process instances`;
+  if (counted === undefined)
+    return [
+      finding(
+        'uncounted-instances',
+        `${found}. One that has been idle since before the oldest record is invisible.`,
+      ),
+    ];
+  return counted === instances.size
+    ? []
+    : [finding('missing-instances', `${found}, but ${counted} have been counted in the source.`)];
+}
+
+/** A partition whose records are missing altogether is still named by the subscriptions of the others. */
+function summaryOf({ global }: FoldedState, findings: readonly Finding[]): SourceSummary {
+  const named = [...global.messageSides.values()].map(({ processInstanceKey }) =>
+    partitionOfKey(processInstanceKey),
+  );
+  const count = Math.max(global.highestNamedPartitionId, ...new Set([...global.partitions.keys(), ...named]));
+  const partitions = Array.from({ length: count }, (_, index) => ({
+    partitionId: index + 1,
+    lastPosition: global.partitions.get(index + 1)?.lastPosition ?? 0,
+    highestKey: global.partitions.get(index + 1)?.highestKey ?? makeKey(index + 1, 0),
+  }));
+  const absent = partitions
+    .filter(({ lastPosition }) => lastPosition === 0)
+    .map(({ partitionId }) => partitionId);
+  const missing =
+    absent.length === 0
+      ? []
+      : [finding('missing-partitions', `These partitions have no records: ${absent.join(', ')}.`)];
+  return {
+    reader: 'records',
+    version: global.brokerVersion,
+    partitions,
+    routingPartitionCount: count,
+    findings: [...findings, ...missing],
+  };
+}

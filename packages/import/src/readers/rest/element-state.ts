@@ -1,0 +1,119 @@
+/** Searches call every living element instance ACTIVE. Its step in the life cycle follows from its jobs and incidents. */
+import type { Incident, Job } from '@grevy/api';
+import type { JobDefinition } from '@grevy/bpmn';
+import type { ImportedElementInstance } from '@grevy/protocol';
+import { holdsEventWhileActivating } from '../element-rules.js';
+import { type Derivation, isOpen, nameOf, type SearchedElement } from './searched-element.js';
+
+type Step = Partial<Pick<ImportedElementInstance, 'state' | 'startedListeners' | 'interruptingElementId'>>;
+
+const STATES_OF_PHASES = {
+  start: 'ELEMENT_ACTIVATING',
+  end: 'ELEMENT_COMPLETING',
+  cancel: 'ELEMENT_TERMINATING',
+} as const;
+
+export async function stepOf(searched: SearchedElement, derivation: Derivation): Promise<Step> {
+  const listener = searched.jobs.find((job) => isOpen(job) && job.kind === 'EXECUTION_LISTENER');
+  if (listener !== undefined) return stepOfListener(searched, listener, derivation);
+  const incident = searched.incidents.find(({ jobKey }) => !jobKey || jobKey === '-1');
+  const state = incident && (await stateAtIncident(searched, incident, derivation));
+  if (incident !== undefined && state === undefined) {
+    const reason = `Searches do not show whether the incident of ${nameOf(searched)} has stopped its start or its end.`;
+    derivation.report('unsearchable-state', reason);
+  }
+  if (state === 'ELEMENT_ACTIVATING') reportEventVariables(searched, derivation);
+  const interrupting = searched.children.find(
+    ({ element }) => element.elementType === 'EVENT_SUB_PROCESS' && element.startEvent.interrupting,
+  );
+  return { state: state ?? 'ELEMENT_ACTIVATED', interruptingElementId: interrupting?.element.id ?? '' };
+}
+
+function stepOfListener(searched: SearchedElement, job: Job, derivation: Derivation): Step {
+  const { listenerEventType } = job;
+  const phase = listenerEventType === 'END' ? 'end' : listenerEventType === 'CANCEL' ? 'cancel' : 'start';
+  const listeners = searched.element.listeners[phase];
+  const count = searched.jobs.filter(
+    (other) => other.kind === job.kind && other.listenerEventType === listenerEventType,
+  ).length;
+  const index = indexOfListener(listeners, job.type, count);
+  if (index === undefined)
+    derivation.report(
+      'unsearchable-state',
+      `Searches do not show which listener of ${nameOf(searched)} is running.`,
+    );
+  if (phase === 'start') reportEventVariables(searched, derivation);
+  return { state: STATES_OF_PHASES[phase], startedListeners: (index ?? 0) + 1 };
+}
+
+/** After an incident all listeners run again, so the number of jobs tells the listener only if none can fail to start. */
+function indexOfListener(
+  listeners: readonly JobDefinition[],
+  jobType: string,
+  jobCount: number,
+): number | undefined {
+  const candidates = [...listeners.entries()].filter(
+    ([, { type }]) => type.kind !== 'static' || type.text === jobType,
+  );
+  if (candidates.length <= 1) return candidates[0]?.[0];
+  const isStatic = listeners.every(
+    ({ type, retries }) => type.kind === 'static' && retries.kind === 'static',
+  );
+  return isStatic || jobCount === 1 ? (jobCount - 1) % listeners.length : undefined;
+}
+
+/** The event that has activated an element waits with its variables until the element completes. */
+function reportEventVariables(searched: SearchedElement, { report }: Derivation): void {
+  const { element } = searched;
+  if (element.elementType === 'PROCESS') {
+    // Start instructions activate the process without its listeners.
+    if (element.startEvents.some((event) => event !== element.noneStartEvent))
+      report('unsearchable-state', `Searches do not show which event has started ${nameOf(searched)}.`);
+  } else if (holdsEventWhileActivating(element)) {
+    report(
+      'event-variables',
+      `Searches do not show the variables of the event that has activated ${nameOf(searched)}.`,
+    );
+  }
+}
+
+/** @returns undefined if both the activation and the completion can have failed */
+async function stateAtIncident(
+  searched: SearchedElement,
+  { errorType }: Incident,
+  derivation: Derivation,
+): Promise<ImportedElementInstance['state'] | undefined> {
+  const { element, children, jobs, userTasks } = searched;
+  if (children.length + userTasks.length > 0 || jobs.some(isOpen)) return 'ELEMENT_ACTIVATED';
+  if (element.listeners.cancel.length > 0) return undefined;
+  const hasWorked = await hasDoneItsWork(searched, derivation);
+  if (hasWorked !== undefined) return hasWorked ? 'ELEMENT_COMPLETING' : 'ELEMENT_ACTIVATING';
+  if (element.elementType === 'PROCESS') return undefined;
+  if (errorType === 'IO_MAPPING_ERROR') {
+    if (element.outputMappings === undefined) return 'ELEMENT_ACTIVATING';
+    return element.inputMappings === undefined ? 'ELEMENT_COMPLETING' : undefined;
+  }
+  const { flowScope, listeners } = element;
+  const isCollected =
+    flowScope.elementType === 'MULTI_INSTANCE_BODY' ||
+    flowScope.elementType === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
+  return isCollected || listeners.start.length + listeners.end.length > 0 ? undefined : 'ELEMENT_ACTIVATING';
+}
+
+/** @returns undefined for an element whose work leaves nothing that a search shows */
+async function hasDoneItsWork(
+  { element, jobs, subscriptions, keyText }: SearchedElement,
+  { history }: Derivation,
+): Promise<boolean | undefined> {
+  if (jobs.some(({ listenerEventType }) => listenerEventType === 'END')) return true;
+  if (element.elementType === 'CALL_ACTIVITY') return history.hasCalledProcess(keyText);
+  const isScope =
+    'startEvents' in element ||
+    element.elementType === 'MULTI_INSTANCE_BODY' ||
+    element.elementType === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
+  if (isScope) return (await history.childrenOf(keyText)).length > 0;
+  if ('task' in element) return history.hasUserTask(keyText);
+  if (element.elementType === 'RECEIVE_TASK') return subscriptions.length > 0;
+  if (jobs.some(({ kind }) => kind === 'BPMN_ELEMENT')) return true;
+  return 'job' in element && element.elementType !== 'AD_HOC_SUB_PROCESS' ? false : undefined;
+}

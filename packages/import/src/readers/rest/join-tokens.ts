@@ -1,0 +1,79 @@
+/** Counts the tokens that wait at joins, from the elements that have completed. That is safe only outside loops (spec 37 §2 C). */
+import type { ElementInstance } from '@grevy/api';
+import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
+import { groupedBy } from '../deployed-resources.js';
+import { joinsTokens } from '../element-rules.js';
+import { putEntry } from '../running-instances.js';
+import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
+
+type ById = ReadonlyMap<string, readonly ElementInstance[]>;
+
+interface Past {
+  /** The element instances of the whole process instance, and those of this instance of the scope. */
+  readonly all: ById;
+  readonly own: ById;
+  readonly isOnlyInstanceOfScope: boolean;
+  readonly takenFlowIds: ReadonlySet<string>;
+}
+
+export async function addTokens(scope: SearchedElement, derivation: Derivation): Promise<void> {
+  const { model, history, report } = derivation;
+  const joins = model.elements.filter(
+    (each): each is FlowNode =>
+      'incoming' in each && each.flowScope === scope.element && joinsTokens(each) && each.incoming.length > 1,
+  );
+  if (joins.length === 0) return;
+  const takenFlowIds = await history.takenFlowIds();
+  const reached = joins.filter(({ incoming }) => incoming.some(({ id }) => takenFlowIds.has(id)));
+  if (reached.length === 0) return;
+  const all = byId(await history.elements());
+  const instancesOfScope = all
+    .get(scope.element.id)
+    ?.filter(({ type }) => type === scope.value.bpmnElementType);
+  const isOnlyInstanceOfScope = (instancesOfScope?.length ?? 1) === 1;
+  const own = isOnlyInstanceOfScope ? all : byId(await history.childrenOf(scope.keyText));
+  for (const join of reached) {
+    const flows = waitingFlows(join, { all, own, isOnlyInstanceOfScope, takenFlowIds });
+    if (flows === undefined) {
+      const reason = `Searches do not show how many tokens wait at '${join.id}' in ${nameOf(scope)}, which tokens reach repeatedly.`;
+      report('unsearchable-state', reason);
+    }
+    for (const { id } of flows ?? [])
+      putEntry(scope.running, {
+        type: 'WAITING_TOKENS',
+        value: { scopeKey: scope.running.key, sequenceFlowId: id, count: 1 },
+      });
+  }
+}
+
+/** @returns the flows that have one token each, or undefined if that cannot be told */
+function waitingFlows(join: FlowNode, past: Past): readonly SequenceFlow[] | undefined {
+  const firings = past.own.get(join.id)?.length ?? 0;
+  const arrivals = join.incoming.map((flow) => arrivalsOn(flow, past));
+  if (arrivals.includes(undefined)) return undefined;
+  const most = Math.max(...arrivals.map(Number));
+  if (firings === 0) return most > 1 ? undefined : join.incoming.filter((_, index) => arrivals[index] === 1);
+  // An inclusive join does not wait for all flows, so only its first firing is known to have taken every token.
+  const isEmpty =
+    join.elementType === 'PARALLEL_GATEWAY' ? arrivals.every((count) => count === firings) : most === 1;
+  return isEmpty ? [] : undefined;
+}
+
+function arrivalsOn({ id, source }: SequenceFlow, past: Past): number | undefined {
+  if (!past.takenFlowIds.has(id)) return 0;
+  const completionsIn = (instances: ById) =>
+    instances
+      .get(source.id)
+      ?.filter(({ state, type }) => state === 'COMPLETED' && type === source.elementType).length ?? 0;
+  const completions = completionsIn(past.own);
+  // A modification or a migration has put the token there.
+  if (completionsIn(past.all) === 0) return past.isOnlyInstanceOfScope ? 1 : undefined;
+  const chooses =
+    (source.elementType === 'EXCLUSIVE_GATEWAY' || source.elementType === 'INCLUSIVE_GATEWAY') &&
+    source.outgoing.length > 1;
+  return chooses && completions > 0 && completionsIn(past.all) > 1 ? undefined : completions;
+}
+
+function byId(instances: readonly ElementInstance[]): ById {
+  return groupedBy(instances, ({ elementId }) => elementId);
+}

@@ -1,0 +1,133 @@
+/** Reads from the REST API of a source. It can send nothing but searches and GET requests (spec 37 §2 C). */
+import type { SearchPage } from '@grevy/api';
+import { type Key, keyFromText, NO_KEY } from '@grevy/protocol';
+import { backoffMs } from '@grevy/protocol/backoff';
+import {
+  MAX_RATE_LIMIT_PAUSE_MS,
+  MAX_RATE_LIMITED_ATTEMPTS,
+  MAX_RETRY_PAUSE_MS,
+  SEARCH_PAGE_ITEMS,
+} from '../../limits.js';
+import { UnreadableSource } from '../../records/record-source.js';
+import { type ServerConnection, ServerError } from '../../target/server-connection.js';
+
+/** How a version responds to a route or a filter value that it does not have yet. */
+const UNSUPPORTED_STATUSES = [400, 404, 405, 501];
+const TOO_OLD = 'This reader needs Camunda 8.8 or later.';
+
+class SourceResponseError extends UnreadableSource {
+  constructor(
+    readonly status: number,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+export class SourceApi {
+  #hasSucceeded = false;
+
+  constructor(private readonly connection: ServerConnection) {}
+
+  /** All pages of `POST /v2/<resource>/search`. */
+  async *search<Item>(resource: string, filter?: object): AsyncGenerator<Item, void> {
+    let after: string | undefined;
+    for (let count = 0; ;) {
+      const request = { filter, page: { limit: SEARCH_PAGE_ITEMS, after } };
+      const { items, page } = (await this.searchOnce<Partial<SearchPage<Item>>>(resource, request)) ?? {};
+      if (items === undefined || page === undefined)
+        throw new UnreadableSource(`The search of ${resource} has not returned a page. ${TOO_OLD}`);
+      yield* items;
+      count += items.length;
+      // A source may return fewer items than the limit although it has more.
+      if (items.length === 0 || (count >= page.totalItems && !page.hasMoreTotalItems)) return;
+      if (!page.endCursor || page.endCursor === after)
+        throw new UnreadableSource(
+          `The search of ${resource} has more than ${count} items, but no cursor for the next page. ${TOO_OLD}`,
+        );
+      after = page.endCursor;
+    }
+  }
+
+  /** Keys are strings in the responses, so no digit is lost. */
+  searchOnce<Result>(resource: string, request: object): Promise<Result | undefined> {
+    const path = `/${resource}/search`;
+    return this.#send(`POST ${path}`, () => this.connection.json<Result | undefined>('POST', path, request));
+  }
+
+  async all<Item>(resource: string, filter?: object): Promise<Item[]> {
+    const items: Item[] = [];
+    for await (const item of this.search<Item>(resource, filter)) items.push(item);
+    return items;
+  }
+
+  /** As `all`, for what only later versions have. @returns undefined if this version does not */
+  allIfSupported<Item>(resource: string, filter?: object): Promise<Item[] | undefined> {
+    return unless(UNSUPPORTED_STATUSES, this.all<Item>(resource, filter));
+  }
+
+  get<Result>(path: string): Promise<Result> {
+    return this.#send(`GET ${path}`, () => this.connection.json<Result>('GET', path));
+  }
+
+  /** @returns undefined if there is no such entity, as the next */
+  find<Result>(path: string): Promise<Result | undefined> {
+    return unless([404], this.get<Result | undefined>(path));
+  }
+
+  async file(path: string): Promise<Uint8Array | undefined> {
+    const bytes = await unless(
+      [404],
+      this.#send(`GET ${path}`, () => this.connection.send({ method: 'GET', path })),
+    );
+    return bytes?.length === 0 ? undefined : bytes;
+  }
+
+  /** SaaS limits the rate of requests. Before the first success, the same status means wrong passwords. */
+  async #send<Result>(name: string, send: () => Promise<Result>): Promise<Result> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        const result = await send();
+        this.#hasSucceeded = true;
+        return result;
+      } catch (error) {
+        if (!(error instanceof ServerError)) throw error;
+        const { status, message } = error;
+        if (status !== 429 || !this.#hasSucceeded || attempt === MAX_RATE_LIMITED_ATTEMPTS) {
+          const advice =
+            status === 401 || status === 403 ? ' Give credentials that may read everything.' : '';
+          throw new SourceResponseError(
+            status,
+            `The source has answered ${name} with ${status}: ${message.replace(/\.$/, '')}.${advice}`,
+          );
+        }
+        await this.connection.transport.pause(
+          backoffMs(attempt - 1, MAX_RETRY_PAUSE_MS, MAX_RATE_LIMIT_PAUSE_MS),
+        );
+      }
+    }
+  }
+}
+
+/** @returns undefined if the source responds with one of the statuses */
+export async function unless<Result>(
+  statuses: readonly number[],
+  result: Promise<Result>,
+): Promise<Result | undefined> {
+  try {
+    return await result;
+  } catch (error) {
+    if (error instanceof SourceResponseError && statuses.includes(error.status)) return undefined;
+    throw error;
+  }
+}
+
+/** Older versions leave out what later ones give as null. */
+export function keyOf(text: string | null | undefined): Key {
+  if (text === null || text === undefined) return NO_KEY;
+  // Before 8.8, keys were numbers, of which `JSON.parse` has already lost digits.
+  const key = typeof (text as unknown) === 'string' ? keyFromText(text) : undefined;
+  if (key === undefined)
+    throw new UnreadableSource(`The source has returned ${JSON.stringify(text)} for a key. ${TOO_OLD}`);
+  return key;
+}

@@ -1,0 +1,127 @@
+/** The subscriptions of an element instance. Searches show those for messages, and the others follow from the model. */
+import type { CatchEvent, MessageDefinition } from '@grevy/bpmn';
+import { INSTANCE_ENTRIES, VALUE_TYPES } from '@grevy/protocol';
+import { putEntry } from '../running-instances.js';
+import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
+import { keyOf } from './source-api.js';
+import { addTimers } from './timers.js';
+
+/** For an element in the state ELEMENT_ACTIVATED. An interrupted scope no longer waits for its event sub-processes. */
+export async function addSubscriptions(searched: SearchedElement, derivation: Derivation): Promise<void> {
+  const { element, running } = searched;
+  // A scope subscribes when its start event completes.
+  if (searched.children.some((child) => child.element.elementType === 'START_EVENT')) return;
+  const isInterrupted = running.instance?.interruptingElementId !== '';
+  const all = 'catchEvents' in element ? element.catchEvents : [];
+  const events = all.filter(({ elementType }) => !isInterrupted || elementType !== 'START_EVENT');
+  addMessageSubscriptions(searched, events, derivation);
+  await addTimers(searched, events, derivation);
+  addSignalSubscriptions(searched, events, derivation);
+  for (const event of events) addConditionalSubscription(searched, event, derivation);
+}
+
+function addMessageSubscriptions(
+  searched: SearchedElement,
+  events: readonly CatchEvent[],
+  { report }: Derivation,
+): void {
+  const { running, value: owner, subscriptions } = searched;
+  for (const event of events) {
+    if (messageOf(event) === undefined) continue;
+    const interrupting = isInterrupting(event);
+    const row = subscriptions.findLast(
+      ({ elementId, messageSubscriptionState: state }) =>
+        elementId === event.id && state !== 'DELETED' && (state !== 'CORRELATED' || !interrupting),
+    );
+    if (row === undefined) {
+      report(
+        'not-at-rest',
+        `Searches show no open subscription of ${nameOf(searched)} to the message of '${event.id}'.`,
+      );
+      continue;
+    }
+    const value = VALUE_TYPES.PROCESS_MESSAGE_SUBSCRIPTION.value.create({
+      ...owner,
+      elementInstanceKey: running.key,
+      elementId: event.id,
+      messageName: row.messageName,
+      correlationKey: row.correlationKey ?? '',
+      interrupting,
+      businessId: row.businessId ?? '',
+    });
+    const entry = { key: keyOf(row.messageSubscriptionKey), createdMs: searched.startedMs, value };
+    putEntry(running, {
+      type: 'MESSAGE_SUBSCRIPTION',
+      value: INSTANCE_ENTRIES.MESSAGE_SUBSCRIPTION.create(entry),
+    });
+  }
+}
+
+function addSignalSubscriptions(
+  searched: SearchedElement,
+  events: readonly CatchEvent[],
+  derivation: Derivation,
+): void {
+  const { running, value: owner, waitStates, startedMs: createdMs } = searched;
+  const signals = events.flatMap((event) =>
+    'event' in event && event.event.type === 'SIGNAL' ? [{ id: event.id, name: event.event.name }] : [],
+  );
+  const constants = signals.flatMap(({ name }) => (name.kind === 'static' ? [name.text] : []));
+  const evaluated = waitStates
+    .map(({ details }) => (details as Readonly<Record<string, unknown>>)['signalName'])
+    .filter((name): name is string => typeof name === 'string' && !constants.includes(name));
+  const isUnambiguous = evaluated.length === 1 && signals.length === constants.length + 1;
+  for (const { id, name } of signals) {
+    const signalName = name.kind === 'static' ? name.text : isUnambiguous ? evaluated[0] : undefined;
+    if (signalName === undefined) {
+      derivation.report(
+        'unsearchable-state',
+        `Searches do not show for which signal '${id}' of ${nameOf(searched)} waits.`,
+      );
+      continue;
+    }
+    const value = VALUE_TYPES.SIGNAL_SUBSCRIPTION.value.create({
+      ...owner,
+      signalName,
+      catchEventId: id,
+      catchEventInstanceKey: running.key,
+    });
+    putEntry(running, {
+      type: 'SIGNAL_SUBSCRIPTION',
+      value: { key: derivation.newKey(running.key), createdMs, value },
+    });
+  }
+}
+
+function addConditionalSubscription(
+  searched: SearchedElement,
+  event: CatchEvent,
+  derivation: Derivation,
+): void {
+  if (!('event' in event) || event.event.type !== 'CONDITIONAL') return;
+  const { running, value: owner, startedMs: createdMs } = searched;
+  const { condition, variableEvents } = event.event;
+  const value = VALUE_TYPES.CONDITIONAL_SUBSCRIPTION.value.create({
+    ...owner,
+    scopeKey: running.key,
+    elementInstanceKey: running.key,
+    catchEventId: event.id,
+    interrupting: isInterrupting(event),
+    condition: `=${condition.text}`,
+    variableNames: [...new Set(condition.compiled.freeNames)],
+    variableEvents,
+  });
+  putEntry(running, {
+    type: 'CONDITIONAL_SUBSCRIPTION',
+    value: { key: derivation.newKey(running.key), createdMs, value },
+  });
+}
+
+function messageOf(event: CatchEvent): MessageDefinition | undefined {
+  if (event.elementType === 'RECEIVE_TASK') return event.message;
+  return event.event.type === 'MESSAGE' ? event.event.message : undefined;
+}
+
+function isInterrupting(event: CatchEvent): boolean {
+  return !('interrupting' in event) || event.interrupting;
+}

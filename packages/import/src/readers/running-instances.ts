@@ -1,0 +1,278 @@
+/** The running instances that a reader has found so far, and how they become the hierarchies of a bundle. */
+import {
+  type EntryOf,
+  type ImportedElementInstance,
+  type InstanceEntry,
+  type Key,
+  keyToText,
+  NO_KEY,
+} from '@grevy/protocol';
+import type { BundleItem, Finding } from '../bundle/bundle-item.js';
+import { type DeployedResources, groupedBy } from './deployed-resources.js';
+import { finding, type FindingKind } from './findings.js';
+
+export type OwnedEntry = Exclude<InstanceEntry, { type: 'ELEMENT_INSTANCE' }>;
+
+interface ProcessName {
+  readonly bpmnProcessId: string;
+  readonly tenantId: string;
+}
+
+/** An element instance with everything that ends with it. */
+export interface RunningElement {
+  readonly key: Key;
+  readonly processInstanceKey: Key;
+  /** Undefined while the source has named the element only as the owner of something. */
+  instance: ImportedElementInstance | undefined;
+  /** By type and by key, or by the id of their sequence flow for tokens. */
+  readonly entries: Map<string, OwnedEntry>;
+  /** The elements that a client has asked to activate in this scope, and that are not active yet. */
+  requestedElementIds?: string[];
+  /** Of a process instance that is yet to be activated: its runtime instructions. */
+  terminateAfterElementIds?: readonly string[];
+}
+
+/** Plain data, so that an incremental reading can save it. */
+export interface RunningInstance {
+  readonly key: Key;
+  readonly elements: Set<RunningElement>;
+  readonly findings: Finding[];
+  /** Of an instance whose start is missing: the process that one of its records names. */
+  process?: ProcessName;
+  /** Of the start message whose lock the instance holds. */
+  lockedCorrelationKey?: string;
+  /** The message subscriptions that the partition of their correlation key has not confirmed yet. */
+  openingSubscriptionKeys?: Set<Key>;
+}
+
+export class RunningInstances {
+  readonly #instances = new Map<Key, RunningInstance>();
+  readonly #elements = new Map<Key, RunningElement>();
+
+  get size(): number {
+    return this.#instances.size;
+  }
+
+  all(): Iterable<RunningInstance> {
+    return this.#instances.values();
+  }
+
+  restore(instance: RunningInstance): void {
+    this.#instances.set(instance.key, instance);
+    for (const element of instance.elements) this.#elements.set(element.key, element);
+  }
+
+  instance(key: Key): RunningInstance | undefined {
+    return this.#instances.get(key);
+  }
+
+  element(key: Key): RunningElement | undefined {
+    return this.#elements.get(key);
+  }
+
+  ensureInstance(key: Key): RunningInstance {
+    const instance = this.#instances.get(key) ?? { key, elements: new Set(), findings: [] };
+    this.#instances.set(key, instance);
+    return instance;
+  }
+
+  ensureElement(key: Key, processInstanceKey: Key): RunningElement {
+    const known = this.#elements.get(key);
+    if (known !== undefined) return known;
+    const element = { key, processInstanceKey, instance: undefined, entries: new Map() };
+    this.#elements.set(key, element);
+    this.ensureInstance(processInstanceKey).elements.add(element);
+    return element;
+  }
+
+  /** The end of a process instance takes all its elements along. */
+  removeElement(key: Key): void {
+    for (const element of this.#instances.get(key)?.elements ?? []) this.#elements.delete(element.key);
+    this.#instances.delete(key);
+    const element = this.#elements.get(key);
+    if (element === undefined) return;
+    this.#elements.delete(key);
+    this.#instances.get(element.processInstanceKey)?.elements.delete(element);
+  }
+
+  /** An instance keeps the first finding of each kind, so that a long history does not fill the memory. */
+  report(processInstanceKey: Key, kind: FindingKind, reason: string): void {
+    const { findings } = this.ensureInstance(processInstanceKey);
+    if (!findings.some((known) => known.kind === kind)) findings.push(finding(kind, reason));
+  }
+
+  /** @param missing such as `the creation of the job 2251799813685255` */
+  reportGap(
+    { processInstanceKey, bpmnProcessId, tenantId }: ProcessName & { readonly processInstanceKey: Key },
+    missing: string,
+  ): void {
+    this.ensureInstance(processInstanceKey).process = { bpmnProcessId, tenantId };
+    this.report(processInstanceKey, 'incomplete', `The records do not have ${missing}.`);
+  }
+
+  /** The keys of the definitions that the instances run in. */
+  definitionKeys(): Key[] {
+    return [...this.#instances.keys()].flatMap((key) => this.#valueOf(key)?.processDefinitionKey ?? []);
+  }
+
+  /** @param inspect has the findings that only the reader can make */
+  *items(
+    resources: DeployedResources,
+    inspect: (instance: RunningInstance) => readonly Finding[] = () => [],
+  ): Generator<BundleItem, void> {
+    const hierarchies = groupedBy(this.#instances.values(), ({ key }) => this.#rootOf(key));
+    for (const [rootKey, instances] of [...hierarchies].sort(([a], [b]) => a - b)) {
+      const findings = instances.flatMap((instance) => [
+        ...instance.findings,
+        ...this.#problemsOf(instance, resources),
+        ...inspect(instance),
+        ...secretFindings(instance),
+        ...this.#suspensionFindings(instance),
+      ]);
+      const isRejected = findings.some(({ verdict }) => verdict === 'rejected');
+      const elements = instances.flatMap((instance) => [...instance.elements]).sort((a, b) => a.key - b.key);
+      const { bpmnProcessId, tenantId } =
+        this.#valueOf(rootKey) ?? this.#instances.get(rootKey)?.process ?? ownerOf(elements);
+      const entries = isRejected ? [] : elements.flatMap(entriesOf);
+      yield { kind: 'hierarchy', hierarchy: { rootKey, bpmnProcessId, tenantId, entries, findings } };
+      if (!isRejected) for (const instance of instances) yield* this.#startLockOf(instance);
+    }
+  }
+
+  /** A lock is in the process in which its instance runs, also after a migration. */
+  *#startLockOf({ key, lockedCorrelationKey: correlationKey }: RunningInstance): Generator<BundleItem, void> {
+    const bpmnProcessId = this.#valueOf(key)?.bpmnProcessId;
+    if (correlationKey === undefined || bpmnProcessId === undefined) return;
+    const value = { processInstanceKey: key, bpmnProcessId, correlationKey };
+    yield { kind: 'message', entry: { type: 'START_LOCK', value } };
+  }
+
+  #valueOf(key: Key): ImportedElementInstance['value'] | undefined {
+    return this.#elements.get(key)?.instance?.value;
+  }
+
+  /** A called instance is younger than its caller, so the search ends. */
+  #rootOf(key: Key): Key {
+    for (let root = key; ;) {
+      const parent = this.#valueOf(root)?.parentProcessInstanceKey ?? NO_KEY;
+      if (parent >= root || !this.#instances.has(parent)) return root;
+      root = parent;
+    }
+  }
+
+  /** The engine rejects an instance whose next step is held back, but an event that is held back leaves no trace. */
+  #suspensionFindings({ key }: RunningInstance): readonly Finding[] {
+    if ((this.#elements.get(key)?.instance?.suspendedMs ?? 0) === 0) return [];
+    const reason = `The process instance ${keyToText(key)} stays suspended. The source does not show which messages and conditions wait for its resumption.`;
+    return [finding('suspended-instance', reason)];
+  }
+
+  #problemsOf(
+    { key, elements, findings }: RunningInstance,
+    resources: DeployedResources,
+  ): readonly Finding[] {
+    if (findings.some(({ verdict }) => verdict === 'rejected')) return [];
+    const name = `the process instance ${keyToText(key)}`;
+    const value = this.#valueOf(key);
+    if (value === undefined) return [finding('incomplete', `The source does not have the start of ${name}.`)];
+    const { parentProcessInstanceKey: parentKey, processDefinitionKey, bpmnProcessId, version } = value;
+    if (parentKey !== NO_KEY && !this.#instances.has(parentKey))
+      return [
+        finding('incomplete', `The source does not have ${keyToText(parentKey)}, which has called ${name}.`),
+      ];
+    if (resources.definition(processDefinitionKey) === undefined) {
+      const reason = `The source does not have version ${version} of '${bpmnProcessId}', in which ${name} runs.`;
+      return [finding('missing-definition', reason)];
+    }
+    for (const element of elements) {
+      // A modification gives variables to elements before it activates them, and a termination may come first.
+      const orphan = [...element.entries.values()].find(({ type }) => type !== 'VARIABLE');
+      if (element.instance !== undefined || orphan === undefined) continue;
+      const what = orphan.type.toLowerCase().replaceAll('_', ' ');
+      const reason = `The source does not have the element instance ${keyToText(element.key)} of ${name}, but its ${what}.`;
+      return [finding('incomplete', reason)];
+    }
+    return [];
+  }
+}
+
+export function putEntry(element: RunningElement, entry: OwnedEntry): void {
+  const { type, value } = entry;
+  const id = 'key' in value ? value.key : 'sequenceFlowId' in value ? value.sequenceFlowId : '';
+  element.entries.set(`${type} ${id}`, entry);
+}
+
+export function getEntry<Type extends OwnedEntry['type']>(
+  element: RunningElement | undefined,
+  type: Type,
+  id: Key | string,
+): EntryOf<Type> | undefined {
+  // The id of an entry begins with its type.
+  return element?.entries.get(`${type} ${id}`)?.value as EntryOf<Type> | undefined;
+}
+
+export function deleteEntry(
+  element: RunningElement | undefined,
+  type: OwnedEntry['type'],
+  id: Key | string,
+): void {
+  element?.entries.delete(`${type} ${id}`);
+}
+
+export function entriesOfType<Type extends OwnedEntry['type']>(
+  element: RunningElement | undefined,
+  type: Type,
+): EntryOf<Type>[] {
+  const entries = [...(element?.entries.values() ?? [])].filter((entry) => entry.type === type);
+  return entries.map(({ value }) => value as EntryOf<Type>);
+}
+
+export function changeElement(
+  element: RunningElement | undefined,
+  changes: Partial<ImportedElementInstance>,
+): void {
+  if (element?.instance !== undefined) element.instance = { ...element.instance, ...changes };
+}
+
+/** The engine derives the paths from the scopes. */
+export const NO_PATHS = {
+  elementInstancePath: [],
+  processDefinitionPath: [],
+  callingElementPath: [],
+} as const;
+
+/** Camunda 8.10 notes where an input mapping has put references to secrets, and shows these places to nobody (spec 36 §7). */
+function secretFindings({ elements }: RunningInstance): readonly Finding[] {
+  for (const element of elements) {
+    if (element.key === element.processInstanceKey) continue;
+    const variable = entriesOfType(element, 'VARIABLE').find(({ value }) =>
+      value.value.includes('camunda.secrets.'),
+    );
+    if (variable === undefined) continue;
+    const name = `'${variable.value.name}' of ${keyToText(element.key)}`;
+    return [
+      finding(
+        'secret-references',
+        `The variable ${name} refers to a secret. A worker will get the reference, and not the secret.`,
+      ),
+    ];
+  }
+  return [];
+}
+
+/** In an order that does not depend on the reader. */
+function entriesOf({ instance, entries }: RunningElement): InstanceEntry[] {
+  if (instance === undefined) return [];
+  const owned = [...entries].sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1));
+  return [{ type: 'ELEMENT_INSTANCE', value: instance }, ...owned.map(([, entry]) => entry)];
+}
+
+/** The process of an instance whose start is missing, as far as any of its records names one. */
+function ownerOf(elements: readonly RunningElement[]): ProcessName {
+  for (const { instance, entries } of elements) {
+    if (instance !== undefined) return instance.value;
+    for (const { value: entry } of entries.values())
+      if ('value' in entry && 'bpmnProcessId' in entry.value) return entry.value;
+  }
+  return { bpmnProcessId: '', tenantId: '' };
+}

@@ -1,0 +1,142 @@
+/** A row of the state that `zdb state list` prints: `{"cf": …, "key": …, "value": …}` (spec 37 §2 A). */
+import {
+  canonicalJson,
+  elementsOf,
+  type Key,
+  keyFromText,
+  type Members,
+  membersOf,
+  NO_KEY,
+  readForeignValue,
+} from '@grevy/protocol';
+import type { AnyObjectSchema, Infer } from '@grevy/protocol/schema';
+
+/** How a part of a row's key is stored: as a number of eight bytes, as one byte, or as a text behind its length. */
+type PartKind = 'long' | 'byte' | 'text';
+
+const HEXADECIMAL = /^(?:[0-9a-f]{2} ){8,}[0-9a-f]{2}$/;
+/** The bytes of a key begin with the number of its column family. */
+const PREFIX_BYTES = 8;
+const PART_PATTERNS: Readonly<Record<PartKind, string>> = {
+  long: '(-?\\d+)',
+  byte: '(-?\\d+)',
+  text: '(.*?)',
+};
+
+/** Every method throws an error that says what it has expected. */
+export class DumpRow {
+  readonly #key: string;
+  /** Canonical JSON. zdb prints 0 for a value that is a plain number or text, because those are not MessagePack. */
+  readonly json: string;
+
+  constructor(text: string) {
+    const row = canonicalJson(text);
+    const members = row.kind === 'value' && row.type === 'OBJECT' ? membersOf(row.text) : undefined;
+    const [key, value] = [members?.get('key'), members?.get('value')];
+    if (key === undefined || value === undefined) throw new TypeError('Expected JSON with a key and a value');
+    this.#key = key.startsWith('"') ? String(JSON.parse(key)) : key;
+    this.json = value;
+  }
+
+  /** zdb separates the parts with colons, or prints the bytes if it does not know the column family's format. */
+  keyParts(...kinds: readonly PartKind[]): readonly string[] {
+    const parts = HEXADECIMAL.test(this.#key)
+      ? partsOfBytes(Buffer.from(this.#key.replaceAll(' ', ''), 'hex'), kinds)
+      : new RegExp(`^${kinds.map((kind) => PART_PATTERNS[kind]).join(':')}$`, 's').exec(this.#key)?.slice(1);
+    if (parts === undefined) throw new TypeError(`Expected a key of the form ${kinds.join(':')}`);
+    return parts;
+  }
+
+  /** The key of a row that belongs to one entity. */
+  get entityKey(): Key {
+    return keyOfText(this.keyParts('long')[0]);
+  }
+
+  /** The outermost object of the value that has all these fields. Zeebe wraps most records in another object. */
+  find(...names: readonly string[]): Fields {
+    for (const candidates = [this.json]; candidates.length > 0;) {
+      const json = candidates.shift() ?? '';
+      if (!json.startsWith('{')) continue;
+      const members = membersOf(json);
+      if (names.every((name) => members.has(name))) return new Fields(json, members);
+      candidates.push(...members.values());
+    }
+    throw new TypeError(`Expected a value with the fields ${names.join(', ')}`);
+  }
+}
+
+export class Fields {
+  constructor(
+    readonly json: string,
+    private readonly members: Members = membersOf(json),
+  ) {}
+
+  has(name: string): boolean {
+    return this.members.has(name);
+  }
+
+  /** As the value of a record. */
+  as<Schema extends AnyObjectSchema>(schema: Schema): Infer<Schema> {
+    const { value, unknownNames } = readForeignValue(schema, this.json, 'stored');
+    if (unknownNames.length > 0)
+      throw new TypeError(`Expected known names, but found ${unknownNames.join(', ')}`);
+    return value;
+  }
+
+  key(name: string): Key {
+    return keyOfText(this.members.get(name));
+  }
+
+  /** @param absent for a field that older versions do not have */
+  integer(name: string, absent?: number): number {
+    const number = Number(this.members.get(name) ?? absent);
+    if (!Number.isSafeInteger(number)) throw new TypeError(`Expected an integer in the field '${name}'`);
+    return number;
+  }
+
+  text(name: string): string {
+    const json = this.members.get(name);
+    if (json?.startsWith('"') !== true) throw new TypeError(`Expected a string in the field '${name}'`);
+    return String(JSON.parse(json));
+  }
+
+  oneOf<const Name extends string>(name: string, names: readonly Name[]): Name {
+    const found = names.find((each) => each === this.text(name));
+    if (found === undefined)
+      throw new TypeError(
+        `Expected one of ${names.join(', ')} in the field '${name}', but was ${this.text(name)}`,
+      );
+    return found;
+  }
+
+  isSet(name: string): boolean {
+    return this.members.get(name) === 'true';
+  }
+
+  /** The JSON of each item; none if the field is absent. */
+  items(name: string): readonly string[] {
+    const json = this.members.get(name) ?? '[]';
+    if (!json.startsWith('[')) throw new TypeError(`Expected a list in the field '${name}'`);
+    return elementsOf(json);
+  }
+}
+
+export function keyOfText(text: string | undefined): Key {
+  const key = text?.startsWith('-') === true ? NO_KEY : keyFromText(text ?? '');
+  if (key === undefined) throw new TypeError(`Expected a key, but was ${text}`);
+  return key;
+}
+
+function partsOfBytes(bytes: Buffer, kinds: readonly PartKind[]): readonly string[] | undefined {
+  const parts: string[] = [];
+  let at = PREFIX_BYTES;
+  for (const kind of kinds) {
+    const fixed = { long: 8, byte: 1, text: 4 }[kind];
+    if (at + fixed > bytes.length) return undefined;
+    const end = at + fixed + (kind === 'text' ? bytes.readUInt32BE(at) : 0);
+    if (kind === 'text') parts.push(bytes.toString('utf8', at + fixed, end));
+    else parts.push(String(kind === 'long' ? bytes.readBigInt64BE(at) : bytes.readInt8(at)));
+    at = end;
+  }
+  return at === bytes.length ? parts : undefined;
+}

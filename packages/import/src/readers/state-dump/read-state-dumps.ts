@@ -1,0 +1,173 @@
+/**
+ * Reads the running instances of a source from the state dumps of its partitions (spec 37 §2 A, ADR 218). Each dump is streamed
+ * twice: first for what all partitions share, and then for its instances, so that only one partition is in memory at a time.
+ */
+import { stat } from 'node:fs/promises';
+import { type Key, makeKey, partitionOfKey } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
+import type { SourcePartition, SourceReading } from '../../bundle/bundle-item.js';
+import { jsonItemsOf } from '../../records/json-items.js';
+import { reasonOf } from '../../records/record-files.js';
+import { UnreadableSource } from '../../records/record-source.js';
+import { finding } from '../findings.js';
+import { MessageSides } from '../message-sides.js';
+import { DumpRow } from './dump-row.js';
+import { DumpedInstallation, type DumpedPartition, GLOBAL_ROWS } from './global-rows.js';
+import { DumpedInstances, INSTANCE_ROWS } from './instance-rows.js';
+import { joinRows } from './join-rows.js';
+import { SKIPPED_FAMILIES } from './skipped-families.js';
+
+const COLUMN_FAMILY = /^\{\s*"cf"\s*:\s*"([A-Z0-9_]+)"/;
+const OTHER_SOURCE =
+  'Nothing has been guessed. Check that zdb has the version of Zeebe, or read exported records instead.';
+
+/** Whether a file begins as a state dump. One that cannot be read is none. */
+export async function isStateDump(path: string): Promise<boolean> {
+  try {
+    if (!(await stat(path)).isFile()) return false;
+    for await (const { text } of jsonItemsOf(path)) return COLUMN_FAMILY.test(text);
+  } catch {
+    // The reader of records says what is wrong with the file.
+  }
+  return false;
+}
+
+/** @param positions the last processed position of each partition of the paused source; undefined for a rehearsal */
+export async function* readStateDumps(
+  paths: readonly string[],
+  positions: ReadonlyMap<number, number> | undefined,
+): SourceReading {
+  const installation = new DumpedInstallation();
+  const { resources, findings } = installation;
+  const dumps: DumpedPartition[] = [];
+  for (const path of paths) {
+    const dump = { path, highestKey: undefined, lastPosition: undefined, definitionKeys: new Set<Key>() };
+    dumps.push(dump);
+    await readRows(path, GLOBAL_ROWS, (read, row) => read(row, installation, dump));
+  }
+  const partitions = checkedPartitions(dumps, installation.partitionCount, positions);
+  if (positions === undefined)
+    findings.push(finding('unchecked-position', 'The dumps may be older than the state of the source.'));
+  markDeletions(installation, partitions[0]?.dump);
+
+  const sides = new MessageSides(installation.messageSides);
+  const usedKeys = new Set<Key>();
+  for (const { dump } of partitions) {
+    const dumped = new DumpedInstances(resources);
+    await readRows(dump.path, INSTANCE_ROWS, (read, row) => read(row, dumped));
+    try {
+      findings.push(...joinRows(dumped));
+    } catch (cause) {
+      throw new UnreadableSource(`${dump.path} is not complete: ${messageOf(cause)}. ${OTHER_SOURCE}`, {
+        cause,
+      });
+    }
+    for (const key of dumped.instances.definitionKeys()) usedKeys.add(key);
+    yield* dumped.instances.items(resources, (instance) => sides.join(instance));
+    for (const value of dumped.messages.values())
+      yield { kind: 'message', entry: { type: 'BUFFERED_MESSAGE', value } };
+  }
+  findings.push(
+    ...sides.remainingFindings(),
+    ...(yield* resources.items(usedKeys)),
+    ...(yield* installation.identities.items()),
+  );
+  return {
+    reader: 'state-dump',
+    version: '',
+    partitions: partitions.map(({ partitionId, lastPosition, highestKey }) => ({
+      partitionId,
+      lastPosition,
+      highestKey,
+    })),
+    routingPartitionCount: installation.routingPartitionCount ?? partitions.length,
+    findings,
+  };
+}
+
+/** Only the rows that this pass needs are parsed. */
+async function readRows<Reader>(
+  path: string,
+  readers: Readonly<Partial<Record<string, Reader>>>,
+  call: (reader: Reader, row: DumpRow) => void,
+): Promise<void> {
+  try {
+    if (!(await stat(path)).isFile()) throw new Error('a dump is read twice, so it has to be a file');
+    for await (const { text, place } of jsonItemsOf(path)) {
+      const family = COLUMN_FAMILY.exec(text)?.[1];
+      if (family === undefined)
+        throw new UnreadableSource(`${path} is not the output of "zdb state list": ${place} is no row.`);
+      if (!(family in GLOBAL_ROWS || family in INSTANCE_ROWS || SKIPPED_FAMILIES.has(family)))
+        throw new UnreadableSource(
+          `${path} has rows of the unknown column family ${family} (${place}). ${OTHER_SOURCE}`,
+        );
+      const reader = readers[family];
+      try {
+        if (reader !== undefined) call(reader, new DumpRow(text));
+      } catch (cause) {
+        throw new UnreadableSource(
+          `A row of ${family} in ${path} cannot be read (${place}): ${messageOf(cause)}. ${OTHER_SOURCE}`,
+          { cause },
+        );
+      }
+    }
+  } catch (cause) {
+    if (cause instanceof UnreadableSource) throw cause;
+    throw new UnreadableSource(`${path} cannot be read: ${reasonOf(cause)}.`, { cause });
+  }
+}
+
+/** A dump tells its partition by its keys. One without keys has no instances, and is that of any remaining partition with its position. */
+function checkedPartitions(
+  dumps: readonly DumpedPartition[],
+  routedCount: number,
+  positions: ReadonlyMap<number, number> | undefined,
+): readonly (SourcePartition & { readonly dump: DumpedPartition })[] {
+  const byId = new Map<number, DumpedPartition>();
+  for (const dump of dumps) {
+    if (dump.highestKey === undefined) continue;
+    const other = byId.get(partitionOfKey(dump.highestKey));
+    if (other !== undefined)
+      throw new UnreadableSource(
+        `${other.path} and ${dump.path} are dumps of the same partition. Give one for each.`,
+      );
+    byId.set(partitionOfKey(dump.highestKey), dump);
+  }
+  const keyless = dumps.filter(({ highestKey }) => highestKey === undefined);
+  const count = Math.max(dumps.length, routedCount, ...byId.keys(), ...(positions?.keys() ?? []));
+  return Array.from({ length: count }, (_, index) => {
+    const partitionId = index + 1;
+    const reported = positions?.get(partitionId);
+    const fitting = Math.max(
+      0,
+      keyless.findIndex(({ lastPosition = -1 }) => lastPosition === reported),
+    );
+    const dump = byId.get(partitionId) ?? keyless.splice(fitting, 1)[0];
+    if (dump === undefined)
+      throw new UnreadableSource(
+        `The source has ${count} partitions, and the dump of partition ${partitionId} is missing.`,
+      );
+    const { path, lastPosition, highestKey } = dump;
+    if (highestKey === undefined && partitionId === 1)
+      throw new UnreadableSource(
+        `${path} has no row of the column family KEY. Print the whole state with "zdb state list".`,
+      );
+    if (positions !== undefined && reported === undefined)
+      throw new UnreadableSource(
+        `The position of partition ${partitionId} is missing. Give the positions of every broker.`,
+      );
+    if (reported !== undefined && reported !== (lastPosition ?? -1)) {
+      throw new UnreadableSource(
+        `${path} has the state at position ${lastPosition ?? -1}, but partition ${partitionId} has processed up to ${reported}. ` +
+          'Take a snapshot on its paused leader with POST /actuator/partitions/takeSnapshot, and print that one.',
+      );
+    }
+    return { partitionId, lastPosition, highestKey: highestKey ?? makeKey(partitionId, 0), dump };
+  });
+}
+
+/** Partition 1 takes all deployments, so a definition that only others have is one whose deletion they have not finished. */
+function markDeletions({ resources }: DumpedInstallation, first: DumpedPartition | undefined): void {
+  for (const [key, { type }] of resources.data.entries)
+    if (type === 'PROCESS' && first?.definitionKeys.has(key) === false) resources.data.deleting.add(key);
+}

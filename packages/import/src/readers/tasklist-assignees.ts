@@ -1,0 +1,82 @@
+/** The engine does not know who has a job-based user task: only Tasklist does, until Camunda 8.9 (spec 37 §2). */
+import {
+  type InstanceEntry,
+  type Key,
+  USER_TASK_JOB_TYPE,
+  userTaskAttributes,
+  userTaskOfHeaders,
+} from '@grevy/protocol';
+import type { SourceReading } from '../bundle/bundle-item.js';
+import { SEARCH_PAGE_ITEMS } from '../limits.js';
+import { UnreadableSource } from '../records/record-source.js';
+import type { ServerConnection } from '../target/server-connection.js';
+import { finding } from './findings.js';
+import { keyOf, SourceApi } from './rest/source-api.js';
+
+/** By the keys of the jobs. An empty text stands for an open task without an assignee. */
+export type Assignees = ReadonlyMap<Key, string>;
+
+interface Task {
+  readonly id: string;
+  readonly assignee: string | null;
+  readonly sortValues: readonly string[];
+}
+
+/** @param connection sends below `/v1` of Tasklist */
+export async function fetchAssignees(connection: ServerConnection): Promise<Assignees> {
+  const api = new SourceApi(connection);
+  const assignees = new Map<Key, string>();
+  for (let searchAfter: readonly string[] | undefined; ;) {
+    const found = await api.searchOnce('tasks', {
+      state: 'CREATED',
+      pageSize: SEARCH_PAGE_ITEMS,
+      searchAfter,
+    });
+    if (!Array.isArray(found))
+      throw new UnreadableSource(
+        'POST /v1/tasks/search has not returned a list. Is this the address of Tasklist?',
+      );
+    const tasks = found as readonly Task[];
+    const known = assignees.size;
+    for (const { id, assignee } of tasks) assignees.set(keyOf(id), assignee ?? '');
+    if (tasks.length === 0) return assignees;
+    if (assignees.size === known)
+      throw new UnreadableSource('POST /v1/tasks/search has returned the same page again.');
+    searchAfter = tasks.at(-1)?.sortValues;
+  }
+}
+
+/** @param assignees undefined if Tasklist has not been read */
+export async function* withAssignees(
+  reading: SourceReading,
+  assignees: Assignees | undefined,
+): SourceReading {
+  let unknownCount = 0;
+  const assigned = (entry: InstanceEntry): InstanceEntry => {
+    if (entry.type !== 'JOB' || entry.value.value.type !== USER_TASK_JOB_TYPE) return entry;
+    const { key, value, hasTaskAttributes, taskAttributes } = entry.value;
+    const assignee = assignees?.get(key);
+    if (assignee === undefined && !hasTaskAttributes) unknownCount++;
+    const known = hasTaskAttributes ? taskAttributes : userTaskOfHeaders(value.customHeaders);
+    if (assignee === undefined || assignee === known.assignee) return entry;
+    const attributes = userTaskAttributes.create({ ...known, assignee });
+    return { type: 'JOB', value: { ...entry.value, hasTaskAttributes: true, taskAttributes: attributes } };
+  };
+  try {
+    let next = await reading.next();
+    for (; next.done !== true; next = await reading.next()) {
+      const item = next.value;
+      yield item.kind === 'hierarchy'
+        ? { ...item, hierarchy: { ...item.hierarchy, entries: item.hierarchy.entries.map(assigned) } }
+        : item;
+    }
+    if (unknownCount === 0) return next.value;
+    const source = assignees === undefined ? 'Only Tasklist knows' : 'Tasklist does not say';
+    const reason = `${source} who has claimed the job-based user tasks (${unknownCount}). They keep the assignees of their models.`;
+    return { ...next.value, findings: [...next.value.findings, finding('unknown-assignees', reason)] };
+  } catch (error) {
+    // The reader closes its files and connections, and fails with the same error.
+    await reading.throw(error);
+    throw error;
+  }
+}

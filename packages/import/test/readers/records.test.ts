@@ -1,0 +1,185 @@
+// The reader of exported records (spec 37 §2 B), on records with gaps. The explorer's round trip covers whole ones.
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { type AnyRecord, NO_KEY } from '@grevy/protocol';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { expect, test } from 'vitest';
+import { readRecords, type RecordOptions, withAssignees } from '../../src/index.js';
+import { contentOf, temporaryFile } from './readings.js';
+
+const ORDER = `process order
+  start: startEvent
+  fork: parallelGateway
+  pack: serviceTask type=pack
+  bill: userTask assignee=ann
+  join: parallelGateway
+  f1: start -> fork
+  f2: fork -> pack
+  f3: fork -> bill
+  packed: pack -> join
+  billed: bill -> join
+  cancellation: subProcess triggeredByEvent=true {
+    canceled: startEvent onMessage=cancel correlationKey="=id"
+    refund: serviceTask type=refund
+    f4: canceled -> refund
+  }`;
+
+function deployed(model = ORDER) {
+  const driver = new EngineDriver();
+  driver.deploy([{ resourceName: 'order.bpmn', resource: Buffer.from(modelToXml(model)) }]);
+  return driver;
+}
+
+function complete(driver: EngineDriver, elementId: string) {
+  const [key] = [...driver.state.jobs.entries()].findLast(([, { value }]) => value.elementId === elementId);
+  driver.send('JOB', 'COMPLETE', key, {});
+}
+
+function reading(records: readonly AnyRecord[], options: RecordOptions = {}, onRecord = () => undefined) {
+  const source = {
+    partitions: [{ partitionId: 1, lastPosition: records.at(-1).position }],
+    async *read(_, { afterPosition }) {
+      for (const record of records.filter(({ position }) => position > afterPosition))
+        yield (onRecord(), record);
+    },
+    findings: () => [],
+    close: () => undefined,
+  };
+  return readRecords(source, options);
+}
+
+const read = (...args: Parameters<typeof reading>) => contentOf(reading(...args));
+
+test('given a reading that has saved its progress, then the next one reads only the rest, and gives the same bundle', async () => {
+  const driver = deployed();
+  const progressFile = temporaryFile('progress');
+  driver.create('order', '{"id":"A"}');
+  driver.send('MESSAGE', 'PUBLISH', NO_KEY, { name: 'other', correlationKey: 'A', timeToLive: 1000 });
+  await read(driver.records, { progressFile });
+  const bulk = driver.records.length;
+  complete(driver, 'pack');
+
+  let count = 0;
+  const continued = await read(driver.records, { progressFile }, () => void count++);
+
+  const whole = await read(driver.records);
+  expect(count).toBe(driver.records.length - bulk + 1);
+  expect([continued.hierarchies, continued.messages, continued.source]).toEqual([
+    whole.hierarchies,
+    whole.messages,
+    whole.source,
+  ]);
+  expect(continued.entries('WAITING_TOKENS')).toMatchObject([{ sequenceFlowId: 'packed', count: 1 }]);
+  expect(statSync(progressFile).mode & 0o777).toBe(0o600);
+});
+
+test('given a longer history of ended instances, then the state is no larger', async () => {
+  const sizeAfter = async (count: number) => {
+    const driver = deployed();
+    for (let index = 0; index < count; index++) {
+      driver.create('order', `{"id":"${index}"}`);
+      for (const elementId of ['pack', 'bill']) complete(driver, elementId);
+    }
+    const progressFile = temporaryFile('progress');
+    await read(driver.records, { progressFile });
+    return statSync(progressFile).size;
+  };
+
+  expect(await sizeAfter(60)).toBe(await sizeAfter(10));
+});
+
+test('given a progress that is damaged, foreign or of another source, then it is rejected and stays as it is', async () => {
+  const driver = deployed();
+  const progressFile = temporaryFile('progress');
+  await read(driver.records, { progressFile });
+  const saved = readFileSync(progressFile);
+
+  const others = driver.records.map((record) => ({ ...record, timestamp: 1 }));
+  await expect(read(others, { progressFile })).rejects.toThrow('the progress of another source');
+  for (const [content, message] of [
+    [saved.subarray(0, -10), 'breaks off'],
+    [Buffer.from(saved.toString('latin1').replace('order.bpmn', 'other.bpmn'), 'latin1'), 'is damaged'],
+    [Buffer.from('notes'), 'has not written it'],
+  ] as const) {
+    writeFileSync(progressFile, content);
+    await expect(read(driver.records, { progressFile })).rejects.toThrow(message);
+    expect(readFileSync(progressFile)).toEqual(content);
+  }
+});
+
+test('given records that begin after the start of an instance, then that one is incomplete, and an idle one is noticed by the count', async () => {
+  const driver = deployed();
+  const deployment = [...driver.records];
+  for (const id of ['idle', 'old']) driver.create('order', `{"id":"${id}"}`);
+  const oldest = driver.records.length;
+  complete(driver, 'pack');
+  driver.create('order', '{"id":"new"}');
+  const kept = [...deployment, ...driver.records.slice(oldest)];
+
+  const { hierarchies, sourceKinds } = await read(kept, { runningInstances: 3 });
+
+  expect(hierarchies).toMatchObject([
+    { bpmnProcessId: 'order', entries: [], findings: [{ kind: 'incomplete' }] },
+    { findings: [] },
+  ]);
+  expect(sourceKinds).toEqual(['missing-instances']);
+  expect((await read(kept)).sourceKinds).toEqual(['uncounted-instances']);
+  expect((await read(driver.records.slice(deployment.length))).kinds).toEqual(
+    Array(3).fill('missing-definition'),
+  );
+});
+
+test('given the value types that exporters leave out by default, then an interruption is still seen', async () => {
+  const driver = deployed();
+  driver.create('order', '{"id":"A"}');
+  complete(driver, 'pack');
+  driver.send('MESSAGE', 'PUBLISH', NO_KEY, { name: 'cancel', correlationKey: 'A', timeToLive: 0 });
+
+  const { hierarchies, entries } = await read(
+    driver.records.filter(({ valueType }) => !['PROCESS_EVENT', 'JOB_BATCH'].includes(valueType)),
+  );
+
+  expect(hierarchies).toEqual((await read(driver.records)).hierarchies);
+  expect(entries('ELEMENT_INSTANCE')[0].interruptingElementId).toBe('cancellation');
+  expect(entries('WAITING_TOKENS')).toEqual([]);
+});
+
+test.each([
+  ['a token on its way', ({ intent, value }) => intent === 'SEQUENCE_FLOW_TAKEN' && value.elementId === 'f1'],
+  ['a subscription that is being opened', ({ intent }) => intent === 'CREATING'],
+])('given records that end with %s, then the instance is not at rest', async (_, isLast) => {
+  const driver = deployed();
+  driver.create('order', '{"id":"A"}');
+
+  const { kinds } = await read(driver.records.slice(0, driver.records.findIndex(isLast) + 1));
+
+  expect(kinds).toContain('not-at-rest');
+});
+
+test('given a banned instance, then it is listed without entries', async () => {
+  const driver = deployed();
+  driver.create('order', '{"id":"A"}');
+  const [[key]] = [...driver.state.elementInstances.entries()];
+  const ban = driver.engine.ban(key, driver.records.length + 1, driver.now);
+
+  const { hierarchies } = await read([...driver.records, ban]);
+
+  expect(hierarchies).toMatchObject([{ rootKey: key, entries: [], findings: [{ kind: 'banned-instance' }] }]);
+});
+
+test('given a job-based user task, then it gets the assignee of Tasklist, or the lack of that is reported', async () => {
+  const driver = deployed();
+  driver.create('order', '{"id":"A"}');
+  const [key] = [...driver.state.jobs.entries()].find(([, { value }]) => value.elementId === 'bill');
+  const withTasklist = (assignees) =>
+    contentOf(withAssignees(reading(driver.records, { runningInstances: 1 }), assignees));
+
+  const claimed = await withTasklist(new Map([[key, 'bob']]));
+
+  expect(claimed.entries('JOB').find((job) => job.key === key)).toMatchObject({
+    hasTaskAttributes: true,
+    taskAttributes: { assignee: 'bob' },
+  });
+  expect(claimed.sourceKinds).toEqual([]);
+  expect((await withTasklist(undefined)).sourceKinds).toEqual(['unknown-assignees']);
+});
