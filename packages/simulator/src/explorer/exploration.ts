@@ -3,12 +3,13 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { seededRandom } from '@grevy/runtime';
 import { deploymentRequest } from './deployment-request.js';
 import { Keys } from './keys.js';
-import { MAX_STEPS, STEPS_PER_INSPECTION } from './limits.js';
+import { FIRST_ROUND_TRIP_STEP, LAST_ROUND_TRIP_STEP, MAX_STEPS, STEPS_PER_INSPECTION } from './limits.js';
 import { type CreateOracle, type Oracle, Violation, withoutValues } from './oracle.js';
-import { ORACLES } from './oracles/oracles.js';
+import { ORACLES, ROUND_TRIP_ORACLES } from './oracles/oracles.js';
 import { EndlessScenario, type Installation, type Product, type Request } from './product.js';
 import { startProduct } from './product/start-product.js';
-import type { Action, Inspection, Scenario, Step } from './scenario.js';
+import { beginRoundTrip, type RoundTrip, type RoundTripCounts } from './round-trip/round-trip.js';
+import { type Action, type Inspection, type Reader, READERS, type Scenario, type Step } from './scenario.js';
 import { drawSteps } from './steps/draw-steps.js';
 
 export interface Finding {
@@ -28,6 +29,7 @@ export interface Exploration {
   /** The IDs of the steps in which at least one event was written. */
   readonly effectiveSteps: readonly number[];
   readonly recordCount: number;
+  readonly roundTrips: readonly (RoundTripCounts & { readonly reader: Reader })[];
 }
 
 type Steps = (product: Product, keys: Keys) => Iterable<Step>;
@@ -49,15 +51,39 @@ export function explore(seed: number, oracles = ORACLES): Promise<Exploration> {
   });
 }
 
+/** As `explore`, with one, three or five partitions, and with a round trip through each reader at a random resting point. */
+export function exploreRoundTrips(seed: number): Promise<Exploration> {
+  const random = sequenceOf(seed, 'steps');
+  const installation = {
+    brokers: 1,
+    partitions: 1 + 2 * (seed % 3),
+    hasAuthorizations: random() < 0.2,
+    hasTenants: random() < 0.2,
+  } as const;
+  const stepCount = LAST_ROUND_TRIP_STEP - FIRST_ROUND_TRIP_STEP;
+  const pending = READERS.map((reader) => ({ reader, id: FIRST_ROUND_TRIP_STEP + random() * stepCount }));
+  pending.sort((a, b) => b.id - a.id);
+  return run(seed, installation, ROUND_TRIP_ORACLES, function* (product, keys) {
+    const source = drawSteps(product, keys, random, true);
+    for (let id = 1; id <= MAX_STEPS; id++) {
+      const action = id > (pending.at(-1)?.id ?? Infinity) ? undefined : source.next();
+      const reader = action === undefined ? pending.pop()?.reader : undefined;
+      if (action !== undefined) yield { id, ...action };
+      else if (reader === undefined) return;
+      else yield { id, kind: 'round-trip', reader };
+    }
+  });
+}
+
 export function repeatScenario(
   { seed, installation, steps }: Scenario,
-  oracles = ORACLES,
+  oracles = steps.some(({ kind }) => kind === 'round-trip') ? ROUND_TRIP_ORACLES : ORACLES,
 ): Promise<Exploration> {
   return run(seed, installation, oracles, () => steps);
 }
 
 /** For tests. @throws Error if the scenario breaks a rule, or cannot be run to its end */
-export async function runScenario(scenario: Scenario, oracles = ORACLES): Promise<void> {
+export async function runScenario(scenario: Scenario, oracles?: readonly CreateOracle[]): Promise<void> {
   const { finding, isAbandoned } = await repeatScenario(scenario, oracles);
   if (finding !== undefined) throw new Error(finding.message);
   if (isAbandoned) throw new EndlessScenario();
@@ -70,7 +96,15 @@ export function crashedExploration(task: number | Scenario, error: unknown): Exp
       ? { seed: task, installation: drawInstallation(sequenceOf(task, 'steps')), steps: [] }
       : task;
   const finding = findingOf(error, undefined);
-  return { scenario, finding, isAbandoned: false, operations: {}, effectiveSteps: [], recordCount: 0 };
+  return {
+    scenario,
+    finding,
+    isAbandoned: false,
+    operations: {},
+    effectiveSteps: [],
+    recordCount: 0,
+    roundTrips: [],
+  };
 }
 
 function drawInstallation(random: () => number): Installation {
@@ -109,7 +143,7 @@ async function run(
   } finally {
     await running?.product.close();
   }
-  const { steps = [], effectiveSteps = [], operations = {}, product } = running ?? {};
+  const { steps = [], effectiveSteps = [], operations = {}, roundTrips = [], product } = running ?? {};
   const recordCount = product?.records.length ?? 0;
   return {
     scenario: { seed, installation, steps },
@@ -118,6 +152,7 @@ async function run(
     operations,
     effectiveSteps,
     recordCount,
+    roundTrips: roundTrips.map(({ reader, counts }) => ({ reader, ...counts })),
   };
 }
 
@@ -136,6 +171,7 @@ class RunningScenario {
   readonly steps: Step[] = [];
   readonly effectiveSteps: number[] = [];
   readonly operations: Record<string, boolean> = {};
+  readonly roundTrips: (RoundTrip & { readonly reader: Reader })[] = [];
   readonly #oracles: readonly Oracle[];
   /** The random numbers of each oracle begin anew in each step. */
   readonly #sequences = new Map<CreateOracle, () => number>();
@@ -156,6 +192,7 @@ class RunningScenario {
     this.steps.push(step);
     this.#enter(`step ${step.id}`);
     if (action.kind === 'inspect') return this.#inspect();
+    if (action.kind === 'round-trip') return this.#roundTrip(step.id, action.reader);
     const firstRecord = product.records.length;
     await product.advance(STEP_MS);
     await this.#act(action);
@@ -171,6 +208,13 @@ class RunningScenario {
     this.#enter('conclusion');
     for (const oracle of this.#oracles) await oracle.conclude?.();
     if (this.product.records.length > recordCount) await this.#inspect();
+    for (const roundTrip of this.roundTrips) roundTrip.conclude();
+  }
+
+  async #roundTrip(stepId: number, reader: Reader): Promise<void> {
+    this.effectiveSteps.push(stepId);
+    const random = sequenceOf(this.seed, `round trip ${stepId}`);
+    this.roundTrips.push({ reader, ...(await beginRoundTrip(this.product, reader, this.seed, random)) });
   }
 
   #enter(phase: string): void {

@@ -17,6 +17,10 @@ export const MAX_STEPS = 400;
 /** One of this many steps of a drawn scenario is an inspection. */
 export const STEPS_PER_INSPECTION = 40;
 
+/** A scenario with round trips has one for each reader, at a step between these. */
+export const FIRST_ROUND_TRIP_STEP = 40;
+export const LAST_ROUND_TRIP_STEP = 130;
+
 /** How many smaller scenarios are tried for one failure. */
 export const MAX_SHRINKING_RUNS = 500;
 

@@ -1,6 +1,6 @@
 /** The whole product as the explorer uses it: through its APIs, with its faults, and with the facts that oracles compare. */
 import type { ReplayedBatch } from '@grevy/broker';
-import type { EngineState } from '@grevy/engine';
+import type { EngineEnvironment, EngineState } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
 
 /** JSON as a client reads it. Keys are strings. */
@@ -92,6 +92,7 @@ export interface Product {
    * cache and so causes checkpoints. A scenario would then run differently when it is repeated without being drawn.
    */
   replayedStateOf(partitionId: number): EngineState;
+  environmentOf(partitionId: number): EngineEnvironment;
   /** The whole log of a partition, including what has been compacted. */
   batchesOf(partitionId: number): readonly ReplayedBatch[];
   close(): Promise<void>;

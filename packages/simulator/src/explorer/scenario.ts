@@ -28,8 +28,18 @@ export interface Inspection {
   readonly kind: 'inspect';
 }
 
+/** The ways in which a bundle is read from the product. */
+export const READERS = ['records', 'searches', 'export'] as const;
+export type Reader = (typeof READERS)[number];
+
+/** The state is imported into a new installation, which then has to go on as the product does (`round-trip/`). */
+export interface RoundTripStep {
+  readonly kind: 'round-trip';
+  readonly reader: Reader;
+}
+
 /** The ID of a step stays the same when other steps are removed, and so do the random choices of the oracles in that step. */
-export type Step = (Action | Inspection) & { readonly id: number };
+export type Step = (Action | Inspection | RoundTripStep) & { readonly id: number };
 
 export interface Scenario {
   /** Seeds the product's own randomness and that of the oracles. */

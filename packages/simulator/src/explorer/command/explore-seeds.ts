@@ -13,7 +13,7 @@ const PROGRESS_MS = 30_000;
 const PROGRAM = new URL('./exploring-thread.js', import.meta.url);
 
 export async function exploreSeeds(options: RunOptions, print: (text: string) => void): Promise<Summary> {
-  const { firstSeed, seedCount, durationMs, threads, shrinks } = options;
+  const { firstSeed, seedCount, durationMs, threads, shrinks, hasRoundTrips } = options;
   const summary = new Summary();
   const startMs = SYSTEM_RUNTIME.monotonicMs();
   let progressMs = startMs;
@@ -21,11 +21,18 @@ export async function exploreSeeds(options: RunOptions, print: (text: string) =>
   const runThread = async (): Promise<void> => {
     const thread = new TaskThread<ExploringTask, Exploration>(PROGRAM, SCENARIO_TIMEOUT_MS);
     const run = (task: ExploringTask) =>
-      thread.run(task).catch((error: unknown) => crashedExploration(task, error));
+      thread
+        .run(task)
+        .catch((error: unknown) =>
+          crashedExploration(
+            typeof task === 'object' && 'roundTripSeed' in task ? task.roundTripSeed : task,
+            error,
+          ),
+        );
     while (next < firstSeed + seedCount && SYSTEM_RUNTIME.monotonicMs() - startMs < durationMs) {
-      const exploration = await run(next++);
+      const exploration = await run(hasRoundTrips ? { roundTripSeed: next++ } : next++);
       if (summary.add(exploration)) {
-        print(formatFinding(exploration));
+        print(formatFinding(exploration, hasRoundTrips));
         if (shrinks && exploration.scenario.steps.length > 0)
           print(formatShrunk(await shrink(exploration, run)));
       }
@@ -39,8 +46,8 @@ export async function exploreSeeds(options: RunOptions, print: (text: string) =>
   return summary;
 }
 
-function formatFinding({ scenario: { seed, steps }, finding }: Exploration): string {
-  const again = `npm run explore -- --first ${seed} --seeds 1`;
+function formatFinding({ scenario: { seed, steps }, finding }: Exploration, hasRoundTrips: boolean): string {
+  const again = `npm run explore -- --first ${seed} --seeds 1${hasRoundTrips ? ' --round-trips' : ''}`;
   return `\nSeed ${seed} fails after ${steps.length} steps: ${finding?.message}\n  again: ${again}`;
 }
 

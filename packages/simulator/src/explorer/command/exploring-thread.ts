@@ -1,11 +1,16 @@
 /** A thread that is sent a seed to explore or a scenario to repeat, and answers with the `Exploration`. */
 import { parentPort } from 'node:worker_threads';
-import { explore, repeatScenario } from '../exploration.js';
+import { explore, exploreRoundTrips, repeatScenario } from '../exploration.js';
 import type { Scenario } from '../scenario.js';
 
-export type ExploringTask = number | Scenario;
+export type ExploringTask = number | { readonly roundTripSeed: number } | Scenario;
 
 parentPort?.on('message', (task: ExploringTask) => {
-  const exploration = typeof task === 'number' ? explore(task) : repeatScenario(task);
+  const exploration =
+    typeof task === 'number'
+      ? explore(task)
+      : 'roundTripSeed' in task
+        ? exploreRoundTrips(task.roundTripSeed)
+        : repeatScenario(task);
   void exploration.then((result) => parentPort?.postMessage(result));
 });

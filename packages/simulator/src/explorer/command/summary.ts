@@ -7,6 +7,8 @@ export class Summary {
   readonly #seedsByRule = new Map<string, number[]>();
   /** For each operation that was called, whether it ever succeeded. */
   readonly #operations = new Map<string, boolean>();
+  /** By reader. */
+  readonly #roundTrips = new Map<string, { trips: number; compared: number; inexact: number }>();
   readonly #counts = { seeds: 0, failed: 0, abandoned: 0, steps: 0, records: 0 };
 
   get hasFindings(): boolean {
@@ -14,7 +16,7 @@ export class Summary {
   }
 
   /** @returns whether the exploration is the first to break its rule */
-  add({ scenario, finding, isAbandoned, operations, recordCount }: Exploration): boolean {
+  add({ scenario, finding, isAbandoned, operations, recordCount, roundTrips }: Exploration): boolean {
     const counts = this.#counts;
     counts.seeds += 1;
     counts.steps += scenario.steps.length;
@@ -22,6 +24,14 @@ export class Summary {
     if (isAbandoned) counts.abandoned += 1;
     for (const [name, isSuccess] of Object.entries(operations)) {
       this.#operations.set(name, isSuccess || this.#operations.get(name) === true);
+    }
+    for (const { reader, compared, inexact } of roundTrips) {
+      const sum = this.#roundTrips.get(reader) ?? { trips: 0, compared: 0, inexact: 0 };
+      this.#roundTrips.set(reader, {
+        trips: sum.trips + 1,
+        compared: sum.compared + compared,
+        inexact: sum.inexact + inexact,
+      });
     }
     if (finding === undefined) return false;
     counts.failed += 1;
@@ -46,6 +56,10 @@ export class Summary {
       `Steps: ${steps}, records: ${records}, scenarios abandoned in an endless loop: ${abandoned}`,
       `Processor time: ${(cpuMs / seeds / 1000).toFixed(2)} s for each seed, including the shrinking`,
       `Operations called: ${this.#operations.size}, never with success: ${failing.join(', ') || 'none'}`,
+      ...[...this.#roundTrips].map(
+        ([reader, { trips, compared, inexact }]) =>
+          `Round trips through ${reader}: ${trips}, instances compared: ${compared}, left out for a finding: ${inexact}`,
+      ),
       this.formatProgress(),
       ...findings,
     ].join('\n');

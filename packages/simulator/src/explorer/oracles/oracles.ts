@@ -22,3 +22,6 @@ export const ORACLES: readonly CreateOracle[] = [
   deadEndsOracle,
   searchesOracle,
 ];
+
+/** A scenario with round trips leaves out the costly oracles. That of dead ends cancels the instances, also on both sides. */
+export const ROUND_TRIP_ORACLES: readonly CreateOracle[] = [errorsOracle, deadEndsOracle];

@@ -1,7 +1,7 @@
 /** The whole product in one thread under one seed. docs/contributing/explorer.md says what is real and what is simulated. */
 import { inspect } from 'node:util';
 import type { Partition, ReplayedBatch } from '@grevy/broker';
-import type { EngineState } from '@grevy/engine';
+import type { EngineEnvironment, EngineState } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { isChanging } from '@grevy/scaling';
@@ -127,7 +127,11 @@ class SimulatedProduct implements Product {
   }
 
   replayedStateOf(partitionId: number): EngineState {
-    return this.#replayed.after(this.batchesOf(partitionId), this.#leaderOf(partitionId).engine.environment);
+    return this.#replayed.after(this.batchesOf(partitionId), this.environmentOf(partitionId));
+  }
+
+  environmentOf(partitionId: number): EngineEnvironment {
+    return this.#leaderOf(partitionId).engine.environment;
   }
 
   batchesOf(partitionId: number): readonly ReplayedBatch[] {

@@ -30,8 +30,8 @@ const CREATIONS =
   /^POST \/(documents|mapping-rules|global-task-listeners|cluster-variables\/(global|tenants\/.*))$/;
 const DURATIONS_MS = [1000, 6000, 11_000, 61_000, 86_400_000];
 
-export function drawSteps(product: Product, keys: Keys, random: () => number): StepSource {
-  const actions = new StepDrawing(new Situation(product, keys, new Dice(random))).actions();
+export function drawSteps(product: Product, keys: Keys, random: () => number, isCrowded = false): StepSource {
+  const actions = new StepDrawing(new Situation(product, keys, new Dice(random), isCrowded)).actions();
   return { next: () => actions.next().value };
 }
 
@@ -75,6 +75,7 @@ class StepDrawing {
     const { situation } = this;
     const { dice, product } = situation;
     const ifEnabled = (feature: string, weight: number) => (dice.enables(feature) ? weight : 0);
+    const [essential, disturbing] = situation.isCrowded ? [3, 0] : [1, 1];
     const deploy = () =>
       this.#deployments.draw(
         this.#identities.caller(),
@@ -83,16 +84,18 @@ class StepDrawing {
       );
     return [
       ...INTENTIONS.map((intention, index): Weighted<Draw> => [
-        intention.isEssential ? intention.weight : ifEnabled(`intention ${index}`, intention.weight),
+        intention.isEssential
+          ? intention.weight * essential
+          : ifEnabled(`intention ${index}`, intention.weight),
         () => this.#intended(intention),
       ]),
       [12, () => this.#operation(dice.oneOf(DRAWN_OPERATIONS))],
       [3, deploy],
       [product.installation.hasAuthorizations ? 3 : 0, () => this.#identities.change()],
       [2, () => ({ kind: 'advance', durationMs: dice.oneOf(DURATIONS_MS) })],
-      [ifEnabled('restarts', 1), () => ({ kind: 'restart', isKilled: dice.chance(0.5) })],
+      [ifEnabled('restarts', disturbing), () => ({ kind: 'restart', isKilled: dice.chance(0.5) })],
       [
-        ifEnabled('failovers', 1),
+        ifEnabled('failovers', disturbing),
         () => ({ kind: 'failover', partitionId: dice.oneOf(product.partitionIds) }),
       ],
       [ifEnabled('added partitions', 0.5), () => ({ kind: 'add-partition' })],

@@ -20,6 +20,8 @@ export class Situation {
     readonly product: Product,
     readonly keys: Keys,
     readonly dice: Dice,
+    /** Whether the scenario has many instances and few disturbances, so that a round trip has much to compare. */
+    readonly isCrowded = false,
   ) {}
 
   get elementInstances(): readonly ElementInstance[] {

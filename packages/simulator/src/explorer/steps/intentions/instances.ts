@@ -7,6 +7,7 @@ import type { ElementInstance, Situation } from '../situation.js';
 
 /** Few instances at a time get more steps each. */
 const MAX_RUNNING_INSTANCES = 6;
+const MAX_CROWDED_INSTANCES = 30;
 /** In virtual time. A request that waits for the result of an instance ends after it. */
 export const REQUEST_TIMEOUT_MS = 200;
 
@@ -77,7 +78,8 @@ function create(situation: Situation, endsAtOnce = false): Fields | undefined {
   const { dice, definitions, processInstances } = situation;
   const startable = definitions.filter((each) => situation.modelOf(each).noneStartEvent !== undefined);
   const definition = dice.anyOf(dice.chance(0.9) ? startable : definitions);
-  if (definition === undefined || processInstances.length >= MAX_RUNNING_INSTANCES) return undefined;
+  const most = situation.isCrowded ? MAX_CROWDED_INSTANCES : MAX_RUNNING_INSTANCES;
+  if (definition === undefined || processInstances.length >= most) return undefined;
   const instructions = (feature: string, instruction: (id: string) => Fields) =>
     dice.uses(feature, 0.3)
       ? dice.someOf(startableIds(situation.modelOf(definition)), 0.3).map(instruction)

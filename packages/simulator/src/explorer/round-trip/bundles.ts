@@ -1,0 +1,95 @@
+/** Reads a bundle from an explored product, in each of the ways that users have. */
+import {
+  type Bundle,
+  bundleInMemory,
+  exportServer,
+  liftHold,
+  readRecords,
+  readSearches,
+  readWhole,
+  type RecordSource,
+} from '@grevy/import';
+import {
+  type AnyRecord,
+  entryDifferences,
+  isListUpdate,
+  LATEST_RECORD_FORMAT,
+  membersOf,
+  NO_KEY,
+  readForeignRecord,
+  recordInFormat,
+  recordToJsonIn,
+  type ResourceEntry,
+  UpdatedLists,
+} from '@grevy/protocol';
+import { rowsOf } from '../engine-rows.js';
+import { Violation } from '../oracle.js';
+import type { Product } from '../product.js';
+import type { Reader } from '../scenario.js';
+import { connectionTo } from './product-connection.js';
+
+export async function readBundle(product: Product, reader: Reader): Promise<Bundle> {
+  const connection = connectionTo(product);
+  if (reader === 'export') {
+    const bundle = await bundleInMemory(exportServer(connection));
+    await liftHold(connection);
+    return bundle;
+  }
+  const elements = rowsOf(product, (state) => state.elementInstances);
+  const runningInstances = elements.filter(({ value }) => value.bpmnElementType === 'PROCESS').length;
+  const recorded = await bundleInMemory(readRecords(exportedRecords(product), { runningInstances }));
+  if (reader === 'records') return recorded;
+  const searched = await bundleInMemory(readSearches(connection, { nowMs: product.nowMs }));
+  compareDefinitions(await readWhole(recorded, 'resources'), await readWhole(searched, 'resources'));
+  // Searches show no messages and only some resources, so these come from the records. Both sides can then go on alike.
+  const isUnsearchable = (name: string) => name === 'resources' || name === 'messages';
+  const rejected = (await readWhole(searched, 'hierarchies')).filter(({ entries }) => entries.length === 0);
+  const rejectedKeys = new Set(rejected.map(({ rootKey }) => rootKey));
+  const messages = (await readWhole(recorded, 'messages')).filter(
+    ({ type, value }) => type !== 'START_LOCK' || !rejectedKeys.has(value.processInstanceKey),
+  );
+  return {
+    ...searched,
+    counts: { ...searched.counts, resources: recorded.counts.resources, messages: messages.length },
+    async *read(name) {
+      for await (const item of (isUnsearchable(name) ? recorded : searched).read(name))
+        if (name !== 'messages' || messages.some((message) => message === item)) yield item;
+    },
+  };
+}
+
+/** The records as an exporter of the newest format writes them, and as the import parses them. */
+function exportedRecords(product: Product): RecordSource {
+  const lists = new UpdatedLists();
+  const records = product.records.flatMap((stored): AnyRecord[] => {
+    if (isListUpdate(stored)) lists.apply(stored);
+    const whole = isListUpdate(stored) ? lists.wholeRecordOf(stored) : stored;
+    const shown = whole?.recordType === 'EVENT' ? recordInFormat(LATEST_RECORD_FORMAT, whole) : undefined;
+    const read = shown && readForeignRecord(membersOf(recordToJsonIn(LATEST_RECORD_FORMAT, shown))).record;
+    return read === undefined ? [] : [read];
+  });
+  return {
+    partitions: product.partitionIds.map((partitionId) => ({ partitionId, lastPosition: Infinity })),
+    async *read(partitionId) {
+      yield* records.filter((record) => record.partitionId === partitionId);
+    },
+    findings: () => [],
+    close: () => undefined,
+  };
+}
+
+function compareDefinitions(recorded: readonly ResourceEntry[], searched: readonly ResourceEntry[]): void {
+  const [difference] = entryDifferences(recorded.flatMap(searchablePart), searched.flatMap(searchablePart));
+  if (difference !== undefined)
+    throw new Violation('round trip: searches show the definitions that the records have', difference);
+}
+
+function searchablePart(entry: ResourceEntry): readonly ResourceEntry[] {
+  const { type, value } = entry;
+  if (type === 'PROCESS')
+    return [{ type, value: { ...value, startTimers: [], value: { ...value.value, deploymentKey: NO_KEY } } }];
+  if (type !== 'DECISION_REQUIREMENTS')
+    return type === 'DELETED_VERSION' && value.resourceType === 'PROCESS' ? [entry] : [];
+  const decisions = value.decisions.map((each) => ({ ...each, deploymentKey: NO_KEY, versionTag: '' }));
+  return [{ type, value: { ...value, decisions, value: { ...value.value, namespace: '' } } }];
+}

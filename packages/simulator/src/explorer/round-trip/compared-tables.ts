@@ -1,0 +1,164 @@
+/** Compares the state of a partition with that of its imported twin, table by table. */
+import { inspect, isDeepStrictEqual } from 'node:util';
+import type { EngineState } from '@grevy/engine';
+import type { Key } from '@grevy/protocol';
+import { Violation } from '../oracle.js';
+
+export interface Rows<Row> {
+  get(key: number): Row | undefined;
+  put(key: number, row: Row): void;
+  delete(key: number): unknown;
+  entries(): Iterable<readonly [number, Row]>;
+}
+
+/** The tables whose rows belong to instances. Every other table, also a new one, is compared byte by byte. */
+export const INSTANCE_TABLES: Readonly<Record<string, (state: EngineState) => Rows<object>>> = {
+  'element-instances': (state) => state.elementInstances,
+  'runtime-instructions': (state) => state.runtimeInstructions,
+  'task-completions': (state) => state.taskCompletions,
+  'input-collections': (state) => state.inputCollections,
+  'process-start-triggers': (state) => state.processStartTriggers.table,
+  suspensions: (state) => state.suspensions.table,
+  'deferred-commands': (state) => state.suspensions.deferredCommands,
+  variables: (state) => state.variables,
+  jobs: (state) => state.jobs,
+  'user-task-job-attributes': (state) => state.userTasks.jobAttributes,
+  'user-tasks': (state) => state.userTasks.native,
+  incidents: (state) => state.incidents,
+  timers: (state) => state.timers.table,
+  messages: (state) => state.messages.table,
+  'message-start-locks': (state) => state.messageStartEventSubscriptions.locks,
+  'message-subscriptions': (state) => state.messageSubscriptions.table,
+  'message-start-event-subscriptions': (state) => state.messageStartEventSubscriptions.table,
+  'process-message-subscriptions': (state) => state.processMessageSubscriptions.table,
+  'signal-subscriptions': (state) => state.signalSubscriptions.table,
+  'conditional-subscriptions': (state) => state.conditionalSubscriptions.table,
+  'compensation-subscriptions': (state) => state.compensationSubscriptions.table,
+};
+
+/** These are about one installation, and are emptied on both sides. The verification of the import compares identity data. */
+const UNMOVED_TABLES =
+  /^(identity-.*|initial-entries|group-names.*|sign-outs|batch-operation.*|history-deletion.*|deleted-resources|banned-instances|import-.*|inbox|outbox-.*|pending-distributions|lowest-key|cluster-variables-last-change)$/;
+
+/** These have the keys of the commands that filled them, or the numbers of versions that only the first partition needs. */
+const UNCOMPARED_TABLES = /^(cluster-variables|scaling|feature-level|(process|form|resource)-versions)$/;
+
+/** Fields that may differ. They are not made equal, so the continuation shows that nothing depends on them. */
+const INERT_FIELDS: Readonly<Record<string, readonly string[]>> = {
+  // The import takes the order of waiting tokens from the bundle, and a long list is logged whole once more.
+  'element-instances': ['takenSequenceFlows.order', 'awaitedScopes', 'value.loopCardinality'],
+  variables: ['basePosition'],
+  // An import does not keep this.
+  suspensions: ['includesCalledInstances'],
+  // The last message of a subscription that does not interrupt.
+  'message-subscriptions': ['value.messageKey', 'value.variables'],
+  'process-message-subscriptions': ['value.messageKey', 'value.variables'],
+};
+
+export function clearUnmovedTables(state: EngineState): void {
+  state.tables.clearAllExcept(
+    new Set([...state.tables.dump().keys()].filter((name) => !UNMOVED_TABLES.test(name))),
+  );
+}
+
+/** @param keys of the element instances and jobs that are left out */
+export function removeRowsOf(state: EngineState, keys: ReadonlySet<number>): void {
+  for (const tableOf of Object.values(INSTANCE_TABLES)) {
+    const table = tableOf(state);
+    for (const [key, row] of [...table.entries()]) {
+      const fields = flattened(row);
+      const owners = [
+        'scopeKey',
+        'processInstanceKey',
+        'value.processInstanceKey',
+        'value.catchEventInstanceKey',
+        'trigger.processInstanceKey',
+      ];
+      if (keys.has(key) || owners.some((name) => keys.has(Number(fields.get(name))))) table.delete(key);
+    }
+  }
+  for (const key of keys) state.businessIds.delete(key as Key);
+}
+
+/** The import gives new keys to the subscriptions and timers whose keys it does not know. They get the old ones back. */
+export function restoreKeys(source: EngineState, twin: EngineState, tableNames: readonly string[]): void {
+  for (const [name, tableOf] of Object.entries(INSTANCE_TABLES)) {
+    if (!tableNames.includes(name)) continue;
+    const [own, other] = [tableOf(source), tableOf(twin)];
+    const unmatched = [...own.entries()].filter(([key]) => other.get(key) === undefined);
+    for (const [key, row] of [...other.entries()]) {
+      if (own.get(key) !== undefined) continue;
+      const index = unmatched.findIndex(
+        ([oldKey, old]) => differenceOf(name, old, { ...row, key: oldKey }) === undefined,
+      );
+      const [oldKey] = unmatched[index] ?? [];
+      if (oldKey === undefined) continue;
+      unmatched.splice(index, 1);
+      other.delete(key);
+      other.put(oldKey, { ...row, key: oldKey });
+    }
+  }
+}
+
+/** @param moment is a part of the rule */
+export function compareStates(source: EngineState, twin: EngineState, moment: string): void {
+  const twinTables = twin.tables.dump();
+  for (const [name, rows] of source.tables.dump()) {
+    if (UNCOMPARED_TABLES.test(name)) continue;
+    const twinRows = twinTables.get(name);
+    for (const key of new Set([...rows.keys(), ...(twinRows?.keys() ?? [])])) {
+      const [bytes, twinBytes] = [rows.get(key), twinRows?.get(key)];
+      if (bytes !== undefined && twinBytes !== undefined && Buffer.compare(bytes, twinBytes) === 0) continue;
+      const [own, other] = [source, twin].map((state) => INSTANCE_TABLES[name]?.(state).get(Number(key)));
+      const absence =
+        bytes === undefined
+          ? 'the twin has another row'
+          : twinBytes === undefined
+            ? 'the twin lacks a row'
+            : undefined;
+      const difference =
+        absence ??
+        (own === undefined || other === undefined ? 'a row differs' : differenceOf(name, own, other));
+      if (difference === undefined) continue;
+      const field = difference.replace(/ differs$/, '');
+      const shown = (row: unknown) => inspect(row, { depth: 5, breakLength: Infinity });
+      const values = [own, other].map((row) => shown(row && flattened(row).get(field)));
+      throw new Violation(
+        `round trip: ${moment} the table ${name} is the same, but ${difference}`,
+        `key ${key} of partition ${source.partitionId}${absence === undefined ? `: ${values.join(' in the source, but ')}` : ''}\n${shown(own ?? other)}`,
+      );
+    }
+  }
+}
+
+function differenceOf(table: string, own: object, other: object): string | undefined {
+  const [ownFields, otherFields] = [flattened(own), flattened(other)];
+  const inert = INERT_FIELDS[table] ?? [];
+  const asSet = (list: unknown) => new Set((list as readonly unknown[]).map((item) => JSON.stringify(item)));
+  const name = [...new Set([...ownFields.keys(), ...otherFields.keys()])].find((path) => {
+    const [one, two] = [ownFields.get(path), otherFields.get(path)];
+    if (inert.includes(path)) return false;
+    return !(inert.includes(`${path}.order`)
+      ? isDeepStrictEqual(asSet(one), asSet(two))
+      : JSON.stringify(one) === JSON.stringify(two));
+  });
+  return name && `${name} differs`;
+}
+
+/** By paths such as `value.retries`. A long list keeps its text behind a getter. */
+function flattened(
+  row: object,
+  prefix = '',
+  fields = new Map<string, unknown>(),
+): ReadonlyMap<string, unknown> {
+  const members =
+    'scopeKey' in row && 'name' in row && 'value' in row
+      ? { scopeKey: row.scopeKey, name: row.name, value: row.value }
+      : row;
+  for (const [name, member] of Object.entries(members) as [string, unknown][]) {
+    if (typeof member === 'object' && member !== null && !Array.isArray(member))
+      flattened(member, `${prefix}${name}.`, fields);
+    else fields.set(prefix + name, member);
+  }
+  return fields;
+}

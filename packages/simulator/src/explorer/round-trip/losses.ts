@@ -1,0 +1,121 @@
+/** What a reader is known not to see. The source's state forgets it too, so that everything else can be compared exactly. */
+import type { EngineState } from '@grevy/engine';
+import {
+  epochMsOfTaskDate,
+  NO_KEY,
+  userTaskAttributes,
+  type UserTaskAttributes,
+  userTaskOfHeaders,
+} from '@grevy/protocol';
+import type { Reader } from '../scenario.js';
+import { restoreKeys, type Rows } from './compared-tables.js';
+
+/** The import opens these anew. */
+const REOPENED = [
+  'message-subscriptions',
+  'message-start-event-subscriptions',
+  'signal-subscriptions',
+  'conditional-subscriptions',
+];
+
+export function forgetLosses(reader: Reader, source: EngineState, twin: EngineState): void {
+  for (const state of [source, twin]) normalizeGlobalListeners(state);
+  forgetDeletedChecksums(source, twin);
+  // After a deletion every partition has start timers, and an import gives them to the first one alone.
+  for (const [key, { value }] of source.partitionId === 1 ? [] : [...source.timers.table.entries()])
+    if (value.elementInstanceKey === NO_KEY) source.timers.table.delete(key);
+  // The import takes the trigger of a start event for an interruption. A start event gets no second one in any case.
+  take(source.elementInstances, twin.elementInstances, (row, { eventScope: { interrupted } }) =>
+    row.value.bpmnElementType === 'START_EVENT'
+      ? { ...row, eventScope: { ...row.eventScope, interrupted } }
+      : row,
+  );
+  if (reader !== 'export') forgetUnexported(source, twin);
+  if (reader === 'searches') forgetUnsearchable(source, twin);
+  restoreKeys(source, twin, reader === 'searches' ? [...REOPENED, 'timers'] : REOPENED);
+}
+
+/** The twin has got its listeners through commands of its own, with other keys and with the event types in any order. */
+function normalizeGlobalListeners({ globalListeners }: EngineState): void {
+  globalListeners.change(NO_KEY, '', undefined);
+  for (const listener of globalListeners.all)
+    globalListeners.change(NO_KEY, listener.id, { ...listener, eventTypes: listener.eventTypes.toSorted() });
+}
+
+/** After the deletion of the latest version, the source takes the file of the previous one for a new version. The twin does not. */
+function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
+  for (const [id, versions] of [...source.processVersions.entries()]) {
+    const latestChecksum = twin.processVersions.get(id)?.latestChecksum;
+    if (versions.latestChecksum.length === 0 && latestChecksum !== undefined)
+      source.processVersions.put(id, { ...versions, latestChecksum });
+  }
+}
+
+/** Records do not show who has acted (ADR 203), nor the tokens of leases. */
+function forgetUnexported(source: EngineState, twin: EngineState): void {
+  source.taskCompletions.clear();
+  take(source.jobs, twin.jobs, (row) => ({ ...row, value: { ...row.value, leaseToken: '' } }));
+  take(source.elementInstances, twin.elementInstances, (row) => ({
+    ...row,
+    value: { ...row.value, startedBy: '' },
+  }));
+  take(source.userTasks.native, twin.userTasks.native, (row) => ({
+    ...row,
+    change: { ...row.change, actor: '', actorSource: 'NONE' as const },
+  }));
+}
+
+/** Searches show neither runtime instructions nor the events that elements hold, and they show dates in one format. */
+function forgetUnsearchable(source: EngineState, twin: EngineState): void {
+  source.runtimeInstructions.clear();
+  take(source.elementInstances, twin.elementInstances, (row, other) => ({
+    ...row,
+    value: { ...row.value, businessIdAssignmentKey: NO_KEY },
+    conditionalTriggers: 0,
+    // After a modification, the source may count fewer tokens than wait at its joins.
+    activeSequenceFlows: Math.max(row.activeSequenceFlows, other.activeSequenceFlows),
+    // The resolution of an incident repeats all listeners.
+    startedListeners:
+      source.incidentOfElement(row.key) === undefined ? row.startedListeners : other.startedListeners,
+    eventScope:
+      row.state === 'ELEMENT_ACTIVATED'
+        ? {
+            ...row.eventScope,
+            triggers: row.eventScope.triggers.filter(({ variables }) => variables !== '{}'),
+          }
+        : other.eventScope,
+  }));
+  take(source.jobs, twin.jobs, (row) => ({
+    ...row,
+    value: { ...row.value, retryBackoff: 0, recurringTime: -1, timeout: -1 },
+  }));
+  take(source.userTasks.native, twin.userTasks.native, (row, other) => ({
+    ...row,
+    value: withDatesOf(row.value, other.value),
+  }));
+  // Searches show the attributes of every job-based task, also of one that has only those of its headers.
+  for (const [key, other] of twin.userTasks.jobAttributes.entries()) {
+    const own =
+      source.userTasks.jobAttributes.get(key) ??
+      userTaskOfHeaders(source.jobs.getOrThrow(key).value.customHeaders);
+    source.userTasks.jobAttributes.put(key, userTaskAttributes.create(withDatesOf(own, other)));
+  }
+  take(source.incidents, twin.incidents, (row, { value: { variableScopeKey, elementId } }) => ({
+    ...row,
+    value: { ...row.value, variableScopeKey, elementId },
+  }));
+}
+
+function withDatesOf<Task extends UserTaskAttributes>(task: Task, other: UserTaskAttributes): Task {
+  const dateOf = (name: 'dueDate' | 'followUpDate') =>
+    (epochMsOfTaskDate(task[name]) === epochMsOfTaskDate(other[name]) ? other : task)[name];
+  return { ...task, dueDate: dateOf('dueDate'), followUpDate: dateOf('followUpDate') };
+}
+
+/** Changes the rows of the source that the twin has too. */
+function take<Row>(source: Rows<Row>, twin: Rows<Row>, changed: (row: Row, other: Row) => Row): void {
+  for (const [key, row] of [...source.entries()]) {
+    const other = twin.get(key);
+    if (other !== undefined) source.put(key, changed(row, other));
+  }
+}
