@@ -90,6 +90,7 @@ export const MAX_ZONE_SEARCHES = 2;
 export const MAX_REPORTED_CAUSES = 100;
 export const MAX_REPORTED_EXAMPLES = 3;
 export const MAX_REPORTED_VALUE_LENGTH = 400;
+
 /** Attempts of one request to a source that limits the rate of requests, and the longest pause between them, in ms. */
 export const MAX_RATE_LIMITED_ATTEMPTS = 10;
 export const MAX_RATE_LIMIT_PAUSE_MS = 30_000;

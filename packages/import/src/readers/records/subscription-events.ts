@@ -1,4 +1,4 @@
-/** Folds the events of timers, messages and subscriptions (spec 12, spec 30 §1 and §3). */
+/** Folds the events of timers, messages and subscriptions (spec 12 §12.3, spec 30 §1 and §3). */
 import { INSTANCE_ENTRIES, type Key, NO_KEY, partitionOfKey } from '@grevy/protocol';
 import { changeElement, deleteEntry, entriesOfType, getEntry, putEntry } from '../running-instances.js';
 import type { EventOf, FoldedState } from './folded-state.js';

@@ -1,4 +1,4 @@
-/** Folds the events of variables, jobs, user tasks and incidents (spec 13, spec 31 §3). */
+/** Folds the events of variables, jobs, user tasks and incidents (spec 13 §2.1, spec 31 §3). */
 import {
   EMPTY_DOCUMENT,
   type EntryOf,

@@ -6,7 +6,13 @@ import type {
   WholeClusterVariable,
 } from '@grevy/api';
 import { IDENTITY_KINDS, type IdentityItem } from '@grevy/api/identity';
-import { CONTAINER_TYPES, type ContainerType, type IdentityEntity, VALUE_TYPES } from '@grevy/protocol';
+import {
+  CONTAINER_TYPES,
+  type ContainerType,
+  type IdentityEntity,
+  type JsonDocument,
+  VALUE_TYPES,
+} from '@grevy/protocol';
 import type { BundleItem, Finding } from '../../bundle/bundle-item.js';
 import { finding } from '../findings.js';
 import { UnreadableSource } from '../../records/record-source.js';
@@ -38,9 +44,11 @@ export async function* sharedData(api: SourceApi, findings: Finding[]): AsyncGen
     const value = jsonOf((row.isTruncated ? await api.get<WholeClusterVariable>(path) : row).value);
     if (value === undefined)
       throw new UnreadableSource(`The value of the cluster variable '${name}' is not JSON.`);
+    // Versions before 8.10 have none.
+    const metadata = JSON.stringify({ ...row.metadata }) as JsonDocument;
     yield {
       kind: 'cluster-variable',
-      value: VALUE_TYPES.CLUSTER_VARIABLE.value.create({ name, scope, tenantId, value }),
+      value: VALUE_TYPES.CLUSTER_VARIABLE.value.create({ name, scope, tenantId, value, metadata }),
     };
   }
   for (const row of (await api.allIfSupported<GlobalTaskListener>('global-task-listeners')) ?? [])
