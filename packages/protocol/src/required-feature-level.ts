@@ -54,9 +54,9 @@ function levelOfObject(schema: AnyObjectSchema, object: object): number {
 function levelOfValue(kind: FieldKind, value: unknown): number {
   if (kind.name === 'object') return levelOfObject(kind.schema, value as object);
   if (kind.name === 'enumeration') {
-    if (nameIn8_9(kind.names, value as string) !== value || isTypeNewerThan8_9(value))
-      return SINCE_8_10.featureLevel;
-    return nameIn8_3(kind.names, value as string) === value ? 0 : SINCE_8_9.featureLevel;
+    const name = value as string;
+    if (nameIn8_9(kind.names, name) !== name || isTypeNewerThan8_9(name)) return SINCE_8_10.featureLevel;
+    return nameIn8_3(kind.names, name) === name ? 0 : SINCE_8_9.featureLevel;
   }
   if (kind.name === 'list') {
     const items = value as readonly unknown[];
