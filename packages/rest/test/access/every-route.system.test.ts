@@ -344,8 +344,10 @@ describe('another tenant', { timeout: 120_000 }, () => {
   });
 
   it('changes nothing of the owner and learns nothing through any write or gRPC call', async () => {
+    // The owner may not read the state, and each attempt would add an entry to its audit log.
+    const reads = READS.filter(({ path }) => path !== '/grevy/import/state');
     const ownersView = async () =>
-      summary((await walk(server.plain, OWNER.headers, READS, ofOwner.known)).filter(isSteady));
+      summary((await walk(server.plain, OWNER.headers, reads, ofOwner.known)).filter(isSteady));
     const before = await ownersView();
     // With access to the default tenant it may change global cluster variables, listeners and identity data, and the owner would see that.
     const writes = WRITES.filter(
