@@ -1,6 +1,7 @@
 // Three brokers of the last release are upgraded one by one while clients work, and one is rolled back on the way (ADR 186).
 import { describe, expect, test } from 'vitest';
 import { releasedServer } from '@grevy/test-support/clients/toolchains';
+import { send } from '@grevy/test-support/rest/rest-calls';
 import { useFeatures } from './used-features.js';
 import { NATS_SERVER } from '@grevy/test-support/cluster/running-cluster';
 import {
@@ -14,6 +15,8 @@ import {
 
 const RELEASE = await releasedServer('6cc835fd');
 const LIGHT_LOAD_PAUSE_MS = 600;
+
+const reportedVersion = async (server) => (await send(server, 'GET', '/topology')).body.gatewayVersion;
 
 describe.skipIf(RELEASE === undefined || NATS_SERVER === undefined)('an upgrade from 6cc835fd', () => {
   test('lets a broker be rolled back with its history, until the last one is upgraded', async () => {
@@ -30,16 +33,18 @@ describe.skipIf(RELEASE === undefined || NATS_SERVER === undefined)('an upgrade 
 
     expect(endedInstancesOn(cluster, 0)).toBe(ended);
     // Each broker has announced the new feature level by now, but never all at the same time.
-    await restart(cluster, 2);
+    const waiting = await restart(cluster, 2);
     ended += await useFeatures(rolledBack, 'rolled-back');
     await expect.poll(() => endedInstancesOn(cluster, 0), EVENTUALLY).toBe(ended);
     await expect
       .poll(async () => (await managementOf(rolledBack).get('/health')).status, EVENTUALLY)
       .toBe(204);
     expectAllReadable(cluster);
+    expect(await reportedVersion(waiting)).toBe('8.9.0');
 
     const upgraded = await restart(cluster, 0);
 
+    await expect.poll(() => reportedVersion(waiting), EVENTUALLY).toBe('8.10.0');
     ended += await useFeatures(upgraded, 'after');
     for (const nodeId of cluster.running) {
       await expect.poll(() => endedInstancesOn(cluster, nodeId), EVENTUALLY).toBe(ended);
