@@ -36,6 +36,12 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   // An older partition cannot store the commands of an import. Without a hold this one changes nothing. A release lacks the route.
   const lift = () => send(server, 'POST', '/grevy/import/hold/lift');
   await expect.poll(async () => (await lift()).status, EVENTUALLY).toBeOneOf([200, 404, 409]);
+  // Nor those of imported history. The key is one that the server may issue itself, so a partition that stores the command rejects it.
+  const entries = [
+    { type: 'SEQUENCE_FLOW', key: '2251799813685249', processDefinitionKey: '-1', elementId: 'f1' },
+  ];
+  const addHistory = () => send(server, 'POST', '/grevy/import/history', { body: { entries } });
+  await expect.poll(async () => (await addHistory()).status, EVENTUALLY).toBeOneOf([400, 404, 409]);
   await call('POST', '/global-task-listeners', { id: name, type: 'unused', eventTypes: ['updating'] });
   const document = new FormData();
   document.append('file', new Blob([name]), 'note.txt');

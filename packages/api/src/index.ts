@@ -9,6 +9,7 @@ export * from './grevy/performance.js';
 export * from './grevy/found-entity.js';
 export * from './grevy/identity.js';
 export * from './grevy/import.js';
+export * from './grevy/import-history.js';
 export * from './grevy/inbox.js';
 export * from './grevy/people.js';
 export * from './grevy/workload.js';

@@ -38,3 +38,6 @@ export { readSearches, type SearchOptions } from './readers/rest/read-searches.j
 export { isStateDump, readStateDumps } from './readers/state-dump/read-state-dumps.js';
 export { sourcePositions } from './readers/state-dump/source-positions.js';
 export { type Assignees, fetchAssignees, withAssignees } from './readers/tasklist-assignees.js';
+export { HistoryPlan, type HistoryCounts } from './history/history-plan.js';
+export { readRecordedHistory } from './history/recorded-history.js';
+export { retentionOf, sendHistory, type SentHistory } from './history/send-history.js';

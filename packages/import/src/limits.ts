@@ -100,3 +100,9 @@ export const KEYS_PER_SEARCH = 500;
 
 /** How many keys a partition may have issued after the newest one that its searches show. */
 export const UNSEEN_KEY_COUNT = 2 ** 36;
+/** Entries of history in one request, and their characters. A larger entry is sent alone. */
+export const HISTORY_REQUEST_ENTRIES = 500;
+export const HISTORY_REQUEST_LENGTH = 512 * 1024;
+
+/** Entries of history per second, unless the user names another rate. The server runs instances meanwhile. */
+export const DEFAULT_HISTORY_RATE = 2_000;

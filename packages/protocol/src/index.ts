@@ -159,6 +159,14 @@ export {
   qualifiedId,
   subjectOfAuthorization,
 } from './values/identity-entries.js';
+export {
+  HISTORY_ENTRIES,
+  isDefinitionEntry,
+  keyOfHistoryEntry,
+  tenantOfHistoryEntry,
+  type HistoryEntry,
+  type HistoryEntryOf,
+} from './values/history.js';
 export type * from './values/history-deletion.js';
 export type * from './values/incident.js';
 export type * from './values/job-batch.js';

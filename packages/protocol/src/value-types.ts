@@ -57,6 +57,7 @@ import {
   globalListenerIntents,
 } from './values/global-listener.js';
 import { groupNames, groupNamesIntents } from './values/group-names.js';
+import { history, historyIntents } from './values/history.js';
 import { historyDeletion, historyDeletionIntents } from './values/history-deletion.js';
 import {
   authorization,
@@ -729,6 +730,14 @@ export const VALUE_TYPES = {
     since: STORED_ONLY_SINCE_8_10,
     owner: 'none',
     consumers: [],
+  },
+  HISTORY: {
+    id: 246,
+    value: history,
+    intents: historyIntents,
+    since: STORED_ONLY_SINCE_8_10,
+    owner: 'none',
+    consumers: ['read model'],
   },
   CHECKPOINT: {
     id: 254,

@@ -5,6 +5,7 @@ export { dueTasksQuery } from './entities/user-tasks/due-tasks.js';
 export * from './query.js';
 export * from './read-model.js';
 export {
+  DEFAULT_RETENTION,
   READ_MODEL_FILE,
   startReadModel,
   type ReadModelOptions,

@@ -71,7 +71,7 @@ export interface StartedReadModel extends Gaps {
 export const READ_MODEL_FILE = 'read-model.db';
 
 const DAY_MS = 86_400_000;
-const DEFAULT_RETENTION: Retention = { afterEndMs: 30 * DAY_MS, ofProcess: {} };
+export const DEFAULT_RETENTION: Retention = { afterEndMs: 30 * DAY_MS, ofProcess: {} };
 
 /**
  * Opens or creates the read model, and upgrades an older file to this version.

@@ -2,7 +2,7 @@
 import type { Backup, HoldPurpose, PartitionExporter } from '@grevy/api';
 import type { GatewayServices, Logger } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
-import type { ReadModel } from '@grevy/read-model';
+import type { ReadModel, Retention } from '@grevy/read-model';
 import type { ChangeNotifications } from './change-notifications.js';
 import type { DocumentStores } from './documents/document-stores.js';
 import type { ResponseCache } from './response-cache.js';
@@ -21,6 +21,8 @@ export interface ServerState {
   brokers(): Promise<readonly BrokerReport[]>;
   /** The newest first; undefined without a store. @throws Error when the store cannot be read */
   backups(): Promise<readonly Backup[] | undefined>;
+  /** That of this broker's read model; a standalone gateway has none. */
+  readonly retention?: Retention | undefined;
   /** The id of the last purge or change of the cluster; absent, or -1, if there was none. */
   lastCompletedChangeId?(): Promise<number>;
 }

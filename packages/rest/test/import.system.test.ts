@@ -206,4 +206,8 @@ it('needs an administrator of every tenant', WAIT, async ({ onTestFinished }) =>
     await statusOf('release', ADMIN),
   ]).toEqual([200, 200]);
   for (const headers of OTHERS) expect(await statusOf('hold', headers)).toBe(403);
+
+  const history = { entries: [{ type: 'PROCESS', value: entries[0].value }] };
+  for (const headers of OTHERS) expect(await statusOf('history', headers, history)).toBe(403);
+  expect(await statusOf('history', ADMIN, history)).toBe(204);
 });

@@ -235,7 +235,9 @@ terminateInstructions: [{ elementInstanceKey: parcels.keyOf('pack', 2) }] });
   });
 
   it('must be records', () => {
-    expect(() => replay('{"valueType":"JOB","value":{}}\nhello\n')).toThrow('Line 2 is no record');
+    expect(() => replay('{"recordType":"EVENT","valueType":"JOB","value":{}}\nhello\n')).toThrow(
+      'Line 2 is no record',
+    );
     expect(() => replay('')).toThrow('no process instance');
   });
 });

@@ -101,7 +101,7 @@ export const importBeginning = object(
 /** With a bundle id, the request is rejected if another bundle is being imported. */
 export const importEnding = object({ bundleId: optional(text, '') }, 'refused');
 
-function entryOf<V extends Variants>(entries: V): Schema<VariantOf<V>> {
+export function entryOf<V extends Variants>(entries: V): Schema<VariantOf<V>> {
   return {
     read(json, place) {
       const read = entryFromJson(entries, json);

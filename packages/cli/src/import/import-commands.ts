@@ -7,6 +7,7 @@ import type { CheckBundleOptions } from './check.js';
 import type { EndOptions } from './end.js';
 import type { ExportOptions } from './export.js';
 import { addReadCommand } from './read-command.js';
+import { addHistoryCommand } from './history-command.js';
 import type { SelectionOptions } from './selection-options.js';
 
 export function addImportCommands(program: Command): void {
@@ -18,6 +19,7 @@ export function addImportCommands(program: Command): void {
     );
   addReadCommand(group);
   addServerSteps(group);
+  addHistoryCommand(group);
   addExport(program);
 }
 

@@ -47,6 +47,7 @@ import { changeGlobalListener } from './global-listener/change.js';
 import { configureGlobalListeners } from './global-listener/configure.js';
 import { recordAuditEntry } from './audit-entry/record.js';
 import { deleteDefinitionHistory } from './history-deletion/delete-definition.js';
+import { importHistory } from './history/import.js';
 import { deleteHistory } from './history-deletion/delete.js';
 import { containerHandlers, createInitialAdmin, identityHandlers } from './identity/change.js';
 import { initializeIdentities } from './identity/initialize.js';
@@ -164,6 +165,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   },
   GLOBAL_LISTENER_BATCH: { CONFIGURE: configureGlobalListeners },
   AUDIT_ENTRY: { RECORD: recordAuditEntry },
+  HISTORY: { IMPORT: importHistory },
   HISTORY_DELETION: { DELETE: deleteHistory, DELETE_DEFINITION: deleteDefinitionHistory },
   USER: { ...identityHandlers<'USER'>(), CREATE_INITIAL_ADMIN: createInitialAdmin },
   MAPPING_RULE: identityHandlers<'MAPPING_RULE'>(),

@@ -221,6 +221,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     FAILED: [batchOperationEnded],
   },
   AUDIT_ENTRY: { RECORDED: [noChange] },
+  HISTORY: { IMPORTED: [noChange] },
   HISTORY_DELETION: { DELETED: [historyDeleted], DEFINITION_DELETED: [historyDeleted] },
   COMPENSATION_SUBSCRIPTION: {
     CREATED: [compensationSubscriptionSet],

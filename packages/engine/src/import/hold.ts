@@ -41,6 +41,7 @@ const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
   DECISION_EVALUATION: false,
   DEPLOYMENT: false,
   DEPLOYMENT_DISTRIBUTION: false,
+  HISTORY: false,
   HISTORY_DELETION: false,
   INCIDENT: false,
   JOB: false,

@@ -31,7 +31,10 @@ export interface InputContext {
 const KEY_DISTANCE = 2 ** 32;
 
 /** The root gets the key that it had, because expressions can read it. */
-export function startInstance(start: RecordOf<'PROCESS_INSTANCE'>, { events, engine, definitions }: InputContext): void {
+export function startInstance(
+  start: RecordOf<'PROCESS_INSTANCE'>,
+  { events, engine, definitions }: InputContext,
+): void {
   const { key, value } = start;
   const { processDefinitionKey, tenantId } = value;
   const creation = events.find((event) => event.valueType === 'PROCESS_INSTANCE_CREATION');
@@ -44,15 +47,25 @@ export function startInstance(start: RecordOf<'PROCESS_INSTANCE'>, { events, eng
   const { keys } = engine.state;
   const model = definitions.modelOf(processDefinitionKey);
   // An instance that has not got past its start listeners may have been started by any event.
-  const targetElementId = startEvent?.valueType === 'PROCESS_INSTANCE' ? startEvent.value.elementId : (model?.noneStartEvent ?? model?.startEvents[0])?.id;
-  if (creation === undefined && targetElementId !== undefined && targetElementId !== model?.noneStartEvent?.id) {
+  const targetElementId =
+    startEvent?.valueType === 'PROCESS_INSTANCE'
+      ? startEvent.value.elementId
+      : (model?.noneStartEvent ?? model?.startEvents[0])?.id;
+  if (
+    creation === undefined &&
+    targetElementId !== undefined &&
+    targetElementId !== model?.noneStartEvent?.id
+  ) {
     keys.restore(counterOfKey(key) + KEY_DISTANCE);
     // The variables of a message, a signal or a condition are the first local ones of the start event.
     const receiver = startEvent ?? start;
- const variables = documentOf(writesBehind(events, receiver).filter(({ scopeKey }) => scopeKey === receiver.key));
+    const variables = documentOf(
+      writesBehind(events, receiver).filter(({ scopeKey }) => scopeKey === receiver.key),
+    );
     const trigger = {
       scopeKey: processDefinitionKey,
-      targetElementId, variables,
+      targetElementId,
+      variables,
     };
     engine.apply(
       draft('PROCESS_EVENT', 'TRIGGERING', keys.next(), {
@@ -120,6 +133,21 @@ export function commandOf(input: AnyRecord, context: InputContext): Draft | unde
       const key = ownKey(input.value.processInstanceKey);
       return draft(input.valueType, 'MIGRATE', key, { ...input.value, processInstanceKey: key });
     }
+    case 'PROCESS_INSTANCE_SUSPENSION':
+      // Each called instance has an event of its own.
+      return draft(
+        input.valueType,
+        input.intent === 'SUSPENDED' ? 'SUSPEND' : 'RESUME',
+        ownKey(input.value.processInstanceKey),
+        {},
+      );
+    case 'PROCESS_INSTANCE_BUSINESS_ID': {
+      const { businessId, processInstanceKey } = input.value;
+      const key = ownKey(processInstanceKey);
+      return engine.state.businessIdOf(key) === businessId
+        ? undefined
+        : draft(input.valueType, 'ASSIGN', key, { businessId });
+    }
     case 'PROCESS_INSTANCE': {
       // A runtime instruction terminates the root, too.
       const key = ownKey(input.key);
@@ -151,7 +179,8 @@ function jobCommand(job: RecordOf<'JOB'>, context: InputContext): Draft | undefi
   if (job.intent === 'FAILED') return draft('JOB', 'FAIL', key, { retries, errorMessage, variables });
   if (job.intent === 'ERROR_THROWN')
     return draft('JOB', 'THROW_ERROR', key, { errorCode, errorMessage, variables });
-  if (job.intent === 'CANCELED' && job.value.jobKind !== 'TASK_LISTENER') return draft('JOB', 'CANCEL', key, {});
+  if (job.intent === 'CANCELED' && job.value.jobKind === 'BPMN_ELEMENT')
+    return draft('JOB', 'CANCEL', key, {});
   // Only a second cancellation begins by canceling a job: that of a listener (ADR 194).
   if (job.intent === 'CANCELED')
     return draft('PROCESS_INSTANCE', 'CANCEL', context.ownKey(job.value.processInstanceKey), {});

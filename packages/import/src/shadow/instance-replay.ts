@@ -187,11 +187,16 @@ class InstanceReplay implements InputContext {
     }
     if (isRewrite(event, this.#recordedValues)) return;
     const id = `${this.ownKey(signature.ownerKey)} ${signature.text}`;
+    // A subscription is opened again if it has declined a message during a suspension.
+    const isReopened = event.valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' && this.#ownKeys.has(event.key);
+    if (isReopened && !this.#bySignature.has(id)) return;
     const volatile = this.definitions.volatileAt(place);
     const isVolatile = event.valueType === 'VARIABLE' && volatile?.variables.has(event.value.name) === true;
     // By chance the replay may have computed the value that the variable had, and written nothing.
     if (isVolatile && !this.#bySignature.has(id) && this.#takeRecordedValue(event)) return;
-    const isCause = this.#assumesRaces ? (command: AnyRecord) => leadsTo(command, event, this.ownKey(signature.ownerKey)) : undefined;
+    const isCause = this.#assumesRaces
+      ? (command: AnyRecord) => leadsTo(command, event, this.ownKey(signature.ownerKey))
+      : undefined;
     while (!this.#bySignature.has(id)) if (!this.#step(isCause)) this.#reportMissing(recorded);
     const own = this.#take(id);
     if (own === undefined) return;
@@ -356,10 +361,14 @@ function placeOf(event: AnyRecord, before: Place): Place {
 /** @param ownerKey that of the event's signature, in the replay */
 function leadsTo(command: AnyRecord, event: AnyRecord, ownerKey: Key): boolean {
   if (command.valueType !== 'PROCESS_INSTANCE' || event.valueType !== 'PROCESS_INSTANCE') return false;
-  if (event.intent === 'ELEMENT_COMPLETING') return command.intent === 'COMPLETE_ELEMENT' && command.key === ownerKey;
-  if (event.intent === 'ELEMENT_TERMINATING') return command.intent === 'TERMINATE_ELEMENT' && command.key === ownerKey;
+  if (event.intent === 'ELEMENT_COMPLETING')
+    return command.intent === 'COMPLETE_ELEMENT' && command.key === ownerKey;
+  if (event.intent === 'ELEMENT_TERMINATING')
+    return command.intent === 'TERMINATE_ELEMENT' && command.key === ownerKey;
   const { elementId, flowScopeKey, parentElementInstanceKey } = command.value;
-  const isThere = elementId === event.value.elementId && (flowScopeKey > 0 ? flowScopeKey : parentElementInstanceKey) === ownerKey;
+  const isThere =
+    elementId === event.value.elementId &&
+    (flowScopeKey > 0 ? flowScopeKey : parentElementInstanceKey) === ownerKey;
   return event.intent === 'ELEMENT_ACTIVATING' && command.intent === 'ACTIVATE_ELEMENT' && isThere;
 }
 

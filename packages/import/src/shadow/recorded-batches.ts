@@ -2,7 +2,7 @@
  * Divides the events of an instance into the batches that have written them, and finds the inputs: the events that tell what
  * has reached the instance from outside. Exporters usually leave commands out, so only events are used.
  */
-import { type AnyRecord, isSecretIncident, partitionOfKey, type ValueType } from '@grevy/protocol';
+import { type AnyRecord, isSecretIncident, partitionOfKey, type ValueOf, type ValueType } from '@grevy/protocol';
 
 export interface RecordedBatch {
   /** An input that is written behind its effects stands first here. */
@@ -17,6 +17,8 @@ const REPLAYED: ReadonlySet<ValueType> = new Set([
   'PROCESS_INSTANCE_CREATION',
   'PROCESS_INSTANCE_MODIFICATION',
   'PROCESS_INSTANCE_MIGRATION',
+  'PROCESS_INSTANCE_SUSPENSION',
+  'PROCESS_INSTANCE_BUSINESS_ID',
   'VARIABLE',
   'VARIABLE_DOCUMENT',
   'JOB',
@@ -38,19 +40,17 @@ const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
   ...['CREATED', 'DELETED'].map((intent) => `PROCESS_MESSAGE_SUBSCRIPTION ${intent}`),
 ]);
 
+/** A job gets these incidents when a worker activates it, which no worker does in a replay. */
+function isOfActivation({ errorType, jobKey }: ValueOf<'INCIDENT'>): boolean {
+  return jobKey > 0 && (errorType === 'MESSAGE_SIZE_EXCEEDED' || isSecretIncident(errorType, true));
+}
+
 /** What a replay needs of an event of the source; undefined if nothing. */
 export function neededForReplay(event: AnyRecord): AnyRecord | undefined {
   if (!REPLAYED.has(event.valueType) || WITHOUT_EFFECT.has(kindOf(event))) return undefined;
-  // A start timer belongs to the definition. Whether a job is too large to be activated depends on what its worker asks for.
+  // A start timer belongs to the definition.
   if (event.valueType === 'TIMER' && event.value.elementInstanceKey < 0) return undefined;
-  if (
-    event.valueType === 'INCIDENT' &&
-    event.value.errorType === 'MESSAGE_SIZE_EXCEEDED' &&
-    event.value.jobKey > 0
-  )
-    return undefined;
-  // Whether a secret is found depends on the gateway.
-  if (event.valueType === 'INCIDENT' && isSecretIncident(event.value.errorType, event.value.jobKey > 0))
+  if (event.valueType === 'INCIDENT' && isOfActivation(event.value))
     return undefined;
   return event.valueType === 'DECISION_EVALUATION'
     ? { ...event, value: { ...event.value, evaluatedDecisions: [] } }
@@ -105,6 +105,9 @@ function isWrittenLast(event: AnyRecord, batch: readonly AnyRecord[]): boolean {
 const ALWAYS_INPUTS: ReadonlySet<string> = new Set([
   ...['COMPLETED', 'FAILED', 'ERROR_THROWN', 'RETRIES_UPDATED', 'UPDATED'].map((intent) => `JOB ${intent}`),
   ...['USER_TASK COMPLETING', 'USER_TASK CLAIMING', 'VARIABLE_DOCUMENT UPDATING'],
+  ...['SUSPENSION SUSPENDED', 'SUSPENSION RESUMED', 'BUSINESS_ID ASSIGNED'].map(
+    (kind) => `PROCESS_INSTANCE_${kind}`,
+  ),
   ...['PROCESS_MESSAGE_SUBSCRIPTION CORRELATED', 'SIGNAL BROADCASTED', 'TIMER TRIGGERED'],
 ]);
 

@@ -19,7 +19,7 @@ export const HOLDS = ['NONE', 'IMPORT', 'RELEASING', 'EXPORT'] as const;
 export type HoldKind = (typeof HOLDS)[number];
 
 /** A list cannot have variants as its items, so each entry is the content of an object. */
-function itemOf<V extends Variants>(entries: V) {
+export function itemOf<V extends Variants>(entries: V) {
   return object((field) => ({ content: field.variant(entries) }));
 }
 

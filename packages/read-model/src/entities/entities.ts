@@ -19,6 +19,7 @@ import { DECISION_REQUIREMENTS } from './decision-requirements/entity.js';
 import { ELEMENT_INSTANCES } from './element-instances/entity.js';
 import { EVENT_SUBSCRIPTIONS } from './event-subscriptions/entity.js';
 import { GLOBAL_TASK_LISTENERS } from './global-task-listeners/entity.js';
+import { IMPORTED_HISTORY } from './imported-history/entity.js';
 import { IMPORTS } from './imports/entity.js';
 import { INCIDENTS } from './incidents/entity.js';
 import { JOBS } from './jobs/entity.js';
@@ -53,7 +54,15 @@ const SEARCHABLE_ENTITIES = {
   resources: RESOURCES,
 };
 
-const OTHER_ENTITIES = [SEQUENCE_FLOWS, EVENT_SUBSCRIPTIONS, MESSAGES, COMMANDS, USAGE, IMPORTS] as const;
+const OTHER_ENTITIES = [
+  SEQUENCE_FLOWS,
+  EVENT_SUBSCRIPTIONS,
+  MESSAGES,
+  COMMANDS,
+  USAGE,
+  IMPORTS,
+  IMPORTED_HISTORY,
+] as const;
 
 /** The entities that can be searched, by the name of their resource in the API. */
 export const ENTITIES: Readonly<Record<EntityKind, Searchable & { readonly masking: EntityMasking }>> =

@@ -168,7 +168,9 @@ export class Projection {
 
   #project(record: AnyRecord): void {
     if (record.valueType === 'IMPORT' && record.intent === 'ABORTED') this.#removeImport();
-    if (completesStoredParts(record)) this.#store(MAX_CACHED_ROWS);
+    // Whether the flows of an instance have been imported is read from the file.
+    const isHistory = record.valueType === 'HISTORY' && record.recordType === 'EVENT';
+    if (isHistory || completesStoredParts(record)) this.#store(MAX_CACHED_ROWS);
     const isDeletion = record.valueType === 'HISTORY_DELETION';
     if (isDeletion && needsWriteBefore(this.tables, record.value, this.#writtenPosition))
       this.#store(MAX_CACHED_ROWS);

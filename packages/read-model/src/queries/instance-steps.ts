@@ -35,8 +35,12 @@ const COLUMNS: Columns<StepRow> = {
   retries: 'retries',
 };
 
+/** Steps from before the kept history all have the position 0, so their times and keys give their order. */
+const ORDER = `ORDER BY position, iif(position = 0, ms, 0) NULLS LAST, iif(position = 0, steps.key, 0),
+  kind <> 'ELEMENT_STARTED', kind`;
+
 const STEPS = `
-  FROM (
+  FROM (SELECT * FROM (
     SELECT since AS position, startedMs AS ms, 'ELEMENT_STARTED' AS kind, key, element, NULL AS variable, NULL AS message,
       NULL AS retries FROM elementInstances ${OF_INSTANCE}
     UNION ALL SELECT until, endedMs, CASE state WHEN 2 THEN 'ELEMENT_TERMINATED' ELSE 'ELEMENT_COMPLETED' END, key, element,
@@ -50,8 +54,8 @@ const STEPS = `
     UNION ALL SELECT since, changedMs, 'VARIABLE_SET', scope, NULL, name, NULL, NULL FROM variables ${OF_INSTANCE}
     UNION ALL SELECT f.since, f.changedMs, 'VARIABLE_SET', scope, NULL, name, NULL, NULL
       FROM variables v JOIN formerValues f ON f.variable = v.key ${OF_INSTANCE}
-    ORDER BY position, kind LIMIT ${MAX_POINT_IN_TIME_ENTRIES + 1}) steps
-  LEFT JOIN elements e ON e.id = element ORDER BY position, kind`;
+      ) steps ${ORDER} LIMIT ${MAX_POINT_IN_TIME_ENTRIES + 1}) steps
+  LEFT JOIN elements e ON e.id = element ${ORDER}`;
 
 export const INSTANCE_STEPS: QueryDefinition<InstanceStepsQuery, InstanceSteps> = {
   permission: READ_INSTANCES,

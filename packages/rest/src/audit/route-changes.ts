@@ -71,6 +71,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   'jobs/batch-update': { entityType: 'BATCH', operationType: 'CREATE' },
   'secrets/resolve': { operationType: 'EVALUATE' },
   'conditionals/evaluation': { operationType: 'CREATE' },
+  'import/history': { operationType: 'UPDATE' },
   'import/release': { operationType: 'COMPLETE' },
   'import/abort': { operationType: 'CANCEL' },
   'import/hold': { operationType: 'SUSPEND', kind: 'Export' },

@@ -14,6 +14,7 @@ import { GLOBAL_TASK_LISTENER_OPERATIONS } from './global-task-listeners.js';
 import { answersOperation } from './grevy/answers.js';
 import { CLUSTER_STATUS_OPERATIONS } from './grevy/cluster.js';
 import { DEFINITION_OPERATIONS } from './grevy/definitions.js';
+import { HISTORY_IMPORT_OPERATIONS } from './grevy/import-history.js';
 import { IMPORT_OPERATIONS } from './grevy/import.js';
 import { PERFORMANCE_OPERATIONS } from './grevy/performance.js';
 import { IDENTITY_OVERVIEW_OPERATIONS } from './grevy/identity.js';
@@ -100,6 +101,7 @@ const SINGLE: readonly Operation[] = [
   ...AUDIT_GROUP_OPERATIONS,
   ...BATCH_COUNT_OPERATIONS,
   ...IMPORT_OPERATIONS,
+  ...HISTORY_IMPORT_OPERATIONS,
 ];
 
 const DESCRIBED = [...SINGLE, answersOperation(SINGLE)];

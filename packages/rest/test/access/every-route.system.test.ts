@@ -33,7 +33,7 @@ const WITHOUT_TENANT_DATA = [
   ...['/status', '/topology', '/license', '/system/configuration', '/expression/evaluation', '/openapi.json'],
   ...['/grevy/sign-in', '/grevy/sign-out', '/grevy/events', '/grevy/cluster', '/grevy/backups'],
   // The state can be read only during a hold. `import.system.test.ts` shows who may read it.
-  ...['/grevy/import', '/grevy/import/hold', '/grevy/import/state'],
+  ...['/grevy/import', '/grevy/import/hold', '/grevy/import/state', '/grevy/import/history'],
   // The scene has no stored names. `people.test.ts` shows who gets them.
   '/grevy/people/names/search',
   // The scene has no secrets. `e2e/security/secrets.test.ts` shows that each tenant has its own.

@@ -2,6 +2,7 @@
 import type { Broker, ExporterSpec } from '@grevy/broker';
 import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
 import { DEFAULT_RECORD_FORMAT, type RecordFormat } from '@grevy/protocol';
+import { DEFAULT_RETENTION } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { join } from 'node:path';
@@ -91,7 +92,10 @@ export class BrokerBackend implements ServedBackend {
     return {
       bus,
       readModel: history?.readModel,
-      state: restServerState(this.#reporting(broker), this.#cluster?.requests, this.#backups),
+      state: {
+        ...restServerState(this.#reporting(broker), this.#cluster?.requests, this.#backups),
+        retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
+      },
       documents: documents.stores,
       installationSecret: () => this.#sharedSecret?.current() ?? secret.read(),
       scaling: new ScalingClient({ bus, requests: this.#cluster?.requests, own: this.#scaling }),

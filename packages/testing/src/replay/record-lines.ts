@@ -1,71 +1,86 @@
 /** Reads records as exporters write them: one JSON object per line. */
-import { EXACT_JSON, type JsonObject, type JsonValue } from '@grevy/client';
+import {
+  canonicalJson,
+  keyToText,
+  membersOf,
+  readForeignRecord,
+  valueTypeDescription,
+  type AnyRecord,
+  type ForeignRecord,
+  type Key,
+} from '@grevy/protocol';
+import type { AnyObjectSchema } from '@grevy/protocol/schema';
 
-/** A record in JSON. Keys are texts here: beyond 2^53 a number would lose digits. */
-export class RecordLine {
-  constructor(private readonly record: JsonObject) {}
+/** The fields of a value by name, for code that treats several value types alike. Keys are texts here. */
+export class RecordFields {
+  constructor(
+    private readonly schema: AnyObjectSchema | undefined,
+    private readonly values: object,
+  ) {}
 
-  /** `EVENT PROCESS_INSTANCE ELEMENT_ACTIVATED` */
-  get kind(): string {
-    return ['recordType', 'valueType', 'intent'].map((name) => String(this.record[name])).join(' ');
-  }
-
-  get position(): number {
-    return Number(this.record['position']);
-  }
-
-  get sourcePosition(): number {
-    return Number(this.record['sourceRecordPosition']);
-  }
-
-  get partitionId(): number {
-    return Number(this.record['partitionId']);
-  }
-
-  get timestamp(): number {
-    return Number(this.record['timestamp']);
-  }
-
-  get key(): string {
-    return String(this.record['key']);
-  }
-
-  /** Of a command: the username of its sender, null for a program, and undefined if nobody has signed in. */
-  get sendingUser(): string | null | undefined {
-    const sender = new RecordLine({ value: this.record['authorizations'] ?? null });
-    return sender.text('authorized_username') || (sender.text('authorized_client_id') ? null : undefined);
-  }
-
-  /** A field of the value as text; '' if it is not there. */
+  /** A field as text; '' if it is not there. */
   text(name: string): string {
-    const value = this.#value[name];
-    return value === undefined || value === null || typeof value === 'object' ? '' : String(value);
+    const { kind, value } = this.#field(name);
+    // The schema says what the value is.
+    if (kind?.name === 'key') return keyToText(value as Key);
+    if (value instanceof Uint8Array) return Buffer.from(value).toString('base64');
+    return ['string', 'number', 'boolean'].includes(typeof value) ? String(value) : '';
   }
 
   number(name: string): number {
-    return Number(this.#value[name] ?? 0);
+    return Number(this.#field(name).value ?? 0);
   }
 
-  /** A field that is a list of objects, each to be read as a record's value is. */
-  objects(name: string): readonly RecordLine[] {
-    const list = this.#value[name];
-    return Array.isArray(list) ? list.map((value: JsonValue) => new RecordLine({ value })) : [];
+  /** A field that is a list of objects. */
+  objects(name: string): readonly RecordFields[] {
+    const { kind, value } = this.#field(name);
+    if (kind?.name !== 'list' || kind.element.name !== 'object' || !Array.isArray(value)) return [];
+    const { schema } = kind.element;
+    return value.map((item: object) => new RecordFields(schema, item));
   }
 
-  /** A field that is an object, to be read as a record's value is. */
-  object(name: string): RecordLine {
-    return new RecordLine({ value: this.#value[name] ?? null });
+  /** A field that is an object or a document. */
+  object(name: string): RecordFields {
+    const { kind, value } = this.#field(name);
+    if (kind?.name === 'object') return new RecordFields(kind.schema, value as object);
+    return new RecordFields(
+      undefined,
+      kind?.name === 'document' ? (JSON.parse(String(value)) as object) : {},
+    );
   }
 
   /** Variables as JSON text, with all digits. */
   variables(): string {
-    const variables = this.#value['variables'];
-    return typeof variables === 'object' && variables !== null ? EXACT_JSON.stringify(variables) : '{}';
+    const { kind, value } = this.#field('variables');
+    return kind?.name === 'document' ? String(value) : '{}';
   }
 
-  get #value(): JsonObject {
-    const { value } = this.record;
-    return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonObject) : {};
+  #field(name: string) {
+    const value: unknown = Reflect.get(this.values, name);
+    return { kind: this.schema?.fields.find(([each]) => each === name)?.[1].kind, value };
+  }
+}
+
+export class RecordLine extends RecordFields {
+  /** `EVENT PROCESS_INSTANCE ELEMENT_ACTIVATED` */
+  readonly kind: string;
+  readonly position: number;
+  readonly sourcePosition: number;
+  readonly partitionId: number;
+  readonly timestamp: number;
+  readonly key: string;
+  /** Of a command: the username of its sender, null for a program, and undefined if nobody has signed in. */
+  readonly sendingUser: string | null | undefined;
+
+  constructor(record: AnyRecord) {
+    super(valueTypeDescription(record.valueType).value, record.value);
+    this.kind = `${record.recordType} ${record.valueType} ${record.intent}`;
+    this.position = record.position;
+    this.sourcePosition = record.sourceRecordPosition;
+    this.partitionId = record.partitionId;
+    this.timestamp = record.timestamp;
+    this.key = keyToText(record.key);
+    this.sendingUser = record.sender?.kind === 'client' ? null : record.sender?.name;
   }
 }
 
@@ -84,13 +99,13 @@ export function readRecordLines(text: string): RecordLines {
   let truncatedLine: number | undefined;
   for (const [index, line] of lines.entries()) {
     if (line.trim() === '') continue;
-    const value = parsed(line);
-    if (value === undefined && index + 1 === lastNumber && found.size > 0 && mayBeTruncated(line)) {
+    const json = objectJson(line);
+    if (json === undefined && index + 1 === lastNumber && found.size > 0 && mayBeTruncated(line)) {
       truncatedLine = lastNumber;
       break;
     }
-    const record = new RecordLine(recordOf(value, index + 1));
-    found.set(`${record.partitionId} ${record.position}`, record);
+    const { record } = recordOf(json, index + 1);
+    if (record !== undefined) found.set(`${record.partitionId} ${record.position}`, new RecordLine(record));
   }
   const records = [...found.values()].sort(
     (a, b) => a.partitionId - b.partitionId || a.position - b.position,
@@ -103,19 +118,20 @@ function mayBeTruncated(line: string): boolean {
   return line.startsWith('{') || line.startsWith('\0');
 }
 
-function parsed(line: string): unknown {
-  try {
-    return EXACT_JSON.parse(line);
-  } catch {
-    return undefined;
-  }
+function objectJson(line: string): string | undefined {
+  const json = canonicalJson(line);
+  return json.kind === 'value' && json.type === 'OBJECT' && line.slice(json.end).trim() === ''
+    ? json.text
+    : undefined;
 }
 
-function recordOf(value: unknown, number: number): JsonObject {
-  if (typeof value === 'object' && value !== null && 'valueType' in value && 'value' in value) {
-    return value as JsonObject;
+function recordOf(json: string | undefined, number: number): ForeignRecord {
+  try {
+    return readForeignRecord(membersOf(json ?? '{}'));
+  } catch (cause) {
+    throw new SyntaxError(
+      `Line ${number} is no record. Expected the records of a server as lines of JSON, as "grevy start --records FILE" writes them.`,
+      { cause },
+    );
   }
-  throw new SyntaxError(
-    `Line ${number} is no record. Expected the records of a server as lines of JSON, as "grevy start --records FILE" writes them.`,
-  );
 }

@@ -1,5 +1,5 @@
 /** Makes a test of the records of a process instance, and tries whether it goes the same way. */
-import { recordToJson } from '@grevy/protocol';
+
 import { readsActors } from '../actor.js';
 import { MAX_RECORDS_WITHOUT_REST } from '../limits.js';
 import type { ProcessInstance } from '../process/process-instance.js';
@@ -7,7 +7,7 @@ import { RefusedStep, ScenarioEngine, type ScenarioResource } from '../scenario/
 import { observed, scenarioTest } from '../scenario/scenario-test.js';
 import type { Step } from '../scenario/step.js';
 import { countMissingValues, firstDifference } from './comparison.js';
-import { readRecordLines, type RecordLine } from './record-lines.js';
+import { readRecordLines, RecordLine } from './record-lines.js';
 import { UNKNOWN_ACTORS_HINT } from './recorded-actors.js';
 import { recordedInstances, type RecordedInstance } from './recorded-instance.js';
 import { recordedResources } from './recorded-resources.js';
@@ -158,7 +158,7 @@ function replayIn(timeZone: string, recording: Recording, hint: string): Replay 
   }
   const replayed = engine.instance(instance.processId);
   const events = engine.partition.records.filter(({ recordType }) => recordType === 'EVENT');
-  const { records } = readRecordLines(events.map(recordToJson).join('\n'));
+  const records = events.map((event) => new RecordLine(event));
   const difference = firstDifference(
     { records: recorded, instanceKey: instance.key },
     { records, instanceKey: replayed?.key },

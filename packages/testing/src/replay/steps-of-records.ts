@@ -8,7 +8,7 @@ import { isSecretIncident } from '@grevy/protocol';
 import type { ActorOption } from '../actor.js';
 import { RefusedStep } from '../scenario/scenario-engine.js';
 import type { AdHocDecision, ElementPlace, Modification, Step } from '../scenario/step.js';
-import type { RecordLine } from './record-lines.js';
+import type { RecordFields, RecordLine } from './record-lines.js';
 import { recordedActor } from './recorded-actors.js';
 import { recordedModification } from './recorded-modification.js';
 import type { RecordedInstance } from './recorded-instance.js';
@@ -384,7 +384,7 @@ class StepReader {
 }
 
 /** Of a job's result, or of an instruction: their fields have the same names. */
-function decisionOf(value: RecordLine): AdHocDecision {
+function decisionOf(value: RecordFields): AdHocDecision {
   return {
     activateElements: value
       .objects('activateElements')

@@ -143,6 +143,7 @@ export const AUDIT_RULES: {
     operations: { BEGIN: 'CREATE', RELEASE: 'COMPLETE', ABORT: 'CANCEL', HOLD: 'SUSPEND', LIFT: 'RESUME' },
     isAudited: ({ key }) => key === NO_KEY,
   },
+  HISTORY: { entityType: 'RESOURCE', kind: 'Import', operations: { IMPORT: 'UPDATE' } },
   AUDIT_ENTRY: REPORTED,
 
   AD_HOC_SUB_PROCESS_INSTRUCTION: NOT_AUDITED,

@@ -75,6 +75,8 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       return named('Cluster variable', value.name, value.tenantId || DEFAULT_TENANT_ID);
     case 'GLOBAL_LISTENER':
       return named('Global task listener', value.id, DEFAULT_TENANT_ID);
+    case 'HISTORY':
+      return named('Import', 'history', DEFAULT_TENANT_ID);
     case 'IMPORT':
       return named(
         ['HOLD', 'LIFT'].includes(command.intent) ? 'Export' : 'Import',

@@ -1,5 +1,6 @@
 /** Projects DECISION_EVALUATION events. Each evaluated decision becomes one row. */
-import type { EvaluatedDecision, RecordOf } from '@grevy/protocol';
+import type { EvaluatedDecision } from '@grevy/protocol';
+import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { DECISION_STATES } from './row.js';
@@ -8,7 +9,7 @@ export function projectDecisionInstances(tables: Tables): Projector<'DECISION_EV
   return { DECISION_EVALUATION: (event) => applyDecisionEvaluation(tables, event) };
 }
 
-export function applyDecisionEvaluation(tables: Tables, event: RecordOf<'DECISION_EVALUATION'>): void {
+export function applyDecisionEvaluation(tables: Tables, event: ProjectedEvent<'DECISION_EVALUATION'>): void {
   const { key, value, intent, timestamp } = event;
   tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
   value.evaluatedDecisions.forEach((decision, index) => {

@@ -41,7 +41,24 @@ export function elementOf(tables: Tables, event: Event): ElementInstanceRow {
   return tables.elementInstances.find(event.key) ?? startElement(tables, event, 0);
 }
 
+/** Adds an element instance from its last event. Unlike an activation, this takes no token from a join. */
+export function addEndedElement(tables: Tables, event: Event): ElementInstanceRow {
+  const row = putElement(tables, event, 0);
+  endElement(tables, row, endOf(event));
+  return row;
+}
+
 function startElement(tables: Tables, event: Event, since: number): ElementInstanceRow {
+  const { value } = event;
+  const row = putElement(tables, event, since);
+  const isParallel = value.bpmnElementType === 'PARALLEL_GATEWAY';
+  if (isParallel || value.bpmnElementType === 'INCLUSIVE_GATEWAY') {
+    gatewayActivated(tables, value.flowScopeKey, value.processDefinitionKey, row.element, isParallel);
+  }
+  return row;
+}
+
+function putElement(tables: Tables, event: Event, since: number): ElementInstanceRow {
   const { key, value, timestamp } = event;
   const known = tables.elementInstances.find(key);
   if (known !== undefined) countElement(tables, known, -1);
@@ -65,10 +82,6 @@ function startElement(tables: Tables, event: Event, since: number): ElementInsta
   };
   tables.elementInstances.put(row);
   countElement(tables, row, 1);
-  const isParallel = value.bpmnElementType === 'PARALLEL_GATEWAY';
-  if (isParallel || value.bpmnElementType === 'INCLUSIVE_GATEWAY') {
-    gatewayActivated(tables, value.flowScopeKey, value.processDefinitionKey, element, isParallel);
-  }
   return row;
 }
 

@@ -43,8 +43,27 @@ function created(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
 
 /** Adds an active incident, without reporting it as a new one. */
 export function addIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
+  const { key, value } = event;
+  putWithCause(tables, activeRowOf(tables, event), event);
+  countAround(tables, value.elementInstanceKey, value.processInstanceKey, 1);
+  const element = tables.elementInstances.find(value.elementInstanceKey);
+  if (element !== undefined) tables.elementInstances.change(element, { incident: key });
+  const job = tables.jobs.find(value.jobKey);
+  if (job !== undefined && job.phase !== JobPhase.ENDED) {
+    tables.jobs.change(job, { phase: JobPhase.BLOCKED });
+  }
+}
+
+/** Adds an incident of the past. Its element and its job may have a newer one, so they stay as they are. */
+export function addResolvedIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
+  const { elementInstanceKey, processInstanceKey } = event.value;
+  putWithCause(tables, { ...activeRowOf(tables, event), state: RESOLVED, until: event.position }, event);
+  countAround(tables, elementInstanceKey, processInstanceKey, 0);
+}
+
+function activeRowOf(tables: Tables, event: ProjectedEvent<'INCIDENT'>): IncidentRow {
   const { key, value, timestamp, position } = event;
-  const incident: IncidentRow = {
+  return {
     key,
     instance: value.processInstanceKey,
     elementInstance: keyOrNull(value.elementInstanceKey),
@@ -59,14 +78,6 @@ export function addIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>): 
     state: ACTIVE,
     until: null,
   };
-  putWithCause(tables, incident, event);
-  countAround(tables, value.elementInstanceKey, value.processInstanceKey, 1);
-  const element = tables.elementInstances.find(value.elementInstanceKey);
-  if (element !== undefined) tables.elementInstances.change(element, { incident: key });
-  const job = tables.jobs.find(value.jobKey);
-  if (job !== undefined && job.phase !== JobPhase.ENDED) {
-    tables.jobs.change(job, { phase: JobPhase.BLOCKED });
-  }
 }
 
 function resolved(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
@@ -119,7 +130,7 @@ export function countAround(
   tables: Tables,
   elementInstanceKey: number,
   processInstanceKey: number,
-  change: 1 | -1,
+  change: 1 | 0 | -1,
 ): void {
   let elementKey: number | null = elementInstanceKey;
   let instanceKey: number | null = processInstanceKey;

@@ -4,25 +4,38 @@ import { Insertion } from '../../storage/insertion.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
 import type { TakenFlowRow } from './row.js';
 
+/** A flow that was taken in another installation has a negative `since`, which keeps the order and marks it as imported. */
+const FIRST_PAST_POSITION = -(2 ** 32);
+
 export class TakenFlows {
   #taken: TakenFlowRow[] = [];
   readonly #add: Insertion<TakenFlowRow>;
   readonly #stored: Statement<Pick<TakenFlowRow, 'element' | 'taken'>>;
+  readonly #since: Statement<Pick<TakenFlowRow, 'since'>>;
   readonly #totals: CounterTable<[number]>;
 
   constructor(database: Database) {
     this.#add = new Insertion(database, {
       table: 'takenFlows',
       columns: ['instance', 'element', 'taken', 'since'],
-      onConflict: 'ON CONFLICT (instance, element) DO UPDATE SET taken = taken + excluded.taken',
+      onConflict:
+        'ON CONFLICT (instance, element) DO UPDATE SET taken = taken + excluded.taken, since = min(since, excluded.since)',
     });
     this.#stored = database.prepare('SELECT element, taken FROM takenFlows WHERE instance = ?');
+    this.#since = database.prepare('SELECT since FROM takenFlows WHERE instance = ? AND element = ?');
     this.#totals = new CounterTable<[number]>(database, 'flowCounts', ['element']);
   }
 
   add(instance: number, element: number, position: number, change: 1 | -1 = 1): void {
     this.#totals.add(change, element);
     this.#taken.push({ instance, element, taken: change, since: position });
+  }
+
+  /** Adds how often the flow was taken before the instance was imported, unless the file has that already. */
+  addPast(instance: number, element: number, count: number, order: number): void {
+    if ((this.#since.get(instance, element)?.since ?? 0) < 0) return;
+    this.#totals.add(count, element);
+    this.#taken.push({ instance, element, taken: count, since: FIRST_PAST_POSITION + order });
   }
 
   /** Subtracts the stored flows of a process instance from the totals. */

@@ -196,9 +196,17 @@ export const CHANGE_RULES: Rules = {
   'PUT /grevy/password': ({ rights, fields }) => fields['currentPassword'] === rights.username,
   ...each(
     needs('AUTHORIZATION', 'CREATE'),
-    ...['begin', 'resources', 'instances', 'messages', 'release', 'abort', 'hold', 'hold/lift'].map(
-      (step) => `POST /grevy/import/${step}`,
-    ),
+    ...[
+      'begin',
+      'resources',
+      'instances',
+      'messages',
+      'release',
+      'abort',
+      'hold',
+      'hold/lift',
+      'history',
+    ].map((step) => `POST /grevy/import/${step}`),
   ),
   'POST /grevy/ready-roles': changesReadyRole('CREATE'),
   'POST /grevy/ready-roles/revocation': changesReadyRole('DELETE'),

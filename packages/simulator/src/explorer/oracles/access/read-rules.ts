@@ -56,7 +56,12 @@ export const READ_RULES: Rules = {
     'POST /grevy/people/names/search',
   ),
   ...each(needs('SYSTEM', 'READ'), 'GET /grevy/cluster', 'GET /grevy/backups'),
-  ...each(needs('AUTHORIZATION', 'CREATE'), 'GET /grevy/import', 'POST /grevy/import/state'),
+  ...each(
+    needs('AUTHORIZATION', 'CREATE'),
+    'GET /grevy/import',
+    'GET /grevy/import/history',
+    'POST /grevy/import/state',
+  ),
   'GET /system/usage-metrics': needs('SYSTEM', 'READ_USAGE_METRIC'),
   ...each(
     needs('SYSTEM', 'READ_JOB_METRIC'),

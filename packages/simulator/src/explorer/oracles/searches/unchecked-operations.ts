@@ -13,6 +13,7 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /grevy/backups',
     'GET /grevy/import',
     'GET /grevy/import/hold',
+    'GET /grevy/import/history',
     'POST /grevy/import/state',
     'GET /grevy/events',
     'GET /grevy/identity/security',

@@ -1,0 +1,44 @@
+/** Sends the past of another installation to the partitions, one command for each (spec 37 §8). A request may be repeated. */
+import {
+  asItems,
+  isDefinitionEntry,
+  keyOfHistoryEntry,
+  keyToText,
+  NO_KEY,
+  partitionOfKey,
+  tenantOfHistoryEntry,
+  VALUE_TYPES,
+  type HistoryEntry,
+} from '@grevy/protocol';
+import { GrpcError, StatusCode } from '../grpc/status.js';
+import { administratorCommand, requireTenants } from './import-access.js';
+
+export const importHistory = administratorCommand(
+  async (entries: readonly HistoryEntry[], caller, { commands, partitions }) => {
+    requireTenants(caller, [...new Set(entries.map(tenantOfHistoryEntry))]);
+    const ids = partitions.current()?.ids;
+    if (ids === undefined)
+      throw new GrpcError(
+        StatusCode.UNAVAILABLE,
+        'Expected to import history, but the partitions are not known yet',
+      );
+    const partitionOf = (entry: HistoryEntry): number => partitionOfKey(keyOfHistoryEntry(entry));
+    const stray = entries.find((entry) => !isDefinitionEntry(entry) && !ids.includes(partitionOf(entry)));
+    if (stray !== undefined) {
+      throw new GrpcError(
+        StatusCode.INVALID_ARGUMENT,
+        `Expected to import the history of key '${keyToText(keyOfHistoryEntry(stray))}', but there is no partition ${partitionOf(stray)}`,
+      );
+    }
+    for (const partitionId of ids) {
+      const own = entries.filter((entry) => isDefinitionEntry(entry) || partitionOf(entry) === partitionId);
+      const value = VALUE_TYPES.HISTORY.value.create({ entries: asItems(own) });
+      if (own.length > 0)
+        await commands.sendTo(
+          partitionId,
+          { valueType: 'HISTORY', intent: 'IMPORT', key: NO_KEY, value },
+          caller,
+        );
+    }
+  },
+);

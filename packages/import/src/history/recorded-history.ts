@@ -1,0 +1,201 @@
+/** Reads history from exported records: everything that has ended, as its last event left it (spec 37 §8). */
+import {
+  EMPTY_DOCUMENT,
+  NO_CATCH_EVENT_FOUND,
+  USER_TASK_JOB_TYPE,
+  userTaskOfHeaders,
+  VALUE_TYPES,
+  type AnyRecord,
+  type HistoryEntry,
+  type HistoryEntryOf,
+  type Key,
+  type RecordOf,
+  type ValueType,
+} from '@grevy/protocol';
+import type { RecordSource } from '../records/record-source.js';
+import { recordedHierarchies } from '../records/recorded-hierarchies.js';
+import type { HistoryPlan } from './history-plan.js';
+
+const KEPT: ReadonlySet<ValueType> = new Set([
+  'PROCESS_INSTANCE',
+  'VARIABLE',
+  'INCIDENT',
+  'USER_TASK',
+  'DECISION_EVALUATION',
+]);
+const PASSING: ReadonlySet<string> = new Set([
+  'ELEMENT_ACTIVATED',
+  'ELEMENT_COMPLETING',
+  'ELEMENT_TERMINATING',
+]);
+
+/** @throws UnreadableSource */
+export async function readRecordedHistory(
+  source: RecordSource,
+  plan: HistoryPlan,
+  onProgress: (text: string) => void,
+): Promise<void> {
+  const keep = (event: AnyRecord): AnyRecord | undefined => {
+    noteDefinition(event, plan.definitions);
+    if (
+      event.valueType === 'DECISION_EVALUATION' &&
+      event.value.processInstanceKey < 0 &&
+      plan.includes(event.timestamp)
+    ) {
+      plan.add(evaluationOf(event));
+    }
+    const isTaskJob = event.valueType === 'JOB' && event.value.type === USER_TASK_JOB_TYPE;
+    return isTaskJob || (KEPT.has(event.valueType) && !PASSING.has(event.intent)) ? event : undefined;
+  };
+  for await (const { rootKey, events, isTooLarge } of recordedHierarchies(source, {
+    keep,
+    includes: () => true,
+    onProgress,
+  })) {
+    if (isTooLarge) plan.counts.tooLarge++;
+    else plan.addHierarchy(rootKey, new PastOfHierarchy(events).entries());
+  }
+}
+
+function noteDefinition(event: AnyRecord, definitions: Map<Key, HistoryEntry>): void {
+  if (event.intent !== 'CREATED') return;
+  if (event.valueType === 'PROCESS') {
+    definitions.set(event.value.processDefinitionKey, { type: 'PROCESS', value: { value: event.value } });
+  } else if (event.valueType === 'FORM') {
+    definitions.set(event.value.formKey, { type: 'FORM', value: { value: event.value } });
+  } else if (event.valueType === 'DECISION_REQUIREMENTS') {
+    definitions.set(event.value.decisionRequirementsKey, {
+      type: event.valueType,
+      value: { value: event.value, decisions: [] },
+    });
+  } else if (event.valueType === 'DECISION') {
+    const graph = definitions.get(event.value.decisionRequirementsKey);
+    if (graph?.type !== 'DECISION_REQUIREMENTS') return;
+    const decisions = [...graph.value.decisions, event.value];
+    definitions.set(event.value.decisionRequirementsKey, { ...graph, value: { ...graph.value, decisions } });
+  }
+}
+
+function evaluationOf({ key, value, timestamp, intent }: RecordOf<'DECISION_EVALUATION'>): HistoryEntry {
+  return {
+    type: 'DECISION_EVALUATION',
+    value: { key, value, evaluatedMs: timestamp, isFailed: intent === 'FAILED' },
+  };
+}
+
+class PastOfHierarchy {
+  /** By key, in the order of their start. Undefined while an element instance is active. */
+  readonly #elements = new Map<Key, HistoryEntryOf<'ELEMENT_INSTANCE'> | undefined>();
+  /** Of element instances, incidents and jobs. */
+  readonly #startsMs = new Map<Key, number>();
+  /** By the key of the scope. */
+  readonly #childCounts = new Map<Key, number>();
+  readonly #flows = new Map<string, HistoryEntryOf<'SEQUENCE_FLOW'>>();
+  readonly #variables = new Map<Key, HistoryEntryOf<'VARIABLE'>>();
+  readonly #others: HistoryEntry[] = [];
+
+  constructor(events: readonly AnyRecord[]) {
+    for (const event of events) this.#add(event);
+  }
+
+  entries(): readonly HistoryEntry[] {
+    const elements = [...this.#elements.values()].flatMap((value) => value ?? []);
+    // An instance whose start is missing is first seen at its end, behind its elements.
+    const isLate = ({ startedMs, value }: HistoryEntryOf<'ELEMENT_INSTANCE'>) =>
+      startedMs === 0 && value.bpmnElementType === 'PROCESS';
+    const ordered = [
+      ...elements.filter(isLate).sort((one, other) => one.key - other.key),
+      ...elements.filter((each) => !isLate(each)),
+    ];
+    const variables = [...this.#variables.values()].filter(
+      ({ value }) => this.#elements.get(value.scopeKey) !== undefined,
+    );
+    return [
+      ...ordered.map((value) => ({ type: 'ELEMENT_INSTANCE', value }) as const),
+      ...[...this.#flows.values()].map((value) => ({ type: 'SEQUENCE_FLOW', value }) as const),
+      ...variables.map((value) => ({ type: 'VARIABLE', value }) as const),
+      ...this.#others,
+    ];
+  }
+
+  #add(event: AnyRecord): void {
+    const { key, intent, timestamp } = event;
+    if (intent === 'ELEMENT_ACTIVATING' || (intent === 'CREATED' && event.valueType !== 'VARIABLE'))
+      this.#startsMs.set(key, timestamp);
+    const startedMs = this.#startsMs.get(key);
+    const isEnd = intent === 'COMPLETED' || intent === 'CANCELED';
+    const end = { key, endedMs: timestamp, isCanceled: intent !== 'COMPLETED' };
+    switch (event.valueType) {
+      case 'PROCESS_INSTANCE':
+        return this.#addOfElement(event);
+      case 'VARIABLE':
+        if (intent !== 'MIGRATED')
+          this.#variables.set(key, { key, value: event.value, changedMs: timestamp });
+        return;
+      case 'INCIDENT':
+        if (intent === 'RESOLVED')
+          this.#others.push({
+            type: 'INCIDENT',
+            value: { key, value: event.value, createdMs: startedMs ?? timestamp },
+          });
+        return;
+      case 'USER_TASK': {
+        const { creationTimestamp: given } = event.value;
+        const changes = {
+          creationTimestamp: given > 0 ? given : (startedMs ?? timestamp),
+          variables: EMPTY_DOCUMENT,
+        };
+        if (isEnd)
+          this.#others.push({ type: 'USER_TASK', value: { ...end, value: { ...event.value, ...changes } } });
+        return;
+      }
+      case 'JOB': {
+        // A job that has thrown an error is not canceled afterwards, unless nothing has caught the error.
+        if (!isEnd && !(intent === 'ERROR_THROWN' && event.value.elementId !== NO_CATCH_EVENT_FOUND)) return;
+        const task = {
+          ...event.value,
+          ...userTaskOfHeaders(event.value.customHeaders),
+          variables: EMPTY_DOCUMENT,
+        };
+        const value = VALUE_TYPES.USER_TASK.value.create({
+          ...task,
+          userTaskKey: key,
+          creationTimestamp: startedMs ?? timestamp,
+        });
+        return void this.#others.push({ type: 'USER_TASK', value: { ...end, value } });
+      }
+      case 'DECISION_EVALUATION':
+        return void this.#others.push(evaluationOf(event));
+      default:
+    }
+  }
+
+  #addOfElement({ key, intent, timestamp, value }: RecordOf<'PROCESS_INSTANCE'>): void {
+    const { processInstanceKey, processDefinitionKey, elementId, tenantId, flowScopeKey } = value;
+    if (intent === 'ELEMENT_ACTIVATING') {
+      this.#elements.set(key, undefined);
+      this.#childCounts.set(flowScopeKey, (this.#childCounts.get(flowScopeKey) ?? 0) + 1);
+    } else if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') {
+      const loopCardinality =
+        value.bpmnElementType === 'MULTI_INSTANCE_BODY' ? (this.#childCounts.get(key) ?? 0) : 0;
+      const times = { startedMs: this.#startsMs.get(key) ?? 0, endedMs: timestamp };
+      this.#elements.set(key, {
+        key,
+        value: { ...value, loopCardinality },
+        ...times,
+        isTerminated: intent === 'ELEMENT_TERMINATED',
+      });
+    } else if (intent === 'SEQUENCE_FLOW_TAKEN' || intent === 'SEQUENCE_FLOW_DELETED') {
+      const id = `${processInstanceKey} ${processDefinitionKey} ${elementId}`;
+      const flow = this.#flows.get(id) ?? {
+        key: processInstanceKey,
+        processDefinitionKey,
+        elementId,
+        tenantId,
+        count: 0,
+        order: this.#flows.size,
+      };
+      this.#flows.set(id, { ...flow, count: flow.count + (intent === 'SEQUENCE_FLOW_TAKEN' ? 1 : -1) });
+    }
+  }
+}

@@ -1,0 +1,79 @@
+/** Sends history to a running server, one request at a time and at a limited rate (spec 37 §8). */
+import { HISTORY_IMPORT_PATH, IMPORT_PATHS, type HistoryRetention, type Hold } from '@grevy/api';
+import { DEFAULT_HISTORY_RATE, HISTORY_REQUEST_ENTRIES, HISTORY_REQUEST_LENGTH } from '../limits.js';
+import { ImportError } from '../target/import-error.js';
+import { ServerError, type ServerConnection } from '../target/server-connection.js';
+import type { HistoryPlan } from './history-plan.js';
+
+export interface SentHistory {
+  /** Such as variables that are larger than a message of the server may be. */
+  readonly oversizedEntries: number;
+}
+
+export interface SendOptions {
+  /** Entries per second. */
+  readonly rate?: number | undefined;
+  onProgress(sent: number): void;
+}
+
+/** Also checks that the caller may import history, and that the server can take it. @throws ImportError, ServerError */
+export async function retentionOf(server: ServerConnection): Promise<HistoryRetention['retention']> {
+  const { retention } = await server.json<HistoryRetention>('GET', HISTORY_IMPORT_PATH);
+  const { hold } = await server.json<Hold>('GET', IMPORT_PATHS.hold);
+  if (hold !== 'NONE')
+    throw new ImportError('The server is on hold. Import the history after "grevy import release".');
+  return retention;
+}
+
+/** @throws ServerError, NoResponseError */
+export async function sendHistory(
+  server: ServerConnection,
+  plan: HistoryPlan,
+  options: SendOptions,
+): Promise<SentHistory> {
+  const { rate = DEFAULT_HISTORY_RATE, onProgress } = options;
+  const { transport } = server;
+  let [sent, oversizedEntries] = [0, 0];
+  let nextMs = 0;
+  for (const list of plan.lists()) {
+    for (const entries of requestsOf(list, Math.min(rate, HISTORY_REQUEST_ENTRIES))) {
+      await transport.pause(Math.max(0, nextMs - transport.monotonicMs()));
+      nextMs = transport.monotonicMs() + (entries.length * 1_000) / rate;
+      try {
+        await server.json('POST', HISTORY_IMPORT_PATH, `{"entries":[${entries.join(',')}]}`);
+      } catch (error) {
+        if (entries.length > 1 || !isAboutSize(error)) throw error;
+        oversizedEntries++;
+      }
+      onProgress((sent += entries.length));
+    }
+  }
+  return { oversizedEntries };
+}
+
+function* requestsOf(
+  list: Iterable<{ readonly text: string }>,
+  maxEntries: number,
+): Generator<readonly string[], void> {
+  let entries: string[] = [];
+  let length = 0;
+  for (const { text } of list) {
+    if (
+      entries.length > 0 &&
+      (entries.length >= maxEntries || length + text.length > HISTORY_REQUEST_LENGTH)
+    ) {
+      yield entries;
+      [entries, length] = [[], 0];
+    }
+    entries.push(text);
+    length += text.length;
+  }
+  if (entries.length > 0) yield entries;
+}
+
+function isAboutSize(error: unknown): boolean {
+  return (
+    error instanceof ServerError &&
+    (error.status === 413 || /\b(?:too large|exceeds?|size)\b/i.test(error.message))
+  );
+}

@@ -1,0 +1,120 @@
+import { asItems, HISTORY_ENTRIES, keyToText, makeKey, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
+import { field, Scenario } from '@grevy/test-support/read-model/scenario';
+import { describe, expect, it } from 'vitest';
+
+const MODEL = `process order
+  start: startEvent
+  work: serviceTask type=work
+  f1: start -> work`;
+
+const key = (counter: number) => makeKey(1, counter);
+const DEFINITION = { processDefinitionKey: key(100), bpmnProcessId: 'old', version: 3 };
+const INSTANCE = key(101);
+const OF_INSTANCE = { ...DEFINITION, processInstanceKey: INSTANCE };
+
+const entry = (type: keyof typeof HISTORY_ENTRIES, fields: object) => ({
+  type,
+  value: HISTORY_ENTRIES[type].create(fields),
+});
+const element = (
+  counter: number,
+  elementId: string,
+  bpmnElementType: string,
+  [startedMs, endedMs]: number[],
+) =>
+  entry('ELEMENT_INSTANCE', {
+    ...{ key: key(counter), startedMs, endedMs },
+    value: VALUE_TYPES.PROCESS_INSTANCE.value.create({
+      ...OF_INSTANCE,
+      elementId,
+      bpmnElementType,
+      flowScopeKey: INSTANCE,
+    }),
+  });
+const variable = (counter: number, value: string, fields = {}) =>
+  entry('VARIABLE', {
+    key: key(counter),
+    value: VALUE_TYPES.VARIABLE.value.create({
+      ...OF_INSTANCE,
+      scopeKey: INSTANCE,
+      name: `v${counter}`,
+      value,
+      ...fields,
+    }),
+  });
+
+const PAST = [
+  entry('PROCESS', { value: VALUE_TYPES.PROCESS.value.create({ ...DEFINITION, resourceName: 'old.bpmn' }) }),
+  element(101, 'old', 'PROCESS', [1_000, 3_000]),
+  element(103, 'work', 'SERVICE_TASK', [1_000, 2_000]),
+  element(102, 'start', 'START_EVENT', [1_000, 1_000]),
+  entry('SEQUENCE_FLOW', { key: INSTANCE, ...DEFINITION, elementId: 'f1', count: 2 }),
+  variable(104, '1'),
+];
+
+function withLowestKey() {
+  const scenario = new Scenario();
+  const send = (...entries: object[]) =>
+    scenario.engine.send('HISTORY', 'IMPORT', NO_KEY, { entries: asItems(entries) });
+  const raise = () => scenario.engine.send('LOWEST_KEY', 'RAISE', NO_KEY, { counter: 1_000 });
+  return { scenario, send, raise };
+}
+
+describe('imported history', () => {
+  it('is rejected while the partition may issue its keys', () => {
+    expect(withLowestKey().send(...PAST)).toMatchObject({
+      kind: 'rejected',
+      reason: expect.stringContaining('may issue the same key'),
+    });
+  });
+
+  it('has its own times, and is counted once however often it comes', () => {
+    const { scenario, send, raise } = withLowestKey();
+    raise();
+    send(...PAST, ...PAST);
+    send(...PAST.slice(0, -1), variable(104, '2'));
+
+    expect(scenario.search('process-instances').items).toMatchObject([
+      {
+        state: 'COMPLETED',
+        processDefinitionVersion: 3,
+        startDate: '1970-01-01T00:00:01.000Z',
+        endDate: '1970-01-01T00:00:03.000Z',
+      },
+    ]);
+    expect(scenario.search('process-definitions').items).toMatchObject([{ state: 'DELETED' }]);
+    expect(scenario.search('variables').items).toMatchObject([{ value: '1' }]);
+    const total = (table: string) => scenario.database.prepare(`SELECT total(n) AS n FROM ${table}`).get().n;
+    expect(['instanceCounts', 'elementCounts', 'flowCounts', 'usageCounts'].map(total)).toEqual([1, 2, 2, 0]);
+    const { steps } = scenario.ask('instance-steps', { processInstanceKey: keyToText(INSTANCE) });
+    expect(
+      steps
+        .filter(({ elementId }) => elementId !== null)
+        .map(({ kind, elementId }) => `${kind} ${elementId}`),
+    ).toEqual([
+      'ELEMENT_STARTED start',
+      'ELEMENT_COMPLETED start',
+      'ELEMENT_STARTED work',
+      'ELEMENT_COMPLETED work',
+    ]);
+  });
+
+  it('adds nothing to an instance of its own, of another tenant, or one that is gone', () => {
+    const { scenario, send, raise } = withLowestKey();
+    scenario.deploy(MODEL);
+    const own = scenario.create('order');
+    const { key: ownKey } = scenario.engine.records.find(({ intent }) => intent === 'ELEMENT_ACTIVATING');
+    raise();
+    const strays = [
+      variable(105, '1', { processInstanceKey: ownKey, scopeKey: key(999) }),
+      variable(106, '1', { tenantId: 'blue' }),
+      variable(107, '1', { processInstanceKey: key(900), scopeKey: key(900) }),
+    ];
+    expect(send(...PAST, ...strays)).toMatchObject({ kind: 'accepted' });
+
+    expect(scenario.search('variables').items).toMatchObject([{ name: 'v104' }]);
+    expect(scenario.search('process-instances', field('processInstanceKey', own)).items).toMatchObject([
+      { state: 'ACTIVE' },
+    ]);
+  });
+});
