@@ -40,4 +40,5 @@ export { sourcePositions } from './readers/state-dump/source-positions.js';
 export { type Assignees, fetchAssignees, withAssignees } from './readers/tasklist-assignees.js';
 export { HistoryPlan, type HistoryCounts } from './history/history-plan.js';
 export { readRecordedHistory } from './history/recorded-history.js';
+export { readSearchedHistory } from './history/searched-history.js';
 export { retentionOf, sendHistory, type SentHistory } from './history/send-history.js';

@@ -3,11 +3,11 @@ import type { Command } from 'commander';
 import { FlagValues } from '../terminal/flag-options.js';
 import { addServerFlags } from '../terminal/help-layout.js';
 import type { OutputOptions } from '../terminal/output.js';
-
-import { RECORD_SOURCES_HELP, type RecordSourceFlags, withRecordSourceOptions } from './record-source-options.js';
+import { type SourceApiFlags, withSourceApiOptions } from './read-command.js';
+import { RECORD_SOURCES_HELP, withRecordSourceOptions } from './record-source-options.js';
 import { TIME_HELP } from './time-option.js';
 
-export interface ImportHistoryOptions extends OutputOptions, RecordSourceFlags {
+export interface ImportHistoryOptions extends OutputOptions, SourceApiFlags {
   readonly since?: string;
   readonly rate?: string;
   readonly dryRun?: boolean;
@@ -21,7 +21,7 @@ export function addHistoryCommand(group: Command): void {
     .description(
       'Add the ended instances of a source, and the past of the imported ones, to the history of a running server. Do this after the release. After an interruption, run the same command again.',
     )
-    .argument('<sources...>', RECORD_SOURCES_HELP)
+    .argument('<sources...>', `${RECORD_SOURCES_HELP}; or the URL of the REST API, ending in /v2`)
     .option('--since <time>', `leave out instances that ended before this time, ${TIME_HELP}`)
     .option(
       '--rate <entries>',
@@ -29,7 +29,7 @@ export function addHistoryCommand(group: Command): void {
     )
     .option('--dry-run', 'only say what would be imported, and what retention would remove at once')
     .option('--yes', 'do not ask for confirmation on a terminal');
-  addServerFlags(withRecordSourceOptions(command).option('--json', 'print JSON'));
+  addServerFlags(withSourceApiOptions(withRecordSourceOptions(command)).option('--json', 'print JSON'));
   command.action(async (sources: readonly string[], options: ImportHistoryOptions, self: Command) =>
     (await import('./history.js')).importHistory(sources, FlagValues.of(self), options),
   );

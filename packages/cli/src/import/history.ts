@@ -4,7 +4,7 @@ import {
   type HistoryCounts,
   HistoryPlan,
   readRecordedHistory,
-  
+  readSearchedHistory,
   retentionOf,
   sendHistory,
 } from '@grevy/import';
@@ -16,7 +16,7 @@ import { printResult } from '../terminal/output.js';
 import { ProgressLine } from '../terminal/progress-line.js';
 import type { ImportHistoryOptions } from './history-command.js';
 import { openSourceOfRecords } from './record-source-options.js';
-
+import { restAddressAmong, SourceConnections } from './source-connections.js';
 import { timeOption } from './time-option.js';
 import { withServer } from './with-server.js';
 
@@ -78,6 +78,16 @@ async function read(
   line: ProgressLine,
 ): Promise<readonly Finding[]> {
   const onProgress = (text: string): void => line.show(text);
+  const address = restAddressAmong(locations);
+  if (address !== undefined) {
+    const connections = new SourceConnections(options, true, line);
+    try {
+      await readSearchedHistory(await connections.api(address), plan, onProgress);
+      return [];
+    } finally {
+      await connections.close();
+    }
+  }
   const source = await openSourceOfRecords(locations, options, line);
   try {
     await readRecordedHistory(source, plan, onProgress);

@@ -3,7 +3,14 @@ import type { Command } from 'commander';
 import type { OutputOptions } from '../terminal/output.js';
 import { type RecordSourceFlags, withRecordSourceOptions } from './record-source-options.js';
 
-export interface ReadOptions extends OutputOptions, RecordSourceFlags {
+export interface SourceApiFlags extends RecordSourceFlags {
+  readonly sourceClientId?: string;
+  readonly sourceTokenUrl?: string;
+  readonly sourceAudience?: string;
+  readonly sourceScope?: string;
+}
+
+export interface ReadOptions extends OutputOptions, SourceApiFlags {
   readonly out: string;
   readonly positions?: readonly string[];
   readonly rehearsal?: boolean;
@@ -12,10 +19,6 @@ export interface ReadOptions extends OutputOptions, RecordSourceFlags {
   readonly dueDates?: string;
   readonly tasklist?: string;
   readonly documentsFrom?: string;
-  readonly sourceClientId?: string;
-  readonly sourceTokenUrl?: string;
-  readonly sourceAudience?: string;
-  readonly sourceScope?: string;
   readonly tasklistAudience?: string;
 }
 
@@ -51,7 +54,20 @@ export function addReadCommand(group: Command): void {
       '--documents-from <url>',
       'copy documents from this REST API (default: the source, if it is one)',
     );
-  withRecordSourceOptions(command)
+  withSourceApiOptions(withRecordSourceOptions(command))
+    .option(
+      '--tasklist-audience <audience>',
+      'audience of its tokens for Tasklist (default: --source-audience)',
+    )
+    .option('--json', 'print JSON')
+    .action(async (sources: readonly string[], options: ReadOptions) =>
+      (await import('./read.js')).read(sources, options),
+    );
+}
+
+/** The options of a source that is a REST API, besides `--source-user` and `--source-ca`. */
+export function withSourceApiOptions(command: Command): Command {
+  return command
     .option(
       '--source-client-id <id>',
       'OAuth client for the REST API and Tasklist, with its secret in GREVY_SOURCE_CLIENT_SECRET',
@@ -61,13 +77,5 @@ export function addReadCommand(group: Command): void {
       '--source-audience <audience>',
       'audience of its tokens for the REST API, such as zeebe.camunda.io',
     )
-    .option('--source-scope <scope>', 'scope of its tokens')
-    .option(
-      '--tasklist-audience <audience>',
-      'audience of its tokens for Tasklist (default: --source-audience)',
-    )
-    .option('--json', 'print JSON')
-    .action(async (sources: readonly string[], options: ReadOptions) =>
-      (await import('./read.js')).read(sources, options),
-    );
+    .option('--source-scope <scope>', 'scope of its tokens');
 }

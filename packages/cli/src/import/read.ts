@@ -21,7 +21,7 @@ import { printWrittenBundle, writeBundleWithProgress } from './bundle-output.js'
 import type { ReadOptions } from './read-command.js';
 import { openSourceOfRecords } from './record-source-options.js';
 import { runningInstancesOf } from './selection-options.js';
-import { SourceConnections } from './source-connections.js';
+import { restAddressAmong, SourceConnections } from './source-connections.js';
 
 type Source =
   | { readonly kind: 'state dumps'; readonly paths: readonly string[] }
@@ -93,12 +93,8 @@ async function* readingOf(
 }
 
 async function sourceOf(locations: readonly string[]): Promise<Source> {
-  const address = locations.find((location) => isUrl(location) && /\/v2\/*$/.test(location));
-  if (address !== undefined) {
-    if (locations.length > 1)
-      throw new UsageFailure('The REST API is read alone, so name no other source beside it.');
-    return { kind: 'the REST API', address };
-  }
+  const address = restAddressAmong(locations);
+  if (address !== undefined) return { kind: 'the REST API', address };
   const [dumps, others]: [string[], string[]] = [[], []];
   for (const location of locations) {
     const names = isUrl(location) ? [] : await readdir(location).catch(() => []);

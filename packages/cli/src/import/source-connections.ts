@@ -7,15 +7,22 @@ import { IMPORT_REQUEST_TIMEOUT_MS } from '../limits.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { GREVY_CLIENT } from '../terminal/gateway-options.js';
 import type { ProgressLine } from '../terminal/progress-line.js';
-import type { ReadOptions } from './read-command.js';
+import type { ReadOptions, SourceApiFlags } from './read-command.js';
 import { importTransport } from './with-server.js';
+
+/** The location that is the URL of a REST API, if there is one. @throws UsageFailure if it is not the only location */
+export function restAddressAmong(locations: readonly string[]): string | undefined {
+  const address = locations.find((location) => /^https?:\/\/.*\/v2\/*$/i.test(location));
+  if (address === undefined || locations.length === 1) return address;
+  throw new UsageFailure('The REST API is read alone, so name no other source beside it.');
+}
 
 export class SourceConnections {
   readonly #closers: (() => unknown)[] = [];
 
   /** @param hasApiUser false if `--source-user` is that of a search server */
   constructor(
-    private readonly options: ReadOptions,
+    private readonly options: SourceApiFlags & Pick<ReadOptions, 'tasklistAudience'>,
     private readonly hasApiUser: boolean,
     private readonly progress: ProgressLine,
   ) {}

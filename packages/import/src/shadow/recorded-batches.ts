@@ -2,7 +2,13 @@
  * Divides the events of an instance into the batches that have written them, and finds the inputs: the events that tell what
  * has reached the instance from outside. Exporters usually leave commands out, so only events are used.
  */
-import { type AnyRecord, isSecretIncident, partitionOfKey, type ValueOf, type ValueType } from '@grevy/protocol';
+import {
+  type AnyRecord,
+  isSecretIncident,
+  partitionOfKey,
+  type ValueOf,
+  type ValueType,
+} from '@grevy/protocol';
 
 export interface RecordedBatch {
   /** An input that is written behind its effects stands first here. */
@@ -50,8 +56,7 @@ export function neededForReplay(event: AnyRecord): AnyRecord | undefined {
   if (!REPLAYED.has(event.valueType) || WITHOUT_EFFECT.has(kindOf(event))) return undefined;
   // A start timer belongs to the definition.
   if (event.valueType === 'TIMER' && event.value.elementInstanceKey < 0) return undefined;
-  if (event.valueType === 'INCIDENT' && isOfActivation(event.value))
-    return undefined;
+  if (event.valueType === 'INCIDENT' && isOfActivation(event.value)) return undefined;
   return event.valueType === 'DECISION_EVALUATION'
     ? { ...event, value: { ...event.value, evaluatedDecisions: [] } }
     : event;
