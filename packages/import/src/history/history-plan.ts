@@ -69,7 +69,10 @@ export class HistoryPlan {
     const root = entries.flatMap(({ type, value }) =>
       type === 'ELEMENT_INSTANCE' && value.key === rootKey ? [value] : [],
     )[0];
-    if (root !== undefined && !this.includes(root.endedMs)) return void counts.endedEarlier++;
+    if (root !== undefined && !this.includes(root.endedMs)) {
+      counts.endedEarlier++;
+      return;
+    }
     if (root === undefined) counts.runningInstances++;
     else counts.endedInstances++;
     if (root?.startedMs === 0) counts.withoutStart++;

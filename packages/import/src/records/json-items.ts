@@ -73,7 +73,7 @@ class LineSplitter implements Splitter {
 
   add(text: string): readonly JsonItem[] {
     const lines = text.split('\n');
-    lines[0] = checked(this.#rest + lines[0]);
+    lines[0] = checked(this.#rest + (lines[0] ?? ''));
     this.#rest = lines.pop() ?? '';
     return lines.flatMap((line) => this.#item(line, false));
   }

@@ -39,7 +39,7 @@ export function draft<V extends ValueType>(
   key: Key,
   value: InputOf<V>,
 ): Draft {
-  return { valueType, intent, key, value: valueTypeDescription(valueType).value.create(value as object) };
+  return { valueType, intent, key, value: valueTypeDescription(valueType).value.create(value) };
 }
 
 /** Grevy has rejected a command that the source has accepted, or has failed. */
@@ -108,7 +108,8 @@ export class ShadowEngine {
    * @throws FailedCommand
    */
   step(isPreferred?: (command: AnyRecord) => boolean): boolean {
-    const preferred = isPreferred && (this.#onLog.takeFirst(isPreferred) ?? this.#inBatch.takeFirst(isPreferred));
+    const preferred =
+      isPreferred && (this.#onLog.takeFirst(isPreferred) ?? this.#inBatch.takeFirst(isPreferred));
     const command = preferred ?? this.#inBatch.take() ?? this.#onLog.take();
     if (command !== undefined) this.#process(command);
     return command !== undefined;
@@ -138,7 +139,9 @@ export class ShadowEngine {
   /** Responds as another partition would. */
   #acknowledge(record: AnyRecord): void {
     if (record.valueType === 'COMMAND_DISTRIBUTION' && record.intent === 'DISTRIBUTING') {
-      this.#process(this.#recordOf('COMMAND', draft(record.valueType, 'ACKNOWLEDGE', record.key, record.value)));
+      this.#process(
+        this.#recordOf('COMMAND', draft(record.valueType, 'ACKNOWLEDGE', record.key, record.value)),
+      );
     }
     if (record.valueType !== 'PROCESS_MESSAGE_SUBSCRIPTION') return;
     const intent =

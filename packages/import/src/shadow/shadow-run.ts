@@ -1,6 +1,6 @@
 /** The shadow run: repeats every complete instance of a source in memory, and reports where Grevy differs (spec 37 §6). */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { DEFAULT_TENANT_ID, keyToText, type AnyRecord } from '@grevy/protocol';
+import { keyToText, type AnyRecord } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { ShadowReport } from '@grevy/testing/replay';
 import { listed } from '../records/listed.js';
@@ -51,7 +51,7 @@ export async function shadowRun(source: RecordSource, options: ShadowRunOptions 
       (start === undefined && (sinceMs > -Infinity || !isWanted(first.value.bpmnProcessId, first)))
     )
       continue;
-    const { bpmnProcessId, tenantId = DEFAULT_TENANT_ID } = first.value;
+    const { bpmnProcessId, tenantId } = first.value;
     run.tally.add({ rootKey, bpmnProcessId, tenantId, events }, run.outcomeOf(hierarchy));
     if (start === undefined || ++repeated % PROGRESS_INSTANCES > 0) continue;
     onProgress(`Repeating: ${repeated} of ${starts} instances, ${run.tally.total.different} differ`);

@@ -37,6 +37,9 @@ export const HISTORY_IMPORT_OPERATIONS = [
     writes: true,
     body: jsonBody(importedHistory, IMPORT_BODY_FACTOR),
     response: NO_CONTENT,
-    handle: async ({ body }, call) => void (await call.send(importHistory, body.entries)),
+    async handle({ body }, call) {
+      await call.send(importHistory, body.entries);
+      return undefined;
+    },
   }),
 ];
