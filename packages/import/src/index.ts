@@ -1,4 +1,4 @@
-/** Moves running instances and their history into Grevy (spec 37). */
+/** Moves running instances and their history into Grevy (spec 37 §1). */
 export type * from './bundle/bundle-item.js';
 export * from './bundle/bundle.js';
 export type { DocumentReference, DocumentSource } from './bundle/document-references.js';

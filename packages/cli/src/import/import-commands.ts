@@ -89,8 +89,8 @@ function onBundle(group: Command, name: string, summary: string): Command {
     .option(
       '--accept <kinds>',
       'go on despite derived findings of these kinds, separated by commas',
-      (kinds: string, earlier: readonly string[] = []) => [
-        ...earlier,
+      (kinds: string, earlier: readonly string[] | undefined) => [
+        ...(earlier ?? []),
         ...kinds.split(',').map((kind) => kind.trim()),
       ],
     )

@@ -35,7 +35,7 @@ export async function* exportServer(server: ServerConnection): SourceReading {
     version: '',
     partitions: status.partitions.map(({ partitionId, position, highestKey }) => ({
       partitionId,
-      lastPosition: Number(position),
+      lastPosition: position,
       highestKey: keyFromText(highestKey) ?? makeKey(partitionId, 0),
     })),
     routingPartitionCount: status.routingPartitionCount,

@@ -95,8 +95,12 @@ describe('the plan for identity data', () => {
     expect(notes).toEqual({ 'unknown-permissions': ["SHRED on DOCUMENT * for the role 'clerk'"] });
   });
 
-  it('reports a mapping rule that has another claim on the server', () => {
-    expect(planOf([rule('a')], [rule('b')]).conflicts).toMatchObject([{ subject: "mapping rule 'ops'" }]);
+  it('reports a mapping rule that has another claim on the server, and grants it nothing', () => {
+    const wanted = [rule('a'), grant('ops', ['READ'], { ownerType: 'MAPPING_RULE' })];
+    expect(planOf(wanted, [rule('b')])).toMatchObject({
+      requests: [],
+      conflicts: [{ subject: "mapping rule 'ops'" }],
+    });
     expect(planOf([rule('a')], [rule('a')])).toEqual({ requests: [], conflicts: [], notes: {} });
   });
 });

@@ -27,7 +27,7 @@ import {
   subjectOfAuthorization,
 } from '@grevy/protocol';
 import type { TransportRequest } from '../transport.js';
-import { type Addition, type Conflict, noteIfAny, type SharedDataPlan } from './shared-data.js';
+import { type Addition, noteIfAny, type SharedDataPlan } from './shared-data.js';
 
 export interface IdentityTarget {
   readonly entities: readonly IdentityEntity[];
@@ -57,7 +57,14 @@ export function planIdentity(
   target: IdentityTarget | undefined,
 ): SharedDataPlan {
   const existing = new Map(target?.entities.map((entity) => [idOfEntity(entity), entity]));
-  const wanted = entities.filter((entity) => entity.type === 'AUTHORIZATION' || !isBuiltIn(entity));
+  const foreignRuleIds = entities.flatMap(
+    (entity) => ruleWithOtherClaim(entity, existing.get(idOfEntity(entity))) ?? [],
+  );
+  const wanted = entities.filter(
+    (entity) =>
+      (entity.type === 'AUTHORIZATION' || !isBuiltIn(entity)) &&
+      !foreignRuleIds.some((id) => isForRule(entity, id)),
+  );
   const missing = wanted.filter((entity) => !existing.has(idOfEntity(entity)));
   const users = missing.flatMap(({ type, value }) => (type === 'USER' ? [value.username] : []));
   const storesUsers = target?.storesUsers ?? true;
@@ -70,7 +77,11 @@ export function planIdentity(
       [...additionsOf('MEMBERSHIP'), ...authorizations.additions],
       grantsOf(missing.flatMap((entity) => assignmentOfEntity(entity) ?? [])),
     ],
-    conflicts: wanted.flatMap((entity) => conflictOf(entity, existing.get(idOfEntity(entity)))),
+    conflicts: foreignRuleIds.map((id) => ({
+      kind: 'identity',
+      subject: formatIdentity('MAPPING_RULE', id),
+      reason: 'The server has a mapping rule with this id and another claim',
+    })),
     notes: [
       ...(storesUsers
         ? noteIfAny(
@@ -88,14 +99,19 @@ export function planIdentity(
   };
 }
 
-/** The members and permissions of a mapping rule with another claim would go to other people. */
-function conflictOf({ type, value }: IdentityEntity, other: IdentityEntity | undefined): readonly Conflict[] {
-  if (type !== 'MAPPING_RULE' || other?.type !== 'MAPPING_RULE') return [];
-  if (other.value.claimName === value.claimName && other.value.claimValue === value.claimValue) return [];
-  const subject = formatIdentity(type, value.mappingRuleId);
-  return [
-    { kind: 'identity', subject, reason: 'The server has a mapping rule with this id and another claim' },
-  ];
+/** The memberships and permissions of such a rule would go to other people, so they are left out with it. */
+function ruleWithOtherClaim(
+  { type, value }: IdentityEntity,
+  other: IdentityEntity | undefined,
+): string | undefined {
+  if (type !== 'MAPPING_RULE' || other?.type !== 'MAPPING_RULE') return undefined;
+  const isSame = other.value.claimName === value.claimName && other.value.claimValue === value.claimValue;
+  return isSame ? undefined : value.mappingRuleId;
+}
+
+function isForRule({ type, value }: IdentityEntity, id: string): boolean {
+  if (type === 'MEMBERSHIP') return value.memberType === 'MAPPING_RULE' && value.memberId === id;
+  return type === 'AUTHORIZATION' && value.ownerType === 'MAPPING_RULE' && value.ownerId === id;
 }
 
 function creationOf({ type, value }: IdentityEntity): readonly Addition[] {
