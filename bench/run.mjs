@@ -38,6 +38,7 @@ const BENCHMARKS = {
   latency: 'end-to-end/latency.mjs',
   waiting: 'end-to-end/many-waiting.mjs',
   recovery: 'end-to-end/recovery.mjs',
+  import: 'import/move.mjs',
   fairness: 'end-to-end/fairness.mjs',
   monitor: 'monitor/monitor.mjs',
   cluster: 'cluster/cluster.mjs',
