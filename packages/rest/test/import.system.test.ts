@@ -1,4 +1,4 @@
-// An export from one server and its import into another: what searches show, what the hold rejects, and who may do it (spec 37).
+// An export from one server and its import into another: what searches show, what the hold rejects, and who may do it (spec 37 §4).
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WAITING_ORDER, WAITING_PAYMENT } from '@grevy/test-support/models/waiting-orders';
 import {

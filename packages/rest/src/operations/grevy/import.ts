@@ -1,4 +1,4 @@
-/** The import of running instances, and the reading of the state (spec 37). `api/src/grevy/import.ts` describes the order of the calls. */
+/** The import of running instances, and the reading of the state (spec 37 §4). `api/src/grevy/import.ts` describes the order of the calls. */
 import {
   hold,
   IMPORT_PATHS,
