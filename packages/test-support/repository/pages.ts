@@ -21,8 +21,9 @@ export type Example =
     }
   | { readonly kind: 'background'; readonly commands: readonly string[] };
 
-/** Blocks that only illustrate, and commands that need a network, a clone or Docker. */
+/** Blocks that only illustrate, and commands that need a network, a clone, Docker or Camunda. */
 const NOT_RUN = [
+  'csv',
   'nginx',
   'haproxy',
   'mermaid',
@@ -32,6 +33,7 @@ const NOT_RUN = [
   'sh install',
   'sh in-clone',
   'sh needs-docker',
+  'sh needs-camunda',
 ];
 const FILE_NAME = /^(?:\/\/|#|<!--) ([\w./-]+\.\w+)(?:, continued| -->)?\n/;
 

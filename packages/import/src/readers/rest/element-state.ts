@@ -23,10 +23,21 @@ export async function stepOf(searched: SearchedElement, derivation: Derivation):
     derivation.report('unsearchable-state', reason);
   }
   if (state === 'ELEMENT_ACTIVATING') reportEventVariables(searched, derivation);
-  const interrupting = searched.children.find(
-    ({ element }) => element.elementType === 'EVENT_SUB_PROCESS' && element.startEvent.interrupting,
+  return { state: state ?? 'ELEMENT_ACTIVATED', interruptingElementId: interruptionOf(searched, derivation) };
+}
+
+/** An event sub-process that a modification has activated, or has given siblings, has not interrupted its scope. */
+function interruptionOf(scope: SearchedElement, { model, report }: Derivation): string {
+  const { children, subscriptions } = scope;
+  const id = children.find(({ element }) => element.elementType === 'EVENT_SUB_PROCESS' && element.startEvent.interrupting)?.element.id;
+  if (id === undefined) return '';
+  const isStillSubscribed = subscriptions.some(
+    ({ elementId, messageSubscriptionState: state }) =>
+      (state === 'CREATED' || state === 'MIGRATED') && model.elementsById.get(elementId)?.elementType === 'START_EVENT',
   );
-  return { state: state ?? 'ELEMENT_ACTIVATED', interruptingElementId: interrupting?.element.id ?? '' };
+  if (children.length > 1 || isStillSubscribed)
+    report('unsearchable-state', `Searches do not show for which events ${nameOf(scope)} still waits beside '${id}'.`);
+  return id;
 }
 
 function stepOfListener(searched: SearchedElement, job: Job, derivation: Derivation): Step {

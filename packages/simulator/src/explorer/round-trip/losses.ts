@@ -1,7 +1,7 @@
 /** What a reader is known not to see. The source's state forgets it too, so that everything else can be compared exactly. */
 import type { EngineState } from '@grevy/engine';
 import {
-  epochMsOfTaskDate,
+  EMPTY_DOCUMENT, epochMsOfTaskDate,
   NO_KEY,
   userTaskAttributes,
   type UserTaskAttributes,
@@ -68,10 +68,15 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
 /** Searches show neither runtime instructions nor the events that elements hold, and they show dates in one format. */
 function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   source.runtimeInstructions.clear();
+  const lastMessage = { messageKey: NO_KEY, variables: EMPTY_DOCUMENT };
+  for (const table of [source.processMessageSubscriptions.table, source.messageSubscriptions.table] as readonly Rows<{ readonly value: object }>[])
+    for (const [key, row] of [...table.entries()]) table.put(key, { ...row, value: { ...row.value, ...lastMessage } });
   take(source.elementInstances, twin.elementInstances, (row, other) => ({
     ...row,
     value: { ...row.value, businessIdAssignmentKey: NO_KEY },
     conditionalTriggers: 0,
+    // A modification inside an event sub-process has cleared the interruption.
+    interruptingElementId: row.interruptingElementId || other.interruptingElementId,
     // After a modification, the source may count fewer tokens than wait at its joins.
     activeSequenceFlows: Math.max(row.activeSequenceFlows, other.activeSequenceFlows),
     // The resolution of an incident repeats all listeners.
