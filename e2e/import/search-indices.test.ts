@@ -1,4 +1,4 @@
-// `grevy replay --all` reads a real OpenSearch and a real Elasticsearch, which the exporters have filled.
+// `grevy replay --all` and `grevy import read` read a real OpenSearch and a real Elasticsearch, which the exporters have filled.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { createServer } from 'node:https';
@@ -185,5 +185,66 @@ describe.each([
       total: { alike: 2 * ORDERS_PER_DAY, notRepeated: 0 },
       findings: { 'missing-days': '2024-05-02.' },
     });
+  });
+
+  test('imports the running instances, and lets the check name a missing index and a missing day', async (context) => {
+    if (typeof server === 'string') return context.skip(server);
+    const driver = new EngineDriver();
+    driver.deploy([{ resourceName: 'order.bpmn', resource: Buffer.from(ORDER) }]);
+    for (let day = 0; day < 3; day++) {
+      driver.create('order', '{"id":9007199254740993}');
+      driver.advance(DAY_MS);
+    }
+    const args = { url: server.url, index: { prefix: 'open', numberOfShards: 1 } };
+    const exporter = await PlayedExporter.start(new Exporter(), { args, partitionId: 1 });
+    await exporter.play(driver.records);
+    await exporter.stop();
+    await call('POST', '_refresh');
+    let bundles = 0;
+    const checked = async (...options: string[]) => {
+      const out = join(folder, `bundle-${bundles++}`);
+      const read = [
+        'read',
+        server.url,
+        '--index-prefix',
+        'open',
+        '--running-instances',
+        '3',
+        '--out',
+        out,
+        ...options,
+      ];
+      expect(await run('grevy', ['import', ...read])).toMatchObject({ exitCode: 0, stderr: '' });
+      const { exitCode, stdout } = await run('grevy', ['import', 'check', out, '--json']);
+      const { source, processes } = JSON.parse(stdout);
+      const [{ exact, rejected }] = processes;
+      return { exitCode, exact, rejected, kinds: source.map(({ kind }) => kind).sort() };
+    };
+    const whole = { exitCode: 0, exact: 3, rejected: 0, kinds: [] };
+    const progress = ['--progress', join(folder, 'progress')];
+
+    const found = await call('POST', 'open_job_*/_search?size=1&filter_path=hits.hits._source');
+    const repeated = found.slice('{"hits":{"hits":[{"_source":'.length, -'}]}}'.length);
+    await call('POST', 'open_job_8.4.0_2024-05-03/_doc?refresh=true', repeated);
+    expect(await checked(...progress)).toEqual(whole);
+    await call('DELETE', 'open_job_8.4.0_2024-05-03');
+
+    await call('DELETE', 'open_job_8.3.13_2024-05-02');
+    expect(await checked()).toEqual({
+      exitCode: 1,
+      exact: 2,
+      rejected: 1,
+      kinds: ['missing-indices', 'missing-records'],
+    });
+
+    await call('DELETE', 'open_*_2024-05-02');
+    expect(await checked()).toEqual({
+      exitCode: 1,
+      exact: 2,
+      rejected: 0,
+      kinds: ['missing-days', 'missing-instances', 'missing-records'],
+    });
+    // The first reading has saved what retention has deleted since.
+    expect(await checked(...progress)).toEqual(whole);
   });
 });

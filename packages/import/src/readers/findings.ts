@@ -20,6 +20,10 @@ const KINDS = {
     'Count again while the source is paused. If the numbers still differ, restore the missing records or read a state dump.',
   ],
   'missing-partitions': ['derived', 'Name the records of all partitions.'],
+  'gap-after-progress': [
+    'derived',
+    'Records may have been deleted in between. Read a source that still has the end of the last reading.',
+  ],
   'uncounted-instances': [
     'derived',
     'Count the running process instances in the source, including called ones, and give the number with --running-instances.',

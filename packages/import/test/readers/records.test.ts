@@ -73,6 +73,18 @@ test('given a reading that has saved its progress, then the next one reads only 
   expect(statSync(progressFile).mode & 0o777).toBe(0o600);
 });
 
+test('given records that were deleted between two readings, then the gap is reported, also by later readings', async () => {
+  const driver = deployed();
+  const options = { progressFile: temporaryFile('progress'), runningInstances: 1 };
+  await read(driver.records, options);
+  driver.create('order', '{"id":"lost"}');
+  const oldest = driver.records.length;
+  driver.create('order', '{"id":"kept"}');
+
+  for (let round = 0; round < 2; round++)
+    expect((await read(driver.records.slice(oldest), options)).sourceKinds).toEqual(['gap-after-progress']);
+});
+
 test('given a longer history of ended instances, then the state is no larger', async () => {
   const sizeAfter = async (count: number) => {
     const driver = deployed();

@@ -156,12 +156,14 @@ export function foldRecord(state: FoldedState, record: AnyRecord): void {
   const partition = global.partitions.get(partitionId) ?? {
     lastPosition: 0,
     lastTimestamp: 0,
+    lastValueType: valueType,
     highestKey: makeKey(partitionId, 0),
   };
   if (position <= partition.lastPosition) return;
   global.partitions.set(partitionId, partition);
   partition.lastPosition = position;
   partition.lastTimestamp = record.timestamp;
+  partition.lastValueType = valueType;
   if (record.recordType !== 'EVENT') return;
   // The key of an error is whatever the failed command had.
   if (key > partition.highestKey && partitionOfKey(key) === partitionId && valueType !== 'ERROR')

@@ -19,6 +19,7 @@ export type EventOf<V extends ValueType> = RecordOf<V> & { readonly intent: Even
 export interface PartitionProgress {
   lastPosition: number;
   lastTimestamp: number;
+  lastValueType: ValueType;
   highestKey: Key;
 }
 

@@ -7,7 +7,7 @@ import { finding } from '../findings.js';
 import { MessageSides } from '../message-sides.js';
 import { entriesOfType, type RunningElement, type RunningInstance } from '../running-instances.js';
 import { foldRecord } from './fold-event.js';
-import { FoldedState } from './folded-state.js';
+import { FoldedState, type PartitionProgress } from './folded-state.js';
 import { FIRST_PARTITION_ID } from './global-events.js';
 import { loadState, saveState } from './saved-state.js';
 
@@ -43,21 +43,40 @@ async function foldSource(
   source: RecordSource,
   { onProgress, progressFile }: RecordOptions,
 ): Promise<void> {
+  const { global } = state;
   let count = 0;
   for (const { partitionId } of source.partitions) {
-    const last = state.global.partitions.get(partitionId);
-    const [lastPosition, lastTimestamp] = [last?.lastPosition ?? 0, last?.lastTimestamp];
-    // The last record is read again, to tell whether the progress is that of this source.
-    for await (const record of source.read(partitionId, { afterPosition: Math.max(0, lastPosition - 1) })) {
-      if (record.position === lastPosition && record.timestamp !== lastTimestamp) {
-        throw new UnreadableSource(
-          `${progressFile} has the progress of another source: the records at position ${lastPosition} of partition ${partitionId} differ.`,
-        );
+    const last = global.partitions.get(partitionId);
+    const afterPosition = last?.lastPosition ?? 0;
+    let isConnected = last === undefined || (await hasRecord(source, partitionId, last, progressFile));
+    for await (const record of source.read(partitionId, { afterPosition })) {
+      if (!isConnected && record.position > afterPosition + 1) {
+        const reason = `The last reading has ended at position ${afterPosition} of partition ${partitionId}, and the source now begins at ${record.position}.`;
+        global.findings = [...global.findings, finding('gap-after-progress', reason)];
       }
+      isConnected = true;
       foldRecord(state, record);
       if (++count % RECORDS_PER_UPDATE === 0) onProgress?.(count);
     }
   }
+}
+
+/** Whether the source still has the record with which the last reading has ended. @throws UnreadableSource if it has another one there */
+async function hasRecord(
+  source: RecordSource,
+  partitionId: number,
+  last: PartitionProgress,
+  progressFile: string | undefined,
+): Promise<boolean> {
+  const selection = { afterPosition: last.lastPosition - 1, valueTypes: [last.lastValueType] };
+  for await (const { position, timestamp } of source.read(partitionId, selection)) {
+    if (position !== last.lastPosition) return false;
+    if (timestamp === last.lastTimestamp) return true;
+    throw new UnreadableSource(
+      `${progressFile} has the progress of another source: the records at position ${position} of partition ${partitionId} differ.`,
+    );
+  }
+  return false;
 }
 
 function* itemsOf(state: FoldedState): Generator<BundleItem, readonly Finding[]> {

@@ -29,14 +29,20 @@ export async function stepOf(searched: SearchedElement, derivation: Derivation):
 /** An event sub-process that a modification has activated, or has given siblings, has not interrupted its scope. */
 function interruptionOf(scope: SearchedElement, { model, report }: Derivation): string {
   const { children, subscriptions } = scope;
-  const id = children.find(({ element }) => element.elementType === 'EVENT_SUB_PROCESS' && element.startEvent.interrupting)?.element.id;
+  const id = children.find(
+    ({ element }) => element.elementType === 'EVENT_SUB_PROCESS' && element.startEvent.interrupting,
+  )?.element.id;
   if (id === undefined) return '';
   const isStillSubscribed = subscriptions.some(
     ({ elementId, messageSubscriptionState: state }) =>
-      (state === 'CREATED' || state === 'MIGRATED') && model.elementsById.get(elementId)?.elementType === 'START_EVENT',
+      (state === 'CREATED' || state === 'MIGRATED') &&
+      model.elementsById.get(elementId)?.elementType === 'START_EVENT',
   );
   if (children.length > 1 || isStillSubscribed)
-    report('unsearchable-state', `Searches do not show for which events ${nameOf(scope)} still waits beside '${id}'.`);
+    report(
+      'unsearchable-state',
+      `Searches do not show for which events ${nameOf(scope)} still waits beside '${id}'.`,
+    );
   return id;
 }
 

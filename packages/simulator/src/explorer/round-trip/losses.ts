@@ -1,7 +1,8 @@
 /** What a reader is known not to see. The source's state forgets it too, so that everything else can be compared exactly. */
 import type { EngineState } from '@grevy/engine';
 import {
-  EMPTY_DOCUMENT, epochMsOfTaskDate,
+  EMPTY_DOCUMENT,
+  epochMsOfTaskDate,
   NO_KEY,
   userTaskAttributes,
   type UserTaskAttributes,
@@ -69,8 +70,12 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
 function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   source.runtimeInstructions.clear();
   const lastMessage = { messageKey: NO_KEY, variables: EMPTY_DOCUMENT };
-  for (const table of [source.processMessageSubscriptions.table, source.messageSubscriptions.table] as readonly Rows<{ readonly value: object }>[])
-    for (const [key, row] of [...table.entries()]) table.put(key, { ...row, value: { ...row.value, ...lastMessage } });
+  for (const table of [
+    source.processMessageSubscriptions.table,
+    source.messageSubscriptions.table,
+  ] as readonly Rows<{ readonly value: object }>[])
+    for (const [key, row] of [...table.entries()])
+      table.put(key, { ...row, value: { ...row.value, ...lastMessage } });
   take(source.elementInstances, twin.elementInstances, (row, other) => ({
     ...row,
     value: { ...row.value, businessIdAssignmentKey: NO_KEY },
