@@ -106,6 +106,9 @@ async function stateAtIncident(
   const hasWorked = await hasDoneItsWork(searched, derivation);
   if (hasWorked !== undefined) return hasWorked ? 'ELEMENT_COMPLETING' : 'ELEMENT_ACTIVATING';
   if (element.elementType === 'PROCESS') return undefined;
+  // These events do all their work when they complete: a start event also opens the subscriptions of its scope.
+  if (element.elementType === 'START_EVENT' || element.elementType === 'BOUNDARY_EVENT')
+    return element.listeners.start.length === 0 ? 'ELEMENT_COMPLETING' : undefined;
   if (errorType === 'IO_MAPPING_ERROR') {
     if (element.outputMappings === undefined) return 'ELEMENT_ACTIVATING';
     return element.inputMappings === undefined ? 'ELEMENT_COMPLETING' : undefined;

@@ -55,6 +55,11 @@ function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
 /** Records do not show who has acted (ADR 203), nor the tokens of leases. */
 function forgetUnexported(source: EngineState, twin: EngineState): void {
   source.taskCompletions.clear();
+  // A sequential body goes by its collection, which may have changed, and not by the number that it began with.
+  take(source.elementInstances, twin.elementInstances, (row, { loopCardinality }) => {
+    const element = source.modelElement(row.value);
+    return 'loop' in element && element.loop.isSequential ? { ...row, loopCardinality } : row;
+  });
   take(source.jobs, twin.jobs, (row) => ({ ...row, value: { ...row.value, leaseToken: '' } }));
   take(source.elementInstances, twin.elementInstances, (row) => ({
     ...row,
@@ -69,6 +74,26 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
 /** Searches show neither runtime instructions nor the events that elements hold, and they show dates in one format. */
 function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   source.runtimeInstructions.clear();
+  // The import evaluates an input collection again.
+  take(source.inputCollections, twin.inputCollections, (_, other) => other);
+  // A job that is in doubt waits for its last deadline.
+  take(source.jobs, twin.jobs, (row, { state }) =>
+    row.state === 'ACTIVATABLE' && state === 'ACTIVATED' ? { ...row, state } : row,
+  );
+  take(source.elementInstances, twin.elementInstances, (row, { value, eventScope }) => ({
+    ...row,
+    // An element that a modification has activated does not name the caller of its process.
+    value:
+      row.value.bpmnElementType === 'PROCESS'
+        ? row.value
+        : {
+            ...row.value,
+            parentProcessInstanceKey: value.parentProcessInstanceKey,
+            parentElementInstanceKey: value.parentElementInstanceKey,
+          },
+    // An event sub-process that a modification has activated is taken for an interruption.
+    eventScope: { ...row.eventScope, interrupted: row.eventScope.interrupted || eventScope.interrupted },
+  }));
   const lastMessage = { messageKey: NO_KEY, variables: EMPTY_DOCUMENT };
   for (const table of [
     source.processMessageSubscriptions.table,
