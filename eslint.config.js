@@ -60,7 +60,7 @@ const ALLOWED_IMPORTS = {
     'gateway',
     'client',
   ],
-  import: ['protocol', 'runtime', 'xml', 'feel', 'bpmn', 'engine', 'api', 'client', 'testing'],
+  import: ['protocol', 'runtime', 'xml', 'bpmn', 'engine', 'api', 'client', 'testing'],
   simulator: [
     'import',
     'protocol',

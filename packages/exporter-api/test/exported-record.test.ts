@@ -11,8 +11,8 @@ import { ExportedRecord } from '../src/exported-record.js';
 import { exampleRecord } from '../src/testing/index.js';
 
 const RECORDS = [
-  exampleRecord('JOB', { position: 7, value: { type: 'pay', errorMessage: 'no "card" 😀' } }, '8.9'),
-  exampleRecord('SIGNAL', { position: 8 }, '8.9'),
+  exampleRecord('JOB', { position: 7, value: { type: 'pay', errorMessage: 'no "card" 😀' } }, '8.10'),
+  exampleRecord('SIGNAL', { position: 8 }, '8.10'),
 ];
 
 function ofLog(): readonly ExportedRecord[] {

@@ -117,9 +117,11 @@ it('wakes the poll with leases for a leased job, although one without has waited
     grpc.call('CompleteJob', { jobKey: old.jobKey, jobLeaseToken: old.jobLeaseToken }),
   ).rejects.toThrow('not the current one');
   await grpc.call('FailJob', { jobKey: old.jobKey, retries: 1, jobLeaseToken: current.jobLeaseToken });
-  const reasons = await send(server, 'GET', `/grevy/process-instances/${instance}/waiting-reasons`);
-  expect(reasons.body.items).toMatchObject([{ reason: { kind: 'JOB', isLeased: true } }]);
-  expect(JSON.stringify([reasons.body, await search({ jobKey: old.jobKey })])).not.toContain(
+  // Only a change over REST is shown by the next read.
+  const reasons = async () =>
+    (await send(server, 'GET', `/grevy/process-instances/${instance}/waiting-reasons`)).body.items;
+  await expect.poll(reasons).toMatchObject([{ reason: { kind: 'JOB', isLeased: true } }]);
+  expect(JSON.stringify([await reasons(), await search({ jobKey: old.jobKey })])).not.toContain(
     current.jobLeaseToken,
   );
   expect((await request('POST', `/jobs/${old.jobKey}/completion`, { ignoreLease: true })).status).toBe(204);

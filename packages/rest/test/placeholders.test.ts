@@ -6,15 +6,13 @@ import { expect, it } from 'vitest';
 import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 import { send } from '@grevy/test-support/rest/rest-calls';
 
-const OF_8_10 = 'It belongs to a feature of Camunda 8.10, whose clients throw if it is missing.';
 const NO_RESPONSE = 'The object is no response; it only has a field of the same name.';
 const EMPTY_CASE = 'It is the true value where there is nothing to report.';
 const EXACT_COUNT = 'Everything is counted.';
 const WHOLE_VALUE = 'The value has just been read in full.';
 
 const CONSTANTS_OF_ENTITIES = {
-  'cluster-variables.kind': OF_8_10,
-  'cluster-variables.metadata': OF_8_10,
+  'cluster-variables.kind': 'The only other kind, SECRET_REFERENCE, is rejected.',
 };
 
 /** By the file below `src`: the fields of responses to which it gives an empty literal. */
@@ -27,6 +25,7 @@ const EMPTY_LITERALS = {
   },
   'expressions/cluster-variables.ts': { isTruncated: WHOLE_VALUE },
   'http/admission.ts': { 'groups tenants': NO_RESPONSE },
+  'identity/own-holdings.ts': { 'authorizations memberships': EMPTY_CASE },
   'identity/search-in-memory.ts': { hasMoreTotalItems: EXACT_COUNT },
   'inbox/inbox.ts': { hasMoreTotalItems: 'On the last page, the number of all tasks is known.' },
   'inbox/views.ts': { value: NO_RESPONSE },
@@ -34,7 +33,6 @@ const EMPTY_LITERALS = {
   'jobs/statistics.ts': { 'count lastUpdatedAt': EMPTY_CASE },
   'mcp/mcp-server.ts': { id: 'JSON-RPC gives this id to the error for a request that cannot be read.' },
   'mcp/process-tools.ts': { 'correlationKey properties value': NO_RESPONSE },
-  'operations/cluster-variables.ts': { metadata: OF_8_10 },
   'operations/cluster.ts': {
     'c8Links salesPlanType stage': "They describe Camunda's cloud service.",
     'expiresAt isCommercial': 'Grevy has no licence key.',
@@ -42,9 +40,7 @@ const EMPTY_LITERALS = {
     'enabled maxJobTypeLength maxTenantIdLength maxUniqueKeys maxWorkerNameLength':
       'Job metrics are not exported in batches. Their statistics are counted on request, without these limits.',
   },
-  'operations/expression.ts': { referencedSecrets: OF_8_10 },
   'operations/grevy/answers.ts': { answers: EMPTY_CASE },
-  'operations/grevy/identity.ts': { 'authorizations memberships': EMPTY_CASE },
   'operations/grevy/instances.ts': { reasons: EMPTY_CASE },
   'operations/job-statistics.ts': { isIncomplete: EXACT_COUNT },
   'operations/process-instances.ts': { items: EMPTY_CASE },

@@ -55,9 +55,9 @@ export function openStartEventSubscriptions(processing: Processing, definition: 
         processInstanceKey: NO_KEY,
         messageKey: NO_KEY,
         correlationKey: '',
-        businessId: '',
         variables: EMPTY_DOCUMENT,
         tenantId,
+        businessId: '',
       });
     } else if (event.type === 'SIGNAL') {
       processing.newEvent('SIGNAL_SUBSCRIPTION', 'CREATED', {

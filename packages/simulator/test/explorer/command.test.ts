@@ -18,6 +18,7 @@ test('given a number of seeds, then the time is not limited', () => {
     firstSeed: 7,
     threads: 1,
     shrinks: false,
+    hasRoundTrips: false,
   });
 });
 
