@@ -109,12 +109,42 @@ describe('grevy check', () => {
     const order = bpmn('order', [
       START,
       task('rest', 'io.camunda:http-json:1'),
-      task('sql', 'io.camunda:connector-jdbc:1'),
+      task('queue', 'io.camunda:connector-rabbitmq:1'),
     ]);
 
     expect((await findings({ 'a.bpmn': order })).map(({ message }) => message)).toEqual([
       expect.stringMatching(/^Needs the REST connector .* Run "grevy connectors"/),
-      expect.stringContaining("'io.camunda:connector-jdbc:1', which Grevy does not have"),
+      expect.stringContaining("'io.camunda:connector-rabbitmq:1', which Grevy does not have"),
+    ]);
+  });
+
+  it('names the inputs and properties that a connector lacks, if they have a value', async () => {
+    const task = (id, type, inputs) => {
+      const mappings = Object.entries(inputs).map(
+        ([to, from]) => `<zeebe:input source='${from}' target="${to}"/>`,
+      );
+      const extensions = `<zeebe:taskDefinition type="${type}"/><zeebe:ioMapping>${mappings.join('')}</zeebe:ioMapping>`;
+      return element('serviceTask', id, extensions);
+    };
+    const kafka = `<zeebe:properties><zeebe:property name="inbound.type" value="io.camunda:connector-kafka-inbound:1"/>
+      <zeebe:property name="schemaStrategy.type" value="schemaRegistry"/></zeebe:properties>`;
+    const order = bpmn('order', [
+      element('startEvent', 'start', kafka),
+      task('stored', 'io.camunda:http-json:1', { authenticationConfiguration: '=erp', operationType: 'get' }),
+      task('empty', 'io.camunda:http-json:1', { authenticationConfiguration: '=null' }),
+      task('oracle', 'io.camunda:connector-jdbc:1', { database: '="ORACLE"' }),
+      task('postgres', 'io.camunda:connector-jdbc:1', { database: 'POSTGRESQL' }),
+      task('unknown', 'io.camunda:connector-jdbc:1', { database: '=kind' }),
+    ]);
+
+    const found = (await findings({ 'a.bpmn': order })).filter(({ kind }) => kind === 'connector-input');
+
+    expect(found.map(({ severity, elementId, message }) => `${severity} ${elementId}: ${message}`)).toEqual([
+      expect.stringContaining(
+        "warning start: The value 'schemaRegistry' of the property 'schemaStrategy.type'",
+      ),
+      expect.stringContaining("warning stored: The input 'authenticationConfiguration' is not supported"),
+      expect.stringContaining("warning oracle: The value 'ORACLE' of the input 'database'"),
     ]);
   });
 
@@ -125,7 +155,7 @@ describe('grevy check', () => {
     };
 
     expect(await exitCodeWith('io.camunda:http-json:1')).toBe(0);
-    expect(await exitCodeWith('io.camunda:connector-jdbc:1')).toBe(1);
+    expect(await exitCodeWith('io.camunda:connector-rabbitmq:1')).toBe(1);
   });
 
   it('warns of a constant that can never work and of a form that cannot be shown', async () => {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
+import { DeployedModel } from '../src/gateway/deployed-model.js';
 import { replaceSecrets } from '../src/secrets/replace-secrets.js';
 import { ErrorMask } from '../src/secrets/secret-mask.js';
 import { DEFAULT_TENANT, SecretStore } from '../src/secrets/secret-store.js';
@@ -21,7 +22,7 @@ const usedSecrets = () => new UsedSecrets(store, DEFAULT_TENANT, () => undefined
 /** @param value what the engine has made of the mapping to `x` */
 function replaced(mappings: Record<string, string>, value: unknown) {
   const inputs = Object.entries(mappings).map(([target, source]) => ({ target, source }));
-  return replaceSecrets({ inputs }, 'x', value, usedSecrets());
+  return replaceSecrets({ inputs, xml: new DeployedModel('<task/>').root }, 'x', value, usedSecrets());
 }
 
 it.each([

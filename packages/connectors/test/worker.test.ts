@@ -183,3 +183,68 @@ it('raises an incident when the engine rejects the result', async () => {
 
   expect(end.incident).toMatch(/^The engine rejected the result.*unknown/);
 });
+
+const REST = 'io.camunda:http-json:1';
+
+it('names an input that the connector lacks, whatever the error expression says, and calls nothing', async () => {
+  const before = target.requests.length;
+  const inputs = { url: target.url, operationType: 'get', authenticationConfiguration: '=stored' };
+  const headers = { errorExpression: '=if error != null then ignoreError() else null' };
+
+  const lacking = await harness.runTask(
+    { type: REST, inputs, headers, retries: 3 },
+    { stored: { id: 'erp' } },
+  );
+  expect(lacking.incident).toContain("The input 'authenticationConfiguration' is not supported.");
+  expect(target.requests.length).toBe(before);
+
+  expect((await harness.runTask({ type: REST, inputs })).incident).toBeUndefined();
+});
+
+it('replaces a secret that an enclosing scope or an earlier element names', async () => {
+  const mapping = (direction: string, source: string, name: string) =>
+    `<bpmn:extensionElements><zeebe:ioMapping><zeebe:${direction} source='${source}' target="${name}"/></zeebe:ioMapping></bpmn:extensionElements>`;
+  const inputs = {
+    url: target.url,
+    method: 'POST',
+    'authentication.type': 'bearer',
+    'authentication.token': '=token',
+    body: '=[login.key, item, note]',
+  };
+  const key = await harness.start(
+    `<bpmn:startEvent id="start">${mapping('output', '={key: "{{secrets.KEY}}"}', 'login')}</bpmn:startEvent>
+    <bpmn:sequenceFlow id="flow" sourceRef="start" targetRef="scope"/>
+    <bpmn:subProcess id="scope">${mapping('input', '{{secrets.KEY}}', 'token')}
+      <bpmn:startEvent id="inner"/><bpmn:sequenceFlow id="on" sourceRef="inner" targetRef="task"/>
+      <bpmn:serviceTask id="task">${taskExtensions({ type: REST, inputs })}
+        <bpmn:multiInstanceLoopCharacteristics><bpmn:extensionElements>
+          <zeebe:loopCharacteristics inputCollection="=[token]" inputElement="item"/>
+        </bpmn:extensionElements></bpmn:multiInstanceLoopCharacteristics>
+      </bpmn:serviceTask>
+    </bpmn:subProcess>
+    <bpmn:sequenceFlow id="later" sourceRef="scope" targetRef="other"/>
+    <bpmn:subProcess id="other">${mapping('input', '{{secrets.KEY}}', 'note')}<bpmn:startEvent id="last"/></bpmn:subProcess>`,
+    { note: '{{secrets.KEY}}' },
+  );
+
+  expect((await harness.endOf(key)).incident).toBeUndefined();
+  const request = target.requests.at(-1);
+  expect(request?.headers.authorization).toBe('Bearer p@ss word/1');
+  expect(JSON.parse(String(request?.body))).toEqual(['p@ss word/1', 'p@ss word/1', '{{secrets.KEY}}']);
+});
+
+it.each([
+  ['authentication.token', { 'authentication.type': 'bearer', 'authentication.token': '=given' }],
+  ['headers.Authorization', { headers: '={Authorization: "Bearer " + given}' }],
+  ['url', { url: '=base + "/" + given' }],
+])('does not send a placeholder that a variable has brought into %s', async (name, inputs) => {
+  const before = target.requests.length;
+
+  const { incident } = await harness.runTask(
+    { type: REST, inputs: { url: target.url, ...inputs } },
+    { base: target.url, given: '{{secrets.KEY}}' },
+  );
+
+  expect(incident).toContain(`The input '${name}' still has the placeholder {{secrets.KEY}}`);
+  expect(target.requests.length).toBe(before);
+});

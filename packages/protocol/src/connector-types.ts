@@ -4,6 +4,7 @@
 export const CONNECTOR_NAMES: ReadonlyMap<string, string> = new Map([
   ['io.camunda:http-json:1', 'REST'],
   ['io.camunda:connector-graphql:1', 'GraphQL'],
+  ['io.camunda:connector-jdbc:1', 'SQL'],
   ['io.camunda:email:1', 'e-mail'],
   ['io.camunda:sendgrid:1', 'SendGrid'],
   ['io.camunda:slack:1', 'Slack'],

@@ -7,14 +7,16 @@ import {
   type JobWorker,
   type StatusName,
 } from '@grevy/client';
+import { type LackingInput, lackingInputsOf } from '@grevy/protocol/lacking-connector-inputs';
 import { messageOf } from '@grevy/protocol/message-of';
-import type { LazyConnector } from '../built-in-connectors.js';
+import { BUILT_IN_CONNECTORS, type LazyConnector } from '../built-in-connectors.js';
 import type { Connector } from '../connector.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
 import { jsonText } from '../json.js';
 import { DEFAULT_CONCURRENT_JOBS, DEFAULT_LEASE_MS, UNREADABLE_MODEL_BACKOFF_MS } from '../limits.js';
 import type { ConnectorServices } from '../services.js';
 import type { JobReport } from './job-report.js';
+import { variableOf } from './lacking-inputs.js';
 import { runJob } from './run-job.js';
 
 export interface WorkerOptions {
@@ -41,12 +43,15 @@ export function openConnectorWorker(
 ): JobWorker {
   const { client, log } = services;
   const tenantIds = options.tenantIds ?? client.settings.workerDefaults.tenantIds;
+  // One's own connector of the same type may well have what the built-in one lacks.
+  const lacking = BUILT_IN_CONNECTORS.includes(entry) ? lackingInputsOf(entry.type) : [];
+  const variables = [...new Set([...entry.variables, ...lacking.map(({ name }) => variableOf(name))])];
   let loaded: Promise<Connector> | undefined;
   return client.openWorker({
     type: entry.type,
     name: 'grevy-connectors',
     // An empty list would fetch every variable.
-    fetchVariables: entry.variables.length > 0 ? entry.variables : ['-'],
+    fetchVariables: variables.length > 0 ? variables : ['-'],
     maxJobsActive: options.concurrency ?? DEFAULT_CONCURRENT_JOBS,
     timeoutMs: options.leaseMs ?? DEFAULT_LEASE_MS,
     // Each job ends at the timeout of its connector.
@@ -60,7 +65,7 @@ export function openConnectorWorker(
       log[isGatewayDown ? 'debug' : 'warn'](`Connector ${entry.type}: ${messageOf(error)}`);
     },
     handler: async (job, context) => {
-      const report = await reportOf(job, context, await (loaded ??= entry.load()), services);
+      const report = await reportOf(job, context, await (loaded ??= entry.load()), lacking, services);
       if (!context.signal.aborted) await deliver(report, job, context, services);
     },
   });
@@ -70,6 +75,7 @@ async function reportOf(
   activated: ActivatedJob,
   context: JobContext,
   connector: Connector,
+  lacking: readonly LackingInput[],
   services: ConnectorServices,
 ): Promise<JobReport> {
   const { variables: _variables, customHeaders: _headers, ...job } = activated;
@@ -88,7 +94,7 @@ async function reportOf(
     };
   }
   const { variables, customHeaders: headers, signal } = context;
-  return runJob(connector, { job, variables, headers, element, signal }, services);
+  return runJob(connector, { job, variables, headers, element, lacking, signal }, services);
 }
 
 /** A report that the engine rejects becomes an incident. Otherwise the job would time out, and call again for ever. */

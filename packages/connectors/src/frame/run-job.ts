@@ -1,6 +1,7 @@
 /** The steps of every outbound connector: from a job and its element to the report for the engine (spec 34 §2.2). */
 import { setMaxListeners } from 'node:events';
 import type { ActivatedJob, JsonObject, JsonValue } from '@grevy/client';
+import type { LackingInput } from '@grevy/protocol/lacking-connector-inputs';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Connector, ConnectorContext } from '../connector.js';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
@@ -9,6 +10,7 @@ import type { Documents, DocumentScope } from '../gateway/documents.js';
 import { DEFAULT_JOB_TIMEOUT_MS } from '../limits.js';
 import { type Log, rewritingLog } from '../log.js';
 import type { GuardedNetwork } from '../network/guarded-network.js';
+import { rejectLeftPlaceholders } from '../secrets/left-placeholders.js';
 import { replaceSecrets } from '../secrets/replace-secrets.js';
 import { maskingWarning } from '../secrets/secret-mask.js';
 import type { SecretStore } from '../secrets/secret-store.js';
@@ -17,6 +19,7 @@ import { UsedSecrets } from '../secrets/used-secrets.js';
 import { callDocumentFunctions, FUNCTION_KEY } from './document-functions.js';
 import { compileExpression, durationMs } from './expressions.js';
 import { type JobReport, JobReporter } from './job-report.js';
+import { rejectLackingInputs, variableOf } from './lacking-inputs.js';
 import { settingOf } from './output.js';
 
 export interface JobServices {
@@ -31,6 +34,8 @@ export interface ConnectorJob {
   readonly variables: JsonObject;
   readonly headers: Readonly<Record<string, string>>;
   readonly element: DeployedElement;
+  /** What the connector does not implement, if it is a built-in one. */
+  readonly lacking?: readonly LackingInput[];
   /** Aborted when nobody waits for the report any more. */
   readonly signal: AbortSignal;
 }
@@ -52,6 +57,7 @@ export async function runJob(
   let reporter: JobReporter;
   try {
     for (const [name, value] of injectedSecretsOf(headers, given.variables)) secrets.note(name, value);
+    rejectLackingInputs(given.lacking ?? [], element, given.variables);
     reporter = new JobReporter(headers, job.retries, checkHeaders(headers), secrets);
   } catch (error) {
     return new JobReporter(headers, job.retries, 0, secrets).ofInvalidModel(error);
@@ -96,12 +102,14 @@ async function readInputs(
 ): Promise<Readonly<Record<string, unknown>>> {
   // As with secrets, only the model can call a function. In an element that names none, such a context is data.
   const hasFunctions = element.inputs.some(({ source }) => source.includes(FUNCTION_KEY));
+  const targets = element.inputs.map(({ target }) => target);
   const inputs: Record<string, unknown> = {};
   for (const [name, read] of Object.entries(connector.inputs)) {
-    const isMapped = element.inputs.some(({ target }) => target.split('.')[0]?.trim() === name);
+    const isMapped = targets.some((target) => variableOf(target) === name);
     let value: JsonValue = null;
     if (isMapped || connector.unmappedInputs?.includes(name) === true) value = variables[name] ?? null;
     if (isMapped) value = replaceSecrets(element, name, value, secrets, connector.inputsWithoutSecrets);
+    rejectLeftPlaceholders(name, value, targets, secrets);
     secrets.credentials.inInput(name, value);
     if (isMapped && hasFunctions) value = await callDocumentFunctions(value, name, documents);
     try {

@@ -48,7 +48,7 @@ export class DeployedModel {
       id,
       xml,
       model: this,
-      inputs: inputsOf(xml),
+      inputs: mappingsOf(xml, 'input'),
       properties: propertiesOf(xml),
     };
     this.#elements.set(id, element);
@@ -63,9 +63,9 @@ export function extensionOf(element: XmlElement, name: string): XmlElement | und
     ?.children.find((child) => child.namespace === ZEEBE_NAMESPACE && child.localName === name);
 }
 
-function inputsOf(element: XmlElement): readonly InputMapping[] {
+export function mappingsOf(element: XmlElement, direction: 'input' | 'output'): readonly InputMapping[] {
   return (extensionOf(element, 'ioMapping')?.children ?? [])
-    .filter((mapping) => mapping.localName === 'input')
+    .filter((mapping) => mapping.localName === direction)
     .map((mapping) => ({
       source: mapping.attribute('source') ?? '',
       target: mapping.attribute('target') ?? '',

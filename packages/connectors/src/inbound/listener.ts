@@ -4,13 +4,14 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { backoffMs } from '@grevy/protocol/backoff';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ConnectorInputError } from '../errors.js';
+import { rejectLackingProperties } from '../frame/lacking-inputs.js';
 import { FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS, SECRET_REFRESH_MS } from '../limits.js';
 import { type Log, rewritingLog } from '../log.js';
 import { maskingWarning } from '../secrets/secret-mask.js';
 import { DEFAULT_TENANT } from '../secrets/secret-store.js';
 import { referencedNames } from '../secrets/server-secrets.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
-import type { LazyInboundConnector } from './built-in-inbound-connectors.js';
+import { BUILT_IN_INBOUND_CONNECTORS, type LazyInboundConnector } from './built-in-inbound-connectors.js';
 import { Correlator } from './correlation.js';
 import { conflictingElementOf, deduplicationIdOf, type ElementGroup } from './deduplication.js';
 import { ElementProperties } from './element-properties.js';
@@ -104,6 +105,8 @@ export class Listener {
     this.#isReportedByConnector = false;
     try {
       await connector.reserve?.(context);
+      if (BUILT_IN_INBOUND_CONNECTORS.includes(lazy))
+        rejectLackingProperties(lazy.type, this.#group[0].properties);
       checkElements(this.#group, new Correlator(this.services.rest, this.#secrets));
       if (!attempt.signal.aborted)
         await connector.listen(context.properties.inputs(connector.inputs), context);

@@ -32,6 +32,13 @@ export class CredentialFinder {
     this.#declared = paths?.map((path) => path.split('.'));
   }
 
+  /** @param steps the parts of an input's name */
+  isDeclared(steps: readonly string[]): boolean {
+    return (
+      this.#declared?.some((path) => path.every((step, at) => step === '*' || step === steps[at])) === true
+    );
+  }
+
   /** A token may be a part of a URL's path, where only the name of its secret tells what it is. */
   inSecret(name: string, value: string): void {
     if (isCredentialName(name) && !isOrdinary(value) && !/^https?:/i.test(value)) this.mask.add(value);
@@ -62,8 +69,7 @@ export class CredentialFinder {
 
   #inField(steps: readonly string[], text: string): void {
     const name = steps.at(-1) ?? '';
-    const isDeclared =
-      this.#declared?.some((path) => path.every((step, at) => step === '*' || step === steps[at])) === true;
+    const isDeclared = this.isDeclared(steps);
     // Inside other data, `key` is usually that of a record or a message.
     const isCredential = isDeclared || (isCredentialName(name) && (name !== 'key' || steps.length === 1));
     if (isDeclared) this.maskInErrors(text);

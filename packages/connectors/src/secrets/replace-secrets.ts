@@ -1,8 +1,9 @@
-/** Replaces the placeholders of secrets in an input, at the places where the deployed element has them and nowhere else. */
+/** Replaces the placeholders of secrets in an input, at the places where the deployed process has them and nowhere else. */
 import type { JsonValue } from '@grevy/client';
 import { ConnectorInputError } from '../errors.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
 import { isJsonList, isJsonObject } from '../json.js';
+import { scopeAround } from './process-secrets.js';
 import { ANY_ITEM, type SecretPlace, secretPlacesOf } from './secret-places.js';
 import { PLACEHOLDER, type UsedSecrets } from './used-secrets.js';
 
@@ -30,7 +31,7 @@ export function replaceSecrets(
   secrets: UsedSecrets,
   exempt: readonly string[] = [],
 ): JsonValue {
-  const all = PLACES.get(element) ?? secretPlacesOf(element.inputs);
+  const all = PLACES.get(element) ?? secretPlacesOf(element.inputs, scopeAround(element.xml));
   PLACES.set(element, all);
   const places = all.filter(({ path }) => path[0] === name);
   if (places.length === 0) return value;

@@ -25,21 +25,20 @@ export interface SecretPlace {
   readonly position: 'static' | 'whole' | 'start' | 'end' | 'inside' | 'below';
 }
 
-/** The places in each name that the mappings have defined so far. */
-type Scope = ReadonlyMap<string, readonly SecretPlace[]>;
+/** The places in the value of a name. */
+export type Scope = (name: string) => readonly SecretPlace[];
 
 /** As the engine nests them: a source, or the targets below. */
 type Targets = Map<string, string | Targets>;
 
-export function secretPlacesOf(mappings: readonly InputMapping[]): readonly SecretPlace[] {
-  if (!mappings.some(({ source }) => source.includes('secrets.'))) return [];
+export function secretPlacesOf(mappings: readonly InputMapping[], outer: Scope): readonly SecretPlace[] {
   const targets: Targets = new Map();
   for (const { source, target } of mappings) {
     const path = target.split('.').map((name) => name.trim());
     const last = path.pop() ?? '';
     path.reduce(targetsBelow, targets).set(last, source);
   }
-  return inTarget(targets, new Map());
+  return inTarget(targets, outer);
 }
 
 function targetsBelow(targets: Targets, name: string): Targets {
@@ -62,7 +61,8 @@ function inEntries<T>(
   outer: Scope,
   trace: (value: T, scope: Scope) => readonly SecretPlace[],
 ): readonly SecretPlace[] {
-  const scope = new Map(outer);
+  const defined = new Map<string, readonly SecretPlace[]>();
+  const scope: Scope = (name) => defined.get(name) ?? outer(name);
   return [...entries].flatMap(([key, value]) => {
     const places = trace(value, scope);
     if (places.length > MAX_SECRET_PLACES) {
@@ -70,7 +70,7 @@ function inEntries<T>(
         `'${key}' has secrets in more than ${MAX_SECRET_PLACES} places (MAX_SECRET_PLACES).`,
       );
     }
-    scope.set(key, places);
+    defined.set(key, places);
     return under(key, places);
   });
 }
@@ -81,7 +81,7 @@ function inText(text: string, position: SecretPlace['position']): readonly Secre
 
 function inNode(node: Node, scope: Scope): readonly SecretPlace[] {
   if (node.kind === 'literal') return typeof node.value === 'string' ? inText(node.value, 'whole') : [];
-  if (node.kind === 'variable') return scope.get(node.name) ?? [];
+  if (node.kind === 'variable') return scope(node.name);
   if (node.kind === 'context')
     return inEntries(
       node.entries.map(({ key, value }) => [key, value] as const),
@@ -116,7 +116,10 @@ function inParts(part: unknown, scope: Scope): readonly SecretPlace[] {
 }
 
 /** Only one branch is taken, so a place that both have counts once. */
-function inEither(first: readonly SecretPlace[], second: readonly SecretPlace[]): readonly SecretPlace[] {
+export function inEither(
+  first: readonly SecretPlace[],
+  second: readonly SecretPlace[],
+): readonly SecretPlace[] {
   const unmatched = first.map((place) => JSON.stringify(place));
   const added = second.filter((place) => {
     const index = unmatched.indexOf(JSON.stringify(place));
@@ -126,13 +129,22 @@ function inEither(first: readonly SecretPlace[], second: readonly SecretPlace[])
   return [...first, ...added];
 }
 
-function inField(name: string, places: readonly SecretPlace[]): readonly SecretPlace[] {
+export function inField(name: string, places: readonly SecretPlace[]): readonly SecretPlace[] {
   return places.flatMap((place) => {
     const [first, ...path] = place.path;
     if (first === name) return [{ ...place, path }];
     return typeof first === 'number' || (first === undefined && place.position === 'below')
       ? anywhere([place])
       : [];
+  });
+}
+
+/** The places in any one item of a list. */
+export function inItems(places: readonly SecretPlace[]): readonly SecretPlace[] {
+  return places.flatMap((place) => {
+    const [first, ...path] = place.path;
+    if (typeof first === 'number') return [{ ...place, path }];
+    return first === undefined && place.position === 'below' ? [place] : [];
   });
 }
 

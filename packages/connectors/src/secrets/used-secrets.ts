@@ -72,6 +72,11 @@ export class UsedSecrets {
     return value;
   }
 
+  /** Whether a secret in use has this text in its value. */
+  isPartOfValue(text: string): boolean {
+    return [...this.#values].some((value) => value.includes(text));
+  }
+
   /** @throws ConnectorInputError if a secret in use is bound to other hosts */
   checkDestination(endpoint: Endpoint): void {
     for (const name of this.#names) {

@@ -8,6 +8,7 @@ import { problemInPlainWords } from '@grevy/protocol/plain-words';
 import { CONNECTOR_NAMES, HOW_TO_START_CONNECTORS } from '@grevy/protocol/connector-types';
 import { parseXml, type XmlDocument } from '@grevy/xml';
 import type { CheckedFile, Finding } from './finding.js';
+import { lackingInputFindings } from './lacking-inputs.js';
 import { readModels, type LocalFile, type ReadModel } from './read-models.js';
 import { ReferenceTargets } from './reference-targets.js';
 
@@ -47,7 +48,7 @@ function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Fin
   for (const warning of warningsOf(model.name, document)) {
     if (warning.kind !== 'failing-constant' || !rejectedIds.has(warning.elementId)) yield warning;
   }
-  for (const need of externalNeeds(document)) yield findingOf(need);
+  for (const need of externalNeeds(document)) yield* [findingOf(need), ...lackingInputFindings(need)];
 
   const references = model.resource?.kind === 'bpmn' ? model.resource.processes.flatMap(referencesOf) : [];
   // The engine does not read the form of a start event, so no deployment is rejected for it.

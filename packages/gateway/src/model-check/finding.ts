@@ -16,6 +16,7 @@ const SEVERITIES = {
   'broken-form': 'warning',
   'missing-reference': 'warning',
   connector: 'warning',
+  'connector-input': 'warning',
   worker: 'note',
 } as const satisfies Record<string, Severity>;
 

@@ -1,0 +1,52 @@
+/** A setting that a built-in connector does not implement stops its job or its listener (spec 35 §2). */
+import type { JsonObject, JsonValue } from '@grevy/client';
+import {
+  type LackingInput,
+  problemOfValue,
+  problemsOfSettings,
+} from '@grevy/protocol/lacking-connector-inputs';
+import { ConnectorInputError } from '../errors.js';
+import type { DeployedElement } from '../gateway/deployed-model.js';
+import { childrenOf, isJsonObject, plainText } from '../json.js';
+import type { Settings } from './output.js';
+
+/** The variable that holds an input, which is the first part of its name. */
+export function variableOf(inputName: string): string {
+  return inputName.split('.')[0]?.trim() ?? '';
+}
+
+/** @throws ConnectorInputError that names each lacking input to which the element's mappings have given a value */
+export function rejectLackingInputs(
+  lacking: readonly LackingInput[],
+  element: DeployedElement,
+  variables: JsonObject,
+): void {
+  const mapped = new Set(element.inputs.map(({ target }) => variableOf(target)));
+  reject(
+    lacking
+      .filter(({ name }) => mapped.has(variableOf(name)))
+      .flatMap((input) => {
+        const value = input.name.split('.').reduce(fieldOf, variables);
+        return isEmpty(value) ? [] : (problemOfValue(input, plainText(value), 'input') ?? []);
+      }),
+  );
+}
+
+/** @throws ConnectorInputError that names each lacking property of an inbound element that has a value */
+export function rejectLackingProperties(type: string, properties: Settings): void {
+  const settings = Object.entries(properties).map(([name, text = '']) => [name, text] as const);
+  reject(problemsOfSettings(type, settings, 'property'));
+}
+
+function reject(problems: readonly string[]): void {
+  if (problems.length > 0) throw new ConnectorInputError(problems.join(' '));
+}
+
+function fieldOf(value: JsonValue, name: string): JsonValue {
+  return isJsonObject(value) ? (value[name] ?? null) : null;
+}
+
+function isEmpty(value: JsonValue): boolean {
+  if (value === null || value === '') return true;
+  return typeof value === 'object' && childrenOf(value).every(([, item]) => isEmpty(item));
+}

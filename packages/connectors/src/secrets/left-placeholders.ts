@@ -1,0 +1,47 @@
+/** A placeholder that was not replaced is never sent as a credential or as a part of an address (spec 35 §3). */
+import type { JsonValue } from '@grevy/client';
+import { ConnectorInputError } from '../errors.js';
+import { childrenOf } from '../json.js';
+import { isCredentialName } from './credential-names.js';
+import { PLACEHOLDER, type UsedSecrets } from './used-secrets.js';
+
+const ADDRESS = /(url|uri|endpoint|host|servers)$/i;
+const REQUEST_FIELDS = /^(headers|queryParameters)$/;
+
+/**
+ * @param name the variable that holds the input
+ * @param value after its secrets were replaced
+ * @param fields the names that the element itself sets. Whatever lies deeper is data, which may have any text.
+ * @throws ConnectorInputError
+ */
+export function rejectLeftPlaceholders(
+  name: string,
+  value: JsonValue,
+  fields: readonly string[],
+  secrets: UsedSecrets,
+): void {
+  const isField = (path: readonly string[]): boolean =>
+    path[0] !== 'body' && fields.some((field) => `${field.trim()}.`.startsWith(`${path.join('.')}.`));
+  const isGuarded = (path: readonly string[]): boolean => {
+    const [last = '', parent = ''] = [...path].reverse();
+    return (
+      secrets.credentials.isDeclared(path) ||
+      (ADDRESS.test(last) && isField(path)) ||
+      (REQUEST_FIELDS.test(parent) && isCredentialName(last) && isField(path.slice(0, -1))) ||
+      path.some((step, at) => step === 'authentication' && isField(path.slice(0, at + 1)))
+    );
+  };
+  const visit = (part: JsonValue, path: readonly string[]): void => {
+    if (typeof part === 'object' && part !== null)
+      for (const [key, item] of childrenOf(part)) visit(item, [...path, key]);
+    if (typeof part !== 'string' || !part.includes('secrets.')) return;
+    for (const [placeholder, braced] of part.matchAll(PLACEHOLDER)) {
+      // Without braces it may be the name of a host or a user.
+      if (braced === undefined || secrets.isPartOfValue(placeholder) || !isGuarded(path)) continue;
+      throw new ConnectorInputError(
+        `The input '${path.join('.')}' still has the placeholder ${placeholder}, so nothing was sent. It came from a variable that no mapping of this process gives that text. Name the secret in a mapping of this process.`,
+      );
+    }
+  };
+  visit(value, [name]);
+}

@@ -1,0 +1,91 @@
+/**
+ * The places of secrets in the variables that other elements of the process define (ADR 236): the input mappings and the
+ * input element of the enclosing scopes, and the output mappings and FEEL scripts of all elements.
+ */
+import { descendantsOf, type XmlElement } from '@grevy/xml';
+import { extensionOf, type InputMapping, mappingsOf } from '../gateway/deployed-model.js';
+import { variableOf } from '../frame/lacking-inputs.js';
+import { inEither, inField, inItems, type Scope, type SecretPlace, secretPlacesOf } from './secret-places.js';
+
+/** Mappings that are evaluated together, and the innermost element whose local variables they see. */
+interface Definition {
+  readonly mappings: readonly InputMapping[];
+  readonly seenFrom: XmlElement | undefined;
+  /** For local variables, the element in which they exist. */
+  readonly localTo?: XmlElement;
+  /** The variable gets one item of the mapping's value. */
+  readonly isItem?: boolean;
+}
+
+/** What the input mappings of this element see. */
+export function scopeAround(element: XmlElement): Scope {
+  const process = ancestorsOf(element).find(({ localName }) => localName === 'process');
+  const definitions = process === undefined ? [] : [...descendantsOf(process)].flatMap(definitionsOf);
+  if (!definitions.some(({ mappings }) => mappings.some(({ source }) => source.includes('secrets.'))))
+    return () => [];
+  const byVariable = new Map<string, Set<Definition>>();
+  for (const definition of definitions) {
+    for (const name of definition.mappings.map(({ target }) => variableOf(target)))
+      byVariable.set(name, (byVariable.get(name) ?? new Set<Definition>()).add(definition));
+  }
+  const traced = new Map<Definition, readonly SecretPlace[]>();
+
+  const placesOf = (definition: Definition): readonly SecretPlace[] => {
+    const known = traced.get(definition);
+    if (known !== undefined) return known;
+    // Mappings may read each other in a circle, as `token` to `token` does.
+    traced.set(definition, []);
+    const places = secretPlacesOf(definition.mappings, scopeIn(definition.seenFrom, definition.localTo));
+    traced.set(definition, places);
+    return places;
+  };
+
+  /** @param iterated the element whose input element is seen, although its input mappings are not */
+  const scopeIn =
+    (innermost: XmlElement | undefined, iterated?: XmlElement): Scope =>
+    (name) =>
+      [...(byVariable.get(name) ?? [])]
+        .filter(
+          ({ localTo, isItem }) =>
+            localTo === undefined ||
+            ancestorsOf(innermost).includes(localTo) ||
+            (isItem === true && localTo === iterated),
+        )
+        .map((definition) => {
+          const places = inField(name, placesOf(definition));
+          return (definition.isItem === true ? inItems(places) : places).map(exactly);
+        })
+        .reduce(inEither, []);
+
+  return scopeIn(element.parent, element);
+}
+
+/** Anybody may have changed the variable since, so only the model's very text counts. */
+function exactly(place: SecretPlace): SecretPlace {
+  return place.position === 'static' ? { ...place, position: 'whole' } : place;
+}
+
+function definitionsOf(element: XmlElement): readonly Definition[] {
+  const local = { seenFrom: element.parent, localTo: element };
+  const loop = element.children.find(({ localName }) => localName === 'multiInstanceLoopCharacteristics');
+  const iteration = loop && extensionOf(loop, 'loopCharacteristics');
+  return [
+    { ...local, mappings: mappingsOf(element, 'input') },
+    { ...local, mappings: mappingIn(iteration, 'inputCollection', 'inputElement'), isItem: true },
+    { seenFrom: element, mappings: mappingsOf(element, 'output') },
+    {
+      seenFrom: element,
+      mappings: mappingIn(extensionOf(element, 'script'), 'expression', 'resultVariable'),
+    },
+  ].filter(({ mappings }) => mappings.length > 0);
+}
+
+function mappingIn(extension: XmlElement | undefined, from: string, to: string): readonly InputMapping[] {
+  const [source, target] = [extension?.attribute(from), extension?.attribute(to)];
+  return source === undefined || target === undefined ? [] : [{ source, target }];
+}
+
+/** The element itself comes first. */
+function ancestorsOf(element: XmlElement | undefined): readonly XmlElement[] {
+  return element === undefined ? [] : [element, ...ancestorsOf(element.parent)];
+}

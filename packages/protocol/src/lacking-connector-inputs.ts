@@ -1,0 +1,133 @@
+/**
+ * What the Modeler's templates can write, but Grevy's connectors do not implement (spec 35 §2). Both the connectors and
+ * `grevy check` read this table. Other unknown names are allowed, because templates also write inputs that only steer
+ * their form or feed another input.
+ */
+
+export interface LackingInput {
+  /** The target of an input mapping, or the name of an inbound property. It includes the names below it. */
+  readonly name: string;
+  /** Only these values are lacking; by default, every value is. */
+  readonly values?: readonly string[];
+  /** Every value but these is lacking. */
+  readonly except?: readonly string[];
+  /** What to do instead, in whole sentences. */
+  readonly advice: string;
+}
+
+function storedConnection(name: string): LackingInput {
+  return { name, advice: "Grevy has no stored connections. Fill in the element's own fields, with secrets." };
+}
+
+const HTTP = [storedConnection('authenticationConfiguration')];
+
+const NO_SCHEMAS = 'Avro and schema registries are not supported. Send and read messages as text or JSON.';
+const KAFKA: readonly LackingInput[] = [
+  storedConnection('kafkaConnectionConfiguration'),
+  { name: 'schemaStrategy.type', except: ['noSchema'], advice: NO_SCHEMAS },
+  { name: 'serializationType', except: ['json'], advice: NO_SCHEMAS },
+  { name: 'avro.schema', advice: NO_SCHEMAS },
+];
+
+const AGENT: readonly LackingInput[] = [
+  {
+    name: 'data.memory.storage.type',
+    values: ['custom', 'aws-agentcore'],
+    advice: 'Keep the conversation in the process or in a document.',
+  },
+  { name: 'data.systemPrompt.parameters', advice: 'Build the prompt with FEEL.' },
+  { name: 'data.userPrompt.parameters', advice: 'Build the prompt with FEEL.' },
+];
+
+const MCP: readonly LackingInput[] = [
+  {
+    name: 'data.connectorMode.operation.type',
+    except: ['tools/list', 'tools/call'],
+    advice: 'The MCP client has the operations tools/list and tools/call.',
+  },
+  { name: 'data.connectorMode.meta', advice: 'Pass the values as arguments of the tool.' },
+];
+
+const WEBHOOK: readonly LackingInput[] = [
+  { name: 'inbound.variableMapping', advice: 'Update the template, and use its result expression.' },
+];
+
+/** By job type, or by `inbound.type`. */
+const LACKING_INPUTS = new Map<string, readonly LackingInput[]>([
+  ['io.camunda:http-json:1', HTTP],
+  ['io.camunda:connector-graphql:1', HTTP],
+  [
+    'io.camunda:email:1',
+    [
+      storedConnection('emailAccountConfiguration'),
+      { name: 'protocol', except: ['smtp'], advice: 'The e-mail task only sends messages, by SMTP.' },
+    ],
+  ],
+  ['io.camunda:slack:1', [storedConnection('slackCredential')]],
+  ['io.camunda:connector-kafka:1', KAFKA],
+  [
+    'io.camunda:connector-jdbc:1',
+    [
+      storedConnection('configuration'),
+      { name: 'database', except: ['POSTGRESQL'], advice: 'The SQL connector works only with PostgreSQL.' },
+    ],
+  ],
+
+  ['io.camunda.agenticai:aiagent:1', AGENT],
+  ['io.camunda.agenticai:aiagent-job-worker:1', AGENT],
+  ['io.camunda.agenticai:mcpremoteclient:1', MCP],
+
+  ['io.camunda:webhook:1', WEBHOOK],
+  ['io.camunda:slack-webhook:1', [...WEBHOOK, storedConnection('inbound.slackCredential')]],
+  ['io.camunda:http-polling:1', HTTP],
+  ['io.camunda:connector-kafka-inbound:1', KAFKA],
+  ['io.camunda:connector-email-inbound:1', [storedConnection('emailAccountConfiguration')]],
+]);
+
+export function lackingInputsOf(type: string): readonly LackingInput[] {
+  return LACKING_INPUTS.get(type) ?? [];
+}
+
+/**
+ * Says that the connector lacks this value of the input; undefined if it has it, or if the value is empty.
+ * @param value undefined if it is an expression whose result is not known yet
+ */
+export function problemOfValue(
+  { name, values, except, advice }: LackingInput,
+  value: string | undefined,
+  noun: 'input' | 'property',
+): string | undefined {
+  if (value?.trim() === '') return undefined;
+  if (values === undefined && except === undefined)
+    return `The ${noun} '${name}' is not supported. ${advice}`;
+  // A secret is not known yet either, and its value must not be quoted.
+  if (value === undefined || value.includes('secrets.')) return undefined;
+  const isAmong = (words: readonly string[]): boolean =>
+    words.some((word) => word.toLowerCase() === value.trim().toLowerCase());
+  const isLacking = values === undefined ? !isAmong(except ?? []) : isAmong(values);
+  return isLacking ? `The value '${value}' of the ${noun} '${name}' is not supported. ${advice}` : undefined;
+}
+
+/**
+ * What the text of a model shows to be lacking, with one message for each input.
+ * @param settings the sources of input mappings by their targets, or the values of properties by their names
+ */
+export function problemsOfSettings(
+  type: string,
+  settings: readonly (readonly [name: string, text: string])[],
+  noun: 'input' | 'property',
+): readonly string[] {
+  const problems = lackingInputsOf(type).flatMap((lacking) =>
+    settings
+      .filter(([name]) => `${name.trim()}.`.startsWith(`${lacking.name}.`))
+      .flatMap(([, text]) => problemOfValue(lacking, constantOf(text.trim()), noun) ?? []),
+  );
+  return [...new Set(problems)];
+}
+
+/** The value of a static text or of a string in FEEL; the empty string for FEEL's empty values. */
+function constantOf(text: string): string | undefined {
+  if (!text.startsWith('=')) return text;
+  if (/^=\s*(null|\{\s*\}|\[\s*\])?$/.test(text)) return '';
+  return /^=\s*"([^"\\]*)"$/.exec(text)?.[1];
+}
