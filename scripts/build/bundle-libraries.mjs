@@ -11,7 +11,7 @@ import { build, transform } from 'esbuild';
 import { specifierOf, writeGenerated } from './generated-files.mjs';
 import { GREVY_DIST, LIBRARIES, librariesNeededBy, libraryEntryOf, ROOT } from './libraries.mjs';
 import { licencesOf } from './third-party-licences.mjs';
-import { onlyWorkspace } from './workspace-bundling.mjs';
+import { AI_SDK, onlyWorkspace } from './workspace-bundling.mjs';
 
 /** They have no CommonJS, and older versions of Node cannot require ES modules. */
 const ES_MODULES_ALONE = ['@noble/hashes', 'jose'];
@@ -20,6 +20,13 @@ const FORM_PARSER = '@fastify/busboy';
 
 /** Installed, it would take more than 20 MB. The connectors run its code at the first job of the MCP client (ADR 161). */
 const MCP_CLIENT = '@modelcontextprotocol/client';
+
+/** Node.js parses all of a file that it loads, so the libraries of the AI agent are a file beside the bundle (ADR 231). */
+const AGENT_LIBRARIES = {
+  source: join(ROOT, 'packages/connectors/dist/agent/providers/libraries.js'),
+  file: 'agent-libraries.js',
+  inlined: [...AI_SDK, '@aws-sdk/credential-provider-node'],
+};
 
 const CJS = join(GREVY_DIST, 'cjs');
 const require = createRequire(import.meta.url);
@@ -34,12 +41,7 @@ export async function bundleLibraries() {
 }
 
 async function writeBundle({ name, directory, manifest, entries }) {
-  const { metafile } = await build({
-    stdin: {
-      contents: entries.map((entry) => `export * as '${entry}' from './${entry}.js';`).join('\n'),
-      resolveDir: join(directory, 'dist'),
-    },
-    outfile: join(CJS, name, 'bundle.js'),
+  const options = {
     absWorkingDir: ROOT,
     bundle: true,
     format: 'cjs',
@@ -48,12 +50,35 @@ async function writeBundle({ name, directory, manifest, entries }) {
     banner: { js: "'use strict';" },
     metafile: true,
     logLevel: 'warning',
-    plugins: [
-      OTHER_LIBRARIES,
-      onlyWorkspace(manifest.dependencies ?? {}, [...ES_MODULES_ALONE, FORM_PARSER, MCP_CLIENT]),
-    ],
-  });
-  const licences = licencesOf(Object.keys(metafile.inputs).map((input) => join(ROOT, input)));
+  };
+  const dependencies = manifest.dependencies ?? {};
+  const builds = await Promise.all([
+    build({
+      ...options,
+      stdin: {
+        contents: entries.map((entry) => `export * as '${entry}' from './${entry}.js';`).join('\n'),
+        resolveDir: join(directory, 'dist'),
+      },
+      outfile: join(CJS, name, 'bundle.js'),
+      plugins: [
+        OTHER_LIBRARIES,
+        WITHOUT_AGENT_LIBRARIES,
+        onlyWorkspace(dependencies, [...ES_MODULES_ALONE, FORM_PARSER, MCP_CLIENT]),
+      ],
+    }),
+    ...(name === 'connectors'
+      ? [
+          build({
+            ...options,
+            entryPoints: [AGENT_LIBRARIES.source],
+            outfile: join(CJS, name, AGENT_LIBRARIES.file),
+            plugins: [onlyWorkspace(dependencies, AGENT_LIBRARIES.inlined)],
+          }),
+        ]
+      : []),
+  ]);
+  const inputs = builds.flatMap(({ metafile }) => Object.keys(metafile.inputs));
+  const licences = licencesOf(inputs.map((input) => join(ROOT, input)));
   if (licences !== '') writeGenerated(join(CJS, name, 'third-party-licences.txt'), licences);
 }
 
@@ -65,6 +90,17 @@ const OTHER_LIBRARIES = {
       const entry = libraryEntryOf(path);
       return entry === undefined ? undefined : { path: `../${entry}.js`, external: true };
     });
+  },
+};
+
+const WITHOUT_AGENT_LIBRARIES = {
+  name: 'without-agent-libraries',
+  setup(build) {
+    build.onResolve({ filter: /^\.\/libraries\.js$/ }, ({ path, resolveDir }) =>
+      join(resolveDir, path) === AGENT_LIBRARIES.source
+        ? { path: `./${AGENT_LIBRARIES.file}`, external: true }
+        : undefined,
+    );
   },
 };
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { markAsCommonJs } from './generated-files.mjs';
-import { onlyWorkspace } from './workspace-bundling.mjs';
+import { AI_SDK, onlyWorkspace } from './workspace-bundling.mjs';
 import { licencesOf } from './third-party-licences.mjs';
 
 const packages = fileURLToPath(new URL('../../packages/', import.meta.url));
@@ -118,6 +118,7 @@ export async function bundleServer() {
         ...LOADED_AT_START,
         NATS_CLIENT,
         AWS_CREDENTIAL_PROVIDER,
+        ...AI_SDK,
         ...MCP_SDK,
         ...OPENTELEMETRY,
       ]),

@@ -27,3 +27,8 @@ export function onlyWorkspace(dependencies, inlined = []) {
     },
   };
 }
+
+/** Installed, they would take more than 20 MB. In the bundles, the first job of an AI agent loads them (ADR 231). */
+export const AI_SDK = ['amazon-bedrock', 'anthropic', 'google', 'openai', 'openai-compatible'].map(
+  (name) => `@ai-sdk/${name}`,
+);

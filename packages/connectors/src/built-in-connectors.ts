@@ -44,6 +44,31 @@ export const BUILT_IN_CONNECTORS: readonly LazyConnector[] = [
     load: async () => (await import('./agent/agent-task.js')).AGENT_TASK,
   },
   {
+    type: 'io.camunda.agenticai:aiagent:0',
+    variables: ['provider', 'data'],
+    load: async () => (await import('./agent/agent-task.js')).AGENT_TASK_PREVIEW,
+  },
+  {
+    type: 'io.camunda.agenticai:aiagent:subprocess:2',
+    variables: ['provider', 'data', 'agentContext', 'toolCallResults'],
+    load: async () => (await import('./agent/agent-sub-process.js')).AGENT_SUB_PROCESS_WITH_BACKEND,
+  },
+  {
+    type: 'io.camunda.agenticai:aiagent:task:2',
+    variables: ['provider', 'data'],
+    load: async () => (await import('./agent/agent-task.js')).AGENT_TASK_WITH_BACKEND,
+  },
+  {
+    type: 'io.camunda.agenticai:adhoctoolsschema:1',
+    variables: ['data'],
+    load: async () => (await import('./agent/tools-schema.js')).TOOLS_SCHEMA,
+  },
+  {
+    type: 'io.camunda.agenticai:mcpremoteclient:0',
+    variables: ['data'],
+    load: async () => (await import('./mcp/mcp-remote-client.js')).MCP_SSE_CLIENT,
+  },
+  {
     type: 'io.camunda.agenticai:mcpremoteclient:1',
     variables: ['data'],
     load: async () => (await import('./mcp/mcp-remote-client.js')).MCP_REMOTE_CLIENT,

@@ -81,6 +81,15 @@ export const MAX_CONCURRENT_POLLS = 32;
 /** Calls of the language model in one conversation, unless the agent's element has a limit of its own (spec 34 §6.1). */
 export const DEFAULT_MODEL_CALLS = 10;
 export const DEFAULT_MODEL_CALL_TIMEOUT_MS = 3 * 60_000;
+/** The pause after a provider has said that it is busy, but not for how long. It grows between these two. */
+export const FIRST_MODEL_BACKOFF_MS = 2_000;
+export const MAX_MODEL_BACKOFF_MS = 2 * 60_000;
+/** The longest pause that a provider can ask for. Some quotas are renewed daily. */
+export const MAX_RETRY_AFTER_MS = 24 * 60 * 60_000;
+/** The installation's AWS credentials are read again so often, because a file with them may be replaced. */
+export const AWS_CREDENTIALS_REFRESH_MS = 5 * 60_000;
+/** Outside Google Cloud, nothing may answer at the address of its metadata server. */
+export const METADATA_SERVER_TIMEOUT_MS = 5_000;
 export const DEFAULT_CONTEXT_WINDOW_MESSAGES = 20;
 /** Anthropic requires a limit for each answer, and all its models take this one. */
 export const DEFAULT_ANTHROPIC_MAX_TOKENS = 4_096;
@@ -96,7 +105,7 @@ export const MAX_WATCHED_AGENTS = 1_000;
 /** One request to an MCP server. */
 export const DEFAULT_MCP_TIMEOUT_MS = 60_000;
 export const MCP_SESSION_END_TIMEOUT_MS = 2_000;
-export const MAX_MCP_TOOL_PAGES = 64;
+export const MAX_MCP_LIST_PAGES = 64;
 
 /** The attachments of one e-mail or Slack message together. Mail providers take 20 to 35 MB. */
 export const MAX_ATTACHMENT_BYTES = 50 * 1024 * 1024;

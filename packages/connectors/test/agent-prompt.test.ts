@@ -2,21 +2,15 @@ import { expect, it } from 'vitest';
 import { contextWindow } from '../src/agent/messages.js';
 import { toolName } from '../src/agent/tool.js';
 
-it('never separates a tool call from its results, whatever the size of the window', () => {
+it('keeps the questions, and never separates a tool call from its results, whatever the size of the window', () => {
   const roles = 'system user assistant tool tool assistant user assistant tool tool user'.split(' ');
-  const messages: unknown[] = roles.map((role) => ({ role }));
+  const messages: unknown[] = roles.map((role, index) => ({ role, isEvent: index === roles.length - 1 }));
   const windows = roles.map((_role, index) =>
     contextWindow(messages, index + 1)
       .map(({ role }) => role[0])
       .join(''),
   );
-  expect(windows).toEqual([
-    ...Array(5).fill('sattu'),
-    'suattu',
-    ...Array(3).fill('sauattu'),
-    'sattauattu',
-    'suattauattu',
-  ]);
+  expect(windows).toEqual([...Array(7).fill('suuattu'), ...Array(3).fill('suauattu'), 'suattauattu']);
 });
 
 it('gives tools names that providers take, and keeps them apart', () => {

@@ -1,4 +1,5 @@
 // The AI agent in real processes (spec 34 §6). The language model is on loopback.
+import { generateKeyPairSync } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import {
   agentInputs,
@@ -12,6 +13,7 @@ import {
   startLanguageModel,
   WEATHER,
 } from './agent-models.js';
+import { anthropicMessage, converse, gemini, openAiResponse, outputText } from './provider-answers.js';
 import {
   type Harness,
   processXml,
@@ -166,7 +168,7 @@ describe('the agent as a sub-process', () => {
     const settings = inputs({
       agentContext: '=earlier',
       'data.memory.storage.type': 'camunda-document',
-      'data.memory.contextWindowSize': '3',
+      'data.memory.contextWindowSize': '4',
       'data.response.includeAgentContext': '=true',
     });
     model.script(calls(['a', 'weather', { city: 'Oslo' }]), says('Yes.'), says('No.'));
@@ -177,11 +179,39 @@ describe('the agent as a sub-process', () => {
     });
 
     expect(JSON.stringify(context)).not.toContain('Oslo');
-    expect(lastMessages().map(({ content }) => content)).toEqual(['Be brief.', 'Yes.', 'Wet?']);
+    expect(lastMessages().map(({ content }) => content)).toEqual(['Be brief.', question, 'Yes.', 'Wet?']);
     expect(variables.agent.context.metrics).toEqual({
       modelCalls: 3,
       tokenUsage: { inputTokenCount: 30, outputTokenCount: 15 },
     });
+  });
+
+  it('sends the documents that tools return, and says why one is missing', async () => {
+    const [note, map, archive] = await Promise.all([
+      upload('Grüße', 'text/plain', 'note.txt'),
+      upload('PNG', 'image/png', 'map.png'),
+      upload('ZIP', 'application/zip', 'all.zip'),
+    ]);
+    const gone = { ...note, documentId: 'gone' };
+    const tools = scriptTool('mail', '={files: [note, archive, note, gone]}') + scriptTool('draw', '=map');
+    model.script(calls(['a', 'mail', {}], ['b', 'draw', {}]), says('Seen.'));
+    await run(agentSubProcess(inputs(), tools), { note, map, archive, gone });
+
+    expect(lastMessages().slice(3)).toMatchObject([
+      { role: 'tool', content: expect.stringContaining('note.txt') },
+      { role: 'tool' },
+      {
+        role: 'user',
+        content: [
+          { text: expect.stringContaining('tool call a') },
+          { text: 'Document note.txt:\nGrüße' },
+          { text: expect.stringContaining("left out. The document 'all.zip' is of type application/zip") },
+          { text: expect.stringContaining('left out') },
+          { text: expect.stringContaining('tool call b') },
+          { image_url: { url: 'data:image/png;base64,UE5H' } },
+        ],
+      },
+    ]);
   });
 
   it('reports tools that a migration has taken away', async () => {
@@ -307,7 +337,10 @@ describe('the agent as a task', () => {
       model: 'large',
       max_completion_tokens: 100,
       temperature: 0,
-      response_format: { type: 'json_schema', json_schema: { name: 'Response', schema: { type: 'object' } } },
+      response_format: {
+        type: 'json_schema',
+        json_schema: { name: 'Response', schema: { type: 'object' }, strict: false },
+      },
       messages: [
         { role: 'system', content: 'Be brief.' },
         {
@@ -343,7 +376,7 @@ describe('the agent as a task', () => {
     response.writeHead(401).end(JSON.stringify({ error: { message: `Incorrect API key: ${KEY}` } }));
   it.each([
     ['FAILED_MODEL_CALL', 'status 401: Incorrect API key: ***', {}, unauthorized],
-    ['FAILED_MODEL_CALL', "'response.choices' is missing", {}, { hello: 1 }],
+    ['FAILED_MODEL_CALL', 'Check the endpoint and the type of the provider', {}, { hello: 1 }],
     [
       'FAILED_MODEL_CALL',
       'timed out',
@@ -365,7 +398,7 @@ describe('the agent as a task', () => {
       says(''),
     ],
     ['AD_HOC_SUB_PROCESS_NOT_FOUND', "'start'", { 'data.tools.containerElementId': 'start' }, says('')],
-    [undefined, "does not have the provider 'bedrock'", { 'provider.type': 'bedrock' }, says('')],
+    [undefined, "'other' of the input 'provider.type'", { 'provider.type': 'other' }, says('')],
     [undefined, "'data.context' to be empty", { 'data.context': '={state: "READY"}' }, says('')],
     [
       'RESULT_TOO_LARGE',
@@ -389,14 +422,7 @@ describe('the agent as a task', () => {
   });
 });
 
-it("speaks Anthropic's Messages API, and begins with the user also when the window has dropped the prompt", async () => {
-  const message = (reason: string, ...content: object[]) => ({
-    type: 'message',
-    role: 'assistant',
-    content,
-    stop_reason: reason,
-    usage: { input_tokens: 3, output_tokens: 4 },
-  });
+it("speaks Anthropic's Messages API, and keeps the question when the window is full", async () => {
   const thinking = { type: 'thinking', thinking: 'Two cities.', signature: 'signed' };
   const uses = ['Oslo', 'Rome'].map((city) => ({
     type: 'tool_use',
@@ -405,8 +431,8 @@ it("speaks Anthropic's Messages API, and begins with the user also when the wind
     input: { city },
   }));
   model.script(
-    message('tool_use', thinking, ...uses),
-    message('end_turn', { type: 'text', text: '{"warm":true}' }),
+    anthropicMessage('tool_use', thinking, ...uses),
+    anthropicMessage('end_turn', { type: 'text', text: '{"warm":true}' }),
   );
   const settings = inputs({
     'provider.type': 'anthropic',
@@ -427,13 +453,120 @@ it("speaks Anthropic's Messages API, and begins with the user also when the wind
   expect(model.bodies()[1]).toMatchObject({
     model: 'medium',
     max_tokens: 4096,
-    system: 'Be brief.',
+    system: [{ text: 'Be brief.' }],
     tools: [{ name: 'weather', input_schema: { required: ['city'] } }],
     output_config: { format: { type: 'json_schema', schema: { additionalProperties: false } } },
     messages: [
-      { role: 'user' },
+      { role: 'user', content: [{ text: question }] },
       { role: 'assistant', content: [thinking, ...uses] },
       { role: 'user', content: uses.map(({ id }) => ({ type: 'tool_result', tool_use_id: id })) },
+    ],
+  });
+});
+
+it("speaks Bedrock's Converse API", async () => {
+  const reasoning = { reasoningContent: { reasoningText: { text: 'Look it up.', signature: 'signed' } } };
+  const use = { toolUse: { toolUseId: 'use_1', name: 'weather', input: { city: 'Oslo' } } };
+  model.script(converse('tool_use', reasoning, use), converse('end_turn', { text: 'Yes.' }));
+  const settings = inputs({
+    'provider.type': 'bedrock',
+    'provider.bedrock.region': 'eu-central-1',
+    'provider.bedrock.endpoint': model.url,
+    'provider.bedrock.authentication.type': 'apiKey',
+    'provider.bedrock.authentication.apiKey': '{{secrets.MODEL_KEY}}',
+    'provider.bedrock.model.model': 'medium',
+    'data.userPrompt.documents': '=[ticket, ticket]',
+  });
+  const ticket = await upload('PDF', 'application/pdf', 'ticket_1.2.pdf');
+  const { variables } = await run(agentSubProcess(settings, WEATHER), { ticket });
+
+  expect(variables.agent).toEqual({ responseText: 'Yes.' });
+  const documents = ['document-1', 'document-2'].map((name) => ({ document: { name, format: 'pdf' } }));
+  expect(model.bodies()[1]).toMatchObject({
+    system: [{ text: 'Be brief.' }],
+    toolConfig: { tools: [{ toolSpec: { name: 'weather', inputSchema: { json: { required: ['city'] } } } }] },
+    messages: [
+      { role: 'user', content: [{ text: question }, ...documents] },
+      { role: 'assistant', content: [reasoning, use] },
+      { role: 'user', content: [{ toolResult: { toolUseId: 'use_1' } }] },
+    ],
+  });
+});
+
+it("speaks Gemini's API, with the results of parallel calls in one message", async () => {
+  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+  const key = {
+    type: 'service_account',
+    client_email: 'agent@shop.test',
+    private_key: privateKey.export({ type: 'pkcs8', format: 'pem' }),
+    token_uri: model.url,
+  };
+  const parts = [
+    { functionCall: { name: 'weather', args: { city: 'Oslo' } }, thoughtSignature: 'signed' },
+    { functionCall: { name: 'weather', args: { city: 'Rome' } } },
+  ];
+  model.script(
+    { access_token: KEY, expires_in: 3599 },
+    gemini('STOP', ...parts),
+    gemini('STOP', { text: 'Yes.' }),
+  );
+  const settings = inputs({
+    'provider.type': 'google-vertex-ai',
+    'provider.googleVertexAi.projectId': 'shop-1',
+    'provider.googleVertexAi.region': 'global',
+    'provider.googleVertexAi.endpoint': model.url,
+    'provider.googleVertexAi.authentication.type': 'serviceAccountCredentials',
+    'provider.googleVertexAi.authentication.jsonKey': '=key',
+    'provider.googleVertexAi.model.model': 'gemini-2.5-flash',
+  });
+  const { variables } = await run(agentSubProcess(settings, WEATHER), { key });
+
+  expect(variables.agent).toEqual({ responseText: 'Yes.' });
+  expect(JSON.parse(model.requests[2].body.toString()).contents).toMatchObject([
+    { role: 'user', parts: [{ text: question }] },
+    { role: 'model', parts },
+    { role: 'user', parts: Array(2).fill({ functionResponse: { name: 'weather' } }) },
+  ]);
+});
+
+it("speaks OpenAI's Responses API as the sub-process of version 2", async () => {
+  const reasoning = { type: 'reasoning', id: 'rs_1', summary: [], encrypted_content: 'sealed' };
+  const call = { type: 'function_call', call_id: 'call_1', name: 'weather', arguments: '{"city":"Oslo"}' };
+  model.script(openAiResponse(reasoning, { ...call, id: 'fc_1' }), openAiResponse(outputText('Yes.')));
+  const settings = inputs({
+    'provider.type': 'openai',
+    'provider.openai.api.type': 'responses',
+    'provider.openai.api.responses.effort': 'modelDefault',
+    'provider.openai.backend.type': 'custom',
+    'provider.openai.backend.custom.endpoint': `${model.url}/v1`,
+    'provider.openai.backend.custom.authentication.type': 'apiKey',
+    'provider.openai.backend.custom.authentication.apiKey': '{{secrets.MODEL_KEY}}',
+    'provider.openai.model.model': 'gpt-5',
+  });
+  const { variables } = await run(
+    agentSubProcess(settings, WEATHER).replace('aiagent-job-worker:1', 'aiagent:subprocess:2'),
+  );
+
+  expect(variables.agent).toEqual({ responseText: 'Yes.' });
+  expect(model.bodies()[1]).toMatchObject({
+    include: ['reasoning.encrypted_content'],
+    tools: [{ name: 'weather', strict: false }],
+    input: [{}, { role: 'user' }, reasoning, call, { type: 'function_call_output', call_id: 'call_1' }],
+  });
+});
+
+it('describes the tools of a sub-process for a process that calls a model by itself', async () => {
+  const task = taskExtensions({
+    type: 'io.camunda.agenticai:adhoctoolsschema:1',
+    inputs: { 'data.containerElementId': 'tools' },
+    headers: { resultVariable: 'schema' },
+  });
+  const { variables } = await run(`<bpmn:startEvent id="start"/>${flow('start', 'read')}
+    <bpmn:serviceTask id="read">${task}</bpmn:serviceTask><bpmn:adHocSubProcess id="tools">${WEATHER}</bpmn:adHocSubProcess>`);
+
+  expect(variables.schema).toMatchObject({
+    toolDefinitions: [
+      { name: 'weather', description: 'Tells the weather.', inputSchema: { required: ['city'] } },
     ],
   });
 });

@@ -4,16 +4,40 @@ import { startTarget } from '@grevy/test-support/network/loopback-target';
 
 const numbers = { type: 'object', properties: { a: { type: 'number' }, b: { type: 'number' } } };
 
+const RESULTS = {
+  'resources/list': () => ({ resources: ['pi', 'e'].map((name) => ({ name, uri: `math://${name}` })) }),
+  'resources/templates/list': () => ({
+    resourceTemplates: [{ name: 'root', uriTemplate: 'math://root/{n}' }],
+  }),
+  'resources/read': ({ uri }) => ({
+    contents: [
+      { uri, mimeType: 'text/plain', text: '3.14' },
+      { uri, mimeType: 'image/png', blob: 'UE5H' },
+    ],
+  }),
+  'prompts/list': () => ({ prompts: [{ name: 'prove' }, { name: 'guess' }] }),
+  'prompts/get': ({ name, arguments: given }) => ({
+    messages: [{ role: 'user', content: { type: 'text', text: `${name} ${JSON.stringify(given)}` } }],
+  }),
+};
+
 function responseTo({ method, params }: unknown): object {
   if (method === 'initialize') {
     const serverInfo = { name: 'math', version: '1' };
-    return { result: { protocolVersion: '2025-06-18', capabilities: { tools: {} }, serverInfo } };
+    return {
+      result: {
+        protocolVersion: '2025-06-18',
+        capabilities: { tools: {}, resources: {}, prompts: {} },
+        serverInfo,
+      },
+    };
   }
   if (method === 'tools/list') {
     return params?.cursor === undefined
       ? { result: { tools: [{ name: 'draw', inputSchema: { type: 'object' } }], nextCursor: 'next' } }
       : { result: { tools: [{ name: 'add', description: 'Adds.', inputSchema: numbers }] } };
   }
+  if (method in RESULTS) return { result: RESULTS[method](params) };
   if (method !== 'tools/call') return { error: { code: -32601, message: 'Method not found' } };
   if (params.name === 'draw')
     return { result: { content: [{ type: 'image', data: 'UE5H', mimeType: 'image/png' }] } };

@@ -35,3 +35,13 @@ it('puts each result with its tool call, and passes over what is no message', ()
     { speaker: 'Event', text: '' },
   ]);
 });
+
+it('reads the text of a message that has only its content', () => {
+  const content = (text: string) => [{ type: 'text', text }];
+  const messages = [
+    { role: 'assistant', content: content('One moment.'), toolCalls: [{ id: 'a', name: 'weather' }] },
+    { role: 'tool', toolCallId: 'a', content: content('Sunny') },
+  ];
+
+  expect(turnsOf({ messages })).toMatchObject([{ text: 'One moment.', toolCalls: [{ result: 'Sunny' }] }]);
+});

@@ -29,23 +29,37 @@ const KAFKA: readonly LackingInput[] = [
   { name: 'avro.schema', advice: NO_SCHEMAS },
 ];
 
+const AGENT_MEMORY: LackingInput = {
+  name: 'data.memory.storage.type',
+  values: ['custom', 'aws-agentcore'],
+  advice: 'Keep the conversation in the process or in a document.',
+};
+
+function onlyOneOf(name: string, except: readonly string[]): LackingInput {
+  return { name, except, advice: `For this job type, Grevy has ${except.join(', ')}.` };
+}
+
 const AGENT: readonly LackingInput[] = [
-  {
-    name: 'data.memory.storage.type',
-    values: ['custom', 'aws-agentcore'],
-    advice: 'Keep the conversation in the process or in a document.',
-  },
-  { name: 'data.systemPrompt.parameters', advice: 'Build the prompt with FEEL.' },
-  { name: 'data.userPrompt.parameters', advice: 'Build the prompt with FEEL.' },
+  AGENT_MEMORY,
+  onlyOneOf('provider.type', [
+    'openai',
+    'openaiCompatible',
+    'anthropic',
+    'bedrock',
+    'azureOpenAi',
+    'google-vertex-ai',
+  ]),
 ];
 
-const MCP: readonly LackingInput[] = [
-  {
-    name: 'data.connectorMode.operation.type',
-    except: ['tools/list', 'tools/call'],
-    advice: 'The MCP client has the operations tools/list and tools/call.',
-  },
-  { name: 'data.connectorMode.meta', advice: 'Pass the values as arguments of the tool.' },
+/** The agent itself rejects every other setting of these providers that it does not read. */
+const AGENT_WITH_BACKEND: readonly LackingInput[] = [
+  AGENT_MEMORY,
+  onlyOneOf('provider.type', ['openai', 'anthropic', 'bedrock']),
+  onlyOneOf('provider.openai.backend.type', ['openai-api', 'foundry', 'custom']),
+  onlyOneOf('provider.openai.backend.foundry.authentication.type', ['apiKey', 'clientCredentials']),
+  onlyOneOf('provider.anthropic.backend.type', ['anthropic-api', 'custom']),
+  storedConnection('provider.openai.backend.custom.openAiCustomCredential'),
+  { name: 'provider.openai.api.completions.serverTools', advice: 'Model the tool as an element.' },
 ];
 
 const WEBHOOK: readonly LackingInput[] = [
@@ -75,7 +89,9 @@ const LACKING_INPUTS = new Map<string, readonly LackingInput[]>([
 
   ['io.camunda.agenticai:aiagent:1', AGENT],
   ['io.camunda.agenticai:aiagent-job-worker:1', AGENT],
-  ['io.camunda.agenticai:mcpremoteclient:1', MCP],
+  ['io.camunda.agenticai:aiagent:0', AGENT],
+  ['io.camunda.agenticai:aiagent:task:2', AGENT_WITH_BACKEND],
+  ['io.camunda.agenticai:aiagent:subprocess:2', AGENT_WITH_BACKEND],
 
   ['io.camunda:webhook:1', WEBHOOK],
   ['io.camunda:slack-webhook:1', [...WEBHOOK, storedConnection('inbound.slackCredential')]],

@@ -1,4 +1,5 @@
 /** The input `data` of the AI agent (spec 34 §6.1). */
+import type { JsonObject, JsonValue } from '@grevy/client';
 import { durationMs } from '../frame/expressions.js';
 import { type Input, input, invalidInput } from '../input.js';
 import { isJsonList, plainText } from '../json.js';
@@ -22,9 +23,12 @@ const documents = input.optional(
   [],
 );
 
-export const readAgentData = input.object({
-  systemPrompt: input.object({ prompt }),
-  userPrompt: input.object({ prompt, documents }),
+const parameters = input.optional(input.context);
+const limit = input.optional(positiveInteger);
+
+const readFields = input.object({
+  systemPrompt: input.object({ prompt, parameters }),
+  userPrompt: input.object({ prompt, parameters, documents }),
   /** Only for the task, as is `tools`. */
   context: input.json,
   tools: input.object({ containerElementId: input.optional(input.text), toolCallResults: input.json }),
@@ -34,9 +38,11 @@ export const readAgentData = input.object({
       timeToLive: input.optional(duration),
       customProperties: input.optional(input.context),
     }),
-    contextWindowSize: input.optional(positiveInteger, DEFAULT_CONTEXT_WINDOW_MESSAGES),
+    contextWindowSize: limit,
+    maxMessages: limit,
   }),
-  limits: input.object({ maxModelCalls: input.optional(positiveInteger, DEFAULT_MODEL_CALLS) }),
+  limits: input.object({ maxModelCalls: limit }),
+  guardrails: input.object({ maxModelCalls: limit }),
   events: input.object({
     behavior: input.optional(input.choice('WAIT_FOR_TOOL_CALL_RESULTS', 'INTERRUPT_TOOL_CALLS')),
   }),
@@ -51,5 +57,31 @@ export const readAgentData = input.object({
     includeAgentContext: input.optional(input.boolean, true),
   }),
 });
+
+/** The preview of the task has `memory.maxMessages` and `guardrails` for its limits (spec 34 §6.6). */
+export function readAgentData(value: JsonValue, path: string) {
+  const { systemPrompt, userPrompt, memory, limits, guardrails, ...others } = readFields(value, path);
+  return {
+    ...others,
+    systemPrompt: { prompt: filledIn(systemPrompt.prompt, systemPrompt.parameters) },
+    userPrompt: {
+      prompt: filledIn(userPrompt.prompt, userPrompt.parameters),
+      documents: userPrompt.documents,
+    },
+    memory: {
+      storage: memory.storage,
+      contextWindowSize: memory.contextWindowSize ?? memory.maxMessages ?? DEFAULT_CONTEXT_WINDOW_MESSAGES,
+    },
+    limits: { maxModelCalls: limits.maxModelCalls ?? guardrails.maxModelCalls ?? DEFAULT_MODEL_CALLS },
+  };
+}
+
+/** Replaces each `{{name}}` that has an entry, in one pass, so that a value cannot name another parameter. */
+function filledIn(text: string, values: JsonObject = {}): string {
+  return text.replace(/\{\{([^{}]+)\}\}/g, (placeholder, given: string) => {
+    const name = given.trim();
+    return Object.hasOwn(values, name) ? plainText(values[name] ?? '') : placeholder;
+  });
+}
 
 export type AgentData = ReturnType<typeof readAgentData>;

@@ -12,12 +12,22 @@ const CODE_BLOCK = /^```(?:json)?([^]*)```$/i;
 /** All of the result but `context` and `toolCalls`. */
 export function answerFields({ answered, calls }: AgentStep, { data }: AgentJob): JsonObject {
   if (answered === undefined) return {};
-  const { answer, isCutOff } = answered;
+  const { answer, finishReason, inputTokens, outputTokens } = answered;
+  const isCutOff = finishReason === 'LENGTH';
+  const tokenUsage = {
+    inputTokenCount: inputTokens,
+    outputTokenCount: outputTokens,
+    totalTokenCount: inputTokens + outputTokens,
+  };
   const { text } = answer;
   const { format, includeAssistantMessage } = data.response;
   const common = {
     ...(includeAssistantMessage && {
-      responseMessage: { role: 'assistant', content: [{ type: 'text', text }] },
+      responseMessage: {
+        role: 'assistant',
+        content: [{ type: 'text', text }],
+        metadata: { framework: { finishReason, tokenUsage } },
+      },
     }),
     ...(isCutOff && { isCutOff }),
   };

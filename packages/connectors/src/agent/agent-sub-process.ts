@@ -8,7 +8,7 @@ import { readAgentData } from './agent-inputs.js';
 import { answerFields, defaultOutput } from './agent-response.js';
 import { missingResults, nextStep, withResults } from './agent-step.js';
 import { loadMemory, type Memory, newMemory, saveMemory } from './memory.js';
-import { PROVIDER_CREDENTIALS, readProvider } from './providers/providers.js';
+import { PROVIDER_CREDENTIALS, readProvider, readProviderWithBackend } from './providers/providers.js';
 import { readToolResults } from './tool-results.js';
 import { toolboxOf } from './toolbox.js';
 
@@ -57,6 +57,12 @@ export const AGENT_SUB_PROCESS = defineConnector({
       adHoc: { isCompletionConditionFulfilled: true, ...cancellation },
     });
   },
+});
+
+export const AGENT_SUB_PROCESS_WITH_BACKEND = defineConnector({
+  ...AGENT_SUB_PROCESS,
+  type: 'io.camunda.agenticai:aiagent:subprocess:2',
+  inputs: { ...AGENT_SUB_PROCESS.inputs, provider: readProviderWithBackend },
 });
 
 /** The conversation of another element instance is continued only if the model asks for it, and its tools no longer run. */

@@ -5,7 +5,7 @@ import { readAgentData } from './agent-inputs.js';
 import { answerFields, defaultOutput } from './agent-response.js';
 import { missingResults, nextStep } from './agent-step.js';
 import { loadMemory, saveMemory } from './memory.js';
-import { PROVIDER_CREDENTIALS, readProvider } from './providers/providers.js';
+import { PROVIDER_CREDENTIALS, readProvider, readProviderWithBackend } from './providers/providers.js';
 import { readToolResults } from './tool-results.js';
 import { EMPTY_TOOLBOX, toolboxOf } from './toolbox.js';
 
@@ -36,4 +36,12 @@ export const AGENT_TASK = defineConnector({
     const response = { context: saved, ...answer, toolCalls: step.calls };
     return new Completion({ response, variables: defaultOutput(response, agent) });
   },
+});
+
+export const AGENT_TASK_PREVIEW = defineConnector({ ...AGENT_TASK, type: 'io.camunda.agenticai:aiagent:0' });
+
+export const AGENT_TASK_WITH_BACKEND = defineConnector({
+  ...AGENT_TASK,
+  type: 'io.camunda.agenticai:aiagent:task:2',
+  inputs: { ...AGENT_TASK.inputs, provider: readProviderWithBackend },
 });

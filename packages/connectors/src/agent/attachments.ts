@@ -1,61 +1,115 @@
-/** The documents of a prompt, in the three forms that language models read. */
-import type { JsonValue } from '@grevy/client';
-import { ConnectorInputError } from '../errors.js';
-import type { Documents } from '../gateway/documents.js';
+/** The documents of prompts and of tools' results, in the forms that language models read (spec 34 §6.8). */
+import { GatewayError, type JsonValue } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
+import type { ConnectorContext } from '../connector.js';
+import { ConnectorError, ConnectorInputError } from '../errors.js';
 import { MAX_PROMPT_DOCUMENT_BYTES } from '../limits.js';
 import { decodeText } from '../network/http-message.js';
 import type { Message, UserMessage } from './messages.js';
 
 export type Part =
   | { readonly kind: 'text'; readonly text: string }
-  | {
-      readonly kind: 'image' | 'pdf';
-      readonly mediaType: string;
-      readonly fileName: string;
-      readonly base64: string;
-    };
+  | { readonly kind: 'file'; readonly mediaType: string; readonly fileName: string; readonly base64: string };
 
 /** A message as it is sent. */
 export type PromptMessage =
   Exclude<Message, UserMessage> | { readonly role: 'user'; readonly parts: readonly Part[] };
 
 const TEXT = /^(text\/.+|application\/(.+\+)?(json|xml|yaml|x-yaml))$/;
-const IMAGE = /^image\/(jpeg|png|gif|webp)$/;
+const FILE = /^(image\/(jpeg|png|gif|webp)|application\/pdf)$/;
 
+/** Not every API takes files in the result of a tool, so they follow the results of a round as a user message. */
 export async function withAttachments(
   messages: readonly Message[],
-  documents: Documents,
+  context: ConnectorContext,
 ): Promise<readonly PromptMessage[]> {
-  let bytes = 0;
-  const read = async (reference: JsonValue): Promise<Part> => {
-    const { content, contentType, fileName } = await documents.read(reference);
-    bytes += content.length;
-    if (bytes <= MAX_PROMPT_DOCUMENT_BYTES) return partOf(content, contentType, fileName);
-    throw new ConnectorInputError(
-      `With '${fileName}', the documents of the prompts have more than ${MAX_PROMPT_DOCUMENT_BYTES} bytes (MAX_PROMPT_DOCUMENT_BYTES).`,
-    );
-  };
-  const prompt: PromptMessage[] = [];
+  const reader = new DocumentReader(context);
+  // The element's own documents are read first, so that those of tools cannot take their room.
+  const attached = new Map<Message, readonly Part[]>();
   for (const message of messages) {
-    if (message.role !== 'user') {
-      prompt.push(message);
-      continue;
-    }
-    const parts: Part[] = message.text.trim() === '' ? [] : [{ kind: 'text', text: message.text }];
-    for (const reference of message.documents ?? []) parts.push(await read(reference));
-    prompt.push({ role: 'user', parts });
+    if (message.role === 'user' && message.isEvent !== true)
+      attached.set(message, await reader.required(message.documents));
+  }
+  for (const message of messages.toReversed()) {
+    if ((message.role === 'tool' || message.role === 'user') && !attached.has(message))
+      attached.set(message, await reader.reported(message.documents));
+  }
+  const prompt: PromptMessage[] = [];
+  let ofTools: Part[] = [];
+  for (const [index, message] of messages.entries()) {
+    const parts = attached.get(message) ?? [];
+    if (message.role === 'user') prompt.push({ role: 'user', parts: [...textOf(message.text), ...parts] });
+    else prompt.push(message);
+    if (message.role === 'tool' && parts.length > 0)
+      ofTools.push(
+        ...textOf(`The documents in the result of the tool call ${message.toolCallId}:`),
+        ...parts,
+      );
+    if (ofTools.length === 0 || messages[index + 1]?.role === 'tool') continue;
+    prompt.push({ role: 'user', parts: ofTools });
+    ofTools = [];
   }
   return prompt;
+}
+
+/** Reads the documents of one call, within its limit. */
+class DocumentReader {
+  readonly #context: ConnectorContext;
+  #bytes = 0;
+
+  constructor(context: ConnectorContext) {
+    this.#context = context;
+  }
+
+  async required(references: readonly JsonValue[] = []): Promise<readonly Part[]> {
+    const parts: Part[] = [];
+    for (const reference of references) parts.push(await this.#read(reference));
+    return parts;
+  }
+
+  /** Nobody could resolve an incident about what a tool has returned, so the model is told why a document is missing. */
+  async reported(references: readonly JsonValue[] = []): Promise<readonly Part[]> {
+    const parts: Part[] = [];
+    for (const reference of references) {
+      try {
+        parts.push(await this.#read(reference));
+      } catch (error) {
+        if (!isPermanent(error)) throw error;
+        const note = this.#context.mask.text(`The content of a document is left out. ${messageOf(error)}`);
+        this.#context.log.warn(note);
+        parts.push(...textOf(note));
+      }
+    }
+    return parts;
+  }
+
+  async #read(reference: JsonValue): Promise<Part> {
+    const { content, contentType, fileName } = await this.#context.documents.read(reference);
+    if (this.#bytes + content.length > MAX_PROMPT_DOCUMENT_BYTES) {
+      throw new ConnectorInputError(
+        `With '${fileName}', the documents of the prompts have more than ${MAX_PROMPT_DOCUMENT_BYTES} bytes (MAX_PROMPT_DOCUMENT_BYTES).`,
+      );
+    }
+    const part = partOf(content, contentType, fileName);
+    this.#bytes += content.length;
+    return part;
+  }
+}
+
+function isPermanent(error: unknown): boolean {
+  if (error instanceof GatewayError) return error.code === 'NOT_FOUND' || error.code === 'INVALID_ARGUMENT';
+  return error instanceof ConnectorError && (error.retries === 0 || /^4(0[0-4]|10)$/.test(error.code ?? ''));
+}
+
+function textOf(text: string): readonly Part[] {
+  return text.trim() === '' ? [] : [{ kind: 'text', text }];
 }
 
 function partOf(content: Buffer, contentType: string, fileName: string): Part {
   const mediaType = contentType.replace(/;.*/, '').trim().toLowerCase();
   if (TEXT.test(mediaType))
     return { kind: 'text', text: `Document ${fileName}:\n${decodeText(content, contentType)}` };
-  if (IMAGE.test(mediaType) || mediaType === 'application/pdf') {
-    const kind = IMAGE.test(mediaType) ? 'image' : 'pdf';
-    return { kind, mediaType, fileName, base64: content.toString('base64') };
-  }
+  if (FILE.test(mediaType)) return { kind: 'file', mediaType, fileName, base64: content.toString('base64') };
   throw new ConnectorInputError(
     `The document '${fileName}' is of type ${mediaType}. A prompt takes text, JSON, XML, YAML, PDF, JPEG, PNG, GIF and WebP.`,
   );

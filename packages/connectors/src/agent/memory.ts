@@ -8,7 +8,7 @@ import { input } from '../input.js';
 import { isJsonObject, jsonText, parseJson } from '../json.js';
 import { MAX_CONVERSATION_VARIABLE_BYTES } from '../limits.js';
 import type { AgentData } from './agent-inputs.js';
-import { type Message, readMessage } from './messages.js';
+import { contentOf, type Message, readMessage } from './messages.js';
 import { type McpServer, readMcpServer } from './mcp-tools.js';
 
 export interface Memory {
@@ -49,7 +49,8 @@ const readContext = input.object({
 });
 const readConversation = input.object({
   messages: input.list(readMessage),
-  mcpServers: input.list(readMcpServer),
+  mcpServers: input.optional(input.list(readMcpServer)),
+  gateways: input.optional(input.list(readMcpServer), []),
 });
 
 export function newMemory(): Memory {
@@ -79,17 +80,19 @@ export async function loadMemory(value: JsonValue, path: string, documents: Docu
     conversation.document === undefined
       ? conversation
       : parseJson((await documents.read(conversation.document)).content.toString());
-  return { id, ...context, ...readConversation(stored, `${path}.conversation`) };
+  const { messages, mcpServers, gateways } = readConversation(stored, `${path}.conversation`);
+  return { id, ...context, messages, mcpServers: mcpServers ?? gateways };
 }
 
 /** @returns the agent's context */
 export async function saveMemory(
-  { id, revision, metrics, toolElementIds, discovering, messages, mcpServers }: Memory,
+  memory: Memory,
   storage: Storage,
   { job, documents }: ConnectorContext,
 ): Promise<JsonObject> {
   const { elementId, elementInstanceKey, processInstanceKey, processDefinitionKey } = job;
-  const content = jsonText({ messages, mcpServers });
+  const { id, revision, metrics, toolElementIds, discovering } = memory;
+  const content = conversationJson(memory, storage);
   return {
     agentConversationId: id,
     revision: revision + 1,
@@ -102,6 +105,18 @@ export async function saveMemory(
         ? parseJson(content)
         : { document: await store(content, storage, documents) },
   };
+}
+
+/**
+ * Processes read the `content` of a message, and the workers of the previous release its `text`. If a variable has no room
+ * for both, `text` is left out, and `mcpServers` gets another name so that those workers reject the conversation (ADR 231).
+ */
+function conversationJson({ messages, mcpServers }: Memory, storage: Storage): string {
+  const written = messages.map((message) => ({ ...message, content: contentOf(message) }));
+  const both = jsonText({ messages: written, mcpServers });
+  if (storage.type !== 'in-process' || Buffer.byteLength(both) <= MAX_CONVERSATION_VARIABLE_BYTES)
+    return both;
+  return jsonText({ messages: written.map((each) => ({ ...each, text: undefined })), gateways: mcpServers });
 }
 
 /** Fails before a call is paid for whose answer could not be kept. */

@@ -38,6 +38,8 @@ export interface ToolMessage {
   readonly toolCallId: string;
   readonly text: string;
   readonly isError?: boolean | undefined;
+  /** The references that stand anywhere in the result. */
+  readonly documents?: readonly JsonValue[] | undefined;
 }
 
 export type Message = SystemMessage | UserMessage | AssistantMessage | ToolMessage;
@@ -47,12 +49,26 @@ const flag = input.optional(input.boolean);
 const providerFields = input.optional(input.context);
 const toolCall = input.object({ id: input.text, name: text, arguments: input.json, providerFields });
 
-export const readMessage: Input<Message> = input.variants('role', {
+const documents = input.optional(input.list(input.json));
+const readContent = input.object({ content: input.optional(input.list(input.object({ text }))) });
+
+const readFields = input.variants('role', {
   system: { text },
-  user: { text, documents: input.optional(input.list(input.json)), isEvent: flag },
+  user: { text, documents, isEvent: flag },
   assistant: { text, toolCalls: input.list(toolCall), providerFields },
-  tool: { toolCallId: input.text, text, isError: flag },
+  tool: { toolCallId: input.text, text, isError: flag, documents },
 });
+
+/** A stored message has its text in `content`, in `text`, or in both (ADR 231). */
+export const readMessage: Input<Message> = (value, path) => {
+  const { content } = readContent(value, path);
+  return { ...readFields(value, path), ...(content && { text: content.map((part) => part.text).join('') }) };
+};
+
+/** The form in which processes read the text of a message (spec 34 §6.8). */
+export function contentOf({ text }: Message): readonly JsonObject[] {
+  return text === '' ? [] : [{ type: 'text', text }];
+}
 
 /** The calls of the last answer that have no result yet. */
 export function openToolCalls(messages: readonly Message[]): readonly ToolCall[] {
@@ -65,16 +81,21 @@ export function openToolCalls(messages: readonly Message[]): readonly ToolCall[]
 
 /**
  * The system prompt and the newest messages, `size` in all. Providers reject a result without its call, so both leave together.
- * What the model has not seen yet always stays, also if it exceeds the size.
+ * The first and the latest prompt of the user always stay, as does what the model has not seen yet, also beyond the size.
  */
 export function contextWindow(messages: readonly Message[], size: number): readonly Message[] {
   const system = messages.filter(({ role }) => role === 'system');
   const rest = messages.filter(({ role }) => role !== 'system');
+  const isPrompt = (message: Message): boolean => message.role === 'user' && message.isEvent !== true;
+  const prompts = new Set([rest.findIndex(isPrompt), rest.findLastIndex(isPrompt)]);
   const lastAnswer = rest.findLastIndex(({ role }) => role === 'assistant');
   const firstUnseen = rest[lastAnswer + 1]?.role === 'tool' ? lastAnswer : lastAnswer + 1;
-  let start = Math.max(0, rest.length - (size - system.length));
-  while (rest[start]?.role === 'tool') start++;
-  return [...system, ...rest.slice(Math.min(start, firstUnseen))];
+  let start = 0;
+  for (let count = messages.length; start < firstUnseen; start++) {
+    if (count <= size && rest[start]?.role !== 'tool') break;
+    if (!prompts.has(start)) count--;
+  }
+  return [...system, ...rest.filter((_message, index) => index >= start || prompts.has(index))];
 }
 
 /** An empty text keeps the system prompt that the conversation has. */

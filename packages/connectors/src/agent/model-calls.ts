@@ -1,7 +1,6 @@
 /** One call of the language model within the agent's limits, and what the answer adds to its memory. */
 import { randomUUID } from 'node:crypto';
 import type { ConnectorContext } from '../connector.js';
-import { ConnectorError } from '../errors.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
 import { MAX_WATCHED_AGENTS } from '../limits.js';
 import { RecentCache } from '../recent-cache.js';
@@ -10,7 +9,8 @@ import type { AgentData } from './agent-inputs.js';
 import { withAttachments } from './attachments.js';
 import { checkMemorySize, type Memory } from './memory.js';
 import { type AssistantMessage, contextWindow, type Message, withSystemPrompt } from './messages.js';
-import { callModel, type LanguageModel } from './providers/language-model.js';
+import { type Answer, callModel } from './providers/call-model.js';
+import type { LanguageModel } from './providers/language-model.js';
 import type { Tool } from './tool.js';
 
 export interface AgentJob {
@@ -19,11 +19,10 @@ export interface AgentJob {
   readonly context: ConnectorContext;
 }
 
-export interface AnsweredCall {
+export interface AnsweredCall extends Omit<Answer, 'message'> {
   /** With the answer. */
   readonly memory: Memory;
   readonly answer: AssistantMessage;
-  readonly isCutOff: boolean;
 }
 
 const JSON_INSTRUCTION = 'Give your final answer as one JSON object, without any other text.';
@@ -41,18 +40,8 @@ export async function askModel(
   countCall(memory, agent);
   const { format } = data.response;
   const window = contextWindow(withFormatInstruction(memory.messages, format), data.memory.contextWindowSize);
-  const messages = await withAttachments(window, context.documents);
-  const { message, isCutOff, ...used } = await callModel(
-    provider,
-    { messages, tools, format },
-    context.network,
-  );
-  if (isCutOff && (message.toolCalls.length > 0 || message.text === '')) {
-    throw new ConnectorError(
-      "The language model reached its limit of tokens before it had an answer or a complete tool call. Raise the model's parameter maxTokens.",
-      { code: 'FAILED_MODEL_CALL', retries: 0 },
-    );
-  }
+  const messages = await withAttachments(window, context);
+  const { message, ...used } = await callModel(provider, { messages, tools, format }, context);
   const answer = withUniqueCallIds(message, memory.messages);
   const { modelCalls, tokenUsage } = memory.metrics;
   const metrics = {
@@ -62,7 +51,7 @@ export async function askModel(
       outputTokenCount: tokenUsage.outputTokenCount + used.outputTokens,
     },
   };
-  return { memory: { ...memory, metrics, messages: [...memory.messages, answer] }, answer, isCutOff };
+  return { memory: { ...memory, metrics, messages: [...memory.messages, answer] }, answer, ...used };
 }
 
 /**

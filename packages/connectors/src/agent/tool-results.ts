@@ -1,7 +1,8 @@
 /** The variable `toolCallResults`: what tools and event sub-processes have reported, as messages (spec 34 §6.2, §6.3). */
 import type { JsonValue } from '@grevy/client';
+import { isDocumentReference } from '../gateway/documents.js';
 import { input } from '../input.js';
-import { plainText } from '../json.js';
+import { childrenOf, jsonText, plainText } from '../json.js';
 import { mcpResultOf } from './mcp-tools.js';
 import type { ToolCall, ToolMessage, UserMessage } from './messages.js';
 
@@ -27,7 +28,12 @@ export function readToolResults(value: JsonValue, path: string): ToolResults {
     contents: new Map(entries.flatMap(({ id, content }) => (id === undefined ? [] : [[id, content]]))),
     events: entries
       .filter(({ id }) => id === undefined)
-      .map(({ content }) => ({ role: 'user', text: textOr(content, NO_EVENT_CONTENT), isEvent: true })),
+      .map(({ content }) => ({
+        role: 'user',
+        text: textOr(content, NO_EVENT_CONTENT),
+        isEvent: true,
+        ...documentsOf(content),
+      })),
   };
 }
 
@@ -36,11 +42,27 @@ export function resultMessage(call: ToolCall, content: JsonValue | undefined, is
   if (content === undefined) return errorMessage(call, CANCELLED);
   const mcp = isMcp ? mcpResultOf(content) : undefined;
   if (mcp?.isError === true) return errorMessage(call, textOr(mcp.text, 'The tool failed.'));
-  return { role: 'tool', toolCallId: call.id, text: textOr(mcp?.text ?? content, NO_RESULT) };
+  return {
+    role: 'tool',
+    toolCallId: call.id,
+    text: textOr(mcp?.text ?? content, NO_RESULT),
+    ...documentsOf(content),
+  };
 }
 
 export function errorMessage({ id }: ToolCall, text: string): ToolMessage {
   return { role: 'tool', toolCallId: id, text, isError: true };
+}
+
+/** Each document once, however often the result names it. */
+function documentsOf(content: JsonValue): Pick<ToolMessage, 'documents'> {
+  const references = new Map(referencesIn(content).map((reference) => [jsonText(reference), reference]));
+  return references.size === 0 ? {} : { documents: [...references.values()] };
+}
+
+function referencesIn(value: JsonValue): readonly JsonValue[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return isDocumentReference(value) ? [value] : childrenOf(value).flatMap(([, item]) => referencesIn(item));
 }
 
 /** Providers reject a message without text. */

@@ -1,42 +1,30 @@
-/** Lists and calls the tools of a remote MCP server with the official SDK, in one session for each job (spec 34 §6.5). */
-import { CLIENT_VERSION, type JsonObject, type JsonValue } from '@grevy/client';
+/** Calls a remote MCP server with the official SDK, in one session for each job (spec 34 §6.5). */
+import { CLIENT_VERSION } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
-import {
-  Client,
-  ProtocolError,
-  ProtocolErrorCode,
-  SSEClientTransport,
-  StreamableHTTPClientTransport,
-} from '@modelcontextprotocol/client';
+import { Client, SSEClientTransport, StreamableHTTPClientTransport } from '@modelcontextprotocol/client';
 import { type ConnectorContext, defineConnector } from '../connector.js';
-import { ConnectorError, ConnectorInputError } from '../errors.js';
-import type { Documents } from '../gateway/documents.js';
-import { input } from '../input.js';
-import { isJsonObject, jsonText, parseJson, plainText } from '../json.js';
-import { MAX_MCP_TOOL_PAGES, MCP_SESSION_END_TIMEOUT_MS } from '../limits.js';
+import { ConnectorError } from '../errors.js';
+import { plainText } from '../json.js';
+import { MAX_MCP_LIST_PAGES, MCP_SESSION_END_TIMEOUT_MS } from '../limits.js';
 import type { Network } from '../network/network.js';
 import { authenticate, credentialsBelow } from '../outbound/rest-authentication.js';
 import { RestRequest } from '../outbound/rest-request.js';
-import { type McpInputs, type McpOperation, readMcpInputs } from './mcp-inputs.js';
-
-type ToolCall = Extract<McpOperation, { method: 'tools/call' }>;
-
-const INVALID_PARAMS: number = ProtocolErrorCode.InvalidParams;
+import { type McpInputs, readMcpInputs, readSseInputs } from './mcp-inputs.js';
+import { filteredCall, runOperation } from './mcp-operations.js';
 
 export const MCP_REMOTE_CLIENT = defineConnector({
   type: 'io.camunda.agenticai:mcpremoteclient:1',
   inputs: { data: readMcpInputs },
   credentials: credentialsBelow('data.transport.*.authentication'),
-  async execute({ data }, context) {
-    const { operation } = data;
-    if (operation.method === 'tools/list')
-      return inSession(data, context, (client) => listTools(client, data));
-    if (data.allows(operation.name))
-      return inSession(data, context, (client) => callTool(client, operation, data, context.documents));
-    const reason = `The tool '${operation.name}' is not among the included tools of this element, or is excluded.`;
-    if (data.isAgentTool) return failedCall(operation, reason);
-    throw new ConnectorInputError(reason);
-  },
+  execute: async ({ data }, context) =>
+    filteredCall(data) ?? inSession(data, context, (client) => runOperation(client, data, context.documents)),
+});
+
+export const MCP_SSE_CLIENT = defineConnector({
+  ...MCP_REMOTE_CLIENT,
+  type: 'io.camunda.agenticai:mcpremoteclient:0',
+  inputs: { data: readSseInputs },
+  credentials: credentialsBelow('data.connection.authentication'),
 });
 
 async function inSession<T>(
@@ -69,7 +57,7 @@ async function inSession<T>(
     { name: 'grevy-connectors', version: CLIENT_VERSION },
     {
       versionNegotiation: { mode: kind === 'http' ? 'auto' : 'legacy' },
-      listMaxPages: MAX_MCP_TOOL_PAGES,
+      listMaxPages: MAX_MCP_LIST_PAGES,
       // The SDK would write what the server sent to the console, without masking.
       logger: {},
     },
@@ -98,56 +86,4 @@ function within<T>(timeoutMs: number, work: Promise<T>): Promise<T> {
     timer = setTimeout(() => reject(new Error(`There was no response within ${timeoutMs} ms.`)), timeoutMs);
   });
   return Promise.race([work, timeout]).finally(() => clearTimeout(timer));
-}
-
-async function listTools(client: Client, data: McpInputs): Promise<object> {
-  const { tools } = await client.listTools(undefined, { timeout: data.server.timeout });
-  const toolDefinitions = tools
-    .filter(({ name }) => data.allows(name))
-    .map(({ name, title, description, inputSchema }) => ({ name, title, description, inputSchema }));
-  return { toolDefinitions };
-}
-
-async function callTool(
-  client: Client,
-  call: ToolCall,
-  data: McpInputs,
-  documents: Documents,
-): Promise<object> {
-  // The SDK has only doubles. A string keeps all the digits of a larger integer.
-  const text = JSON.stringify(call.arguments, (_key, value: unknown) =>
-    typeof value === 'bigint' ? String(value) : value,
-  );
-  const params = { name: call.name, arguments: input.context(parseJson(text), 'arguments') };
-  try {
-    const result = await client.callTool(params, { timeout: data.server.timeout });
-    const content: JsonValue[] = [];
-    for (const part of result.content) content.push(await withDocument(parseJson(jsonText(part)), documents));
-    return {
-      name: call.name,
-      content,
-      structuredContent: result.structuredContent,
-      isError: result.isError === true,
-    };
-  } catch (error) {
-    const isWrongCall = error instanceof ProtocolError && error.code === INVALID_PARAMS;
-    if (isWrongCall && data.isAgentTool) return failedCall(call, error.message);
-    throw error;
-  }
-}
-
-/** Images, sound and files become documents: as base64 they would fill the variables and the model's context. */
-async function withDocument(part: JsonValue, documents: Documents): Promise<JsonValue> {
-  if (!isJsonObject(part)) return part;
-  const { data, blob = data, mimeType } = isJsonObject(part.resource) ? part.resource : part;
-  if (typeof blob !== 'string') return part;
-  const contentType = typeof mimeType === 'string' ? mimeType : undefined;
-  return {
-    type: 'document',
-    document: await documents.create({ content: Buffer.from(blob, 'base64'), contentType }),
-  };
-}
-
-function failedCall({ name }: ToolCall, text: string): JsonObject {
-  return { name, content: [{ type: 'text', text }], isError: true };
 }

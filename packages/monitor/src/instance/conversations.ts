@@ -59,7 +59,7 @@ export function turnsOf(conversation: unknown): readonly Turn[] {
     .filter(({ role }) => role !== 'tool')
     .map((message) => ({
       speaker: speakerOf(message),
-      text: textOf(message.text),
+      text: textOfMessage(message),
       fileNames: itemsOf(message.documents).map(
         (document) => textOf(valueAt(document, ['metadata', 'fileName']) ?? document.name) || 'A document',
       ),
@@ -68,11 +68,21 @@ export function turnsOf(conversation: unknown): readonly Turn[] {
         return {
           name: textOf(call.name),
           arguments: jsonOf(call.arguments ?? {}),
-          result: result && textOf(result.text),
+          result: result && textOfMessage(result),
           isError: result?.isError === true,
         };
       }),
     }));
+}
+
+/** A long conversation has only `content`, and one of an earlier release only `text`. */
+function textOfMessage({ text, content }: Data): string {
+  return (
+    textOf(text) ||
+    itemsOf(content)
+      .map((part) => textOf(part.text))
+      .join('')
+  );
 }
 
 function speakerOf({ role, isEvent }: Data): Turn['speaker'] {

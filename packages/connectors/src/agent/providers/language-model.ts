@@ -1,99 +1,86 @@
-/** What the agent needs of a provider, and the HTTP exchange that all providers have in common. */
+/** What the settings of a provider come to: an API, the place where it is served, and a way to authenticate there. */
 import type { JsonObject, JsonValue } from '@grevy/client';
-import { messageOf } from '@grevy/protocol/message-of';
-import { ConnectorError, ConnectorInputError } from '../../errors.js';
-import { type Input, input } from '../../input.js';
-import { isJsonObject, jsonText, parseJson, plainText } from '../../json.js';
+import type { ConnectorContext } from '../../connector.js';
+import { type Input, input, invalidInput } from '../../input.js';
+import { plainText } from '../../json.js';
 import { DEFAULT_MODEL_CALL_TIMEOUT_MS } from '../../limits.js';
-import type { HttpResponse } from '../../network/http-message.js';
-import type { Network } from '../../network/network.js';
-import { RestRequest } from '../../outbound/rest-request.js';
-import { modelError } from '../agent-errors.js';
-import { type AgentData, duration } from '../agent-inputs.js';
-import type { PromptMessage } from '../attachments.js';
-import type { AssistantMessage } from '../messages.js';
-import type { Tool } from '../tool.js';
+import { authenticate, type readAuthentication } from '../../outbound/rest-authentication.js';
+import type { RestRequest } from '../../outbound/rest-request.js';
+import { duration } from '../agent-inputs.js';
+import type { Api } from './apis.js';
 
-export interface Prompt {
-  readonly messages: readonly PromptMessage[];
-  readonly tools: readonly Tool[];
-  readonly format: AgentData['response']['format'];
-}
+/**
+ * Adds the credentials to a request that is otherwise complete.
+ * @returns a function that drops a cached token, which is called if the provider rejects it
+ */
+export type Authorizer = (
+  request: RestRequest,
+  context: ConnectorContext,
+  body: string,
+) => Promise<(() => void) | undefined>;
 
-export interface Answer {
-  /** The ids of its tool calls may be empty or repeat. */
-  readonly message: AssistantMessage;
-  /** The model has reached its limit of tokens. */
-  readonly isCutOff: boolean;
-  readonly inputTokens: number;
-  readonly outputTokens: number;
-}
-
-/** One provider's API, with the settings of an element. */
 export interface LanguageModel {
-  readonly request: RestRequest;
+  readonly api: Api;
+  /** The API appends the path of its operation. */
+  readonly baseUrl: URL;
+  readonly model: string;
   readonly timeoutMs: number;
-  bodyOf(prompt: Prompt): object;
-  readonly readAnswer: Input<Answer>;
+  readonly parameters: {
+    readonly maxTokens?: number | undefined;
+    readonly temperature?: number | undefined;
+    readonly topP?: number | undefined;
+    readonly topK?: number | undefined;
+  };
+  readonly authorize: Authorizer;
+  readonly headers?: JsonObject;
+  readonly queryParameters?: JsonObject;
+  /** They are set in the body of the request, over those of the API. */
+  readonly bodyProperties?: Readonly<Record<string, JsonValue | undefined>>;
 }
+
+export const optionalText = input.optional(input.text);
+export const entries = input.optional(input.context, {});
+export const SAMPLING = { temperature: input.optional(input.number), topP: input.optional(input.number) };
 
 export const readTimeouts = input.object({
   timeout: input.optional(duration, DEFAULT_MODEL_CALL_TIMEOUT_MS),
 });
 
-/** @param pathOf the path of the operation, from that of the endpoint without its last slash */
-export function requestTo(
-  endpoint: string,
-  pathOf: (base: string) => string,
-  headers: JsonObject,
-): RestRequest {
-  const request = new RestRequest(endpoint.trim(), true);
-  request.url.pathname = pathOf(request.url.pathname.replace(/\/$/, ''));
-  request.setHeader('Content-Type', 'application/json');
+/** For a value that becomes a part of a host or a path, where other characters could lead elsewhere. */
+export function textLike(pattern: RegExp, expected: string): Input<string> {
+  return (value, path) => {
+    const text = input.text(value, path).trim();
+    if (!pattern.test(text)) throw invalidInput(path, expected, value);
+    return text;
+  };
+}
+
+/** @param pathOf the base path, from the endpoint's path without its last slash */
+export function withPath(endpoint: URL, pathOf: (path: string) => string): URL {
+  const url = new URL(endpoint);
+  url.pathname = pathOf(url.pathname.replace(/\/+$/, ''));
+  return url;
+}
+
+/** Sends the key in this header, unless there is none or the element sets the header itself. */
+export function keyIn(header: string, key: string | undefined, scheme = ''): Authorizer {
+  return (request) => {
+    if (key !== undefined && request.header(header) === undefined)
+      request.setHeader(header, scheme + key.trim());
+    return Promise.resolve(undefined);
+  };
+}
+
+export function bearer(key: string | undefined): Authorizer {
+  return keyIn('Authorization', key, 'Bearer ');
+}
+
+export function asForRest(authentication: ReturnType<typeof readAuthentication>): Authorizer {
+  return (request, context) => authenticate(request, authentication, {}, context);
+}
+
+export function setHeaders(request: RestRequest, headers: JsonObject): void {
   for (const [name, value = null] of Object.entries(headers)) {
     if (value !== null) request.setHeader(name, plainText(value));
   }
-  return request;
-}
-
-/** Exactly one request: only the job's retries repeat it. */
-export async function callModel(model: LanguageModel, prompt: Prompt, network: Network): Promise<Answer> {
-  const { url, headers } = model.request;
-  const body = jsonText(model.bodyOf(prompt));
-  const response = await network
-    .request({ url, method: 'POST', headers, body, readTimeoutMs: model.timeoutMs })
-    .catch((error: unknown) => {
-      if (error instanceof ConnectorInputError) throw error;
-      const retries = error instanceof ConnectorError ? error.retries : undefined;
-      const message = `The call of the language model failed. ${messageOf(error)}`;
-      throw new ConnectorError(message, { code: 'FAILED_MODEL_CALL', retries, cause: error });
-    });
-  const json = jsonOrText(response.text());
-  // Some proxies report an error with status 200.
-  if (response.status >= 300 || (isJsonObject(json) && json.error)) throw rejection(response, json);
-  try {
-    return model.readAnswer(json, 'response');
-  } catch (error) {
-    const field = /'([^']+)'/.exec(messageOf(error))?.[1] ?? 'response';
-    throw modelError(
-      'FAILED_MODEL_CALL',
-      `The response of ${url.host} is not an answer of a language model: '${field}' is missing or not valid. Check the endpoint and the type of the provider.`,
-    );
-  }
-}
-
-export function jsonOrText(text: string): JsonValue {
-  try {
-    return parseJson(text);
-  } catch {
-    return text;
-  }
-}
-
-function rejection({ status }: HttpResponse, body: JsonValue): ConnectorError {
-  const error = isJsonObject(body) ? (body.error ?? body) : body;
-  const reason = plainText(isJsonObject(error) ? (error.message ?? error) : error);
-  return modelError('FAILED_MODEL_CALL', `The language model responded with status ${status}: ${reason}`, {
-    response: { status, body },
-  });
 }

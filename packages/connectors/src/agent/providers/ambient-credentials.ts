@@ -1,0 +1,24 @@
+/** The cloud credentials of the installation go only to the endpoint that the installation has chosen (ADR 232). */
+import { ConnectorInputError } from '../../errors.js';
+import { httpUrl } from '../../network/guarded-network.js';
+
+export interface EndpointChoice {
+  /** The element's `endpoint`, and the name of that input. */
+  readonly given: string | undefined;
+  readonly inputName: string;
+  /** The environment variable with which an operator replaces the provider's own endpoint. */
+  readonly variable: string;
+  readonly standard: string;
+  /** The element asks for the installation's credentials, instead of bringing its own. */
+  readonly isAmbient: boolean;
+}
+
+/** @throws ConnectorInputError */
+export function chosenEndpoint({ given, inputName, variable, standard, isAmbient }: EndpointChoice): URL {
+  const configured = httpUrl(process.env[variable]?.trim() || standard);
+  const chosen = given === undefined ? configured : httpUrl(given.trim());
+  if (!isAmbient || chosen.href === configured.href) return chosen;
+  throw new ConnectorInputError(
+    `The input '${inputName}' cannot be used with the credentials of the installation. Remove it, or give the element credentials of its own. An operator can set the endpoint with the environment variable ${variable} of the connectors.`,
+  );
+}

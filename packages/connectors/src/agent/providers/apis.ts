@@ -1,0 +1,102 @@
+/** The wire formats, which the AI SDK writes and reads (ADR 231), and what Grevy has to know of each besides. */
+import type { LanguageModelV3, SharedV3ProviderOptions } from '@ai-sdk/provider';
+import type { JsonValue } from '@grevy/client';
+import { isJsonList, isJsonObject, plainText } from '../../json.js';
+import {
+  createAmazonBedrock,
+  createAnthropic,
+  createGoogleGenerativeAI,
+  createOpenAI,
+  createOpenAICompatible,
+} from './libraries.js';
+
+/** With all of these given, the library reads no environment variable and opens no connection. */
+export interface LibrarySettings {
+  readonly baseURL: string;
+  readonly apiKey: string;
+  readonly fetch: typeof fetch;
+}
+
+export interface Api {
+  open(settings: LibrarySettings, model: string): LanguageModelV3;
+  readonly options?: SharedV3ProviderOptions;
+  /** It can be asked for JSON without a schema. */
+  readonly hasJsonMode?: boolean;
+  /** Unless it is told otherwise, it makes all parameters of a tool required. */
+  readonly isStrictByDefault?: boolean;
+  /** It takes few characters in the name of a file, and no name twice. */
+  readonly rejectsFileNames?: boolean;
+  /** The words with which the model has declined to answer, which the library does not report. */
+  refusalIn?(response: JsonValue): JsonValue;
+  /** Brings the response of a server that deviates from the API into the form that the library takes. */
+  normalized?(response: JsonValue): JsonValue;
+}
+
+/** The key of the metadata that the library attaches to the tool calls of chat completions. */
+export const CHAT_METADATA = 'openaiCompatible';
+
+export const CHAT_COMPLETIONS: Api = {
+  open: (settings, model) =>
+    createOpenAICompatible({ ...settings, name: CHAT_METADATA, supportsStructuredOutputs: true })(model),
+  // The strict mode rejects every schema that has an optional property.
+  options: { [CHAT_METADATA]: { strictJsonSchema: false } },
+  hasJsonMode: true,
+  refusalIn: (response) => at(response, 'choices', 0, 'message', 'refusal'),
+  normalized(response) {
+    const choice = at(response, 'choices', 0);
+    if (!isJsonObject(choice) || !isJsonObject(choice.message)) return response;
+    // Servers that call their reasoning `reasoning` reject it when it comes back as `reasoning_content`.
+    const message = {
+      ...choice.message,
+      reasoning: null,
+      tool_calls: itemsOf(choice.message.tool_calls).map(withTextArguments),
+    };
+    return { choices: [{ ...choice, message }], usage: at(response, 'usage') };
+  },
+};
+
+export const RESPONSES: Api = {
+  open: (settings, model) => createOpenAI(settings).responses(model),
+  // The conversation is in the process, so the provider need not keep it.
+  options: { openai: { store: false, strictJsonSchema: false } },
+  hasJsonMode: true,
+  isStrictByDefault: true,
+  refusalIn: (response) =>
+    itemsOf(at(response, 'output'))
+      .flatMap((item) => itemsOf(at(item, 'content')))
+      .map((part) => at(part, 'refusal'))
+      .find(Boolean) ?? null,
+};
+
+export const ANTHROPIC_MESSAGES: Api = {
+  open: (settings, model) => createAnthropic(settings)(model),
+  options: { anthropic: { structuredOutputMode: 'outputFormat' } },
+};
+
+export const BEDROCK_CONVERSE: Api = {
+  open: (settings, model) => createAmazonBedrock(settings)(model),
+  rejectsFileNames: true,
+};
+
+export const VERTEX_GENERATE_CONTENT: Api = {
+  // The name tells the library that the host is Vertex AI, which takes other fields than the Gemini API.
+  open: (settings, model) => createGoogleGenerativeAI({ ...settings, name: 'google.vertex.chat' })(model),
+  hasJsonMode: true,
+};
+
+/** Some compatible servers give the arguments as an object, or leave them out. */
+function withTextArguments(call: JsonValue): JsonValue {
+  if (!isJsonObject(call) || !isJsonObject(call.function)) return call;
+  return { ...call, function: { ...call.function, arguments: plainText(call.function.arguments ?? {}) } };
+}
+
+function itemsOf(value: JsonValue | undefined): readonly JsonValue[] {
+  return isJsonList(value) ? value : [];
+}
+
+function at(value: JsonValue, ...path: readonly (string | number)[]): JsonValue {
+  return path.reduce<JsonValue>((part, step) => {
+    if (typeof step === 'number') return itemsOf(part)[step] ?? null;
+    return isJsonObject(part) ? (part[step] ?? null) : null;
+  }, value);
+}

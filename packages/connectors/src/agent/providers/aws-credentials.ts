@@ -1,0 +1,68 @@
+/** The installation's credentials for AWS, from wherever AWS's own tools find them (ADR 155, ADR 232). */
+import { Readable } from 'node:stream';
+import { messageOf } from '@grevy/protocol/message-of';
+import type { ConnectorContext } from '../../connector.js';
+import { ConnectorError } from '../../errors.js';
+import { AWS_CREDENTIALS_REFRESH_MS } from '../../limits.js';
+import type { Network } from '../../network/network.js';
+import { RestRequest } from '../../outbound/rest-request.js';
+import { type Cached, TokenCache } from '../../token-cache.js';
+import { awsCredentialChain } from './libraries.js';
+
+export interface AwsCredentials {
+  readonly accessKeyId: string;
+  readonly secretAccessKey: string;
+  readonly sessionToken?: string;
+}
+
+/** A request as the AWS SDK gives it to its handler. */
+interface SdkRequest {
+  readonly method: string;
+  readonly protocol: string;
+  readonly hostname: string;
+  readonly port?: number;
+  readonly path: string;
+  readonly query?: Readonly<Record<string, string | string[] | null>>;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: string | Uint8Array;
+}
+
+const CREDENTIALS = new TokenCache<AwsCredentials>();
+
+/** @param region where roles are assumed */
+export async function defaultAwsCredentials(
+  region: string,
+  { network, mask }: ConnectorContext,
+): Promise<Cached<AwsCredentials>> {
+  const cached = await CREDENTIALS.get(region, async () => {
+    const requestHandler = { handle: (request: SdkRequest) => send(request, network) };
+    const value = await awsCredentialChain({ clientConfig: { region, requestHandler } })().catch(notFound);
+    const remainingMs = (value.expiration?.getTime() ?? Number.POSITIVE_INFINITY) - Date.now();
+    return { value, lifetimeMs: Math.min(remainingMs, AWS_CREDENTIALS_REFRESH_MS) };
+  });
+  mask.add(cached.value.secretAccessKey);
+  if (cached.value.sessionToken !== undefined) mask.add(cached.value.sessionToken);
+  return cached;
+}
+
+/** The requests to the token services STS and SSO. */
+async function send(given: SdkRequest, network: Network) {
+  const { method, protocol, hostname, port, path, query = {}, body } = given;
+  const request = new RestRequest(
+    `${protocol}//${hostname}${port === undefined ? '' : `:${port}`}${path}`,
+    true,
+  );
+  for (const [name, value] of Object.entries(query)) request.addParameter(name, value);
+  for (const [name, value] of Object.entries(given.headers)) request.setHeader(name, value);
+  const response = await network.request({ url: request.url, method, headers: request.headers, body });
+  const headers = Object.fromEntries(response.headers.map(([name, value]) => [name.toLowerCase(), value]));
+  return { response: { statusCode: response.status, headers, body: Readable.from([response.body]) } };
+}
+
+function notFound(cause: unknown): never {
+  if (cause instanceof ConnectorError) throw cause;
+  throw new ConnectorError(
+    `No AWS credentials were found: ${messageOf(cause)}. Give the connectors AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give their pod, task or instance a role.`,
+    { cause },
+  );
+}

@@ -1,0 +1,165 @@
+/** One call of a language model. The library writes the request and reads the response, and the guarded network carries them. */
+import type { LanguageModelV3FinishReason, SharedV3Warning } from '@ai-sdk/provider';
+import type { JsonValue } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
+import type { ConnectorContext } from '../../connector.js';
+import { ConnectorError, ConnectorInputError } from '../../errors.js';
+import { input } from '../../input.js';
+import { isJsonList, isJsonObject, jsonText, parseJson, plainText } from '../../json.js';
+import type { HttpResponse } from '../../network/http-message.js';
+import { RestRequest } from '../../outbound/rest-request.js';
+import { modelError } from '../agent-errors.js';
+import type { AssistantMessage } from '../messages.js';
+import { backoffMsAfter } from './backoff.js';
+import { type LanguageModel, setHeaders, withPath } from './language-model.js';
+import { markedJson, unmarked } from './large-integers.js';
+import { assistantMessageOf, callOptionsOf, jsonOrText, type Prompt } from './library-prompt.js';
+
+/** Models compare `finishReason` with these names (spec 34 §6.8). */
+const FINISH_REASONS = {
+  stop: 'STOP',
+  length: 'LENGTH',
+  'tool-calls': 'TOOL_EXECUTION',
+  'content-filter': 'CONTENT_FILTER',
+  error: 'OTHER',
+  other: 'OTHER',
+} as const satisfies Record<LanguageModelV3FinishReason['unified'], string>;
+
+type FinishReason = (typeof FINISH_REASONS)[keyof typeof FINISH_REASONS];
+
+export interface Answer {
+  /** It has a text or a tool call. The ids of its tool calls may be empty or repeat. */
+  readonly message: AssistantMessage;
+  readonly finishReason: FinishReason;
+  readonly inputTokens: number;
+  readonly outputTokens: number;
+}
+
+/** The library learns neither the address nor a credential. No host has a name below `invalid` (RFC 6761 §6.4). */
+const PLACEHOLDERS = { baseURL: 'https://provider.invalid', apiKey: 'placeholder' };
+/** The library's other headers hold the placeholder, or describe this machine. */
+const API_HEADERS = /^(content-type|anthropic-.+)$/;
+
+/** Exactly one request: only the job's retries repeat it. */
+export async function callModel(
+  model: LanguageModel,
+  prompt: Prompt,
+  context: ConnectorContext,
+): Promise<Answer> {
+  // The library wraps what `fetch` throws.
+  let failure: ConnectorError | undefined;
+  const send: typeof fetch = async (url, init) => {
+    try {
+      const { pathname } = new URL(url instanceof Request ? url.url : url);
+      return new Response(markedJson(await exchange(model, pathname, init ?? {}, context)));
+    } catch (error) {
+      throw (failure = failedCall(error));
+    }
+  };
+  const library = model.api.open({ ...PLACEHOLDERS, fetch: send }, model.model);
+  const { content, finishReason, usage, warnings } = await library
+    .doGenerate(callOptionsOf(model, prompt))
+    .then(undefined, (error: unknown) => {
+      throw failure ?? unusable(model, error);
+    });
+  for (const warning of warnings) context.log.warn(formatWarning(warning));
+  const message = assistantMessageOf(content);
+  checkAnswer(message, finishReason);
+  return {
+    message,
+    finishReason: FINISH_REASONS[finishReason.unified],
+    inputTokens: usage.inputTokens.total ?? 0,
+    outputTokens: usage.outputTokens.total ?? 0,
+  };
+}
+
+/** @returns the body of a successful response */
+async function exchange(
+  model: LanguageModel,
+  operation: string,
+  init: RequestInit,
+  context: ConnectorContext,
+): Promise<JsonValue> {
+  const request = new RestRequest(withPath(model.baseUrl, (base) => base + operation).href, true);
+  for (const [name, value] of new Headers(init.headers)) {
+    if (API_HEADERS.test(name)) request.setHeader(name, value);
+  }
+  setHeaders(request, model.headers ?? {});
+  for (const [name, value = null] of Object.entries(model.queryParameters ?? {}))
+    request.addParameter(name, value);
+  const written = parseJson(unmarked(typeof init.body === 'string' ? init.body : ''));
+  const body = jsonText({ ...input.context(written, 'request'), ...model.bodyProperties });
+  const forgetToken = await model.authorize(request, context, body);
+  const { url, headers } = request;
+  const readTimeoutMs = model.timeoutMs;
+  const response = await context.network.request({ url, method: 'POST', headers, body, readTimeoutMs });
+  if (response.status === 401 || response.status === 403) forgetToken?.();
+  const json = jsonOrText(response.text());
+  // Some proxies report an error with status 200.
+  if (response.status >= 300 || (isJsonObject(json) && json.error)) throw rejection(response, json, context);
+  const refusal = model.api.refusalIn?.(json);
+  if (refusal) throw withheld('refusal', plainText(refusal));
+  return model.api.normalized?.(json) ?? json;
+}
+
+/** An empty text would look like an answer, and so would the part of one that a filter has let through. */
+function checkAnswer({ text, toolCalls }: AssistantMessage, reason: LanguageModelV3FinishReason): void {
+  const { unified, raw = unified } = reason;
+  const hasText = text.trim() !== '';
+  if (unified === 'content-filter') throw withheld(raw, text);
+  if (unified === 'length' && (toolCalls.length > 0 || !hasText)) {
+    throw new ConnectorError(
+      `The language model reached its limit of tokens (${raw}) before it had an answer or a complete tool call. Raise the model's limit of output tokens, such as maxTokens, or send less.`,
+      { code: 'FAILED_MODEL_CALL', variables: { finishReason: raw }, retries: 0 },
+    );
+  }
+  if (hasText || toolCalls.length > 0) return;
+  throw modelError(
+    'FAILED_MODEL_CALL',
+    `The answer of the language model is empty: it has no text and no tool call (${raw}).`,
+    { finishReason: raw },
+  );
+}
+
+/** The same prompt would be judged in the same way, so there is no retry. */
+function withheld(finishReason: string, responseText: string): ConnectorError {
+  return new ConnectorError(
+    `The language model declined to answer, or the provider has filtered the answer (${finishReason}). Any text that came is in error.variables.responseText.`,
+    { code: 'FAILED_MODEL_CALL', variables: { finishReason, responseText }, retries: 0 },
+  );
+}
+
+function rejection(response: HttpResponse, body: JsonValue, context: ConnectorContext): ConnectorError {
+  const { status } = response;
+  // Vertex AI puts some errors into a list.
+  const first = isJsonList(body) ? (body[0] ?? body) : body;
+  const error = isJsonObject(first) ? (first.error ?? first) : first;
+  const reason = plainText(isJsonObject(error) ? (error.message ?? error) : error);
+  return new ConnectorError(`The language model responded with status ${status}: ${reason}`, {
+    code: 'FAILED_MODEL_CALL',
+    variables: { response: { status, body } },
+    retryBackoffMs: backoffMsAfter(response, context),
+  });
+}
+
+function failedCall(error: unknown): ConnectorError {
+  const known = error instanceof ConnectorError ? error : undefined;
+  if (known !== undefined && (known instanceof ConnectorInputError || known.code === 'FAILED_MODEL_CALL'))
+    return known;
+  const message = `The call of the language model failed. ${messageOf(error)}`;
+  return new ConnectorError(message, { code: 'FAILED_MODEL_CALL', retries: known?.retries, cause: error });
+}
+
+/** The library has rejected the prompt, or cannot read a response that was reported as a success. */
+function unusable({ baseUrl }: LanguageModel, error: unknown): ConnectorError {
+  return modelError(
+    'FAILED_MODEL_CALL',
+    `The call of ${baseUrl.host} gave no answer of a language model (${messageOf(error)}). Check the endpoint and the type of the provider.`,
+  );
+}
+
+/** The library leaves out a setting that the chosen model is known to reject. */
+function formatWarning(warning: SharedV3Warning): string {
+  const text = warning.type === 'other' ? warning.message : (warning.details ?? warning.feature);
+  return `The request to the language model was adapted: ${text}`;
+}

@@ -1,0 +1,145 @@
+/** Access tokens for Google Cloud: for the key of a service account (RFC 7523), and for the installation (ADR 232). */
+import { createPrivateKey, type KeyObject } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { messageOf } from '@grevy/protocol/message-of';
+import { SignJWT } from 'jose';
+import { ConnectorError, ConnectorInputError } from '../../errors.js';
+import { type Input, input, invalidInput } from '../../input.js';
+import { isJsonObject, plainText } from '../../json.js';
+import { METADATA_SERVER_TIMEOUT_MS } from '../../limits.js';
+import { AddressGuard } from '../../network/address-guard.js';
+import { GuardedNetwork } from '../../network/guarded-network.js';
+import type { HttpResponse } from '../../network/http-message.js';
+import type { Network } from '../../network/network.js';
+import { type Cached, type Fetched, TokenCache } from '../../token-cache.js';
+import { optionalText } from './language-model.js';
+import { jsonOrText } from './library-prompt.js';
+
+export interface GoogleToken {
+  readonly accessToken: string;
+  /** The project that a user's own login is billed to. */
+  readonly quotaProject?: string | undefined;
+}
+
+const SCOPE = 'https://www.googleapis.com/auth/cloud-platform';
+const tokenUri = input.optional(input.text, 'https://oauth2.googleapis.com/token');
+
+const SERVICE_ACCOUNT = {
+  client_email: input.text,
+  private_key: input.text,
+  private_key_id: optionalText,
+  token_uri: tokenUri,
+};
+/** Other types name files to read and programs to run, which a model must not do. */
+const readKey = input.variants('type', { service_account: SERVICE_ACCOUNT });
+const readCredentialsFile = input.variants('type', {
+  service_account: SERVICE_ACCOUNT,
+  authorized_user: {
+    client_id: input.text,
+    client_secret: input.text,
+    refresh_token: input.text,
+    quota_project_id: optionalText,
+    token_uri: tokenUri,
+  },
+});
+
+type ServiceAccount = ReturnType<typeof readKey>;
+
+const TOKENS = new TokenCache<GoogleToken>();
+
+/** The content of the key file, as text or as a context. */
+export const readServiceAccount: Input<ServiceAccount> = (value, path) => {
+  const key = typeof value === 'string' ? jsonOrText(value.trim()) : value;
+  if (!isJsonObject(key)) throw invalidInput(path, 'the JSON key of a service account', value);
+  return readKey(key, path);
+};
+
+export function serviceAccountToken(account: ServiceAccount, network: Network): Promise<Cached<GoogleToken>> {
+  return TOKENS.get(account, async () => {
+    const { client_email: email, private_key_id: kid, token_uri: url } = account;
+    const assertion = await new SignJWT({ scope: SCOPE })
+      .setProtectedHeader({ alg: 'RS256', typ: 'JWT', ...(kid !== undefined && { kid }) })
+      .setIssuer(email)
+      .setAudience(url)
+      .setIssuedAt()
+      .setExpirationTime('10m')
+      .sign(privateKeyOf(account));
+    return grant(url, { grant_type: 'urn:ietf:params:oauth:grant-type:jwt-bearer', assertion }, network);
+  });
+}
+
+/** Application Default Credentials: the file that the environment names, that of `gcloud`, or the metadata server. */
+export async function defaultGoogleToken(network: Network): Promise<Cached<GoogleToken>> {
+  const file = credentialsFile();
+  if (file === undefined) return TOKENS.get('metadata server', askMetadataServer);
+  const content = jsonOrText((await readFile(file, 'utf8')).trim());
+  const credentials = readCredentialsFile(content, 'GOOGLE_APPLICATION_CREDENTIALS');
+  if (credentials.type === 'service_account') return serviceAccountToken(credentials, network);
+  return TOKENS.get(credentials, async () => {
+    const { client_id, client_secret, refresh_token, token_uri: url } = credentials;
+    const form = { grant_type: 'refresh_token', client_id, client_secret, refresh_token };
+    const { value, lifetimeMs } = await grant(url, form, network);
+    return { value: { ...value, quotaProject: credentials.quota_project_id }, lifetimeMs };
+  });
+}
+
+function credentialsFile(): string | undefined {
+  const { GOOGLE_APPLICATION_CREDENTIALS: named, CLOUDSDK_CONFIG, APPDATA } = process.env;
+  if (named) return named;
+  const directory = CLOUDSDK_CONFIG ?? join(APPDATA ?? join(homedir(), '.config'), 'gcloud');
+  const file = join(directory, 'application_default_credentials.json');
+  return existsSync(file) ? file : undefined;
+}
+
+/** It has an address rule of its own: if `--allow` had to list this host, every REST task could fetch the token. */
+async function askMetadataServer(): Promise<Fetched<GoogleToken>> {
+  const host = process.env.GCE_METADATA_HOST || 'metadata.google.internal';
+  const network = new GuardedNetwork(new AddressGuard({ allow: [host], isListedOnly: true }, []));
+  try {
+    const response = await network.scoped({}).request({
+      url: `http://${host}/computeMetadata/v1/instance/service-accounts/default/token`,
+      headers: { 'Metadata-Flavor': 'Google' },
+      connectTimeoutMs: METADATA_SERVER_TIMEOUT_MS,
+    });
+    return tokenIn(response);
+  } catch (cause) {
+    throw new ConnectorError(
+      `No Google credentials were found: ${messageOf(cause)}. Give the connectors GOOGLE_APPLICATION_CREDENTIALS, or attach a service account to their pod or machine.`,
+      { cause },
+    );
+  } finally {
+    await network.close();
+  }
+}
+
+function privateKeyOf(account: ServiceAccount): KeyObject {
+  try {
+    return createPrivateKey(account.private_key);
+  } catch {
+    throw new ConnectorInputError(
+      "The private_key in the service account's JSON key is no key in PEM format.",
+    );
+  }
+}
+
+async function grant(
+  url: string,
+  form: Record<string, string>,
+  network: Network,
+): Promise<Fetched<GoogleToken>> {
+  const headers = { 'Content-Type': 'application/x-www-form-urlencoded' };
+  const body = new URLSearchParams(form).toString();
+  return tokenIn(await network.request({ url, method: 'POST', headers, body }));
+}
+
+function tokenIn(response: HttpResponse): Fetched<GoogleToken> {
+  const body = jsonOrText(response.text());
+  const { access_token: accessToken, expires_in, error, error_description } = isJsonObject(body) ? body : {};
+  if (response.status < 300 && typeof accessToken === 'string' && accessToken !== '')
+    return { value: { accessToken }, lifetimeMs: (Number(expires_in) || 0) * 1000 };
+  const reason = plainText(error_description ?? error ?? 'The response has no access_token.');
+  throw new ConnectorError(`Google's token endpoint responded with status ${response.status}: ${reason}`);
+}

@@ -1,0 +1,32 @@
+/** An OAuth client as the templates of MCP and the agent write it: `clientAuthentication` has other values than for REST (spec 34 §6.5). */
+import { type Input, input, type InputValues } from '../input.js';
+import { readAuthentication } from '../outbound/rest-authentication.js';
+
+const readPlace = input.optional(
+  input.choice('BASIC_AUTH_HEADER', 'CREDENTIALS_BODY', 'basicAuthHeader', 'credentialsBody'),
+);
+
+/** Gives the spelling of REST. */
+export const readClientAuthentication: Input<string> = (value, path) => {
+  const place = readPlace(value, path);
+  return place === 'CREDENTIALS_BODY' || place === 'credentialsBody' ? 'credentialsBody' : 'basicAuthHeader';
+};
+
+export const OAUTH_CLIENT = {
+  oauthTokenEndpoint: input.text,
+  clientId: input.text,
+  clientSecret: input.text,
+  clientAuthentication: readClientAuthentication,
+  scopes: input.optional(input.text),
+  audience: input.optional(input.text),
+};
+
+export function oauthClientOf(
+  client: InputValues<typeof OAUTH_CLIENT>,
+): ReturnType<typeof readAuthentication> {
+  const { scopes = null, audience = null } = client;
+  return readAuthentication(
+    { ...client, scopes, audience, type: 'oauth-client-credentials-flow' },
+    'authentication',
+  );
+}
