@@ -25,12 +25,14 @@ export const BUILT_IN_CONNECTORS: readonly LazyConnector[] = [
       'followRedirects',
       'skipEncoding',
       'storeResponse',
+      'documentReturnFormat',
+      'clientTls',
     ],
     load: async () => (await import('./outbound/rest.js')).REST_CONNECTOR,
   },
   {
     type: 'io.camunda:connector-graphql:1',
-    variables: ['authentication', 'graphql'],
+    variables: ['authentication', 'clientTls', 'documentReturnFormat', 'graphql'],
     load: async () => (await import('./outbound/graphql.js')).GRAPHQL_CONNECTOR,
   },
   {
@@ -72,6 +74,11 @@ export const BUILT_IN_CONNECTORS: readonly LazyConnector[] = [
     type: 'io.camunda.agenticai:mcpremoteclient:1',
     variables: ['data'],
     load: async () => (await import('./mcp/mcp-remote-client.js')).MCP_REMOTE_CLIENT,
+  },
+  {
+    type: 'io.camunda:connector-jdbc:1',
+    variables: ['database', 'connection', 'data'],
+    load: async () => (await import('./outbound/sql/sql.js')).SQL_CONNECTOR,
   },
   {
     type: 'io.camunda:email:1',

@@ -23,7 +23,7 @@ export { type Input, input, type InputFields, type InputValues, invalidInput } f
 export { parseJson, plainText } from './json.js';
 export type { Log } from './log.js';
 export type { Endpoint } from './network/host-pattern.js';
-export type { HttpRequest, HttpResponse } from './network/http-message.js';
+export type { ClientTls, HttpRequest, HttpResponse } from './network/http-message.js';
 export type { Network } from './network/network.js';
 export type { SecretMask } from './secrets/secret-mask.js';
 export { type ConnectorsOptions, type RunningConnectors, startConnectors } from './start-connectors.js';

@@ -23,6 +23,20 @@ export const MAX_REQUEST_MS = DEFAULT_JOB_TIMEOUT_MS;
 /** The body of a response, before and after decompression (spec 34 §3.3), and a document. */
 export const MAX_RESPONSE_BYTES = 50 * 1024 * 1024;
 export const MAX_REDIRECTS = 10;
+/** Settings of `clientTls` whose connections are kept. */
+export const MAX_CACHED_TLS_CLIENTS = 100;
+
+/** One SQL statement, unless the connection has the property `socketTimeout`. */
+export const DEFAULT_SQL_TIMEOUT_MS = 5 * 60_000;
+/** With connecting and cancelling, it stays below `DEFAULT_JOB_TIMEOUT_MS`. */
+export const MAX_SQL_TIMEOUT_MS = 12 * 60_000;
+/** How long the database has to confirm that a statement is cancelled. */
+export const SQL_CANCEL_TIMEOUT_MS = 5_000;
+/** The result of one statement, as the database sends it. */
+export const MAX_SQL_RESULT_BYTES = 16 * 1024 * 1024;
+export const MAX_SQL_ROWS = 100_000;
+/** PostgreSQL takes no more. */
+export const MAX_SQL_PARAMETERS = 65_535;
 
 /** A shorter secret is masked only where it is a whole string, because it occurs in most texts by chance. */
 export const MIN_MASKED_PART_CHARACTERS = 4;

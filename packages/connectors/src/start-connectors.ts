@@ -19,6 +19,7 @@ import { type Log, rateLimited } from './log.js';
 import { AddressGuard, type AddressOptions } from './network/address-guard.js';
 import { GuardedNetwork } from './network/guarded-network.js';
 import { type Endpoint, endpointOf } from './network/host-pattern.js';
+import { Proxies } from './network/proxies.js';
 import { type SecretOptions, SecretStore } from './secrets/secret-store.js';
 import type { ConnectorServices } from './services.js';
 
@@ -117,6 +118,7 @@ function connectorsOf({ connectors = [], inboundConnectors = [], types }: Connec
 
 /** @param own gets the ports that the client calls; the address policy also sees what is added to it later */
 function servicesOf(options: ConnectorsOptions, own: Endpoint[], stopped: AbortSignal): ConnectorServices {
+  const proxies = new Proxies(options.environment ?? process.env);
   const log = rateLimited(options.log ?? console, stopped);
   const client = new GrevyClient({ onError: (error) => log.warn(messageOf(error)), ...options.client });
   const rest = new RestGateway(client.settings);
@@ -128,7 +130,7 @@ function servicesOf(options: ConnectorsOptions, own: Endpoint[], stopped: AbortS
     log,
     stopped,
     definitions: new Definitions(rest, stopped),
-    network: new GuardedNetwork(new AddressGuard(options, own)),
+    network: new GuardedNetwork(new AddressGuard(options, own), proxies),
     secrets: new SecretStore(options),
     documents: (scope) => new GatewayDocuments(rest, scope),
   };

@@ -168,7 +168,7 @@ describe('authentication', () => {
     expect(report.variables.result.body.authorization).toBe('Bearer ***');
     expect(last().headers.authorization).toBe('Bearer token-1');
     expect(tokenRequests().map(({ body }) => body.toString())).toEqual([
-      'grant_type=client_credentials&scope=a+b&client_id=id&client_secret=pw',
+      'grant_type=client_credentials&client_id=id&client_secret=pw&scope=a+b',
     ]);
 
     await call('/?status=401', oauth('credentialsBody'));

@@ -23,7 +23,11 @@ function slackResult(method: string, form: Record<string, string>): object {
   switch (method) {
     case 'chat.postMessage':
       if (form.channel === '#gone') return { ok: false, error: 'channel_not_found' };
-      return { channel: 'C1', ts: TS, message: { type: 'message', text: form.text } };
+      return {
+        channel: 'C1',
+        ts: TS,
+        message: { type: 'message', text: form.text, app_id: 'A1', bot_id: 'B1' },
+      };
     case 'users.lookupByEmail':
       return { user: { id: 'U1' } };
     case 'users.list':
@@ -92,7 +96,11 @@ describe('Slack', () => {
 
     const text = 'Größe "L" & more\n7';
     expect(lastForm()).toEqual({ channel: '#orders', text });
-    expect(variables.posted).toEqual({ ts: TS, channel: 'C1', message: { type: 'message', text } });
+    expect(variables.posted).toEqual({
+      ts: TS,
+      channel: 'C1',
+      message: { type: 'message', text, app_id: 'A1', bot_id: 'B1', appID: 'A1', botID: 'B1' },
+    });
   });
 
   it.each([

@@ -1,5 +1,5 @@
 /**
- * What the Modeler's templates can write, but Grevy's connectors do not implement (spec 35 §2). Both the connectors and
+ * What the Modeler's templates can write, but Grevy's connectors do not implement (spec 34 §2.6). Both the connectors and
  * `grevy check` read this table. Other unknown names are allowed, because templates also write inputs that only steer
  * their form or feed another input.
  */

@@ -8,6 +8,8 @@ import { decodeText } from '../network/http-message.js';
 import { durationMs, evaluateExpression } from './expressions.js';
 
 export const FUNCTION_KEY = 'camunda.function.type';
+/** The authentication of a REST call evaluates this one, because only it knows which GitHub is meant. */
+export const GITHUB_APP_FUNCTION = 'createGithubAppInstallationToken';
 
 type DocumentFunction = (
   documents: Documents,
@@ -42,6 +44,11 @@ const readCall = input.object({
   params: input.list(input.json),
 });
 
+/** Whether the source of a mapping may call one of these functions. */
+export function namesDocumentFunction(source: string): boolean {
+  return source.split(FUNCTION_KEY).length > source.split(GITHUB_APP_FUNCTION).length;
+}
+
 /** The value with each call replaced by its result, inner calls first. */
 export async function callDocumentFunctions(
   value: JsonValue,
@@ -55,7 +62,8 @@ export async function callDocumentFunctions(
   }
   if (isJsonList(value)) return entries.map(([, item]) => item);
   const evaluated = Object.fromEntries(entries);
-  if (!Object.hasOwn(evaluated, FUNCTION_KEY)) return evaluated;
+  if (!Object.hasOwn(evaluated, FUNCTION_KEY) || evaluated[FUNCTION_KEY] === GITHUB_APP_FUNCTION)
+    return evaluated;
   const call = readCall(evaluated, path);
   const [subject = null, option = null] = call.params;
   return FUNCTIONS[call[FUNCTION_KEY]](

@@ -16,7 +16,7 @@ import { maskingWarning } from '../secrets/secret-mask.js';
 import type { SecretStore } from '../secrets/secret-store.js';
 import { injectedSecretsOf } from '../secrets/server-secrets.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
-import { callDocumentFunctions, FUNCTION_KEY } from './document-functions.js';
+import { callDocumentFunctions, namesDocumentFunction } from './document-functions.js';
 import { compileExpression, durationMs } from './expressions.js';
 import { type JobReport, JobReporter } from './job-report.js';
 import { rejectLackingInputs, variableOf } from './lacking-inputs.js';
@@ -101,7 +101,7 @@ async function readInputs(
   documents: Documents,
 ): Promise<Readonly<Record<string, unknown>>> {
   // As with secrets, only the model can call a function. In an element that names none, such a context is data.
-  const hasFunctions = element.inputs.some(({ source }) => source.includes(FUNCTION_KEY));
+  const hasFunctions = element.inputs.some(({ source }) => namesDocumentFunction(source));
   const targets = element.inputs.map(({ target }) => target);
   const inputs: Record<string, unknown> = {};
   for (const [name, read] of Object.entries(connector.inputs)) {

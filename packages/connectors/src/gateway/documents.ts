@@ -7,6 +7,7 @@ import { isJsonObject, jsonText, parseJson } from '../json.js';
 import { multipartBody } from '../network/multipart.js';
 import type { Network } from '../network/network.js';
 import type { CredentialMask } from '../secrets/credential-mask.js';
+import { INLINE_FIELDS, inlineContentOf } from './inline-document.js';
 import type { RestGateway } from './rest-gateway.js';
 
 export interface DocumentContent {
@@ -52,6 +53,7 @@ const readReference = input.variants(TYPE_KEY, {
     metadata: input.object({ contentType: input.optional(input.text), fileName: input.optional(input.text) }),
   },
   external: { url: input.text, name: input.optional(input.text) },
+  inline: INLINE_FIELDS,
 });
 
 type Reference = ReturnType<typeof readReference>;
@@ -68,6 +70,7 @@ export class GatewayDocuments implements Documents {
 
   async read(value: JsonValue): Promise<DocumentContent> {
     const reference = referenceOf(value);
+    if (reference[TYPE_KEY] === 'inline') return inlineContentOf(reference);
     if (reference[TYPE_KEY] === 'external') return this.#download(reference.url, reference.name);
     const { body, contentType } = await this.rest.send({ method: 'GET', path: pathOf(reference, '') });
     return {
@@ -101,6 +104,8 @@ export class GatewayDocuments implements Documents {
   async link(value: JsonValue, timeToLiveMs: number): Promise<string> {
     const reference = referenceOf(value);
     if (reference[TYPE_KEY] === 'external') return reference.url;
+    if (reference[TYPE_KEY] === 'inline')
+      throw new ConnectorInputError('An inline document is in no store, so it cannot have a link.');
     return (await this.rest.post<{ url: string }>(pathOf(reference, '/links'), { timeToLive: timeToLiveMs }))
       .url;
   }

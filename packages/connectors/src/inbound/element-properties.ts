@@ -6,6 +6,7 @@ import { compileExpression, durationMs, evaluateExpression } from '../frame/expr
 import { settingOf, type Settings } from '../frame/output.js';
 import { type Input, input, type InputFields, type InputValues } from '../input.js';
 import { isJsonObject } from '../json.js';
+import { rejectLeftPlaceholders } from '../secrets/left-placeholders.js';
 import { replaceReferences } from '../secrets/server-secrets.js';
 import { PLACEHOLDER, type UsedSecrets } from '../secrets/used-secrets.js';
 
@@ -88,6 +89,7 @@ export class ElementProperties {
     const text = settingOf(this.settings, name);
     if (text === undefined) return null;
     const value = text.startsWith('=') ? this.evaluate(name, variables) : this.#staticValue(text);
+    rejectLeftPlaceholders(name, value, [name], this.secrets);
     this.secrets.credentials.inInput(name, value);
     return value;
   }

@@ -4,7 +4,7 @@ import { isIP, type LookupFunction } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { ConnectorInputError } from '../errors.js';
 import { type AddressPolicy, refusalOf } from './address-policy.js';
-import { type Endpoint, type HostPattern, parseHostPattern } from './host-pattern.js';
+import { type Endpoint, type HostPattern, matchesHost, parseHostPattern } from './host-pattern.js';
 
 /** The IP addresses of a name. */
 export type Resolver = (host: string) => Promise<readonly string[]>;
@@ -49,6 +49,13 @@ export class AddressGuard {
     if (first !== undefined) return [first, ...others];
     if (refusals[0] === undefined) throw new Error(`The host ${endpoint.host} has no address`);
     throw new ConnectorInputError(refusals[0], { code: ADDRESS_NOT_ALLOWED });
+  }
+
+  /** Whether `allow` has the endpoint by its name, so that it may be called wherever the name leads. */
+  listsName(endpoint: Endpoint): boolean {
+    return this.#allowed.some(
+      (pattern) => typeof pattern.host === 'string' && matchesHost(pattern, endpoint),
+    );
   }
 
   async #resolve(host: string): Promise<readonly string[]> {

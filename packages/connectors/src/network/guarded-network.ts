@@ -9,6 +9,7 @@ import type { HttpClient } from './http-client.js';
 import { unreadable } from './http-failure.js';
 import type { HttpRequest, HttpResponse } from './http-message.js';
 import type { Network } from './network.js';
+import { Proxies } from './proxies.js';
 
 export interface NetworkScope {
   /** Ends the requests, and the connections that are still being opened. */
@@ -27,7 +28,11 @@ const HEADERS_FOR_ANY_ORIGIN = /^(accept(-.+)?|content-type|user-agent)$/i;
 export class GuardedNetwork {
   #http: Promise<HttpClient> | undefined;
 
-  constructor(private readonly guard: AddressGuard) {}
+  /** @param proxies for HTTP; none by default */
+  constructor(
+    private readonly guard: AddressGuard,
+    private readonly proxies = new Proxies(),
+  ) {}
 
   scoped(scope: NetworkScope): Network {
     return {
@@ -51,7 +56,10 @@ export class GuardedNetwork {
 
   /** undici is loaded at the first request. */
   #client(): Promise<HttpClient> {
-    return (this.#http ??= import('./http-client.js').then(({ HttpClient }) => new HttpClient(this.guard)));
+    const { guard, proxies } = this;
+    return (this.#http ??= import('./http-client.js').then(
+      ({ HttpClient }) => new HttpClient({ guard, proxies }),
+    ));
   }
 
   #addresses(endpoint: Endpoint, { secrets }: NetworkScope): Promise<readonly [string, ...string[]]> {
@@ -131,6 +139,7 @@ function redirected(request: HttpRequest, from: URL, status: number, location: s
     ...request,
     url,
     headers: Object.fromEntries(headers),
+    ...(!isSameOrigin && request.tls && { tls: { trusted: request.tls.trusted } }),
     ...(becomesGet && { method: 'GET', body: undefined }),
   };
 }

@@ -1,19 +1,22 @@
 /** HTTP through undici. Every new connection goes to an address that the guard has checked. */
+import { createHash } from 'node:crypto';
 import { promisify } from 'node:util';
 import { brotliDecompress, gunzip, inflate } from 'node:zlib';
-import { Agent, buildConnector, type Dispatcher, fetch, type RequestInit as UndiciInit } from 'undici';
+import { type Dispatcher, fetch, type RequestInit as UndiciInit } from 'undici';
 import { messageOf } from '@grevy/protocol/message-of';
 import { errorOf } from '../errors.js';
 import {
   DEFAULT_CONNECT_TIMEOUT_MS,
   DEFAULT_READ_TIMEOUT_MS,
-  MAX_CONNECT_TIMEOUT_MS,
+  MAX_CACHED_TLS_CLIENTS,
   MAX_REQUEST_MS,
   MAX_RESPONSE_BYTES,
 } from '../limits.js';
-import { type AddressGuard, fixedLookup } from './address-guard.js';
+import { RecentCache } from '../recent-cache.js';
+import { secureContextOf } from './client-tls.js';
+import { GuardedAgent, type Routes } from './guarded-agent.js';
 import { failureOf, responseTooLarge, unreachable, unreadable } from './http-failure.js';
-import { type HttpRequest, HttpResponse } from './http-message.js';
+import { type ClientTls, type HttpRequest, HttpResponse } from './http-message.js';
 
 const DECOMPRESSORS = new Map([
   ['gzip', promisify(gunzip)],
@@ -23,24 +26,17 @@ const DECOMPRESSORS = new Map([
 ]);
 
 export class HttpClient {
-  readonly #agent: Agent;
+  readonly #routes: Routes;
+  readonly #agent: GuardedAgent;
+  /** A connection that has shown a client certificate serves only requests with the same settings. */
+  readonly #tlsAgents = new RecentCache<string, GuardedAgent>(
+    MAX_CACHED_TLS_CLIENTS,
+    (agent) => void agent.close().catch(() => undefined),
+  );
 
-  constructor(guard: AddressGuard) {
-    this.#agent = new Agent({
-      connect: (options, callback) => {
-        const port = Number(options.port) || (options.protocol === 'https:' ? 443 : 80);
-        guard
-          .addressesOf({ host: options.hostname, port })
-          .then((addresses) => {
-            const connect = buildConnector({
-              lookup: fixedLookup(addresses),
-              timeout: MAX_CONNECT_TIMEOUT_MS,
-            });
-            connect(options, callback);
-          })
-          .catch((error: unknown) => callback(errorOf(error), null));
-      },
-    });
+  constructor(routes: Routes) {
+    this.#routes = routes;
+    this.#agent = new GuardedAgent(routes);
   }
 
   /** One exchange; a redirect is a response. */
@@ -59,7 +55,10 @@ export class HttpClient {
         // Only the job's retries repeat a request.
         idempotent: false,
       };
-      this.#agent.dispatch(options, new Receiver(url, request, maxBytes, signal, resolve, reject));
+      this.#agentFor(request.tls).dispatch(
+        options,
+        new Receiver(url, request, maxBytes, signal, resolve, reject),
+      );
     });
     return decompressed(url, response, maxBytes);
   }
@@ -83,8 +82,14 @@ export class HttpClient {
     return new Response(body?.pipeThrough(bounded) ?? null, { status, statusText, headers: [...headers] });
   }
 
-  close(): Promise<void> {
-    return this.#agent.destroy();
+  async close(): Promise<void> {
+    await Promise.all([this.#agent, ...this.#tlsAgents.values()].map((agent) => agent.destroy()));
+  }
+
+  #agentFor(tls: ClientTls | undefined): GuardedAgent {
+    if (tls === undefined) return this.#agent;
+    const key = createHash('sha256').update(JSON.stringify(tls)).digest('base64');
+    return this.#tlsAgents.get(key, () => new GuardedAgent(this.#routes, secureContextOf(tls)));
   }
 }
 

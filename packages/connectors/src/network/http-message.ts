@@ -1,5 +1,15 @@
 /** Requests and responses of the guarded HTTP client. */
 
+/** Certificates and keys are PEM texts. */
+export interface ClientTls {
+  readonly certificate?: string | undefined;
+  readonly privateKey?: string | undefined;
+  /** Of the private key, if that is encrypted. */
+  readonly password?: string | undefined;
+  /** They take the place of the authorities that are trusted by default. */
+  readonly trusted?: readonly string[] | undefined;
+}
+
 export interface HttpRequest {
   /** `http:` or `https:` */
   readonly url: string | URL;
@@ -15,6 +25,8 @@ export interface HttpRequest {
   readonly readTimeoutMs?: number | undefined;
   /** Of the body, also after decompression; 50 MB by default. */
   readonly maxResponseBytes?: number | undefined;
+  /** For mutual TLS and for a private authority. A redirect to another origin goes without the client certificate. */
+  readonly tls?: ClientTls | undefined;
 }
 
 /** Every status is a response, also 500. */

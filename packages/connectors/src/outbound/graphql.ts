@@ -2,16 +2,29 @@
 import { defineConnector } from '../connector.js';
 import { input } from '../input.js';
 import { jsonText } from '../json.js';
+import { credentialsBelow, readAuthentication } from './rest-authentication.js';
 import { callRest, REST_CREDENTIALS, REST_INPUTS } from './rest.js';
 
-const { url, headers, authentication, connectionTimeoutInSeconds, readTimeoutInSeconds, storeResponse } =
-  REST_INPUTS;
+const {
+  url,
+  headers,
+  clientTls,
+  documentReturnFormat,
+  connectionTimeoutInSeconds,
+  readTimeoutInSeconds,
+  storeResponse,
+} = REST_INPUTS;
 
 export const GRAPHQL_CONNECTOR = defineConnector({
   type: 'io.camunda:connector-graphql:1',
   inputs: {
-    authentication,
+    authentication: input.optional(input.context),
+    clientTls,
+    documentReturnFormat,
     graphql: input.object({
+      // Versions 1 to 3 of the template have the bearer token here, and its type in `authentication`.
+      authentication: input.optional(input.context),
+      documentReturnFormat: input.optional(documentReturnFormat),
       url,
       method: input.optional(input.choice('GET', 'POST'), 'POST'),
       query: input.text,
@@ -22,14 +35,22 @@ export const GRAPHQL_CONNECTOR = defineConnector({
       storeResponse,
     }),
   },
-  credentials: REST_CREDENTIALS,
+  credentials: [...REST_CREDENTIALS, ...credentialsBelow('graphql.authentication')],
   inputsWithoutSecrets: ['graphql.query'],
-  execute({ authentication, graphql: { query, variables, ...request } }, context) {
+  execute({ graphql: { query, variables, ...request }, ...inputs }, context) {
+    const fields = [request.authentication, inputs.authentication]
+      .flatMap((given) => Object.entries(given ?? {}))
+      .filter(([, value]) => value !== null && value !== '');
     const isGet = request.method === 'GET';
     return callRest(
       {
         ...request,
-        authentication,
+        authentication: readAuthentication(
+          fields.length === 0 ? null : Object.fromEntries(fields),
+          'authentication',
+        ),
+        clientTls: inputs.clientTls,
+        documentReturnFormat: request.documentReturnFormat ?? inputs.documentReturnFormat,
         queryParameters: isGet ? { query, ...(variables && { variables: jsonText(variables) }) } : {},
         // As text, so that a reference to a document stays one.
         body: jsonText({ query, variables }),

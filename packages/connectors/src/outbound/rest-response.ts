@@ -4,25 +4,46 @@ import type { JsonObject, JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
 import type { Documents } from '../gateway/documents.js';
+import { type Input, input, invalidInput } from '../input.js';
 import { parseJson } from '../json.js';
 import type { HttpResponse } from '../network/http-message.js';
 
-/** @param documents where the body goes instead of into `body`, if it is to be stored */
+const encoding: Input<string> = (value, path) => {
+  try {
+    return new TextDecoder(input.text(value, path)).encoding;
+  } catch {
+    throw invalidInput(path, 'the name of a character encoding, such as UTF-8 or ISO-8859-1', value);
+  }
+};
+
+export const readReturnFormat = input.object({
+  choice: input.optional(input.choice('JSON', 'TEXT', 'DOCUMENT')),
+  encoding: input.optional(encoding),
+});
+
+export type ReturnFormat = ReturnType<typeof readReturnFormat>;
+
 export async function restResponseOf(
   response: HttpResponse,
-  documents: Documents | undefined,
+  format: ReturnFormat,
+  documents: Documents,
 ): Promise<JsonObject> {
   return {
     status: response.status,
     reason: reasonOf(response),
     headers: headersOf(response),
-    body: documents === undefined ? bodyOf(response) : null,
-    document: documents === undefined ? null : await stored(response, documents),
+    body: bodyIn(format, response),
+    document: format.choice === 'DOCUMENT' ? await stored(response, documents) : null,
   };
 }
 
-export function statusError(response: HttpResponse, prefix = ''): ConnectorError {
-  return new ConnectorError(prefix + reasonOf(response), {
+function bodyIn({ choice = 'JSON', encoding: charset }: ReturnFormat, response: HttpResponse): JsonValue {
+  if (choice !== 'TEXT') return choice === 'JSON' ? bodyOf(response) : null;
+  return charset === undefined ? response.text() : new TextDecoder(charset).decode(response.body);
+}
+
+export function statusError(response: HttpResponse, prefix = '', suffix = ''): ConnectorError {
+  return new ConnectorError(prefix + reasonOf(response) + suffix, {
     code: String(response.status),
     variables: { response: { headers: headersOf(response), body: bodyOf(response) } },
   });

@@ -4,10 +4,11 @@ import { type ConnectorContext, defineConnector } from '../connector.js';
 import { type Input, input, type InputValues, invalidInput } from '../input.js';
 import { plainText } from '../json.js';
 import { DEFAULT_CONNECT_TIMEOUT_MS, DEFAULT_READ_TIMEOUT_MS } from '../limits.js';
+import type { ClientTls } from '../network/http-message.js';
 import { authenticate, credentialsBelow, readAuthentication } from './rest-authentication.js';
 import { encodeBody } from './rest-body.js';
 import { RestRequest } from './rest-request.js';
-import { restResponseOf, statusError } from './rest-response.js';
+import { readReturnFormat, restResponseOf, statusError } from './rest-response.js';
 
 const seconds: Input<number> = (value, path) => {
   const number = input.number(value, path);
@@ -16,6 +17,24 @@ const seconds: Input<number> = (value, path) => {
 };
 
 const flag = input.optional(input.boolean, false);
+
+const text = input.optional(input.text);
+
+const clientTls: Input<ClientTls | undefined> = (value, path) => {
+  const given = input.object({
+    clientCertificate: text,
+    clientPrivateKey: text,
+    privateKeyPassword: text,
+    trustedCertificate: text,
+  })(value, path);
+  if (Object.values(given).every((field) => field === undefined)) return undefined;
+  return {
+    certificate: given.clientCertificate,
+    privateKey: given.clientPrivateKey,
+    password: given.privateKeyPassword,
+    trusted: given.trustedCertificate === undefined ? undefined : [given.trustedCertificate],
+  };
+};
 
 export const REST_INPUTS = {
   url: input.text,
@@ -30,9 +49,15 @@ export const REST_INPUTS = {
   followRedirects: flag,
   skipEncoding: flag,
   storeResponse: flag,
+  documentReturnFormat: readReturnFormat,
+  clientTls,
 };
 
-export const REST_CREDENTIALS = credentialsBelow('authentication');
+export const REST_CREDENTIALS = [
+  ...credentialsBelow('authentication'),
+  'clientTls.clientPrivateKey',
+  'clientTls.privateKeyPassword',
+];
 
 export type RestInputs = InputValues<typeof REST_INPUTS>;
 
@@ -66,21 +91,23 @@ export async function callRest(inputs: RestInputs, context: RestContext): Promis
     context.documents,
   );
   if (encoded !== undefined) request.setHeader('Content-Type', encoded.contentType);
-  const timeouts = {
+  const options = {
     connectTimeoutMs: inputs.connectionTimeoutInSeconds * 1000,
     readTimeoutMs: inputs.readTimeoutInSeconds * 1000,
+    tls: inputs.clientTls,
   };
-  const forgetToken = await authenticate(request, inputs.authentication, timeouts, context);
+  const forgetToken = await authenticate(request, inputs.authentication, options, context);
   const response = await context.network.request({
     url: request.url,
     method: inputs.method,
     headers: request.headers,
     body: encoded?.body,
     followRedirects: inputs.followRedirects,
-    ...timeouts,
+    ...options,
   });
   // A token that was revoked would fail every retry until it expires.
   if (response.status === 401) forgetToken?.();
   if (response.status >= 400) throw statusError(response);
-  return restResponseOf(response, inputs.storeResponse ? context.documents : undefined);
+  const { choice = inputs.storeResponse ? 'DOCUMENT' : 'JSON', encoding } = inputs.documentReturnFormat;
+  return restResponseOf(response, { choice, encoding }, context.documents);
 }

@@ -65,8 +65,14 @@ const postMessage: Method = async (data, slack, documents) => {
         );
       });
   }
-  return { ts: textAt(posted, 'ts'), channel, message: posted.message ?? null };
+  return { ts: textAt(posted, 'ts'), channel, message: postedMessageOf(posted.message ?? null) };
 };
+
+/** Models know Slack's `app_id` and `bot_id` under these names. */
+function postedMessageOf(message: JsonValue): JsonValue {
+  if (!isJsonObject(message)) return message;
+  return { ...message, appID: message.app_id ?? null, botID: message.bot_id ?? null };
+}
 
 const createChannel: Method = async (data, slack) => {
   const { newChannelName, visibility } = input.object({
@@ -80,11 +86,16 @@ const createChannel: Method = async (data, slack) => {
 
 const invite: Method = async (data, slack) => {
   const given = input.object({
+    channelType: input.optional(input.choice('channelId', 'channelName')),
     channelId: input.optional(trimmed),
     channelName: input.json,
     users,
   })(data, 'data');
-  const channel = given.channelId ?? (await slack.channelId(trimmed(given.channelName, 'data.channelName')));
+  const isById =
+    given.channelType === undefined ? given.channelId !== undefined : given.channelType === 'channelId';
+  const channel = isById
+    ? trimmed(given.channelId ?? null, 'data.channelId')
+    : await slack.channelId(trimmed(given.channelName, 'data.channelName'));
   const ids: string[] = [];
   for (const user of given.users) ids.push(await slack.userId(user));
   return channelOf(await slack.call('conversations.invite', { channel, users: ids.join(',') }));

@@ -1,6 +1,7 @@
 /** Finds out which values a job or a listener uses as credentials: from its inputs, and from the requests that it sends (ADR 188). */
 import { unescape } from 'node:querystring';
 import type { JsonValue } from '@grevy/client';
+import { FUNCTION_KEY, GITHUB_APP_FUNCTION } from '../frame/document-functions.js';
 import { isJsonList, isJsonObject } from '../json.js';
 import { type CredentialMask, isOrdinary } from './credential-mask.js';
 import { isCredentialName, isSettingName, isUserName, labelBefore } from './credential-names.js';
@@ -47,6 +48,9 @@ export class CredentialFinder {
   /** @param path the input's name, with dots */
   inInput(path: string, value: JsonValue): void {
     if (isJsonList(value)) for (const item of value) this.inInput(path, item);
+    // The ids that follow the app's private key are no credentials, and GitHub's responses have them.
+    else if (isJsonObject(value) && value[FUNCTION_KEY] === GITHUB_APP_FUNCTION && isJsonList(value.params))
+      this.inInput(path, value.params[0] ?? null);
     else if (isJsonObject(value))
       for (const [key, item] of Object.entries(value)) this.inInput(`${path}.${key}`, item);
     else if (value !== null && typeof value !== 'boolean') this.#inField(path.split('.'), String(value));

@@ -1,4 +1,4 @@
-/** A placeholder that was not replaced is never sent as a credential or as a part of an address (spec 35 §3). */
+/** A placeholder that was not replaced is never sent as a credential or as a part of an address (spec 34 §2.4). */
 import type { JsonValue } from '@grevy/client';
 import { ConnectorInputError } from '../errors.js';
 import { childrenOf } from '../json.js';
@@ -6,10 +6,11 @@ import { isCredentialName } from './credential-names.js';
 import { PLACEHOLDER, type UsedSecrets } from './used-secrets.js';
 
 const ADDRESS = /(url|uri|endpoint|host|servers)$/i;
+const LOGIN = /^(authentication|connection)$/;
 const REQUEST_FIELDS = /^(headers|queryParameters)$/;
 
 /**
- * @param name the variable that holds the input
+ * @param name of an input or of an inbound property
  * @param value after its secrets were replaced
  * @param fields the names that the element itself sets. Whatever lies deeper is data, which may have any text.
  * @throws ConnectorInputError
@@ -28,7 +29,7 @@ export function rejectLeftPlaceholders(
       secrets.credentials.isDeclared(path) ||
       (ADDRESS.test(last) && isField(path)) ||
       (REQUEST_FIELDS.test(parent) && isCredentialName(last) && isField(path.slice(0, -1))) ||
-      path.some((step, at) => step === 'authentication' && isField(path.slice(0, at + 1)))
+      path.some((step, at) => LOGIN.test(step) && isField(path.slice(0, at + 1)))
     );
   };
   const visit = (part: JsonValue, path: readonly string[]): void => {
@@ -39,9 +40,9 @@ export function rejectLeftPlaceholders(
       // Without braces it may be the name of a host or a user.
       if (braced === undefined || secrets.isPartOfValue(placeholder) || !isGuarded(path)) continue;
       throw new ConnectorInputError(
-        `The input '${path.join('.')}' still has the placeholder ${placeholder}, so nothing was sent. It came from a variable that no mapping of this process gives that text. Name the secret in a mapping of this process.`,
+        `The input '${path.join('.')}' still has the placeholder ${placeholder}, so nothing was sent. A secret is replaced only where the model names it, and this text came from a variable. Name the secret in the element's own field.`,
       );
     }
   };
-  visit(value, [name]);
+  visit(value, name.split('.'));
 }

@@ -14,7 +14,7 @@ import { type HostPattern, parseHostPattern } from '../network/host-pattern.js';
 import { ServerSecrets } from './server-secrets.js';
 
 export interface SecretOptions {
-  /** Has the secrets as `SECRET_NAME`; the environment of the process by default. */
+  /** Has the secrets as `SECRET_NAME`, and the variables that name proxies; the environment of the process by default. */
   readonly environment?: Readonly<Record<string, string | undefined>> | undefined;
   /** Has a file for each secret, as Docker and Kubernetes mount them. The environment wins. */
   readonly secretsDirectory?: string | undefined;

@@ -2,6 +2,8 @@
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { ConnectorError } from '../errors.js';
 import type { DocumentContent, Documents, NewDocument } from '../gateway/documents.js';
+import { INLINE_FIELDS, inlineContentOf } from '../gateway/inline-document.js';
+import { input } from '../input.js';
 import { isJsonObject } from '../json.js';
 
 export class MemoryDocuments implements Documents {
@@ -21,6 +23,8 @@ export class MemoryDocuments implements Documents {
   }
 
   read(reference: JsonValue): Promise<DocumentContent> {
+    if (isJsonObject(reference) && reference['camunda.document.type'] === 'inline')
+      return Promise.resolve(inlineContentOf(input.object(INLINE_FIELDS)(reference, 'document')));
     const document = this.#documents.get(isJsonObject(reference) ? reference.documentId : undefined);
     return document
       ? Promise.resolve(document)

@@ -1,4 +1,4 @@
-/** The settings of an element that its connector does not implement (spec 35 §2). */
+/** The settings of an element that its connector does not implement (spec 34 §2.6). */
 import type { ExternalNeed } from '@grevy/bpmn';
 import { problemsOfSettings } from '@grevy/protocol/lacking-connector-inputs';
 import type { XmlElement } from '@grevy/xml';

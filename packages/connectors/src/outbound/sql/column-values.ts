@@ -1,0 +1,72 @@
+/** The JSON value of a column, from the text that PostgreSQL sends. No digit is lost, and no time is moved to another zone. */
+import type { JsonValue } from '@grevy/client';
+import pg from 'pg';
+import { parseJson } from '../../json.js';
+
+type Reader = (text: string) => JsonValue;
+type TextArray = string | null | readonly TextArray[];
+
+const asText: Reader = (text) => text;
+
+/** A decimal with more digits than a number holds stays a string, and so do `NaN` and `Infinity`. */
+const decimal: Reader = (text) => {
+  if (!/^-?\d/.test(text)) return text;
+  const trimmed = text.includes('.') ? text.replace(/\.?0*$/, '') : text;
+  if (!trimmed.includes('.')) return parseJson(trimmed);
+  const digitsOf = (number: string): string => number.replace(/e.*|\D/g, '').replace(/^0+/, '');
+  return digitsOf(String(Number(trimmed))) === digitsOf(trimmed) ? Number(trimmed) : text;
+};
+
+const float: Reader = (text) => (Number.isFinite(Number(text)) ? Number(text) : text);
+
+/** ISO 8601, as FEEL's `date and time()` and `time()` read it. */
+const temporal: Reader = (text) =>
+  text.replace(/^(\d{4}-\d\d-\d\d) /, '$1T').replace(/(:[\d.]+[+-]\d\d)$/, '$1:00');
+
+const binary: Reader = (text) =>
+  text.startsWith('\\x') ? Buffer.from(text.slice(2), 'hex').toString('base64') : text;
+
+/** The OIDs of each type and of its array type, from the catalog `pg_type`. */
+const TYPES: Readonly<Record<string, readonly [oid: number, arrayOid: number, read: Reader]>> = {
+  bool: [16, 1000, (text) => text === 't'],
+  bytea: [17, 1001, binary],
+  name: [19, 1003, asText],
+  int8: [20, 1016, parseJson],
+  int2: [21, 1005, parseJson],
+  int4: [23, 1007, parseJson],
+  text: [25, 1009, asText],
+  oid: [26, 1028, parseJson],
+  json: [114, 199, parseJson],
+  float4: [700, 1021, float],
+  float8: [701, 1022, float],
+  bpchar: [1042, 1014, asText],
+  varchar: [1043, 1015, asText],
+  date: [1082, 1182, asText],
+  time: [1083, 1183, asText],
+  timestamp: [1114, 1115, temporal],
+  timestamptz: [1184, 1185, temporal],
+  timetz: [1266, 1270, temporal],
+  numeric: [1700, 1231, decimal],
+  uuid: [2950, 2951, asText],
+  jsonb: [3802, 3807, parseJson],
+};
+
+const TEXT_ARRAY_OID: number = 1009;
+const parseTextArray = pg.types.getTypeParser(TEXT_ARRAY_OID) as (text: string) => TextArray;
+
+const READERS = new Map(
+  Object.values(TYPES).flatMap(([oid, arrayOid, read]): [number, Reader][] => [
+    [oid, read],
+    [arrayOid, (text) => itemsOf(parseTextArray(text), read)],
+  ]),
+);
+
+function itemsOf(array: TextArray, read: Reader): JsonValue {
+  if (array === null) return null;
+  return typeof array === 'string' ? read(array) : array.map((item) => itemsOf(item, read));
+}
+
+/** Every other type is given as its text. */
+export function readerOf(oid: number): Reader {
+  return READERS.get(oid) ?? asText;
+}

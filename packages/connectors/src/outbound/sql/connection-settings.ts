@@ -1,0 +1,193 @@
+/**
+ * The input `connection`: a JDBC URL or single fields, and the properties of PostgreSQL's JDBC driver. The URL never reaches
+ * the driver, which would read the files that it names.
+ */
+import { unescape } from 'node:querystring';
+import type { JsonObject } from '@grevy/client';
+import { ConnectorInputError } from '../../errors.js';
+import { type Input, input, invalidInput } from '../../input.js';
+import { isJsonObject } from '../../json.js';
+import {
+  DEFAULT_CONNECT_TIMEOUT_MS,
+  DEFAULT_SQL_TIMEOUT_MS,
+  MAX_CONNECT_TIMEOUT_MS,
+  MAX_SQL_TIMEOUT_MS,
+} from '../../limits.js';
+import type { Endpoint } from '../../network/host-pattern.js';
+import type { ClientTls } from '../../network/http-message.js';
+
+export interface ConnectionSettings extends Endpoint {
+  readonly user: string;
+  readonly password: string | undefined;
+  readonly database: string;
+  readonly applicationName: string;
+  /** Command-line options for the session; empty for none. */
+  readonly options: string;
+  readonly sslMode: 'disable' | 'allow' | 'prefer' | 'require' | 'verify-ca' | 'verify-full';
+  readonly tls: ClientTls;
+  readonly connectTimeoutMs: number;
+  readonly statementTimeoutMs: number;
+}
+
+const DEFAULT_PORT = 5432;
+
+const text = input.optional(input.text);
+const entries = input.optional(input.context, {});
+const seconds = input.optional(input.number, 0);
+
+const pem: Input<string | undefined> = (value, path) => {
+  const given = text(value, path);
+  if (given === undefined || given.includes('-----BEGIN ')) return given;
+  throw new ConnectorInputError(
+    `Connectors read no files, so '${path}' cannot be a path. Give it the PEM text itself, for example from a secret.`,
+  );
+};
+
+const PROPERTIES = {
+  user: text,
+  password: text,
+  ApplicationName: input.optional(input.text, 'grevy-connectors'),
+  currentSchema: text,
+  options: text,
+  readOnly: input.optional(input.boolean, false),
+  ssl: input.optional(input.boolean, false),
+  sslmode: input.optional(input.choice('disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-full')),
+  sslrootcert: pem,
+  sslcert: pem,
+  sslkey: pem,
+  sslpassword: text,
+  connectTimeout: seconds,
+  loginTimeout: seconds,
+  socketTimeout: seconds,
+};
+
+/** These tune the JDBC driver, and make no difference to one statement on a new connection. */
+const TUNING = new Set([
+  'assumeMinServerVersion',
+  'binaryTransfer',
+  'defaultRowFetchSize',
+  'prepareThreshold',
+  'preparedStatementCacheQueries',
+  'reWriteBatchedInserts',
+  'stringtype',
+  'tcpKeepAlive',
+]);
+
+interface Address extends Endpoint {
+  readonly database: string | undefined;
+  readonly properties: JsonObject;
+}
+
+export const readConnection: Input<ConnectionSettings> = (value, path) => {
+  const fallback = isJsonObject(value) && value.uri === undefined && 'host' in value ? 'detailed' : 'uri';
+  const { authType } = input.object({ authType: input.optional(input.choice('uri', 'detailed'), fallback) })(
+    value,
+    path,
+  );
+  return settingsOf(authType === 'uri' ? readUri(value, path) : readDetails(value, path), path);
+};
+
+const readUri: Input<Address> = (value, path) => {
+  const { uri, uriProperties } = input.object({ uri: input.text, uriProperties: entries })(value, path);
+  // A JDBC URL has no fragment, so `#` may be a part of a password.
+  const plain = uri
+    .trim()
+    .replace(/^jdbc:/i, '')
+    .replaceAll('#', '%23');
+  const url = /^postgres(ql)?:\/\//i.test(plain) && URL.canParse(plain) ? new URL(plain) : undefined;
+  if (url === undefined || url.hostname === '' || /[,%]/.test(url.hostname))
+    throw invalidInput(
+      `${path}.uri`,
+      'a URL of PostgreSQL with one host, such as jdbc:postgresql://host:5432/database',
+      uri,
+    );
+  const parameters = [...url.searchParams].map(([name, given]): [string, string] => [
+    name,
+    name === 'ssl' && given === '' ? 'true' : given,
+  ]);
+  return {
+    host: url.hostname.replace(/^\[|\]$/g, ''),
+    port: url.port === '' ? DEFAULT_PORT : Number(url.port),
+    database: text(unescape(url.pathname.slice(1)), path),
+    properties: {
+      user: unescape(url.username),
+      password: unescape(url.password),
+      ...Object.fromEntries(parameters),
+      ...uriProperties,
+    },
+  };
+};
+
+const readDetails: Input<Address> = (value, path) => {
+  const { host, port, username, password, databaseName, properties } = input.object({
+    host: input.text,
+    port: input.optional(input.number, DEFAULT_PORT),
+    username: text,
+    password: text,
+    databaseName: text,
+    properties: entries,
+  })(value, path);
+  if (!Number.isInteger(port) || port < 1 || port > 65_535)
+    throw invalidInput(`${path}.port`, 'a port', port);
+  return {
+    host: host.trim(),
+    port,
+    database: databaseName,
+    properties: {
+      ...properties,
+      ...(username !== undefined && { user: username }),
+      ...(password !== undefined && { password }),
+    },
+  };
+};
+
+function settingsOf({ host, port, database, properties }: Address, path: string): ConnectionSettings {
+  const unknown = Object.keys(properties).find(
+    (name) => !Object.hasOwn(PROPERTIES, name) && !TUNING.has(name),
+  );
+  if (unknown !== undefined) {
+    throw new ConnectorInputError(
+      `The connection property '${unknown}' is not supported. The SQL connector has: ${Object.keys(PROPERTIES).join(', ')}.`,
+    );
+  }
+  const given = input.object(PROPERTIES)(properties, `${path}.properties`);
+  const { user, currentSchema, sslrootcert } = given;
+  if (user === undefined)
+    throw new ConnectorInputError(
+      `Expected '${path}' to have a user name, as 'username' or as the property 'user'.`,
+    );
+  const options = [
+    given.options ?? [],
+    currentSchema === undefined ? [] : `-c search_path=${currentSchema.replace(/[\s\\]/g, '\\$&')}`,
+    given.readOnly ? '-c default_transaction_read_only=on' : [],
+  ].flat();
+  // The startup message ends each of these at a NUL, so the rest would become further settings.
+  if ([user, database, given.ApplicationName, ...options].some((each) => each?.includes('\0') === true))
+    throw new ConnectorInputError(`The input '${path}' must not have a NUL character.`);
+  return {
+    host,
+    port,
+    user,
+    password: given.password,
+    database: database ?? user,
+    applicationName: given.ApplicationName,
+    options: options.join(' '),
+    sslMode: given.sslmode ?? (given.ssl || sslrootcert !== undefined ? 'verify-full' : 'prefer'),
+    tls: {
+      certificate: given.sslcert,
+      privateKey: given.sslkey,
+      password: given.sslpassword,
+      trusted: sslrootcert === undefined ? undefined : [sslrootcert],
+    },
+    connectTimeoutMs: timeoutMs(
+      Math.max(given.connectTimeout, given.loginTimeout),
+      DEFAULT_CONNECT_TIMEOUT_MS,
+      MAX_CONNECT_TIMEOUT_MS,
+    ),
+    statementTimeoutMs: timeoutMs(given.socketTimeout, DEFAULT_SQL_TIMEOUT_MS, MAX_SQL_TIMEOUT_MS),
+  };
+}
+
+function timeoutMs(givenSeconds: number, defaultMs: number, maxMs: number): number {
+  return givenSeconds > 0 ? Math.min(givenSeconds * 1000, maxMs) : defaultMs;
+}

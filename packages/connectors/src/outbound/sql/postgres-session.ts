@@ -1,0 +1,228 @@
+/** One connection to PostgreSQL, at an address that has passed the policy, with limits on time and result. */
+import { connect, isIP } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
+import { checkServerIdentity } from 'node:tls';
+import type { JsonObject, JsonValue } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
+import pg from 'pg';
+import type { ConnectorContext } from '../../connector.js';
+import { ConnectorError, ConnectorInputError, errorOf } from '../../errors.js';
+import { MAX_SQL_RESULT_BYTES, MAX_SQL_ROWS, SQL_CANCEL_TIMEOUT_MS } from '../../limits.js';
+import { secureContextOf } from '../../network/client-tls.js';
+import { formatEndpoint } from '../../network/host-pattern.js';
+import { readerOf } from './column-values.js';
+import type { ConnectionSettings } from './connection-settings.js';
+import type { Statement } from './statement.js';
+
+export interface StatementResult {
+  readonly rows: readonly JsonObject[];
+  /** The rows that the statement has changed or returned. */
+  readonly count: number;
+}
+
+const SYNTAX_ERROR = '42601';
+const INDETERMINATE_DATATYPE = '42P18';
+const QUERY_CANCELED = '57014';
+const CANCEL_REQUEST_CODE = 80_877_102;
+
+export class PostgresSession {
+  readonly #client: pg.Client;
+  readonly #settings: ConnectionSettings;
+  readonly #address: string;
+  readonly #signal: AbortSignal;
+  /** The process id and the secret key with which a statement can be cancelled. */
+  #backendKey: readonly number[] = [];
+
+  private constructor(settings: ConnectionSettings, address: string, usesTls: boolean, signal: AbortSignal) {
+    this.#settings = settings;
+    this.#address = address;
+    this.#signal = signal;
+    this.#client = new pg.Client({
+      host: address,
+      port: settings.port,
+      user: settings.user,
+      database: settings.database,
+      // Without a function, the driver would fall back to PGPASSWORD and ~/.pgpass of this machine.
+      password: () => {
+        if (settings.password !== undefined) return settings.password;
+        throw new ConnectorInputError("The database asks for a password, but 'connection' has none.");
+      },
+      application_name: settings.applicationName,
+      options: settings.options,
+      ssl: usesTls && tlsOptionsOf(settings),
+      sslnegotiation: 'postgres',
+      keepAlive: true,
+      connectionTimeoutMillis: settings.connectTimeoutMs,
+      types: { getTypeParser: readerOf },
+    });
+    // The statement that is running gets the same error.
+    this.#client.on('error', () => undefined);
+    this.#client.connection.once('backendKeyData', (key: { processID: number; secretKey: number }) => {
+      this.#backendKey = [key.processID, key.secretKey];
+    });
+  }
+
+  /** @throws ConnectorError */
+  static async open(
+    settings: ConnectionSettings,
+    { network, signal }: Pick<ConnectorContext, 'network' | 'signal'>,
+  ): Promise<PostgresSession> {
+    const attempt = async (usesTls: boolean): Promise<PostgresSession> => {
+      const session = new PostgresSession(settings, await network.checkedAddress(settings), usesTls, signal);
+      await session.#client.connect().catch((error: unknown) => {
+        session.close();
+        throw error;
+      });
+      return session;
+    };
+    const { sslMode } = settings;
+    try {
+      return await attempt(sslMode !== 'disable').catch((error: unknown) => {
+        const isOptional = sslMode === 'prefer' || sslMode === 'allow';
+        if (isOptional && messageOf(error).includes('does not support SSL')) return attempt(false);
+        throw error;
+      });
+    } catch (error) {
+      throw failureOf(error, settings);
+    }
+  }
+
+  /** @throws ConnectorError */
+  async run(statement: Statement): Promise<StatementResult> {
+    for (;;) {
+      try {
+        return await this.#execute(statement);
+      } catch (error) {
+        // The server finds this while it parses the statement, so nothing has been executed.
+        const isUntyped =
+          error instanceof pg.DatabaseError &&
+          error.code === INDETERMINATE_DATATYPE &&
+          error.where === undefined;
+        if (!isUntyped || !statement.declareAsText(Number(/\$(\d+)/.exec(error.message)?.[1])))
+          throw failureOf(error, this.#settings);
+      }
+    }
+  }
+
+  close(): void {
+    this.#client.end().catch(() => undefined);
+    const { stream } = this.#client.connection;
+    setTimeout(() => stream.destroy(), SQL_CANCEL_TIMEOUT_MS).unref();
+  }
+
+  async #execute(statement: Statement): Promise<StatementResult> {
+    this.#signal.throwIfAborted();
+    const { stream } = this.#client.connection;
+    const { statementTimeoutMs } = this.#settings;
+    const rows: JsonObject[] = [];
+    let bytes = 0;
+    let isCancelled = false;
+    let giveUp: NodeJS.Timeout | undefined;
+    // Closing the connection would not stop the statement, which could then commit while its retry runs.
+    const cancel = (): void => {
+      isCancelled = true;
+      this.#requestCancel();
+      giveUp ??= setTimeout(() => stream.destroy(), SQL_CANCEL_TIMEOUT_MS);
+    };
+    const timer = setTimeout(cancel, statementTimeoutMs);
+    this.#signal.addEventListener('abort', cancel);
+    // The extended protocol takes only one statement, also if that has no parameters.
+    const config = {
+      text: statement.text,
+      values: statement.parameters,
+      rowMode: 'array',
+      queryMode: 'extended',
+    };
+    const query = new pg.Query<JsonValue[]>(config);
+    let onData: (chunk: Buffer) => void = () => undefined;
+    try {
+      return await new Promise<StatementResult>((resolve, reject) => {
+        const exceed = (limit: string): void => {
+          reject(resultTooLarge(limit));
+          stream.destroy();
+        };
+        // Bytes are counted as they arrive, because the driver collects a row of any size before it reports it.
+        onData = (chunk) => {
+          bytes += chunk.length;
+          if (bytes > MAX_SQL_RESULT_BYTES) exceed(`${MAX_SQL_RESULT_BYTES} bytes (MAX_SQL_RESULT_BYTES)`);
+        };
+        stream.on('data', onData);
+        query.on('row', (row, result) => {
+          if (rows.length === MAX_SQL_ROWS) return exceed(`${MAX_SQL_ROWS} rows (MAX_SQL_ROWS)`);
+          rows.push(
+            Object.fromEntries((result?.fields ?? []).map(({ name }, at) => [name, row[at] ?? null])),
+          );
+        });
+        query.on('end', ({ rowCount }) => resolve({ rows, count: rowCount ?? 0 }));
+        query.on('error', (error) =>
+          reject(isCancelled ? timedOut(statementTimeoutMs, error) : errorOf(error)),
+        );
+        this.#client.query(query);
+      });
+    } finally {
+      clearTimeout(timer);
+      clearTimeout(giveUp);
+      stream.off('data', onData);
+      this.#signal.removeEventListener('abort', cancel);
+    }
+  }
+
+  /** The protocol's `CancelRequest`. Unlike the setting `statement_timeout`, it also passes a connection pooler. */
+  #requestCancel(): void {
+    const message = Buffer.alloc(16);
+    for (const [at, number] of [message.length, CANCEL_REQUEST_CODE, ...this.#backendKey].entries())
+      message.writeInt32BE(number, at * 4);
+    const socket = connect({
+      host: this.#address,
+      port: this.#settings.port,
+      timeout: SQL_CANCEL_TIMEOUT_MS,
+    });
+    socket.on('error', () => undefined).on('timeout', () => socket.destroy());
+    socket.resume().write(message);
+  }
+}
+
+/** The modes are those of PostgreSQL's own clients, for which `require` verifies only if it is given a root certificate. */
+function tlsOptionsOf({ host, sslMode, tls }: ConnectionSettings): ConnectionOptions {
+  return {
+    secureContext: secureContextOf(tls),
+    ...(isIP(host) === 0 && { servername: host }),
+    rejectUnauthorized: sslMode.startsWith('verify') || tls.trusted !== undefined,
+    checkServerIdentity: (_name, certificate) =>
+      sslMode === 'verify-full' ? checkServerIdentity(host, certificate) : undefined,
+  };
+}
+
+function resultTooLarge(limit: string): ConnectorError {
+  return new ConnectorError(
+    `The result of the statement has more than ${limit}. The statement may have taken effect, and is not repeated. Select fewer rows or columns.`,
+    { code: 'RESPONSE_TOO_LARGE', retries: 0 },
+  );
+}
+
+function timedOut(timeoutMs: number, cause: Error): Error {
+  const isAnswered = cause instanceof pg.DatabaseError;
+  if (isAnswered && cause.code !== QUERY_CANCELED) return cause;
+  const outcome = isAnswered ? 'and was cancelled' : 'and the database has not confirmed its cancellation';
+  return new ConnectorError(`The statement took longer than ${timeoutMs} ms (socketTimeout), ${outcome}.`, {
+    code: QUERY_CANCELED,
+    cause,
+  });
+}
+
+/** The code is the SQLSTATE, or `408` as for HTTP if the server gave none. */
+function failureOf(error: unknown, settings: ConnectionSettings): ConnectorError {
+  if (error instanceof ConnectorError) return error;
+  if (!(error instanceof pg.DatabaseError)) {
+    return new ConnectorError(`The connection to ${formatEndpoint(settings)} failed: ${messageOf(error)}`, {
+      code: '408',
+      cause: error,
+    });
+  }
+  const { code, detail = null, hint = null, table = null, column = null, constraint = null } = error;
+  const message = `The database responded with SQLSTATE ${code}: ${error.message}`;
+  const options = { code, variables: { detail, hint, table, column, constraint }, cause: error };
+  return code === SYNTAX_ERROR
+    ? new ConnectorInputError(message, options)
+    : new ConnectorError(message, options);
+}
