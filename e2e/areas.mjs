@@ -21,6 +21,7 @@ export const AREAS = {
   ],
   engine: ['packages/bpmn', 'packages/engine', 'packages/xml', ...inPackage('broker', 'threads')],
   exporters: [
+    'packages/connector-kafka',
     'packages/exporter-api',
     'packages/exporters',
     'packages/notifications',

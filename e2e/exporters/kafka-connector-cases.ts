@@ -24,13 +24,16 @@ export function describeKafkaConnectors(started: () => KafkaServer | string): vo
     afterAll(() => Promise.all([harness?.stop(), admin?.disconnect()]));
 
     /** @returns the input `topic` */
-    async function createTopic(context: TestContext, topicName: string) {
+    async function createTopic(context: TestContext, topicName: string, configEntries = []) {
       const server = started();
       if (typeof server === 'string') return context.skip(server);
       const retry = { initialRetryTime: 200, maxRetryTime: 1_000, retries: 100 };
       admin ??= new Kafka({ brokers: [server.address], logLevel: logLevel.NOTHING, retry }).admin();
       await admin.connect();
-      await admin.createTopics({ waitForLeaders: false, topics: [{ topic: topicName, numPartitions: 1 }] });
+      await admin.createTopics({
+        waitForLeaders: false,
+        topics: [{ topic: topicName, numPartitions: 1, configEntries }],
+      });
       await vi.waitFor(() => admin.fetchTopicOffsets(topicName), POLLING);
       return { bootstrapServers: server.address, topicName };
     }
@@ -137,6 +140,36 @@ export function describeKafkaConnectors(started: () => KafkaServer | string): vo
       await listen(takeOne);
       expect(taken).toEqual(['first with 1 committed', 'second with 2 committed']);
       expect(await committed('payer', 'payments')).toBe('3');
+    });
+
+    test.for(['gzip', 'snappy', 'lz4', 'zstd'])('a topic in %s is read', async (value, context) => {
+      // The broker compresses with the codecs of Kafka's Java client. The long message fills several of their blocks.
+      const topic = await createTopic(context, value, [{ name: 'compression.type', value }]);
+      const sent = ['größe', Array.from({ length: 30_000 }, (_, index) => `order ${index}`).join()];
+      for (const message of sent) await produce(topic, message);
+      const stop = new AbortController();
+      const { signal } = stop;
+      const network = new GuardedNetwork(new AddressGuard({ allow: ['127.0.0.1'], isListedOnly: true }, []));
+      const read: string[] = [];
+
+      await KAFKA_CONSUMER.listen(
+        {
+          topic,
+          authentication: {},
+          additionalProperties: {},
+          groupId: value,
+          autoOffsetReset: 'earliest',
+          offsets: [],
+        },
+        {
+          signal,
+          network: network.scoped({ signal }),
+          log: console,
+          correlate: async ({ rawValue }) => read.push(rawValue) === sent.length && stop.abort(),
+        },
+      );
+
+      expect(read).toEqual(sent);
     });
 
     test('the address that a broker advertises has to be allowed too', async (context) => {

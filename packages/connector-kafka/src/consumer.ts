@@ -17,6 +17,7 @@ import {
 } from '@grevy/connectors';
 import type { Admin, Consumer, EachMessagePayload, Kafka, KafkaMessage } from 'kafkajs';
 import { CLIENT_CREDENTIALS, CLIENT_INPUTS, clientSettingsOf, propertyOf } from './client-settings.js';
+import { registerCodecs } from './compression.js';
 import { RETRY, whenAborted, withKafka } from './guarded-client.js';
 import { KAFKA_FETCH_WAIT_MS, KAFKA_HEARTBEAT_MS } from './limits.js';
 import { offsetResetInput, offsetsInput, StartOffsets, type Subscription } from './start-offsets.js';
@@ -33,6 +34,7 @@ export const KAFKA_CONSUMER: InboundConnector<typeof INPUTS> = {
   inputs: INPUTS,
   credentials: CLIENT_CREDENTIALS,
   async listen(inputs, context) {
+    registerCodecs();
     const settings = clientSettingsOf(inputs, ['group.id', 'auto.offset.reset']);
     const subscription = subscriptionOf(inputs, context);
     try {

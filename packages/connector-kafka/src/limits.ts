@@ -9,3 +9,5 @@ export const KAFKA_FIRST_RETRY_MS = 200;
 /** How long a fetch waits for messages, and thus how long a consumer needs to stop. */
 export const KAFKA_FETCH_WAIT_MS = 500;
 export const KAFKA_HEARTBEAT_MS = 3_000;
+/** One batch of messages after decompression. Brokers take 1 MB of compressed data by default. */
+export const MAX_KAFKA_BATCH_BYTES = 256 * 1024 * 1024;
