@@ -2,7 +2,6 @@
 import type { JsonValue } from '@grevy/client';
 import { input, type InputValues, invalidInput } from '../input.js';
 import { plainText } from '../json.js';
-import type { DocumentContent } from './documents.js';
 
 export const INLINE_FIELDS = {
   content(value: JsonValue, path: string): JsonValue {
@@ -28,7 +27,11 @@ const CONTENT_TYPES = new Map([
   ['yml', 'application/yaml'],
 ]);
 
-export function inlineContentOf(document: InputValues<typeof INLINE_FIELDS>): DocumentContent {
+export function inlineContentOf(document: InputValues<typeof INLINE_FIELDS>): {
+  readonly content: Buffer;
+  readonly contentType: string;
+  readonly fileName: string;
+} {
   const isText = typeof document.content !== 'object';
   const byName = CONTENT_TYPES.get(/\.(\w+)$/.exec(document.name ?? '')?.[1]?.toLowerCase() ?? '');
   const contentType = document.contentType ?? byName ?? (isText ? 'text/plain' : 'application/json');

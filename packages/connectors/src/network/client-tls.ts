@@ -22,7 +22,7 @@ export function secureContextOf({ certificate, privateKey, password, trusted }: 
   const ca = trusted?.map(pemOf);
   try {
     // Node would skip a text that is no certificate, and then trust nobody.
-    for (const pem of ca ?? []) void new X509Certificate(pem);
+    for (const pem of ca ?? []) new X509Certificate(pem);
   } catch (error) {
     throw new ConnectorInputError(
       `Expected the trusted certificate to be in PEM format. ${messageOf(error)}`,

@@ -51,8 +51,10 @@ const TYPES: Readonly<Record<string, readonly [oid: number, arrayOid: number, re
   jsonb: [3802, 3807, parseJson],
 };
 
-const TEXT_ARRAY_OID: number = 1009;
-const parseTextArray = pg.types.getTypeParser(TEXT_ARRAY_OID) as (text: string) => TextArray;
+const TEXT_ARRAY_OID = 1009;
+/** The driver's declarations list no array types, although it has their parsers. */
+const parserOf = pg.types.getTypeParser as (oid: number) => (text: string) => TextArray;
+const parseTextArray = parserOf(TEXT_ARRAY_OID);
 
 const READERS = new Map(
   Object.values(TYPES).flatMap(([oid, arrayOid, read]): [number, Reader][] => [
