@@ -3,16 +3,18 @@ import { Readable } from 'node:stream';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { ConnectorContext } from '../../connector.js';
 import { ConnectorError } from '../../errors.js';
+import { input } from '../../input.js';
+import { jsonText, parseJson } from '../../json.js';
 import { AWS_CREDENTIALS_REFRESH_MS } from '../../limits.js';
 import type { Network } from '../../network/network.js';
 import { RestRequest } from '../../outbound/rest-request.js';
-import { type Cached, TokenCache } from '../../token-cache.js';
+import { cachedToken, forgetToken, hashOf, tokenOf } from '../../outbound/token-cache.js';
 import { awsCredentialChain } from './libraries.js';
 
 export interface AwsCredentials {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
-  readonly sessionToken?: string;
+  readonly sessionToken?: string | undefined;
 }
 
 /** A request as the AWS SDK gives it to its handler. */
@@ -27,22 +29,28 @@ interface SdkRequest {
   readonly body?: string | Uint8Array;
 }
 
-const CREDENTIALS = new TokenCache<AwsCredentials>();
+const readCredentials = input.object({
+  accessKeyId: input.text,
+  secretAccessKey: input.text,
+  sessionToken: input.optional(input.text),
+});
 
 /** @param region where roles are assumed */
 export async function defaultAwsCredentials(
   region: string,
   { network, mask }: ConnectorContext,
-): Promise<Cached<AwsCredentials>> {
-  const cached = await CREDENTIALS.get(region, async () => {
+): Promise<{ readonly credentials: AwsCredentials; readonly forget: () => void }> {
+  const key = hashOf({ awsRegion: region });
+  const { value } = await cachedToken(key, async () => {
     const requestHandler = { handle: (request: SdkRequest) => send(request, network) };
-    const value = await awsCredentialChain({ clientConfig: { region, requestHandler } })().catch(notFound);
-    const remainingMs = (value.expiration?.getTime() ?? Number.POSITIVE_INFINITY) - Date.now();
-    return { value, lifetimeMs: Math.min(remainingMs, AWS_CREDENTIALS_REFRESH_MS) };
+    const found = await awsCredentialChain({ clientConfig: { region, requestHandler } })().catch(notFound);
+    const remainingMs = (found.expiration?.getTime() ?? Number.POSITIVE_INFINITY) - Date.now();
+    return tokenOf(jsonText(found), Math.min(remainingMs, AWS_CREDENTIALS_REFRESH_MS));
   });
-  mask.add(cached.value.secretAccessKey);
-  if (cached.value.sessionToken !== undefined) mask.add(cached.value.sessionToken);
-  return cached;
+  const credentials = readCredentials(parseJson(value), 'credentials');
+  mask.add(credentials.secretAccessKey);
+  if (credentials.sessionToken !== undefined) mask.add(credentials.sessionToken);
+  return { credentials, forget: () => forgetToken(key) };
 }
 
 /** The requests to the token services STS and SSO. */

@@ -67,8 +67,8 @@ function authorizerOf({ authentication, region }: ReturnType<typeof readBedrockS
       };
     case 'defaultCredentialsChain':
       return async (request, context, body) => {
-        const { value, forget } = await defaultAwsCredentials(region, context);
-        await sign(request, body, region, value);
+        const { credentials, forget } = await defaultAwsCredentials(region, context);
+        await sign(request, body, region, credentials);
         return forget;
       };
   }

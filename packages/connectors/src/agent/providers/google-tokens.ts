@@ -14,7 +14,7 @@ import { AddressGuard } from '../../network/address-guard.js';
 import { GuardedNetwork } from '../../network/guarded-network.js';
 import type { HttpResponse } from '../../network/http-message.js';
 import type { Network } from '../../network/network.js';
-import { type Cached, type Fetched, TokenCache } from '../../token-cache.js';
+import { cachedToken, forgetToken, hashOf, type Token, tokenOf } from '../../outbound/token-cache.js';
 import { optionalText } from './language-model.js';
 import { jsonOrText } from './library-prompt.js';
 
@@ -22,6 +22,8 @@ export interface GoogleToken {
   readonly accessToken: string;
   /** The project that a user's own login is billed to. */
   readonly quotaProject?: string | undefined;
+  /** Drops it from the cache. */
+  readonly forget: () => void;
 }
 
 const SCOPE = 'https://www.googleapis.com/auth/cloud-platform';
@@ -48,8 +50,6 @@ const readCredentialsFile = input.variants('type', {
 
 type ServiceAccount = ReturnType<typeof readKey>;
 
-const TOKENS = new TokenCache<GoogleToken>();
-
 /** The content of the key file, as text or as a context. */
 export const readServiceAccount: Input<ServiceAccount> = (value, path) => {
   const key = typeof value === 'string' ? jsonOrText(value.trim()) : value;
@@ -57,8 +57,8 @@ export const readServiceAccount: Input<ServiceAccount> = (value, path) => {
   return readKey(key, path);
 };
 
-export function serviceAccountToken(account: ServiceAccount, network: Network): Promise<Cached<GoogleToken>> {
-  return TOKENS.get(account, async () => {
+export function serviceAccountToken(account: ServiceAccount, network: Network): Promise<GoogleToken> {
+  return cached(account, async () => {
     const { client_email: email, private_key_id: kid, token_uri: url } = account;
     const assertion = await new SignJWT({ scope: SCOPE })
       .setProtectedHeader({ alg: 'RS256', typ: 'JWT', ...(kid !== undefined && { kid }) })
@@ -72,18 +72,21 @@ export function serviceAccountToken(account: ServiceAccount, network: Network): 
 }
 
 /** Application Default Credentials: the file that the environment names, that of `gcloud`, or the metadata server. */
-export async function defaultGoogleToken(network: Network): Promise<Cached<GoogleToken>> {
+export async function defaultGoogleToken(network: Network): Promise<GoogleToken> {
   const file = credentialsFile();
-  if (file === undefined) return TOKENS.get('metadata server', askMetadataServer);
+  if (file === undefined) return cached('metadata server', askMetadataServer);
   const content = jsonOrText((await readFile(file, 'utf8')).trim());
   const credentials = readCredentialsFile(content, 'GOOGLE_APPLICATION_CREDENTIALS');
   if (credentials.type === 'service_account') return serviceAccountToken(credentials, network);
-  return TOKENS.get(credentials, async () => {
-    const { client_id, client_secret, refresh_token, token_uri: url } = credentials;
-    const form = { grant_type: 'refresh_token', client_id, client_secret, refresh_token };
-    const { value, lifetimeMs } = await grant(url, form, network);
-    return { value: { ...value, quotaProject: credentials.quota_project_id }, lifetimeMs };
-  });
+  const { client_id, client_secret, refresh_token, token_uri: url } = credentials;
+  const form = { grant_type: 'refresh_token', client_id, client_secret, refresh_token };
+  const token = await cached(credentials, () => grant(url, form, network));
+  return { ...token, quotaProject: credentials.quota_project_id };
+}
+
+async function cached(google: unknown, fetch: () => Promise<Token>): Promise<GoogleToken> {
+  const key = hashOf({ google });
+  return { accessToken: (await cachedToken(key, fetch)).value, forget: () => forgetToken(key) };
 }
 
 function credentialsFile(): string | undefined {
@@ -95,7 +98,7 @@ function credentialsFile(): string | undefined {
 }
 
 /** It has an address rule of its own: if `--allow` had to list this host, every REST task could fetch the token. */
-async function askMetadataServer(): Promise<Fetched<GoogleToken>> {
+async function askMetadataServer(): Promise<Token> {
   const host = process.env.GCE_METADATA_HOST || 'metadata.google.internal';
   const network = new GuardedNetwork(new AddressGuard({ allow: [host], isListedOnly: true }, []));
   try {
@@ -125,21 +128,17 @@ function privateKeyOf(account: ServiceAccount): KeyObject {
   }
 }
 
-async function grant(
-  url: string,
-  form: Record<string, string>,
-  network: Network,
-): Promise<Fetched<GoogleToken>> {
+async function grant(url: string, form: Record<string, string>, network: Network): Promise<Token> {
   const headers = { 'Content-Type': 'application/x-www-form-urlencoded' };
   const body = new URLSearchParams(form).toString();
   return tokenIn(await network.request({ url, method: 'POST', headers, body }));
 }
 
-function tokenIn(response: HttpResponse): Fetched<GoogleToken> {
+function tokenIn(response: HttpResponse): Token {
   const body = jsonOrText(response.text());
   const { access_token: accessToken, expires_in, error, error_description } = isJsonObject(body) ? body : {};
   if (response.status < 300 && typeof accessToken === 'string' && accessToken !== '')
-    return { value: { accessToken }, lifetimeMs: (Number(expires_in) || 0) * 1000 };
+    return tokenOf(accessToken, Number(expires_in) * 1000);
   const reason = plainText(error_description ?? error ?? 'The response has no access_token.');
   throw new ConnectorError(`Google's token endpoint responded with status ${response.status}: ${reason}`);
 }

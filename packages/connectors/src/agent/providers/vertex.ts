@@ -58,7 +58,7 @@ export const readVertex: Input<LanguageModel> = (value, path) => {
     timeoutMs: timeouts.timeout,
     parameters: { ...parameters, maxTokens },
     async authorize(request, { network, mask }) {
-      const { value: token, forget } = await (authentication.type === 'serviceAccountCredentials'
+      const token = await (authentication.type === 'serviceAccountCredentials'
         ? serviceAccountToken(authentication.jsonKey, network)
         : defaultGoogleToken(network));
       mask.add(token.accessToken);
@@ -66,7 +66,7 @@ export const readVertex: Input<LanguageModel> = (value, path) => {
         Authorization: `Bearer ${token.accessToken}`,
         'x-goog-user-project': token.quotaProject ?? null,
       });
-      return forget;
+      return token.forget;
     },
   };
 };
