@@ -42,6 +42,11 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   ];
   const addHistory = () => send(server, 'POST', '/grevy/import/history', { body: { entries } });
   await expect.poll(async () => (await addHistory()).status, EVENTUALLY).toBeOneOf([400, 404, 409]);
+  // An older partition cannot store for which inbound elements a message is. A release does not know the property.
+  const inbound = { fingerprints: ['a.b'], variants: [], excludedFingerprints: [] };
+  const publish = () =>
+    send(server, 'POST', '/messages/publication', { body: { name, timeToLive: 60_000, inbound } });
+  await expect.poll(async () => (await publish()).status, EVENTUALLY).toBeOneOf([200, 400, 409]);
   await call('POST', '/global-task-listeners', { id: name, type: 'unused', eventTypes: ['updating'] });
   const document = new FormData();
   document.append('file', new Blob([name]), 'note.txt');

@@ -7,6 +7,7 @@ export const AUDITED_KINDS = [
   'Clock',
   'Cluster variable',
   'Conditional start',
+  'Connector report',
   'Document link',
   'Document',
   'Export',

@@ -21,6 +21,7 @@ export const CONNECTOR_NAMES: ReadonlyMap<string, string> = new Map([
   ['io.camunda:slack-webhook:1', 'Slack webhook'],
   ['io.camunda:http-polling:1', 'HTTP polling'],
   ['io.camunda:connector-kafka-inbound:1', 'Kafka'],
+  ['io.camunda:connector-email-inbound:1', 'e-mail'],
 ]);
 
 /** `io.camunda:http-json:1` and `io.camunda.agenticai:aiagent:1`, but not the engine's own `io.camunda.zeebe:…`. */

@@ -241,3 +241,5 @@ export {
   type PartitionImportStatus,
   type StoredHierarchy,
 } from './values/import.js';
+export { admitTheSame, inboundFingerprintOf, OUTDATED_INBOUND_EVENT } from './inbound-fingerprint.js';
+export { type InboundEventValue, NO_INBOUND_EVENT } from './values/inbound-event.js';

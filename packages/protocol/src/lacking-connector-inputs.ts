@@ -62,10 +62,6 @@ const AGENT_WITH_BACKEND: readonly LackingInput[] = [
   { name: 'provider.openai.api.completions.serverTools', advice: 'Model the tool as an element.' },
 ];
 
-const WEBHOOK: readonly LackingInput[] = [
-  { name: 'inbound.variableMapping', advice: 'Update the template, and use its result expression.' },
-];
-
 /** By job type, or by `inbound.type`. */
 const LACKING_INPUTS = new Map<string, readonly LackingInput[]>([
   ['io.camunda:http-json:1', HTTP],
@@ -93,8 +89,7 @@ const LACKING_INPUTS = new Map<string, readonly LackingInput[]>([
   ['io.camunda.agenticai:aiagent:task:2', AGENT_WITH_BACKEND],
   ['io.camunda.agenticai:aiagent:subprocess:2', AGENT_WITH_BACKEND],
 
-  ['io.camunda:webhook:1', WEBHOOK],
-  ['io.camunda:slack-webhook:1', [...WEBHOOK, storedConnection('inbound.slackCredential')]],
+  ['io.camunda:slack-webhook:1', [storedConnection('inbound.slackCredential')]],
   ['io.camunda:http-polling:1', HTTP],
   ['io.camunda:connector-kafka-inbound:1', KAFKA],
   ['io.camunda:connector-email-inbound:1', [storedConnection('emailAccountConfiguration')]],

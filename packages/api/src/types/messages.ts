@@ -1,7 +1,17 @@
 /** Messages, their subscriptions, and signals, as the contract has them. */
-import { object } from '../schema/composites.js';
+import { listOf, object } from '../schema/composites.js';
 import { document, int64, key, text } from '../schema/scalars.js';
-import { named, optional } from '../schema/schema.js';
+import { named, optional, type Read } from '../schema/schema.js';
+
+/** Ours: the inbound elements for which a connector has made the message (ADR 233). */
+const inboundEvent = object({
+  latestDefinitionKey: optional(key),
+  fingerprints: listOf(text),
+  variants: listOf(object({ fingerprints: listOf(text), variables: document })),
+  excludedFingerprints: listOf(text),
+});
+
+export type InboundEventRequest = Read<typeof inboundEvent>;
 
 export const messageCorrelationRequest = named(
   'MessageCorrelationRequest',
@@ -11,6 +21,7 @@ export const messageCorrelationRequest = named(
     variables: optional(document),
     tenantId: optional(text),
     businessId: optional(text),
+    inbound: optional(inboundEvent),
   }),
 );
 
@@ -33,6 +44,7 @@ export const messagePublicationRequest = named(
     variables: optional(document),
     tenantId: optional(text),
     businessId: optional(text),
+    inbound: optional(inboundEvent),
   }),
 );
 

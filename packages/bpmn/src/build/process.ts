@@ -37,6 +37,7 @@ import { BuildFailure, missingId } from './build-failure.js';
 import { Connections, Contents, isSubscribable, type Draft } from './draft.js';
 import { executionListeners } from './execution-listeners.js';
 import { FlowNodeFactory, isActivity, type Place } from './flow-node.js';
+import { inboundPropertiesOf } from './inbound-properties.js';
 import { inclusiveJoinOf } from './inclusive-join.js';
 import { jobPriority } from './job-definition.js';
 import { loopCharacteristics } from './loop-characteristics.js';
@@ -89,6 +90,7 @@ class ProcessBuilder {
       elements: this.#elements,
       hasInclusiveJoin: false,
       readsCompleters: false,
+      inboundProperties: inboundPropertiesOf(xml),
       jobPriority: jobPriority(xml, this.expressions, this.document.semantics),
       listeners: executionListeners(xml, this.document.semantics, this.expressions),
       catchEvents,

@@ -71,6 +71,8 @@ export interface ExecutableProcess extends ElementBase<'PROCESS'>, FlowContainer
   readonly hasInclusiveJoin: boolean;
   /** Whether an expression may call `completed by`. */
   readonly readsCompleters: boolean;
+  /** By the id of each element that has an inbound connector (ADR 233). */
+  readonly inboundProperties: ReadonlyMap<string, Readonly<Record<string, string>>>;
   /** The priority of each job whose element has none of its own, and of the jobs of listeners. */
   readonly jobPriority: Expression | undefined;
   readonly listeners: ExecutionListeners;

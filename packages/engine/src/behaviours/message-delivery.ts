@@ -6,6 +6,7 @@ import { Rejection } from '../kernel/rejection.js';
 import { addressOf } from '../state/buffered-message.js';
 import type { MessageStartEventSubscription } from '../state/message-start-event-subscriptions.js';
 import type { MessageSubscription } from '../state/message-subscriptions.js';
+import { isMessageFor, outdatedEventRejection } from './inbound-events.js';
 import { correlate, sendToElement } from './message-correlation.js';
 import { canStartNow, messagesCanGiveBusinessIds, startByMessage } from './message-start-events.js';
 
@@ -14,8 +15,15 @@ export interface Receivers {
   readonly starting: readonly MessageStartEventSubscription[];
 }
 
+export function publicationRejection(processing: Processing, message: MessageValue): Rejection | undefined {
+  return (
+    outdatedEventRejection(processing, message.inbound, message.tenantId) ??
+    businessIdRejection(processing, message)
+  );
+}
+
 /** Why a message cannot be published with its business id (spec 36 §6). */
-export function businessIdRejection(
+function businessIdRejection(
   processing: Processing,
   { name, tenantId, businessId }: MessageValue,
 ): Rejection | undefined {
@@ -35,7 +43,11 @@ export function businessIdRejection(
 /** A process gets a message once, over all its versions, waiting elements and start events. */
 export function receiversOf(processing: Processing, message: MessageValue): Receivers {
   const { messageSubscriptions, messageStartEventSubscriptions } = processing.state;
-  const waiting = messageSubscriptions.firstWaitingOfEachProcess(addressOf(message), message.businessId);
+  const waiting = messageSubscriptions.firstWaitingOfEachProcess(
+    addressOf(message),
+    message.businessId,
+    (fingerprint) => isMessageFor(message, fingerprint),
+  );
   const chosen = new Set(waiting.map(({ value }) => value.bpmnProcessId));
   const starting: MessageStartEventSubscription[] = [];
   for (const subscription of messageStartEventSubscriptions.ofMessage(message.tenantId, message.name)) {
@@ -54,9 +66,7 @@ export function deliverMessage(
   message: MessageValue,
   { waiting, starting }: Receivers,
 ): readonly Key[] {
-  const correlating = waiting.map((subscription) =>
-    correlate(processing, subscription, messageKey, message.variables),
-  );
+  const correlating = waiting.map((subscription) => correlate(processing, subscription, messageKey, message));
   const started = starting.map((subscription) =>
     startByMessage(processing, subscription, messageKey, message),
   );

@@ -70,6 +70,7 @@ function sharedFields(subscription: ProcessSide) {
     interrupting,
     tenantId,
     businessId,
+    fingerprint,
   } = subscription;
   return {
     processInstanceKey,
@@ -80,6 +81,7 @@ function sharedFields(subscription: ProcessSide) {
     interrupting,
     tenantId,
     businessId,
+    fingerprint,
   };
 }
 
@@ -127,7 +129,7 @@ export function rejectCommand(correlate: ProcessSide): ProtocolCommand<'MESSAGE_
   });
 }
 
-/** As `rejectCommand`, for an element whose process instance is suspended. */
+/** As `rejectCommand`, for an element that will subscribe again. */
 export function declineCommand(correlate: ProcessSide): AnyProtocolCommand {
   return { ...rejectCommand(correlate), intent: 'DECLINE' };
 }
@@ -173,6 +175,7 @@ export function correlateCommand(subscription: MessageSide, ownPartitionId: numb
     messageKey: subscription.messageKey,
     messageName: subscription.messageName,
     variables: subscription.variables,
+    fingerprint: subscription.offeredTo,
     correlationKey: subscription.correlationKey,
     tenantId: subscription.tenantId,
   });

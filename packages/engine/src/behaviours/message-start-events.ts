@@ -1,6 +1,7 @@
 /** Starts processes by messages: at most one instance per correlation key at a time (spec 12 §12.7), and per unique business id. */
 import { NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
+import { invariant } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
 import type {
   MessageStartEventSubscription,
@@ -8,6 +9,7 @@ import type {
 } from '../state/message-start-event-subscriptions.js';
 import type { KeyedMessage } from '../state/messages.js';
 import { holderOfBusinessId } from './business-ids.js';
+import { fingerprintOf, offerOf, type Offer } from './inbound-events.js';
 import { startProcess } from './process-starts.js';
 
 /** Whether no other instance of the process, started with this correlation key, is alive. An empty key never locks. */
@@ -30,12 +32,14 @@ export function messagesCanGiveBusinessIds({ environment }: Processing): boolean
   return environment.enforcesUniqueBusinessIds !== true || environment.partitionCount === 1;
 }
 
-/** Whether both the correlation key and the business id of the message are free in the process. */
+/** Whether the message is for this start event, and both its correlation key and its business id are free in the process. */
 export function canStartNow(
   processing: Processing,
   { value: start }: MessageStartEventSubscription,
-  { correlationKey, businessId }: ValueOf<'MESSAGE'>,
+  message: ValueOf<'MESSAGE'>,
 ): boolean {
+  const { correlationKey, businessId } = message;
+  if (offerToStart(processing, start, message) === undefined) return false;
   if (!canStartByMessage(processing, start.bpmnProcessId, correlationKey)) return false;
   if (businessId === '') return true;
   return (
@@ -43,13 +47,25 @@ export function canStartNow(
   );
 }
 
+function offerToStart(
+  { state }: Processing,
+  { processDefinitionKey, startEventId }: MessageStartEventSubscription['value'],
+  message: ValueOf<'MESSAGE'>,
+): Offer | undefined {
+  const isFromConnector = message.inbound.fingerprints.length > 0;
+  return offerOf(message, isFromConnector ? fingerprintOf(state, processDefinitionKey, startEventId) : '');
+}
+
 /** Returns the key of the new process instance. */
 export function startByMessage(
   processing: Processing,
   { key, value }: MessageStartEventSubscription,
   messageKey: Key,
-  { correlationKey, variables, businessId }: ValueOf<'MESSAGE'>,
+  message: ValueOf<'MESSAGE'>,
 ): Key {
+  const { correlationKey, businessId } = message;
+  const variables = offerToStart(processing, value, message)?.variables;
+  invariant(variables !== undefined, 'Expected a message to start only a process that it is for');
   const processInstanceKey = processing.newKey();
   processing.event('MESSAGE_START_EVENT_SUBSCRIPTION', 'CORRELATED', key, {
     ...value,

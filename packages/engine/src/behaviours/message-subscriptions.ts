@@ -8,6 +8,7 @@ import type { Processing } from '../kernel/processing.js';
 import type { ProcessMessageSubscription } from '../state/process-message-subscriptions.js';
 import { evaluate, evaluateString, withWarnings } from './expressions.js';
 import { distribute } from './command-distribution.js';
+import { fingerprintOf } from './inbound-events.js';
 import { closeCommand, migrateCommand, openCommand, send } from './message-protocol.js';
 
 /** What a message must be like for an event to catch it. */
@@ -79,6 +80,7 @@ export function openMessageSubscription(context: ElementContext, awaited: Awaite
     tenantId: value.tenantId,
     subscriptionPartitionId: subscriptionPartition(correlationKey, processing.environment.partitionCount),
     businessId: state.featureLevel.has('ENGINE_OF_8_10') ? state.businessIdOf(value.processInstanceKey) : '',
+    fingerprint: fingerprintOf(state, value.processDefinitionKey, event.id),
   };
   processing.newEvent('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATING', subscription);
   send(processing, openCommand(subscription));
@@ -116,6 +118,7 @@ export function migrateMessageSubscription(
     bpmnProcessId: value.bpmnProcessId,
     elementId: event.id,
     interrupting: isInterrupting(event),
+    fingerprint: fingerprintOf(processing.state, value.processDefinitionKey, event.id),
   };
   processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'MIGRATED', key, migrated);
   const { partitionId, valueType, intent, value: commandValue } = migrateCommand(migrated);

@@ -18,6 +18,9 @@ export const messageSubscription = object((field) => ({
 }));
 export type MessageSubscription = Infer<typeof messageSubscription>;
 
+/** Whether a message is for an element with this fingerprint (ADR 233). */
+type Accepts = (fingerprint: string) => boolean;
+
 /** The one group of the index of subscriptions that wait for an answer. */
 const CORRELATING = 1;
 
@@ -64,24 +67,40 @@ export class MessageSubscriptions {
    * Of every process the oldest subscription that waits for such a message, ascending by element instance.
    * @param businessId that of the message; without one, the ids of the subscriptions do not matter
    */
-  firstWaitingOfEachProcess(address: MessageAddress, businessId: string): readonly MessageSubscription[] {
-    const keys =
-      businessId === ''
-        ? this.#waiting.headsOf(addressText(address))
-        : this.#waitingWithId.headsOf(addressTextWithId(address, businessId));
-    return keys.flatMap((key) => this.#get(key) ?? []);
+  firstWaitingOfEachProcess(
+    address: MessageAddress,
+    businessId: string,
+    accepts: Accepts = () => true,
+  ): readonly MessageSubscription[] {
+    const [index, group] = this.#waitingFor(address, businessId);
+    return index.headsOf(group).flatMap((key) => {
+      const head = this.#get(key);
+      if (head === undefined || accepts(head.value.fingerprint)) return head ?? [];
+      return this.firstWaitingOf(address, businessId, head.value.bpmnProcessId, accepts) ?? [];
+    });
   }
 
   firstWaitingOf(
     address: MessageAddress,
     businessId: string,
     bpmnProcessId: string,
+    accepts: Accepts,
   ): MessageSubscription | undefined {
-    return this.#get(
-      businessId === ''
-        ? this.#waiting.headOf(addressText(address), bpmnProcessId)
-        : this.#waitingWithId.headOf(addressTextWithId(address, businessId), bpmnProcessId),
-    );
+    const [index, group] = this.#waitingFor(address, businessId);
+    for (const key of index.keysOf(group, bpmnProcessId)) {
+      const subscription = this.#get(key);
+      if (subscription !== undefined && accepts(subscription.value.fingerprint)) return subscription;
+    }
+    return undefined;
+  }
+
+  #waitingFor(
+    address: MessageAddress,
+    businessId: string,
+  ): readonly [index: GroupHeadsIndex<MessageSubscription>, group: string] {
+    return businessId === ''
+      ? [this.#waiting, addressText(address)]
+      : [this.#waitingWithId, addressTextWithId(address, businessId)];
   }
 
   /** The subscriptions whose element has not answered yet, ascending by key. */

@@ -65,16 +65,24 @@ export class Messages {
   }
 
   /** Whether a message of this name, correlation key, id and tenant is stored. */
-  hasId(value: ValueOf<'MESSAGE'>): boolean {
-    return !this.#byId.isEmpty(messageIdText(value));
+  hasId(value: ValueOf<'MESSAGE'>, isWanted: IsWanted = () => true): boolean {
+    return [...this.#byId.keysOf(messageIdText(value))].some((key) => {
+      const message = this.table.get(key);
+      return message !== undefined && isWanted(message.value);
+    });
   }
 
   /** The oldest message for a subscription that is still alive and that the process has not got yet. */
-  firstFor(receiver: Receiver, bpmnProcessId: string, now: number): KeyedMessage | undefined {
+  firstFor(
+    receiver: Receiver,
+    bpmnProcessId: string,
+    now: number,
+    isWanted: IsWanted = () => true,
+  ): KeyedMessage | undefined {
     const groups: Group[] = [[this.#withoutBusinessId, addressText(receiver)]];
     if (receiver.businessId)
       groups.push([this.#byAddressAndBusinessId, addressTextWithId(receiver, receiver.businessId)]);
-    return this.#firstOf(groups, bpmnProcessId, now, () => true);
+    return this.#firstOf(groups, bpmnProcessId, now, isWanted);
   }
 
   /** The same for a start event, which takes messages with any business id. */

@@ -1,7 +1,9 @@
 /** Publishes a message that is not buffered, and waits until a process instance has got it (spec 30 §11). */
 import {
+  type InboundEventValue,
   type Key,
   type MessageCorrelationValue,
+  NO_INBOUND_EVENT,
   NO_KEY,
   noSubscriptionReason,
   perResource,
@@ -17,6 +19,7 @@ export interface CorrelateMessage {
   readonly variables: string;
   readonly tenantId: string;
   readonly businessId?: string | undefined;
+  readonly inbound?: InboundEventValue | undefined;
   /** For the call of an MCP tool, which starts only its own process definition. */
   readonly tool?: { readonly toolName: string; readonly processDefinitionKey: Key };
 }
@@ -31,13 +34,14 @@ export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelation
   execute: async (request, caller, { commands, tenants }) => {
     const variables = parseVariables(request.variables);
     const tenantId = tenants.ofRequest('CorrelateMessage', request.tenantId, caller.access);
-    const { name, correlationKey, businessId = '', tool } = request;
+    const { name, correlationKey, businessId = '', inbound = NO_INBOUND_EVENT, tool } = request;
     const value = VALUE_TYPES.MESSAGE_CORRELATION.value.create({
       name,
       correlationKey,
       variables,
       tenantId,
       businessId,
+      inbound,
       ...tool,
     });
     const command = { valueType: 'MESSAGE_CORRELATION', intent: 'CORRELATE', key: NO_KEY, value } as const;

@@ -1,5 +1,12 @@
 /** Publishes a message on the partition of its correlation key. */
-import { type Key, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
+import {
+  type InboundEventValue,
+  type Key,
+  NO_INBOUND_EVENT,
+  NO_KEY,
+  perResource,
+  VALUE_TYPES,
+} from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import { type GivenVariables, parseVariables } from '../variables.js';
@@ -13,6 +20,7 @@ export interface PublishMessage {
   readonly variables: GivenVariables;
   readonly tenantId: string;
   readonly businessId?: string | undefined;
+  readonly inbound?: InboundEventValue | undefined;
 }
 
 export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; readonly tenantId: string }> =
@@ -23,7 +31,7 @@ export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; r
       authorize(caller.access, 'MESSAGE.CREATE', request.name);
       const variables = parseVariables(request.variables);
       const tenantId = tenants.ofRequest('PublishMessage', request.tenantId, caller.access);
-      const { name, correlationKey, messageId, businessId = '' } = request;
+      const { name, correlationKey, messageId, businessId = '', inbound = NO_INBOUND_EVENT } = request;
       const timeToLive = saturatedDurationMs(request.timeToLiveMs);
       const value = VALUE_TYPES.MESSAGE.value.create({
         name,
@@ -33,6 +41,7 @@ export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; r
         variables,
         tenantId,
         businessId,
+        inbound,
       });
       const { key } = await commands.sendTo(
         commands.partitionOfMessage(correlationKey),

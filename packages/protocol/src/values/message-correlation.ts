@@ -6,6 +6,7 @@ import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_10, STORED_ONLY_SINCE_8_9, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
+import { inboundEvent, NO_INBOUND_EVENT } from './inbound-event.js';
 
 export const messageCorrelation = object((field) => ({
   name: field.identifier(),
@@ -24,6 +25,7 @@ export const messageCorrelation = object((field) => ({
   /** These two in the call of an MCP tool, whose message starts only this process definition (ADR 228). */
   toolName: field.identifier('', STORED_ONLY_SINCE_8_10),
   processDefinitionKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
+  inbound: field.object(inboundEvent, NO_INBOUND_EVENT, STORED_ONLY_SINCE_8_10),
 }));
 export type MessageCorrelationValue = Infer<typeof messageCorrelation>;
 

@@ -22,6 +22,10 @@ export const messageSubscription = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** That of the process instance when the subscription was opened. */
   businessId: field.identifier('', SINCE_8_10),
+  /** Of an inbound element (ADR 233). Empty if the subscription is older than feature level 5. */
+  fingerprint: field.identifier('', STORED_ONLY_SINCE_8_10),
+  /** The fingerprint for which a connector has made `variables`. */
+  offeredTo: field.identifier('', STORED_ONLY_SINCE_8_10),
 }));
 export type MessageSubscriptionValue = Infer<typeof messageSubscription>;
 

@@ -25,6 +25,8 @@ export const processMessageSubscription = object((field) => ({
   subscriptionPartitionId: field.int(-1, STORED_ONLY),
   /** That of the process instance when the subscription was opened. */
   businessId: field.identifier('', SINCE_8_10),
+  /** Of an inbound element (ADR 233). In CORRELATE, the one for which a connector has made `variables`. */
+  fingerprint: field.identifier('', STORED_ONLY_SINCE_8_10),
 }));
 export type ProcessMessageSubscriptionValue = Infer<typeof processMessageSubscription>;
 

@@ -1,5 +1,6 @@
 /** Messages, their subscriptions, and signals. */
 import {
+  type InboundEventRequest,
   messageCorrelationRequest,
   messageCorrelationResult,
   messagePublicationRequest,
@@ -10,7 +11,7 @@ import {
 import { broadcastSignal } from '@grevy/gateway/commands/broadcast-signal';
 import { correlateMessage } from '@grevy/gateway/commands/correlate-message';
 import { publishMessage } from '@grevy/gateway/commands/publish-message';
-import { EMPTY_DOCUMENT, keyToText } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, type InboundEventValue, keyFromText, keyToText, NO_KEY } from '@grevy/protocol';
 import { ok } from '../response.js';
 import { jsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
@@ -35,6 +36,7 @@ export const MESSAGE_OPERATIONS = [
         variables: { document: body.variables ?? EMPTY_DOCUMENT },
         tenantId: body.tenantId ?? '',
         businessId: body.businessId,
+        inbound: body.inbound && inboundEventOf(body.inbound),
       });
       return { tenantId, messageKey: keyToText(key) };
     },
@@ -55,6 +57,7 @@ export const MESSAGE_OPERATIONS = [
         variables,
         tenantId,
         businessId,
+        inbound: body.inbound && inboundEventOf(body.inbound),
       });
       return {
         tenantId: correlation.tenantId,
@@ -90,3 +93,7 @@ export const MESSAGE_OPERATIONS = [
     },
   }),
 ];
+
+function inboundEventOf({ latestDefinitionKey = '', ...elements }: InboundEventRequest): InboundEventValue {
+  return { latestDefinitionKey: keyFromText(latestDefinitionKey) ?? NO_KEY, ...elements };
+}

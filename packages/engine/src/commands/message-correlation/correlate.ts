@@ -4,6 +4,7 @@
  */
 import {
   EMPTY_DOCUMENT,
+  NO_INBOUND_EVENT,
   VALUE_TYPES,
   noSubscriptionReason,
   type MessageCorrelationValue,
@@ -11,8 +12,8 @@ import {
 } from '@grevy/protocol';
 import { endCorrelation } from '../../behaviours/awaited-correlations.js';
 import {
-  businessIdRejection,
   deliverMessage,
+  publicationRejection,
   type Receivers,
   receiversOf,
 } from '../../behaviours/message-delivery.js';
@@ -28,19 +29,20 @@ interface Delivery {
 
 export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Delivery>({
   find(processing, { value, timestamp }) {
-    const { name, correlationKey, variables, tenantId, businessId } = value;
+    const { name, correlationKey, variables, tenantId, businessId, inbound } = value;
     const message = VALUE_TYPES.MESSAGE.value.create({
       name,
       correlationKey,
       variables,
       tenantId,
       businessId,
+      inbound,
       timeToLive: 0,
       deadline: timestamp,
     });
     if (value.toolName !== '') return deliveryOfToolCall(processing, value, message);
     return (
-      businessIdRejection(processing, message) ?? { message, receivers: receiversOf(processing, message) }
+      publicationRejection(processing, message) ?? { message, receivers: receiversOf(processing, message) }
     );
   },
   needs: ({ receivers: { waiting, starting } }) => [
@@ -58,7 +60,13 @@ export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Deliver
     }
     const messageKey = processing.newEvent('MESSAGE', 'PUBLISHED', message);
     const subscriptionKeys = answering.map(({ key }) => key);
-    const correlation = { ...value, variables: EMPTY_DOCUMENT, messageKey, subscriptionKeys };
+    const correlation = {
+      ...value,
+      variables: EMPTY_DOCUMENT,
+      inbound: NO_INBOUND_EVENT,
+      messageKey,
+      subscriptionKeys,
+    };
     processing.event('MESSAGE_CORRELATION', 'CORRELATING', messageKey, correlation);
     processing.awaitResult(messageKey, []);
     const [started] = deliverMessage(processing, messageKey, message, receivers);

@@ -1,10 +1,12 @@
 /**
- * MESSAGE_SUBSCRIPTION DECLINE: the element's process instance is suspended (spec 36 §2, ADR 221). The message goes to the next
+ * MESSAGE_SUBSCRIPTION DECLINE: the element's process instance is suspended (spec 36 §2, ADR 221), or a connector has made the
+ * message for other settings than the element has (ADR 233). The message goes to the next
  * instance of the process as if this one had not been waiting, also if it has no time to live.
  */
 import { keyToText } from '@grevy/protocol';
 import { awaitInstead, subscriptionHasEnded } from '../../behaviours/awaited-correlations.js';
-import { correlate, sendToElement } from '../../behaviours/message-correlation.js';
+import { isMessageFor } from '../../behaviours/inbound-events.js';
+import { correlate, correlateOffer, sendToElement } from '../../behaviours/message-correlation.js';
 import type { CommandHandler } from '../handler.js';
 
 export const declineMessage: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {
@@ -19,13 +21,22 @@ export const declineMessage: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {
       );
       return;
     }
-    const { messageKey, variables, bpmnProcessId } = declined.value;
+    const { messageKey, variables, offeredTo, bpmnProcessId } = declined.value;
     processing.event('MESSAGE_SUBSCRIPTION', 'REJECTED', key, { ...value, bpmnProcessId });
     // A message without a time to live is gone. It may have been meant for the business id of this instance alone.
-    const { businessId } = (processing.state.messages.table.get(messageKey) ?? declined).value;
-    const next = messageSubscriptions.firstWaitingOf(value, businessId, bpmnProcessId);
+    const message = processing.state.messages.table.get(messageKey)?.value;
+    const { businessId } = message ?? declined.value;
+    const next = messageSubscriptions.firstWaitingOf(value, businessId, bpmnProcessId, (fingerprint) =>
+      message === undefined
+        ? offeredTo === '' || [offeredTo, ''].includes(fingerprint)
+        : isMessageFor(message, fingerprint),
+    );
     if (next === undefined) return subscriptionHasEnded(processing, declined);
     awaitInstead(processing, declined, next);
-    sendToElement(processing, correlate(processing, next, messageKey, variables));
+    const correlating =
+      message === undefined
+        ? correlateOffer(processing, next, messageKey, { variables, offeredTo })
+        : correlate(processing, next, messageKey, message);
+    sendToElement(processing, correlating);
   },
 };

@@ -4,12 +4,13 @@
  */
 import { keyToText, type MessageSubscriptionValue } from '@grevy/protocol';
 import { acknowledgeDistribution, isDistributed } from '../../behaviours/command-distribution.js';
+import { correlateNextMessage } from '../../behaviours/message-correlation.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { CommandHandler } from '../handler.js';
 
 export const migrateMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {
   process(processing, command) {
-    const { elementInstanceKey, messageName, bpmnProcessId, interrupting } = command.value;
+    const { elementInstanceKey, messageName, bpmnProcessId, interrupting, fingerprint } = command.value;
     const subscription = processing.state.messageSubscriptions.find(elementInstanceKey, messageName);
     if (subscription === undefined) {
       processing.reject(
@@ -18,10 +19,13 @@ export const migrateMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> 
           `and message name '${messageName}', but no such message subscription exists`,
       );
     } else {
-      const migrated = { ...subscription.value, bpmnProcessId, interrupting };
+      const migrated = { ...subscription.value, bpmnProcessId, interrupting, fingerprint };
       if (hasReceiptsToMigrate(processing.state, subscription.value, bpmnProcessId))
         processing.event('MESSAGE_SUBSCRIPTION', 'RECEIPTS_MIGRATED', subscription.key, migrated);
       processing.event('MESSAGE_SUBSCRIPTION', 'MIGRATED', subscription.key, migrated);
+      // A connector may have buffered a message that only the target's element accepts.
+      if (fingerprint !== subscription.value.fingerprint && !subscription.correlating)
+        correlateNextMessage(processing, { ...subscription, value: migrated });
     }
     // Not to be sent again for ever, also when there is nothing left to migrate.
     if (isDistributed(processing, command)) acknowledgeDistribution(processing, command);

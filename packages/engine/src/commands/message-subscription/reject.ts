@@ -3,6 +3,7 @@
  * (spec 12 §12.3.2).
  */
 import { subscriptionHasEnded } from '../../behaviours/awaited-correlations.js';
+import { isMessageFor } from '../../behaviours/inbound-events.js';
 import { correlate, sendToElement } from '../../behaviours/message-correlation.js';
 import type { CommandHandler } from '../handler.js';
 
@@ -18,8 +19,9 @@ export const rejectMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> =
       value,
       message.value.businessId,
       value.bpmnProcessId,
+      (fingerprint) => isMessageFor(message.value, fingerprint),
     );
     if (other === undefined) return;
-    sendToElement(processing, correlate(processing, other, value.messageKey, message.value.variables));
+    sendToElement(processing, correlate(processing, other, value.messageKey, message.value));
   },
 };

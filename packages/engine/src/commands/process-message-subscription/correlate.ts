@@ -1,9 +1,11 @@
 /** PROCESS_MESSAGE_SUBSCRIPTION CORRELATE: a message has arrived for an element (spec 12 §12.3.2). */
-import { EMPTY_DOCUMENT, keyToText, type RejectionType, type ValueOf } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, keyToText, NO_KEY, type RejectionType, type ValueOf } from '@grevy/protocol';
 import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/event-triggers.js';
+import { fingerprintOf } from '../../behaviours/inbound-events.js';
 import {
   correlatedAcknowledgement,
   declineCommand,
+  openCommand,
   rejectCommand,
   send,
 } from '../../behaviours/message-protocol.js';
@@ -52,7 +54,10 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
     }
     if (state.suspensions.has(value.processInstanceKey))
       return declineMessage(processing, subscription, value);
-    const correlated = { ...value, bpmnProcessId, elementId, interrupting, businessId };
+    const fingerprint = fingerprintOf(state, instance.value.processDefinitionKey, elementId);
+    if (value.fingerprint !== '' && fingerprint !== '' && value.fingerprint !== fingerprint)
+      return subscribeAgain(processing, subscription, value, fingerprint);
+    const correlated = { ...value, bpmnProcessId, elementId, interrupting, businessId, fingerprint };
     processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'CORRELATED', subscription.key, correlated);
     const scope = contextOf(processing, ELEMENTS, instance.key, instance.value);
     triggerCatchEvent(scope, catchEventById(scope, elementId), value.variables);
@@ -82,4 +87,20 @@ function declineMessage(
   const reopened = { ...value, variables: EMPTY_DOCUMENT };
   defer(processing, { valueType: 'PROCESS_MESSAGE_SUBSCRIPTION', intent: 'REOPEN', key, value: reopened });
   send(processing, declineCommand(command));
+}
+
+/**
+ * A connector has made the message for other settings than the element has (ADR 233). The other side did not know them, because the
+ * instance was migrated while the message was under way, or its subscription was imported or is older than feature level 5.
+ */
+function subscribeAgain(
+  processing: Processing,
+  { key, value }: ProcessMessageSubscription,
+  command: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>,
+  fingerprint: string,
+): void {
+  const reopened = { ...value, fingerprint, messageKey: NO_KEY, variables: EMPTY_DOCUMENT };
+  processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATING', key, reopened);
+  send(processing, declineCommand(command));
+  send(processing, openCommand(reopened));
 }

@@ -1,0 +1,52 @@
+/**
+ * Inbound elements with equal fingerprints take the same events and make the same variables of them (ADR 233). The engine and the
+ * connectors both compute it from an element's `zeebe:properties`, so the computation must never change.
+ */
+const RESULT_PROPERTIES: ReadonlySet<string> = new Set([
+  'resultVariable',
+  'resultExpression',
+  'inbound.variableMapping',
+]);
+
+/** These decide neither whether an element takes an event nor which variables it gets. */
+const NEUTRAL_PROPERTIES: ReadonlySet<string> = new Set([
+  'consumeUnmatchedEvents',
+  'correlationRequired',
+  'deduplicationId',
+  'deduplicationMode',
+  'deduplicationModeManualFlag',
+  'inbound.responseBodyExpression',
+  'inbound.responseExpression',
+  'inbound.verificationExpression',
+  'messageIdExpression',
+  'messageTtl',
+  'synchronousResponse',
+]);
+
+/** Part of the reason with which the engine rejects the message of a connector that has not seen the latest version yet. */
+export const OUTDATED_INBOUND_EVENT = 'a newer version of the process has been deployed';
+
+/** `ADMISSION.RESULT`; empty for an element that is not inbound. */
+export function inboundFingerprintOf(properties: Readonly<Record<string, string | undefined>>): string {
+  const entries = Object.entries(properties)
+    .map(([name, value = '']) => [name, value.trim()] as const)
+    .filter(([name, value]) => value !== '' && !NEUTRAL_PROPERTIES.has(name))
+    .sort(([one], [other]) => (one < other ? -1 : 1));
+  if (!entries.some(([name]) => name === 'inbound.type')) return '';
+  const part = (isResult: boolean): string =>
+    fnv1a(JSON.stringify(entries.filter(([name]) => RESULT_PROPERTIES.has(name) === isResult)));
+  return `${part(false)}.${part(true)}`;
+}
+
+/** Whether the two elements have the same source, authentication, condition and correlation key. */
+export function admitTheSame(one: string, other: string): boolean {
+  return one.split('.', 1)[0] === other.split('.', 1)[0];
+}
+
+/** FNV-1a with 64 bits. It need not withstand forgery, because whoever deploys a model can as well copy the properties. */
+function fnv1a(text: string): string {
+  let hash = 0xcbf29ce484222325n;
+  for (let index = 0; index < text.length; index++)
+    hash = BigInt.asUintN(64, (hash ^ BigInt(text.charCodeAt(index))) * 0x100000001b3n);
+  return hash.toString(36);
+}
