@@ -38,7 +38,7 @@ WORKDIR /usr/local/zeebe
 # A number, so that Kubernetes can check runAsNonRoot.
 USER 1000
 VOLUME /usr/local/zeebe/data
-EXPOSE 26500 26502 9600 8080
+EXPOSE 26500 26502 9600 8080 8086
 HEALTHCHECK --start-period=60s --interval=10s \
   CMD ["node", "-e", "fetch('http://127.0.0.1:9600/ready').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
 ENTRYPOINT ["/usr/local/bin/startup.sh"]

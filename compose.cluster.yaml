@@ -1,4 +1,4 @@
-# Three brokers and two gateways: GREVY_CLUSTER_SECRET=… docker compose -f compose.cluster.yaml up --build
+# Three brokers, two gateways and the connectors: GREVY_CLUSTER_SECRET=… docker compose -f compose.cluster.yaml up --build
 #
 # On one machine it is for trying out; docs/guides/cluster.md says how to spread it over several. Ports are open to this machine
 # only, because nobody is asked for a password. docs/guides/security.md says how to change both.
@@ -54,6 +54,19 @@ services:
     ports:
       - 127.0.0.1:26510:26500
       - 127.0.0.1:8081:8080
+  connectors:
+    image: grevy
+    entrypoint: [grevy, connectors]
+    # The image's health check calls the management port.
+    command: [--webhook-host=0.0.0.0, --management-port=9600]
+    depends_on: [gateway-0]
+    environment:
+      ZEEBE_ADDRESS: gateway-0:26500
+      ZEEBE_INSECURE_CONNECTION: 'true'
+      # Add a variable SECRET_NAME for each secret that models name.
+    ports:
+      - 127.0.0.1:8086:8086 # webhooks
+    stop_grace_period: 15s
 
 volumes:
   data-0:

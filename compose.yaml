@@ -1,4 +1,4 @@
-# One broker on this machine: docker compose up --build
+# One broker and the connectors on this machine: docker compose up --build
 #
 # Ports are open to this machine only, because nobody is asked for a password. docs/guides/security.md says how to change both.
 services:
@@ -17,6 +17,20 @@ services:
     volumes:
       - data:/usr/local/zeebe/data
     stop_grace_period: 60s
+
+  connectors:
+    build: .
+    entrypoint: [grevy, connectors]
+    # The image's health check calls the management port.
+    command: [--webhook-host=0.0.0.0, --management-port=9600]
+    depends_on: [grevy]
+    environment:
+      ZEEBE_ADDRESS: grevy:26500
+      ZEEBE_INSECURE_CONNECTION: 'true'
+      # Add a variable SECRET_NAME for each secret that models name.
+    ports:
+      - 127.0.0.1:8086:8086 # webhooks
+    stop_grace_period: 15s
 
 volumes:
   data:

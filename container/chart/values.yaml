@@ -33,6 +33,20 @@ settings: {}
 # Further environment variables, as in a container's `env`.
 env: []
 
+connectors:
+  # They sign in as the user `connectors`, whose password is the key `connectors-password` of existingSecret.
+  enabled: false
+  replicas: 1
+  # The name of a Secret whose keys are the secrets that models name.
+  existingSecret: ''
+  # Further flags of `grevy connectors`, such as --allow=erp.internal or --webhook-url=https://hooks.example.com.
+  args: []
+  # Further environment variables, as in a container's `env`.
+  env: []
+  resources:
+    requests: { cpu: 100m, memory: 256Mi }
+    limits: { memory: 1Gi }
+
 monitoring:
   # These two need the Prometheus Operator.
   podMonitor: false

@@ -20,6 +20,7 @@ const POD = {
   'cluster-secret': 'a secret of the tests',
   'next-cluster-secret': 'the next secret of the tests',
   'admin-password': 'a password of the tests',
+  'connectors-password': 'another password of the tests',
 };
 
 const directory = mkdtempSync(join(tmpdir(), 'grevy-chart-'));
@@ -89,6 +90,25 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
       internal: server.cluster.settings.internalApi.port,
       management: server.managementPort,
     });
+  });
+
+  it('runs the connectors with a user of their own, outside of the services of the brokers', () => {
+    const values = ['enabled=true', 'existingSecret=models', 'args[0]=--allow=erp.internal'];
+    const { server, notices, services, ofKind } = render(
+      ...values.flatMap((value) => ['--set', `connectors.${value}`]),
+    );
+    const { metadata, spec } = ofKind('Deployment')[0].spec.template;
+    const [{ args, env }] = spec.containers;
+    const selecting = services.filter(({ spec: { selector } }) =>
+      Object.entries(selector).every(([label, value]) => metadata.labels[label] === value),
+    );
+
+    expect(notices).toEqual([]);
+    expect(JSON.stringify(server)).toContain(POD['connectors-password']);
+    expect(env).toContainEqual({ name: 'ZEEBE_ADDRESS', value: 'orders:26500' });
+    expect(args).toEqual(expect.arrayContaining(['--secrets=/secrets', '--allow=erp.internal']));
+    expect(selecting.map((service) => service.metadata.name)).toEqual(['orders-connectors']);
+    expect(render().ofKind('Deployment')).toEqual([]);
   });
 
   it('passes further settings and variables on', () => {

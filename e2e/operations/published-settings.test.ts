@@ -87,7 +87,9 @@ async function ownComposeFile(): Promise<readonly Container[]> {
   const { services } = parse(text.replace(/\$\{GREVY_CLUSTER_SECRET:.*\}/, SECRET), { merge: true }) as {
     readonly services: Readonly<Record<string, { readonly environment: Environment }>>;
   };
-  return Object.entries(services).map(([name, { environment }]) => ({ names: [name], environment }));
+  return Object.entries(services)
+    .filter(([name]) => name !== 'connectors')
+    .map(([name, { environment }]) => ({ names: [name], environment }));
 }
 
 /** The containers as processes, each with an address of its own and the directories of the image. */

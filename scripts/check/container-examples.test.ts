@@ -15,6 +15,8 @@ const STAGES = readText('Dockerfile').split(/^FROM /m);
 const SERVER_IMAGE = STAGES.at(-1) ?? '';
 
 interface Service {
+  readonly entrypoint?: readonly string[];
+  readonly command?: readonly string[];
   readonly environment: Record<string, string | number>;
   readonly ports?: readonly string[];
   readonly volumes?: readonly string[];
@@ -39,7 +41,24 @@ function load(variables: Service['environment']) {
   return loadConfiguration({ environment: Object.fromEntries(entries) });
 }
 
-describe.each(['compose.yaml', 'compose.cluster.yaml'].flatMap(servicesOf))('service %s', (_, service) => {
+const COMPOSE_FILES = ['compose.yaml', 'compose.cluster.yaml'];
+const SERVERS = COMPOSE_FILES.flatMap(servicesOf).filter(([name]) => name !== 'connectors');
+
+it.each(COMPOSE_FILES)('runs the connectors of %s against its gateway, with flags that exist', (file) => {
+  const services = new Map(servicesOf(file));
+  const { entrypoint, command = [], environment, ports = [] } = services.get('connectors');
+  const [host, port] = String(environment['ZEEBE_ADDRESS']).split(':');
+  const { server } = load(services.get(host).environment);
+
+  expect(entrypoint).toEqual(['grevy', 'connectors']);
+  for (const flag of command)
+    expect(readText('packages/cli/src/connectors/connector-options.ts')).toContain(`${flag.split('=')[0]} <`);
+  expect(command).toContain(`--management-port=${server.managementPort}`);
+  expect([server.port, server.rest?.host]).toEqual([Number(port), '0.0.0.0']);
+  expect(exposedBy(SERVER_IMAGE)).toContain(Number(ports[0].split(':').at(-1)));
+});
+
+describe.each(SERVERS)('service %s', (_, service) => {
   it('uses only settings that have an effect', () => {
     expect(load(service.environment).notices).toEqual([]);
   });

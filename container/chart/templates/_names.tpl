@@ -13,3 +13,9 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end -}}
+
+{{/* The name differs from the brokers', so that their Services and their disruption budget leave these pods out. */}}
+{{- define "grevy.connectorsSelector" -}}
+app.kubernetes.io/name: grevy-connectors
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end -}}

@@ -57,6 +57,10 @@ spec:
               valueFrom: { secretKeyRef: { name: {{ $secret | quote }}, key: next-cluster-secret, optional: true } }
             - name: ADMIN_PASSWORD
               valueFrom: { secretKeyRef: { name: {{ $secret | quote }}, key: admin-password } }
+            {{- if .Values.connectors.enabled }}
+            - name: CONNECTORS_PASSWORD
+              valueFrom: { secretKeyRef: { name: {{ $secret | quote }}, key: connectors-password } }
+            {{- end }}
             {{- with .Values.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}

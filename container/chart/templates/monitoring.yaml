@@ -12,6 +12,19 @@ spec:
     matchLabels: {{- include "grevy.selector" . | nindent 6 }}
   podMetricsEndpoints:
     - { port: management, path: /actuator/prometheus }
+{{- if .Values.connectors.enabled }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: {{ $name }}-connectors
+  labels: {{ toJson $labels }}
+spec:
+  selector:
+    matchLabels: {{- include "grevy.connectorsSelector" . | nindent 6 }}
+  podMetricsEndpoints:
+    - { port: management, path: /actuator/prometheus }
+{{- end }}
 {{- end }}
 {{- if .Values.monitoring.rules }}
 ---

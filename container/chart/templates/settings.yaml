@@ -31,6 +31,11 @@ data:
           users:
             - username: {{ .Values.adminUser | quote }}
               password: ${ADMIN_PASSWORD}
+            {{- if .Values.connectors.enabled }}
+            - username: connectors
+              password: ${CONNECTORS_PASSWORD}
+          default-roles.connectors.users: [connectors]
+            {{- end }}
           default-roles.admin.users: [{{ .Values.adminUser | quote }}]
     {{- with .Values.settings }}
     ---

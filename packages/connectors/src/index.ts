@@ -18,7 +18,13 @@ export {
   type InboundConnector,
   type InboundContext,
 } from './inbound-connector.js';
-export type { InboundOptions, ListenerStatus, WebhookOptions } from './inbound/inbound-options.js';
+export type {
+  EventOutcome,
+  InboundOptions,
+  ListenerEvent,
+  ListenerStatus,
+  WebhookOptions,
+} from './inbound/inbound-options.js';
 export { type Input, input, type InputFields, type InputValues, invalidInput } from './input.js';
 export { parseJson, plainText } from './json.js';
 export type { Log } from './log.js';

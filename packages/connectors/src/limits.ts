@@ -67,6 +67,15 @@ export const MAX_SECRET_PLACES = 1_000;
 
 /** How often the deployed inbound elements, and the instances that wait at a polling element, are read. */
 export const DEFAULT_DISCOVERY_INTERVAL_MS = 2_000;
+/** In every so many of these rounds, it is read which older versions still have running instances. */
+export const OLDER_VERSIONS_ROUNDS = 10;
+/** The state of the listeners is reported to the gateway at least so often. */
+export const REPORT_INTERVAL_MS = 5_000;
+export const REJECTED_REPORT_RETRY_MS = 60_000;
+/** How long connectors that stop wait for the gateway to take their last report. */
+export const LAST_REPORT_TIMEOUT_MS = 1_000;
+/** The last events that are reported of one listener. */
+export const MAX_REMEMBERED_EVENTS = 10;
 /** A listener that has failed is started again after a pause, which doubles between these two. */
 export const FIRST_LISTENER_RETRY_MS = 1_000;
 export const MAX_LISTENER_RETRY_MS = 60_000;
@@ -87,6 +96,15 @@ export const MAX_WEBHOOK_PARTS = 100;
 export const DEFAULT_SIGNATURE_TOLERANCE_MS = 5 * 60_000;
 /** The JSON Web Key Set of a webhook. */
 export const MAX_KEY_SET_BYTES = 1024 * 1024;
+
+export const DEFAULT_EMAIL_INTERVAL_MS = 20_000;
+/** An e-mail that is received, as it is transferred. */
+export const MAX_EMAIL_BYTES = 70 * 1024 * 1024;
+export const MAX_EMAIL_ATTACHMENTS = 1_000;
+/** For so long an e-mail that a crash has left in its folder starts no second instance, unless the element has a `messageTtl`. */
+export const EMAIL_START_TTL_MS = 7 * 24 * 60 * 60_000;
+/** How long an IMAP server may be silent. */
+export const IMAP_TIMEOUT_MS = 2 * 60_000;
 
 export const DEFAULT_POLLING_INTERVAL_MS = 50_000;
 /** The requests that the instances at one polling element make at the same time. */

@@ -16,9 +16,10 @@ import type { InboundOptions, ListenerStatus } from './inbound/inbound-options.j
 import { InboundRuntime } from './inbound/inbound-runtime.js';
 import { STOP_TIMEOUT_MS } from './limits.js';
 import { type Log, rateLimited } from './log.js';
+import type { ManagementServer } from './management-server.js';
 import { AddressGuard, type AddressOptions } from './network/address-guard.js';
 import { GuardedNetwork } from './network/guarded-network.js';
-import { type Endpoint, endpointOf } from './network/host-pattern.js';
+import { type Endpoint, endpointOf, formatEndpoint } from './network/host-pattern.js';
 import { Proxies } from './network/proxies.js';
 import { type SecretOptions, SecretStore } from './secrets/secret-store.js';
 import type { ConnectorServices } from './services.js';
@@ -32,6 +33,10 @@ export interface ConnectorsOptions extends AddressOptions, SecretOptions, Worker
   readonly types?: readonly string[] | undefined;
   /** Further ports of Grevy, besides the two that the client calls and the default management port. */
   readonly ownEndpoints?: readonly Endpoint[] | undefined;
+  /** The port of health probes and metrics; 0 takes a free one. Without it, there are none. */
+  readonly managementPort?: number | undefined;
+  /** Loopback by default. */
+  readonly managementHost?: string | undefined;
   /** `console` by default. */
   readonly log?: Log | undefined;
 }
@@ -41,6 +46,8 @@ export interface RunningConnectors {
   readonly types: readonly string[];
   /** What is in front of `/inbound`; undefined until the port of webhooks is open. */
   webhookUrl(): string | undefined;
+  /** What is in front of `/actuator`; undefined without `managementPort`. */
+  readonly managementUrl: string | undefined;
   /** The listeners of the inbound elements that are deployed, and why any is down. */
   listeners(): readonly ListenerStatus[];
   /** Takes no more jobs, and gives those that run `timeoutMs` to finish. */
@@ -59,21 +66,30 @@ export async function startConnectors(options: ConnectorsOptions = {}): Promise<
   setMaxListeners(0, stopping.signal);
   const own = [...(options.ownEndpoints ?? [])];
   const services = servicesOf(options, own, stopping.signal);
+  // A model must not call a port that relies on being reachable from this machine only.
+  const onListening = (endpoint: Endpoint): void =>
+    void own.push(endpoint, { ...endpoint, host: '127.0.0.1' });
+  let management: ManagementServer | undefined;
   const runtime = new InboundRuntime(services, {
     ...options,
     connectors: inbound,
     ignoresOtherTypes: options.types !== undefined,
     tenantIds: options.tenantIds,
-    // A model must not call a webhook that relies on being reachable from this machine only.
-    onListening: (endpoint) => own.push(endpoint, { ...endpoint, host: '127.0.0.1' }),
+    onListening,
   });
   const stop = async (timeoutMs = STOP_TIMEOUT_MS): Promise<void> => {
     stopping.abort();
     await Promise.all([runtime.stop(timeoutMs), services.client.close({ deadlineMs: timeoutMs })]);
     services.rest.close();
-    await services.network.close();
+    await Promise.all([services.network.close(), management?.close()]);
   };
   try {
+    const { managementHost: host = '127.0.0.1', managementPort: port } = options;
+    if (port !== undefined) {
+      const { openManagementServer } = await import('./management-server.js');
+      management = await openManagementServer({ host, port }, runtime);
+      onListening(management.endpoint);
+    }
     await runtime.start();
     for (const entry of outbound) openConnectorWorker(entry, services, options);
   } catch (error) {
@@ -83,6 +99,7 @@ export async function startConnectors(options: ConnectorsOptions = {}): Promise<
   return {
     types: [...outbound, ...inbound].map(({ type }) => type),
     webhookUrl: () => runtime.webhookUrl,
+    managementUrl: management && `http://${formatEndpoint(management.endpoint)}`,
     listeners: () => runtime.listeners,
     stop,
   };

@@ -8,7 +8,7 @@ import { send } from '@grevy/test-support/rest/rest-calls';
 import { basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
 import { startConnectors } from '../src/index.js';
 import { processXml, taskExtensions } from '@grevy/test-support/connectors/connector-models';
-import { catchEvent, message, startEvent, webhook } from './inbound-models.js';
+import { catchEvent, message, startEvent, webhook } from '@grevy/test-support/connectors/inbound-models';
 import { loopbackResolver, startTarget } from '@grevy/test-support/network/loopback-target';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';

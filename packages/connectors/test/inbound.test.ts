@@ -17,7 +17,7 @@ import {
   type Properties,
   startEvent,
   webhook,
-} from './inbound-models.js';
+} from '@grevy/test-support/connectors/inbound-models';
 
 const KEY = 'k3y"with\\quote';
 const environment: Record<string, string> = { SECRET_USER: 'admin', SECRET_KEY: KEY };

@@ -112,6 +112,7 @@ export const toDecision = (key: string) => to(`/decisions/${encodeURIComponent(k
 export const toMessages = (query: { name?: string; key?: string } = {}) => to('/messages', query);
 export const toOperations = () => to('/operations');
 export const toOperation = (key: string) => to(`/operations/${encodeURIComponent(key)}`);
+export const toConnectors = () => to('/connectors');
 export const toCluster = () => to('/cluster');
 /** The server takes this address to the issuer of tokens, and comes back to the page that is open now. */
 export const SIGN_IN_PAGE = 'sign-in';

@@ -3,6 +3,7 @@ import { Fragment } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { onLeave, useAddress } from './address.js';
 import { Cluster } from './cluster/cluster.js';
+import { Connectors } from './connectors/connectors.js';
 import { DecisionPage } from './decisions/decision.js';
 import { Decisions } from './decisions/decisions.js';
 import { useDroppedFiles } from './deploy.js';
@@ -93,6 +94,7 @@ function Screen({ screen, id, query }: { screen: string; id: string | undefined;
   if (screen === 'performance') return <PerformancePage query={query} />;
   if (screen === 'operations')
     return id === undefined ? <Operations /> : <OperationPage key={id} operationKey={id} />;
+  if (screen === 'connectors') return <Connectors />;
   if (screen === 'cluster') return <Cluster />;
   return <Home />;
 }

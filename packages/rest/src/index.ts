@@ -17,3 +17,8 @@ export * from './documents/object-storage.js';
 export type { PublicAddressSettings } from './http/public-address.js';
 export { caseNameOf } from './inbox/case-name.js';
 export { OPERATIONS } from './operations/operations.js';
+export type {
+  AgedConnectorReport,
+  ConnectorReport,
+  ConnectorReportStore,
+} from './connectors/connector-reports.js';

@@ -189,3 +189,12 @@ export const MAX_INSTANCE_KEYS_OF_GROUP = 100;
 
 /** How many times the maximum message size the body of an import may have. As JSON, a file is Base64 and a variable is escaped. */
 export const IMPORT_BODY_FACTOR = 3;
+
+/** A process that runs connectors reports every 5 s. Without a report for so long, in ms, it counts as stopped. */
+export const CONNECTOR_REPORT_TIMEOUT_MS = 20_000;
+/** How long the last report of a process that ran connectors is shown, in ms. */
+export const CONNECTOR_REPORT_RETENTION_MS = 60 * 60_000;
+/** Processes whose reports on connectors are kept. Beyond that, the one that has been silent for longest is forgotten. */
+export const MAX_CONNECTOR_RUNTIMES = 200;
+/** The last events that are shown of one inbound connector. */
+export const MAX_SHOWN_INBOUND_EVENTS = 10;

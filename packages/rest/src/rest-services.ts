@@ -4,6 +4,7 @@ import type { GatewayServices, Logger } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import type { ReadModel, Retention } from '@grevy/read-model';
 import type { ChangeNotifications } from './change-notifications.js';
+import type { ConnectorReportStore } from './connectors/connector-reports.js';
 import type { DocumentStores } from './documents/document-stores.js';
 import type { ResponseCache } from './response-cache.js';
 import type { ReadSecret } from './sign-in/session-secret.js';
@@ -23,6 +24,7 @@ export interface ServerState {
   backups(): Promise<readonly Backup[] | undefined>;
   /** That of this broker's read model; a standalone gateway has none. */
   readonly retention?: Retention | undefined;
+  readonly connectors: ConnectorReportStore;
   /** The id of the last purge or change of the cluster; absent, or -1, if there was none. */
   lastCompletedChangeId?(): Promise<number>;
 }

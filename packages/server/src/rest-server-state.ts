@@ -3,17 +3,19 @@ import type { Broker } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
 import type { Backups } from '@grevy/operations';
 import type { Runtime } from '@grevy/protocol';
-import type { PartitionState, ServerState } from '@grevy/rest';
+import type { ConnectorReportStore, PartitionState, ServerState } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { listBackups } from './backup/list-backups.js';
 import { brokerReport, diskOf, refreshStatuses, type ReportingBroker } from './broker-report.js';
 import { partitionsOfCluster, reportsOfBrokers } from './cluster/cluster-state.js';
+import { connectorReportsOfBrokers } from './cluster/connector-reports-of-brokers.js';
 
 /** @param cluster where the other partitions are; undefined when all are here */
 export function restServerState(
   own: ReportingBroker,
   cluster: BrokerRequests | undefined,
   backups: Backups | undefined,
+  connectors: ConnectorReportStore,
   runtime: Runtime = SYSTEM_RUNTIME,
 ): ServerState {
   return {
@@ -23,6 +25,7 @@ export function restServerState(
     brokers: async () =>
       cluster === undefined ? [await brokerReport(own)] : reportsOfBrokers(cluster, runtime),
     backups: () => listBackups(backups),
+    connectors: cluster === undefined ? connectors : connectorReportsOfBrokers(cluster, runtime),
   };
 }
 

@@ -1,13 +1,13 @@
 /** `grevy connectors`: runs the connectors against a gateway until Ctrl-C. */
 import type { Log } from '@grevy/connectors';
 import { limitHeapGrowth } from '@grevy/runtime';
-import type { ConnectorFlags } from '../connectors/connector-options.js';
+import type { ConnectorFlags, ManagementFlags } from '../connectors/connector-options.js';
 import { launchConnectors, optionsOfFlags } from '../connectors/launch-connectors.js';
 import type { FlagValues } from '../terminal/flag-options.js';
 import { clientOptionsOf, GREVY_CLIENT, gatewayOptions } from '../terminal/gateway-options.js';
 import { stopSignal } from '../terminal/stop-signals.js';
 
-export interface ConnectorsCommandOptions extends ConnectorFlags {
+export interface ConnectorsCommandOptions extends ConnectorFlags, ManagementFlags {
   readonly json?: boolean;
 }
 
@@ -18,7 +18,11 @@ export async function connectors(options: ConnectorsCommandOptions, flags: FlagV
     ...clientOptionsOf(gatewayOptions(flags), GREVY_CLIENT),
     restAddress: flags.optionalText('restAddress'),
   };
-  const running = await launchConnectors({ ...(await optionsOfFlags(options)), client }, log);
+  const { managementHost, managementPort } = options;
+  const running = await launchConnectors(
+    { ...(await optionsOfFlags(options)), client, managementHost, managementPort },
+    log,
+  );
   limitHeapGrowth();
   log.info('Connectors are ready!');
   log.info(

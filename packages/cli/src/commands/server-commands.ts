@@ -1,6 +1,6 @@
 /** The commands that run a server, or work on its data and settings. Each is loaded when it runs. */
 import type { Command } from 'commander';
-import { addConnectorOptions } from '../connectors/connector-options.js';
+import { addConnectorOptions, addManagementOptions } from '../connectors/connector-options.js';
 import { REST_ADDRESS_FLAG } from '../rest/rest-address.js';
 import { addFlags, FlagValues } from '../terminal/flag-options.js';
 import { addGatewayFlags } from '../terminal/help-layout.js';
@@ -140,7 +140,7 @@ function addConnectorsCommand(program: Command): void {
       const { connectors } = await import('./connectors.js');
       await connectors(options, FlagValues.of(command));
     });
-  addConnectorOptions(command);
+  addConnectorOptions(addManagementOptions(command));
   // The spelling of the commands that follow zbctl works here too.
   addFlags(command, [{ ...REST_ADDRESS_FLAG, hidden: true }]);
   addGatewayFlags(command);

@@ -75,6 +75,18 @@ export function connectorOptions(): readonly Option[] {
   ];
 }
 
+export interface ManagementFlags {
+  readonly managementHost?: string;
+  readonly managementPort?: number;
+}
+
+/** Only `grevy connectors` has these, because a server has a management port of its own. */
+export function addManagementOptions(command: Command): Command {
+  return command
+    .option('--management-host <address>', 'address on which probes and metrics listen (default 127.0.0.1)')
+    .option('--management-port <port>', 'port of health probes and metrics (default none)', port);
+}
+
 export function addConnectorOptions(command: Command): Command {
   for (const option of connectorOptions()) command.addOption(option.helpGroup('Connectors:'));
   return command;

@@ -49,6 +49,8 @@ export async function launchConnectors(options: ConnectorsOptions, log: Log): Pr
   log.info(`Connectors may call: ${reachable || 'nothing'} (--allow)`);
   const webhookUrl = connectors.webhookUrl();
   if (webhookUrl !== undefined) log.info(`Webhooks: ${webhookUrl}/inbound/`);
+  if (connectors.managementUrl !== undefined)
+    log.info(`Probes and metrics: ${connectors.managementUrl}/actuator/`);
   return connectors;
 }
 

@@ -4,10 +4,12 @@ import type { ListeningConnector } from './listener-context.js';
 
 export interface LazyInboundConnector {
   readonly type: string;
+  /** Grevy's own, of which it is known what they lack. */
+  readonly isBuiltIn?: boolean;
   load(): Promise<ListeningConnector>;
 }
 
-export const BUILT_IN_INBOUND_CONNECTORS: readonly LazyInboundConnector[] = [
+const CONNECTORS: readonly LazyInboundConnector[] = [
   { type: 'io.camunda:webhook:1', load: async () => (await import('./webhook/webhook.js')).WEBHOOK },
   {
     type: 'io.camunda:slack-webhook:1',
@@ -18,4 +20,10 @@ export const BUILT_IN_INBOUND_CONNECTORS: readonly LazyInboundConnector[] = [
     type: 'io.camunda:connector-kafka-inbound:1',
     load: async () => (await loadKafkaPackage()).KAFKA_CONSUMER,
   },
+  {
+    type: 'io.camunda:connector-email-inbound:1',
+    load: async () => (await import('./email/email-listener.js')).EMAIL_LISTENER,
+  },
 ];
+
+export const BUILT_IN_INBOUND_CONNECTORS = CONNECTORS.map((connector) => ({ ...connector, isBuiltIn: true }));

@@ -1,188 +1,177 @@
-/** Hands an event to the engine: it finds the element that takes it, and sends what that kind needs (spec 34 §4.2). */
-import { GatewayError, type JsonObject, type JsonValue } from '@grevy/client';
-import { ConnectorInputError } from '../errors.js';
-import { evaluateExpression } from '../frame/expressions.js';
-import { namesOf, outputOf, settingOf } from '../frame/output.js';
+/** Hands an event to the engine, for the elements of all versions that have accepted it (spec 34 §4.2, ADR 233). */
+import { GatewayError, type JsonObject } from '@grevy/client';
 import type { RestGateway } from '../gateway/rest-gateway.js';
-import { ACTIVATION_CONDITION_NOT_MET, type Correlation } from '../inbound-connector.js';
-import { input } from '../input.js';
-import { jsonText } from '../json.js';
-import { DEFAULT_MESSAGE_TTL_MS, MAX_RESULT_BYTES, SYNCHRONOUS_RESULT_TIMEOUT_MS } from '../limits.js';
-import type { UsedSecrets } from '../secrets/used-secrets.js';
-import type { ElementGroup } from './deduplication.js';
-import { ElementProperties } from './element-properties.js';
+import type { Correlation } from '../inbound-connector.js';
+import { SYNCHRONOUS_RESULT_TIMEOUT_MS } from '../limits.js';
+import { type Acceptance, isAcceptance, type Rejection, type Verdict } from './event-reader.js';
 import type { InboundElement } from './inbound-element.js';
+import { type Receivers, sendMessage } from './inbound-message.js';
+import { findWaiting, type IsAwaited, mayYetBeReached } from './waiting-instances.js';
 
-/** The code of the error for an event whose variables exceed `MAX_RESULT_BYTES`. */
-export const RESULT_TOO_LARGE = 'RESULT_TOO_LARGE';
-
-export interface EventOptions {
-  /** Further names for the condition, the key and the id. Those of the event win. */
-  readonly variables?: JsonObject;
-  /** Applies if the element has no `messageTtl`. */
-  readonly defaultTimeToLiveMs?: number;
+export interface Delivery {
+  /** The element that the event was most likely meant for. */
+  readonly element: InboundElement;
+  readonly correlation: Correlation;
 }
 
-type Acknowledgement = Omit<Correlation, 'outcome'>;
+export interface DeliveryOptions {
+  /** The latest version that the verdicts take into account. The engine rejects the event if there is a later one. */
+  readonly latestDefinitionKey: string | undefined;
+  /** Whether a sender waits for the response. It is then the response of the version whose instance waits for the event. */
+  readonly hasSender: boolean;
+}
 
-const CONDITIONS = ['activationCondition', 'inbound.activationCondition'];
-/** Several catch events may take one event if they would all publish the same message. */
-const MESSAGE_PROPERTIES = [
-  'correlationKeyExpression',
-  'messageIdExpression',
-  'resultVariable',
-  'resultExpression',
-  'messageTtl',
-];
+const NOBODY_WAITS: IsAwaited = () => false;
 
-const flag = input.optional(input.boolean, false);
+/**
+ * @param verdicts of one process, at least one
+ * @throws the error of a rejection, or a GatewayError
+ */
+export async function deliver(
+  rest: RestGateway,
+  verdicts: readonly Verdict[],
+  options: DeliveryOptions,
+): Promise<Delivery> {
+  const sorted = [...verdicts].sort((a, b) => b.element.definition.version - a.element.definition.version);
+  const acceptances = sorted.filter(isAcceptance);
+  const accepting = new Set(acceptances.map(({ element }) => element.definition.version));
+  const rejections = sorted.flatMap((verdict) =>
+    isAcceptance(verdict) || accepting.has(verdict.element.definition.version) ? [] : [verdict],
+  );
+  if (acceptances.length === 0) return withoutReceiver(rejections);
 
-export class Correlator {
-  constructor(
-    private readonly rest: Pick<RestGateway, 'post'>,
-    private readonly secrets: UsedSecrets,
-  ) {}
+  const objections = rejections.filter(
+    ({ kind }) => kind !== 'consumed' && (kind !== 'unmatched' || options.hasSender),
+  );
+  const isAwaited = needsSearch(acceptances, objections, options)
+    ? await findWaiting(
+        rest,
+        sorted.map(({ element }) => element),
+        acceptances.flatMap(({ message }) => message?.correlationKey ?? []),
+      )
+    : NOBODY_WAITS;
+  const awaited = acceptances.filter(({ element, message }) => isAwaited(element, message?.correlationKey));
+  if (awaited.length === 0) await checkObjections(rest, acceptances, objections, isAwaited);
 
-  /** @throws ConnectorInputError if the element could never take an event */
-  check(element: InboundElement): void {
-    const properties = this.#propertiesOf(element);
-    properties.checkExpressions(...CONDITIONS, 'resultExpression');
-    properties.read('consumeUnmatchedEvents', flag);
-    properties.read('synchronousResponse', flag);
-    if (element.kind === 'noneStart') return;
-    properties.checkExpressions('correlationKeyExpression', 'messageIdExpression');
-    properties.durationMs('messageTtl');
-    messageNameOf(element);
+  // A further message that nobody waits for would be buffered, and give the event to a second instance later.
+  const wanted = acceptances.filter(({ element }) => awaited.length === 0 || element.kind !== 'catch');
+  const receivers = byMessage([...awaited, ...acceptances]).filter((group) =>
+    group.some((each) => awaited.includes(each) || wanted.includes(each)),
+  );
+  return sendAll(rest, receivers, sorted, options);
+}
+
+/** The newest version says why. */
+function withoutReceiver(rejections: readonly Rejection[]): Delivery {
+  const newest = rejections[0]?.element.definition.version;
+  const ofNewest = rejections.filter(({ element }) => element.definition.version === newest);
+  const reason =
+    ofNewest.find(({ kind }) => kind === 'failed' || kind === 'barred') ??
+    ofNewest.find(({ kind }) => kind === 'unmatched') ??
+    ofNewest[0];
+  if (reason === undefined) throw new Error('Expected a listener to have an element.');
+  if (reason.kind !== 'consumed') throw reason.error;
+  const { element } = reason;
+  return { element, correlation: { outcome: 'dropped', tenantId: element.definition.tenantId } };
+}
+
+function needsSearch(
+  acceptances: readonly Acceptance[],
+  objections: readonly Rejection[],
+  { hasSender }: DeliveryOptions,
+): boolean {
+  if (objections.length > 0 || byMessage(acceptances).length > 1) return true;
+  const responses = acceptances.map(({ element: { properties }, isSynchronous }) =>
+    JSON.stringify([
+      isSynchronous,
+      hasSender && [properties['inbound.responseExpression'], properties['inbound.responseBodyExpression']],
+    ]),
+  );
+  return new Set(responses).size > 1;
+}
+
+/**
+ * No instance is known to wait for the event. It must not be acknowledged if it is meant for a version that has rejected it: one whose
+ * instance waits for its key, or the newest.
+ */
+async function checkObjections(
+  rest: RestGateway,
+  acceptances: readonly Acceptance[],
+  objections: readonly Rejection[],
+  isAwaited: IsAwaited,
+): Promise<void> {
+  if (acceptances.some(({ element }) => element.kind !== 'catch')) return;
+  const ofWaiting = objections.find(({ element }) => isAwaited(element));
+  if (ofWaiting !== undefined) throw ofWaiting.error;
+  const ofNewer = objections.find(
+    ({ element, kind }) =>
+      (kind === 'barred' || (kind === 'failed' && element.kind !== 'catch')) &&
+      acceptances.every((each) => each.element.definition.version < element.definition.version),
+  );
+  if (ofNewer === undefined) return;
+  for (const { element } of acceptances) if (await mayYetBeReached(rest, element)) return;
+  throw ofNewer.error;
+}
+
+/** The elements that share a message's name and correlation key. A process gets each message once. */
+function byMessage(acceptances: readonly Acceptance[]): readonly Receivers[] {
+  const groups = new Map<string, [Acceptance, ...Acceptance[]]>();
+  for (const acceptance of new Set(acceptances)) {
+    const address = JSON.stringify([acceptance.message?.name, acceptance.message?.correlationKey]);
+    const group = groups.get(address);
+    if (group === undefined) groups.set(address, [acceptance]);
+    else group.push(acceptance);
   }
+  return [...groups.values()];
+}
 
-  /** @throws ConnectorInputError, GatewayError */
-  async correlate(group: ElementGroup, event: JsonValue, options: EventOptions = {}): Promise<Correlation> {
-    const names = { ...options.variables, ...namesOf(event) };
-    const element = this.#elementFor(group, names);
-    if (element === undefined) return { outcome: 'dropped', tenantId: group[0].definition.tenantId };
-    const properties = this.#propertiesOf(element);
-    const variables = this.#variablesOf(element, event);
-    const isSynchronous = properties.read('synchronousResponse', flag);
-    if (element.kind === 'noneStart') return this.#createInstance(element, variables, isSynchronous);
-
-    const { tenantId } = element.definition;
-    const correlationKey = this.#textOf(properties, 'correlationKeyExpression', names);
-    if (correlationKey === undefined && element.kind === 'catch') {
-      throw new ConnectorInputError('The correlationKeyExpression gives no correlation key for this event.');
-    }
-    const message = {
-      name: messageNameOf(element),
-      correlationKey: correlationKey ?? '',
-      variables,
-      tenantId,
-    };
-    if (isSynchronous) {
-      return {
-        ...(await this.rest.post<Acknowledgement>('/messages/correlation', message)),
-        outcome: 'correlated',
-      };
-    }
-    const messageId = this.#textOf(properties, 'messageIdExpression', names);
-    const timeToLive =
-      properties.durationMs('messageTtl') ?? options.defaultTimeToLiveMs ?? DEFAULT_MESSAGE_TTL_MS;
+/** An instance is created last, because that alone cannot be repeated safely if a message is rejected. */
+async function sendAll(
+  rest: RestGateway,
+  receivers: readonly Receivers[],
+  verdicts: readonly Verdict[],
+  { latestDefinitionKey }: DeliveryOptions,
+): Promise<Delivery> {
+  let delivery: Delivery | undefined;
+  let notFound: unknown;
+  const startsLast = [...receivers].sort(([a], [b]) => Number(!a.message) - Number(!b.message));
+  for (const group of startsLast) {
+    const [first] = group;
     try {
-      const publication = { ...message, messageId, timeToLive };
-      return {
-        ...(await this.rest.post<Acknowledgement>('/messages/publication', publication)),
-        outcome: 'published',
-      };
+      const correlation =
+        first.message === undefined
+          ? await createInstance(rest, first)
+          : await sendMessage(rest, first.message, group, {
+              verdicts,
+              // An event that is partly delivered must not be read again.
+              latestDefinitionKey: delivery === undefined ? latestDefinitionKey : undefined,
+            });
+      delivery ??= { element: first.element, correlation };
     } catch (error) {
-      const isRepeated = error instanceof GatewayError && error.code === 'ALREADY_EXISTS';
-      if (isRepeated && messageId !== undefined) return { outcome: 'duplicate', tenantId };
-      throw error;
+      if (!(error instanceof GatewayError && error.code === 'NOT_FOUND')) throw error;
+      notFound = error;
     }
   }
-
-  /** Undefined if the event is to be dropped. */
-  #elementFor(group: ElementGroup, names: JsonObject): InboundElement | undefined {
-    const [first, ...others] = group.filter((element) => {
-      const properties = this.#propertiesOf(element);
-      const condition = CONDITIONS.find((name) => properties.has(name));
-      return condition === undefined || properties.evaluate(condition, names) === true;
-    });
-    if (first === undefined) {
-      if (group.every((element) => this.#propertiesOf(element).read('consumeUnmatchedEvents', flag)))
-        return undefined;
-      throw new ConnectorInputError('The event does not meet the activation condition.', {
-        code: ACTIVATION_CONDITION_NOT_MET,
-      });
-    }
-    const rival = others.find((other) => !publishTheSame(first, other));
-    if (rival === undefined) return first;
-    const [one, other] = [first, rival].map(
-      ({ id, definition }) => `'${id}' (version ${definition.version})`,
-    );
-    throw new ConnectorInputError(
-      `The event meets the activation conditions of both ${one} and ${other}, but only one element can take it.`,
-    );
-  }
-
-  #variablesOf(element: InboundElement, event: JsonValue): JsonValue {
-    const resultExpression = this.#propertiesOf(element).expression('resultExpression');
-    const variables = this.secrets.resultMask.value(
-      outputOf({ ...element.properties, resultExpression }, event) ?? {},
-    );
-    const bytes = Buffer.byteLength(jsonText(variables));
-    if (bytes <= MAX_RESULT_BYTES) return variables;
-    throw new ConnectorInputError(
-      `The event gives ${bytes} bytes of variables, but at most ${MAX_RESULT_BYTES} fit (MAX_RESULT_BYTES). Select less with the result expression.`,
-      { code: RESULT_TOO_LARGE },
-    );
-  }
-
-  #textOf(properties: ElementProperties, name: string, names: JsonObject): string | undefined {
-    const value = properties.evaluate(name, names);
-    if (value === null) return undefined;
-    if (typeof value !== 'object') return String(value);
-    throw new ConnectorInputError(`Expected the ${name} to give a string or a number.`);
-  }
-
-  async #createInstance(
-    element: InboundElement,
-    variables: JsonValue,
-    awaitCompletion: boolean,
-  ): Promise<Correlation> {
-    const { processDefinitionKey, tenantId } = element.definition;
-    const waiting = awaitCompletion && { awaitCompletion, requestTimeout: SYNCHRONOUS_RESULT_TIMEOUT_MS };
-    const created = await this.rest.post<{ processInstanceKey: string; variables: JsonObject }>(
-      '/process-instances',
-      { processDefinitionKey, tenantId, variables, ...waiting },
-      // The gateway's own timeout has to come first, because its message says what has happened.
-      awaitCompletion ? 2 * SYNCHRONOUS_RESULT_TIMEOUT_MS : undefined,
-    );
-    return {
-      outcome: 'created',
-      tenantId,
-      processInstanceKey: created.processInstanceKey,
-      ...(awaitCompletion && { variables: created.variables }),
-    };
-  }
-
-  #propertiesOf({ properties }: InboundElement): ElementProperties {
-    return new ElementProperties(properties, this.secrets);
-  }
+  if (delivery === undefined) throw notFound;
+  return delivery;
 }
 
-function publishTheSame(one: InboundElement, other: InboundElement): boolean {
-  return (
-    one.kind === 'catch' &&
-    other.kind === 'catch' &&
-    one.messageName === other.messageName &&
-    MESSAGE_PROPERTIES.every((name) => settingOf(one.properties, name) === settingOf(other.properties, name))
+async function createInstance(
+  rest: RestGateway,
+  { element, variables, isSynchronous: awaitCompletion }: Acceptance,
+): Promise<Correlation> {
+  const { processDefinitionKey, tenantId } = element.definition;
+  const waiting = awaitCompletion && { awaitCompletion, requestTimeout: SYNCHRONOUS_RESULT_TIMEOUT_MS };
+  const created = await rest.post<{ processInstanceKey: string; variables: JsonObject }>(
+    '/process-instances',
+    { processDefinitionKey, tenantId, variables, ...waiting },
+    // The gateway's own timeout has to come first, because its message says what has happened.
+    awaitCompletion ? 2 * SYNCHRONOUS_RESULT_TIMEOUT_MS : undefined,
   );
-}
-
-function messageNameOf({ id, messageName = '' }: InboundElement): string {
-  const name = messageName.startsWith('=')
-    ? evaluateExpression('name of the message', messageName, {})
-    : messageName;
-  if (typeof name === 'string' && name !== '') return name;
-  throw new ConnectorInputError(
-    `Expected '${id}' to be a none start event of the process, or to have a message whose name needs no variables.`,
-  );
+  return {
+    outcome: 'created',
+    tenantId,
+    processInstanceKey: created.processInstanceKey,
+    ...(awaitCompletion && { variables: created.variables }),
+  };
 }

@@ -1,6 +1,7 @@
 /** Which elements share one listener (spec 34 §4.3). */
 import { settingOf } from '../frame/output.js';
-import type { InboundElement } from './inbound-element.js';
+import { competeForEvents, hasKnownSource } from './event-sources.js';
+import { type InboundElement, processOf } from './inbound-element.js';
 
 /** The newest version comes first, and its first element gives the listener its settings. */
 export type ElementGroup = readonly [InboundElement, ...InboundElement[]];
@@ -12,6 +13,7 @@ const PROPERTIES_OF_THE_ELEMENT: ReadonlySet<string> = new Set([
   'consumeUnmatchedEvents',
   'resultVariable',
   'resultExpression',
+  'inbound.variableMapping',
   'correlationKeyExpression',
   'messageIdExpression',
   'messageTtl',
@@ -24,17 +26,31 @@ const PROPERTIES_OF_THE_ELEMENT: ReadonlySet<string> = new Set([
 
 /** The key of a group stays the same for as long as its listener can keep running. */
 export function groupElements(elements: readonly InboundElement[]): ReadonlyMap<string, ElementGroup> {
-  const groups = new Map<string, [InboundElement, ...InboundElement[]]>();
+  const byProcess = new Map<string, [InboundElement, ...InboundElement[]][]>();
   const sorted = [...elements].sort(
     (a, b) => b.definition.version - a.definition.version || (a.id < b.id ? -1 : 1),
   );
   for (const element of sorted) {
-    const identity = identityOf(element);
-    const group = groups.get(identity);
-    if (group === undefined) groups.set(identity, [element]);
+    const groups = byProcess.get(processOf(element.definition)) ?? [];
+    byProcess.set(processOf(element.definition), groups);
+    const fitting = groups.filter(([first]) => mayJoin(element, first));
+    const group = fitting.find((each) => each.some(({ id }) => id === element.id)) ?? fitting[0];
+    if (group === undefined) groups.push([element]);
     else group.push(element);
   }
-  return new Map([...groups].map(([identity, group]) => [identity + listenerSettingsOf(group[0]), group]));
+  const all = [...byProcess.values()].flat();
+  return new Map(all.map((group) => [identityOf(group[0]) + listenerSettingsOf(group[0]), group]));
+}
+
+/** Within a version, the model says who shares a listener. Across versions, all do that get their events in the same way. */
+function mayJoin(element: InboundElement, first: InboundElement): boolean {
+  const isSameIdentity = identityOf(element) === identityOf(first);
+  if (element.definition.version === first.definition.version) return isSameIdentity;
+  return (
+    listenerSettingsOf(element) === listenerSettingsOf(first) ||
+    competeForEvents(element, first) ||
+    (isSameIdentity && deduplicationIdOf(element) !== undefined && !hasKnownSource(element))
+  );
 }
 
 export function deduplicationIdOf({ properties }: InboundElement): string | undefined {
@@ -53,13 +69,13 @@ export function conflictingElementOf([first, ...others]: ElementGroup): InboundE
 }
 
 function identityOf(element: InboundElement): string {
-  const { tenantId, processDefinitionId, processDefinitionKey } = element.definition;
+  const { tenantId, processDefinitionId } = element.definition;
   const process = [tenantId, processDefinitionId];
   const id = deduplicationIdOf(element);
   if (id !== undefined) return JSON.stringify([...process, 'MANUAL', id]);
   return settingOf(element.properties, 'deduplicationMode') === 'AUTO'
     ? JSON.stringify([...process, 'AUTO', listenerSettingsOf(element)])
-    : JSON.stringify([processDefinitionKey, element.id]);
+    : JSON.stringify([...process, 'ELEMENT', element.id]);
 }
 
 function listenerSettingsOf({ properties }: InboundElement): string {

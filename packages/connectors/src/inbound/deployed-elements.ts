@@ -2,54 +2,101 @@
 import { GatewayError } from '@grevy/client';
 import { DeployedModel } from '../gateway/deployed-model.js';
 import type { RestGateway } from '../gateway/rest-gateway.js';
+import { OLDER_VERSIONS_ROUNDS } from '../limits.js';
 import {
   type InboundElement,
   inboundElementsOf,
   type ProcessDefinition,
+  processOf,
   TYPE_PROPERTY,
 } from './inbound-element.js';
 
 type Elements = readonly InboundElement[];
+
+export interface ActiveElements {
+  readonly elements: Elements;
+  /** The latest version of each process, by `processOf`. */
+  readonly latest: ReadonlyMap<string, ProcessDefinition>;
+}
+
+interface VersionStatistics {
+  readonly processDefinitionKey: string;
+  readonly activeInstancesWithIncidentCount: number;
+  readonly activeInstancesWithoutIncidentCount: number;
+}
 
 const DEFINITIONS = '/process-definitions/search';
 
 export class DeployedElements {
   /** By the key of each active definition. A definition never changes, so its model is read once. */
   #known = new Map<string, Elements>();
+  /** By the key of a latest version: the versions of its process that have running instances. */
+  #running = new Map<string, readonly string[]>();
+  #rounds = 0;
 
   constructor(private readonly rest: RestGateway) {}
 
   /**
-   * Those of the latest versions, and the catch events of older versions that have open subscriptions.
+   * Those of the latest versions, and the catch events of older versions whose instances wait for messages or may yet do so.
    * @throws GatewayError
    */
-  async active(): Promise<Elements> {
+  async active(): Promise<ActiveElements> {
     // A failure leaves nothing cached: a server that comes back empty gives the same keys to other models.
     const known = this.#known;
+    const knownRunning = this.#rounds++ % OLDER_VERSIONS_ROUNDS === 0 ? undefined : this.#running;
     this.#known = new Map();
+    this.#running = new Map();
     const current = new Map<string, Elements>();
+    const latest = new Map<string, ProcessDefinition>();
     const active: InboundElement[] = [];
-    const latest = this.rest.search<ProcessDefinition>(DEFINITIONS, { filter: { isLatestVersion: true } });
-    for await (const definition of latest) {
+    const addOlder = async (key: string): Promise<void> => {
+      const elements = current.has(key) ? undefined : (known.get(key) ?? (await this.#readByKey(key)));
+      if (elements === undefined) return;
+      current.set(key, elements);
+      active.push(...elements.filter(({ kind }) => kind === 'catch'));
+    };
+
+    const found = this.rest.search<ProcessDefinition>(DEFINITIONS, { filter: { isLatestVersion: true } });
+    for await (const definition of found) {
       const key = definition.processDefinitionKey;
       const elements = known.get(key) ?? (await this.#read(definition));
       if (elements === undefined) continue;
       current.set(key, elements);
+      latest.set(processOf(definition), definition);
       active.push(...elements);
     }
     const waiting = this.rest.search<Pick<ProcessDefinition, 'processDefinitionKey'>>(
       '/process-definitions/statistics/message-subscriptions',
       {},
     );
-    for await (const { processDefinitionKey: key } of waiting) {
-      if (current.has(key)) continue;
-      const elements = known.get(key) ?? (await this.#readByKey(key));
-      if (elements === undefined) continue;
-      current.set(key, elements);
-      active.push(...elements.filter(({ kind }) => kind === 'catch'));
+    for await (const { processDefinitionKey } of waiting) await addOlder(processDefinitionKey);
+
+    const running = new Map<string, readonly string[]>();
+    const catching = active.filter(({ kind }) => kind === 'catch');
+    for (const process of new Set(catching.map(({ definition }) => processOf(definition)))) {
+      const definition = latest.get(process);
+      if (definition === undefined || definition.version === 1) continue;
+      const key = definition.processDefinitionKey;
+      const keys = knownRunning?.get(key) ?? (await this.#runningVersionsOf(definition));
+      running.set(key, keys);
+      for (const each of keys) await addOlder(each);
     }
     this.#known = current;
-    return active;
+    this.#running = running;
+    return { elements: active, latest };
+  }
+
+  async #runningVersionsOf({ processDefinitionId, tenantId }: ProcessDefinition): Promise<readonly string[]> {
+    const keys = [];
+    const versions = this.rest.search<VersionStatistics>(
+      '/process-definitions/statistics/process-instances-by-version',
+      { filter: { processDefinitionId, tenantId } },
+    );
+    for await (const each of versions) {
+      if (each.activeInstancesWithIncidentCount + each.activeInstancesWithoutIncidentCount > 0)
+        keys.push(each.processDefinitionKey);
+    }
+    return keys;
   }
 
   /** The key of the first version since which, up to this one, the process has always had such an element. */

@@ -9,10 +9,12 @@ import { parseJson } from '../json.js';
 import { DEFAULT_POLLING_INTERVAL_MS, MAX_CONCURRENT_POLLS } from '../limits.js';
 import { callRest, REST_CREDENTIALS, REST_INPUTS } from '../outbound/rest.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
-import { Correlator } from './correlation.js';
+import { deliver } from './correlation.js';
 import { ElementProperties } from './element-properties.js';
+import { EventReader } from './event-reader.js';
 import type { InboundElement } from './inbound-element.js';
 import type { ListenerContext, ListeningConnector } from './listener-context.js';
+import { subscriptionFilterOf, SUBSCRIPTIONS } from './waiting-instances.js';
 
 interface Subscription {
   readonly messageSubscriptionKey: string;
@@ -25,6 +27,8 @@ interface WaitingInstance {
   readonly subscription: Subscription;
   /** In monotonic time. It is infinite while a request runs. */
   dueAt: number;
+  /** It has been sent its message, and is left alone unless the next search still finds it. */
+  isAnswered?: boolean;
   /** Why the last request has failed. It is logged when it changes. */
   problem?: string | undefined;
 }
@@ -41,17 +45,26 @@ export const HTTP_POLLING: ListeningConnector = {
     }
     const intervalMs = properties.durationMs('httpRequestInterval') ?? DEFAULT_POLLING_INTERVAL_MS;
     if (intervalMs === 0) throw new ConnectorInputError('Expected httpRequestInterval to be longer than 0.');
+    // The first template has the second name.
+    const searchIntervalMs =
+      properties.durationMs('processPollingInterval') ?? properties.durationMs('operatePollingInterval');
+    if (searchIntervalMs === 0)
+      throw new ConnectorInputError('Expected processPollingInterval to be longer than 0.');
     // A search finds nothing instead of failing if the permission is missing, so this cannot be an error.
     context.log.info(
       'It polls for the waiting instances that the connectors may read (READ_PROCESS_INSTANCE, which the role connectors has).',
     );
     const poller = new Poller(context, intervalMs);
-    while (!signal.aborted) {
-      const problem = await poller.startDueRequests().then(() => undefined, messageOf);
-      context.reportProblem(problem);
-      await pause(Math.min(intervalMs, services.discoveryIntervalMs), undefined, { signal }).catch(
-        () => undefined,
-      );
+    const tickMs = Math.min(intervalMs, searchIntervalMs ?? Infinity, services.discovery.intervalMs);
+    let problem: string | undefined;
+    for (let searchAt = 0; !signal.aborted;) {
+      if (performance.now() >= searchAt) {
+        searchAt = performance.now() + (searchIntervalMs ?? 0);
+        problem = await poller.findWaitingInstances().then(() => undefined, messageOf);
+        context.reportProblem(problem);
+      }
+      if (problem === undefined) poller.startDueRequests();
+      await pause(tickMs, undefined, { signal }).catch(() => undefined);
     }
   },
 };
@@ -67,28 +80,28 @@ class Poller {
   ) {}
 
   /** @throws GatewayError */
-  async startDueRequests(): Promise<void> {
+  async findWaitingInstances(): Promise<void> {
     const waiting = new Map<string, WaitingInstance>();
     for (const element of this.context.elements()) {
-      const filter = {
-        processDefinitionKey: element.definition.processDefinitionKey,
-        elementId: element.id,
-        messageSubscriptionState: {
-          $in: ['CREATED', 'MIGRATED', ...(element.isRepeating ? ['CORRELATED'] : [])],
-        },
-      };
-      const found = this.context.services.rest.search<Subscription>('/message-subscriptions/search', {
+      const filter = subscriptionFilterOf(element);
+      for await (const subscription of this.context.services.rest.search<Subscription>(SUBSCRIPTIONS, {
         filter,
-      });
-      for await (const subscription of found) {
-        const key = `${subscription.messageSubscriptionKey} ${filter.processDefinitionKey}`;
-        waiting.set(key, this.#waiting.get(key) ?? { element, subscription, dueAt: 0 });
+      })) {
+        const key = `${subscription.messageSubscriptionKey} ${element.definition.processDefinitionKey}`;
+        const instance = this.#waiting.get(key) ?? { element, subscription, dueAt: 0 };
+        instance.isAnswered = false;
+        waiting.set(key, instance);
       }
     }
     this.#waiting = waiting;
+  }
+
+  startDueRequests(): void {
     const now = performance.now();
     // The one that has been due for longest is taken from the end.
-    this.#due = [...waiting.values()].filter(({ dueAt }) => dueAt <= now).sort((a, b) => b.dueAt - a.dueAt);
+    this.#due = [...this.#waiting.values()]
+      .filter(({ dueAt, isAnswered }) => dueAt <= now && isAnswered !== true)
+      .sort((a, b) => b.dueAt - a.dueAt);
     this.#startNext();
   }
 
@@ -108,7 +121,7 @@ class Poller {
 
   async #poll(instance: WaitingInstance): Promise<void> {
     const { element, subscription } = instance;
-    const { services, signal, tenantId, log, onMasked } = this.context;
+    const { services, signal, tenantId, log, onMasked, history } = this.context;
     // Each request has a mask of its own, which would otherwise collect every token that was ever fetched.
     const secrets = new UsedSecrets(services.secrets, tenantId, onMasked);
     secrets.credentials.declare(REST_CREDENTIALS);
@@ -123,12 +136,19 @@ class Poller {
         documents: services.documents({ network, mask: secrets.resultMask }),
       });
       // The subscription is open, and a buffered response would be stale when the instance next waits here.
-      await new Correlator(services.rest, secrets).correlate([element], response, {
+      const verdicts = new EventReader(secrets, true).read([element], response, {
         variables,
         defaultTimeToLiveMs: 0,
       });
+      const delivery = await deliver(services.rest, verdicts, {
+        latestDefinitionKey: undefined,
+        hasSender: false,
+      });
+      history.delivered(delivery);
+      instance.isAnswered = !element.isRepeating && delivery.correlation.outcome !== 'dropped';
       instance.problem = undefined;
     } catch (error) {
+      if (!signal.aborted) history.failed(error);
       const isUnmatched = error instanceof ConnectorInputError && error.code === ACTIVATION_CONDITION_NOT_MET;
       const problem = isUnmatched || signal.aborted ? undefined : mask.text(messageOf(error));
       if (problem !== undefined && problem !== instance.problem)

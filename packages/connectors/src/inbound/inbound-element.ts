@@ -1,4 +1,5 @@
 /** The elements of a model that have the property `inbound.type` (spec 34 §4.1). */
+import { inboundFingerprintOf } from '@grevy/protocol';
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import type { Settings } from '../frame/output.js';
 import type { DeployedModel } from '../gateway/deployed-model.js';
@@ -21,6 +22,8 @@ export interface InboundElement {
   /** As the model has it, which may be FEEL. */
   readonly messageName: string | undefined;
   readonly properties: Settings;
+  /** The engine knows the element by it (ADR 233). */
+  readonly fingerprint: string;
 }
 
 export const TYPE_PROPERTY = 'inbound.type';
@@ -40,8 +43,18 @@ export function inboundElementsOf(
     const messageName = model.element(messageId)?.xml.attribute('name');
     const { id, properties } = element;
     const isRepeating = [xml.attribute('cancelActivity'), xml.attribute('isInterrupting')].includes('false');
+    const fingerprint = inboundFingerprintOf(properties);
     return [
-      { type, id, definition, kind: kindOf(xml, process, trigger), isRepeating, messageName, properties },
+      {
+        type,
+        id,
+        definition,
+        kind: kindOf(xml, process, trigger),
+        isRepeating,
+        messageName,
+        properties,
+        fingerprint,
+      },
     ];
   });
 }
@@ -57,4 +70,12 @@ function kindOf(
 
 export function describeElement({ id, definition }: InboundElement): string {
   return `'${id}' of the process '${definition.processDefinitionId}', version ${definition.version}`;
+}
+
+/** The same for all versions of a process. */
+export function processOf({
+  tenantId,
+  processDefinitionId,
+}: Pick<ProcessDefinition, 'tenantId' | 'processDefinitionId'>): string {
+  return JSON.stringify([tenantId, processDefinitionId]);
 }

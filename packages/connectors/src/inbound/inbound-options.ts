@@ -20,11 +20,38 @@ export interface InboundOptions extends WebhookOptions {
   readonly discoveryIntervalMs?: number | undefined;
 }
 
+/** `REJECTED`: the sender was not let in, or the event does not meet the condition. The others are as in `Correlation`. */
+export type EventOutcome =
+  'CREATED' | 'PUBLISHED' | 'CORRELATED' | 'DUPLICATE' | 'DROPPED' | 'REJECTED' | 'FAILED';
+
+/** It has nothing of the event's content. */
+export interface ListenerEvent {
+  readonly date: string;
+  readonly outcome: EventOutcome;
+  /** Equal events in a row are one entry, with the date of the last. */
+  readonly count: number;
+  readonly version?: number | undefined;
+  readonly processInstanceKey?: string | undefined;
+  readonly reason?: string | undefined;
+}
+
+export interface EventCount {
+  readonly type: string;
+  readonly tenantId: string;
+  readonly processDefinitionId: string;
+  readonly outcome: EventOutcome;
+  readonly count: number;
+}
+
 export interface ListenerStatus {
   readonly type: string;
   readonly tenantId: string;
   readonly processDefinitionId: string;
   readonly elements: readonly { readonly elementId: string; readonly version: number }[];
+  /** Where it listens, as the model says it. Undefined for one's own connector. */
+  readonly address: string | undefined;
+  /** The newest first. */
+  readonly events: readonly ListenerEvent[];
   /** Why it is down. */
   readonly problem: string | undefined;
 }

@@ -1,16 +1,17 @@
 /** Keeps one listener for each group of active inbound elements. It stores nothing: all follows from what is deployed (ADR 160). */
 import { setTimeout as pause } from 'node:timers/promises';
-import { messageOf } from '@grevy/protocol/message-of';
 import { DEFAULT_DISCOVERY_INTERVAL_MS } from '../limits.js';
 import type { Endpoint } from '../network/host-pattern.js';
 import type { ConnectorServices } from '../services.js';
 import type { LazyInboundConnector } from './built-in-inbound-connectors.js';
 import { groupElements } from './deduplication.js';
 import { DeployedElements } from './deployed-elements.js';
+import { Discovery } from './discovery.js';
 import type { InboundElement } from './inbound-element.js';
-import type { InboundOptions, ListenerStatus } from './inbound-options.js';
+import type { EventCount, EventOutcome, InboundOptions, ListenerStatus } from './inbound-options.js';
 import type { InboundServices } from './listener-context.js';
 import { Listener } from './listener.js';
+import { StatusReporter } from './status-reporter.js';
 import type { WebhookServer } from './webhook/webhook-server.js';
 
 export interface InboundSetup extends InboundOptions {
@@ -28,6 +29,8 @@ export class InboundRuntime {
   readonly #listeners = new Map<string, Listener>();
   /** Also those that are retired and still closing. */
   readonly #running = new Set<Promise<void>>();
+  readonly #eventCounts = new Map<string, EventCount>();
+  readonly #reporter: StatusReporter;
   #loadingServer: Promise<WebhookServer> | undefined;
   #server: WebhookServer | undefined;
   #knowsElements = false;
@@ -37,10 +40,18 @@ export class InboundRuntime {
     private readonly setup: InboundSetup,
   ) {
     this.#connectors = new Map(setup.connectors.map((each) => [each.type, loadedOnce(each)]));
+    const deployed = new DeployedElements(services.rest);
+    const intervalMs = setup.discoveryIntervalMs ?? DEFAULT_DISCOVERY_INTERVAL_MS;
+    this.#reporter = new StatusReporter(services, {
+      tenantIds: setup.tenantIds,
+      checkIntervalMs: intervalMs,
+      listeners: () => this.listeners,
+    });
     this.#services = {
       ...services,
-      deployed: new DeployedElements(services.rest),
-      discoveryIntervalMs: setup.discoveryIntervalMs ?? DEFAULT_DISCOVERY_INTERVAL_MS,
+      deployed,
+      discovery: new Discovery(services, deployed, intervalMs),
+      countEvent: (element, outcome) => this.#countEvent(element, outcome),
       webhookServer: () => (this.#loadingServer ??= this.#loadServer()),
     };
   }
@@ -50,7 +61,21 @@ export class InboundRuntime {
   }
 
   get listeners(): readonly ListenerStatus[] {
-    return [...this.#listeners.values()].map(({ status }) => status);
+    // Callers cannot use an address that stands for all interfaces.
+    const own = this.webhookUrl?.replace(/^http:\/\/(0\.0\.0\.0|\[::\]):.*/, '') ?? '';
+    const webhookUrl = this.setup.webhookPublicUrl?.replace(/\/+$/, '') ?? own;
+    return [...this.#listeners.values()].map((listener) => listener.status(webhookUrl));
+  }
+
+  get eventCounts(): readonly EventCount[] {
+    return [...this.#eventCounts.values()];
+  }
+
+  get isReady(): boolean {
+    const { discovery, stopped } = this.#services;
+    return (
+      !stopped.aborted && (this.#connectors.size > 0 ? discovery.isCurrent : this.#reporter.reachesGateway)
+    );
   }
 
   /** @throws TypeError if the public URL of webhooks is not valid, or the port that was given cannot be opened */
@@ -62,41 +87,31 @@ export class InboundRuntime {
       );
     }
     if (webhookPort !== undefined) await (await this.#services.webhookServer()).open();
-    if (this.#connectors.size > 0) void this.#discover();
+    if (this.#connectors.size > 0) void this.#services.discovery.run((elements) => this.#serve(elements));
+    this.#reporter.start();
   }
 
   /** Call it after `stopped` was aborted. Events that are on their way to the engine get `timeoutMs` to arrive. */
   async stop(timeoutMs: number): Promise<void> {
+    const reported = this.#reporter.stop();
     const closing = this.#loadingServer?.then((server) => server.close(timeoutMs));
     for (const listener of this.#listeners.values()) listener.retire();
     this.#listeners.clear();
     const ended = Promise.race([Promise.all(this.#running), pause(timeoutMs, undefined, { ref: false })]);
-    await Promise.all([closing, ended]);
+    await Promise.all([reported, closing, ended]);
   }
 
   async #loadServer(): Promise<WebhookServer> {
     const { WebhookServer } = await import('./webhook/webhook-server.js');
-    const { log, stopped } = this.#services;
+    const { log, stopped, discovery } = this.#services;
     const isComplete = (): boolean => this.#knowsElements && !stopped.aborted;
-    return (this.#server = new WebhookServer({ ...this.setup, log, isComplete }));
+    return (this.#server = new WebhookServer({ ...this.setup, log, discovery, isComplete }));
   }
 
-  /** While the gateway does not respond, the listeners stay as they are. */
-  async #discover(): Promise<void> {
-    const { deployed, discoveryIntervalMs, log, stopped } = this.#services;
-    const isStopped = (): boolean => stopped.aborted;
-    for (let failures = 0; !isStopped();) {
-      try {
-        const elements = (await deployed.active()).filter((element) => this.#isServed(element));
-        await this.#loadConnectorsOf(elements);
-        if (!isStopped()) this.#update(elements);
-        failures = 0;
-      } catch (error) {
-        if (++failures === 1 && !isStopped())
-          log.warn(`Inbound connectors cannot read what is deployed, and keep trying. ${messageOf(error)}`);
-      }
-      await pause(discoveryIntervalMs, undefined, { signal: stopped }).catch(() => undefined);
-    }
+  async #serve(active: readonly InboundElement[]): Promise<void> {
+    const elements = active.filter((element) => this.#isServed(element));
+    await this.#loadConnectorsOf(elements);
+    if (!this.#services.stopped.aborted) await this.#update(elements);
   }
 
   #isServed({ type, definition }: InboundElement): boolean {
@@ -113,7 +128,7 @@ export class InboundRuntime {
     await Promise.allSettled([...types].map((type) => this.#connectorOf(type).load()));
   }
 
-  #update(elements: readonly InboundElement[]): void {
+  async #update(elements: readonly InboundElement[]): Promise<void> {
     const groups = groupElements(elements);
     for (const [key, listener] of this.#listeners) {
       if (groups.has(key)) continue;
@@ -130,6 +145,16 @@ export class InboundRuntime {
       void listener.ended.then(() => this.#running.delete(listener.ended));
     }
     this.#knowsElements = true;
+    await Promise.all([...this.#listeners.values()].map(({ started }) => started));
+  }
+
+  #countEvent(
+    { type, definition: { tenantId, processDefinitionId } }: InboundElement,
+    outcome: EventOutcome,
+  ): void {
+    const key = JSON.stringify([type, tenantId, processDefinitionId, outcome]);
+    const count = (this.#eventCounts.get(key)?.count ?? 0) + 1;
+    this.#eventCounts.set(key, { type, tenantId, processDefinitionId, outcome, count });
   }
 
   #connectorOf(type: string): LazyInboundConnector {
@@ -139,7 +164,7 @@ export class InboundRuntime {
 
 function loadedOnce(connector: LazyInboundConnector): LazyInboundConnector {
   let loading: ReturnType<LazyInboundConnector['load']> | undefined;
-  return { type: connector.type, load: () => (loading ??= connector.load()) };
+  return { ...connector, load: () => (loading ??= connector.load()) };
 }
 
 function unknownConnector(type: string, known: readonly string[]): LazyInboundConnector {

@@ -1,34 +1,47 @@
 /** Keeps one inbound connector listening for a group of elements, and knows why it is down. */
 import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
+import type { JsonValue } from '@grevy/client';
 import { backoffMs } from '@grevy/protocol/backoff';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ConnectorInputError } from '../errors.js';
-import { rejectLackingProperties } from '../frame/lacking-inputs.js';
+import type { Correlation } from '../inbound-connector.js';
 import { FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS, SECRET_REFRESH_MS } from '../limits.js';
 import { type Log, rewritingLog } from '../log.js';
 import { maskingWarning } from '../secrets/secret-mask.js';
 import { DEFAULT_TENANT } from '../secrets/secret-store.js';
 import { referencedNames } from '../secrets/server-secrets.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
-import { BUILT_IN_INBOUND_CONNECTORS, type LazyInboundConnector } from './built-in-inbound-connectors.js';
-import { Correlator } from './correlation.js';
+import type { LazyInboundConnector } from './built-in-inbound-connectors.js';
+import { deliver } from './correlation.js';
 import { conflictingElementOf, deduplicationIdOf, type ElementGroup } from './deduplication.js';
 import { ElementProperties } from './element-properties.js';
-import { describeElement } from './inbound-element.js';
-import type { InboundServices, ListenerContext } from './listener-context.js';
+import { EventHistory, reasonOf } from './event-history.js';
+import { type EventOptions, EventReader } from './event-reader.js';
+import { addressOf } from './event-sources.js';
+import { describeElement, type InboundElement } from './inbound-element.js';
 import type { ListenerStatus } from './inbound-options.js';
+import type { InboundServices, ListenerContext, ListeningConnector } from './listener-context.js';
 
 export class Listener {
   /** Resolves when the connector has closed what it opened. */
   readonly ended: Promise<void>;
+  /** Resolves when it has failed, or takes part in the events of the source that it shares with other listeners. */
+  readonly started: Promise<void>;
   readonly #retiring = new AbortController();
   readonly #secrets: UsedSecrets;
+  readonly #reader: EventReader;
+  readonly #history: EventHistory;
   readonly #log: Log;
   /** Ends the present attempt, or the pause after it. */
   #restarting = new AbortController();
+  #onStarted: () => void = () => undefined;
   #group: ElementGroup;
   #problem: string | undefined;
+  /** Why the newest version is not served, while older ones are. */
+  #problemOfNewest: string | undefined;
+  /** A connector's problem may repeat the message of this error, which may quote an event. */
+  #lastEventError: unknown;
   #isReportedByConnector = false;
 
   constructor(
@@ -43,35 +56,38 @@ export class Listener {
       this.#secrets.mask.text(`Inbound ${describeElement(this.#group[0])}${tenant}: ${line}`),
     );
     this.#secrets = new UsedSecrets(services.secrets, tenantId, maskingWarning(this.#log, 'an event'));
+    this.#reader = new EventReader(this.#secrets, connector.isBuiltIn === true);
+    this.#history = new EventHistory((outcome) => services.countEvent(this.#group[0], outcome));
+    this.started = new Promise((resolve) => (this.#onStarted = resolve));
     this.ended = this.#run(connector);
   }
 
-  get status(): ListenerStatus {
-    const [{ type, definition }] = this.#group;
-    const { tenantId, processDefinitionId } = definition;
-    const elements = this.#group.map(({ id, definition: { version } }) => ({ elementId: id, version }));
-    return { type, tenantId, processDefinitionId, elements, problem: this.#problem };
+  status(webhookUrl: string): ListenerStatus {
+    const [first] = this.#group;
+    const { tenantId, processDefinitionId } = first.definition;
+    return {
+      type: first.type,
+      tenantId,
+      processDefinitionId,
+      elements: this.#group.map(({ id, definition: { version } }) => ({ elementId: id, version })),
+      address: addressOf(first, webhookUrl),
+      problem: this.#problem ?? this.#problemOfNewest,
+      events: this.#history.events,
+    };
   }
 
   /** The listener's settings are the same, but a new version may have corrected a mistake in an element, or made one. */
   serve(group: ElementGroup): void {
     const isNewVersion = group[0].definition.version !== this.#group[0].definition.version;
     this.#group = group;
-    if (isNewVersion && (this.#problem !== undefined || !this.#hasValidElements())) this.#restarting.abort();
+    if (!isNewVersion) return;
+    const isDown = (this.#problem ?? this.#problemOfNewest) !== undefined;
+    if (isDown || this.#mistakeOfNewest() !== undefined) this.#restarting.abort();
   }
 
   retire(): void {
     this.#retiring.abort();
     this.#restarting.abort();
-  }
-
-  #hasValidElements(): boolean {
-    try {
-      checkElements(this.#group, new Correlator(this.services.rest, this.#secrets));
-      return true;
-    } catch {
-      return false;
-    }
   }
 
   async #run(lazy: LazyInboundConnector): Promise<void> {
@@ -82,6 +98,7 @@ export class Listener {
         () => 'The connector has stopped listening.',
         messageOf,
       );
+      this.#onStarted();
       if (signal.aborted) continue;
       this.#report(problem);
       if (performance.now() - startedAt > MAX_LISTENER_RETRY_MS) retries = 0;
@@ -96,7 +113,6 @@ export class Listener {
     this.#secrets.credentials.declare(connector.credentials);
     const attempt = new AbortController();
     restarting.addEventListener('abort', () => attempt.abort());
-    const context = this.#contextOf(attempt.signal);
     // An attempt that fails at once for the same reason is not worth two more lines in the log.
     const recovery = setTimeout(() => {
       if (!this.#isReportedByConnector) this.#report(undefined);
@@ -104,10 +120,11 @@ export class Listener {
     const refresh = setInterval(() => void this.#loadSecrets(), SECRET_REFRESH_MS);
     this.#isReportedByConnector = false;
     try {
+      const usable = this.#group.find((element) => this.#mistakeOf(element, connector) === undefined);
+      const context = this.#contextOf(usable ?? this.#group[0], attempt.signal);
+      if (connector.reserve === undefined) this.#onStarted();
       await connector.reserve?.(context);
-      if (BUILT_IN_INBOUND_CONNECTORS.includes(lazy))
-        rejectLackingProperties(lazy.type, this.#group[0].properties);
-      checkElements(this.#group, new Correlator(this.services.rest, this.#secrets));
+      this.#checkNewest(connector, usable);
       if (!attempt.signal.aborted)
         await connector.listen(context.properties.inputs(connector.inputs), context);
     } finally {
@@ -117,19 +134,52 @@ export class Listener {
     }
   }
 
+  /** A mistake in one version must keep neither its correction down, nor the instances of older versions waiting. */
+  #checkNewest(connector: ListeningConnector, usable: InboundElement | undefined): void {
+    const [newest] = this.#group;
+    const conflicting = conflictingElementOf(this.#group);
+    const mistake = this.#mistakeOfNewest() ?? this.#mistakeOf(newest, connector);
+    const servesOlder = usable !== undefined && usable.definition.version < newest.definition.version;
+    this.#problemOfNewest = undefined;
+    if (mistake === undefined) return;
+    if (!servesOlder || conflicting !== undefined) throw new ConnectorInputError(mistake);
+    this.#problemOfNewest = this.#secrets.mask.text(`${mistake} Only older versions are served.`);
+    this.#log.warn(`It is down. ${this.#problemOfNewest}`);
+  }
+
+  #mistakeOfNewest(): string | undefined {
+    const conflicting = conflictingElementOf(this.#group);
+    if (conflicting !== undefined)
+      return `It has the same deduplicationId as '${conflicting.id}', but other properties. Make them equal, or use two ids.`;
+    const { version } = this.#group[0].definition;
+    return this.#group
+      .filter(({ definition }) => definition.version === version)
+      .flatMap((element) => this.#reader.problemOf(element)?.message ?? [])[0];
+  }
+
+  #mistakeOf(element: InboundElement, { inputs }: ListeningConnector): string | undefined {
+    const problem = this.#reader.problemOf(element);
+    if (problem !== undefined) return problem.message;
+    try {
+      new ElementProperties(element.properties, this.#secrets).inputs(inputs);
+      return undefined;
+    } catch (error) {
+      return messageOf(error);
+    }
+  }
+
   #loadSecrets(): Promise<void> {
     const { secrets, rest } = this.services;
     const names = this.#group.flatMap(({ properties }) => Object.values(properties).flatMap(referencedNames));
     return secrets.ofServer.load(names, this.#group[0].definition.tenantId, rest);
   }
 
-  #contextOf(signal: AbortSignal): ListenerContext {
+  /** @param first gives the listener its settings */
+  #contextOf(first: InboundElement, signal: AbortSignal): ListenerContext {
     setMaxListeners(0, signal);
     const { services } = this;
     const secrets = this.#secrets;
-    const [first] = this.#group;
     const network = services.network.scoped({ signal, secrets });
-    const correlator = new Correlator(services.rest, secrets);
     return {
       tenantId: first.definition.tenantId,
       processDefinitionId: first.definition.processDefinitionId,
@@ -144,34 +194,51 @@ export class Listener {
       log: this.#log,
       services,
       properties: new ElementProperties(first.properties, secrets),
+      reader: this.#reader,
+      history: this.#history,
       elements: () => this.#group,
-      correlate: (event) => correlator.correlate(this.#group, event),
+      correlate: (event) => this.#correlate(event, {}),
+      correlateWith: (event, options) => this.#correlate(event, options),
       reportProblem: (problem) => {
         if (signal.aborted) return;
         this.#isReportedByConnector = true;
+        this.#onStarted();
         this.#report(problem);
       },
     };
   }
 
-  #report(problem: string | undefined): void {
-    const masked = problem === undefined ? undefined : this.#secrets.mask.text(problem);
-    if (masked === this.#problem) return;
-    this.#problem = masked;
-    if (masked === undefined) this.#log.info('It is up again.');
-    else this.#log.warn(`It is down. ${masked}`);
+  async #correlate(event: JsonValue, options: EventOptions): Promise<Correlation> {
+    const { rest, discovery } = this.services;
+    try {
+      const delivery = await discovery.withLatestVersions((latestKeyOf) => {
+        const group = this.#group;
+        // The listener that has replaced this one knows the new version, and gets the event from its source.
+        const latestDefinitionKey = this.#retiring.signal.aborted
+          ? group[0].definition.processDefinitionKey
+          : latestKeyOf(group[0].definition);
+        return deliver(rest, this.#reader.read(group, event, options), {
+          latestDefinitionKey,
+          hasSender: false,
+        });
+      }, this.#retiring.signal);
+      this.#history.delivered(delivery);
+      return delivery.correlation;
+    } catch (error) {
+      this.#lastEventError = error;
+      this.#history.failed(error);
+      throw error;
+    }
   }
-}
 
-/** Only the newest version counts, so that a mistake in an older one cannot keep its correction down. */
-function checkElements(group: ElementGroup, correlator: Correlator): void {
-  const conflicting = conflictingElementOf(group);
-  if (conflicting !== undefined) {
-    throw new ConnectorInputError(
-      `It has the same deduplicationId as '${conflicting.id}', but other properties. Make them equal, or use two ids.`,
-    );
-  }
-  for (const element of group) {
-    if (element.definition.version === group[0].definition.version) correlator.check(element);
+  #report(problem: string | undefined): void {
+    const error = this.#lastEventError;
+    const withoutEvent =
+      error === undefined ? problem : problem?.replace(messageOf(error), () => reasonOf(error));
+    const shown = withoutEvent === undefined ? undefined : this.#secrets.mask.text(withoutEvent);
+    if (shown === this.#problem) return;
+    this.#problem = shown;
+    if (problem === undefined) this.#log.info('It is up again.');
+    else this.#log.warn(`It is down. ${problem}`);
   }
 }

@@ -1,5 +1,13 @@
 /** The entries of the navigation, and what a person needs in order to use each. */
-import { HOME, toCluster, toDecisions, toInstances, toMessages, toOperations } from '../address.js';
+import {
+  HOME,
+  toCluster,
+  toConnectors,
+  toDecisions,
+  toInstances,
+  toMessages,
+  toOperations,
+} from '../address.js';
 import { BASE_PATH } from '../base-path.js';
 import { NEEDS } from '../sign-in/needs.js';
 import type { Needs } from '../sign-in/permissions.js';
@@ -17,6 +25,7 @@ export const SCREENS = {
   messages: { name: 'Messages', to: toMessages(), needs: NEEDS.openMessages() },
   decisions: { name: 'Decisions', to: toDecisions(), needs: NEEDS.openDecisions() },
   operations: { name: 'Operations', to: toOperations(), needs: NEEDS.openOperations() },
+  connectors: { name: 'Connectors', to: toConnectors(), needs: NEEDS.readDefinition(undefined) },
   cluster: { name: 'Cluster', to: toCluster(), needs: NEEDS.readCluster() },
 } satisfies Readonly<Record<string, Screen>>;
 

@@ -31,6 +31,7 @@ const COLLECTIONS: Readonly<Record<string, Collection>> = {
   clock: { entityType: 'RESOURCE', kind: 'Clock' },
   'cluster-variables': { entityType: 'VARIABLE', kind: 'Cluster variable', idNames: ['name'] },
   conditionals: { entityType: 'PROCESS_INSTANCE', kind: 'Conditional start' },
+  connectors: { entityType: 'RESOURCE', kind: 'Connector report' },
   'decision-definitions': {
     entityType: 'DECISION',
     idNames: ['decisionDefinitionId', 'decisionDefinitionKey'],

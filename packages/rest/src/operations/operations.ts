@@ -13,6 +13,7 @@ import { EXPRESSION_OPERATIONS } from './expression.js';
 import { GLOBAL_TASK_LISTENER_OPERATIONS } from './global-task-listeners.js';
 import { answersOperation } from './grevy/answers.js';
 import { CLUSTER_STATUS_OPERATIONS } from './grevy/cluster.js';
+import { CONNECTOR_OPERATIONS } from './grevy/connectors.js';
 import { DEFINITION_OPERATIONS } from './grevy/definitions.js';
 import { HISTORY_IMPORT_OPERATIONS } from './grevy/import-history.js';
 import { IMPORT_OPERATIONS } from './grevy/import.js';
@@ -88,6 +89,7 @@ const SINGLE: readonly Operation[] = [
   ...PASSWORD_OPERATIONS,
   ...LIVE_OPERATIONS,
   ...CLUSTER_STATUS_OPERATIONS,
+  ...CONNECTOR_OPERATIONS,
   ...INBOX_OPERATIONS,
   ...PEOPLE_OPERATIONS,
   ...INSTANCE_OPERATIONS,

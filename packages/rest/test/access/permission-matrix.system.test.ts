@@ -48,6 +48,9 @@ function permittedFor({ permission, path }: Pick<Operation, 'permission' | 'path
     const grants = permission.perResource.map((each) => [each, IDS[each.split('.')[0]] ?? ['*']]);
     // Sent messages belong to no process, so the overview shows them only with a permission of their own.
     if (path === '/grevy/messages/search') grants.push(['MESSAGE.READ', ['*']]);
+    // The events of a connector tell about instances.
+    if (path === '/grevy/connectors')
+      grants.push(['PROCESS_DEFINITION.READ_PROCESS_INSTANCE', IDS.PROCESS_DEFINITION]);
     return caller('permitted', Object.fromEntries(grants));
   }
   const [first] = [permission].flat();

@@ -64,6 +64,7 @@ export const NEUTRAL: Known = {
     hierarchies: [],
     section: 'INSTANCES',
   },
+  ...{ runtimeId: 'any', host: 'any', listeners: [] },
   documentId: 'any',
   businessId: 'any',
   references: 'camunda.secrets.any',

@@ -129,6 +129,13 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
     };
     return (await ask('POST', '/jobs/activation', { ...request, requestTimeout: 30_000 })).jobs[0];
   };
+  const listener = { type: 'acme:feed', tenantId, processDefinitionId: 'order', address: marker, events: [] };
+  await ask('POST', '/grevy/connectors/reports', {
+    runtimeId: marker,
+    host: marker,
+    tenantIds: [tenantId],
+    listeners: [{ ...listener, elements: [{ elementId: `${marker}-paid`, version: 1 }] }],
+  });
   const start = async (processDefinitionId: string, more: object = {}): Promise<RestResponse> => {
     const body = { processDefinitionId, tenantId, ...more };
     let reply = await send(server, 'POST', '/process-instances', { headers, body });

@@ -4,6 +4,7 @@ import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
 import { DEFAULT_RECORD_FORMAT, type RecordFormat } from '@grevy/protocol';
 import { DEFAULT_RETENTION } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
+import { ConnectorReports } from '@grevy/rest/connector-reports';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { join } from 'node:path';
 import { type ServerBackups, serverBackups } from '../backup/backups-of-server.js';
@@ -63,6 +64,7 @@ export class BrokerBackend implements ServedBackend {
   /** Undefined until the backend has started. */
   #broker: Broker | undefined;
   #cluster: JoinedCluster | undefined;
+  readonly #connectors = new ConnectorReports(() => SYSTEM_RUNTIME.monotonicMs());
   #backups: ServerBackups | undefined;
   #documents: ServerDocuments | undefined;
   #notifications: ServerNotifications | undefined;
@@ -93,7 +95,7 @@ export class BrokerBackend implements ServedBackend {
       bus,
       readModel: history?.readModel,
       state: {
-        ...restServerState(this.#reporting(broker), this.#cluster?.requests, this.#backups),
+        ...restServerState(this.#reporting(broker), this.#cluster?.requests, this.#backups, this.#connectors),
         retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
       },
       documents: documents.stores,
@@ -156,6 +158,7 @@ export class BrokerBackend implements ServedBackend {
         managed: broker,
         refusedRecords,
         scaling,
+        connectors: this.#connectors,
         documents: storage,
         sessionSecret: () => secret.read(),
         backups: () => this.#backups,

@@ -7,6 +7,7 @@ import { backupsOfBrokers } from '../backup/backups-of-brokers.js';
 import { listBackups } from '../backup/list-backups.js';
 import { clusterReadModel } from '../cluster/cluster-read-model.js';
 import { partitionsOfCluster, reportsOfBrokers } from '../cluster/cluster-state.js';
+import { connectorReportsOfBrokers } from '../cluster/connector-reports-of-brokers.js';
 import { operatedCluster } from '../cluster/operated-cluster.js';
 import type { StandaloneGatewaySettings } from '../configuration/cluster-options.js';
 import { ServerDocuments } from '../documents/server-documents.js';
@@ -71,6 +72,7 @@ export class RemoteBackend implements ServedBackend {
         disk: () => undefined,
         brokers: () => reportsOfBrokers(requests, SYSTEM_RUNTIME),
         backups: () => listBackups(backupsOfBrokers(requests)),
+        connectors: connectorReportsOfBrokers(requests, SYSTEM_RUNTIME),
       },
       documents: this.#documents.stores,
       installationSecret: () => secret.current(),

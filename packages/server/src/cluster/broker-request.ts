@@ -2,6 +2,7 @@
 import type { Backups, ExportingOperation } from '@grevy/operations';
 import type { Key } from '@grevy/protocol';
 import type { BrokerReadModelRequest } from '@grevy/read-model';
+import type { ConnectorReport } from '@grevy/rest';
 import type { StorageRequest } from '../documents/storage-requests.js';
 import type { RefusedRecordsStep } from '../exporters/refused-records-steps.js';
 import type { ScalingRequest } from '../scaling/scaling-request.js';
@@ -54,6 +55,9 @@ export type BrokerRequest =
   | { readonly kind: 'partitions'; readonly isFresh?: boolean }
   /** How the broker and all its replicas are: see `broker-report.ts`. */
   | { readonly kind: 'report' }
+  /** The reports of the processes that run connectors: see `connector-reports-of-brokers.ts`. */
+  | { readonly kind: 'connector-report'; readonly report: ConnectorReport }
+  | { readonly kind: 'connector-reports' }
   /** For all replicas that the broker has. */
   | { readonly kind: 'exporting'; readonly operation: ExportingOperation }
   /** Its part in listing, retrying or discarding refused records: see `broker-refused-records.ts`. */

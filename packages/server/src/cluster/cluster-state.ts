@@ -3,6 +3,7 @@ import type { BrokerRequests } from '@grevy/cluster';
 import type { Runtime } from '@grevy/protocol';
 import type { BrokerReport, PartitionState } from '@grevy/rest';
 import { BROKER_REPORT_TIMEOUT_MS } from '../limits.js';
+import type { BrokerRequest } from './broker-request.js';
 import { callBroker } from './call-broker.js';
 
 /** Each as its leader sees it, without those that nobody leads now. */
@@ -22,18 +23,25 @@ export async function partitionsOfCluster(
   return states.flat().sort((one, other) => one.partitionId - other.partitionId);
 }
 
-/** Without the brokers that are down, hang, or run a version that cannot report. */
-export async function reportsOfBrokers(
+export function reportsOfBrokers(
   requests: BrokerRequests,
   runtime: Runtime,
 ): Promise<readonly BrokerReport[]> {
-  const reportOf = (nodeId: number): Promise<BrokerReport | undefined> =>
+  return askAllBrokers<BrokerReport>(requests, runtime, { kind: 'report' });
+}
+
+/** Without the brokers that are down, hang, or run a version that does not know the request. */
+export async function askAllBrokers<Response>(
+  requests: BrokerRequests,
+  runtime: Runtime,
+  request: BrokerRequest,
+): Promise<readonly Response[]> {
+  const responseOf = (nodeId: number): Promise<Response | undefined> =>
     new Promise((resolve) => {
       const timer = runtime.after(BROKER_REPORT_TIMEOUT_MS, () => resolve(undefined));
-      const report = callBroker(requests, nodeId, { kind: 'report' }) as Promise<BrokerReport | undefined>;
-      void report.then(resolve, () => resolve(undefined)).finally(() => timer.cancel());
+      const response = callBroker(requests, nodeId, request) as Promise<Response | undefined>;
+      void response.then(resolve, () => resolve(undefined)).finally(() => timer.cancel());
     });
-  const nodeIds = requests.brokerIds ?? [];
-  const reports = await Promise.all(nodeIds.map(reportOf));
-  return reports.flatMap((report) => report ?? []);
+  const responses = await Promise.all((requests.brokerIds ?? []).map(responseOf));
+  return responses.filter((response) => response !== undefined);
 }

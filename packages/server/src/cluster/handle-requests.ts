@@ -3,7 +3,7 @@ import type { BrokerRequests } from '@grevy/cluster';
 import { banHere, type ManagedBroker } from '@grevy/operations';
 import { messageOf } from '@grevy/protocol/message-of';
 import { executeRequest, QueryError, ReadModelUnavailableError } from '@grevy/read-model';
-import type { BrokerReport, ObjectStorage, PartitionState } from '@grevy/rest';
+import type { BrokerReport, ConnectorReportStore, ObjectStorage, PartitionState } from '@grevy/rest';
 import { UNSUPPORTED_REQUEST, type BrokerResponse, type BrokerRequest } from './broker-request.js';
 import { answerOfBackups } from '../backup/backups-of-brokers.js';
 import type { ServerBackups } from '../backup/backups-of-server.js';
@@ -19,6 +19,7 @@ export interface RequestedBroker {
   readonly readModel: (Pick<ServerReadModel, 'ownReadModel' | 'copies'> & OwnHistory) | undefined;
   /** Undefined when it has no store for them. */
   backups(): ServerBackups | undefined;
+  readonly connectors: ConnectorReportStore;
   readonly documents: ObjectStorage;
   readonly refusedRecords: Pick<BrokerRefusedRecords, 'carryOut'>;
   readonly scaling: Pick<BrokerScaling, 'respond'>;
@@ -64,6 +65,11 @@ async function answerTo(request: BrokerRequest, broker: RequestedBroker): Promis
         return { kind: 'answer', answer: await broker.partitions(request.isFresh === true) };
       case 'report':
         return { kind: 'answer', answer: await broker.report() };
+      case 'connector-report':
+        await broker.connectors.put(request.report);
+        return { kind: 'answer', answer: null };
+      case 'connector-reports':
+        return { kind: 'answer', answer: await broker.connectors.list() };
       case 'backups':
         return { kind: 'answer', answer: await answerOfBackups(broker.backups(), request) };
       case 'backup-step': {

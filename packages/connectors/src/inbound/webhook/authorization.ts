@@ -42,11 +42,14 @@ function basicGuardOf(properties: ElementProperties): Guard {
 
 function apiKeyGuardOf(properties: ElementProperties): Guard {
   const key = properties.read('inbound.auth.apiKey', input.text);
-  properties.requireExpression(LOCATOR);
+  properties.checkExpressions(LOCATOR);
   return {
     credential: key,
     async check(request) {
-      const given = properties.evaluateOrNull(LOCATOR, { request: await requestValueOf(request) });
+      // Without a locator, the key is where the templates look by default: in `Authorization: Bearer KEY`.
+      const given = properties.has(LOCATOR)
+        ? properties.evaluateOrNull(LOCATOR, { request: await requestValueOf(request) })
+        : (request.headers['authorization']?.split(' ')[1] ?? null);
       if (typeof given === 'object' || !equalsInConstantTime(String(given), key))
         throw new WebhookRejection(401, 'The API key is missing or wrong.');
     },

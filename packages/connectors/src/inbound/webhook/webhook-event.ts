@@ -6,13 +6,28 @@ import type { Guard } from './guard.js';
 import { requestValueOf, type WebhookRequest } from './webhook-request.js';
 
 /** Call it only for a caller who was let in, because it stores the documents. */
+export async function storeDocuments(
+  request: WebhookRequest,
+  guards: readonly Guard[],
+  { documents: store }: Pick<ListenerContext, 'documents'>,
+): Promise<readonly JsonObject[]> {
+  const { documents: parts = [] } = await request.content();
+  const credentials = guards.flatMap((guard) => guard.credential ?? []);
+  const documents = [];
+  for (const part of parts)
+    if (!credentials.some((credential) => Buffer.from(credential).equals(Buffer.from(part.content))))
+      documents.push(await store.create(part));
+  return documents;
+}
+
 export async function eventOf(
   request: WebhookRequest,
   guards: readonly Guard[],
-  { documents: store, onMasked }: Pick<ListenerContext, 'documents' | 'onMasked'>,
+  documents: readonly JsonObject[],
+  { onMasked }: Pick<ListenerContext, 'onMasked'>,
 ): Promise<JsonObject> {
   const { body, headers, params } = await requestValueOf(request);
-  const { kind, documents: parts = [] } = await request.content();
+  const { kind } = await request.content();
   const proofs = guards.flatMap((guard) => guard.headers ?? []);
   const credentials = guards.flatMap((guard) => guard.credential ?? []);
   const isCredential = (value: unknown): boolean => {
@@ -23,10 +38,6 @@ export async function eventOf(
   // A header may have more around it, as in `Bearer KEY` or `a=1; key=KEY`.
   const isHarmless = ([, value]: readonly [string, string]): boolean =>
     !credentials.some((credential) => asWords(value).includes(asWords(credential)));
-  const documents = [];
-  for (const part of parts)
-    if (!credentials.some((credential) => Buffer.from(credential).equals(Buffer.from(part.content))))
-      documents.push(await store.create(part));
   const cleanBody = credentials.length === 0 ? body : withoutCredentials(body, isCredential);
   const isSlashCommand = kind === 'form' && proofs.includes('x-slack-signature');
   return {

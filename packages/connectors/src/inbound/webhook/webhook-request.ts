@@ -5,9 +5,7 @@ import type { NewDocument } from '../../gateway/documents.js';
 import { parseJson } from '../../json.js';
 import { decodeText } from '../../network/http-message.js';
 import { partsOf } from './multipart-parts.js';
-import { WebhookRejection, type WebhookResponse } from './webhook-response.js';
-
-export type WebhookHandler = (request: WebhookRequest) => Promise<WebhookResponse>;
+import { WebhookRejection } from './webhook-response.js';
 
 export interface WebhookContent {
   readonly kind: 'json' | 'form' | 'text' | 'documents';

@@ -3,7 +3,7 @@ import { STATUS_CODES, validateHeaderName, validateHeaderValue } from 'node:http
 import { GatewayError, type JsonValue, type StatusName } from '@grevy/client';
 import { ConnectorInputError } from '../../errors.js';
 import { isJsonObject, jsonText, plainText } from '../../json.js';
-import { RESULT_TOO_LARGE } from '../correlation.js';
+import { INVALID_ELEMENT, RESULT_TOO_LARGE } from '../event-reader.js';
 
 export interface WebhookResponse {
   readonly status: number;
@@ -29,6 +29,12 @@ export class WebhookRejection extends Error {
   }
 }
 
+export const RETRY_SOON = { 'retry-after': '1' };
+
+export function webhookIsDown(): WebhookRejection {
+  return new WebhookRejection(503, 'The webhook is down. The log of the connectors says why.', RETRY_SOON);
+}
+
 /** The gateway's own messages name its address and the model, so they go to the log only. */
 const ENGINE_REJECTIONS: Partial<Record<StatusName, readonly [status: number, message: string]>> = {
   INVALID_ARGUMENT: [400, 'The engine has rejected the event as not valid.'],
@@ -46,6 +52,7 @@ const FRAMING_HEADERS = /^(content-length|transfer-encoding|connection)$/;
 /** @param mask hides secrets in a message */
 export function rejectionOf(error: unknown, mask: (text: string) => string): WebhookRejection {
   if (error instanceof WebhookRejection) return error;
+  if (error instanceof ConnectorInputError && error.code === INVALID_ELEMENT) return webhookIsDown();
   if (error instanceof ConnectorInputError)
     return new WebhookRejection(error.code === RESULT_TOO_LARGE ? 413 : 422, mask(error.message));
   const known = error instanceof GatewayError ? ENGINE_REJECTIONS[error.code] : undefined;

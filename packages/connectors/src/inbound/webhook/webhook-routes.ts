@@ -1,27 +1,29 @@
 /**
- * Which listener has a path (spec 34 §5). It belongs to the process that has had it for longest, and there to the oldest
- * version that works. That depends only on what is deployed, so all processes that run connectors agree (ADR 160).
+ * Which listeners have a path (spec 34 §5). It belongs to the process that has had it for longest, and there to one listener of each
+ * version. That depends only on what is deployed, so all processes that run connectors agree (ADR 160).
  */
-import { input } from '../../input.js';
-import { describeElement, type InboundElement } from '../inbound-element.js';
-import type { ListenerContext } from '../listener-context.js';
-import type { WebhookHandler } from './webhook-request.js';
+import { describeElement, type InboundElement, processOf } from '../inbound-element.js';
+import type { GuardsOf, ListenerContext } from '../listener-context.js';
+import { PATH, pathOf } from './webhook-settings.js';
+
+export interface Webhook {
+  readonly context: ListenerContext;
+  /** Those of the versions for which this listener has the path. */
+  readonly elements: readonly InboundElement[];
+  /** Undefined while the listener is down. */
+  readonly guardsOf: GuardsOf | undefined;
+}
+
+/** Of one process, the newest version first. */
+export type Webhooks = readonly [Webhook, ...Webhook[]];
 
 interface Claim {
   readonly path: string;
   context: ListenerContext;
-  /** Undefined while the listener is down. */
-  handler?: WebhookHandler | undefined;
+  guardsOf?: GuardsOf | undefined;
   /** The key of the first definition with the path. It is only read if processes compete. */
   since?: bigint;
   isDisplaced?: boolean;
-}
-
-const PATH = 'inbound.context';
-
-/** @throws ConnectorInputError */
-export function pathOf({ properties }: ListenerContext): string {
-  return properties.read(PATH, input.text).replace(/^\/+|\/+$/g, '');
 }
 
 export class WebhookRoutes {
@@ -48,45 +50,72 @@ export class WebhookRoutes {
     });
   }
 
-  serve(context: ListenerContext, handler: WebhookHandler): void {
+  serve(context: ListenerContext, guardsOf: GuardsOf): void {
     const claim = this.#byListener.get(context.retired);
     if (claim === undefined) return;
-    Object.assign(claim, { context, handler, isDisplaced: false });
-    context.signal.addEventListener('abort', () => (claim.handler = undefined));
+    Object.assign(claim, { context, guardsOf, isDisplaced: false });
+    context.signal.addEventListener('abort', () => (claim.guardsOf = undefined));
     context.reportProblem(undefined);
     this.#review(claim.path);
   }
 
   /**
-   * Undefined if the owner of the path is down. It tells the other listeners why they do not have the path.
+   * Undefined if no listener has the path. It tells the other listeners why they do not have it.
    * @throws GatewayError
    */
-  async handlerOf(path: string): Promise<WebhookHandler | undefined> {
-    const claims = [...(this.#byPath.get(path) ?? [])];
-    if (new Set(claims.map(processOf)).size > 1) await Promise.all(claims.map(readSeniority));
+  async webhooksOf(path: string): Promise<Webhooks | undefined> {
+    const claimsNow = (): Claim[] => [...(this.#byPath.get(path) ?? [])];
+    const isContested = (): boolean => new Set(claimsNow().map(processOfClaim)).size > 1;
+    while (isContested() && claimsNow().some(({ since }) => since === undefined))
+      await Promise.all(claimsNow().map(readSeniority));
+    const claims = claimsNow();
     const [senior] = claims.sort((a, b) => Number((a.since ?? 0n) - (b.since ?? 0n)));
     if (senior === undefined) return undefined;
-    const owner =
-      claims
-        .filter((claim) => processOf(claim) === processOf(senior) && claim.handler !== undefined)
-        .sort((a, b) => compareAge(oldestOf(a), oldestOf(b)))[0] ?? senior;
+    const owners = ownersOfVersions(
+      claims.filter((claim) => processOfClaim(claim) === processOfClaim(senior)),
+    );
     for (const claim of claims) {
+      const isOwnProcess = processOfClaim(claim) === processOfClaim(senior);
+      const owner =
+        (isOwnProcess ? owners.get(claim.context.elements()[0].definition.version) : undefined) ?? senior;
       const isDisplaced = claim !== owner;
-      if (claim.handler === undefined || isDisplaced === (claim.isDisplaced ?? false)) continue;
+      if (claim.guardsOf === undefined || isDisplaced === (claim.isDisplaced ?? false)) continue;
       claim.isDisplaced = isDisplaced;
       claim.context.reportProblem(isDisplaced ? displacementOf(claim, owner) : undefined);
     }
-    return owner.handler;
+    const [first, ...others] = [...new Set(owners.values())].map((claim) => ({
+      context: claim.context,
+      guardsOf: claim.guardsOf,
+      elements: claim.context.elements().filter(({ definition }) => owners.get(definition.version) === claim),
+    }));
+    return first && [first, ...others];
   }
 
   #review(path: string): void {
     // If the gateway does not respond, the next request decides.
-    this.handlerOf(path).catch(() => undefined);
+    this.webhooksOf(path).catch(() => undefined);
   }
 }
 
-function processOf({ context }: Claim): string {
-  return JSON.stringify([context.tenantId, context.processDefinitionId]);
+/** By version, the newest first: the listener that is up and has the first element in alphabetical order. */
+function ownersOfVersions(claims: readonly Claim[]): ReadonlyMap<number, Claim> {
+  const candidates = claims
+    .flatMap((claim) =>
+      claim.context.elements().map(({ id, definition: { version } }) => ({ claim, id, version })),
+    )
+    .sort(
+      (a, b) =>
+        b.version - a.version ||
+        Number(!a.claim.guardsOf) - Number(!b.claim.guardsOf) ||
+        (a.id < b.id ? -1 : 1),
+    );
+  const owners = new Map<number, Claim>();
+  for (const { claim, version } of candidates) if (!owners.has(version)) owners.set(version, claim);
+  return owners;
+}
+
+function processOfClaim({ context }: Claim): string {
+  return processOf(context);
 }
 
 function oldestOf({ context }: Claim): InboundElement {
@@ -108,11 +137,5 @@ async function readSeniority(claim: Claim): Promise<void> {
 function displacementOf(claim: Claim, owner: Claim): string {
   const isOwnTenant = claim.context.tenantId === owner.context.tenantId;
   const holder = isOwnTenant ? describeElement(oldestOf(owner)) : 'a process of another tenant';
-  const isOlderVersion =
-    processOf(claim) === processOf(owner) &&
-    oldestOf(owner).definition.version < oldestOf(claim).definition.version;
-  const advice = isOlderVersion
-    ? 'It is free when no instance of that version waits for a message.'
-    : 'Give it another webhook id.';
-  return `Its path /inbound/${claim.path} belongs to ${holder}. ${advice}`;
+  return `Its path belongs to ${holder}. Give it another webhook id.`;
 }

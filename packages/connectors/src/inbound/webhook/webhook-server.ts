@@ -11,20 +11,22 @@ import {
 } from '../../limits.js';
 import type { Log } from '../../log.js';
 import { type Endpoint, formatEndpoint } from '../../network/host-pattern.js';
+import type { Discovery } from '../discovery.js';
 import { DEFAULT_WEBHOOK_HOST, DEFAULT_WEBHOOK_PORT, type WebhookOptions } from '../inbound-options.js';
-import { type WebhookHandler, webhookRequestOf } from './webhook-request.js';
-import { WebhookRejection, type WebhookResponse } from './webhook-response.js';
-import { WebhookRoutes } from './webhook-routes.js';
+import { respondTo } from './webhook-exchange.js';
+import { webhookRequestOf } from './webhook-request.js';
+import { RETRY_SOON, webhookIsDown, WebhookRejection, type WebhookResponse } from './webhook-response.js';
+import { WebhookRoutes, type Webhooks } from './webhook-routes.js';
 
 export interface WebhookServerOptions extends WebhookOptions {
   readonly log: Log;
+  readonly discovery: Discovery;
   /** Whether the routes are all that are deployed. Until then a 404 would make senders give up. */
   readonly isComplete: () => boolean;
   readonly onListening: (endpoint: Endpoint) => void;
 }
 
 const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE'];
-const RETRY_SOON = { 'retry-after': '1' };
 
 export class WebhookServer {
   readonly routes = new WebhookRoutes();
@@ -106,7 +108,7 @@ export class WebhookServer {
     this.#countRequest();
     const { method = '', url = '' } = request;
     const [path = ''] = url.split('?', 1);
-    const handler = await this.#handlerOf(path);
+    await this.#webhooksOf(path);
     if (!METHODS.includes(method))
       throw new WebhookRejection(405, `Webhooks take ${METHODS.join(', ')}.`, { allow: METHODS.join(', ') });
     const base = this.options.webhookPublicUrl?.replace(/\/+$/, '') ?? `http://${request.headers.host ?? ''}`;
@@ -114,9 +116,13 @@ export class WebhookServer {
       Object.entries(request.headers).map(([name, value = '']) => [name, [value].flat().join(', ')]),
     );
     const query = new URLSearchParams(url.slice(path.length));
-    return this.#withBody(request, (bytes) =>
-      handler(webhookRequestOf({ method, url: base + path, query, headers, bytes })),
-    );
+    return this.#withBody(request, (bytes) => {
+      const received = webhookRequestOf({ method, url: base + path, query, headers, bytes });
+      // A version may have been deployed while the body arrived.
+      return this.options.discovery.withLatestVersions(async (latestKeyOf) =>
+        respondTo(received, await this.#webhooksOf(path), latestKeyOf),
+      );
+    });
   }
 
   #countRequest(): void {
@@ -131,13 +137,15 @@ export class WebhookServer {
     );
   }
 
-  async #handlerOf(urlPath: string): Promise<WebhookHandler> {
+  async #webhooksOf(urlPath: string): Promise<Webhooks> {
     const path = webhookIdOf(urlPath);
     if (path === undefined || (!this.routes.has(path) && this.options.isComplete()))
       throw new WebhookRejection(404, 'No webhook has this path.');
-    const handler = await this.routes.handlerOf(path);
-    if (handler !== undefined) return handler;
-    throw new WebhookRejection(503, 'The webhook is down. The log of the connectors says why.', RETRY_SOON);
+    const webhooks = await this.routes.webhooksOf(path);
+    if (webhooks?.some(({ guardsOf }) => guardsOf !== undefined) === true) return webhooks;
+    const rejection = webhookIsDown();
+    webhooks?.[0].context.history.rejected(`${rejection.status}: ${rejection.message}`);
+    throw rejection;
   }
 
   async #withBody(

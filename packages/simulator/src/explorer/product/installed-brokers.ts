@@ -4,6 +4,7 @@ import type { Logger } from '@grevy/gateway';
 import type { AnyRecord, Runtime } from '@grevy/protocol';
 import { MemoryStorage } from '@grevy/rest';
 import type { Coordinator } from '@grevy/scaling/changes';
+import { ConnectorReports } from '@grevy/rest/connector-reports';
 import {
   brokerReport,
   clusterReadModel,
@@ -132,7 +133,9 @@ export class InstalledBrokers {
     this.#servers.set(nodeId, { ...started, coordinator });
     const reporting = { broker, nodeId, neededDiskBytes: 0, refusedRecords: () => undefined };
     const notSimulated = () => Promise.reject(new Error('The management endpoints are not simulated.'));
+    const connectors = new ConnectorReports(() => process.monotonicMs());
     handleRequests(requests, {
+      connectors,
       managed: broker,
       readModel: {
         ownReadModel: async (partitionId) => this.#readModelOf(partitionId),
@@ -153,7 +156,7 @@ export class InstalledBrokers {
       settings: this.#settings,
       started,
       readModel: isAlone ? this.#readModelOf(1) : clusterReadModel(requests),
-      state: restServerState(reporting, isAlone ? undefined : requests, undefined, process),
+      state: restServerState(reporting, isAlone ? undefined : requests, undefined, connectors, process),
       documents: this.#documents,
       logger: this.#loggerOf(started),
     }).then((frontend) => (this.#frontend = frontend), this.onError);

@@ -54,6 +54,7 @@ export const WITHOUT_COMMAND: Rules = {
   ),
   'POST /documents/{documentId}/links': needs('DOCUMENT', 'CREATE'),
   'DELETE /documents/{documentId}': needs('DOCUMENT', 'DELETE'),
+  'POST /grevy/connectors/reports': anywhere('PROCESS_DEFINITION', UPDATE),
   // Each reference is permitted or denied by itself, which `secrets.ts` judges.
   'POST /secrets/resolve': everybody,
 };

@@ -78,6 +78,7 @@ export const READ_RULES: Rules = {
     narrowed,
     ...below('POST /grevy', '/process-instances/search', '/inbox/search', '/messages/search'),
     'GET /grevy/waiting-reasons',
+    'GET /grevy/connectors',
     'GET /grevy/workload',
     'GET /grevy/startable-processes',
     'GET /grevy/audit-groups',

@@ -11,6 +11,7 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /grevy/health',
     'GET /grevy/cluster',
     'GET /grevy/backups',
+    'GET /grevy/connectors',
     'GET /grevy/import',
     'GET /grevy/import/hold',
     'GET /grevy/import/history',

@@ -1,0 +1,162 @@
+/**
+ * Receives e-mail by IMAP (spec 34 §4.6, ADR 235).
+ *
+ * Invariant: an e-mail is marked, moved or deleted only after the engine has taken it. Its message has an id, so the engine takes it
+ * once, although a crash between the two steps repeats it, and several processes may read the same folder.
+ */
+import { createHash } from 'node:crypto';
+import { setTimeout as pause } from 'node:timers/promises';
+import { GatewayError } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
+import { ConnectorInputError } from '../../errors.js';
+import { ACTIVATION_CONDITION_NOT_MET } from '../../inbound-connector.js';
+import { input, type InputValues } from '../../input.js';
+import { DEFAULT_EMAIL_INTERVAL_MS, EMAIL_START_TTL_MS } from '../../limits.js';
+import { INVALID_ELEMENT } from '../event-reader.js';
+import type { ListenerContext, ListeningConnector } from '../listener-context.js';
+import { eventOfEmail } from './email-event.js';
+import { type Handling, type MailAccount, MailFolder } from './mail-folder.js';
+
+const INPUTS = {
+  authentication: input.object({
+    type: input.optional(input.choice('simple')),
+    username: input.text,
+    password: input.text,
+  }),
+  data: input.object({
+    imapConfig: input.object({
+      imapHost: input.text,
+      imapPort: input.optional(input.number),
+      imapCryptographicProtocol: input.optional(input.choice('TLS', 'SSL', 'NONE'), 'TLS'),
+    }),
+    folderToListen: input.optional(input.text, 'INBOX'),
+    pollingConfigDiscriminator: input.optional(
+      input.choice('unseenPollingConfig', 'allPollingConfig'),
+      'unseenPollingConfig',
+    ),
+    pollingConfig: input.object({
+      handlingStrategy: input.optional(input.choice('READ', 'DELETE', 'MOVE'), 'READ'),
+      targetFolder: input.optional(input.text),
+    }),
+  }),
+};
+
+type Inputs = InputValues<typeof INPUTS>;
+
+const PLAIN_PORT = 143;
+const TLS_PORT = 993;
+
+export const EMAIL_LISTENER: ListeningConnector = {
+  inputs: INPUTS,
+  credentials: ['authentication.password'],
+  async listen(_inputs, context) {
+    const { properties, signal } = context;
+    const reader = new FolderReader(properties.inputs(INPUTS), context);
+    const intervalMs = properties.durationMs('data.pollingWaitTime') ?? DEFAULT_EMAIL_INTERVAL_MS;
+    if (intervalMs === 0) throw new ConnectorInputError('Expected data.pollingWaitTime to be longer than 0.');
+    while (!signal.aborted) {
+      await reader.readNewEmails();
+      await pause(intervalMs, undefined, { signal }).catch(() => undefined);
+    }
+  },
+};
+
+class FolderReader {
+  readonly #handling: Handling;
+  /** E-mails that stay in the folder because no element takes them, with the newest version that has rejected them. */
+  #skipped = new Map<string, number>();
+
+  constructor(
+    private readonly inputs: Inputs,
+    private readonly context: ListenerContext,
+  ) {
+    this.#handling = handlingOf(inputs);
+  }
+
+  /** Connects for each round, so that no connection is lost while idle, and a changed password is read. */
+  async readNewEmails(): Promise<void> {
+    const { context } = this;
+    const { network, signal } = context;
+    if (context.elements().some(({ kind }) => kind === 'noneStart')) {
+      throw new ConnectorInputError(
+        'Receiving e-mail needs a message start event, because a none start event could start two instances after a crash.',
+      );
+    }
+    const { data } = this.inputs;
+    const account = accountOf(context.properties.inputs(INPUTS));
+    const folder = await MailFolder.open(account, data.folderToListen.trim(), network, signal);
+    try {
+      const uids = await folder.uids(data.pollingConfigDiscriminator === 'unseenPollingConfig');
+      context.reportProblem(undefined);
+      const skipped = new Map<string, number>();
+      for (const uid of uids) {
+        if (signal.aborted) return;
+        const messageId = `email-${createHash('sha256').update(`${folder.identity}${uid}`).digest('base64url')}`;
+        const { version } = context.elements()[0].definition;
+        if (this.#skipped.get(messageId) === version || !(await this.#publish(folder, uid, messageId)))
+          skipped.set(messageId, version);
+      }
+      this.#skipped = skipped;
+    } finally {
+      await folder.close();
+    }
+  }
+
+  /** False if no element will take the e-mail, which must not hold up those behind it. */
+  async #publish(folder: MailFolder, uid: number, messageId: string): Promise<boolean> {
+    const { context } = this;
+    let isRead = false;
+    try {
+      const email = await folder.read(uid);
+      if (email === undefined) return true;
+      const event = await eventOfEmail(email, context.documents);
+      isRead = true;
+      await context.correlateWith(event, {
+        repetition: { messageId, timeToLiveOfStartMs: EMAIL_START_TTL_MS },
+      });
+    } catch (error) {
+      if (!isRead) context.history.failed(error);
+      // The gateway rejects a document or a message that is too large as an invalid argument.
+      const isLasting =
+        error instanceof ConnectorInputError ||
+        (error instanceof GatewayError && error.code === 'INVALID_ARGUMENT');
+      if (!isLasting) throw error;
+      const isRoutine = error.code === ACTIVATION_CONDITION_NOT_MET || error.code === INVALID_ELEMENT;
+      context.log[isRoutine ? 'debug' : 'warn'](
+        `The e-mail with the UID ${uid} stays in its folder. ${messageOf(error)}`,
+      );
+      return false;
+    }
+    await folder.settle(uid, this.#handling);
+    return true;
+  }
+}
+
+function accountOf({ authentication: { username, password }, data: { imapConfig } }: Inputs): MailAccount {
+  const { imapHost, imapPort, imapCryptographicProtocol: protocol } = imapConfig;
+  const port = imapPort ?? (protocol === 'NONE' ? PLAIN_PORT : TLS_PORT);
+  // The template's default is `TLS` with port 993, so only the plain port can mean STARTTLS.
+  const encrypted = protocol === 'TLS' && port === PLAIN_PORT ? 'STARTTLS' : 'TLS';
+  return {
+    host: imapHost.trim(),
+    port,
+    encryption: protocol === 'NONE' ? 'NONE' : encrypted,
+    username,
+    password,
+  };
+}
+
+/** It rejects the settings with which an e-mail would be found again in every round. */
+function handlingOf({ data }: Inputs): Handling {
+  const { handlingStrategy: strategy, targetFolder = '' } = data.pollingConfig;
+  if (strategy === 'READ' && data.pollingConfigDiscriminator === 'allPollingConfig')
+    throw new ConnectorInputError('Expected the handlingStrategy for all e-mails to be DELETE or MOVE.');
+  if (strategy !== 'MOVE') return { strategy };
+  const target = targetFolder.trim();
+  const normal = (name: string): string => name.trim().replaceAll('.', '/').toLowerCase();
+  if (target === '' || normal(target) === normal(data.folderToListen))
+    throw new ConnectorInputError(
+      'Expected data.pollingConfig.targetFolder to name another folder than the one that is read.',
+    );
+  return { strategy, target };
+}

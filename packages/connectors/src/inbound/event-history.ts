@@ -1,0 +1,75 @@
+/** What has become of the last events of a listener. Nothing of an event's content is kept (ADR 234). */
+import { GatewayError } from '@grevy/client';
+import { ConnectorError } from '../errors.js';
+import { ACTIVATION_CONDITION_NOT_MET, type Correlation } from '../inbound-connector.js';
+import { MAX_REMEMBERED_EVENTS } from '../limits.js';
+import type { Delivery } from './correlation.js';
+import { INVALID_ELEMENT, RESULT_TOO_LARGE } from './event-reader.js';
+import type { EventOutcome, ListenerEvent } from './inbound-options.js';
+
+const OUTCOMES = {
+  created: 'CREATED',
+  published: 'PUBLISHED',
+  correlated: 'CORRELATED',
+  duplicate: 'DUPLICATE',
+  dropped: 'DROPPED',
+} as const satisfies Record<Correlation['outcome'], EventOutcome>;
+
+const REASONS = new Map([
+  [ACTIVATION_CONDITION_NOT_MET, 'The event does not meet the activation condition.'],
+  [RESULT_TOO_LARGE, 'The event is too large.'],
+  [INVALID_ELEMENT, 'The element is not valid.'],
+]);
+
+export class EventHistory {
+  /** The newest first. */
+  #events: readonly ListenerEvent[] = [];
+
+  constructor(private readonly onEvent: (outcome: EventOutcome) => void) {}
+
+  get events(): readonly ListenerEvent[] {
+    return this.#events;
+  }
+
+  delivered({ element, correlation: { outcome, processInstanceKey } }: Delivery): void {
+    this.#add({ outcome: OUTCOMES[outcome], version: element.definition.version, processInstanceKey });
+  }
+
+  /** @param reason must not quote the event */
+  rejected(reason: string): void {
+    this.#add({ outcome: 'REJECTED', reason });
+  }
+
+  failed(error: unknown): void {
+    const isUnmatched = error instanceof ConnectorError && error.code === ACTIVATION_CONDITION_NOT_MET;
+    this.#add({ outcome: isUnmatched ? 'REJECTED' : 'FAILED', reason: reasonOf(error) });
+  }
+
+  /** A flood of equal events must not push out all others. */
+  #add(event: Omit<ListenerEvent, 'date' | 'count'>): void {
+    this.onEvent(event.outcome);
+    const [last, ...earlier] = this.#events;
+    const isRepetition =
+      last?.outcome === event.outcome &&
+      last.reason === event.reason &&
+      last.version === event.version &&
+      last.processInstanceKey === event.processInstanceKey;
+    const entry = { ...event, date: new Date().toISOString(), count: isRepetition ? last.count + 1 : 1 };
+    this.#events = [entry, ...(isRepetition ? earlier : this.#events)].slice(0, MAX_REMEMBERED_EVENTS);
+  }
+}
+
+/** The message of an error may quote the event, so it goes to the log alone. */
+export function reasonOf(error: unknown): string {
+  if (error instanceof GatewayError) {
+    return error.code === 'NOT_FOUND'
+      ? 'Nothing in the engine waits for the event.'
+      : `The engine has not taken the event (${error.code}).`;
+  }
+  const code = error instanceof ConnectorError ? (error.code ?? '') : '';
+  if (/^\d{3}$/.test(code)) return `The request has failed with the status ${code}.`;
+  return (
+    REASONS.get(code) ??
+    'The event cannot be handled by the settings of the element. The log of the connectors says why.'
+  );
+}

@@ -1,0 +1,63 @@
+/** Where the events of a built-in inbound connector come from, as far as an element's properties say it. */
+import { settingOf, type Settings } from '../frame/output.js';
+import type { InboundElement } from './inbound-element.js';
+
+interface EventSource {
+  /**
+   * Two listeners that agree in these properties would take events away from each other, so all versions share one. Without the list,
+   * versions share a listener only if all its settings are equal.
+   */
+  readonly identifiedBy?: readonly string[];
+  /** For people. It has the model's text, so a secret stays a placeholder. */
+  address(setting: (name: string) => string, webhookUrl: string): string;
+}
+
+const WEBHOOK: EventSource = {
+  address: (setting, webhookUrl) => `${webhookUrl}/inbound/${setting('inbound.context').replace(/^\/+/, '')}`,
+};
+
+const MAIL_HOST = 'data.imapConfig.imapHost';
+const MAIL_FOLDER = 'data.folderToListen';
+
+const SOURCES = new Map<string, EventSource>([
+  ['io.camunda:webhook:1', WEBHOOK],
+  ['io.camunda:slack-webhook:1', WEBHOOK],
+  // A query and a user name may hold credentials.
+  [
+    'io.camunda:http-polling:1',
+    { address: (setting) => setting('url').replace(/\?.*|(?<=\/\/)[^/]*@/gs, '') },
+  ],
+  [
+    'io.camunda:connector-kafka-inbound:1',
+    {
+      identifiedBy: ['topic.bootstrapServers', 'topic.topicName'],
+      address: (setting) => `${setting('topic.topicName')} at ${setting('topic.bootstrapServers')}`,
+    },
+  ],
+  [
+    'io.camunda:connector-email-inbound:1',
+    {
+      identifiedBy: [MAIL_HOST, 'authentication.username', MAIL_FOLDER],
+      address: (setting) =>
+        `${setting(MAIL_FOLDER) || 'INBOX'} of ${setting('authentication.username')} at ${setting(MAIL_HOST)}`,
+    },
+  ],
+]);
+
+export function hasKnownSource({ type }: InboundElement): boolean {
+  return SOURCES.has(type);
+}
+
+export function competeForEvents(one: InboundElement, other: InboundElement): boolean {
+  const names = one.type === other.type ? SOURCES.get(one.type)?.identifiedBy : undefined;
+  return names?.every((name) => textOf(one.properties, name) === textOf(other.properties, name)) === true;
+}
+
+/** @param webhookUrl what callers have in front of `/inbound`; empty if that is not known */
+export function addressOf({ type, properties }: InboundElement, webhookUrl: string): string | undefined {
+  return SOURCES.get(type)?.address((name) => textOf(properties, name), webhookUrl);
+}
+
+function textOf(properties: Settings, name: string): string {
+  return settingOf(properties, name) ?? '';
+}

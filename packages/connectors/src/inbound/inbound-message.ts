@@ -1,0 +1,95 @@
+/** Sends the one message that gives each accepting element its own variables, and reaches no other inbound element (ADR 233). */
+import { GatewayError, type JsonValue } from '@grevy/client';
+import { OUTDATED_INBOUND_EVENT, upgradeNotFinishedMessage } from '@grevy/protocol';
+import type { RestGateway } from '../gateway/rest-gateway.js';
+import type { Correlation } from '../inbound-connector.js';
+import { jsonText } from '../json.js';
+import { type Acceptance, type InboundMessage, isAcceptance, type Verdict } from './event-reader.js';
+
+/** The first decides whether the outcome is awaited. */
+export type Receivers = readonly [Acceptance, ...Acceptance[]];
+
+interface Knowledge {
+  readonly verdicts: readonly Verdict[];
+  readonly latestDefinitionKey: string | undefined;
+}
+
+type Acknowledgement = Omit<Correlation, 'outcome'>;
+
+export function isOutdated(error: unknown): boolean {
+  return error instanceof GatewayError && error.message.includes(OUTDATED_INBOUND_EVENT);
+}
+
+/** @throws GatewayError */
+export async function sendMessage(
+  rest: RestGateway,
+  { name, correlationKey }: InboundMessage,
+  receivers: Receivers,
+  knowledge: Knowledge,
+): Promise<Correlation> {
+  const [{ element, variables, isSynchronous }] = receivers;
+  const { tenantId } = element.definition;
+  const messages = receivers.flatMap(({ message }) => message ?? []);
+  const messageId = messages.find((each) => each.messageId !== undefined)?.messageId;
+  const send = async (inbound: object | undefined, timeToLive: number): Promise<Correlation> => {
+    const message = { name, correlationKey, variables, tenantId, inbound };
+    if (isSynchronous)
+      return {
+        ...(await rest.post<Acknowledgement>('/messages/correlation', message)),
+        outcome: 'correlated',
+      };
+    const publication = { ...message, messageId, timeToLive };
+    return {
+      ...(await rest.post<Acknowledgement>('/messages/publication', publication)),
+      outcome: 'published',
+    };
+  };
+  const timeToLive = Math.max(...messages.map((each) => each.timeToLive));
+  try {
+    return await send(inboundEventOf(receivers, knowledge), timeToLive).catch((error: unknown) => {
+      if (!isUnsupported(error)) throw error;
+      // Such a message reaches every version, so it must not be sent if one of them has not let the sender in.
+      const bar = knowledge.verdicts.find((each) => !isAcceptance(each) && each.kind === 'barred');
+      if (bar === undefined) return send(undefined, timeToLive);
+      throw new GatewayError(
+        'PublishMessage',
+        'UNAVAILABLE',
+        upgradeNotFinishedMessage('A message for some versions'),
+      );
+    });
+  } catch (error) {
+    const isRepeated = error instanceof GatewayError && error.code === 'ALREADY_EXISTS';
+    if (isRepeated && messageId !== undefined) return { outcome: 'duplicate', tenantId };
+    throw error;
+  }
+}
+
+function inboundEventOf(receivers: Receivers, { verdicts, latestDefinitionKey }: Knowledge): object {
+  const byVariables = new Map<string, { fingerprints: string[]; variables: JsonValue }>();
+  const included = new Set<string>();
+  for (const { element, variables } of receivers) {
+    if (included.has(element.fingerprint)) continue;
+    included.add(element.fingerprint);
+    const text = receivers.length === 1 ? '' : jsonText(variables);
+    const variant = byVariables.get(text) ?? { fingerprints: [], variables };
+    variant.fingerprints.push(element.fingerprint);
+    byVariables.set(text, variant);
+  }
+  const [first, ...variants] = byVariables.values();
+  const known = new Set(verdicts.map(({ element }) => element.fingerprint));
+  return {
+    latestDefinitionKey,
+    fingerprints: first?.fingerprints,
+    variants,
+    excludedFingerprints: [...known].filter((fingerprint) => !included.has(fingerprint)),
+  };
+}
+
+/** The cluster is being upgraded, or the gateway is of a release that does not know the field. */
+function isUnsupported(error: unknown): boolean {
+  return (
+    error instanceof GatewayError &&
+    (error.message.includes(upgradeNotFinishedMessage('')) ||
+      (error.code === 'INVALID_ARGUMENT' && error.message.includes('[inbound]')))
+  );
+}

@@ -1,0 +1,66 @@
+/** Searches the instances that wait at inbound elements. Searches lag, so the engine alone decides who gets a message. */
+import type { RestGateway } from '../gateway/rest-gateway.js';
+import type { InboundElement } from './inbound-element.js';
+
+export const SUBSCRIPTIONS = '/message-subscriptions/search';
+
+/** Matches the open subscriptions of an element, including those of suspended instances. */
+export function subscriptionFilterOf({ id, definition, isRepeating }: InboundElement): object {
+  return {
+    processDefinitionKey: definition.processDefinitionKey,
+    elementId: id,
+    messageSubscriptionState: { $in: ['CREATED', 'MIGRATED', ...(isRepeating ? ['CORRELATED'] : [])] },
+  };
+}
+
+interface Subscription {
+  readonly processDefinitionKey: string;
+  readonly elementId: string;
+  readonly correlationKey: string;
+  readonly messageSubscriptionState: string;
+}
+
+/** Whether an instance waits at the element; without a key, with any of those that were searched. */
+export type IsAwaited = (element: InboundElement, correlationKey?: string) => boolean;
+
+/** @throws GatewayError */
+export async function findWaiting(
+  rest: RestGateway,
+  elements: readonly InboundElement[],
+  correlationKeys: readonly string[],
+): Promise<IsAwaited> {
+  const catching = elements.filter(({ kind }) => kind === 'catch');
+  if (catching.length === 0 || correlationKeys.length === 0) return () => false;
+  const states = [
+    'CREATED',
+    'MIGRATED',
+    ...(catching.some((each) => each.isRepeating) ? ['CORRELATED'] : []),
+  ];
+  const { items } = await rest.post<{ items: readonly Subscription[] }>(SUBSCRIPTIONS, {
+    filter: {
+      processDefinitionKey: {
+        $in: [...new Set(catching.map((each) => each.definition.processDefinitionKey))],
+      },
+      correlationKey: { $in: [...new Set(correlationKeys)] },
+      messageSubscriptionState: { $in: states },
+    },
+  });
+  return ({ id, definition, isRepeating }, correlationKey) =>
+    items.some(
+      (each) =>
+        each.processDefinitionKey === definition.processDefinitionKey &&
+        each.elementId === id &&
+        each.correlationKey === (correlationKey ?? each.correlationKey) &&
+        (isRepeating || each.messageSubscriptionState !== 'CORRELATED'),
+    );
+}
+
+/** Whether the element's version has more running instances than wait at the element. @throws GatewayError */
+export async function mayYetBeReached(rest: RestGateway, element: InboundElement): Promise<boolean> {
+  const count = async (path: string, filter: object): Promise<number> =>
+    (await rest.post<{ page: { totalItems: number } }>(path, { filter, page: { limit: 1 } })).page.totalItems;
+  const { processDefinitionKey } = element.definition;
+  // In this order, an instance that arrives between the two searches is not missed.
+  const waiting = await count(SUBSCRIPTIONS, subscriptionFilterOf(element));
+  return (await count('/process-instances/search', { processDefinitionKey, state: 'ACTIVE' })) > waiting;
+}

@@ -1,0 +1,143 @@
+/** From a request to its response. Each version of the process checks and reads the request by its own settings (spec 34 §5). */
+import { GatewayError, type JsonObject, type JsonValue } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
+import { ConnectorInputError } from '../../errors.js';
+import { ACTIVATION_CONDITION_NOT_MET, type Correlation } from '../../inbound-connector.js';
+import { deliver } from '../correlation.js';
+import type { LatestKeyOf } from '../discovery.js';
+import { barred, type Verdict } from '../event-reader.js';
+import { isOutdated } from '../inbound-message.js';
+import type { ListenerContext } from '../listener-context.js';
+import type { Guard } from './guard.js';
+import { eventOf, storeDocuments } from './webhook-event.js';
+import { requestValueOf, type WebhookRequest } from './webhook-request.js';
+import {
+  rejectionOf,
+  responseOf,
+  webhookIsDown,
+  WebhookRejection,
+  type WebhookResponse,
+} from './webhook-response.js';
+import type { Webhook, Webhooks } from './webhook-routes.js';
+import { methodOf, RESPONSE, RESPONSE_BODY, VERIFICATION } from './webhook-settings.js';
+
+type Admission = Webhook & ({ readonly guards: readonly Guard[] } | { readonly error: unknown });
+
+/** @throws GatewayError only if the request has to be handled again, for a newer version */
+export async function respondTo(
+  request: WebhookRequest,
+  webhooks: Webhooks,
+  latestKeyOf: LatestKeyOf,
+): Promise<WebhookResponse> {
+  const [{ context }] = webhooks;
+  try {
+    const admissions: Admission[] = [];
+    for (const webhook of webhooks) {
+      try {
+        const challenge = await verification(request, webhook);
+        if (challenge !== undefined) return challenge;
+        admissions.push({ ...webhook, guards: await checkedGuards(request, webhook) });
+      } catch (error) {
+        admissions.push({ ...webhook, error });
+      }
+    }
+    return await correlate(request, admissions, context, latestKeyOf(context.elements()[0].definition));
+  } catch (error) {
+    if (isOutdated(error)) throw error;
+    const mask = (text: string): string =>
+      webhooks.reduce((rest, each) => each.context.mask.text(rest), text);
+    const rejection = rejectionOf(error, mask);
+    // Strangers must not be able to fill the log.
+    const isRoutine =
+      error instanceof WebhookRejection ||
+      (error instanceof ConnectorInputError && error.code === ACTIVATION_CONDITION_NOT_MET) ||
+      (error instanceof GatewayError && error.code === 'NOT_FOUND');
+    context.log[isRoutine ? 'debug' : 'warn'](
+      mask(`A request got the status ${rejection.status}. ${messageOf(error)}`),
+    );
+    if (error instanceof WebhookRejection)
+      context.history.rejected(mask(`${error.status}: ${error.message}`));
+    else context.history.failed(error);
+    return rejection.response;
+  }
+}
+
+/** A provider checks that the address is meant for it. This comes before authentication, and starts nothing. */
+async function verification(
+  request: WebhookRequest,
+  { context: { properties, log }, guardsOf }: Webhook,
+): Promise<WebhookResponse | undefined> {
+  if (guardsOf === undefined || !properties.has(VERIFICATION)) return undefined;
+  const value = await requestValueOf(request);
+  try {
+    const result = properties.evaluate(VERIFICATION, { ...value, request: value });
+    return result === null ? undefined : responseOf(VERIFICATION, result);
+  } catch (error) {
+    log.debug(messageOf(error));
+    throw new WebhookRejection(422, 'The verification expression has failed for this request.');
+  }
+}
+
+async function checkedGuards(
+  request: WebhookRequest,
+  { context, guardsOf }: Webhook,
+): Promise<readonly Guard[]> {
+  if (guardsOf === undefined) throw webhookIsDown();
+  const method = methodOf(context);
+  if (method !== 'ANY' && method !== request.method)
+    throw new WebhookRejection(405, `This webhook takes only ${method}.`, { allow: method });
+  const guards = await guardsOf(context).catch((error: unknown) => {
+    // A secret has been removed since the start, which is none of the caller's business.
+    throw new Error(messageOf(error));
+  });
+  for (const guard of guards) await guard.check(request);
+  return guards;
+}
+
+async function correlate(
+  request: WebhookRequest,
+  admissions: readonly Admission[],
+  newest: ListenerContext,
+  latestDefinitionKey: string,
+): Promise<WebhookResponse> {
+  const admitted = admissions.filter((each) => 'guards' in each);
+  const [first] = admitted;
+  const verdicts: Verdict[] = admissions.flatMap((each) =>
+    'error' in each ? barred(each.elements, each.error) : [],
+  );
+  let storedEvent: JsonObject = {};
+  if (first !== undefined) {
+    // The credential of one version must not get into the variables of another, whose condition may need it all the same.
+    const allGuards = admitted.flatMap(({ guards }) => guards);
+    const documents = await storeDocuments(request, allGuards, first.context);
+    storedEvent = await eventOf(request, allGuards, documents, first.context);
+    for (const { context, elements, guards } of admitted) {
+      const event = admitted.length === 1 ? storedEvent : await eventOf(request, guards, documents, context);
+      verdicts.push(...context.reader.read(elements, event, { storedEvent }));
+    }
+  }
+  const delivery = await deliver(newest.services.rest, verdicts, { latestDefinitionKey, hasSender: true });
+  const context = admissions.find(({ elements }) => elements.includes(delivery.element))?.context ?? newest;
+  context.history.delivered(delivery);
+  try {
+    return responseTo({ ...storedEvent, correlation: correlationValueOf(delivery.correlation) }, context);
+  } catch (error) {
+    throw new ConnectorInputError(`The event was taken, but there is no response to it. ${messageOf(error)}`);
+  }
+}
+
+function correlationValueOf({ outcome, processInstanceKey, messageKey, ...others }: Correlation): JsonValue {
+  if (outcome === 'duplicate' || outcome === 'dropped') return null;
+  // Models of Camunda get the keys as numbers.
+  return {
+    ...(processInstanceKey !== undefined && { processInstanceKey: BigInt(processInstanceKey) }),
+    ...(messageKey !== undefined && { messageKey: BigInt(messageKey) }),
+    ...others,
+  };
+}
+
+function responseTo(names: JsonObject, { properties }: ListenerContext): WebhookResponse {
+  return properties.has(RESPONSE)
+    ? responseOf(RESPONSE, properties.evaluate(RESPONSE, names))
+    : responseOf(RESPONSE_BODY, { body: properties.evaluate(RESPONSE_BODY, names) });
+}

@@ -1,0 +1,21 @@
+/** The properties of a webhook besides those of its authentication (spec 34 §5). */
+import { input } from '../../input.js';
+import type { ListenerContext } from '../listener-context.js';
+
+export const PATH = 'inbound.context';
+export const VERIFICATION = 'inbound.verificationExpression';
+export const RESPONSE = 'inbound.responseExpression';
+export const RESPONSE_BODY = 'inbound.responseBodyExpression';
+
+/** @throws ConnectorInputError */
+export function pathOf({ properties }: ListenerContext): string {
+  return properties.read(PATH, input.text).replace(/^\/+|\/+$/g, '');
+}
+
+/** @throws ConnectorInputError */
+export function methodOf({ properties }: ListenerContext): string {
+  return properties.read(
+    'inbound.method',
+    input.optional(input.choice('ANY', 'GET', 'POST', 'PUT', 'DELETE'), 'ANY'),
+  );
+}
