@@ -1,0 +1,69 @@
+/** A real PostgreSQL for tests, with TLS and one user who has a password. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { chownSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { makeCertificate } from '../network/certificates.js';
+import { freePorts } from '../network/free-port.js';
+
+export const hasPostgres = ['initdb', 'pg_ctl', 'openssl'].every(
+  (program) => spawnSync(program, ['--help']).error === undefined,
+);
+
+export interface PostgresServer {
+  readonly port: number;
+  /** In PEM format. It is its own authority. */
+  readonly certificate: string;
+  stop(): void;
+}
+
+const NOBODY = 65_534;
+
+/** @param host the name in its certificate; it listens on 127.0.0.1 */
+export async function startPostgres(user: string, password: string, host: string): Promise<PostgresServer> {
+  const directory = mkdtempSync(join(tmpdir(), 'grevy-postgres-'));
+  // The server does not run as root.
+  const owner = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : undefined;
+  const { key, cert } = makeCertificate(join(directory, 'database'), { host: `DNS:${host}` });
+  const file = (name: string, content: Buffer | string): string => {
+    const path = join(directory, name);
+    writeFileSync(path, content, { mode: 0o600 });
+    if (owner !== undefined) chownSync(path, owner.uid, owner.gid);
+    return path;
+  };
+  if (owner !== undefined) chownSync(directory, owner.uid, owner.gid);
+  const run = (program: string, ...args: readonly string[]): void => {
+    execFileSync(program, ['-D', join(directory, 'data'), ...args], {
+      ...owner,
+      cwd: directory,
+      env: { PATH: process.env['PATH'] },
+    });
+  };
+  const login = ['-U', user, '--pwfile', file('password', password), '-A', 'scram-sha-256'];
+  run('initdb', ...login, '-E', 'UTF8', '--no-locale', '--no-sync');
+  const [port = 0] = await freePorts(1);
+  const settings = Object.entries({
+    port,
+    listen_addresses: '127.0.0.1',
+    unix_socket_directories: directory,
+    fsync: 'off',
+    timezone: 'UTC',
+    ssl: 'on',
+    ssl_cert_file: file('server.crt', cert),
+    ssl_key_file: file('server.key', key),
+  }).map(([name, value]) => `-c ${name}=${value}`);
+  const log = file('log', '');
+  try {
+    run('pg_ctl', 'start', '-w', '-l', log, '-o', settings.join(' '));
+  } catch (error) {
+    throw new Error(`PostgreSQL did not start: ${readFileSync(log, 'utf8')}`, { cause: error });
+  }
+  return {
+    port,
+    certificate: cert.toString(),
+    stop() {
+      run('pg_ctl', 'stop', '-w', '-m', 'immediate');
+      rmSync(directory, { recursive: true });
+    },
+  };
+}
