@@ -197,8 +197,9 @@ it('has every built-in connector declare its credentials, among its inputs', asy
     KAFKA_CONSUMER,
   ];
 
-  for (const { credentials, inputs } of connectors) {
-    expect(credentials).not.toHaveLength(0);
+  for (const { type, credentials, inputs } of connectors) {
+    // Reading the tools of a model calls no other system.
+    if (!type.includes('adhoctoolsschema')) expect(credentials, type).not.toHaveLength(0);
     // The webhooks and polling read their properties as they go, and have no inputs.
     if (Object.keys(inputs).length > 0)
       expect(Object.keys(inputs)).toEqual(

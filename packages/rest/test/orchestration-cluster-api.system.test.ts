@@ -67,7 +67,7 @@ describe('the published client', () => {
   it('sees the cluster', async () => {
     const { brokers, gatewayVersion } = await client.getTopology();
     expect(brokers[0]?.partitions).toEqual([{ partitionId: 1, role: 'leader', health: 'healthy' }]);
-    expect(gatewayVersion).toMatch(/^8\.9\./);
+    expect(gatewayVersion).toMatch(/^8\.10\./);
     expect(await client.getLicense()).toMatchObject({ validLicense: true });
     expect(await client.getAuthentication()).toMatchObject({ username: 'anonymous' });
     expect(await client.getSystemConfiguration()).toMatchObject({ jobMetrics: { enabled: false } });

@@ -43,6 +43,8 @@ const WITHOUT_SERVER: ReadonlySet<string> = new Set([
 
 /** What is due when it comes up happens with the step itself in a test engine, and in the transcripts with the next one. */
 const DUE_AT_ONCE: ReadonlySet<string> = new Set([
+  'commands/process-instance-suspension/migration',
+  'commands/process-instance-suspension/timers',
   'elements/intermediate-catch-event/timer-date',
   'elements/start-event/timer-cron-never',
 ]);
@@ -52,8 +54,8 @@ const DUE_AT_ONCE: ReadonlySet<string> = new Set([
  * test engine has no such past. Its clock is virtual, so it has no CLOCK records either.
  */
 const NOT_IN_A_TEST_ENGINE = /^(lose|reverse|repeat-|deploy-of-8\.3|send CLOCK)/;
-/** The client has no calls for these steps of native user tasks; the tests of `engine.userTasks` cover them. */
-const WITHOUT_CALL = /^(task|listener) /;
+/** The client has no calls for these steps of native user tasks, which the tests of `engine.userTasks` cover, and it is no user. */
+const WITHOUT_CALL = /^(task|listener|as) /;
 /** Lease tokens are random in a test engine; job-features.test.ts covers them. */
 const WITH_LEASE = / lease=true/;
 /** These play the gateway's part too, which in a test engine resolves the secrets; job-features.test.ts covers that. */
@@ -104,7 +106,7 @@ it.each(playable)('%s', async (name, transcript) => {
 function joined(steps: Transcript['steps']): Transcript['steps'] {
   const all: TranscriptStep[] = [];
   for (const step of steps) {
-    const previous = step.command.startsWith('advance 1ms') ? all.pop() : undefined;
+    const previous = /^advance (0|1ms)/.test(step.command) ? all.pop() : undefined;
     if (previous === undefined) all.push(step);
     else
       all.push({

@@ -251,8 +251,27 @@ function callOf(
       });
     case 'cancel':
       return client.cancelProcessInstance({ processInstanceKey: elementKey(words.join(' ')) });
-    case 'delete':
-      return client.deleteResource({ resourceKey: resourceKey(engine, first) });
+    case 'suspend-instance':
+    case 'resume-instance': {
+      const request = {
+        processInstanceKey: elementKey(first),
+        includeCalledInstances: words[1] === 'called',
+      };
+      return verb === 'suspend-instance'
+        ? client.suspendProcessInstance(request)
+        : client.resumeProcessInstance(request);
+    }
+    case 'delete': {
+      const key = resourceKey(engine, words.at(-1) ?? '');
+      if (!options.has('drain')) return client.deleteResource({ resourceKey: key });
+      const value = { resourceKey: keyFromText(key), mayDrain: true, deletesHistory: options.has('history') };
+      return engine.write({
+        valueType: 'RESOURCE_DELETION',
+        intent: 'DELETE',
+        key: value.resourceKey,
+        value,
+      });
+    }
     case 'evaluate': {
       const decision =
         keyNamed(first) === undefined ? { decisionId: first } : { decisionKey: text(keyNamed(first)) };
