@@ -162,6 +162,8 @@ describe.each(Object.entries(UNPERMITTED))('a caller with %s', WALK, (_, headers
       'POST /grevy/timers/{timerKey}/firing': 404,
       'POST /grevy/timers/{timerKey}/rescheduling': 404,
       ...(headers !== UNPERMITTED['no permission'] && { 'POST /signals/broadcast': expect.anything() }),
+      // What a report says of other processes is dropped. `e2e/connectors/inbound.test.ts` shows that.
+      ...(headers !== UNPERMITTED['no permission'] && { 'POST /grevy/connectors/reports': 204 }),
     });
   });
 

@@ -64,7 +64,7 @@ export const NEUTRAL: Known = {
     hierarchies: [],
     section: 'INSTANCES',
   },
-  ...{ runtimeId: 'any', host: 'any', listeners: [] },
+  ...{ runtimeId: 'any', host: 'any', isStopping: true, listeners: [] },
   documentId: 'any',
   businessId: 'any',
   references: 'camunda.secrets.any',
