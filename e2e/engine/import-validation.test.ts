@@ -6,14 +6,12 @@ import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 import { WAITING_ORDER, WAITING_PAYMENT } from '@grevy/test-support/models/waiting-orders';
 
 const source = new TestCluster(1);
-source
-  .partition(1)
-  .deploy(
-    [WAITING_ORDER, WAITING_PAYMENT].map((xml, index) => ({
-      resourceName: `${index}.bpmn`,
-      resource: Buffer.from(xml),
-    })),
-  );
+source.partition(1).deploy(
+  [WAITING_ORDER, WAITING_PAYMENT].map((xml, index) => ({
+    resourceName: `${index}.bpmn`,
+    resource: Buffer.from(xml),
+  })),
+);
 for (const id of ['a', 'b']) source.partition(1).create('order', JSON.stringify({ id }));
 source.deliver();
 const MOVED = exportedState(source);

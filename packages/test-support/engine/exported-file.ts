@@ -13,7 +13,11 @@ import {
 import { onTestFinished } from 'vitest';
 
 /** @param hasCommands without them, also without the value types that Elasticsearch does not get by default */
-export function exportedLines(records: readonly AnyRecord[], format: RecordFormat, hasCommands: boolean): string[] {
+export function exportedLines(
+  records: readonly AnyRecord[],
+  format: RecordFormat,
+  hasCommands: boolean,
+): string[] {
   const lists = new UpdatedLists();
   return records.flatMap((written) => {
     if (isListUpdate(written)) lists.apply(written);

@@ -89,7 +89,8 @@ function withFittingDraws(recording: Recording, zone: string, assumesRaces = fal
     const { place } = outcome;
     // A replay that has lost the recorded path runs on, and may draw again before it gives up.
     const atElement = draws.filter((draw) => draw.place.elementId === place.elementId);
-    const command = (atElement.findLast(({ position }) => position < outcome.position) ?? atElement[0])?.command;
+    const command = (atElement.findLast(({ position }) => position < outcome.position) ?? atElement[0])
+      ?.command;
     if (command === undefined || recording.definitions.volatileAt(place)?.pathReads.has('chance') !== true)
       return outcome;
     const attempt = (attempts.get(command) ?? 0) + 1;
