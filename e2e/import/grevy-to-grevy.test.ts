@@ -193,7 +193,7 @@ describe('a move from Grevy to Grevy', { timeout: 120_000 }, () => {
       });
     expect(existsSync(join(directory, 'denied'))).toBe(false);
 
-    const withoutPositions = ({ partitions }) => partitions.map(({ position, ...partition }) => partition);
+    const withoutPositions = ({ partitions }) => partitions.map(({ position: _, ...partition }) => partition);
     expect(withoutPositions(await importStatus(target))).toEqual(withoutPositions(before));
     expect(await search(target, 'users')).toHaveLength(2);
   });

@@ -126,9 +126,8 @@ it('gives a polled job the secret of its tenant, and masks what the worker repea
 });
 
 it('pushes a job with its secret and a lease, which the command line can override', async () => {
-  const stream = client
-    .streamActivatedJobs({ type: 'pushed', timeout: 60_000, tenantIds: [DEFAULT], withLease: true })
-    [Symbol.asyncIterator]();
+  const request = { type: 'pushed', timeout: 60_000, tenantIds: [DEFAULT], withLease: true };
+  const stream = client.streamActivatedJobs(request)[Symbol.asyncIterator]();
   const pushed = stream.next();
   const management = new ManagementCalls(server.managementAddress);
   await expect
