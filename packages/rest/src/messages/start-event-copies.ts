@@ -15,7 +15,12 @@ const IS_NO_COPY = anyOf(
   where('messageSubscriptionKey', { operator: '$lt', value: keyToText(makeKey(2, 0)) }),
 );
 
-export function asksForKindOfEvent(filter: Filter): boolean {
+/** @param isAlways whether the compatibility setting asks for the results of 8.10 */
+export function withoutStartEventCopies(filter: Filter, isAlways: boolean): Filter {
+  return isAlways || asksForKindOfEvent(filter) ? withStartEventsOnce(filter) : filter;
+}
+
+function asksForKindOfEvent(filter: Filter): boolean {
   if (filter.kind === 'field') return KINDS_OF_EVENTS.has(filter.field);
   return 'filters' in filter && filter.filters.some(asksForKindOfEvent);
 }

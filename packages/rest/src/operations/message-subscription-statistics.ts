@@ -8,6 +8,7 @@ import {
   pageOf,
   processDefinitionMessageSubscriptionStatisticsResult,
 } from '@grevy/api';
+import { withoutStartEventCopies } from '../messages/start-event-copies.js';
 import { ok } from '../response.js';
 import { optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
@@ -27,7 +28,8 @@ export const MESSAGE_SUBSCRIPTION_STATISTICS = operation({
   response: ok(pageOf(processDefinitionMessageSubscriptionStatisticsResult)),
   handle: async ({ body }, call) => {
     const readModel = await call.readModel();
-    const items = await readModel.ask('subscription-statistics', { filter: body.filter }, call.access);
+    const filter = withoutStartEventCopies(body.filter, call.services.listsStartEventsOnce);
+    const items = await readModel.ask('subscription-statistics', { filter }, call.access);
     return searchResult(
       pageOfRows(items, 'processDefinitionKey', { filter: EVERYTHING, sort: [], page: body.page }),
     );

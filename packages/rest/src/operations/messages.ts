@@ -15,7 +15,7 @@ import { EMPTY_DOCUMENT, type InboundEventValue, keyFromText, keyToText, NO_KEY 
 import { ok } from '../response.js';
 import { jsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
-import { asksForKindOfEvent, withStartEventsOnce } from '../messages/start-event-copies.js';
+import { withoutStartEventCopies } from '../messages/start-event-copies.js';
 import { search } from '../search.js';
 
 export const MESSAGE_OPERATIONS = [
@@ -70,8 +70,7 @@ export const MESSAGE_OPERATIONS = [
     path: '/message-subscriptions/search',
     summary: 'Search what waits for messages',
     kind: 'message-subscriptions',
-    narrow: (filter, { services }) =>
-      services.listsStartEventsOnce || asksForKindOfEvent(filter) ? withStartEventsOnce(filter) : filter,
+    narrow: (filter, { services }) => withoutStartEventCopies(filter, services.listsStartEventsOnce),
   }),
   search({
     path: '/correlated-message-subscriptions/search',

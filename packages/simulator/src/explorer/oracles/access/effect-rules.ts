@@ -49,6 +49,8 @@ const suspends: Rule<'PROCESS_INSTANCE_SUSPENSION'> = ({ intent }, context) =>
     .filter((each) => each.valueType === 'PROCESS_INSTANCE_SUSPENSION' && each.intent === intent)
     .every(({ key }) => onProcessOf(key, 'SUSPEND_PROCESS_INSTANCE', context));
 
+const administers = (_: unknown, { rights }: EffectContext) => rights.has('AUTHORIZATION', 'CREATE');
+
 const controlsBatch: Rule<'BATCH_OPERATION_LIFECYCLE_MANAGEMENT'> = ({ value }, { rights, entities }) =>
   rights.has('BATCH', 'UPDATE') &&
   entities.tenantsOfBatch(value.batchOperationKey)?.every((id) => rights.hasTenant(id)) === true;
@@ -66,6 +68,8 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
     PRIORITY_UPDATED: updatesItsProcess,
     UPDATED: updatesItsProcess,
   },
+  // Without a hold, an abort and the lifting of a hold change nothing.
+  IMPORT: { REPEATED: administers },
   JOB_BATCH: {
     ACTIVATED: ({ value }, { rights }) =>
       value.jobs.every(

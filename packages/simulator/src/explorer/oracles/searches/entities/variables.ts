@@ -104,6 +104,8 @@ function wasTerminatedWithInstance(history: History, { state, end, value }: Scop
   const instance = scopeOf(history, value.processInstanceKey);
   const termination = instance.events.find(({ intent }) => intent === 'ELEMENT_TERMINATING');
   if (state !== 'TERMINATED' || end === undefined || termination === undefined) return false;
+  // An instance that still waits for a listener has only the variables that are left.
+  if (instance.state === 'ACTIVE') return false;
   if (end.position > termination.position) return true;
   // A modification that leaves no token terminates the elements first, and then the instance.
   const hasGoneOn = scopesOf(history).some(
