@@ -51,6 +51,8 @@ const IDENTITY_DATA =
 
 const isStream = ({ response }: Operation) => response.contentType === 'text/event-stream';
 const READS = OPERATIONS.filter((operation) => !operation.writes && !isStream(operation));
+/** A denied export adds an entry to the audit log, so two walks that include it would differ. */
+const REPEATABLE_READS = READS.filter(({ path }) => path !== '/grevy/import/state');
 const WRITES = OPERATIONS.filter(({ writes }) => writes);
 
 type Api = { readonly restAddress: string };
@@ -305,12 +307,12 @@ describe('another tenant', { timeout: 120_000 }, () => {
       const withUnusedKeys = (text: string) =>
         ofOwner.keys.reduce((all, key) => all.replaceAll(key, unusedKey(key)), text);
       const unused = JSON.parse(withUnusedKeys(JSON.stringify(ofOwner.known)));
-      const visits = await walk(server[api], OTHER.headers, READS, ofOwner.known);
+      const visits = await walk(server[api], OTHER.headers, REPEATABLE_READS, ofOwner.known);
       expect(showing(visits, ownersMarks())).toEqual([]);
       expect(visits.filter(({ status }) => status === 500)).toEqual([]);
       const shown = (all: readonly Visit[]) => summary(all).map((line) => line.replace(/\n.*/s, ''));
       expect(shown(visits).map(withUnusedKeys)).toEqual(
-        shown(await walk(server[api], OTHER.headers, READS, unused)),
+        shown(await walk(server[api], OTHER.headers, REPEATABLE_READS, unused)),
       );
     },
   );
@@ -344,10 +346,8 @@ describe('another tenant', { timeout: 120_000 }, () => {
   });
 
   it('changes nothing of the owner and learns nothing through any write or gRPC call', async () => {
-    // The owner may not read the state, and each attempt would add an entry to its audit log.
-    const reads = READS.filter(({ path }) => path !== '/grevy/import/state');
     const ownersView = async () =>
-      summary((await walk(server.plain, OWNER.headers, reads, ofOwner.known)).filter(isSteady));
+      summary((await walk(server.plain, OWNER.headers, REPEATABLE_READS, ofOwner.known)).filter(isSteady));
     const before = await ownersView();
     // With access to the default tenant it may change global cluster variables, listeners and identity data, and the owner would see that.
     const writes = WRITES.filter(
