@@ -280,9 +280,7 @@ function execute(command: string, args: readonly string[]): Promise<Finished> {
 function comparable({ exitCode, stdout, stderr }: Finished): unknown {
   return {
     exitCode,
-    stdout: stdout.startsWith('{')
-      ? withoutNewerFields(JSON.parse(withoutKeys(stdout)))
-      : withoutWords(stdout),
+    stdout: stdout.startsWith('{') ? withoutTenants(JSON.parse(withoutKeys(stdout))) : withoutWords(stdout),
     stderr: withoutWords(
       stderr
         .replace(/^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d /, 'DATE ')
@@ -301,14 +299,12 @@ function withoutKeys(json: string): string {
     .replace(/"deadline": +"\d+"/g, '"deadline": "TIME"');
 }
 
-/** The 8.3 tool does not know these fields. */
-const NEWER_FIELDS = ['tenantId', 'physicalTenantId', 'brokerId'];
-
-function withoutNewerFields(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutNewerFields);
+/** The 8.3 tool does not know tenants. */
+function withoutTenants(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutTenants);
   if (typeof value !== 'object' || value === null) return value;
-  const entries = Object.entries(value).filter(([name]) => !NEWER_FIELDS.includes(name));
-  return Object.fromEntries(entries.map(([name, item]) => [name, withoutNewerFields(item)]));
+  const entries = Object.entries(value).filter(([name]) => name !== 'tenantId');
+  return Object.fromEntries(entries.map(([name, item]) => [name, withoutTenants(item)]));
 }
 
 /** What came after 8.3. */

@@ -13,14 +13,19 @@ export const OUTPUT_FLAG: Flag = {
 
 const always = (): boolean => true;
 
-/** Scripts compare zbctl's output, so fields of 8.9 are left out unless they tell of a feature of 8.9 that is in use. */
+/** Scripts compare zbctl's output, so fields of 8.9 and 8.10 are left out unless they tell of a feature that is in use. */
 const IS_LEFT_OUT = new Map<string, (value: unknown) => boolean>([
+  ['brokerId', always],
   ['clusterId', always],
   ['decisionEvaluationKey', always],
   ['decisionEvaluationInstanceKey', always],
+  ['physicalTenantId', always],
   ['resourceKey', always],
+  ['zone', always],
+  ['businessId', (value) => value === ''],
   ['kind', (value) => value === 'BPMN_ELEMENT'],
   ['listenerEventType', (value) => value === 'UNSPECIFIED'],
+  ['priority', (value) => value === 0],
   ['tags', (value) => Array.isArray(value) && value.length === 0],
 ]);
 
