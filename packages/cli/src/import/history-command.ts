@@ -2,17 +2,10 @@
 import type { Command } from 'commander';
 import { FlagValues } from '../terminal/flag-options.js';
 import { addServerFlags } from '../terminal/help-layout.js';
-import type { OutputOptions } from '../terminal/output.js';
-import { type SourceApiFlags, withSourceApiOptions } from './read-command.js';
+import type { ImportHistoryOptions } from './history.js';
 import { RECORD_SOURCES_HELP, withRecordSourceOptions } from './record-source-options.js';
+import { withSourceApiOptions } from './source-api-options.js';
 import { TIME_HELP } from './time-option.js';
-
-export interface ImportHistoryOptions extends OutputOptions, SourceApiFlags {
-  readonly since?: string;
-  readonly rate?: string;
-  readonly dryRun?: boolean;
-  readonly yes?: boolean;
-}
 
 export function addHistoryCommand(group: Command): void {
   const command = group

@@ -12,13 +12,20 @@ import { confirmOnTerminal } from '../terminal/confirm.js';
 import { UsageFailure } from '../terminal/failure.js';
 import type { FlagValues } from '../terminal/flag-options.js';
 import { formatLines } from '../terminal/format-text.js';
-import { printResult } from '../terminal/output.js';
+import { type OutputOptions, printResult } from '../terminal/output.js';
 import { ProgressLine } from '../terminal/progress-line.js';
-import type { ImportHistoryOptions } from './history-command.js';
 import { openSourceOfRecords } from './record-source-options.js';
+import type { SourceApiFlags } from './source-api-options.js';
 import { restAddressAmong, SourceConnections } from './source-connections.js';
 import { timeOption } from './time-option.js';
 import { withServer } from './with-server.js';
+
+export interface ImportHistoryOptions extends OutputOptions, SourceApiFlags {
+  readonly since?: string;
+  readonly rate?: string;
+  readonly dryRun?: boolean;
+  readonly yes?: boolean;
+}
 
 const number = (count: number): string => count.toLocaleString('en');
 

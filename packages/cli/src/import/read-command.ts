@@ -1,26 +1,8 @@
 /** The arguments and options of `grevy import read` (spec 37 §1). */
 import type { Command } from 'commander';
-import type { OutputOptions } from '../terminal/output.js';
-import { type RecordSourceFlags, withRecordSourceOptions } from './record-source-options.js';
-
-export interface SourceApiFlags extends RecordSourceFlags {
-  readonly sourceClientId?: string;
-  readonly sourceTokenUrl?: string;
-  readonly sourceAudience?: string;
-  readonly sourceScope?: string;
-}
-
-export interface ReadOptions extends OutputOptions, SourceApiFlags {
-  readonly out: string;
-  readonly positions?: readonly string[];
-  readonly rehearsal?: boolean;
-  readonly progress?: string;
-  readonly runningInstances?: string;
-  readonly dueDates?: string;
-  readonly tasklist?: string;
-  readonly documentsFrom?: string;
-  readonly tasklistAudience?: string;
-}
+import type { ReadOptions } from './read-options.js';
+import { withRecordSourceOptions } from './record-source-options.js';
+import { withSourceApiOptions } from './source-api-options.js';
 
 export function addReadCommand(group: Command): void {
   const command = group
@@ -63,19 +45,4 @@ export function addReadCommand(group: Command): void {
     .action(async (sources: readonly string[], options: ReadOptions) =>
       (await import('./read.js')).read(sources, options),
     );
-}
-
-/** The options of a source that is a REST API, besides `--source-user` and `--source-ca`. */
-export function withSourceApiOptions(command: Command): Command {
-  return command
-    .option(
-      '--source-client-id <id>',
-      'OAuth client for the REST API and Tasklist, with its secret in GREVY_SOURCE_CLIENT_SECRET',
-    )
-    .option('--source-token-url <url>', 'token endpoint for that client')
-    .option(
-      '--source-audience <audience>',
-      'audience of its tokens for the REST API, such as zeebe.camunda.io',
-    )
-    .option('--source-scope <scope>', 'scope of its tokens');
 }

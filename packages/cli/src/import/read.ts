@@ -18,7 +18,7 @@ import { decodeText } from '@grevy/runtime/text-file';
 import { UsageFailure } from '../terminal/failure.js';
 import { ProgressLine } from '../terminal/progress-line.js';
 import { printWrittenBundle, writeBundleWithProgress } from './bundle-output.js';
-import type { ReadOptions } from './read-command.js';
+import type { ReadOptions } from './read-options.js';
 import { openSourceOfRecords } from './record-source-options.js';
 import { runningInstancesOf } from './selection-options.js';
 import { restAddressAmong, SourceConnections } from './source-connections.js';

@@ -7,7 +7,8 @@ import { IMPORT_REQUEST_TIMEOUT_MS } from '../limits.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { GREVY_CLIENT } from '../terminal/gateway-options.js';
 import type { ProgressLine } from '../terminal/progress-line.js';
-import type { ReadOptions, SourceApiFlags } from './read-command.js';
+import type { ReadOptions } from './read-options.js';
+import type { SourceApiFlags } from './source-api-options.js';
 import { importTransport } from './with-server.js';
 
 /** The location that is the URL of a REST API, if there is one. @throws UsageFailure if it is not the only location */
