@@ -31,6 +31,8 @@ export interface ServerSettings {
   readonly maxProcessDepth?: number;
   /** `camunda.process-instance-creation.business-id-uniqueness-enabled` */
   readonly businessIdUniquenessEnabled?: boolean;
+  /** Whether a deleted version with running instances drains, as over REST and from `grevy.compatibility` 8.9 on. */
+  readonly drainsDeletedVersions?: boolean;
   /** `grevy.userTasks.runAsJobs` */
   readonly runUserTasksAsJobs?: boolean;
   /** `zeebe.broker.network.maxMessageSize`, in bytes */

@@ -107,7 +107,11 @@ export class TestEngine {
     this.#gateway = openGateway({
       bus,
       searchUserTasks: (request, access) => Promise.resolve(searchUserTasks(this.records, request, access)),
-      settings: { multiTenancyEnabled: tenants !== undefined, secrets: { allowsUnprotectedApi: true } },
+      settings: {
+        multiTenancyEnabled: tenants !== undefined,
+        drainsOverGrpc: settings.drainsDeletedVersions === true,
+        secrets: { allowsUnprotectedApi: true },
+      },
       secretSource: testSecrets(options.secrets ?? {}),
       authenticate: (authorization) => {
         const { tenantId, sender } = callerOf(authorization);
