@@ -88,7 +88,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', { ti
   it('names the missing permission on a phone, before anything is confirmed', async () => {
     const grants = [['PROCESS_DEFINITION', 'claim', ...READ, 'UPDATE_PROCESS_INSTANCE']];
     const page = await signInWith('Ana', grants, '/processes?process=claim', NARROW);
-    expect(await entriesOf(page)).toEqual(['Home', 'Instances', 'Messages', 'Operations']);
+    expect(await entriesOf(page)).toEqual(['Home', 'Instances', 'Messages', 'Operations', 'Connectors']);
     expect(await markedOf(page)).toBe('Instances');
 
     expect(await button(page, 'Migrate…').isDisabled()).toBe(true);
@@ -135,7 +135,14 @@ describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', { ti
       ['COMPONENT', 'admin', 'ACCESS'],
     ];
     const page = await signInWith('Di', grants, '/performance?process=claim');
-    expect(await entriesOf(page)).toEqual(['Home', 'Instances', 'Messages', 'Operations', 'Admin']);
+    expect(await entriesOf(page)).toEqual([
+      'Home',
+      'Instances',
+      'Messages',
+      'Operations',
+      'Connectors',
+      'Admin',
+    ]);
     expect(await markedOf(page)).toBe('Instances');
 
     await open(page, '/processes?process=claim');
