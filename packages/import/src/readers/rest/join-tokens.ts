@@ -1,6 +1,7 @@
 /** Counts the tokens that wait at joins, from the elements that have completed. That is safe only outside loops (spec 37 §2 C). */
 import type { ElementInstance } from '@grevy/api';
 import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
+import { keyToText } from '@grevy/protocol';
 import { groupedBy } from '../deployed-resources.js';
 import { joinsTokens } from '../element-rules.js';
 import { putEntry } from '../running-instances.js';
@@ -26,7 +27,11 @@ export async function addTokens(scope: SearchedElement, derivation: Derivation):
   const takenFlowIds = await history.takenFlowIds();
   const reached = joins.filter(({ incoming }) => incoming.some(({ id }) => takenFlowIds.has(id)));
   if (reached.length === 0) return;
-  const all = byId(await history.elements());
+  const elements = await history.elements();
+  const all = byId(elements);
+  // The flows that were taken before a migration may lead elsewhere in this version.
+  const definitionKey = keyToText(scope.value.processDefinitionKey);
+  const isMigrated = elements.some(({ processDefinitionKey }) => processDefinitionKey !== definitionKey);
   const instancesOfScope = all
     .get(scope.element.id)
     ?.filter(({ type }) => type === scope.value.bpmnElementType);
@@ -34,11 +39,13 @@ export async function addTokens(scope: SearchedElement, derivation: Derivation):
   const own = isOnlyInstanceOfScope ? all : byId(await history.childrenOf(scope.keyText));
   for (const join of reached) {
     const flows = waitingFlows(join, { all, own, isOnlyInstanceOfScope, takenFlowIds });
-    if (flows === undefined) {
-      const reason = `Searches do not show how many tokens wait at '${join.id}' in ${nameOf(scope)}, which tokens reach repeatedly.`;
+    if (flows === undefined || (isMigrated && flows.length > 0)) {
+      const cause = flows === undefined ? 'tokens reach it repeatedly' : 'the instance has been migrated';
+      const reason = `Searches do not show how many tokens wait at '${join.id}' in ${nameOf(scope)}, because ${cause}.`;
       report('unsearchable-state', reason);
+      continue;
     }
-    for (const { id } of flows ?? [])
+    for (const { id } of flows)
       putEntry(scope.running, {
         type: 'WAITING_TOKENS',
         value: { scopeKey: scope.running.key, sequenceFlowId: id, count: 1 },

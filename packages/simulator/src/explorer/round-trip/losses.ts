@@ -3,6 +3,7 @@ import type { EngineState } from '@grevy/engine';
 import {
   EMPTY_DOCUMENT,
   epochMsOfTaskDate,
+  NO_INBOUND_EVENT,
   NO_KEY,
   userTaskAttributes,
   type UserTaskAttributes,
@@ -31,6 +32,12 @@ export function forgetLosses(reader: Reader, source: EngineState, twin: EngineSt
       ? { ...row, eventScope: { ...row.eventScope, interrupted } }
       : row,
   );
+  // A call activity that waits for its end listeners still names the called instance, which has ended.
+  take(source.elementInstances, twin.elementInstances, (row) =>
+    source.elementInstances.has(row.calledChildInstanceKey)
+      ? row
+      : { ...row, calledChildInstanceKey: NO_KEY },
+  );
   if (reader !== 'export') forgetUnexported(source, twin);
   if (reader === 'searches') forgetUnsearchable(source, twin);
   restoreKeys(source, twin, reader === 'searches' ? [...REOPENED, 'timers'] : REOPENED);
@@ -52,9 +59,14 @@ function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
   }
 }
 
-/** Records do not show who has acted (ADR 203), nor the tokens of leases. */
+/** Records do not show who has acted (ADR 203), the tokens of leases, or for which inbound elements a message is (ADR 233). */
 function forgetUnexported(source: EngineState, twin: EngineState): void {
   source.taskCompletions.clear();
+  changeSubscriptions(source, { fingerprint: '' });
+  take(source.messages.table, twin.messages.table, (row) => ({
+    ...row,
+    value: { ...row.value, inbound: NO_INBOUND_EVENT },
+  }));
   // A sequential body goes by its collection, which may have changed, and not by the number that it began with.
   take(source.elementInstances, twin.elementInstances, (row, { loopCardinality }) => {
     const element = source.modelElement(row.value);
@@ -94,13 +106,7 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
     // An event sub-process that a modification has activated is taken for an interruption.
     eventScope: { ...row.eventScope, interrupted: row.eventScope.interrupted || eventScope.interrupted },
   }));
-  const lastMessage = { messageKey: NO_KEY, variables: EMPTY_DOCUMENT };
-  for (const table of [
-    source.processMessageSubscriptions.table,
-    source.messageSubscriptions.table,
-  ] as readonly Rows<{ readonly value: object }>[])
-    for (const [key, row] of [...table.entries()])
-      table.put(key, { ...row, value: { ...row.value, ...lastMessage } });
+  changeSubscriptions(source, { messageKey: NO_KEY, variables: EMPTY_DOCUMENT });
   take(source.elementInstances, twin.elementInstances, (row, other) => ({
     ...row,
     value: { ...row.value, businessIdAssignmentKey: NO_KEY },
@@ -139,6 +145,16 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
     ...row,
     value: { ...row.value, variableScopeKey, elementId },
   }));
+}
+
+/** On the side of the instance and on that of the message. */
+function changeSubscriptions(state: EngineState, fields: object): void {
+  for (const table of [
+    state.processMessageSubscriptions.table,
+    state.messageSubscriptions.table,
+  ] as readonly Rows<{ readonly value: object }>[])
+    for (const [key, row] of [...table.entries()])
+      table.put(key, { ...row, value: { ...row.value, ...fields } });
 }
 
 function withDatesOf<Task extends UserTaskAttributes>(task: Task, other: UserTaskAttributes): Task {
