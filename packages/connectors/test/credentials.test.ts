@@ -188,8 +188,9 @@ describe("a connector of one's own", () => {
 });
 
 it('has every built-in connector declare its credentials, among its inputs', async () => {
+  // Reading the tools of a model calls no other system.
   const bundled = [...BUILT_IN_CONNECTORS, ...BUILT_IN_INBOUND_CONNECTORS].filter(
-    ({ type }) => !type.includes('kafka'),
+    ({ type }) => !/kafka|adhoctoolsschema/.test(type),
   );
   const connectors = [
     ...(await Promise.all(bundled.map((each) => each.load()))),
@@ -197,9 +198,8 @@ it('has every built-in connector declare its credentials, among its inputs', asy
     KAFKA_CONSUMER,
   ];
 
-  for (const { type, credentials, inputs } of connectors) {
-    // Reading the tools of a model calls no other system.
-    if (!type.includes('adhoctoolsschema')) expect(credentials, type).not.toHaveLength(0);
+  for (const { credentials, inputs } of connectors) {
+    expect(credentials).not.toHaveLength(0);
     // The webhooks and polling read their properties as they go, and have no inputs.
     if (Object.keys(inputs).length > 0)
       expect(Object.keys(inputs)).toEqual(

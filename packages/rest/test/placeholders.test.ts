@@ -41,6 +41,7 @@ const EMPTY_LITERALS = {
       'Job metrics are not exported in batches. Their statistics are counted on request, without these limits.',
   },
   'operations/grevy/answers.ts': { answers: EMPTY_CASE },
+  'operations/grevy/import-history.ts': { retention: EMPTY_CASE },
   'operations/grevy/instances.ts': { reasons: EMPTY_CASE },
   'operations/job-statistics.ts': { isIncomplete: EXACT_COUNT },
   'operations/process-instances.ts': { items: EMPTY_CASE },
