@@ -148,8 +148,12 @@ function showing(visits: readonly Pick<Visit, 'request' | 'text'>[], texts: read
 const ownersMarks = () => [OWNER.marker, SECRET, ...ofOwner.keys];
 const isEmpty = ({ text }: Visit) =>
   /^\[\]|"(items|entries|steps)":\[\]/.test(text) && !/"items":\[\{/.test(text);
+/** The scene reports its connectors once, so they count as stopped from some moment of the run on. */
+const LIVENESS_OF_CONNECTORS = /"isRunning":\w+|"state":"(UP|DOWN)","problems":\[.*?\](?=,"events")/g;
 const summary = (visits: readonly Visit[]) =>
-  visits.map(({ request, status, text }) => `${request} ${status} ${text}`);
+  visits.map(
+    ({ request, status, text }) => `${request} ${status} ${text.replace(LIVENESS_OF_CONNECTORS, '')}`,
+  );
 
 /** Opens an event stream; `text` grows until the stream ends. */
 async function listen(api: Api, headers: Headers, path = '/grevy/events') {
