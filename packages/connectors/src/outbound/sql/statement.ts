@@ -10,7 +10,7 @@ type Variables = JsonObject | readonly JsonValue[] | undefined;
 /** The driver writes a list as an array. */
 type Parameter = string | null | readonly Parameter[];
 
-/** What has to be recognized as a whole, by the lexical rules of PostgreSQL. The rest is passed over. */
+/** What has to be recognized as a whole, by the lexical rules of PostgreSQL. The rest is skipped. */
 const TOKEN = new RegExp(
   [
     /--[^\n\r]*/,
