@@ -57,7 +57,7 @@ export const AREAS = {
   ],
   journeys: ['packages'],
   manual: ['README.md', 'docs/guides', 'examples'],
-  operations: ['packages/configuration', 'packages/operations', 'packages/runtime', 'packages/server'],
+  operations: ['packages/configuration', 'packages/management', 'packages/runtime', 'packages/server'],
   pages: [
     ...inPackage('cli', 'preview'),
     'packages/monitor',

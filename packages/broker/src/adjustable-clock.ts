@@ -2,7 +2,7 @@
  * The time of a broker whose clock is controlled, for what is outside its partitions. It keeps nothing: it reads the setting
  * from the partitions, and changes it by a command on the log (ADR 121).
  */
-import type { ClockChange, ManagedClock } from '@grevy/operations';
+import type { ClockChange, ManagedClock } from '@grevy/management';
 import {
   changedClock,
   CLOCK_PARTITION,

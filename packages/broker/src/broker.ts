@@ -1,6 +1,6 @@
 /** A broker: it owns a data directory and the partitions in it, and offers them on the bus. */
 import type { DueCommand } from '@grevy/engine';
-import type { PartitionOperation } from '@grevy/operations';
+import type { PartitionOperation } from '@grevy/management';
 import type { Bus, Channel, ClusterTopology, CommandRequest, CommandTarget, Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { ConfigurationSource, ConfigurationStore } from '@grevy/scaling';

@@ -1,7 +1,7 @@
 // The probes tell whether the server serves, not only whether its partitions do.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Broker } from '../src/broker.js';
-import { managementEndpoints, type GatewayState } from '@grevy/operations';
+import { managementEndpoints, type GatewayState } from '@grevy/management';
 
 const quiet = () => undefined;
 

@@ -5,7 +5,7 @@ import {
   type ExporterStatus,
   type ExportingStatus,
   type RefusedRecordsFile,
-} from '@grevy/operations';
+} from '@grevy/management';
 import type { BrokerReport, ExporterReport } from '@grevy/rest';
 
 export interface ReportingBroker {

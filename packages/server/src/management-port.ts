@@ -1,6 +1,6 @@
 /** Opens the management port of a server or a standalone gateway. */
 import { hostname } from 'node:os';
-import { type ManagementOptions, ManagementServer } from '@grevy/operations';
+import { type ManagementOptions, ManagementServer } from '@grevy/management';
 import { isLoopback } from './loopback.js';
 
 /** The options of a server that concern the port. */

@@ -1,7 +1,7 @@
 /** The broker as the API `/v2` shows it. */
 import type { Broker } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
-import type { Backups } from '@grevy/operations';
+import type { Backups } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
 import type { ConnectorReportStore, PartitionState, ServerState } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';

@@ -1,7 +1,7 @@
 /** What a server that listens is started with, and what it offers. */
 import type { BrokerLogger, ExporterSpec } from '@grevy/broker';
 import type { Logger } from '@grevy/gateway';
-import type { Loggers } from '@grevy/operations';
+import type { Loggers } from '@grevy/management';
 import type { RecordFormat } from '@grevy/protocol';
 import type { PublicReadModel } from '@grevy/read-model';
 import type { RestServerSettings } from '@grevy/rest';

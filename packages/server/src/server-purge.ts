@@ -1,6 +1,6 @@
 /** A purge as a server or a standalone gateway runs it: the coordinator purges the partitions, and then this one what lives outside the logs (ADR 154). */
 import type { GatewayServices } from '@grevy/gateway';
-import type { ManagedPurge, PurgeOutcome } from '@grevy/operations';
+import type { ManagedPurge, PurgeOutcome } from '@grevy/management';
 import type { ClusterTopology } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { ReadModel } from '@grevy/read-model';

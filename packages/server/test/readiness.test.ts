@@ -1,5 +1,5 @@
 // A server says that it is ready only while all of its ports serve.
-import { ManagementServer } from '@grevy/operations';
+import { ManagementServer } from '@grevy/management';
 import { startRestApi } from '@grevy/rest';
 import { pino } from 'pino';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';

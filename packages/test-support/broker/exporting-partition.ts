@@ -1,5 +1,5 @@
 /** A partition's log on the disk and exporters that write down what they get. */
-import type { ExportingStatus } from '@grevy/operations';
+import type { ExportingStatus } from '@grevy/management';
 import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

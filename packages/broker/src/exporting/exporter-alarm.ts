@@ -1,5 +1,5 @@
 /** Says loudly when an exporter is blocked, has stopped or lags far behind, and when it is over. */
-import type { ExporterStatus, ExportingStatus } from '@grevy/operations';
+import type { ExporterStatus, ExportingStatus } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
 import type { BrokerLogger } from '../broker-logger.js';
 import type { ExporterDirector } from './exporter-director.js';

@@ -23,7 +23,7 @@ import {
 import type { ExportingSettings } from './exporting-settings.js';
 import { DEFAULT_EXPORTING_TIMING, type ExportingTiming } from './exporting-timing.js';
 import { judgeLag, lagLevel, type LagVerdict, type LogExtent } from './lag-policy.js';
-import { lowestStoredPosition, type ExportingOperation, type ExportingStatus } from '@grevy/operations';
+import { lowestStoredPosition, type ExportingOperation, type ExportingStatus } from '@grevy/management';
 import { PHASE_AFTER, readPauseFile, writePauseFile, type PausablePhase } from './pause-file.js';
 
 export interface ExporterDirectorOptions {

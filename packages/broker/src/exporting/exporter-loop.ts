@@ -7,7 +7,7 @@
  */
 import type { ExportedRecord, ExporterLogger, RecordFilter, RecordView } from '@grevy/exporter-api';
 import { LogError } from '@grevy/log';
-import type { BlockedExport, ExporterStatus } from '@grevy/operations';
+import type { BlockedExport, ExporterStatus } from '@grevy/management';
 import type { AnyRecord, Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { RECORDS_PER_EXPORTING_TURN, SPARSE_SHARE } from '../limits.js';

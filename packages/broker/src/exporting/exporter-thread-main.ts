@@ -1,7 +1,7 @@
 /** Entry of an exporting thread: starts the exporters of partitions and carries their messages. */
 import { pathToFileURL } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
-import type { ExportingStatus } from '@grevy/operations';
+import type { ExportingStatus } from '@grevy/management';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import {

@@ -1,7 +1,7 @@
 /** What partitions and their exporting thread tell each other. */
 import type { ExporterLogLine } from './exporter-logger.js';
 import type { ExportingDirectories, ExportingStart } from './exporting-host.js';
-import type { ExportingStatus } from '@grevy/operations';
+import type { ExportingStatus } from '@grevy/management';
 import type { PausablePhase } from './pause-file.js';
 
 /** What the exporting of a partition begins with. */

@@ -1,6 +1,6 @@
 /** What exporting reports to while it runs. */
 import type { ExporterLogLine } from './exporter-logger.js';
-import type { ExportingStatus } from '@grevy/operations';
+import type { ExportingStatus } from '@grevy/management';
 
 export interface ExportingObserver {
   readonly onStatus: (status: ExportingStatus) => void;

@@ -3,7 +3,7 @@
  * - `stop-commands`: the partition takes no more commands until the exporter has caught up a little
  * - `give-up-exporter`: the exporter stops, and its target misses the records that are then compacted
  */
-import { lowestStoredPosition, type ExporterStatus } from '@grevy/operations';
+import { lowestStoredPosition, type ExporterStatus } from '@grevy/management';
 
 export interface LagPolicy {
   readonly maxRecords: number;

@@ -8,7 +8,7 @@
  */
 import type { BatchLimits, ExporterLogger, RecordFilter } from '@grevy/exporter-api';
 import { ACCEPT_ALL } from '@grevy/exporter-api';
-import type { ExporterPhase, ExportingStatus } from '@grevy/operations';
+import type { ExporterPhase, ExportingStatus } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { BatchDelivery, DEFAULT_BATCH_LIMITS } from './batch-delivery.js';

@@ -2,7 +2,7 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';
-import type { ExportingOperation } from '@grevy/operations';
+import type { ExportingOperation } from '@grevy/management';
 import { writeFileAtomically } from '../data-directory/atomic-file.js';
 
 export type PausablePhase = 'EXPORTING' | 'PAUSED' | 'SOFT_PAUSED';

@@ -5,7 +5,7 @@
  * is in the file of refused records.
  */
 import { RecordRefusedError, type ExportedRecord, type ExporterLogger } from '@grevy/exporter-api';
-import type { BlockedExport } from '@grevy/operations';
+import type { BlockedExport } from '@grevy/management';
 import { keyToText, type Runtime, type Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { ExportingTiming } from './exporting-timing.js';

@@ -6,7 +6,7 @@
  *  1. At most one step is under way for a partition.
  *  2. After the start, a step that fails is logged and retried. It never stops the broker.
  */
-import type { PartitionOperation } from '@grevy/operations';
+import type { PartitionOperation } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
 import { activePartitionsOf, partitionsToOpen, replicaOf, type ConfigurationSource } from '@grevy/scaling';
 import type { BrokerLogger } from '../broker-logger.js';

@@ -1,5 +1,5 @@
 /** What holds for all partitions of a broker, and so also for one that opens later: pauses, and a full disk. */
-import type { PartitionOperation } from '@grevy/operations';
+import type { PartitionOperation } from '@grevy/management';
 import { readPauseFile } from '../exporting/pause-file.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import { isProcessingPaused } from '../partition/processing-pause-file.js';

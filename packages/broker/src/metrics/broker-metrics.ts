@@ -1,7 +1,7 @@
 /** The broker's metrics: its process, its partitions' states, and what the partitions count (spec 15 §12). */
-import type { PartitionStatus } from '@grevy/operations';
+import type { PartitionStatus } from '@grevy/management';
 import { AggregatorRegistry, Gauge, Registry } from 'prom-client';
-import { CreatedSeries } from '@grevy/operations';
+import { CreatedSeries } from '@grevy/management';
 import { PARTITION_GROUP } from './log-metrics.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import { processMetrics } from './process-metrics.js';

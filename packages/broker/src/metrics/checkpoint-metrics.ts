@@ -1,7 +1,7 @@
 /** Checkpoints of the state, under the names that snapshots have in the reference (spec 15 §12.2). */
 import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
 import type { CheckpointTaken } from '../partition/partition-listener.js';
-import { FILE_MEGABYTE_BUCKETS, LATENCY_BUCKETS } from '@grevy/operations';
+import { FILE_MEGABYTE_BUCKETS, LATENCY_BUCKETS } from '@grevy/management';
 
 const BYTES_PER_MEGABYTE = 1024 * 1024;
 

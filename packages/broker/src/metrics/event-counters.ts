@@ -3,7 +3,7 @@ import type { PostCommitTask } from '@grevy/engine';
 import { consumerFilter, type AnyRecord } from '@grevy/protocol';
 import type { Registry } from 'prom-client';
 import { elementActionOf, JOB_ACTIONS, USER_TASK_ACTIONS } from '../core/counted-events.js';
-import { TalliedCounter } from '@grevy/operations';
+import { TalliedCounter } from '@grevy/management';
 
 const isCounted = consumerFilter('metrics');
 

@@ -5,7 +5,7 @@
 import type { AnyRecord, Key } from '@grevy/protocol';
 import { Histogram, type Registry } from 'prom-client';
 import { MAX_MEASURED_EXECUTIONS } from '../limits.js';
-import { LATENCY_BUCKETS } from '@grevy/operations';
+import { LATENCY_BUCKETS } from '@grevy/management';
 
 export class ExecutionTimes {
   readonly #instancesSince = new Map<Key, number>();

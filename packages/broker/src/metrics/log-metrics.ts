@@ -5,7 +5,7 @@
 import { Gauge, Histogram, type Registry } from 'prom-client';
 import type { LogObserver } from '@grevy/log';
 import type { TurnResult } from '../core/turn.js';
-import { LATENCY_BUCKETS, TalliedCounter, TalliedHistogram } from '@grevy/operations';
+import { LATENCY_BUCKETS, TalliedCounter, TalliedHistogram } from '@grevy/management';
 
 /** Name that the reference gives to the group of all partitions. */
 export const PARTITION_GROUP = 'raft-partition';

@@ -1,5 +1,5 @@
 /** What one partition counts and measures. It is collected in the thread of the partition (spec 15 §12.1, §12.2). */
-import type { PartitionStatus } from '@grevy/operations';
+import type { PartitionStatus } from '@grevy/management';
 import type { AnyRecord } from '@grevy/protocol';
 import { Registry } from 'prom-client';
 import type { LoopStatus } from '../partition/loop-status.js';

@@ -11,7 +11,7 @@ import {
   LATENCY_BUCKETS,
   TalliedCounter,
   TalliedHistogram,
-} from '@grevy/operations';
+} from '@grevy/management';
 import { PARTITION_GROUP } from './log-metrics.js';
 
 /** All labels of these histograms are constant. */

@@ -1,5 +1,5 @@
 /** What the status of a partition says, as metrics: back-pressure and exporting (spec 15 §12.2). */
-import type { PartitionStatus } from '@grevy/operations';
+import type { PartitionStatus } from '@grevy/management';
 import { Counter, Gauge, type Registry } from 'prom-client';
 
 type Read = (status: PartitionStatus) => number;

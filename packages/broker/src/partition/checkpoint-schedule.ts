@@ -1,6 +1,6 @@
 /** When checkpoints of a partition are taken, and what they remove from its log (ADR 4, ADR 5). */
 import type { Engine } from '@grevy/engine';
-import type { CheckpointStatus } from '@grevy/operations';
+import type { CheckpointStatus } from '@grevy/management';
 import { LogError, type AppendRequest, type PartitionLog } from '@grevy/log';
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { Checkpoints } from '@grevy/store';

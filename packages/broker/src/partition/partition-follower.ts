@@ -2,7 +2,7 @@
  * A partition that another broker leads: its state follows the log, and goes on from there when this broker is to lead.
  */
 import type { FollowedBatch, LogCursor, LogWriter } from '@grevy/log';
-import type { CheckpointStatus } from '@grevy/operations';
+import type { CheckpointStatus } from '@grevy/management';
 import type { ClockSetting } from '@grevy/protocol';
 import { FROM_THE_BEGINNING, Replay, type ReplayStart } from '../core/replay.js';
 import { CheckpointSchedule } from './checkpoint-schedule.js';

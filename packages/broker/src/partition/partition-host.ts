@@ -4,7 +4,7 @@
  */
 import type { DueCommand, RequestId } from '@grevy/engine';
 import type { LogBatch } from '@grevy/log';
-import { isHealthy, type PartitionOperation, type PartitionStatus } from '@grevy/operations';
+import { isHealthy, type PartitionOperation, type PartitionStatus } from '@grevy/management';
 import type { CommandRequest, Runtime, ValueType } from '@grevy/protocol';
 import { BackupBarrier } from '../backup/backup-barrier.js';
 import { commandsWait } from '../exporting/lag-policy.js';

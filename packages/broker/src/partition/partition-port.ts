@@ -1,5 +1,5 @@
 /** A partition as its broker sees it, wherever it runs: in the broker's own thread or in another. */
-import type { PartitionOperation, PartitionStatus } from '@grevy/operations';
+import type { PartitionOperation, PartitionStatus } from '@grevy/management';
 import type { DueCommand, RequestId } from '@grevy/engine';
 import type { LogBatch } from '@grevy/log';
 import type { CommandRequest, Runtime, ValueType } from '@grevy/protocol';

@@ -1,5 +1,5 @@
 /** How a partition that leads is, as management endpoints and metrics show it; its exporters are told apart. */
-import type { PartitionStatus } from '@grevy/operations';
+import type { PartitionStatus } from '@grevy/management';
 import type { Partition } from './partition.js';
 
 export type ProcessingStatus = Omit<PartitionStatus, 'exporting' | 'exportersHealthy'>;

@@ -13,7 +13,7 @@ import type {
   FlowControlStatus,
   PartitionHealth,
   ProcessingPhase,
-} from '@grevy/operations';
+} from '@grevy/management';
 import {
   type Engine,
   type DueCommand,

@@ -3,7 +3,7 @@
  * other kinds may share the port.
  */
 import type { LogBatch } from '@grevy/log';
-import type { PartitionOperation } from '@grevy/operations';
+import type { PartitionOperation } from '@grevy/management';
 import type { BrokerLogger } from '../broker-logger.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import type { PartitionSettings } from '../partition/partition-settings.js';

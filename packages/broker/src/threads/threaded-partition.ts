@@ -1,7 +1,7 @@
 /** A partition on another thread, as the broker sees it. */
 import type { DueCommand } from '@grevy/engine';
 import type { LogBatch } from '@grevy/log';
-import type { PartitionOperation, PartitionStatus } from '@grevy/operations';
+import type { PartitionOperation, PartitionStatus } from '@grevy/management';
 import {
   DEFAULT_TENANT_ID,
   type BusClient,

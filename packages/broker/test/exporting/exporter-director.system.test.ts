@@ -1,7 +1,7 @@
 import { mkdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ExporterDirector } from '@grevy/broker';
-import { isHealthy } from '@grevy/operations';
+import { isHealthy } from '@grevy/management';
 import { describe, expect, test } from 'vitest';
 import {
   appendRecords,

@@ -1,7 +1,7 @@
 /** Exporting of a log in memory, in virtual time: hours pass in a moment. */
 import { setImmediate } from 'node:timers/promises';
 import type { BatchExporter, BatchResult, Exporter, ExporterController } from '@grevy/exporter-api';
-import type { ExportingStatus } from '@grevy/operations';
+import type { ExportingStatus } from '@grevy/management';
 import { VirtualRuntime } from '@grevy/runtime';
 import { onTestFinished } from 'vitest';
 import { ExporterMetricsRegistry } from '../../src/exporting/exporter-metrics-registry.js';

@@ -19,7 +19,7 @@ import {
   type PositionStore,
 } from '@grevy/broker';
 import type { PartitionLog } from '@grevy/log';
-import type { ExportingOperation } from '@grevy/operations';
+import type { ExportingOperation } from '@grevy/management';
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { BrokerLogger } from '@grevy/broker';
 import {

@@ -12,7 +12,7 @@ import {
   type LogCursor,
   type LogWriter,
 } from '@grevy/log';
-import type { CheckpointStatus } from '@grevy/operations';
+import type { CheckpointStatus } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
 import { STEP_DOWN_TIMEOUT_MS } from '../limits.js';
 import type { FollowingState, LeadingState } from './replicated-partition.js';

@@ -2,7 +2,7 @@
  * Each replica keeps on its own disk whether an operator has paused processing or exporting. A replica that joins was not there
  * to be asked, so it takes over the pauses that the leader reports in its heartbeats.
  */
-import type { ExportingOperation } from '@grevy/operations';
+import type { ExportingOperation } from '@grevy/management';
 import type { Pauses } from './node-heartbeat.js';
 
 type PauseOperation = ExportingOperation | { readonly kind: 'pause-processing' | 'resume-processing' };

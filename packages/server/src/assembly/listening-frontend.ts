@@ -1,5 +1,5 @@
 /** The ports of a server or a standalone gateway: management endpoints, gRPC and the REST API. */
-import { managementEndpoints, type GatewayState, type ManagementServer } from '@grevy/operations';
+import { managementEndpoints, type GatewayState, type ManagementServer } from '@grevy/management';
 import { publicReadModel } from '@grevy/read-model';
 import { type RestApi, startRestApi } from '@grevy/rest';
 import type { RunningGateways } from '../gateways/running-gateways.js';

@@ -1,6 +1,6 @@
 /** The backend of a standalone gateway: the brokers of a cluster, which run elsewhere. */
 import { joinAsGateway, type GatewayMembership } from '@grevy/cluster/gateway';
-import type { ManagedBroker } from '@grevy/operations';
+import type { ManagedBroker } from '@grevy/management';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { AggregatorRegistry, Registry } from 'prom-client';
 import { backupsOfBrokers } from '../backup/backups-of-brokers.js';

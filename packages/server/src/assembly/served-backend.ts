@@ -1,5 +1,5 @@
 /** What a frontend with ports needs of its backend besides the bus: it also has management endpoints and the REST API. */
-import type { managementEndpoints } from '@grevy/operations';
+import type { managementEndpoints } from '@grevy/management';
 import type { Registry } from 'prom-client';
 import type { RunningGateways } from '../gateways/running-gateways.js';
 import type { ScalingClient } from '../scaling/scaling-client.js';

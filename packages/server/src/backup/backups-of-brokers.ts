@@ -1,6 +1,6 @@
 /** Backups as a gateway without a broker has them: the brokers have the store. */
 import type { BrokerRequests } from '@grevy/cluster';
-import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/operations';
+import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/management';
 import { callBroker } from '../cluster/call-broker.js';
 import type { BackupRequest } from '../cluster/broker-request.js';
 

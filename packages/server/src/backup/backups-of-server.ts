@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Broker, BrokerLogger } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
-import type { Backups } from '@grevy/operations';
+import type { Backups } from '@grevy/management';
 import { currentDimensions, isAddingPartitions } from '@grevy/scaling';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { callBroker } from '../cluster/call-broker.js';

@@ -15,7 +15,7 @@ import { createReadStream } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Broker, type BrokerLogger, type BackupStore, encodeLog } from '@grevy/broker';
-import type { PartitionOperation } from '@grevy/operations';
+import type { PartitionOperation } from '@grevy/management';
 import { missingHistoryOf, READ_MODEL_FILE, type Progress } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';

@@ -3,7 +3,7 @@
  * none of them. What was on its way between partitions is sent again, as after any restart.
  */
 import type { BackupStore, BrokerLogger } from '@grevy/broker';
-import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/operations';
+import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/management';
 import type { BackupStep } from '../cluster/broker-request.js';
 import { backupInfos, type Manifest, readManifests, removePartitionBackup } from './manifest.js';
 

@@ -1,5 +1,5 @@
 /** The backups as the API `/v2` lists them. */
-import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/operations';
+import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/management';
 import type { ServerState } from '@grevy/rest';
 
 /** The status with which a broker tells a standalone gateway that it has no store. */

@@ -1,6 +1,6 @@
 /** What a backup says of one partition, and what all of them say together (spec 15 §13.3). */
 import type { BackupStore, BrokerLogger } from '@grevy/broker';
-import type { BackupInfo, BackupState, PartitionBackupInfo } from '@grevy/operations';
+import type { BackupInfo, BackupState, PartitionBackupInfo } from '@grevy/management';
 import type { Routing } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { READ_MODEL_FILE, type MissingHistory } from '@grevy/read-model';

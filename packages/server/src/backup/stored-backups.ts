@@ -1,5 +1,5 @@
 /** The backups in a store, as the schedule, the retention and the metrics need them. */
-import type { BackupState } from '@grevy/operations';
+import type { BackupState } from '@grevy/management';
 import { backupInfos, type Manifest } from './manifest.js';
 
 export interface StoredBackup {

@@ -1,5 +1,5 @@
 /** What the gateways of a cluster ask its brokers besides commands. The requests travel as JSON. */
-import type { Backups, ExportingOperation } from '@grevy/operations';
+import type { Backups, ExportingOperation } from '@grevy/management';
 import type { Key } from '@grevy/protocol';
 import type { BrokerReadModelRequest } from '@grevy/read-model';
 import type { ConnectorReport } from '@grevy/rest';

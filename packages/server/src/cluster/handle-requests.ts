@@ -1,6 +1,6 @@
 /** A broker answers what the gateways of its cluster ask. */
 import type { BrokerRequests } from '@grevy/cluster';
-import { banHere, type ManagedBroker } from '@grevy/operations';
+import { banHere, type ManagedBroker } from '@grevy/management';
 import { messageOf } from '@grevy/protocol/message-of';
 import { executeRequest, QueryError, ReadModelUnavailableError } from '@grevy/read-model';
 import type { BrokerReport, ConnectorReportStore, ObjectStorage, PartitionState } from '@grevy/rest';

@@ -1,6 +1,6 @@
 /** Brings what an operator asks of one broker or gateway to the brokers that it is for (spec 15 §11). */
 import type { BrokerRequests } from '@grevy/cluster';
-import type { ManagedCluster } from '@grevy/operations';
+import type { ManagedCluster } from '@grevy/management';
 import { partitionOfKey } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { callBroker } from './call-broker.js';

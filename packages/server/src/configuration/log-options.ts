@@ -1,5 +1,5 @@
 /** The settings of the log. */
-import { LOGGER_LEVELS, type LoggerLevel } from '@grevy/operations';
+import { LOGGER_LEVELS, type LoggerLevel } from '@grevy/management';
 import { ConfigurationError, leavesOf, sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
 import type { LogSettings } from '../logging/log-settings.js';
 

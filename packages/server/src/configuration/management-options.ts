@@ -1,6 +1,6 @@
 /** Which management endpoints answer: those that only tell, and what settings switch on (spec 01 §8.7). */
 import { leavesOf, relaxed, requiresCredentials, SETTINGS, type Configuration } from '@grevy/configuration';
-import { CLUSTER_CHANGES_IDS } from '@grevy/operations';
+import { CLUSTER_CHANGES_IDS } from '@grevy/management';
 
 /** Endpoints that answer unless a setting switches them off one by one. A purge has its own setting, which its refusal names. */
 const ALWAYS: ReadonlySet<string> = new Set(['health', 'prometheus', 'loggers', 'cluster']);

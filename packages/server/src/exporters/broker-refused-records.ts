@@ -3,7 +3,7 @@
  * only the present leader has a running exporter, so the leader fetches them from that broker piece by piece.
  */
 import { type Broker, RefusedBacklog } from '@grevy/broker';
-import type { RefusedRecordsFile } from '@grevy/operations';
+import type { RefusedRecordsFile } from '@grevy/management';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import {
   type FileId,

@@ -1,6 +1,6 @@
 /** Lists, retries and discards the refused records of all brokers, from whichever broker or gateway an operator asks. */
 import type { BrokerRequests } from '@grevy/cluster';
-import type { RefusedRecordsControl, RefusedRecordsFile, RefusedRecordsReport } from '@grevy/operations';
+import type { RefusedRecordsControl, RefusedRecordsFile, RefusedRecordsReport } from '@grevy/management';
 import { messageOf } from '@grevy/protocol/message-of';
 import { callBroker } from '../cluster/call-broker.js';
 import { type FileId, type SendStep, sendStep } from './refused-records-steps.js';

@@ -1,6 +1,6 @@
 /** The steps that a broker carries out for whoever coordinates the work on refused records, which may be a standalone gateway. */
 import type { RefusedClaim, RefusedLines } from '@grevy/broker';
-import type { RefusedRecordsFile } from '@grevy/operations';
+import type { RefusedRecordsFile } from '@grevy/management';
 
 export type FileId = Pick<RefusedRecordsFile, 'brokerId' | 'partitionId' | 'exporterId'>;
 

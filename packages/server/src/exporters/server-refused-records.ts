@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Broker, type BrokerLogger, type ExporterSpec, partitionRoot } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
-import type { RefusedRecordsControl } from '@grevy/operations';
+import type { RefusedRecordsControl } from '@grevy/management';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { BrokerRefusedRecords } from './broker-refused-records.js';
 import {

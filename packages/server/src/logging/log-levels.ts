@@ -2,7 +2,7 @@
  * The loggers of the server and their levels. Names have parts joined by dots; a logger without a level of its own has
  * that of the nearest one above, in the end that of ROOT.
  */
-import type { LoggerLevel, Loggers } from '@grevy/operations';
+import type { LoggerLevel, Loggers } from '@grevy/management';
 import type { Logger } from 'pino';
 import { MAX_CONFIGURED_LOGGERS } from '../limits.js';
 import type { LogSettings } from './log-settings.js';

@@ -1,5 +1,5 @@
 /** How the log of the server is written. */
-import type { LoggerLevel } from '@grevy/operations';
+import type { LoggerLevel } from '@grevy/management';
 
 export interface LogSettings {
   /** Readable lines, lines of JSON, or lines of JSON as Google's Stackdriver wants them. */

@@ -7,7 +7,7 @@ import {
   type StatusCode,
   type UnsentReason,
 } from '@grevy/gateway';
-import { TalliedCounter, TalliedHistogram, type Tally } from '@grevy/operations';
+import { TalliedCounter, TalliedHistogram, type Tally } from '@grevy/management';
 import type { Bus } from '@grevy/protocol';
 import { Gauge, Histogram, type Registry } from 'prom-client';
 

@@ -1,6 +1,6 @@
 /** The missing history of all brokers, for the management endpoint of a broker or of a standalone gateway. */
 import type { BrokerRequests } from '@grevy/cluster';
-import type { HistoryControl, HistoryReport } from '@grevy/operations';
+import type { HistoryControl, HistoryReport } from '@grevy/management';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { MissingHistory } from '@grevy/read-model';
 import { callBroker } from '../cluster/call-broker.js';

@@ -1,6 +1,6 @@
 /** Whether the exporters that write a read model make progress. Only the broker knows it. */
 import type { Broker } from '@grevy/broker';
-import { exporterProblem } from '@grevy/operations';
+import { exporterProblem } from '@grevy/management';
 
 /** Undefined while they do. */
 export function writeFailure(partitions: Broker['partitions'], exporterId: string): string | undefined {

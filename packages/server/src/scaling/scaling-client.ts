@@ -1,6 +1,6 @@
 /** Brings a request from any broker or gateway to the coordinator, which runs on the leader of the first partition. */
 import type { BrokerRequests } from '@grevy/cluster';
-import type { ManagedScaling } from '@grevy/operations';
+import type { ManagedScaling } from '@grevy/management';
 import type { Bus } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';

@@ -1,7 +1,7 @@
 /** Connects the coordinator to a broker: to its cluster, or, for a single broker, to itself. */
 import type { Broker, BrokerLogger } from '@grevy/broker';
 import type { JoinedCluster } from '@grevy/cluster';
-import type { Backups } from '@grevy/operations';
+import type { Backups } from '@grevy/management';
 import { LATEST_FEATURE_LEVEL } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { DONE, partitionScaling, refusal, type ClusterActions, type Refusal } from '@grevy/scaling';

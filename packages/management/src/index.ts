@@ -1,4 +1,4 @@
-/** `@grevy/operations`: what operators see and do over HTTP, for brokers and gateways alike, and the tools of metrics. */
+/** `@grevy/management`: what operators see and do over HTTP, for brokers and gateways alike, and the tools of metrics. */
 export {
   BackupRefusal,
   type BackupInfo,
