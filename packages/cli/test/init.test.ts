@@ -92,19 +92,19 @@ it('writes nothing if the application for people would replace a Dockerfile', as
 it.each([
   [SOURCE, true],
   ['git+ssh://git@example.com/grevy.git#v1', true],
-  ['https://example.com/grevy-0.1.0.tgz', true],
+  ['https://example.com/grevy-1.0.0.tgz', true],
   ['github:acme/grevy', true],
   ['acme/grevy#main', true],
-  ['file:vendor/grevy-0.1.0.tgz', true],
-  ['./grevy-0.1.0.tgz', true],
-  ['file:../grevy/grevy-0.1.0.tgz', false],
-  ['file:vendor/../../grevy-0.1.0.tgz', false],
-  ['file:/home/ann/grevy-0.1.0.tgz', false],
-  ['file:C:/Users/ann/grevy-0.1.0.tgz', false],
-  ['~/grevy-0.1.0.tgz', false],
+  ['file:vendor/grevy-1.0.0.tgz', true],
+  ['./grevy-1.0.0.tgz', true],
+  ['file:../grevy/grevy-1.0.0.tgz', false],
+  ['file:vendor/../../grevy-1.0.0.tgz', false],
+  ['file:/home/ann/grevy-1.0.0.tgz', false],
+  ['file:C:/Users/ann/grevy-1.0.0.tgz', false],
+  ['~/grevy-1.0.0.tgz', false],
   ['file:../grevy/packages/grevy', false],
   ['git+file:///home/ann/grevy', false],
-  ['^0.1.0', false],
+  ['^1.0.0', false],
 ])('knows whether a clone of the project finds %s', (dependency, isFound) => {
   expect(isFoundFromClone(dependency)).toBe(isFound);
 });
