@@ -11,12 +11,13 @@ import { testImports } from './scripts/check/test-imports.mjs';
 /** What each package may import of the workspace. An import that is not listed fails the lint. */
 const ALLOWED_IMPORTS = {
   protocol: [],
+  identity: ['protocol'],
   runtime: ['protocol'],
   feel: [],
   xml: [],
   dmn: ['feel', 'xml'],
   bpmn: ['feel', 'xml'],
-  engine: ['protocol', 'feel', 'dmn', 'bpmn'],
+  engine: ['protocol', 'identity', 'feel', 'dmn', 'bpmn'],
   log: ['protocol', 'runtime'],
   store: ['protocol'],
   'exporter-api': ['protocol', 'runtime'],
@@ -24,15 +25,15 @@ const ALLOWED_IMPORTS = {
   operations: ['protocol', 'runtime', 'scaling'],
   broker: ['protocol', 'runtime', 'engine', 'log', 'store', 'exporter-api', 'scaling', 'management'],
   /** Of `engine` only `@grevy/engine/deployment`, which has no state. */
-  gateway: ['protocol', 'runtime', 'http2', 'xml', 'feel', 'bpmn', 'engine', 'api'],
+  gateway: ['protocol', 'identity', 'runtime', 'http2', 'xml', 'feel', 'bpmn', 'engine', 'api'],
   http2: ['runtime'],
   client: ['protocol', 'runtime', 'http2'],
   configuration: ['protocol', 'runtime'],
   cluster: ['protocol', 'runtime', 'engine', 'log', 'store', 'scaling', 'management', 'broker'],
-  api: ['protocol'],
-  'read-model': ['protocol', 'runtime', 'xml', 'exporter-api', 'api'],
-  rest: ['protocol', 'runtime', 'gateway', 'api', 'read-model'],
-  /** Of `api` the types, `@grevy/api/search`, `@grevy/api/identity`, `@grevy/api/audit-words` and `@grevy/api/changed-event-words`, of `testing` the types of what `grevy coverage` and `grevy replay --all` have found. Besides them `message-of`, `plain-words`, `connector-types` and `resource-name` of `@grevy/protocol`. */
+  api: ['protocol', 'identity'],
+  'read-model': ['protocol', 'identity', 'runtime', 'xml', 'exporter-api', 'api'],
+  rest: ['protocol', 'identity', 'runtime', 'gateway', 'api', 'read-model'],
+  /** Of `api` the types and the subpaths, of `testing` the types of what `grevy coverage` and `grevy replay --all` have found. Besides them `message-of` and `resource-name` of `@grevy/protocol`. */
   monitor: ['feel', 'api', 'testing'],
   'exporters/jsonl': ['protocol', 'exporter-api'],
   'exporters/debug': ['protocol', 'exporter-api'],
@@ -60,10 +61,11 @@ const ALLOWED_IMPORTS = {
     'gateway',
     'client',
   ],
-  import: ['protocol', 'runtime', 'xml', 'bpmn', 'engine', 'api', 'client', 'testing'],
+  import: ['protocol', 'identity', 'runtime', 'xml', 'bpmn', 'engine', 'api', 'client', 'testing'],
   simulator: [
     'import',
     'protocol',
+    'identity',
     'runtime',
     'xml',
     'bpmn',
@@ -82,6 +84,7 @@ const ALLOWED_IMPORTS = {
   ],
   server: [
     'protocol',
+    'identity',
     'runtime',
     'bpmn',
     'configuration',
@@ -123,7 +126,7 @@ const ALLOWED_IMPORTS = {
 };
 /** Every package by the name it is imported under. `grevy`, which people install, may import all. */
 const PACKAGES = Object.keys(ALLOWED_IMPORTS).map((name) => name.replace('exporters/', 'exporter-'));
-const PURE = ['feel', 'xml', 'dmn', 'bpmn', 'engine', 'protocol', 'api'];
+const PURE = ['feel', 'xml', 'dmn', 'bpmn', 'engine', 'protocol', 'identity', 'api'];
 const EXPORTERS = Object.keys(ALLOWED_IMPORTS).filter((name) => name.startsWith('exporters/'));
 /**
  * Time, timers and randomness come from the `Runtime` that these are given, so that a simulation can be it.

@@ -79,6 +79,7 @@ export const AREAS = {
     ...inPackage('server', 'conversion', 'scaling'),
   ],
   security: [
+    'packages/identity',
     ...inPackage('client', 'oauth'),
     ...inPackage('engine', 'permissions'),
     ...inPackage('gateway', 'auth', 'identity', 'secrets'),

@@ -1,4 +1,4 @@
-/** Every limit of a request to the API that its schema checks. */
+/** Every limit of the API: of the requests that its schemas check, and of what its responses show. */
 
 /** Most items of one page. */
 export const MAX_PAGE_ITEMS = 10_000;
@@ -36,6 +36,12 @@ export const MAX_CASE_NAME_LENGTH = 300;
 
 /** Characters of a value such as `orderId`. A longer value does not name a case. */
 export const MAX_IDENTIFIER_LENGTH = 60;
+
+/** Characters of an error message, without its stack frames, that tell causes apart. */
+export const MAX_CAUSE_LENGTH = 1_000;
+
+/** Characters of an error message that lists and tables show. */
+export const MAX_SUMMARY_LENGTH = 400;
 
 /**
  * Bytes of entries, as JSON, that a client should put into one request of an import, and so into one part of a hierarchy. A

@@ -1,7 +1,7 @@
 // What the engine answers has the words of the reference, which clients compare; people read it without those of Java.
 import { readBpmn } from '@grevy/bpmn';
 import { readDmn } from '@grevy/dmn';
-import { incidentInPlainWords, inPlainWords } from '@grevy/protocol/plain-words';
+import { incidentInPlainWords, inPlainWords } from '@grevy/api/plain-words';
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';

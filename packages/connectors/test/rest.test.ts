@@ -1,6 +1,6 @@
 // The REST and GraphQL connectors against a server on loopback. The jobs run through the test kit.
 import { gzipSync } from 'node:zlib';
-import { CONNECTOR_NAMES } from '@grevy/protocol/connector-types';
+import { CONNECTOR_NAMES } from '@grevy/api/connector-types';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { BUILT_IN_CONNECTORS } from '../src/built-in-connectors.js';
 import { MAX_RESPONSE_BYTES, MAX_RESULT_BYTES } from '../src/limits.js';

@@ -1,5 +1,6 @@
 /** Who makes a call, and whether they still wait for the answer. */
-import type { Access, Container, Permissions, Sender } from '@grevy/protocol';
+import type { Container } from '@grevy/identity';
+import type { Access, Permissions, Sender } from '@grevy/protocol';
 import type { GrpcError } from './grpc/status.js';
 
 /** How long what authentication has found out stays true. Calls that stay open follow it (auth/open-calls.ts). */

@@ -1,9 +1,9 @@
 /** Between the entities of the identity data and the records that change them (spec 32 §6). */
-import type { ContainerType } from './identity.js';
 import type { IdentityEntity } from './values/identity-entries.js';
 import {
   type AuthorizationValue,
   containerIdOf,
+  type ContainerType,
   type ContainerValue,
   containerValue,
   type MappingRuleValue,

@@ -8,12 +8,8 @@ export * from './access.js';
 export type * from './bus/bus.js';
 export type { CommandSequence, Delivery, DeliveryAcknowledgement } from './bus/delivery.js';
 export * from './feature-level.js';
-export type * from './identity.js';
 export * from './identity-records.js';
-export * from './default-identities.js';
 export * from './permissions.js';
-export * from './ready-roles.js';
-export * from './role-assignments.js';
 export * from './required-permissions.js';
 export * from './compared-permissions.js';
 export { BusClient, type BusNews } from './bus/bus-client.js';
@@ -130,7 +126,7 @@ export type * from './values/checkpoint.js';
 export type * from './values/clock.js';
 export type { ElementPaths } from './values/element-paths.js';
 export { PURGE_PARTITION_ID, type PurgeValue } from './values/purge.js';
-export type { ReadyRoleValue } from './values/ready-role.js';
+export { type ReadyRoleValue, ROLE_SCOPE_KINDS, type RoleScopeKind } from './values/ready-role.js';
 export type { SignOutValue } from './values/sign-out.js';
 export { partitionsInUse } from './bus/partitions-in-use.js';
 export { SCALE_PARTITION_ID, type CopiedEntity, type CopiedValue, type ScaleValue } from './values/scale.js';
@@ -157,6 +153,7 @@ export {
   identityEntry,
   idOfEntity,
   qualifiedId,
+  ROLE_ASSIGNMENT_TYPE,
   subjectOfAuthorization,
 } from './values/identity-entries.js';
 export {
@@ -208,7 +205,6 @@ export {
 } from './values/user-task.js';
 export type * from './values/variable-document.js';
 export type * from './values/variable.js';
-export * from './sent-messages.js';
 export * from './trace-ids.js';
 export {
   correlationKeyOfEntry,

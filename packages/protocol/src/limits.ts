@@ -39,12 +39,6 @@ export const MAX_PACKET_ENTRIES = 2 ** 16 - 1;
 /** How far from 1970 a clock can be moved, in ms: as far as a `Date` reaches. */
 export const MAX_EPOCH_MS = 8_640_000_000_000_000;
 
-/** Characters of an error message, without its stack frames, that tell causes apart. */
-export const MAX_CAUSE_LENGTH = 1_000;
-
-/** Characters of an error message that lists and tables show. */
-export const MAX_SUMMARY_LENGTH = 400;
-
 /**
  * The log is divided into windows of this many records. The first update of a long list in a window writes all of it, and the
  * others write one item (ADR 171). Readers of stored logs rely on this number, so it must not change.

@@ -1,5 +1,6 @@
 /** What the admin page and the command line need besides the identity operations of 8.9. */
-import { CONTAINER_TYPES, OWNER_TYPES, READY_ROLE_IDS, ROLE_SCOPE_KINDS } from '@grevy/protocol';
+import { READY_ROLE_IDS } from '@grevy/identity';
+import { CONTAINER_TYPES, OWNER_TYPES, ROLE_SCOPE_KINDS } from '@grevy/protocol';
 import { authorizationResource } from '../resources/identities.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';

@@ -1,5 +1,5 @@
 /** Messages beside the subscriptions that wait for them, with the reasons why they have missed each other. */
-import type { NearMiss, SentMessage, Subscription } from '@grevy/protocol/near-misses';
+import type { NearMiss, SentMessage, Subscription } from '../messages/near-misses.js';
 import { listOf, object } from '../schema/composites.js';
 import { typedAs } from '../schema/result.js';
 import { date, document, flag, key, text } from '../schema/scalars.js';

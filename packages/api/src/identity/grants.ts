@@ -1,6 +1,6 @@
 /** The requests that grant and revoke permissions. An owner has at most one authorization for a resource (spec 32 §3). */
 import type { OwnerType } from '@grevy/protocol';
-import { isDefaultAuthorizationKey } from '@grevy/protocol/default-identities';
+import { isDefaultAuthorizationKey } from '@grevy/identity/default-identities';
 import type { AuthorizationResult } from '../resources/identities.js';
 import { type Identity, isSameIdentity } from './kinds.js';
 import { isTaskProperty } from './permission-words.js';

@@ -5,11 +5,5 @@ export * from './memberships.js';
 export * from './permission-words.js';
 export * from './ready-roles.js';
 export * from './security-notes.js';
-export type {
-  ContainerType,
-  Membership,
-  OwnerType,
-  PermissionOn,
-  ResourceType,
-  UserTaskProperty,
-} from '@grevy/protocol';
+export type { Membership } from '@grevy/identity';
+export type { ContainerType, OwnerType, PermissionOn, ResourceType, UserTaskProperty } from '@grevy/protocol';

@@ -1,6 +1,6 @@
 /** The kinds of identity data: their names, their fields and their paths below `/v2` (spec 32 §3). */
 import type { ContainerType, OwnerType } from '@grevy/protocol';
-import { isDefaultContainer } from '@grevy/protocol/default-identities';
+import { isDefaultContainer } from '@grevy/identity/default-identities';
 
 export type IdentityType = OwnerType | ContainerType;
 /** A client is only an id. */

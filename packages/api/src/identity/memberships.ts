@@ -1,6 +1,7 @@
 /** What memberships mean: through what somebody has a role, and which removal would end it (spec 32 §3). */
-import type { ContainerType, Membership, OwnerType } from '@grevy/protocol';
-import { ADMIN_ROLE_ID } from '@grevy/protocol/default-identities';
+import type { Membership } from '@grevy/identity';
+import type { ContainerType, OwnerType } from '@grevy/protocol';
+import { ADMIN_ROLE_ID } from '@grevy/identity/default-identities';
 import { type Identity, isBuiltIn, isSameIdentity } from './kinds.js';
 
 export function containerOf({ containerType, containerId }: Membership): Identity<ContainerType> {

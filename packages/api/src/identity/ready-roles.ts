@@ -5,11 +5,11 @@ import {
   type ReadyRoleId,
   type RoleScope,
   SCOPE_LISTS,
-} from '@grevy/protocol/ready-roles';
+} from '@grevy/identity/ready-roles';
 import type { HeldReadyRole } from '../grevy/identity.js';
 import type { Identity } from './kinds.js';
 
-export * from '@grevy/protocol/ready-roles';
+export * from '@grevy/identity/ready-roles';
 
 export const READY_ROLES_PATH = '/grevy/ready-roles';
 export const REVOCATION_PATH = `${READY_ROLES_PATH}/revocation`;

@@ -4,7 +4,7 @@ import { checkModels } from '@grevy/gateway/model-check/check-models';
 import type { CheckedFile } from '@grevy/gateway/model-check/finding';
 import type { LocalFile } from '@grevy/gateway/model-check/read-models';
 import { checkReport, type CheckReport } from '@grevy/gateway/model-check/report';
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import { resolve } from 'node:path';
 import { feelRuntime } from '../feel/feel-runtime.js';
 import { reportOf } from '../terminal/failure.js';

@@ -7,7 +7,7 @@ import {
   type ModelFile,
   type ModelWarning,
 } from '@grevy/client';
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import { CommandFailure, isGatewayError } from '../terminal/failure.js';
 import { GREVY_CLIENT, withClient, type GatewayOptions } from '../terminal/gateway-options.js';
 import { printModelNotes } from '../terminal/model-notes.js';

@@ -10,7 +10,7 @@ import {
 } from '@grevy/dmn';
 import { FeelContext, fromJson, type FeelRuntime } from '@grevy/feel';
 import { messageOf } from '@grevy/protocol/message-of';
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import { readFile } from 'node:fs/promises';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { jsonObjectArgument } from '../terminal/json-argument.js';

@@ -1,7 +1,7 @@
 /** `grevy incidents`: what stands still, and why; the newest first. */
 import type { Incident } from '@grevy/api';
 import { filterOf, INCIDENT_TERMS } from '@grevy/api/search';
-import { linesOf } from '@grevy/protocol/error-messages';
+import { linesOf } from '@grevy/api/error-messages';
 import type { RestClient } from '../rest/rest-client.js';
 import { formatError } from '../rest/wait-state.js';
 import { formatDate } from '../terminal/format-date.js';

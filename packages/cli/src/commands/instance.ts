@@ -11,7 +11,7 @@ import type {
   Variable,
   WaitState,
 } from '@grevy/api';
-import { linesOf } from '@grevy/protocol/error-messages';
+import { linesOf } from '@grevy/api/error-messages';
 import type { RestClient } from '../rest/rest-client.js';
 import { formatError, formatReason } from '../rest/wait-state.js';
 import { MAX_SHOWN_VARIABLES, WATCH_PAUSE_MS } from '../limits.js';

@@ -1,7 +1,7 @@
 /** `grevy jobs`, `grevy prioritize` and `grevy end-job`: the jobs that wait for a worker, or are with one. */
 import type { Job, SearchPage } from '@grevy/api';
 import { both, filterOf, JOB_TERMS, OPEN_JOB_STATES, selectionOf } from '@grevy/api/search';
-import { summaryOf } from '@grevy/protocol/error-messages';
+import { summaryOf } from '@grevy/api/error-messages';
 import type { RestClient } from '../rest/rest-client.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { formatDate } from '../terminal/format-date.js';

@@ -1,6 +1,6 @@
 /** `grevy messages`: what was sent, what waits, and why the two have missed each other. */
 import type { ListedMessage, MessageOverview } from '@grevy/api';
-import { describeNearMiss, type NearMiss, quoted } from '@grevy/protocol/near-misses';
+import { describeNearMiss, type NearMiss, quoted } from '@grevy/api/near-misses';
 import type { RestClient } from '../rest/rest-client.js';
 import { formatDate } from '../terminal/format-date.js';
 import { keyArgument } from '../terminal/key-argument.js';

@@ -2,7 +2,7 @@
 import type { Incident } from '@grevy/api';
 import { both, type Filter, INCIDENT_TERMS, selectionOf } from '@grevy/api/search';
 import { NO_RETRIES_ERROR_TYPES } from '@grevy/protocol';
-import { isOutOfRetries } from '@grevy/protocol/plain-words';
+import { isOutOfRetries } from '@grevy/api/plain-words';
 import type { RestClient } from '../rest/rest-client.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { jsonObjectArgument } from '../terminal/json-argument.js';

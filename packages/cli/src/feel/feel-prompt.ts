@@ -1,6 +1,6 @@
 /** The prompt of `grevy feel`: evaluates each line, remembers lines between runs, completes names with Tab. */
 import { BUILTINS, compile, type FeelRuntime, type FeelValue, type Lookup } from '@grevy/feel';
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';

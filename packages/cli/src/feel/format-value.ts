@@ -1,6 +1,6 @@
 /** FEEL values and warnings as people read them. */
 import { LimitExceeded, textOf, type FeelValue, type Warning } from '@grevy/feel';
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 
 /** The value in FEEL notation; a string at the top without quotes. */
 export function formatValue(value: FeelValue): string {

@@ -2,7 +2,7 @@
 import type { PreviewEvaluation } from '@grevy/api/preview';
 import { evaluateDecision, type DmnModel } from '@grevy/dmn';
 import { FeelContext, fromJson } from '@grevy/feel';
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import { feelRuntime } from '../feel/feel-runtime.js';
 import { jsonText } from '../feel/json-text.js';
 

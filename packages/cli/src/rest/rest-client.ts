@@ -1,5 +1,5 @@
 /** The API `/v2` of a server, which knows what has happened (docs/reference/rest.md). */
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import { GatewayError, type RestRequest, type RestTransport } from '@grevy/client';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
 import { CommandFailure } from '../terminal/failure.js';

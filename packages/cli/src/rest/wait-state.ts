@@ -1,8 +1,8 @@
 /** Why a place of an instance waits, in one line for people. */
 import type { JobType, WaitingReason, WaitState } from '@grevy/api';
-import { connectorAdvice } from '@grevy/protocol/connector-types';
-import { summaryOf } from '@grevy/protocol/error-messages';
-import { formatListenerEvent, incidentInPlainWords } from '@grevy/protocol/plain-words';
+import { connectorAdvice } from '@grevy/api/connector-types';
+import { summaryOf } from '@grevy/api/error-messages';
+import { formatListenerEvent, incidentInPlainWords } from '@grevy/api/plain-words';
 import { formatDate } from '../terminal/format-date.js';
 
 /** What is wrong, in one line and without a stack trace. */

@@ -3,7 +3,7 @@ import { credentialsAdvice } from './credentials-advice.js';
 import { SearchError } from '@grevy/api/search';
 import type { GatewayError } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import { certificateProblem, lacksEncryption } from './connection-problem.js';
 
 export const ExitCode = { OK: 0, FAILURE: 1, USAGE: 2 } as const;

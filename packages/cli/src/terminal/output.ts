@@ -1,5 +1,5 @@
 /** What commands print: text for people, or JSON for programs. */
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import type { FailureReport } from './failure.js';
 import { formatLines } from './format-text.js';
 

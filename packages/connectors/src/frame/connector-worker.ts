@@ -7,7 +7,7 @@ import {
   type JobWorker,
   type StatusName,
 } from '@grevy/client';
-import { type LackingInput, lackingInputsOf } from '@grevy/protocol/lacking-connector-inputs';
+import { type LackingInput, lackingInputsOf } from '@grevy/api/lacking-connector-inputs';
 import { messageOf } from '@grevy/protocol/message-of';
 import { BUILT_IN_CONNECTORS, type LazyConnector } from '../built-in-connectors.js';
 import type { Connector } from '../connector.js';

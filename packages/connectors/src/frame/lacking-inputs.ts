@@ -1,10 +1,6 @@
 /** A setting that a built-in connector does not implement stops its job or its listener (spec 34 §2.6). */
 import type { JsonObject, JsonValue } from '@grevy/client';
-import {
-  type LackingInput,
-  problemOfValue,
-  problemsOfSettings,
-} from '@grevy/protocol/lacking-connector-inputs';
+import { type LackingInput, problemOfValue, problemsOfSettings } from '@grevy/api/lacking-connector-inputs';
 import { ConnectorInputError } from '../errors.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
 import { childrenOf, isJsonObject, plainText } from '../json.js';

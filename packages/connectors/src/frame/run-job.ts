@@ -1,7 +1,7 @@
 /** The steps of every outbound connector: from a job and its element to the report for the engine (spec 34 §2.2). */
 import { setMaxListeners } from 'node:events';
 import type { ActivatedJob, JsonObject, JsonValue } from '@grevy/client';
-import type { LackingInput } from '@grevy/protocol/lacking-connector-inputs';
+import type { LackingInput } from '@grevy/api/lacking-connector-inputs';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Connector, ConnectorContext } from '../connector.js';
 import { ConnectorError, ConnectorInputError } from '../errors.js';

@@ -1,5 +1,6 @@
 /** The events of users, groups, roles, tenants, mapping rules and authorizations (spec 32 §6). */
-import { entityOfAssignment, entityOfValue, idOfEntity, type IdentityValue, type Key } from '@grevy/protocol';
+import { entityOfAssignment } from '@grevy/identity';
+import { entityOfValue, idOfEntity, type IdentityValue, type Key } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import type { Applier } from './applier.js';
 

@@ -1,6 +1,6 @@
 /** Users, groups, roles, tenants, mapping rules, memberships and authorizations (spec 32 §6). Only partition 1 has any. */
+import { ADMIN_ROLE_ID } from '@grevy/identity';
 import {
-  ADMIN_ROLE_ID,
   identityEntry,
   idOfEntity,
   isKey,

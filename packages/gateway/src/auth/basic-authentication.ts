@@ -1,5 +1,6 @@
 /** Authentication method `basic`: the caller is a stored user who knows the password (RFC 7617, spec 32 §2). */
-import type { Runtime, User } from '@grevy/protocol';
+import type { User } from '@grevy/identity';
+import type { Runtime } from '@grevy/protocol';
 import type { Identified, Peer } from '../caller.js';
 import type { PasswordHashing } from '../identity/passwords.js';
 import type { Logger } from '../logger.js';

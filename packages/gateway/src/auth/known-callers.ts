@@ -3,7 +3,8 @@
  *
  * Invariant: a caller is resolved once for each version of the data.
  */
-import { ALL_PERMISSIONS, type IdentityData, type Runtime, type User } from '@grevy/protocol';
+import type { IdentityData, User } from '@grevy/identity';
+import { ALL_PERMISSIONS, type Runtime } from '@grevy/protocol';
 import type { AccessLifetime, Identified } from '../caller.js';
 import type { GrpcError } from '../grpc/status.js';
 import type { IdentityDirectory } from '../identity/identity-directory.js';

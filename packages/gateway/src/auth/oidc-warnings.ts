@@ -1,5 +1,5 @@
 /** Settings of the method `oidc` that work, but can give a caller the rights of somebody else (ADR 183). */
-import type { MappingRule } from '@grevy/protocol';
+import type { MappingRule } from '@grevy/identity';
 import type { OidcSettings } from './authentication-settings.js';
 import { lastNameOf } from './claim-path.js';
 import { isEntraIssuer } from './issuer-names.js';

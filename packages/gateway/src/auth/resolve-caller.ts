@@ -1,16 +1,6 @@
 /** From who a caller is to what it has: groups, roles, tenants and permissions (spec 32 §3). */
-import type {
-  Authorization,
-  Container,
-  ContainerType,
-  Grants,
-  IdentityData,
-  MappingRule,
-  Membership,
-  OwnerType,
-  Permissions,
-  Sender,
-} from '@grevy/protocol';
+import type { Authorization, Container, IdentityData, MappingRule, Membership } from '@grevy/identity';
+import type { ContainerType, Grants, OwnerType, Permissions, Sender } from '@grevy/protocol';
 import { valuesInClaim } from './claim-path.js';
 
 /** Somebody who has proved who they are. */

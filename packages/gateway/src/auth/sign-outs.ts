@@ -6,11 +6,11 @@
  *  1. A session is accepted only if partition 1 has confirmed it, now or within `MAX_IDENTITY_AGE_MS` during a failover.
  *  2. A sign-out holds at this gateway at once. If it cannot be stored yet, it is sent again until it is.
  */
+import { IDENTITY_PARTITION_ID } from '@grevy/identity';
 import {
   type Bus,
   type CommandOutcome,
   DEFAULT_TENANT_ID,
-  IDENTITY_PARTITION_ID,
   NO_KEY,
   type Runtime,
   type Timer,

@@ -1,23 +1,25 @@
 /** Creates, updates or deletes a user, a group, a role, a tenant, a mapping rule, a membership or an authorization (spec 32 §3). */
 import {
   ADMIN_ROLE_ID,
-  type AuthorizationValue,
   type Container,
+  isDefaultContainer,
+  type MappingRule,
+  type Membership,
+  type User,
+} from '@grevy/identity';
+import {
+  type AuthorizationValue,
   type ContainerType,
   formatIdentity,
   type IdentityChange,
   type IdentityEntity,
   type IdentityValue,
   type IdentityValueType,
-  isDefaultContainer,
   keyFromText,
   keyToText,
-  type MappingRule,
-  type Membership,
   NO_KEY,
   perResource,
   recordOfEntity,
-  type User,
   VALUE_TYPES,
 } from '@grevy/protocol';
 import { authorize } from '../authorize.js';

@@ -1,5 +1,6 @@
 /** Changes the password of the caller, who has to know the current one and needs no permission (spec 32 §2, ADR 206). */
-import { NO_KEY, type User, VALUE_TYPES } from '@grevy/protocol';
+import type { User } from '@grevy/identity';
+import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import type { PasswordSignIn } from '../auth/basic-authentication.js';
 import type { Peer } from '../caller.js';
 import type { UnaryCommand } from '../command.js';

@@ -1,5 +1,6 @@
 /** Grants a ready role to an owner, or revokes it (spec 32 §5). Partition 1 compares the permissions for each single change. */
-import { NO_KEY, type Permission, type RoleScope, scopesOf, VALUE_TYPES } from '@grevy/protocol';
+import { type RoleScope, scopesOf } from '@grevy/identity';
+import { NO_KEY, type Permission, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { invalidArgument } from '../errors.js';
 import { isUnstored, requireAllIdentities, sendIdentityCommand } from '../identity/identity-commands.js';

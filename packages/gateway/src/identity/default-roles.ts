@@ -1,11 +1,8 @@
 /** The default roles with their authorizations, and the default tenant (spec 32 §3.3). */
+import { type Authorization, DEFAULT_ROLE_IDS, type DefaultRoleId, type IdentityData } from '@grevy/identity';
 import {
   ANY_RESOURCE,
-  type Authorization,
-  DEFAULT_ROLE_IDS,
   DEFAULT_TENANT_ID,
-  type DefaultRoleId,
-  type IdentityData,
   type PermissionOn,
   type PermissionType,
   RESOURCE_PERMISSIONS,

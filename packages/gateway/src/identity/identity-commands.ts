@@ -1,5 +1,6 @@
 /** What the commands that change identity data have in common (spec 32 §3). */
-import { DEFAULT_TENANT_ID, IDENTITY_PARTITION_ID, type OwnerType, type ValueType } from '@grevy/protocol';
+import { IDENTITY_PARTITION_ID } from '@grevy/identity';
+import { DEFAULT_TENANT_ID, type OwnerType, type ValueType } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import type { CommandServices } from '../command.js';
 import { permissionDenied } from '../errors.js';

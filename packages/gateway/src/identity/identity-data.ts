@@ -1,13 +1,10 @@
 /** Makes one version of the identity data from the stored entities and the defaults. */
+import { assignmentOfEntity, type IdentityData, isDefaultContainer, type Membership } from '@grevy/identity';
 import {
-  assignmentOfEntity,
   type AuthorizationValue,
   type ContainerType,
-  type IdentityData,
   type IdentityEntity,
-  isDefaultContainer,
   keyToText,
-  type Membership,
   type PermissionType,
   RESOURCE_PERMISSIONS,
   USER_TASK_PROPERTIES,

@@ -1,5 +1,6 @@
 /** A gateway's copy of the identity data. Authentication reads it for every call, so it is held in memory (spec 32 §6). */
-import type { IdentityData, Key } from '@grevy/protocol';
+import type { IdentityData } from '@grevy/identity';
+import type { Key } from '@grevy/protocol';
 
 export interface IdentityDirectory {
   /** Undefined while the gateway has no copy that it can trust. A call that needs it is then refused, never let in. */

@@ -6,13 +6,12 @@
  *  2. `data` is a whole version, which the leader has confirmed within `MAX_IDENTITY_AGE_MS`.
  *  3. One synchronization runs at a time.
  */
+import { IDENTITY_PARTITION_ID, type IdentityData } from '@grevy/identity';
 import {
   type Bus,
   type CommandOutcome,
   type CommandRequest,
   DEFAULT_TENANT_ID,
-  IDENTITY_PARTITION_ID,
-  type IdentityData,
   type IdentityEntity,
   idOfEntity,
   type InputOf,

@@ -1,5 +1,6 @@
 /** The settings of the stored identity data (spec 32 §1). */
-import type { ChosenScopes, Container, MappingRule, Membership, OwnerType } from '@grevy/protocol';
+import type { ChosenScopes, Container, MappingRule, Membership } from '@grevy/identity';
+import type { OwnerType } from '@grevy/protocol';
 
 export interface InitialUser {
   readonly username: string;

@@ -7,11 +7,9 @@ import {
   mergedAuthorizations,
   scopesOf,
   type Container,
-  type ContainerType,
-  type IdentityEntity,
-  idOfEntity,
   isDefaultContainer,
-} from '@grevy/protocol';
+} from '@grevy/identity';
+import { type ContainerType, type IdentityEntity, idOfEntity } from '@grevy/protocol';
 import type { IdentityDataSettings, InitialIdentityData, InitialUser } from './identity-settings.js';
 import {
   authorizationValueOf,

@@ -1,5 +1,5 @@
 /** What `grevy check` says about one place of a file. */
-import { CONNECTOR_NAMES } from '@grevy/protocol/connector-types';
+import { CONNECTOR_NAMES } from '@grevy/api/connector-types';
 import type { ModelPlace } from '../model-warnings/model-place.js';
 
 export type Severity = 'error' | 'warning' | 'note';

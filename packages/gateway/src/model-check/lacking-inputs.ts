@@ -1,6 +1,6 @@
 /** The settings of an element that its connector does not implement (spec 34 §2.6). */
 import type { ExternalNeed } from '@grevy/bpmn';
-import { problemsOfSettings } from '@grevy/protocol/lacking-connector-inputs';
+import { problemsOfSettings } from '@grevy/api/lacking-connector-inputs';
 import type { XmlElement } from '@grevy/xml';
 import { placeOf } from '../model-warnings/model-place.js';
 import type { Finding } from './finding.js';

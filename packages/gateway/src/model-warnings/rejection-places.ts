@@ -4,7 +4,7 @@
  */
 import type { ModelProblem } from '@grevy/bpmn';
 import { readEachResource, ResourceOverBudget } from '@grevy/engine/deployment';
-import { problemInPlainWords } from '@grevy/protocol/plain-words';
+import { problemInPlainWords } from '@grevy/api/plain-words';
 import { parseXml } from '@grevy/xml';
 import { MAX_REJECTION_PLACES } from '../limits.js';
 import { ModelPlaces, shortened, type ModelPlace } from './model-place.js';

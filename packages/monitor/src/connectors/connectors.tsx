@@ -1,6 +1,6 @@
 /** Each inbound connector with its address, its state and its last events, and the processes that run the connectors. */
 import type { ConnectorOverview, InboundConnectorStatus, InboundEventEntry } from '@grevy/api';
-import { CONNECTOR_NAMES, HOW_TO_START_CONNECTORS } from '@grevy/protocol/connector-types';
+import { CONNECTOR_NAMES, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import { toInstance, toProcess } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';

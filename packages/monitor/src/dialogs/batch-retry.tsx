@@ -1,6 +1,6 @@
 /** The dialog that retries the incidents of one cause, or those of the selected instances. */
 import type { IncidentGroup } from '@grevy/api';
-import { incidentInPlainWords } from '@grevy/protocol/plain-words';
+import { incidentInPlainWords } from '@grevy/api/plain-words';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';

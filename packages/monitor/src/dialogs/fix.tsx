@@ -1,6 +1,6 @@
 /** Fix and retry: change or add the variables that an incident comes from, then try again. */
 import type { SearchPage, Variable, WaitingReason, WaitState } from '@grevy/api';
-import { incidentInPlainWords } from '@grevy/protocol/plain-words';
+import { incidentInPlainWords } from '@grevy/api/plain-words';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';

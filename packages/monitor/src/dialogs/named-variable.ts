@@ -1,5 +1,5 @@
 /** Finds the variable that the message of an incident names, so that "Fix and retry" can begin with it. */
-import { linesOf } from '@grevy/protocol/error-messages';
+import { linesOf } from '@grevy/api/error-messages';
 import { valueAt } from '../forms/schema.js';
 
 interface KnownVariable {

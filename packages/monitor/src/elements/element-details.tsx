@@ -1,6 +1,6 @@
 /** The selected element of an instance: how it is modelled, and what happened in each of its runs. */
 import type { HistoryEntry, Job, SearchPage, UserTask, Variable } from '@grevy/api';
-import { summaryOf } from '@grevy/protocol/error-messages';
+import { summaryOf } from '@grevy/api/error-messages';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { toInstance } from '../address.js';

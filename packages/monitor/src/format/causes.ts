@@ -1,8 +1,8 @@
 /** A group of incidents with one cause: its title, and the search that finds exactly its instances. */
 import type { IncidentGroup } from '@grevy/api';
 import { lineOf } from '@grevy/api/search';
-import { summaryOf } from '@grevy/protocol/error-messages';
-import { incidentInPlainWords } from '@grevy/protocol/plain-words';
+import { summaryOf } from '@grevy/api/error-messages';
+import { incidentInPlainWords } from '@grevy/api/plain-words';
 import { toProcess } from '../address.js';
 
 /** The newest message stands for all, because it reads better than the cause with its placeholders. */

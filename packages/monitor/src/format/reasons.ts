@@ -1,8 +1,8 @@
 /** Why a place waits, in words, and what moves it. */
 import type { JobType, WaitingReason, WaitState, Worker } from '@grevy/api';
-import { CONNECTOR_NAMES, connectorAdvice, HOW_TO_START_CONNECTORS } from '@grevy/protocol/connector-types';
-import { summaryOf } from '@grevy/protocol/error-messages';
-import { formatListenerEvent, incidentInPlainWords, isOutOfRetries } from '@grevy/protocol/plain-words';
+import { CONNECTOR_NAMES, connectorAdvice, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
+import { summaryOf } from '@grevy/api/error-messages';
+import { formatListenerEvent, incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
 import type { StateName } from '../parts/icon.js';
 import type { Names } from '../people/names.js';
 import { counted, numberText } from './numbers.js';

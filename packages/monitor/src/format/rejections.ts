@@ -1,6 +1,6 @@
 /** Why an action was not done, in words that say what to do. */
 import { messageOf } from '@grevy/protocol/message-of';
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import { Rejection } from '../server/request.js';
 import type { Need } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';

@@ -1,8 +1,8 @@
 /** What needs somebody: incidents by cause, and jobs that no worker asks for. */
 import type { IncidentGroup, Items, JobType, SearchPage } from '@grevy/api';
 import { lineOf } from '@grevy/api/search';
-import { connectorAdvice } from '@grevy/protocol/connector-types';
-import { isOutOfRetries } from '@grevy/protocol/plain-words';
+import { connectorAdvice } from '@grevy/api/connector-types';
+import { isOutOfRetries } from '@grevy/api/plain-words';
 import { useContext, useEffect, useState } from 'preact/hooks';
 import { toInstance, toInstances } from '../address.js';
 import { BatchRetry } from '../dialogs/batch-retry.js';

@@ -1,6 +1,6 @@
 /** Why an instance waits, and the buttons that move it. */
 import type { IncidentGroup, WaitState } from '@grevy/api';
-import { causeOf } from '@grevy/protocol/error-messages';
+import { causeOf } from '@grevy/api/error-messages';
 import { setQuery, toInstance, toMessages } from '../address.js';
 import type { Model } from '../diagram/model.js';
 import { ActivateElement } from '../dialogs/activate-element.js';

@@ -3,7 +3,7 @@
  * they stand for. What the engine does at once, in the same millisecond, is one change.
  */
 import type { InstanceStep } from '@grevy/api';
-import { summaryOf } from '@grevy/protocol/error-messages';
+import { summaryOf } from '@grevy/api/error-messages';
 
 export interface Moment {
   /** Of the last record that belongs to it. */

@@ -1,6 +1,6 @@
 /** "Why did my message not arrive?": what was sent beside what waits, with the near misses between them. */
 import type { ListedMessage, MessageOverview, MessageState } from '@grevy/api';
-import { quoted } from '@grevy/protocol/near-misses';
+import { quoted } from '@grevy/api/near-misses';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { setQuery, toInstance } from '../address.js';

@@ -1,6 +1,6 @@
 /** Why a message and a subscription have missed each other. */
 import { HIDDEN } from '@grevy/api/search';
-import { describeNearMiss, type NearMiss } from '@grevy/protocol/near-misses';
+import { describeNearMiss, type NearMiss } from '@grevy/api/near-misses';
 import { toInstance, toMessages, toProcess } from '../address.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';

@@ -4,7 +4,7 @@
  */
 import type { AuditGroup, AuditLog, CommandLogEntry } from '@grevy/api';
 import { auditWordsOf } from '@grevy/api/audit-words';
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import { formatCommand, formatRejectionReason } from './format-operation.js';
 
 export interface AuditLine {

@@ -1,6 +1,6 @@
 /** Operations and commands as people call them. */
 import type { BatchOperation, CommandLogEntry } from '@grevy/api';
-import { inPlainWords } from '@grevy/protocol/plain-words';
+import { inPlainWords } from '@grevy/api/plain-words';
 import { counted, numberText } from '../format/numbers.js';
 import { STATE_WORDS } from '../format/states.js';
 

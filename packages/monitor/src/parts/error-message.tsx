@@ -1,5 +1,5 @@
 /** The line of an error that says what went wrong; the whole message with its stack trace opens on request. */
-import { linesOf, summaryOf } from '@grevy/protocol/error-messages';
+import { linesOf, summaryOf } from '@grevy/api/error-messages';
 import { Icon } from './icon.js';
 
 export function ErrorMessage({ message }: { message: string }) {

@@ -52,7 +52,7 @@ export function qualifiedId(type: string, id: string): string {
   return `${type}:${id}`;
 }
 
-/** The resource type of the entries that `role-assignments.ts` describes. */
+/** The resource type of the entries that record who has a ready role (ADR 205). */
 export const ROLE_ASSIGNMENT_TYPE = 'READY_ROLE';
 
 /** What no two authorizations may have in common. */

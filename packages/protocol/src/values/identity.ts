@@ -5,6 +5,11 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
 
+export type ContainerType = 'GROUP' | 'ROLE' | 'TENANT';
+
+/** What can be a member or own an authorization. A client is only an id, and is stored nowhere. */
+export type OwnerType = 'USER' | 'CLIENT' | 'MAPPING_RULE' | 'GROUP' | 'ROLE';
+
 /** The order is stored: append only. */
 export const OWNER_TYPES = ['USER', 'CLIENT', 'MAPPING_RULE', 'GROUP', 'ROLE'] as const;
 /** The order is stored: append only. */

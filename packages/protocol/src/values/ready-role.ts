@@ -1,10 +1,13 @@
 /** READY_ROLE (ADR 205): gives a ready role to an owner, or takes it away. Only partition 1 has these records. */
-import { ROLE_SCOPE_KINDS } from '../ready-roles.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 import { OWNER_TYPES } from './identity.js';
+
+/** The order is stored: append only. */
+export const ROLE_SCOPE_KINDS = ['all', 'process', 'decision', 'message'] as const;
+export type RoleScopeKind = (typeof ROLE_SCOPE_KINDS)[number];
 
 const scope = object((field) => ({ kind: field.enumeration(ROLE_SCOPE_KINDS), id: field.identifier() }));
 

@@ -1,7 +1,7 @@
 /** Active incidents by cause: definition, element, type and message, without the parts that vary. */
 import type { IncidentGroup } from '@grevy/api';
 import { type Access, DEFAULT_TENANT_ID, ERROR_TYPES } from '@grevy/protocol';
-import { causeOf } from '@grevy/protocol/error-messages';
+import { causeOf } from '@grevy/api/error-messages';
 import type { CauseRow, IncidentRow } from '../entities/incidents/row.js';
 import { ofProcess } from '../entities/shared-fields.js';
 import { HIDDEN_TEXT } from '../masking/masked-names.js';

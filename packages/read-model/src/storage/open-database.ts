@@ -1,5 +1,5 @@
 /** Opens the file of the read model, and brings it to the version of this software. */
-import { causeOf } from '@grevy/protocol/error-messages';
+import { causeOf } from '@grevy/api/error-messages';
 import { messageOf } from '@grevy/protocol/message-of';
 import { causeIdOf } from '../entities/incidents/cause.js';
 import { LOCK_TIMEOUT_MS, MAX_LOG_PAGES, PAGE_CACHE_KIB } from '../limits.js';

@@ -3,15 +3,8 @@
  * maker the same rights (ADR 182).
  */
 import { type GatewayServices, holdingsOfCaller, isApiProtected, resolveCaller } from '@grevy/gateway';
-import {
-  type IdentityData,
-  isPermitted,
-  type Key,
-  NO_KEY,
-  type Permission,
-  qualifiedId,
-  type Sender,
-} from '@grevy/protocol';
+import type { IdentityData } from '@grevy/identity';
+import { isPermitted, type Key, NO_KEY, type Permission, qualifiedId, type Sender } from '@grevy/protocol';
 import type { Call } from '../call.js';
 
 /** One is needed to make a link, and the link passes on the other. */

@@ -1,6 +1,6 @@
 /** The ready roles that owners have, as the API shows them (spec 32 §5). */
 import type { HeldReadyRole } from '@grevy/api';
-import { grantsOfReadyRole, type IdentityData, READY_ROLE_IDS, type RoleAssignment } from '@grevy/protocol';
+import { grantsOfReadyRole, type IdentityData, READY_ROLE_IDS, type RoleAssignment } from '@grevy/identity';
 
 type Holdings = Pick<IdentityData, 'authorizations' | 'roleAssignments'>;
 

@@ -11,15 +11,8 @@ import {
   type UserResult,
 } from '@grevy/api';
 import { isConfinedToOwnTenants } from '@grevy/gateway';
-import {
-  type Access,
-  type Container,
-  hasAccessToTenant,
-  type IdentityData,
-  type IdentityValueType,
-  isInScope,
-  scopeOf,
-} from '@grevy/protocol';
+import type { Container, IdentityData } from '@grevy/identity';
+import { type Access, hasAccessToTenant, type IdentityValueType, isInScope, scopeOf } from '@grevy/protocol';
 import { KEY_LENGTH } from '../rows.js';
 import type { Row } from './search-in-memory.js';
 

@@ -1,6 +1,6 @@
 /** The memberships and authorizations of the caller, including those of its groups, roles and mapping rules (spec 32 §3). */
 import { type AuthenticationSettings, holdingsOfCaller } from '@grevy/gateway';
-import type { IdentityData } from '@grevy/protocol';
+import type { IdentityData } from '@grevy/identity';
 import type { Call } from '../call.js';
 
 export async function ownHoldingsOf(

@@ -4,7 +4,7 @@
  */
 import { type ListedMessage, MAX_PAGE_ITEMS, type MessageOverview } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
-import type { SentMessage } from '@grevy/protocol/near-misses';
+import type { SentMessage } from '@grevy/api/near-misses';
 import type { ReadModel } from '@grevy/read-model';
 
 /** Leaves out the receivers that no longer exist, and the messages that had no other receiver. */

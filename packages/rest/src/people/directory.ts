@@ -1,5 +1,6 @@
 /** The users and groups that a caller may know by ID and name. Nothing else about them leaves this file (ADR 209). */
-import { type Access, type IdentityData, isPermitted } from '@grevy/protocol';
+import type { IdentityData } from '@grevy/identity';
+import { type Access, isPermitted } from '@grevy/protocol';
 import { groupsWith, membersOf } from './members.js';
 
 export type PersonType = 'USER' | 'GROUP';

@@ -1,5 +1,6 @@
 /** Who is behind a tenant, a role or a group, by the stored memberships. */
-import type { ContainerType, IdentityData, OwnerType } from '@grevy/protocol';
+import type { IdentityData } from '@grevy/identity';
+import type { ContainerType, OwnerType } from '@grevy/protocol';
 
 export interface Members {
   readonly usernames: ReadonlySet<string>;

@@ -1,7 +1,7 @@
 /** Finds the users and groups to whom a task can be handed over. */
 import type { Recipient, UserTask } from '@grevy/api';
 import { folded } from '@grevy/api/search';
-import type { IdentityData } from '@grevy/protocol';
+import type { IdentityData } from '@grevy/identity';
 import type { Directory } from './directory.js';
 
 export type Named = Omit<Recipient, 'canOpen'>;

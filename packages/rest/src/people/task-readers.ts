@@ -1,12 +1,7 @@
 /** Who could open a task in the task list after it was handed over to them (spec 32 §4). It needs stored users. */
 import type { UserTask } from '@grevy/api';
-import {
-  ANY_RESOURCE,
-  type IdentityData,
-  partsOfPermission,
-  type Permission,
-  type UserTaskProperty,
-} from '@grevy/protocol';
+import type { IdentityData } from '@grevy/identity';
+import { ANY_RESOURCE, partsOfPermission, type Permission, type UserTaskProperty } from '@grevy/protocol';
 import type { PersonType } from './directory.js';
 import { type Holder, membersOf } from './members.js';
 

@@ -4,7 +4,8 @@
  */
 import type { PasswordSignIn } from '@grevy/gateway';
 import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';
-import type { Runtime, User } from '@grevy/protocol';
+import type { User } from '@grevy/identity';
+import type { Runtime } from '@grevy/protocol';
 import { refusalOfOrigin } from '../http/site-guard.js';
 import { MAX_SIGN_IN_FORM_BYTES, PASSWORD_SESSION_MS } from '../limits.js';
 import { badRequest } from '../problem.js';

@@ -9,13 +9,8 @@ import {
   problemsOfInitialData,
   type RequestedAuthorization,
 } from '@grevy/gateway';
-import {
-  type Container,
-  type ContainerType,
-  DEFAULT_ROLE_IDS,
-  type Membership,
-  OWNER_TYPES,
-} from '@grevy/protocol';
+import { type Container, DEFAULT_ROLE_IDS, type Membership } from '@grevy/identity';
+import { type ContainerType, OWNER_TYPES } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import {
   type Entry,

@@ -1,7 +1,7 @@
 /** Says in the log of the server which instances have got into trouble, without flooding it. */
 import type { BrokerLogger } from '@grevy/broker';
 import type { NewIncident, NewIncidents } from '@grevy/read-model';
-import { incidentInPlainWords } from '@grevy/protocol/plain-words';
+import { incidentInPlainWords } from '@grevy/api/plain-words';
 import { LogWindow } from '@grevy/runtime/log-rate';
 import { INCIDENT_LINES_PER_PERIOD, INCIDENT_LOG_PERIOD_MS } from '../limits.js';
 

@@ -2,7 +2,7 @@
 import type { UserTask } from '@grevy/api';
 import { type AuthenticationSettings, holdingsOf } from '@grevy/gateway';
 import { type Mailbox, MAX_RECIPIENTS, type Recipients } from '@grevy/notifications';
-import type { IdentityData, User } from '@grevy/protocol';
+import type { IdentityData, User } from '@grevy/identity';
 import { isEmailAddress } from './email-address.js';
 import type { ConfiguredAddresses, NotificationSettings } from './notification-settings.js';
 

@@ -1,12 +1,13 @@
 /** The messages that were probably meant for a process instance and have not reached it, for a failed test's output. */
-import { type AnyRecord, type Key, keyToText, messageAttemptOf, receiversAfter } from '@grevy/protocol';
+import { messageAttemptOf, receiversAfter } from '@grevy/api/sent-messages';
+import { type AnyRecord, type Key, keyToText } from '@grevy/protocol';
 import {
   describeNearMiss,
   nearMisses,
   quoted,
   type SentMessage,
   type Subscription,
-} from '@grevy/protocol/near-misses';
+} from '@grevy/api/near-misses';
 import { MAX_MISSED_MESSAGES } from '../limits.js';
 
 /** @param records of all partitions, since a message lives on the partition of its correlation key */

@@ -1,7 +1,7 @@
 /** Where the tokens of a process instance are, and what each of them waits for. */
 import type { EngineState } from '@grevy/engine';
 import type { Key } from '@grevy/protocol';
-import { formatListenerEvent } from '@grevy/protocol/plain-words';
+import { formatListenerEvent } from '@grevy/api/plain-words';
 
 type ElementInstance = ReturnType<EngineState['instanceOf']>;
 

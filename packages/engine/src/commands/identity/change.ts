@@ -1,6 +1,6 @@
 /** The commands that change one user, group, role, tenant, mapping rule, membership or authorization (spec 32 §3, §6). */
+import { ADMIN_ROLE_ID } from '@grevy/identity';
 import {
-  ADMIN_ROLE_ID,
   entityOfValue,
   idOfEntity,
   recordOfEntity,

@@ -2,8 +2,8 @@
  * IDENTITY_SETUP APPLY and INITIALIZE: create the entries of the initial data that are new. They change nothing that exists, and
  * leave out what has been deleted (spec 32 §3.2, ADR 181).
  */
+import { assignmentOfEntity } from '@grevy/identity';
 import {
-  assignmentOfEntity,
   NO_KEY,
   VALUE_TYPES,
   type IdentityEntity,

@@ -1,23 +1,25 @@
 /** READY_ROLE GRANT and REVOKE: change the authorizations of an owner, and remember which ready roles it has (spec 32 §5, ADR 205). */
 import {
-  ANY_RESOURCE,
   assignmentOfEntity,
   authorizationsOfAssignment,
-  type AuthorizationValue,
   entityOfAssignment,
-  formatIdentity,
   formatScopes,
-  type IdentityChange,
-  idOfEntity,
   isReadyRoleId,
   mergedAuthorizations,
-  NO_KEY,
   PERMISSIONS_GAINED_WITH_8_10,
-  qualifiedId,
   type ReadyRoleId,
-  type ReadyRoleValue,
   type RoleAssignment,
   type RoleScope,
+} from '@grevy/identity';
+import {
+  ANY_RESOURCE,
+  type AuthorizationValue,
+  formatIdentity,
+  type IdentityChange,
+  idOfEntity,
+  NO_KEY,
+  qualifiedId,
+  type ReadyRoleValue,
   VALUE_TYPES,
 } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';

@@ -1,11 +1,9 @@
 /** Which changes of the identity data are rejected (spec 32 §3). The gateway has checked the form of their values. */
+import { assignmentOfEntity, formatScopes, isDefaultContainer } from '@grevy/identity';
 import {
-  assignmentOfEntity,
   CONTAINER_TYPES,
   formatIdentity,
-  formatScopes,
   idOfEntity,
-  isDefaultContainer,
   keyToText,
   qualifiedId,
   type IdentityChange,

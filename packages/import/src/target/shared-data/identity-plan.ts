@@ -13,17 +13,19 @@ import {
 } from '@grevy/api/identity';
 import {
   assignmentOfEntity,
+  isDefaultAuthorizationKey,
+  isDefaultContainer,
+  mergedAuthorizations,
+  type RoleAssignment,
+} from '@grevy/identity';
+import {
   type AuthorizationValue,
   DEFAULT_TENANT_ID,
   formatIdentity,
   type IdentityEntity,
   idOfEntity,
-  isDefaultAuthorizationKey,
-  isDefaultContainer,
   keyToText,
-  mergedAuthorizations,
   RESOURCE_PERMISSIONS,
-  type RoleAssignment,
   subjectOfAuthorization,
 } from '@grevy/protocol';
 import type { TransportRequest } from '../transport.js';

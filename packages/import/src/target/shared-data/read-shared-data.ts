@@ -10,10 +10,10 @@ import type {
   UserResult,
 } from '@grevy/api';
 import { IDENTITY_KINDS, type IdentityItem, idOf, searchPathOf, SECURITY_PATH } from '@grevy/api/identity';
+import { entityOfAssignment } from '@grevy/identity';
 import {
   CONTAINER_TYPES,
   type ContainerType,
-  entityOfAssignment,
   type IdentityEntity,
   type JsonDocument,
   type JsonText,

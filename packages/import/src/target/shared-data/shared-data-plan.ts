@@ -1,5 +1,6 @@
 /** Compares the shared data of a bundle with a server's. `check` shows the result, `apply` executes it, and `verify` expects it to be empty. */
-import { ADMIN_ROLE_ID, type IdentityEntity, type ValueOf } from '@grevy/protocol';
+import { ADMIN_ROLE_ID } from '@grevy/identity';
+import type { IdentityEntity, ValueOf } from '@grevy/protocol';
 import type { Bundle } from '../../bundle/bundle.js';
 import { SHARED_DATA_REQUESTS_IN_FLIGHT } from '../../limits.js';
 import { pipeline } from '../pipeline.js';

@@ -1,9 +1,9 @@
 /** Describes a change of the identity data in an entry of the audit log. */
+import { formatScopes } from '@grevy/identity';
 import {
   DEFAULT_TENANT_ID,
   entityOfValue,
   formatAuditDescription,
-  formatScopes,
   type IdentityValue,
   keyFromText,
   keyToText,

@@ -1,6 +1,6 @@
 /** The entry of the audit log for something that the settings have added to existing identity data (ADR 181). */
+import { assignmentOfEntity } from '@grevy/identity';
 import {
-  assignmentOfEntity,
   AUDITED_ENTITIES,
   AUDITED_OPERATIONS,
   type IdentitySetupValue,

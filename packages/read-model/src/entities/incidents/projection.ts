@@ -1,6 +1,6 @@
 /** Projects INCIDENT events. An incident also counts for the scopes around it, for its process instance and for all callers. */
 import { ERROR_TYPES } from '@grevy/protocol';
-import { causeOf } from '@grevy/protocol/error-messages';
+import { causeOf } from '@grevy/api/error-messages';
 import { MAX_CALL_DEPTH } from '../../limits.js';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';

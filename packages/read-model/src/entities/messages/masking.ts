@@ -4,7 +4,7 @@
  * caller has typed is shown too.
  */
 import type { ListedMessage, MessageOverview } from '@grevy/api';
-import type { NearMiss, Subscription } from '@grevy/protocol/near-misses';
+import type { NearMiss, Subscription } from '@grevy/api/near-misses';
 import { HIDDEN_TEXT } from '../../masking/masked-names.js';
 import type { Masking } from '../../masking/masking.js';
 

@@ -1,12 +1,7 @@
 /** Projects the messages that clients have sent, and the process instances that have received them. */
-import {
-  type AnyRecord,
-  makeKey,
-  messageAttemptOf,
-  type ReceiverEvent,
-  receiversAfter,
-} from '@grevy/protocol';
-import type { MessageReceiver } from '@grevy/protocol/near-misses';
+import { messageAttemptOf, type ReceiverEvent, receiversAfter } from '@grevy/api/sent-messages';
+import { type AnyRecord, makeKey } from '@grevy/protocol';
+import type { MessageReceiver } from '@grevy/api/near-misses';
 import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
 

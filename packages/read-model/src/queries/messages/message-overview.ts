@@ -1,7 +1,7 @@
 /** The newest messages beside the open subscriptions, each with its near misses. */
 import type { ListedMessage, MessageOverview, MessageState } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
-import { nearMisses, type Subscription } from '@grevy/protocol/near-misses';
+import { nearMisses, type Subscription } from '@grevy/api/near-misses';
 import { SUBSCRIPTION_STATES } from '../../entities/message-subscriptions/row.js';
 import { maskMessageOverview } from '../../entities/messages/masking.js';
 import { MAX_NEAR_MISSES } from '../../limits.js';

@@ -1,7 +1,7 @@
 /** Reads the messages and subscriptions that a caller may see. */
 import type { ListedMessage, MessageState } from '@grevy/api';
 import { type Access, isInScope, isPermitted, scopeOfPermission } from '@grevy/protocol';
-import type { SentMessage, Subscription } from '@grevy/protocol/near-misses';
+import type { SentMessage, Subscription } from '@grevy/api/near-misses';
 import { MESSAGE_SUBSCRIPTION_FIELDS } from '../../entities/message-subscriptions/fields.js';
 import type { MessageSubscriptionRow } from '../../entities/message-subscriptions/row.js';
 import { receiversIn } from '../../entities/messages/projection.js';

@@ -4,7 +4,7 @@
  */
 import type { ListedMessage } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
-import type { Subscription } from '@grevy/protocol/near-misses';
+import type { Subscription } from '@grevy/api/near-misses';
 import { MAX_COMPARED_START_EVENTS, MAX_NEAR_MISS_CANDIDATES } from '../../limits.js';
 import type { QueryDefinition } from '../query-definition.js';
 import type { Database } from '../../storage/sqlite.js';

@@ -1,7 +1,7 @@
 /** The tools `getWaitingReasons` and `searchMessages`: why an instance waits, and why a message has missed it. */
 import type { HoldPurpose, ListedMessage, MessageOverview, ProcessInstance, WaitState } from '@grevy/api';
 import { holdReason } from '@grevy/protocol';
-import { describeNearMiss, type NearMiss } from '@grevy/protocol/near-misses';
+import { describeNearMiss, type NearMiss } from '@grevy/api/near-misses';
 import { callOperation, operationAt } from '../call-operation.js';
 import { MAX_TOOL_WAITING_REASONS } from '../../limits.js';
 import type { RunTool } from '../tool.js';

@@ -1,7 +1,8 @@
 /** What this server checks, and what a user, a client, a group, a role or a mapping rule may do (spec 32 §3). */
 import { ownerAccess, ownerQuery, securitySettings } from '@grevy/api';
 import { areUsersStored, holdingsOf, isApiProtected, isConfinedToOwnTenants } from '@grevy/gateway';
-import { isInScope, type Membership, type OwnerType, scopeOf } from '@grevy/protocol';
+import type { Membership } from '@grevy/identity';
+import { isInScope, type OwnerType, scopeOf } from '@grevy/protocol';
 import { heldRolesOf } from '../../identity/held-roles.js';
 import { authorizationResult, isVisible } from '../../identity/identity-kinds.js';
 import { groupsClaimOf, ownHoldingsOf } from '../../identity/own-holdings.js';

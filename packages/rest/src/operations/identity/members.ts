@@ -8,13 +8,8 @@ import {
 } from '@grevy/api';
 import { CONTAINER_LISTS } from '@grevy/gateway';
 import { changeMembership } from '@grevy/gateway/commands/change-identity';
-import {
-  type ContainerType,
-  type IdentityData,
-  OWNER_TYPES,
-  type OwnerType,
-  perResource,
-} from '@grevy/protocol';
+import type { IdentityData } from '@grevy/identity';
+import { type ContainerType, OWNER_TYPES, type OwnerType, perResource } from '@grevy/protocol';
 import { optionalJsonBody } from '../../http/request-body.js';
 import { IDENTITY_KINDS, isVisible, readableRows, rowOf } from '../../identity/identity-kinds.js';
 import { searchInMemory } from '../../identity/search-in-memory.js';

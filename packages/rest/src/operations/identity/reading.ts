@@ -1,7 +1,8 @@
 /** The search and the request by id, which every kind of identity data has (spec 20 §7.28). */
 import { pageOf } from '@grevy/api';
 import { requireStoredUsers } from '@grevy/gateway';
-import { formatIdentity, type IdentityData, type IdentityValueType, perResource } from '@grevy/protocol';
+import type { IdentityData } from '@grevy/identity';
+import { formatIdentity, type IdentityValueType, perResource } from '@grevy/protocol';
 import type { Call } from '../../call.js';
 import { optionalJsonBody } from '../../http/request-body.js';
 import { IDENTITY_KINDS, readableRows } from '../../identity/identity-kinds.js';

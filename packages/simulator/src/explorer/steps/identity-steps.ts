@@ -1,5 +1,5 @@
 /** Draws who exists and what they may do: the opening of a scenario, later changes, and the caller of a request. */
-import { READY_ROLE_IDS } from '@grevy/protocol';
+import { READY_ROLE_IDS } from '@grevy/identity';
 import { ADMINISTRATOR, type Installation, type Json } from '../product.js';
 import type { Action } from '../scenario.js';
 import { drawGrant, oneOf, type ResourceIds } from './identity-grants.js';

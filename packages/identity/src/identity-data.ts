@@ -1,5 +1,11 @@
 /** Users, groups, roles, tenants, mapping rules and authorizations, as plain data (spec 32 §3). */
-import type { PermissionType, ResourceType, UserTaskProperty } from './permissions.js';
+import type {
+  ContainerType,
+  OwnerType,
+  PermissionType,
+  ResourceType,
+  UserTaskProperty,
+} from '@grevy/protocol';
 import type { ReadyRoleId, RoleScope } from './ready-roles.js';
 
 export interface User {
@@ -24,11 +30,6 @@ export interface MappingRule {
   readonly claimName: string;
   readonly claimValue: string;
 }
-
-export type ContainerType = 'GROUP' | 'ROLE' | 'TENANT';
-
-/** What can be a member or own an authorization. A client is only an id, and is stored nowhere. */
-export type OwnerType = 'USER' | 'CLIENT' | 'MAPPING_RULE' | 'GROUP' | 'ROLE';
 
 export interface Membership {
   readonly containerType: ContainerType;

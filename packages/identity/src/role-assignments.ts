@@ -2,20 +2,22 @@
  * How partition 1 remembers that an owner has a ready role (ADR 205). The entry has the form of an authorization with a resource
  * type of its own: an older gateway ignores such an entry, but could not read one of a new kind.
  */
-import type { RoleAssignment } from './identity.js';
-import { grantsOfReadyRole, isReadyRoleId, ROLE_SCOPE_KINDS } from './ready-roles.js';
 import {
+  type AuthorizationValue,
   type IdentityEntity,
   ROLE_ASSIGNMENT_TYPE,
+  ROLE_SCOPE_KINDS,
   subjectOfAuthorization,
-} from './values/identity-entries.js';
-import { authorization, type AuthorizationValue } from './values/identity.js';
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import type { RoleAssignment } from './identity-data.js';
+import { grantsOfReadyRole, isReadyRoleId } from './ready-roles.js';
 
 /** A log may name a role that only a newer version knows. */
 type AnyAssignment = Omit<RoleAssignment, 'role'> & { readonly role: string };
 
 export function entityOfAssignment({ ownerType, ownerId, role, scope }: AnyAssignment): IdentityEntity {
-  const value = authorization.create({
+  const value = VALUE_TYPES.AUTHORIZATION.value.create({
     ownerType,
     ownerId,
     resourceType: ROLE_ASSIGNMENT_TYPE,
@@ -39,7 +41,7 @@ export function assignmentOfEntity({ type, value }: IdentityEntity): RoleAssignm
 export function authorizationsOfAssignment(assignment: RoleAssignment): readonly AuthorizationValue[] {
   const { ownerType, ownerId, role, scope } = assignment;
   return grantsOfReadyRole(role, scope).map(({ resourceType, resource, permissions }) =>
-    authorization.create({
+    VALUE_TYPES.AUTHORIZATION.value.create({
       ownerType,
       ownerId,
       resourceType,

@@ -1,6 +1,6 @@
 /** The roles and the tenant that every cluster has (spec 32 §3.3). They are not stored, and cannot be changed or deleted. */
-import { DEFAULT_TENANT_ID } from './enums.js';
-import type { ContainerType } from './identity.js';
+import type { ContainerType } from '@grevy/protocol';
+import { DEFAULT_TENANT_ID } from '@grevy/protocol/enums';
 
 export const DEFAULT_ROLE_IDS = [
   'admin',

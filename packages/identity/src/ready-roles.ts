@@ -1,18 +1,15 @@
 /** The ready roles: what each is for, and the authorizations into which it expands (spec 32 §5, ADR 205). */
+import type { RoleScopeKind } from '@grevy/protocol';
 import {
   ANY_RESOURCE,
   type PermissionOn,
   type PermissionType,
   type ResourceType,
   USER_TASK_PROPERTIES,
-} from './permissions.js';
+} from '@grevy/protocol/permissions';
 
 export const READY_ROLE_IDS = ['requester', 'clerk', 'operator', 'worker', 'deployer'] as const;
 export type ReadyRoleId = (typeof READY_ROLE_IDS)[number];
-
-/** The order is stored: append only. */
-export const ROLE_SCOPE_KINDS = ['all', 'process', 'decision', 'message'] as const;
-export type RoleScopeKind = (typeof ROLE_SCOPE_KINDS)[number];
 
 /** What a ready role is given for: everything, or one process, decision or message name. */
 export interface RoleScope {

@@ -1,6 +1,6 @@
 // Which messages count as meant for a subscription, and what is said about them.
 import { expect, it } from 'vitest';
-import { describeNearMiss, nearMisses } from '../src/near-misses.js';
+import { describeNearMiss, nearMisses } from '../src/messages/near-misses.js';
 
 const at = (minute: number) => new Date(Date.UTC(2026, 0, 1, 0, minute)).toISOString();
 const ADDRESS = { messageName: 'payment-received', correlationKey: 'A-1', tenantId: 't' };

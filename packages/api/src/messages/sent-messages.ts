@@ -1,7 +1,6 @@
 /** What the records of the log say about the messages that clients have sent. */
-import { keyToText } from './key.js';
+import { type AnyRecord, keyToText, type RecordOf } from '@grevy/protocol';
 import type { MessageReceiver, SentMessage } from './near-misses.js';
-import type { AnyRecord, RecordOf } from './record.js';
 
 /** The last moment that a date with four digits for the year can name; a time to live may reach further. */
 const LAST_DATE_MS = Date.UTC(9999, 11, 31);
