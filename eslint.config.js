@@ -41,6 +41,7 @@ const ALLOWED_IMPORTS = {
   'exporters/opensearch': ['protocol', 'runtime', 'exporter-api', 'exporter-elasticsearch'],
   'exporters/kafka': ['protocol', 'exporter-api'],
   'exporters/opentelemetry': ['protocol', 'exporter-api'],
+  'exporters/postgresql': ['protocol', 'exporter-api', 'read-model'],
   'exporters/redis': ['protocol', 'exporter-api'],
   'exporters/webhook': ['protocol', 'exporter-api'],
   /** Of `api` the types. */
@@ -105,6 +106,7 @@ const ALLOWED_IMPORTS = {
     'exporter-elasticsearch',
     'exporter-opensearch',
     'exporter-opentelemetry',
+    'exporter-postgresql',
     'exporter-webhook',
   ],
   cli: [
