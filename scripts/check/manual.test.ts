@@ -29,6 +29,13 @@ const PRIVATE_WORDS: readonly (readonly [RegExp, string])[] = [
   [/\bbulk operations?\b/i, 'batch operation'],
   [/\bplatform's HTTP\/2/i, 'node:http2'],
   [/\bstory\b/i, 'trace'],
+  [/\bsearch lines?\b/i, 'search box'],
+  [/\btaken back\b/i, 'rolled back'],
+  [/\bmakes? up\b/i, 'generate'],
+  [/\b(its|their|the) makers?\b/i, 'creator'],
+  [/\bgo(es)? on\b(?! the)/i, 'continue'],
+  [/\bthe way back\b/i, 'rollback'],
+  [/\bearlier builds?\b/i, 'the version, or the commit of a build of 0.1.0'],
 ];
 
 /** Code is left out, because it quotes names and messages as they are. */
