@@ -5,7 +5,10 @@ import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 
 /** Nobody calls it: the tests neither sign in with a browser nor verify tokens. */
 const ISSUER = { url: 'http://127.0.0.1', name: undefined, audience: 'zeebe-api' };
-const ROLES = { claim: 'role', names: { viewer: ['viewer'], operator: ['operator'], admin: ['admin'] } };
+export const ROLES = {
+  claim: 'role',
+  names: { viewer: ['viewer'], operator: ['operator'], admin: ['admin'] },
+};
 
 /** The header of a caller. The token has no signature: how tokens are verified is tested with the gateway. */
 export function signedIn(claims: { sub: string; role: string; tenants: string[]; expiresAtMs?: number }) {
@@ -20,7 +23,8 @@ const merged = (readModel: ReadModel) =>
     close: () => Promise.resolve(),
   });
 
-export async function startSecuredApi() {
+/** The options of a server with tenants that goes by the roles in unsigned tokens. */
+export function withRoles() {
   const identity = { ...DEFAULT_IDENTITY, issuerBackendUrl: ISSUER.url };
   const browserSignIn = {
     ...ISSUER,
@@ -29,14 +33,18 @@ export async function startSecuredApi() {
     scopes: [],
     serverAddress: undefined,
   };
-  const plain = await startEmbeddedApi({
+  return {
     settings: { multiTenancyEnabled: true, authentication: { mode: 'identity', identity, roles: ROLES } },
     authenticate: (authorization) => {
       const claims = claimsOf(bearerTokenOf(authorization ?? ''));
       return { ...claims, sender: senderOf(claims) };
     },
     rest: { roles: ROLES, browserSignIn },
-  });
+  };
+}
+
+export async function startSecuredApi() {
+  const plain = await startEmbeddedApi(withRoles());
   return {
     plain,
     masked: await plain.startOtherGateway({ maskedVariables: ['IB*N'] }),
