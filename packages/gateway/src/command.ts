@@ -4,7 +4,7 @@
  */
 import type { Bus, RequiredPermission, ResourceHistory, Runtime } from '@grevy/protocol';
 import type { AuditReporter } from './audit/audit-reporter.js';
-import type { Role } from './auth/roles.js';
+import type { RequiredAccess } from './auth/role-permissions.js';
 import type { Caller } from './caller.js';
 import type { IdentityDirectory } from './identity/identity-directory.js';
 import type { PasswordHashing } from './identity/passwords.js';
@@ -39,11 +39,9 @@ export interface CommandServices {
   readonly logger: Logger;
 }
 
-export interface GatewayCommand<Request, Result> {
-  /** The least role that may send it. */
-  readonly needs: Role;
+export interface GatewayCommand<Request, Result> extends RequiredAccess {
   /**
-   * What it needs where authorizations are enabled. For one that is `perResource`, `execute` calls `authorize`, or the
+   * The role that may send the command follows from it. For one that is `perResource`, `execute` calls `authorize`, or the
    * partition compares it (`compared-permissions.ts` of the protocol).
    */
   readonly permission: RequiredPermission;

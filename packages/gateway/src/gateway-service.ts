@@ -10,7 +10,8 @@ import { changeOfRpc } from './audit/rpc-changes.js';
 import type { Authentication } from './auth/authentication.js';
 import type { AuthenticationSettings } from './auth/authentication-settings.js';
 import { bearerTokenOf, claimsOf } from './auth/claims.js';
-import { refusalOfRole, type Role } from './auth/roles.js';
+import { leastRoleFor, type RequiredAccess } from './auth/role-permissions.js';
+import { refusalOfRole } from './auth/roles.js';
 import type { SignOuts } from './auth/sign-outs.js';
 import { authorize } from './authorize.js';
 import type { Caller, Identified } from './caller.js';
@@ -49,7 +50,7 @@ export interface GatewayServices extends CommandServices, Authentication {
   readonly closing: boolean;
 }
 
-type GuardedRpc = Pick<UnaryRpc<keyof UnaryCalls>, 'needs' | 'permission'> & { readonly name: keyof Calls };
+type GuardedRpc = RequiredAccess & { readonly name: keyof Calls };
 
 /** All calls. */
 export function gatewayMethods(services: GatewayServices): readonly GuardedMethod[] {
@@ -157,7 +158,7 @@ export function callerOf(
 
 /** @param change what the audit log names if the caller is refused */
 export function admit(
-  { needs, permission }: Omit<GuardedRpc, 'name'>,
+  required: RequiredAccess,
   change: () => AuditedChange | undefined,
   call: ServerCall,
   services: GatewayServices,
@@ -170,8 +171,8 @@ export function admit(
   const check = (identified: Identified): Caller | Promise<never> => {
     const access = services.tenants.accessOf(identified);
     try {
-      checkRole(needs, authorization, services.settings.authentication);
-      authorize(access, permission);
+      checkRole(required, authorization, services.settings.authentication);
+      authorize(access, required.permission);
     } catch (error) {
       return auditIfRefused(error, change(), { access }, services).then(() => {
         throw error;
@@ -186,13 +187,13 @@ export function admit(
 
 /** @param authorization was verified */
 function checkRole(
-  needs: Role,
+  required: RequiredAccess,
   authorization: string | undefined,
   authentication: AuthenticationSettings,
 ): void {
   if (authentication.mode !== 'identity' || authentication.roles === undefined) return;
   const claims = claimsOf(bearerTokenOf(authorization ?? ''));
-  const refusal = refusalOfRole(claims, authentication.roles, needs);
+  const refusal = refusalOfRole(claims, authentication.roles, leastRoleFor(required));
   if (refusal !== undefined) throw permissionDenied(refusal);
 }
 

@@ -49,7 +49,6 @@ interface Context {
 type Handler = (request: UserTaskCall, context: Context) => Promise<object>;
 
 const READING = {
-  needs: 'viewer',
   permission: perResource('PROCESS_DEFINITION.READ_USER_TASK', 'USER_TASK.READ'),
 } as const;
 

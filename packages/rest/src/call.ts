@@ -4,6 +4,7 @@ import {
   authorize,
   type Caller,
   type GatewayCommand,
+  leastRoleFor,
   type Peer,
   type Profile,
   type Role,
@@ -149,7 +150,7 @@ export class Call implements Caller {
 
   /** @throws GrpcError as the command does; Problem if the caller lacks its role */
   send<Request, Result>(command: GatewayCommand<Request, Result>, request: Request): Result {
-    this.checkRole(command.needs);
+    this.checkRole(leastRoleFor(command));
     authorize(this.access, command.permission);
     return command.execute(request, this, this.services.gateway);
   }

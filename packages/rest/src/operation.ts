@@ -3,8 +3,8 @@
  * permissions and the OpenAPI description come from here.
  */
 import { type Fields, key, knownNames, Place, type ReadFields, type Schema, text } from '@grevy/api';
-import type { Actor, AuditReporter, Role } from '@grevy/gateway';
-import { jsonString, type RequiredPermission } from '@grevy/protocol';
+import { type Actor, type AuditReporter, leastRoleFor, type RequiredAccess, type Role } from '@grevy/gateway';
+import { isPerResource, jsonString, type RequiredPermission } from '@grevy/protocol';
 import {
   auditDocuments,
   auditIfRefused,
@@ -32,17 +32,15 @@ export interface OperationRequest<P extends string, Q extends Fields, B> {
   readonly body: B;
 }
 
-interface Definition<P extends string, Q extends Fields, B> {
+interface Definition<P extends string, Q extends Fields, B> extends RequiredAccess {
   readonly method: Method;
   /** Below `/v2`, with parameters in braces. */
   readonly path: P;
   readonly summary: string;
   /** Whether it changes anything: then it is refused with `--read-only` and for pages of other origins. */
   readonly writes: boolean;
-  /** The least role for it; by default `viewer`, or `operator` if it writes. */
-  readonly needs?: Role;
   /**
-   * What it needs where authorizations are enabled. A plain permission is checked before `handle` is called. One that is
+   * The role for the operation follows from it. A plain permission is checked before `handle` is called. One that is
    * `perResource` is left to the commands and queries of `handle`, or to its calls of `authorize`.
    */
   readonly permission: RequiredPermission;
@@ -71,8 +69,7 @@ export interface Operation {
   readonly path: string;
   readonly summary: string;
   readonly writes: boolean;
-  /** The least role for it. */
-  readonly needs: Role;
+  readonly leastRole: Role;
   readonly permission: RequiredPermission;
   readonly pathParameters: Fields;
   readonly queryParameters: Fields;
@@ -108,13 +105,10 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
     writes
       ? definition.handle(request, call)
       : readOrRefuse(permission, call, (reader) => definition.handle(request, reader));
-  const needs = definition.needs ?? (writes ? 'operator' : 'viewer');
-  // A link to a document stores nothing, but needs more than a viewer's role. A dry run needs the rights of a change.
-  const route = {
-    method,
-    path,
-    isChange: (writes || (needs !== 'viewer' && method !== 'GET')) && !path.endsWith('dry-run'),
-  };
+  const leastRole = leastRoleFor(definition, writes);
+  // A link to a document stores nothing, but needs the permission of a change. So does a dry run, which is not audited.
+  const needsChangePermission = leastRole !== 'viewer' && method !== 'GET' && !isPerResource(permission);
+  const route = { method, path, isChange: (writes || needsChangePermission) && !path.endsWith('dry-run') };
 
   const read = async (request: RawRequest): Promise<OperationRequest<P, Q, B>> => {
     const place = new Place('', [], clientOptions);
@@ -135,7 +129,7 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
     ...route,
     summary,
     writes,
-    needs,
+    leastRole,
     permission,
     pathParameters,
     queryParameters,

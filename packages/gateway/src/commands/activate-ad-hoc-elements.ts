@@ -17,7 +17,6 @@ export interface ActivateAdHocElements {
 }
 
 export const activateAdHocElements: UnaryCommand<ActivateAdHocElements> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: (request, caller, { commands }) => {
     const activateElements = request.elements.map(parseActivation);

@@ -27,7 +27,6 @@ export interface ActivateJobs extends TenantSelection {
 
 /** The result is to be called when the client goes away. */
 export const activateJobs: GatewayCommand<ActivateJobs, () => void> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: (request, caller, { longPolling, tenants, settings, runtime }) =>
     serveUntilAccessChanges(longPolling, caller, {

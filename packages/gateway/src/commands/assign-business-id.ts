@@ -9,7 +9,6 @@ export interface AssignBusinessId {
 }
 
 export const assignBusinessId: UnaryCommand<AssignBusinessId> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: ({ processInstanceKey, businessId }, caller, { commands }) =>
     commands.sendByKey(

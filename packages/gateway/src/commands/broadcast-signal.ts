@@ -26,7 +26,6 @@ export const broadcastSignal: UnaryCommand<
   BroadcastSignal,
   { readonly key: Key; readonly tenantId: string }
 > = {
-  needs: 'operator',
   permission: perResource(...RECEIVING),
   execute: async (request, caller, { commands, tenants }) => {
     const variables = parseVariables(request.variables);

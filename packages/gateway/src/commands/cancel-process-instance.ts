@@ -8,7 +8,6 @@ export interface CancelProcessInstance extends Referenced {
 }
 
 export const cancelProcessInstance: UnaryCommand<CancelProcessInstance> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.CANCEL_PROCESS_INSTANCE'),
   execute: ({ processInstanceKey, operationReference }, caller, { commands }) =>
     commands.sendByKey(

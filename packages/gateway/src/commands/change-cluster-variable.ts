@@ -39,7 +39,6 @@ export type ChangeClusterVariable = {
 const LEGAL_NAME = /^[a-zA-Z0-9_@.+-]+$/;
 
 export const changeClusterVariable: UnaryCommand<ChangeClusterVariable, ValueOf<'CLUSTER_VARIABLE'>> = {
-  needs: 'admin',
   permission: perResource('CLUSTER_VARIABLE.CREATE', 'CLUSTER_VARIABLE.UPDATE', 'CLUSTER_VARIABLE.DELETE'),
   execute: async (request, caller, { commands, identity }) => {
     const { intent, name, tenantId } = request;

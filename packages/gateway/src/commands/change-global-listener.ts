@@ -28,7 +28,6 @@ const DEFAULTS = VALUE_TYPES.GLOBAL_LISTENER.value.create({ id: '' });
 const MAX_PRIORITY = 100;
 
 export const changeGlobalListener: UnaryCommand<ChangeGlobalListener, GlobalListenerValue> = {
-  needs: 'admin',
   permission: perResource(
     'GLOBAL_LISTENER.CREATE_TASK_LISTENER',
     'GLOBAL_LISTENER.UPDATE_TASK_LISTENER',

@@ -50,7 +50,6 @@ type Intent = RecordCommand<IdentityValueType>['intent'];
 
 /** An update keeps the password, the name and the email that it leaves blank. */
 export const changeUser: UnaryCommand<Change<InitialUser, 'username'>, Omit<User, 'passwordHash'>> = {
-  needs: 'admin',
   permission: perResource('USER.CREATE', 'USER.UPDATE', 'USER.DELETE'),
   execute: async ({ intent, password = '', ...user }, caller, services) => {
     authorize(caller.access, `USER.${intent}`, user.username);
@@ -66,8 +65,9 @@ export const changeUser: UnaryCommand<Change<InitialUser, 'username'>, Omit<User
 
 /** Needs no credentials, so it works only until the role `admin` has had a member, and only from this machine by default. */
 export const createInitialAdmin: UnaryCommand<InitialUser & { readonly isFromThisMachine: boolean }, void> = {
-  needs: 'admin',
   permission: 'none',
+  // Where tokens have roles, only an administrator may try to create another.
+  leastRole: 'admin',
   execute: async ({ isFromThisMachine, password, ...user }, caller, services) => {
     const { authentication, identityData } = services.settings;
     requireStoredUsers(authentication);
@@ -97,7 +97,6 @@ export const changeContainer: UnaryCommand<
   Change<Container & { readonly containerType: ContainerType }, 'containerType' | 'id'>,
   void
 > = {
-  needs: 'admin',
   permission: perResource(
     ...(['GROUP.CREATE', 'GROUP.UPDATE', 'GROUP.DELETE'] as const),
     ...(['ROLE.CREATE', 'ROLE.UPDATE', 'ROLE.DELETE'] as const),
@@ -113,7 +112,6 @@ export const changeContainer: UnaryCommand<
 };
 
 export const changeMembership: UnaryCommand<Membership & { readonly intent: 'CREATE' | 'DELETE' }, void> = {
-  needs: 'admin',
   permission: perResource('GROUP.UPDATE', 'ROLE.UPDATE', 'TENANT.UPDATE'),
   execute: async ({ intent, ...value }, caller, services) => {
     const { containerType, containerId, memberType, memberId } = value;
@@ -132,7 +130,6 @@ export const changeMembership: UnaryCommand<Membership & { readonly intent: 'CRE
 };
 
 export const changeMappingRule: UnaryCommand<Change<MappingRule, 'mappingRuleId'>, void> = {
-  needs: 'admin',
   permission: perResource('MAPPING_RULE.CREATE', 'MAPPING_RULE.UPDATE', 'MAPPING_RULE.DELETE'),
   execute: async (
     { intent, mappingRuleId, name = '', claimName = '', claimValue = '' },
@@ -152,7 +149,6 @@ export type ChangeAuthorization =
   | { readonly intent: 'DELETE'; readonly authorizationKey: string };
 
 export const changeAuthorization: UnaryCommand<ChangeAuthorization, { readonly authorizationKey: string }> = {
-  needs: 'admin',
   permission: perResource('AUTHORIZATION.CREATE', 'AUTHORIZATION.UPDATE', 'AUTHORIZATION.DELETE'),
   execute: async (request, caller, services) => {
     const { intent } = request;

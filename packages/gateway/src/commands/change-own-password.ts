@@ -23,7 +23,6 @@ export interface ChangedPassword {
 }
 
 export const changeOwnPassword: UnaryCommand<ChangeOwnPassword, ChangedPassword> = {
-  needs: 'viewer',
   permission: 'none',
   execute: async ({ currentPassword, newPassword, signIn, peer }, caller, services) => {
     const { sender } = caller.access;

@@ -16,7 +16,6 @@ function readyRoleCommand(
   permission: Permission,
 ): UnaryCommand<RequestedReadyRole, readonly RoleScope[]> {
   return {
-    needs: 'admin',
     permission,
     execute: async (request, caller, services) => {
       requireAllIdentities(caller);

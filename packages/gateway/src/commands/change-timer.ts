@@ -15,14 +15,12 @@ export interface TimerRecord {
 }
 
 export const fireTimer: UnaryCommand<NamedTimer, TimerRecord> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: (timer, caller, services) => send('FIRE', timer, -1, caller, services),
 };
 
 /** The result has the new key of the timer. */
 export const rescheduleTimer: UnaryCommand<NamedTimer & { readonly dueDateMs: number }, TimerRecord> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: (timer, caller, services) => send('RESCHEDULE', timer, timer.dueDateMs, caller, services),
 };

@@ -38,7 +38,6 @@ export interface GivenJobResult extends GivenListenerResult {
 const UPDATE = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
 
 export const completeJob: UnaryCommand<CompleteJob> = {
-  needs: 'operator',
   permission: perResource(UPDATE),
   execute: (request, caller, { commands, jobStreams, jobSecrets }) => {
     jobStreams.reported(request.jobKey);

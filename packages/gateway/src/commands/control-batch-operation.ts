@@ -11,7 +11,6 @@ export interface ControlBatchOperation {
 }
 
 export const controlBatchOperation: UnaryCommand<ControlBatchOperation> = {
-  needs: 'operator',
   permission: 'BATCH.UPDATE',
   execute: async ({ batchOperationKey: key, intent }, caller, { commands }) => {
     if (typeof key === 'bigint' || partitionOfKey(key) !== FIRST_PARTITION) {

@@ -26,7 +26,6 @@ export interface CorrelateMessage {
 
 /** NOT_FOUND always means that no instance has got the message, so that it can be sent again. */
 export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelationValue> = {
-  needs: 'operator',
   permission: perResource(
     'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
     'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE',

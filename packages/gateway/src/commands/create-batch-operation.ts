@@ -49,7 +49,6 @@ export interface CreatedBatchOperation {
 }
 
 export const createBatchOperation: UnaryCommand<CreateBatchOperation, CreatedBatchOperation> = {
-  needs: 'operator',
   permission: perResource('BATCH.CREATE'),
   execute: (request, caller, { commands }) => {
     authorize(caller.access, permissionToCreate(request.plan.batchOperationType));

@@ -40,7 +40,6 @@ export const createProcessInstance: UnaryCommand<
   CreateProcessInstance,
   ValueOf<'PROCESS_INSTANCE_CREATION'>
 > = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
   execute: async (request, caller, { commands, tenants }) => {
     const creation = creationOf('CREATE', request, [], caller.access, tenants);
@@ -53,7 +52,6 @@ export const createProcessInstanceWithResult: UnaryCommand<
   CreateProcessInstanceWithResult,
   ValueOf<'PROCESS_INSTANCE_RESULT'>
 > = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
   execute: async (request, caller, { commands, tenants, settings, runtime }) => {
     const { fetchVariables, requestTimeoutMs: requestedMs } = request;

@@ -16,24 +16,20 @@ export interface DeleteHistory extends Referenced {
 
 export const deleteProcessInstanceHistory = deletionOf(
   'PROCESS_INSTANCE',
-  'admin',
   'PROCESS_DEFINITION.DELETE_PROCESS_INSTANCE',
 );
 
 /** With all decisions of the evaluation. */
 export const deleteDecisionEvaluationHistory = deletionOf(
   'DECISION_INSTANCE',
-  'operator',
   'DECISION_DEFINITION.DELETE_DECISION_INSTANCE',
 );
 
 function deletionOf(
   resourceType: HistoryDeletionValue['resourceType'],
-  needs: UnaryCommand<DeleteHistory>['needs'],
   permission: Permission,
 ): UnaryCommand<DeleteHistory> {
   return {
-    needs,
     permission: perResource(permission),
     execute: (
       { resourceKey: givenKey, tenantId, definitionIds, operationReference },

@@ -52,7 +52,6 @@ const PERMISSIONS_ON_RESOURCE = {
 } as const;
 
 export const deleteResource: UnaryCommand<DeleteResource, DeletedResource> = {
-  needs: 'admin',
   permission: perResource(
     'RESOURCE.DELETE_PROCESS',
     'RESOURCE.DELETE_DRD',

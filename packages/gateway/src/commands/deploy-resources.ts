@@ -24,7 +24,6 @@ export interface Deployed extends DeploymentWarnings {
 }
 
 export const deployResources: UnaryCommand<DeployResources, Deployed> = {
-  needs: 'admin',
   permission: 'RESOURCE.CREATE',
   execute: async (request, caller, { commands, tenants, reader, logger }) => {
     const rpc = request.tenantId === undefined ? 'DeployProcess' : 'DeployResource';

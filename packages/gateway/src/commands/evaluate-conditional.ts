@@ -19,7 +19,6 @@ export interface ConditionalEvaluation {
 }
 
 export const evaluateConditional: UnaryCommand<EvaluateConditional, ConditionalEvaluation> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
   execute: async (request, caller, { commands, tenants }) => {
     const variables = parseVariables(request.variables);

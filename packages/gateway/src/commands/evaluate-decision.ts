@@ -28,7 +28,6 @@ export interface Evaluated {
 }
 
 export const evaluateDecision: UnaryCommand<EvaluateDecision, Evaluated> = {
-  needs: 'operator',
   permission: perResource('DECISION_DEFINITION.CREATE_DECISION_INSTANCE'),
   execute: async (request, caller, { commands, tenants }) => {
     const variables = parseVariables(request.variables);

@@ -15,7 +15,6 @@ export interface FailJob extends JobReport {
 }
 
 export const failJob: UnaryCommand<FailJob> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: (request, caller, { commands, jobStreams, jobSecrets }) => {
     jobStreams.reported(request.jobKey);

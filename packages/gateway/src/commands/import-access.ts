@@ -12,7 +12,6 @@ export function administratorCommand<Request, Result>(
   execute: (request: Request, caller: Caller, services: CommandServices) => Promise<Result>,
 ): UnaryCommand<Request, Result> {
   return {
-    needs: 'admin',
     permission: 'AUTHORIZATION.CREATE',
     execute: async (request, caller, services) => {
       if (isConfinedToOwnTenants(caller.access)) throw lacksTenant();

@@ -28,7 +28,6 @@ export const importStatus = administratorCommand((_request: undefined, caller, s
 
 /** Every caller may know why commands are rejected. The first partition begins each hold. */
 export const currentHold: UnaryCommand<undefined, Pick<PartitionImportStatus, 'hold' | 'sinceMs'>> = {
-  needs: 'viewer',
   permission: 'none',
   async execute(_request, caller, services) {
     try {

@@ -28,7 +28,6 @@ export const checkMigration: MigrationCommand = migrationCommand('CHECK');
 
 function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
   return {
-    needs: 'operator',
     permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
     execute: async (request, caller, { commands }) => {
       const keys = new PlaceholderKeys();

@@ -46,7 +46,6 @@ export const modifyProcessInstance: UnaryCommand<
   ModifyProcessInstance,
   ValueOf<'PROCESS_INSTANCE_MODIFICATION'>
 > = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.MODIFY_PROCESS_INSTANCE'),
   execute: async (request, caller, { commands }) => {
     const keys = new PlaceholderKeys();

@@ -25,7 +25,6 @@ export interface PublishMessage {
 
 export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; readonly tenantId: string }> =
   {
-    needs: 'operator',
     permission: perResource('MESSAGE.CREATE'),
     execute: async (request, caller, { commands, tenants }) => {
       authorize(caller.access, 'MESSAGE.CREATE', request.name);

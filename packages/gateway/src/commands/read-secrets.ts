@@ -43,7 +43,6 @@ const INVALID: Resolution = {
 
 /** Each reference succeeds or fails by itself. */
 export const resolveSecrets: UnaryCommand<ResolveSecrets, ResolvedSecrets> = {
-  needs: 'admin',
   permission: perResource('SECRET.REVEAL'),
   execute: async (request, caller, services) => {
     if (request.references.length > MAX_RESOLVED_SECRETS) {
@@ -77,7 +76,6 @@ export const resolveSecrets: UnaryCommand<ResolveSecrets, ResolvedSecrets> = {
 
 /** The references that the caller may read, without their values. */
 export const listSecrets: UnaryCommand<OfTenant, readonly string[]> = {
-  needs: 'viewer',
   permission: perResource('SECRET.READ'),
   execute: async (request, caller, services) => {
     const { secrets, logger } = services;

@@ -8,7 +8,6 @@ export interface ResolveIncident extends Referenced {
 }
 
 export const resolveIncident: UnaryCommand<ResolveIncident> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: ({ incidentKey, operationReference }, caller, { commands }) =>
     commands.sendByKey(

@@ -9,7 +9,6 @@ export interface SetClock {
 }
 
 export const setClock: UnaryCommand<SetClock> = {
-  needs: 'admin',
   permission: 'SYSTEM.UPDATE',
   execute: ({ timestamp }, caller, { commands }) => {
     if (timestamp !== undefined && (timestamp < 0 || timestamp > MAX_EPOCH_MS)) {

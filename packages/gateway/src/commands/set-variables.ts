@@ -11,7 +11,6 @@ export interface SetVariables extends Referenced {
 }
 
 export const setVariables: UnaryCommand<SetVariables, { readonly key: Key }> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: (request, caller, { commands }) => {
     const variables = parseVariables(request.variables);

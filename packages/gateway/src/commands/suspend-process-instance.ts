@@ -13,7 +13,6 @@ export const resumeProcessInstance = changeSuspension('RESUME');
 
 function changeSuspension(intent: 'SUSPEND' | 'RESUME'): UnaryCommand<ChangeSuspension> {
   return {
-    needs: 'operator',
     permission: perResource('PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE'),
     execute: (
       { processInstanceKey, includeCalledInstances = false, operationReference },

@@ -13,7 +13,6 @@ export interface ThrowError extends JobReport {
 }
 
 export const throwError: UnaryCommand<ThrowError> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: (request, caller, { commands, jobStreams, jobSecrets }) => {
     jobStreams.reported(request.jobKey);

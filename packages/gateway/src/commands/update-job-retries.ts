@@ -9,7 +9,6 @@ export interface UpdateJobRetries extends Referenced, Leased {
 }
 
 export const updateJobRetries: UnaryCommand<UpdateJobRetries> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: ({ jobKey, retries, leaseToken = '', operationReference }, caller, { commands }) =>
     commands.sendByKey(

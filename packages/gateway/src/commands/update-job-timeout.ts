@@ -10,7 +10,6 @@ export interface UpdateJobTimeout extends Referenced, Leased {
 }
 
 export const updateJobTimeout: UnaryCommand<UpdateJobTimeout> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: ({ jobKey, timeoutMs, leaseToken = '', operationReference }, caller, { commands }) =>
     commands.sendByKey(

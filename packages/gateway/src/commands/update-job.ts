@@ -36,7 +36,6 @@ export function jobChangesOf({
 }
 
 export const updateJob: UnaryCommand<UpdateJob> = {
-  needs: 'operator',
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: async (request, caller, services) => {
     const { jobKey, retries, timeoutMs, leaseToken = '', operationReference } = request;

@@ -75,7 +75,6 @@ const complete = userTaskCommand(({ variables }: CompleteUserTask) => ({
 }));
 
 export const completeUserTask: UnaryCommand<CompleteUserTask> = {
-  needs: complete.needs,
   permission: complete.permission,
   execute: async (request, caller, services) => {
     try {
@@ -98,7 +97,6 @@ function userTaskCommand<Request extends UserTaskRequest>(
   commandOf: (request: Request) => TaskCommand,
 ): UnaryCommand<Request> {
   return {
-    needs: 'operator',
     permission: perResource('PROCESS_DEFINITION.UPDATE_USER_TASK', 'USER_TASK.UPDATE'),
     execute: (request, caller, { commands }) => {
       const { intent, value } = commandOf(request);

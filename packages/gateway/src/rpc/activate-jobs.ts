@@ -10,7 +10,6 @@ import { tenantSelectionOf } from './tenant-selection.js';
 
 export const activateJobsRpc: ServerStreamingRpc<'ActivateJobs'> = {
   name: 'ActivateJobs',
-  needs: activateJobs.needs,
   permission: activateJobs.permission,
   handle: (request, responses, caller, services) => {
     const activation = {

@@ -1,6 +1,5 @@
 /** What every server-streaming call of the gateway is made of. */
-import type { RequiredPermission } from '@grevy/protocol';
-import type { Role } from '../auth/roles.js';
+import type { RequiredAccess } from '../auth/role-permissions.js';
 import type { Caller } from '../caller.js';
 import type { CommandServices } from '../command.js';
 import type { ServerStreamingCalls } from '../grpc/messages.js';
@@ -30,11 +29,8 @@ export interface Deliveries<Response> extends Responses<Response> {
 export interface ServerStreamingRpc<
   N extends keyof ServerStreamingCalls,
   R = Responses<ServerStreamingCalls[N]['response']>,
-> {
+> extends RequiredAccess {
   readonly name: N;
-  /** The least role for it. */
-  readonly needs: Role;
-  readonly permission: RequiredPermission;
   /** Serves the stream. May throw a `GrpcError` before it has begun. */
   readonly handle: (
     request: ServerStreamingCalls[N]['request'],

@@ -9,7 +9,6 @@ import { tenantSelectionOf } from './tenant-selection.js';
 
 export const streamActivatedJobsRpc: ServerStreamingRpc<'StreamActivatedJobs', Deliveries<ActivatedJob>> = {
   name: 'StreamActivatedJobs',
-  needs: activateJobs.needs,
   permission: activateJobs.permission,
   handle: (request, responses, caller, { jobStreams, tenants, runtime }) => {
     const tenantIds = tenants.listOfRequest('StreamActivatedJobs', tenantSelectionOf(request), caller.access);

@@ -6,7 +6,6 @@ import type { UnaryRpc } from './unary-rpc.js';
 
 export const topologyRpc: UnaryRpc<'Topology'> = {
   name: 'Topology',
-  needs: 'viewer',
   permission: 'none',
   handle: async (_request, _caller, { bus, settings }) => {
     const cluster = bus.topology();

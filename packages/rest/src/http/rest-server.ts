@@ -300,7 +300,7 @@ export class RestServer {
     }
     try {
       checkRoleOfCaller('viewer');
-      checkRoleOfCaller(route.operation.needs);
+      checkRoleOfCaller(route.operation.leastRole);
     } catch (error) {
       await route.operation.auditRefusal(error, route.pathValues, { access }, this.services.gateway.audit);
       throw error;

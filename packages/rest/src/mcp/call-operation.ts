@@ -27,7 +27,7 @@ export async function callOperation(
   if (operation.writes && call.services.isReadOnly) throw readOnlyServer();
   const { pathParameters, queryParameters } = operation;
   try {
-    call.checkRole(operation.needs);
+    call.checkRole(operation.leastRole);
   } catch (error) {
     const named = Object.keys(pathParameters).map((name) => scalarOf(given.get(name) ?? jsonString('')));
     await operation.auditRefusal(error, named, call, call.services.gateway.audit);

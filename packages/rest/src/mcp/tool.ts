@@ -54,7 +54,7 @@ export function tool(definition: Definition): Tool {
 
 export function isAllowed(operation: Operation, call: Call): boolean {
   try {
-    call.checkRole(operation.needs);
+    call.checkRole(operation.leastRole);
     checkPermission(operation, call);
     return true;
   } catch (error) {

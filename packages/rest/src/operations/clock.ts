@@ -12,7 +12,6 @@ export const CLOCK_OPERATIONS = [
     summary: 'Stop the time of the server at a moment',
     writes: true,
     permission: setClock.permission,
-    needs: setClock.needs,
     body: jsonBody(clockPinRequest),
     response: NO_CONTENT,
     handle: async ({ body }, call) => {
@@ -26,7 +25,6 @@ export const CLOCK_OPERATIONS = [
     summary: 'Let the server have the time of its system again',
     writes: true,
     permission: setClock.permission,
-    needs: setClock.needs,
     response: NO_CONTENT,
     handle: async (_request, call) => {
       await call.send(setClock, { timestamp: undefined });

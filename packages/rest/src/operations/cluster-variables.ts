@@ -46,7 +46,6 @@ export const CLUSTER_VARIABLE_OPERATIONS: readonly Operation[] = [
 type ScopePath = '/cluster-variables/global' | '/cluster-variables/tenants/{tenantId}';
 
 function operationsOf(path: ScopePath, what: string): readonly Operation[] {
-  const writing = { writes: true, needs: changeClusterVariable.needs };
   const response = ok(clusterVariableResource.getResult);
   const one = `${path}/{name}` as const;
   return [
@@ -54,7 +53,7 @@ function operationsOf(path: ScopePath, what: string): readonly Operation[] {
       method: 'POST',
       path,
       summary: `Create ${what}`,
-      ...writing,
+      writes: true,
       permission: perResource('CLUSTER_VARIABLE.CREATE'),
       body: jsonBody(createClusterVariableRequest),
       response,
@@ -80,7 +79,7 @@ function operationsOf(path: ScopePath, what: string): readonly Operation[] {
       method: 'PUT',
       path: one,
       summary: `Update ${what}`,
-      ...writing,
+      writes: true,
       permission: perResource('CLUSTER_VARIABLE.UPDATE'),
       body: jsonBody(updateClusterVariableRequest),
       response,
@@ -91,7 +90,7 @@ function operationsOf(path: ScopePath, what: string): readonly Operation[] {
       method: 'DELETE',
       path: one,
       summary: `Delete ${what}`,
-      ...writing,
+      writes: true,
       permission: perResource('CLUSTER_VARIABLE.DELETE'),
       response: NO_CONTENT,
       handle: async ({ path: parameters }, call) => {

@@ -98,9 +98,8 @@ export const DOCUMENT_OPERATIONS = [
     path: '/documents/{documentId}/links',
     summary: 'Create a link to a document that needs no sign-in',
     writes: false,
+    // It stores nothing, but it opens the document to people who have no permission at all.
     permission: 'DOCUMENT.CREATE',
-    // It stores nothing, but it opens the document to people who have no role at all.
-    needs: 'operator',
     query: { storeId, contentHash },
     body: optionalJsonBody(documentLinkRequest),
     response: { status: 201, schema: documentLink },

@@ -10,7 +10,6 @@ import { type Operation, operation } from '../operation.js';
 import { NO_CONTENT, ok } from '../response.js';
 import { get, search } from '../search.js';
 
-const WRITING = { writes: true, needs: changeGlobalListener.needs };
 const RESPONSE = ok(globalTaskListenerResource.getResult);
 
 export const GLOBAL_TASK_LISTENER_OPERATIONS: readonly Operation[] = [
@@ -24,7 +23,7 @@ export const GLOBAL_TASK_LISTENER_OPERATIONS: readonly Operation[] = [
     method: 'POST',
     path: '/global-task-listeners',
     summary: 'Create a global task listener',
-    ...WRITING,
+    writes: true,
     permission: 'GLOBAL_LISTENER.CREATE_TASK_LISTENER',
     body: jsonBody(createGlobalTaskListenerRequest),
     response: { ...RESPONSE, status: 201 },
@@ -34,7 +33,7 @@ export const GLOBAL_TASK_LISTENER_OPERATIONS: readonly Operation[] = [
     method: 'PUT',
     path: '/global-task-listeners/{id}',
     summary: 'Replace a global task listener',
-    ...WRITING,
+    writes: true,
     permission: 'GLOBAL_LISTENER.UPDATE_TASK_LISTENER',
     body: jsonBody(updateGlobalTaskListenerRequest),
     response: RESPONSE,
@@ -45,7 +44,7 @@ export const GLOBAL_TASK_LISTENER_OPERATIONS: readonly Operation[] = [
     method: 'DELETE',
     path: '/global-task-listeners/{id}',
     summary: 'Delete a global task listener',
-    ...WRITING,
+    writes: true,
     permission: 'GLOBAL_LISTENER.DELETE_TASK_LISTENER',
     response: NO_CONTENT,
     handle: async ({ path: { id } }, call) => {

@@ -74,7 +74,6 @@ export const PROCESS_INSTANCE_BATCH_OPERATIONS = [
     summary: 'Remove all finished instances that a filter lets through from the history',
     writes: true,
     permission: permissionToCreate('DELETE_PROCESS_INSTANCE'),
-    needs: 'admin',
     body: jsonBody(processInstanceBatchOperationRequest),
     response,
     handle: ({ body }, call) =>
@@ -86,7 +85,6 @@ export const PROCESS_INSTANCE_BATCH_OPERATIONS = [
     summary: 'Remove a finished instance from the history',
     writes: true,
     permission: deleteProcessInstanceHistory.permission,
-    needs: 'admin',
     body: optionalJsonBody(operationReferenceRequest),
     response: NO_CONTENT,
     handle: async ({ path: { processInstanceKey }, body: { operationReference } }, call) => {

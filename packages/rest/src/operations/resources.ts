@@ -33,7 +33,6 @@ export const RESOURCE_OPERATIONS = [
     summary: 'Deploy processes, decisions, forms and RPA scripts',
     writes: true,
     permission: deployResources.permission,
-    needs: deployResources.needs,
     body: uploadBody,
     response: ok(deploymentResult),
     handle: async ({ body }, call) => {
@@ -99,7 +98,6 @@ export const RESOURCE_OPERATIONS = [
     summary: 'Delete a process definition, a decision requirements graph, a form or an RPA script',
     writes: true,
     permission: deleteResource.permission,
-    needs: deleteResource.needs,
     body: optionalJsonBody(deleteResourceRequest),
     response: ok(deleteResourceResponse),
     handle: async ({ path, body }, call) => {

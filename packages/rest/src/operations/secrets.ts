@@ -12,7 +12,6 @@ export const SECRET_OPERATIONS = [
     summary: 'Read the values of secrets',
     // It writes audit entries, and neither a read-only server nor a page of another origin is to reveal a secret.
     writes: true,
-    needs: resolveSecrets.needs,
     permission: resolveSecrets.permission,
     body: jsonBody(secretResolveRequest),
     response: ok(secretResolveResult),

@@ -17,7 +17,6 @@ export const CHECK_MODELS_OPERATION = operation({
   path: '/grevy/models/check',
   summary: 'Check models without deploying them',
   writes: false,
-  needs: deployResources.needs,
   permission: deployResources.permission,
   body: jsonBody(
     object({ files: listOf(object({ name: text, content: text }, 'refused'), MAX_CHECKED_FILES) }, 'refused'),

@@ -19,7 +19,9 @@ const ASK_ALONE = { status: 202 };
 
 /** @param operations among which the queries are looked for; only what may be shared is answered */
 export function answersOperation(operations: readonly Operation[]): Operation {
-  const router = new Router(operations.filter(({ isShared, needs }) => isShared && needs === 'viewer'));
+  const router = new Router(
+    operations.filter(({ isShared, leastRole }) => isShared && leastRole === 'viewer'),
+  );
   return operation({
     method: 'POST',
     path: '/grevy/answers',

@@ -31,6 +31,8 @@ export const BATCH_COUNT_OPERATIONS = COUNTS.map(([name, type, summary]) =>
     summary,
     writes: false,
     permission: perResource(ITEM_PERMISSIONS[type]),
+    // The permission only selects the instances that are counted.
+    leastRole: 'viewer',
     body: jsonBody(processInstanceBatchOperationRequest),
     response: ok(object({ count: int64 })),
     handle: async ({ body: { filter } }, call) => {

@@ -8,7 +8,6 @@ import { NO_CONTENT, ok } from '../../response.js';
 
 const ADMINISTRATORS = {
   path: HISTORY_IMPORT_PATH,
-  needs: importHistory.needs,
   permission: importHistory.permission,
 };
 

@@ -40,7 +40,7 @@ import { operation } from '../../operation.js';
 import { invalidArgument } from '../../problem.js';
 import { ok } from '../../response.js';
 
-const ADMINISTRATORS = { needs: importStatus.needs, permission: importStatus.permission };
+const ADMINISTRATORS = { permission: importStatus.permission };
 const CHANGE = { method: 'POST', writes: true, ...ADMINISTRATORS } as const;
 
 export const IMPORT_OPERATIONS = [

@@ -11,7 +11,8 @@ export const PASSWORD_OPERATIONS = [
     path: '/grevy/password',
     summary: 'Change the password of the caller, and end their other sessions',
     writes: true,
-    needs: changeOwnPassword.needs,
+    // It changes nothing but the caller's own password.
+    leastRole: 'viewer',
     permission: changeOwnPassword.permission,
     body: jsonBody(passwordChange),
     response: NO_CONTENT,

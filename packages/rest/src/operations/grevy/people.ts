@@ -56,7 +56,6 @@ export const PEOPLE_OPERATIONS = [
     body: jsonBody(recipientsRequest),
     response: ok(recipients),
     handle: async ({ body }, call) => {
-      call.checkRole('operator');
       const { access, signIn, services } = call;
       const tasks = await updatableTasks(body.userTaskKeys, call);
       const data = await identityDataFor(call);

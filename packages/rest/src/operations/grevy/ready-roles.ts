@@ -35,7 +35,6 @@ export const READY_ROLE_OPERATIONS = [
       path,
       summary,
       writes: true,
-      needs: command.needs,
       permission: command.permission,
       body: jsonBody(readyRoleRequest),
       response: ok(readyRoleChange),

@@ -15,6 +15,8 @@ export const REQUEST_OPERATIONS = [
     summary: 'The latest version of each process that has a none start event and that the caller may start',
     writes: false,
     permission: perResource('PROCESS_DEFINITION.READ_PROCESS_DEFINITION', CREATES_INSTANCES),
+    // The permission to start only selects the processes that are listed.
+    leastRole: 'viewer',
     response: ok(object({ items: listOf(startableProcess) })),
     isShared: true,
     handle: async (_request, call) => ({

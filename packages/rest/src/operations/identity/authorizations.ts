@@ -14,8 +14,6 @@ import { type Operation, operation } from '../../operation.js';
 import { created, NO_CONTENT, ok } from '../../response.js';
 import { readingOperations } from './reading.js';
 
-const WRITING = { writes: true, needs: changeAuthorization.needs };
-
 export const AUTHORIZATION_OPERATIONS: readonly Operation[] = [
   ...readingOperations('AUTHORIZATION'),
   operation({
@@ -39,7 +37,7 @@ export const AUTHORIZATION_OPERATIONS: readonly Operation[] = [
     method: 'POST',
     path: '/authorizations',
     summary: 'Create an authorization',
-    ...WRITING,
+    writes: true,
     permission: 'AUTHORIZATION.CREATE',
     body: jsonBody(authorizationRequest),
     response: created(authorizationCreateResult),
@@ -49,7 +47,7 @@ export const AUTHORIZATION_OPERATIONS: readonly Operation[] = [
     method: 'PUT',
     path: '/authorizations/{authorizationKey}',
     summary: 'Replace an authorization',
-    ...WRITING,
+    writes: true,
     permission: 'AUTHORIZATION.UPDATE',
     body: jsonBody(authorizationRequest),
     response: NO_CONTENT,
@@ -62,7 +60,7 @@ export const AUTHORIZATION_OPERATIONS: readonly Operation[] = [
     method: 'DELETE',
     path: '/authorizations/{authorizationKey}',
     summary: 'Delete an authorization',
-    ...WRITING,
+    writes: true,
     permission: 'AUTHORIZATION.DELETE',
     response: NO_CONTENT,
     handle: async ({ path: { authorizationKey } }, call) => {

@@ -26,7 +26,6 @@ export const CONTAINER_OPERATIONS: readonly Operation[] = [
 
 function operationsOf(containerType: ContainerType, createRequest: Schema<Fields>): readonly Operation[] {
   const { plural, idName, resource } = IDENTITY_KINDS[containerType];
-  const writing = { writes: true, needs: changeContainer.needs };
   const idIn = (parameters: unknown) => parameterOf(parameters, idName);
   const save = async (
     intent: 'CREATE' | 'UPDATE',
@@ -43,7 +42,7 @@ function operationsOf(containerType: ContainerType, createRequest: Schema<Fields
       method: 'POST',
       path: `/${plural}`,
       summary: `Create ${nounOf(containerType)}`,
-      ...writing,
+      writes: true,
       permission: `${containerType}.CREATE`,
       resourceId: ({ body }) => idIn(body),
       body: jsonBody(createRequest),
@@ -54,7 +53,7 @@ function operationsOf(containerType: ContainerType, createRequest: Schema<Fields
       method: 'PUT',
       path: `/${plural}/{${idName}}`,
       summary: `Update ${nounOf(containerType)}`,
-      ...writing,
+      writes: true,
       permission: `${containerType}.UPDATE`,
       resourceId: ({ path }) => idIn(path),
       body: jsonBody(updateContainerRequest),
@@ -65,7 +64,7 @@ function operationsOf(containerType: ContainerType, createRequest: Schema<Fields
       method: 'DELETE',
       path: `/${plural}/{${idName}}`,
       summary: `Delete ${nounOf(containerType)}`,
-      ...writing,
+      writes: true,
       permission: `${containerType}.DELETE`,
       resourceId: ({ path }) => idIn(path),
       response: NO_CONTENT,

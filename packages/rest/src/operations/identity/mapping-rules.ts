@@ -6,15 +6,13 @@ import { type Operation, operation } from '../../operation.js';
 import { created, NO_CONTENT, ok } from '../../response.js';
 import { readingOperations } from './reading.js';
 
-const WRITING = { writes: true, needs: changeMappingRule.needs };
-
 export const MAPPING_RULE_OPERATIONS: readonly Operation[] = [
   ...readingOperations('MAPPING_RULE'),
   operation({
     method: 'POST',
     path: '/mapping-rules',
     summary: 'Create a mapping rule',
-    ...WRITING,
+    writes: true,
     permission: 'MAPPING_RULE.CREATE',
     resourceId: ({ body }) => body.mappingRuleId,
     body: jsonBody(createMappingRuleRequest),
@@ -28,7 +26,7 @@ export const MAPPING_RULE_OPERATIONS: readonly Operation[] = [
     method: 'PUT',
     path: '/mapping-rules/{mappingRuleId}',
     summary: 'Update a mapping rule',
-    ...WRITING,
+    writes: true,
     permission: 'MAPPING_RULE.UPDATE',
     resourceId: ({ path }) => path.mappingRuleId,
     body: jsonBody(updateMappingRuleRequest),
@@ -42,7 +40,7 @@ export const MAPPING_RULE_OPERATIONS: readonly Operation[] = [
     method: 'DELETE',
     path: '/mapping-rules/{mappingRuleId}',
     summary: 'Delete a mapping rule',
-    ...WRITING,
+    writes: true,
     permission: 'MAPPING_RULE.DELETE',
     resourceId: ({ path }) => path.mappingRuleId,
     response: NO_CONTENT,

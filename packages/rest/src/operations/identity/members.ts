@@ -47,7 +47,6 @@ function operationsOf(containerType: ContainerType, memberType: OwnerType): read
       path: `${pathOf(containerType, memberType)}/{${memberIdName}}`,
       summary,
       writes: true,
-      needs: changeMembership.needs,
       permission: `${containerType}.UPDATE`,
       resourceId: ({ path }) => parameterOf(path, containerIdName),
       response: NO_CONTENT,

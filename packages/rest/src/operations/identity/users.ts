@@ -7,15 +7,13 @@ import { type Operation, operation } from '../../operation.js';
 import { created, NO_CONTENT, ok } from '../../response.js';
 import { readingOperations } from './reading.js';
 
-const WRITING = { writes: true, needs: changeUser.needs };
-
 export const USER_OPERATIONS: readonly Operation[] = [
   ...readingOperations('USER'),
   operation({
     method: 'POST',
     path: '/users',
     summary: 'Create a user',
-    ...WRITING,
+    writes: true,
     permission: 'USER.CREATE',
     resourceId: ({ body }) => body.username,
     body: jsonBody(createUserRequest),
@@ -29,7 +27,7 @@ export const USER_OPERATIONS: readonly Operation[] = [
     method: 'PUT',
     path: '/users/{username}',
     summary: 'Update a user',
-    ...WRITING,
+    writes: true,
     permission: 'USER.UPDATE',
     resourceId: ({ path }) => path.username,
     body: jsonBody(updateUserRequest),
@@ -41,7 +39,7 @@ export const USER_OPERATIONS: readonly Operation[] = [
     method: 'DELETE',
     path: '/users/{username}',
     summary: 'Delete a user',
-    ...WRITING,
+    writes: true,
     permission: 'USER.DELETE',
     resourceId: ({ path }) => path.username,
     response: NO_CONTENT,
@@ -54,8 +52,9 @@ export const USER_OPERATIONS: readonly Operation[] = [
     method: 'POST',
     path: '/setup/user',
     summary: 'Create the first administrator',
-    ...WRITING,
+    writes: true,
     permission: createInitialAdmin.permission,
+    leastRole: createInitialAdmin.leastRole,
     body: jsonBody(createUserRequest),
     response: created(userResource.getResult),
     handle: async ({ body }, call) => {

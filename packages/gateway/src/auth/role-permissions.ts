@@ -1,0 +1,85 @@
+/** The three roles of a token as sets of permissions, and the role that an operation therefore needs (ADR 254). */
+import { isPerResource, type Permission, type RequiredPermission } from '@grevy/protocol';
+import type { Role } from './roles.js';
+
+/** What a command or an operation demands of its caller. */
+export interface RequiredAccess {
+  /** `none` if every caller who has signed in may do it. */
+  readonly permission: RequiredPermission;
+  /** Only where the role does not follow from the permission. A comment says why. */
+  readonly leastRole?: Role | undefined;
+}
+
+const VIEWER: ReadonlySet<Permission> = new Set<Permission>([
+  'AUDIT_LOG.READ',
+  'AUTHORIZATION.READ',
+  'BATCH.READ',
+  'CLUSTER_VARIABLE.READ',
+  'DECISION_DEFINITION.READ_DECISION_DEFINITION',
+  'DECISION_DEFINITION.READ_DECISION_INSTANCE',
+  'DECISION_REQUIREMENTS_DEFINITION.READ',
+  'DOCUMENT.READ',
+  'EXPRESSION.EVALUATE',
+  'GLOBAL_LISTENER.READ_TASK_LISTENER',
+  'GROUP.READ',
+  'MAPPING_RULE.READ',
+  'PROCESS_DEFINITION.READ_PROCESS_DEFINITION',
+  'PROCESS_DEFINITION.READ_PROCESS_INSTANCE',
+  'PROCESS_DEFINITION.READ_USER_TASK',
+  'RESOURCE.READ',
+  'ROLE.READ',
+  'SECRET.READ',
+  'SYSTEM.READ',
+  'SYSTEM.READ_JOB_METRIC',
+  'SYSTEM.READ_USAGE_METRIC',
+  'TENANT.READ',
+  'USER.READ',
+  'USER_TASK.READ',
+]);
+
+const OPERATOR: ReadonlySet<Permission> = new Set<Permission>([
+  ...VIEWER,
+  'BATCH.CREATE',
+  'BATCH.CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE',
+  'BATCH.CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE',
+  'BATCH.CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE',
+  'BATCH.CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE',
+  'BATCH.CREATE_BATCH_OPERATION_RESOLVE_INCIDENT',
+  'BATCH.CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE',
+  'BATCH.CREATE_BATCH_OPERATION_UPDATE_JOB',
+  'BATCH.UPDATE',
+  'DECISION_DEFINITION.CREATE_DECISION_INSTANCE',
+  'DECISION_DEFINITION.DELETE_DECISION_INSTANCE',
+  'DOCUMENT.CREATE',
+  'DOCUMENT.DELETE',
+  'MESSAGE.CREATE',
+  'PROCESS_DEFINITION.CANCEL_PROCESS_INSTANCE',
+  'PROCESS_DEFINITION.CLAIM_USER_TASK',
+  'PROCESS_DEFINITION.COMPLETE_USER_TASK',
+  'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE',
+  'PROCESS_DEFINITION.MODIFY_PROCESS_INSTANCE',
+  'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE',
+  'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
+  'PROCESS_DEFINITION.UPDATE_USER_TASK',
+  'USER_TASK.CLAIM',
+  'USER_TASK.COMPLETE',
+  'USER_TASK.UPDATE',
+]);
+
+/**
+ * A role must have all the permissions that the operation names, also where one of them is enough for a user. A permission that
+ * is in no set is the administrator's.
+ * @param writes whether the operation is known to change something, which no viewer may
+ */
+export function leastRoleFor({ permission, leastRole }: RequiredAccess, writes = false): Role {
+  if (leastRole !== undefined) return leastRole;
+  const named = permissionsIn(permission);
+  if (!writes && named.every((each) => VIEWER.has(each))) return 'viewer';
+  return named.every((each) => OPERATOR.has(each)) ? 'operator' : 'admin';
+}
+
+function permissionsIn(required: RequiredPermission): readonly Permission[] {
+  if (required === 'none') return [];
+  if (typeof required === 'string') return [required];
+  return isPerResource(required) ? required.perResource : required;
+}
