@@ -145,19 +145,19 @@ const TYPES: Readonly<Record<string, string>> = {
   NULL: 'null',
   NUMBER: 'a number',
   OBJECT: 'a context',
-  STRING: 'a text',
+  STRING: 'a string',
 };
 
 const JAVA_EXCEPTION: readonly Rule[] = [
   [
     /^java\.lang\.StringIndexOutOfBoundsException: begin -?\d+, end -?\d+, length (\d+)$/,
-    (length) => `the part begins or ends outside of the text, which has ${length} characters`,
+    (length) => `the part begins or ends outside of the string, which has ${length} characters`,
   ],
   [
     /^java\.lang\.NumberFormatException: Character (.) is neither a decimal digit number, decimal point, nor "e" notation exponential mark\.$/su,
     (character) => `'${character}' is no part of a number`,
   ],
-  [/^java\.lang\.NumberFormatException$/, () => 'an empty text is no number'],
+  [/^java\.lang\.NumberFormatException$/, () => 'an empty string is not a number'],
   [/^java\.(?:\w+\.)+\w+Exception: (.*)$/s, (detail) => detail],
 ];
 

@@ -129,7 +129,7 @@ describe('text of users', () => {
   it('stays as it is within a message that is reworded', () => {
     const expression = '"Premature end of file, java.lang.Error: ERROR: a, b"';
     const message = `Expected result of the expression '${expression}' to be 'BOOLEAN', but was 'STRING'.`;
-    expect(inPlainWords(message)).toBe(`'${expression}' has to be true or false, but is a text.`);
+    expect(inPlainWords(message)).toBe(`'${expression}' has to be true or false, but is a string.`);
   });
 
   it('is what a worker has said of its failure', () => {

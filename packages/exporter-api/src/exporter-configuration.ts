@@ -79,7 +79,7 @@ function converted(given: unknown, standard: unknown, id: string, place: string)
       return word === 'true';
     }
     case 'string':
-      if (typeof given === 'object') throw mismatch(id, place, 'a text', given);
+      if (typeof given === 'object') throw mismatch(id, place, 'a string', given);
       return String(given);
     default:
       return given;

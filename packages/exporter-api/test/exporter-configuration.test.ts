@@ -44,7 +44,7 @@ test.each([
   [{ bulk: { size: 'many' } }, `argument 'bulk.size' of exporter 'x' to be a number, but was "many"`],
   [{ bulk: { size: '' } }, "argument 'bulk.size'"],
   [{ index: { event: 1 } }, "argument 'index.event' of exporter 'x' to be true or false, but was 1"],
-  [{ url: {} }, "argument 'url' of exporter 'x' to be a text"],
+  [{ url: {} }, "argument 'url' of exporter 'x' to be a string"],
 ])('given %j, then the error names the argument', (args, message) => {
   expect(() => instantiate(args)).toThrow(message);
 });

@@ -123,8 +123,8 @@ async function refuseZeebe(path: string): Promise<void> {
   if (!(await readdir(path)).includes('raft-partition')) return;
   throw new DataDirectoryError(
     'OF_ZEEBE',
-    `The data directory ${path} was written by Zeebe itself, whose process instances cannot be imported. Start with ` +
-      'another, empty data directory, deploy your processes here, start new instances here, and let the old ones end in Zeebe.',
+    `The data directory ${path} was written by Zeebe, and Grevy cannot open it. Start with an empty data directory, ` +
+      "and move the running instances with 'grevy import', or let them end in Zeebe.",
   );
 }
 

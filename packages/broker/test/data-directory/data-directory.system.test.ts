@@ -99,7 +99,7 @@ test('given the data directory of Zeebe itself, then it is refused with the way 
 
   await expect(DataDirectory.open(path, 1)).rejects.toMatchObject({
     code: 'OF_ZEEBE',
-    message: expect.stringMatching(/written by Zeebe.*deploy your processes here.*old ones end in Zeebe/),
+    message: expect.stringMatching(/written by Zeebe.*empty data directory.*grevy import/),
   });
   expect(await readdir(path)).toEqual(['raft-partition']);
 });

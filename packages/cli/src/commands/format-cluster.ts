@@ -19,7 +19,7 @@ export function formatCluster({ brokers, routing, lastChange, pendingChange }: C
     const { id, status, completedAt, waitingFor } = lastChange;
     lines.push(`Change ${id} was ${status.toLowerCase()} at ${formatDate(completedAt)}.`);
     if (waitingFor !== undefined) {
-      lines.push(`Its open step is still being finished or taken back; waiting for ${waitingFor}.`);
+      lines.push(`Its open step is still being finished or rolled back; waiting for ${waitingFor}.`);
     }
   }
   return [formatBrokerTable(brokers), lines.join('\n')].filter(Boolean).join('\n\n');

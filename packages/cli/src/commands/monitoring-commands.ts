@@ -85,7 +85,7 @@ export function addMonitoringCommands(program: Command): void {
     });
   const audit = listing(program, 'audit', 'Show who has changed what, or has tried to')
     .option('--actor <name>', 'only the entries of this user or client')
-    .option('--failed', 'only changes that were refused or have failed')
+    .option('--failed', 'only changes that were rejected or have failed')
     .option('--process <id>', 'only those of this process')
     .option('--instance <key>', 'only those of this process instance')
     .action(async (options: AuditOptions, self: Command) => {

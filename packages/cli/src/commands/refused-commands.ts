@@ -4,16 +4,16 @@ import type { RefusedAction, RefusedOptions } from './refused.js';
 
 const DESCRIPTIONS: readonly (readonly [RefusedAction, string])[] = [
   ['list', 'Show how many records each exporter has set aside, and in which files'],
-  ['retry', 'Export them again; those that the target still refuses stay set aside'],
+  ['retry', 'Export them again; those that the target still rejects stay set aside'],
   ['discard', 'Discard them, so that the broker is healthy again; their files are renamed, not deleted'],
 ];
 
 export function addRefusedCommands(program: Command): void {
   const group = program
     .command('refused')
-    .summary('List, retry and discard refused records')
+    .summary("List, retry and discard an exporter's rejected records")
     .description(
-      'Deal with the records that the target of an exporter has refused, on all brokers. The server needs MANAGEMENT_ENDPOINT_EXPORTING_ENABLED=true.',
+      'Deal with the records that the target of an exporter has rejected, on all brokers. The server needs MANAGEMENT_ENDPOINT_EXPORTING_ENABLED=true.',
     );
   for (const [action, description] of DESCRIPTIONS) {
     group

@@ -61,7 +61,7 @@ export const GATEWAY_SETTINGS = {
   'grevy.network.trustedProxies': list({
     field: 'gateway.connections.trustedProxies',
     documentation:
-      'Addresses or ranges of reverse proxies, such as `10.0.0.0/8`. Only they are believed when they send `X-Forwarded-For`, `X-Forwarded-Host` or `X-Forwarded-Prefix`, over gRPC and REST.',
+      'Addresses or ranges of reverse proxies, such as `10.0.0.0/8`. The headers `X-Forwarded-For`, `X-Forwarded-Host` and `X-Forwarded-Prefix` are trusted only from these, over gRPC and REST.',
   }),
   'zeebe.broker.gateway.network.serverPingInterval': duration({
     field: 'gateway.connections.serverPingIntervalMs',

@@ -14,7 +14,7 @@ export const IDENTITY_SETTINGS = {
   }),
   'grevy.security.restoreInitialData': optionalText({
     documentation:
-      'Any text, such as today’s date. The first start with each new text also creates the entries of `camunda.security.initialization` and `grevy.security.readyRoles` that were deleted.',
+      'Any string, such as today’s date. The first start with each new value also creates the entries of `camunda.security.initialization` and `grevy.security.readyRoles` that were deleted.',
   }),
   'camunda.security.id-validation-pattern': optionalText({
     documentation:

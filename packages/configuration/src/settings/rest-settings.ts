@@ -98,7 +98,7 @@ export const REST_SETTINGS = {
   }),
   'grevy.tasklist.groupsClaim': optionalText({
     documentation:
-      'Token claim with the groups whose tasks a person is offered; dots reach into objects. Defaults to `groups`.',
+      'Token claim with the groups whose tasks a person is offered; use dots for nested claims. Defaults to `groups`.',
   }),
   'grevy.tasklist.formOrigins': list({
     documentation:

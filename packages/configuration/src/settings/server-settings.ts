@@ -45,7 +45,7 @@ export const SERVER_SETTINGS = {
     default: false,
     alias: 'MANAGEMENT_ENDPOINTS_ENABLED_BY_DEFAULT',
     documentation:
-      'Whether all endpoints below `/actuator` are enabled. Otherwise only health, prometheus and loggers are, and clock if it is controlled.',
+      'Whether all endpoints below `/actuator` are enabled. Otherwise only `health`, `prometheus`, `loggers` and `cluster` are, and `clock` if the clock is controlled.',
   }),
   'management.endpoints.web.exposure.include': list({
     documentation:

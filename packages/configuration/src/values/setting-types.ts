@@ -36,7 +36,7 @@ export function text<Field extends string = never>(
     entry.default,
     entry.default,
     { type: ['string', 'number', 'boolean'] },
-    (raw) => oneText(raw, 'a text'),
+    (raw) => oneText(raw, 'a string'),
   );
 }
 
@@ -46,7 +46,7 @@ export function optionalText<Field extends string = never>(
 ): Setting<string | undefined, Field> {
   const schema = { type: ['string', 'number', 'boolean'] };
   return setting<string | undefined, Field>(entry, 'string', undefined, '', schema, (raw) => {
-    const given = oneText(raw, 'a text');
+    const given = oneText(raw, 'a string');
     return given === '' ? undefined : given;
   });
 }

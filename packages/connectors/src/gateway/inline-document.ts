@@ -5,7 +5,7 @@ import { plainText } from '../json.js';
 
 export const INLINE_FIELDS = {
   content(value: JsonValue, path: string): JsonValue {
-    if (value === null) throw invalidInput(path, 'a text or a JSON value', value);
+    if (value === null) throw invalidInput(path, 'a string or a JSON value', value);
     return value;
   },
   name: input.optional(input.text),

@@ -132,7 +132,7 @@ function filesToDeploy({ files, texts }: Upload): readonly UploadedFile[] {
     [...texts].find(([name, value]) => name !== 'tenantId' && value !== '')?.[0];
   if (unknown !== undefined) {
     throw invalidArgument(
-      `The part '${unknown}' would have no effect: a deployment takes files as 'resources' and a text as 'tenantId'.`,
+      `The part '${unknown}' would have no effect: a deployment takes files as 'resources' and a string as 'tenantId'.`,
     );
   }
   return resources;
