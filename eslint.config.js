@@ -28,7 +28,8 @@ const ALLOWED_IMPORTS = {
   gateway: ['protocol', 'identity', 'runtime', 'http2', 'xml', 'feel', 'bpmn', 'engine', 'api'],
   http2: ['runtime'],
   client: ['protocol', 'runtime', 'http2'],
-  configuration: ['protocol', 'runtime'],
+  /** Of the parts of the server only the subpaths with their defaults. */
+  configuration: ['protocol', 'runtime', 'engine', 'log', 'broker', 'gateway', 'read-model'],
   cluster: ['protocol', 'runtime', 'engine', 'log', 'store', 'scaling', 'management', 'broker'],
   api: ['protocol', 'identity'],
   'read-model': ['protocol', 'identity', 'runtime', 'xml', 'exporter-api', 'api'],

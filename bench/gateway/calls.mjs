@@ -5,7 +5,7 @@ import { gatewayMethods } from '../../packages/gateway/dist/gateway-service.js';
 import { SILENT } from '../../packages/gateway/dist/logger.js';
 import { CommandSender } from '../../packages/gateway/dist/routing/command-sender.js';
 import { Partitions } from '../../packages/gateway/dist/routing/partitions.js';
-import { DEFAULT_SETTINGS } from '../../packages/gateway/dist/settings.js';
+import { DEFAULT_SETTINGS } from '../../packages/gateway/dist/default-settings.js';
 import { Tenants } from '../../packages/gateway/dist/tenants.js';
 import { AnsweringBus } from './answering-bus.mjs';
 

@@ -1,16 +1,6 @@
 /** How many connections the gateway takes, and what it expects of them (`network.*`, spec 01 §8.2 and §8.4). */
 import { TrustedProxies } from './connections/trusted-proxies.js';
-import {
-  DEFAULT_HANDSHAKE_TIMEOUT_MS,
-  DEFAULT_MAX_CONNECTIONS,
-  DEFAULT_MAX_REQUEST_BYTES,
-  DEFAULT_MAX_UNREAD_RESPONSE_BYTES,
-  DEFAULT_MIN_KEEP_ALIVE_INTERVAL_MS,
-  DEFAULT_REQUEST_RECEIVE_TIMEOUT_MS,
-  DEFAULT_SERVER_PING_INTERVAL_MS,
-  DEFAULT_SERVER_PING_TIMEOUT_MS,
-  MAX_TIMER_MS,
-} from './limits.js';
+import { MAX_TIMER_MS } from './limits.js';
 
 export interface ConnectionSettings {
   /** Who speaks HTTP/2 with the clients: the platform (`node:http2`), or the gateway itself (`@grevy/http2`, ADR 94). */
@@ -34,18 +24,6 @@ export interface ConnectionSettings {
   /** Addresses and ranges of the reverse proxies whose `X-Forwarded-*` headers are believed, on the REST port too. */
   readonly trustedProxies?: readonly string[];
 }
-
-export const DEFAULT_CONNECTION_SETTINGS: ConnectionSettings = {
-  http2: 'own',
-  minKeepAliveIntervalMs: DEFAULT_MIN_KEEP_ALIVE_INTERVAL_MS,
-  maxConnections: DEFAULT_MAX_CONNECTIONS,
-  serverPingIntervalMs: DEFAULT_SERVER_PING_INTERVAL_MS,
-  serverPingTimeoutMs: DEFAULT_SERVER_PING_TIMEOUT_MS,
-  handshakeTimeoutMs: DEFAULT_HANDSHAKE_TIMEOUT_MS,
-  requestReceiveTimeoutMs: DEFAULT_REQUEST_RECEIVE_TIMEOUT_MS,
-  maxRequestBytes: DEFAULT_MAX_REQUEST_BYTES,
-  maxUnreadResponseBytes: DEFAULT_MAX_UNREAD_RESPONSE_BYTES,
-};
 
 /** @throws RangeError for settings that cannot work, with the name of the setting */
 export function checkConnections(settings: ConnectionSettings): void {

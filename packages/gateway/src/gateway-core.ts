@@ -24,7 +24,8 @@ import { JobSecrets } from './secrets/job-secrets.js';
 import { LocalSecrets } from './secrets/local-secrets.js';
 import type { SecretSource } from './secrets/secret-source.js';
 import { SecretStore } from './secrets/secret-store.js';
-import { DEFAULT_SETTINGS, type GatewaySettings, checkSettings } from './settings.js';
+import { DEFAULT_SETTINGS } from './default-settings.js';
+import { type GatewaySettings, checkSettings } from './settings.js';
 import { Tenants } from './tenants.js';
 import type { UserTaskSearch } from './user-task-calls.js';
 

@@ -3,7 +3,6 @@ export type { Actor, AuditReporter } from './audit/audit-reporter.js';
 export type { AuditedChange } from './audit/audited-change.js';
 export {
   type AuthenticationSettings,
-  DEFAULT_IDENTITY,
   type IdentitySettings,
   checksPermissions,
   isApiProtected,
@@ -23,7 +22,8 @@ export { refusalOfRole, type Role, roleOf, type RoleSettings } from './auth/role
 export { authorize } from './authorize.js';
 export type { AccessLifetime, Authenticate, Caller, Identified, Peer, Profile } from './caller.js';
 export type { GatewayCommand } from './command.js';
-export { type ConnectionSettings, DEFAULT_CONNECTION_SETTINGS } from './connection-settings.js';
+export type { ConnectionSettings } from './connection-settings.js';
+export { DEFAULT_CONNECTION_SETTINGS, DEFAULT_IDENTITY, DEFAULT_SETTINGS } from './default-settings.js';
 export {
   type ConnectionSpreader,
   type ConnectionTaker,
@@ -48,7 +48,7 @@ export { SILENT, type Logger } from './logger.js';
 export type { GatewayObserver, ObservedCall, UnsentReason } from './observer.js';
 export { reportedVersion, VERSION_8_9, VERSION_8_10 } from './reported-version.js';
 export { RPC_NAMES } from './rpc/rpc-tables.js';
-export { DEFAULT_SETTINGS, type GatewaySettings, type LongPollingSettings } from './settings.js';
+export type { GatewaySettings, LongPollingSettings } from './settings.js';
 export { contextOf, NO_TLS, type TlsKeys, type TlsSettings, readTlsKeys } from './tls.js';
 export { followTlsFiles } from './tls-reload.js';
 export type { IdentityDirectory } from './identity/identity-directory.js';

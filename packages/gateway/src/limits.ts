@@ -3,9 +3,6 @@
  * or its bound.
  */
 
-/** Largest request, and largest ActivateJobs response, in bytes of the uncompressed protobuf message. */
-export const DEFAULT_MAX_MESSAGE_SIZE_BYTES = 4 * 1024 * 1024;
-
 /** Longest duration that a request can carry, in ms (about 142,000 years); longer ones count as this. */
 export const MAX_DURATION_MS = 2 ** 52;
 
@@ -137,32 +134,14 @@ export const MAX_REMEMBERED_JOB_TYPES = 10_000;
 export const MAX_CANCELLED_CALLS = MAX_CALLS_PER_CONNECTION;
 export const CANCELLED_CALLS_PER_SECOND = 33;
 
-/** Connections that one gateway has open at the same time; further ones are closed at once. */
-export const DEFAULT_MAX_CONNECTIONS = 10_000;
-
-/** Clients that ping more often than this, in ms, are sent away (spec 01 §8.4). */
-export const DEFAULT_MIN_KEEP_ALIVE_INTERVAL_MS = 30_000;
-
 /** Pings in a row that may come too early; one more, and the client is sent away (spec 01 §8.4). */
 export const MAX_PING_STRIKES = 2;
-
-/**
- * The gateway pings each connection that often, in ms (spec 01 §8.4): a client may stand still for long, at a breakpoint
- * or on a laptop that sleeps.
- */
-export const DEFAULT_SERVER_PING_INTERVAL_MS = 7_200_000;
-
-/** A connection that does not answer a ping of the gateway for so long, in ms, is dropped. */
-export const DEFAULT_SERVER_PING_TIMEOUT_MS = 20_000;
 
 /** When a gateway stops, clients have so long to read the answers to calls that took longer than the grace, in ms. */
 export const LAST_ANSWERS_MS = 1_000;
 
 /** Request headers of a call, in bytes as HTTP/2 counts them: names, values and 32 for each (RFC 9113, §6.5.2). */
 export const MAX_REQUEST_HEADER_BYTES = 8 * 1024;
-
-/** Time for a new connection to finish the handshakes of TLS and of HTTP/2, in ms. */
-export const DEFAULT_HANDSHAKE_TIMEOUT_MS = 10_000;
 
 /** SETTINGS frames that a client may send over the life of a connection; one more, and it is sent away. */
 export const MAX_SETTINGS_FRAMES = 1_000;
@@ -175,9 +154,6 @@ export const MAX_STREAM_RESETS = 900;
 
 /** How many of those come back in a second. The platform's figure is 33. */
 export const STREAM_RESETS_PER_SECOND = 30;
-
-/** Time from the headers of a request to its last byte, in ms; a slower one is reset. */
-export const DEFAULT_REQUEST_RECEIVE_TIMEOUT_MS = 30_000;
 
 /** How often requests are checked for timeouts, in ms. */
 export const REQUEST_SWEEP_INTERVAL_MS = 1_000;
@@ -194,15 +170,6 @@ export const PLATFORM_CALL_OVERHEAD_BYTES = 5 * 1024;
 
 /** Largest request to the health service, in bytes. It needs no token, so it must not take the memory of other requests. */
 export const MAX_HEALTH_REQUEST_BYTES = 1024;
-
-/** Memory of requests that are being received or served at the same time; further ones are reset until some have left. */
-export const DEFAULT_MAX_REQUEST_BYTES = 256 * 1024 * 1024;
-
-/**
- * Bytes of responses that wait at the gateway because clients read too slowly. Beyond it, the connection that has most
- * of them is cut, and so on.
- */
-export const DEFAULT_MAX_UNREAD_RESPONSE_BYTES = 256 * 1024 * 1024;
 
 /** Compressed requests that are unpacked at the same time; the others wait their turn. */
 export const MAX_CONCURRENT_INFLATIONS = 4;
@@ -259,9 +226,6 @@ export const MAX_REMEMBERED_SESSIONS = 10_000;
 
 /** How often a gateway asks whether the sessions of open calls have signed out, and retries to store sign-outs, in ms. */
 export const SIGN_OUT_POLL_MS = 2_000;
-
-/** Time for an Identity service to tell the tenants of a caller, in ms. */
-export const DEFAULT_TENANT_LOOKUP_TIMEOUT_MS = 5_000;
 
 /** After a failure, an Identity service is not asked about the same token again for so long, in ms. */
 export const IDENTITY_RETRY_MS = 1_000;

@@ -2,18 +2,12 @@
 import type { TracingSettings } from '@grevy/protocol';
 import {
   type AuthenticationSettings,
-  NO_AUTHENTICATION,
   checkAuthentication,
   isApiProtected,
 } from './auth/authentication-settings.js';
-import {
-  DEFAULT_CONNECTION_SETTINGS,
-  type ConnectionSettings,
-  checkConnections,
-} from './connection-settings.js';
+import { type ConnectionSettings, checkConnections } from './connection-settings.js';
 import type { IdentityDataSettings } from './identity/identity-settings.js';
 import { problemsOfInitialData } from './identity/initial-data.js';
-import { DEFAULT_MAX_MESSAGE_SIZE_BYTES } from './limits.js';
 import type { SecretSettings } from './secrets/secret-source.js';
 
 export interface LongPollingSettings {
@@ -47,18 +41,6 @@ export interface GatewaySettings {
   /** Those of the exporter of traces; with them, jobs have the custom header `traceparent`. */
   readonly tracing?: TracingSettings | undefined;
 }
-
-export const DEFAULT_SETTINGS: GatewaySettings = {
-  gatewayVersion: '8.3.13',
-  drainsOverGrpc: false,
-  clusterId: 'zeebe-cluster',
-  requestTimeoutMs: 15_000,
-  maxMessageSizeBytes: DEFAULT_MAX_MESSAGE_SIZE_BYTES,
-  longPolling: { enabled: true, timeoutMs: 10_000, probeTimeoutMs: 10_000, minEmptyResponses: 3 },
-  multiTenancyEnabled: false,
-  authentication: NO_AUTHENTICATION,
-  connections: DEFAULT_CONNECTION_SETTINGS,
-};
 
 /**
  * Fails for settings that cannot work.

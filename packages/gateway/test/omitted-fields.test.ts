@@ -4,7 +4,7 @@ import { status } from '@grpc/grpc-js';
 import protobuf from 'protobufjs';
 import { expect, test } from 'vitest';
 import { givenGateway, type Message } from '@grevy/test-support/gateway/gateway-client';
-import { DEFAULT_SETTINGS } from '../src/settings.js';
+import { DEFAULT_SETTINGS } from '../src/default-settings.js';
 
 const service = protobuf.Root.fromJSON(GATEWAY_CONTRACT).resolveAll().lookupService('Gateway');
 

@@ -10,7 +10,7 @@ import { JobSecrets } from '../src/secrets/job-secrets.js';
 import { LocalSecrets } from '../src/secrets/local-secrets.js';
 import { ReportMask } from '../src/secrets/report-mask.js';
 import { SecretStore } from '../src/secrets/secret-store.js';
-import { DEFAULT_SETTINGS } from '../src/settings.js';
+import { DEFAULT_SETTINGS } from '../src/default-settings.js';
 
 describe('the files and the environment', () => {
   const root = mkdtempSync(join(tmpdir(), 'grevy-secrets-'));

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { Client, type ServiceError, credentials, status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { DEFAULT_CONNECTION_SETTINGS } from '../src/connection-settings.js';
+import { DEFAULT_CONNECTION_SETTINGS } from '../src/default-settings.js';
 import { NO_TLS, type TlsKeys, type TlsSettings, readTlsKeys } from '../src/index.js';
 import { SILENT } from '../src/logger.js';
 import { followTlsFiles } from '../src/tls-reload.js';

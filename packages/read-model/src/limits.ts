@@ -1,5 +1,8 @@
 /** Every bound of the read model, in one place. */
 
+/** How long a process instance stays in the history after its end, unless a setting says otherwise. */
+export const DEFAULT_RETENTION_MS = 30 * 86_400_000;
+
 /** Shorter strings and numbers of masked variables are not looked for in other texts, where they appear by chance. */
 export const MIN_MASKED_VALUE_LENGTH = 3;
 

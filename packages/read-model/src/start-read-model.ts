@@ -5,7 +5,7 @@ import type { ConfigurationShape } from '@grevy/exporter-api';
 import { createTemporaryDirectory } from '@grevy/runtime/temporary-directory';
 import { EXPORTER_MODULE } from './exporter/exporter-module.js';
 import type { ReadModelExporterArguments } from './exporter/read-model-exporter.js';
-import { MAX_RECORDS_BEHIND } from './limits.js';
+import { DEFAULT_RETENTION_MS, MAX_RECORDS_BEHIND } from './limits.js';
 import type { NewIncidents } from './entities/incidents/new-incidents.js';
 import { prepareFile, type FileOptions } from './prepare-file.js';
 import type { Progress } from './progress.js';
@@ -70,8 +70,7 @@ export interface StartedReadModel extends Gaps {
 /** Name of the file in its directory. */
 export const READ_MODEL_FILE = 'read-model.db';
 
-const DAY_MS = 86_400_000;
-export const DEFAULT_RETENTION: Retention = { afterEndMs: 30 * DAY_MS, ofProcess: {} };
+export const DEFAULT_RETENTION: Retention = { afterEndMs: DEFAULT_RETENTION_MS, ofProcess: {} };
 
 /**
  * Opens or creates the read model, and upgrades an older file to this version.

@@ -1,6 +1,6 @@
 /** Which exporter runs under which id, as the configuration says it. Plain data: it is sent to the exporting thread. */
 import type { ConfigurationShape, RecordFormat } from '@grevy/exporter-api';
-import type { LagPolicy } from './lag-policy.js';
+import type { LagPolicy } from './lag-settings.js';
 import type { RefusalPolicy } from './refusal-policy.js';
 
 export interface ExporterSpec {

@@ -1,23 +1,12 @@
-/**
- * How many records the log keeps for an exporter that is behind, as far as it has capacity for them, and what happens then:
- * - `stop-commands`: the partition takes no more commands until the exporter has caught up a little
- * - `give-up-exporter`: the exporter stops, and its target misses the records that are then compacted
- */
+/** Judges how far each exporter is behind, and applies its policy. */
 import { lowestStoredPosition, type ExporterStatus } from '@grevy/management';
-
-export interface LagPolicy {
-  readonly maxRecords: number;
-  readonly then: 'stop-commands' | 'give-up-exporter';
-}
+import { DEFAULT_LAG_POLICY, type LagPolicy } from './lag-settings.js';
 
 /** An exporter, with the policy that is set for it. */
 interface BoundExporter {
   readonly id: string;
   readonly lag?: LagPolicy;
 }
-
-/** About 20 GB of log. */
-export const DEFAULT_LAG_POLICY: LagPolicy = { maxRecords: 100_000_000, then: 'stop-commands' };
 
 /** Commands are taken again below this part of the bound, so that they do not stop and go with every record. */
 const RESUME_AT = 0.9;

@@ -23,7 +23,7 @@ export type FlowControlAlgorithm =
 /** `windowed` does nothing for a fixed limit. */
 export type FlowControlSettings = FlowControlAlgorithm & { readonly windowed: boolean };
 
-export const DEFAULT_FLOW_CONTROL: FlowControlSettings = {
+export const DEFAULT_FLOW_CONTROL: Extract<FlowControlSettings, { algorithm: 'aimd' }> = {
   algorithm: 'aimd',
   windowed: true,
   requestTimeoutMs: 200,

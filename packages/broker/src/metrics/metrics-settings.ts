@@ -5,3 +5,5 @@ export interface MetricsSettings {
   /** Whether histograms of instance and job times are kept. */
   readonly measuresExecutionTimes?: boolean;
 }
+
+export const DEFAULT_ORGANIZATION_ID = 'null';

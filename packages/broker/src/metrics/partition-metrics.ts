@@ -11,7 +11,7 @@ import { EventCounters } from './event-counters.js';
 import { ExecutionTimes } from './execution-times.js';
 import { LogMetrics } from './log-metrics.js';
 import { registerLoopMetrics } from './loop-metrics.js';
-import type { MetricsSettings } from './metrics-settings.js';
+import { DEFAULT_ORGANIZATION_ID, type MetricsSettings } from './metrics-settings.js';
 import { ProcessingMetrics } from './processing-metrics.js';
 import { registerStatusMetrics } from './status-metrics.js';
 
@@ -26,7 +26,7 @@ export class PartitionMetrics {
 
   constructor(
     partitionId: number,
-    { measuresExecutionTimes = false, organizationId = 'null' }: MetricsSettings = {},
+    { measuresExecutionTimes = false, organizationId = DEFAULT_ORGANIZATION_ID }: MetricsSettings = {},
   ) {
     this.#partition = String(partitionId);
     this.log = new LogMetrics(this.registry, this.#partition);

@@ -1,4 +1,5 @@
 /** Who may call the gateway (spec 01 §7.1, §8.2). */
+import { DEFAULT_IDENTITY } from '@grevy/gateway/default-settings';
 import { MAX_CLOCK_SKEW_MS, MAX_TIMER_MS } from '../limits.js';
 import { choice, duration, optionalText, text } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
@@ -23,19 +24,19 @@ export const AUTHENTICATION_SETTINGS = {
   }),
   'zeebe.broker.gateway.security.authentication.identity.audience': text({
     field: 'identity.audience',
-    default: 'zeebe-api',
+    default: DEFAULT_IDENTITY.audience,
     documentation: 'Value that the `aud` claim must equal or contain.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.clockSkew': duration({
     field: 'identity.clockSkewMs',
-    default: '5s',
+    default: DEFAULT_IDENTITY.clockSkewMs,
     min: 0,
     max: MAX_CLOCK_SKEW_MS,
     documentation: 'How far the clocks of issuer and gateway may differ.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenants.claim': text({
     field: 'identity.tenants.claim',
-    default: 'tenants',
+    default: DEFAULT_IDENTITY.tenants.claim,
     documentation: 'Claim with the tenants of a caller; use dots for nested claims.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenants.ofClients': tree({
@@ -53,7 +54,7 @@ export const AUTHENTICATION_SETTINGS = {
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenantLookupTimeout': duration({
     field: 'identity.tenantLookupTimeoutMs',
-    default: '5s',
+    default: DEFAULT_IDENTITY.tenantLookupTimeoutMs,
     min: 1,
     max: MAX_TIMER_MS,
     documentation: 'Timeout of a call to the Identity service.',

@@ -1,4 +1,5 @@
 /** Partitions, and what the reference configures about several brokers (spec 15 §3, §4, §8). */
+import { DEFAULT_SETTINGS } from '@grevy/gateway/default-settings';
 import { MAX_PARTITIONS } from '../limits.js';
 import {
   choice,
@@ -42,7 +43,7 @@ export const CLUSTER_SETTINGS = {
   }),
   'zeebe.broker.cluster.clusterName': text({
     field: 'cluster.clusterName',
-    default: 'zeebe-cluster',
+    default: DEFAULT_SETTINGS.clusterId,
     documentation: 'Name that brokers and gateways of a cluster share: letters, digits, `-` and `_`.',
   }),
   'zeebe.broker.cluster.clusterId': optionalText({
@@ -60,6 +61,7 @@ export const CLUSTER_SETTINGS = {
     effect: NO_RAFT,
   }),
   'zeebe.broker.cluster.electionTimeout': duration({
+    field: 'leadership.electionTimeoutMs',
     default: '2500ms',
     min: 1,
     documentation: 'Time without a heartbeat from the leader of a partition before a failover.',
@@ -136,6 +138,7 @@ export const CLUSTER_SETTINGS = {
       'Path of the `nats-server` program, which a cluster needs. By default it is found on the PATH.',
   }),
   'grevy.nats.url': list({
+    field: 'existingNats.urls',
     alias: '--nats-url',
     documentation:
       'Servers of an external NATS, such as `nats://host:4222`. The logs are then stored there, and no `nats-server` is started.',
@@ -146,10 +149,12 @@ export const CLUSTER_SETTINGS = {
     documentation: 'A `.creds` file instead of user and password.',
   }),
   'grevy.nats.caFile': optionalText({
+    field: 'existingNats.caFile',
     documentation:
       'PEM file with the certificate authorities of the external NATS. It makes TLS mandatory, and the URLs must use host names instead of IP addresses.',
   }),
   'grevy.nats.replicas': optionalInteger({
+    field: 'existingNats.replicas',
     min: 1,
     max: 5,
     documentation:

@@ -1,4 +1,6 @@
 /** What is kept on the disk, and how much space must stay free (spec 15 §5, §6, §8). */
+import { CHECKPOINT_PERIOD_MS, STATE_BUDGET_BYTES } from '@grevy/broker/default-settings';
+import { SEGMENT_BYTES } from '@grevy/log/limits';
 import {
   choice,
   dataSize,
@@ -27,13 +29,13 @@ export const DATA_SETTINGS = {
   }),
   'zeebe.broker.data.logSegmentSize': dataSize({
     field: 'partitions.log.segmentBytes',
-    default: '64MB',
+    default: SEGMENT_BYTES,
     min: 1024 * 1024,
     documentation: 'Size of one log segment. Disk space is reserved and freed in steps of this size.',
   }),
   'grevy.data.stateMemory': dataSize({
     field: 'partitions.state.budgetBytes',
-    default: '32MB',
+    default: STATE_BUDGET_BYTES,
     min: 16 * 1024,
     documentation:
       'Memory for the instances, jobs, variables and messages of each partition. The rest stays on disk and is read on demand.',
@@ -45,7 +47,7 @@ export const DATA_SETTINGS = {
   }),
   'zeebe.broker.data.snapshotPeriod': duration({
     field: 'partitions.checkpoints.periodMs',
-    default: '1m',
+    default: CHECKPOINT_PERIOD_MS,
     min: ONE_MINUTE_MS,
     boundsError: 'Snapshot period {} needs to be larger then or equals to one minute.',
     documentation:
@@ -137,14 +139,17 @@ export const DATA_SETTINGS = {
     documentation: 'Secret access key.',
   }),
   'zeebe.broker.data.backup.s3.basePath': optionalText({
+    field: 'backupBucket.basePath',
     documentation: 'Prefix for all object names, so that several clusters can share a bucket.',
   }),
   'zeebe.broker.data.backup.s3.forcePathStyleAccess': toggle({
+    field: 'backupBucket.hasPathStyle',
     default: false,
     documentation:
       'Whether to put the bucket in the URL path instead of the host name, as many S3-compatible servers require.',
   }),
   'zeebe.broker.data.backup.s3.apiCallTimeout': duration({
+    field: 'backupBucket.timeoutMs',
     default: 'PT180S',
     min: 1,
     documentation: 'Timeout of one S3 call.',

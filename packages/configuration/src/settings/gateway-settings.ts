@@ -1,4 +1,5 @@
 /** The gateway (spec 01 §8.2). The prefix `zeebe.gateway.` means the same settings. */
+import { DEFAULT_CONNECTION_SETTINGS, DEFAULT_SETTINGS } from '@grevy/gateway/default-settings';
 import { MAX_GATEWAY_PROCESSES, MAX_PORT, MAX_TIMER_MS } from '../limits.js';
 import {
   choice,
@@ -34,7 +35,7 @@ export const GATEWAY_SETTINGS = {
   }),
   'zeebe.broker.gateway.network.minKeepAliveInterval': duration({
     field: 'gateway.connections.minKeepAliveIntervalMs',
-    default: '30s',
+    default: DEFAULT_CONNECTION_SETTINGS.minKeepAliveIntervalMs,
     min: 1,
     boundsError: 'Minimum keep alive interval must be positive.',
     documentation: 'Clients that ping more often than this are disconnected.',
@@ -48,13 +49,13 @@ export const GATEWAY_SETTINGS = {
   }),
   'zeebe.broker.gateway.cluster.requestTimeout': duration({
     field: 'gateway.requestTimeoutMs',
-    default: '15s',
+    default: DEFAULT_SETTINGS.requestTimeoutMs,
     min: 1,
     documentation: 'How long a gateway waits for a partition to respond.',
   }),
   'zeebe.broker.gateway.network.maxConnections': integer({
     field: 'gateway.connections.maxConnections',
-    default: 10_000,
+    default: DEFAULT_CONNECTION_SETTINGS.maxConnections,
     min: 1,
     documentation: 'Maximum number of client connections. Further ones are closed immediately.',
   }),
@@ -65,48 +66,48 @@ export const GATEWAY_SETTINGS = {
   }),
   'zeebe.broker.gateway.network.serverPingInterval': duration({
     field: 'gateway.connections.serverPingIntervalMs',
-    default: '2h',
+    default: DEFAULT_CONNECTION_SETTINGS.serverPingIntervalMs,
     min: 1,
     max: MAX_TIMER_MS,
     documentation: 'How often the gateway pings its clients.',
   }),
   'zeebe.broker.gateway.network.serverPingTimeout': duration({
     field: 'gateway.connections.serverPingTimeoutMs',
-    default: '20s',
+    default: DEFAULT_CONNECTION_SETTINGS.serverPingTimeoutMs,
     min: 1,
     max: MAX_TIMER_MS,
     documentation: 'Clients that do not respond to a ping within this time are disconnected.',
   }),
   'zeebe.broker.gateway.network.http2': choice(['platform', 'own'], {
     field: 'gateway.connections.http2',
-    default: 'own',
+    default: DEFAULT_CONNECTION_SETTINGS.http2,
     documentation:
       'HTTP/2 implementation. `platform` is `node:http2`, which takes about three times the CPU per call.',
   }),
   'zeebe.broker.gateway.network.handshakeTimeout': duration({
     field: 'gateway.connections.handshakeTimeoutMs',
-    default: '10s',
+    default: DEFAULT_CONNECTION_SETTINGS.handshakeTimeoutMs,
     min: 1,
     max: MAX_TIMER_MS,
     documentation: 'Timeout for the TLS and HTTP/2 handshakes of a new connection.',
   }),
   'zeebe.broker.gateway.network.requestReceiveTimeout': duration({
     field: 'gateway.connections.requestReceiveTimeoutMs',
-    default: '30s',
+    default: DEFAULT_CONNECTION_SETTINGS.requestReceiveTimeoutMs,
     min: 1,
     max: MAX_TIMER_MS,
     documentation: 'Timeout for receiving a complete request.',
   }),
   'zeebe.broker.gateway.network.maxRequestBytes': dataSize({
     field: 'gateway.connections.maxRequestBytes',
-    default: '256MB',
+    default: DEFAULT_CONNECTION_SETTINGS.maxRequestBytes,
     min: 1,
     documentation:
       'Memory for all requests that are being received or served. Further requests are rejected.',
   }),
   'zeebe.broker.gateway.network.maxUnreadResponseBytes': dataSize({
     field: 'gateway.connections.maxUnreadResponseBytes',
-    default: '256MB',
+    default: DEFAULT_CONNECTION_SETTINGS.maxUnreadResponseBytes,
     min: 1,
     documentation:
       'Memory for all responses that clients have not read. Beyond it, the slowest connection is closed.',
@@ -154,30 +155,30 @@ export const GATEWAY_SETTINGS = {
   ...AUTHENTICATION_SETTINGS,
   'zeebe.broker.gateway.longPolling.enabled': toggle({
     field: 'gateway.longPolling.enabled',
-    default: true,
+    default: DEFAULT_SETTINGS.longPolling.enabled,
     documentation: 'Whether job activation requests wait until jobs are available.',
   }),
   'zeebe.broker.gateway.longPolling.timeout': duration({
     field: 'gateway.longPolling.timeoutMs',
-    default: '10s',
+    default: DEFAULT_SETTINGS.longPolling.timeoutMs,
     min: 1,
     documentation: 'Duration of a long poll that sets no timeout of its own.',
   }),
   'zeebe.broker.gateway.longPolling.probeTimeout': duration({
     field: 'gateway.longPolling.probeTimeoutMs',
-    default: '10s',
+    default: DEFAULT_SETTINGS.longPolling.probeTimeoutMs,
     min: 1,
     documentation: 'After this time without a job notification, one waiting poll checks for jobs anyway.',
   }),
   'zeebe.broker.gateway.longPolling.minEmptyResponses': integer({
     field: 'gateway.longPolling.minEmptyResponses',
-    default: 3,
+    default: DEFAULT_SETTINGS.longPolling.minEmptyResponses,
     min: 1,
     documentation: 'Number of empty responses after which polls for a job type wait for a notification.',
   }),
   'zeebe.broker.gateway.multiTenancy.enabled': toggle({
     field: 'gateway.multiTenancyEnabled',
-    default: false,
+    default: DEFAULT_SETTINGS.multiTenancyEnabled,
     documentation: 'Whether multi-tenancy is on.',
   }),
   'zeebe.broker.gateway.interceptors': tree({
@@ -198,10 +199,12 @@ function alone() {
       documentation: 'Deprecated: a single contact point instead of `initialContactPoints`.',
     }),
     'zeebe.broker.gateway.cluster.clusterName': text({
-      default: 'zeebe-cluster',
+      field: 'standaloneGateway.clusterName',
+      default: DEFAULT_SETTINGS.clusterId,
       documentation: 'Name of the cluster that a standalone gateway joins.',
     }),
     'zeebe.broker.gateway.cluster.memberId': text({
+      field: 'standaloneGateway.memberId',
       default: 'gateway',
       documentation: 'Name of a standalone gateway in its cluster. It does not have to be unique.',
     }),

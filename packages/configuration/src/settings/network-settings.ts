@@ -1,4 +1,5 @@
 /** Where the broker listens (spec 15 §8, §10). */
+import { DEFAULT_LIMITS } from '@grevy/engine/limits';
 import { MAX_PORT } from '../limits.js';
 import { dataSize, integer, optionalInteger, optionalText, text, toggle } from '../values/setting-types.js';
 import { NO_BROKER_TRAFFIC } from './effects.js';
@@ -21,7 +22,7 @@ export const NETWORK_SETTINGS = {
   }),
   'zeebe.broker.network.maxMessageSize': dataSize({
     field: 'partitions.engine.limits.maxBatchBytes',
-    default: '4MB',
+    default: DEFAULT_LIMITS.maxBatchBytes,
     min: 1,
     boundsError: 'maxMessageSize must be positive',
     documentation: 'Largest request, and largest batch of records that one command may cause.',

@@ -3,9 +3,11 @@ import { choice, choices, list, optionalText } from '../values/setting-types.js'
 
 export const NOTIFICATION_SETTINGS = {
   'grevy.notifications.events': choices(['new', 'assigned', 'overdue'], {
+    field: 'notifications.events',
     documentation: 'The events of user tasks that people are notified of.',
   }),
   'grevy.notifications.language': choice(['en', 'de'], {
+    field: 'notifications.language',
     default: 'en',
     documentation: 'Language of the notifications: English or German.',
   }),

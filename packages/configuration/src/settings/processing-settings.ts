@@ -1,4 +1,11 @@
 /** Processing, back-pressure and exporting (spec 15 §7, §8). */
+import {
+  DEFAULT_CHECKS,
+  DEFAULT_FLOW_CONTROL,
+  DEFAULT_LAG_POLICY,
+  DEFAULT_REFUSAL_POLICY,
+} from '@grevy/broker/default-settings';
+import { DEFAULT_LIMITS, DEFAULT_MAX_CALL_DEPTH } from '@grevy/engine/limits';
 import { choice, decimal, duration, integer, positions, toggle } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
 import { ENGINE_FIXED, NO_APPENDER_LIMIT, NO_JVM, NO_ROCKSDB } from './effects.js';
@@ -9,7 +16,7 @@ const POSITIVE = { min: 1 } as const;
 export const PROCESSING_SETTINGS = {
   'zeebe.broker.processing.maxCommandsInBatch': integer({
     field: 'partitions.engine.limits.maxCommandsInBatch',
-    default: 100,
+    default: DEFAULT_LIMITS.maxCommandsInBatch,
     min: 1,
     boundsError: 'maxCommandsInBatch must be >= 1 but was {}',
     documentation:
@@ -47,26 +54,26 @@ export const PROCESSING_SETTINGS = {
   }),
   'grevy.exporting.onRefusedRecord': choice(['file', 'file-on-any-error', 'wait'], {
     field: 'exporters.refusal.then',
-    default: 'file',
+    default: DEFAULT_REFUSAL_POLICY.then,
     documentation:
       'What to do with a record that an exporter’s target permanently rejects. `file`: write it to `refused-records/` in the partition’s directory and continue. `file-on-any-error`: do so after any error on a single record, for exporters that do not classify errors; this also catches an unreachable target. `wait`: retry forever.',
   }),
   'grevy.exporting.refusedRecordTries': integer({
     field: 'exporters.refusal.tries',
-    default: 5,
+    default: DEFAULT_REFUSAL_POLICY.tries,
     min: 1,
     documentation: 'Number of attempts before a rejected record is written to the file.',
   }),
   'grevy.exporting.maxLag': integer({
     field: 'exporters.lag.maxRecords',
-    default: 100_000_000,
+    default: DEFAULT_LAG_POLICY.maxRecords,
     min: 1,
     documentation:
       'Records that a partition’s log keeps for an exporter that is behind; 100 million take about 20 GB. The server warns at 50% and 80%.',
   }),
   'grevy.exporting.onMaxLag': choice(['stop-commands', 'give-up-exporter'], {
     field: 'exporters.lag.then',
-    default: 'stop-commands',
+    default: DEFAULT_LAG_POLICY.then,
     documentation:
       'What happens at `maxLag`. `stop-commands`: the partition rejects commands until the lag is down to 90%. `give-up-exporter`: the exporter stops until the next start, and its target misses records.',
   }),
@@ -76,41 +83,41 @@ export const PROCESSING_SETTINGS = {
   }),
   'zeebe.broker.backpressure.useWindowed': toggle({
     field: 'flowControl.windowed',
-    default: true,
+    default: DEFAULT_FLOW_CONTROL.windowed,
     documentation: 'Whether the limit is adjusted once per window of samples instead of with every command.',
   }),
   'zeebe.broker.backpressure.algorithm': choice(['aimd', 'fixed', 'vegas', 'gradient', 'gradient2'], {
-    default: 'aimd',
+    default: DEFAULT_FLOW_CONTROL.algorithm,
     otherwise: 'vegas',
     documentation: 'Algorithm that adapts the limit. Any other value means `vegas`.',
   }),
   'zeebe.broker.backpressure.aimd.requestTimeout': duration({
     field: 'flowControl.aimd.requestTimeoutMs',
-    default: '200ms',
+    default: DEFAULT_FLOW_CONTROL.requestTimeoutMs,
     ...POSITIVE,
     documentation: 'Latency above which the limit falls.',
   }),
   'zeebe.broker.backpressure.aimd.initialLimit': integer({
     field: 'flowControl.aimd.initialLimit',
-    default: 100,
+    default: DEFAULT_FLOW_CONTROL.initialLimit,
     ...POSITIVE,
     documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.aimd.minLimit': integer({
     field: 'flowControl.aimd.minLimit',
-    default: 1,
+    default: DEFAULT_FLOW_CONTROL.minLimit,
     ...POSITIVE,
     documentation: 'Lowest limit.',
   }),
   'zeebe.broker.backpressure.aimd.maxLimit': integer({
     field: 'flowControl.aimd.maxLimit',
-    default: 1000,
+    default: DEFAULT_FLOW_CONTROL.maxLimit,
     ...POSITIVE,
     documentation: 'Highest limit.',
   }),
   'zeebe.broker.backpressure.aimd.backoffRatio': decimal({
     field: 'flowControl.aimd.backoffRatio',
-    default: 0.9,
+    default: DEFAULT_FLOW_CONTROL.backoffRatio,
     min: 0.5,
     max: 0.999_999,
     boundsError: 'Backoff ratio must be in the range [0.5, 1.0), but was {}',
@@ -213,7 +220,7 @@ export const PROCESSING_SETTINGS = {
   }),
   'zeebe.broker.experimental.engine.messages.ttlCheckerInterval': duration({
     field: 'partitions.processing.checks.messageExpiryPeriodMs',
-    default: '1m',
+    default: DEFAULT_CHECKS.messageExpiryPeriodMs,
     ...POSITIVE,
     documentation: 'How often expired messages are removed.',
   }),
@@ -231,7 +238,7 @@ export const PROCESSING_SETTINGS = {
   }),
   'zeebe.broker.experimental.engine.maxProcessDepth': integer({
     field: 'partitions.engine.limits.maxCallDepth',
-    default: 1000,
+    default: DEFAULT_MAX_CALL_DEPTH,
     ...POSITIVE,
     documentation:
       'Levels of called processes below a root instance. A call activity beyond them gets an incident. An instance with more than 1000 levels cannot be canceled.',
@@ -254,7 +261,7 @@ export const PROCESSING_SETTINGS = {
   }),
   'zeebe.broker.experimental.engine.jobs.timeoutCheckerPollingInterval': duration({
     field: 'partitions.processing.checks.jobTimeoutPeriodMs',
-    default: '1s',
+    default: DEFAULT_CHECKS.jobTimeoutPeriodMs,
     ...POSITIVE,
     documentation: 'How often jobs are checked for timeouts.',
   }),

@@ -1,4 +1,5 @@
 /** What the server remembers of all that has happened, to answer questions. */
+import { DEFAULT_RETENTION_MS } from '@grevy/read-model/limits';
 import { durationOrUnlimited, toggle } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
 
@@ -9,7 +10,7 @@ export const READ_MODEL_SETTINGS = {
     documentation: 'Whether the read model is kept. Without it, commands work but searches do not.',
   }),
   'grevy.readModel.retention': durationOrUnlimited({
-    default: '30d',
+    default: DEFAULT_RETENTION_MS,
     documentation: 'How long a process instance stays in the history after it ends, or `unlimited`.',
   }),
   'grevy.readModel.retentionOfProcess': tree({

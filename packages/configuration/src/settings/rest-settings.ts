@@ -12,6 +12,7 @@ export const REST_SETTINGS = {
       'Address of the REST API and the monitor. Defaults to `--host`, or else 127.0.0.1; in a container 0.0.0.0, if `grevy.rest.privateHostNames` is on, or the compatibility is 8.9 or later and callers sign in.',
   }),
   'grevy.rest.port': integer({
+    field: 'rest.port',
     default: 8080,
     min: 0,
     max: MAX_PORT,
@@ -31,6 +32,7 @@ export const REST_SETTINGS = {
       'Whether other containers may reach the API under their names for it: names without a dot, or below `.svc`, `.local`, `.internal` and `.home.arpa`. It is on if the API is declared unprotected, or `server.address` is its address.',
   }),
   'grevy.rest.maskedVariables': list({
+    field: 'rest.maskedVariables',
     documentation:
       'Names of variables whose values the REST API and the monitor hide; `*` is a wildcard. Workers still get the values.',
   }),
@@ -41,6 +43,7 @@ export const REST_SETTINGS = {
     documentation: 'Whether the REST API rejects every request that changes something.',
   }),
   'camunda.mcp.enabled': toggle({
+    field: 'rest.hasMcp',
     default: false,
     alias: '--mcp',
     documentation:

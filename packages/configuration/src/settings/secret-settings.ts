@@ -1,4 +1,5 @@
 /** Where the values of `camunda.secrets.NAME` are (spec 36 §7). Every server and standalone gateway that serves workers needs them. */
+import { DEFAULT_SECRET_CACHE_TTL_MS } from '@grevy/gateway/default-settings';
 import { duration, optionalText, toggle } from '../values/setting-types.js';
 
 export const SECRET_SETTINGS = {
@@ -9,7 +10,7 @@ export const SECRET_SETTINGS = {
   }),
   'camunda.secrets.cache.ttl': duration({
     field: 'gateway.secrets.cacheTtlMs',
-    default: '20s',
+    default: DEFAULT_SECRET_CACHE_TTL_MS,
     min: 0,
     documentation: 'How long the value of a secret is used before it is read again.',
   }),

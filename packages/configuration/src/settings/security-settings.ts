@@ -41,6 +41,7 @@ export const SECURITY_SETTINGS = {
     documentation: 'An older name of `checksEnabled`.',
   }),
   'camunda.security.multiTenancy.apiEnabled': toggle({
+    field: 'rest.hasTenantsApi',
     default: true,
     documentation: 'Whether tenants can be read and managed over REST.',
   }),

@@ -1,6 +1,7 @@
 /**
  * The process itself: management endpoints, logs, clock, and what Grevy has beyond the reference (spec 15 §10, §11).
  */
+import { DEFAULT_ORGANIZATION_ID } from '@grevy/broker/default-settings';
 import { MAX_PORT } from '../limits.js';
 import { choice, integer, lowestKey, list, optionalText, text, toggle } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
@@ -32,6 +33,7 @@ export const SERVER_SETTINGS = {
       'Address of the management endpoints. Defaults to `server.address`, `--host`, or else 0.0.0.0.',
   }),
   'management.server.port': integer({
+    field: 'server.managementPort',
     default: 9600,
     min: 0,
     max: MAX_PORT,
@@ -91,7 +93,7 @@ export const SERVER_SETTINGS = {
   }),
   'camunda.cloud.organization.id': text({
     field: 'partitions.metrics.organizationId',
-    default: 'null',
+    default: DEFAULT_ORGANIZATION_ID,
     documentation: 'Value of the label `organizationId` of metrics.',
   }),
   'zeebe.standalone.gateway': toggle({
@@ -135,6 +137,7 @@ export const SERVER_SETTINGS = {
     documentation: 'Whether all data is kept in memory and lost when the server stops.',
   }),
   'grevy.records.file': optionalText({
+    field: 'server.recordsFile',
     alias: '--records',
     documentation: 'File to which every record is written as a line of JSON.',
   }),

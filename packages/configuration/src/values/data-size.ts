@@ -19,3 +19,9 @@ export function parseDataSizeBytes(text: string): number {
   if (Number.isSafeInteger(bytes)) return bytes;
   throw new ValueFailure(`expected a size such as 512KB, 4MB, 1GB or a number of bytes, but got "${text}"`);
 }
+
+/** In the largest unit that divides the size, such as `4MB`. */
+export function formatDataSize(bytes: number): string {
+  const [unit, unitBytes] = Object.entries(UNIT_BYTES).findLast(([, each]) => bytes % each === 0) ?? ['B', 1];
+  return `${bytes / unitBytes}${unit}`;
+}

@@ -37,3 +37,9 @@ export function parseDurationMs(text: string): number {
   }
   throw new ValueFailure(`expected a duration such as 200ms, 15s, 5m, 1h or PT1M30S, but got "${text}"`);
 }
+
+/** In the largest unit that divides the duration, such as `2h`. */
+export function formatDuration(durationMs: number): string {
+  const [unit, unitMs] = Object.entries(UNIT_MS).findLast(([, each]) => durationMs % each === 0) ?? ['ms', 1];
+  return `${durationMs / unitMs}${unit}`;
+}

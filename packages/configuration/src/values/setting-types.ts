@@ -1,7 +1,7 @@
 /** The types that settings can have, each as a function that makes an entry of the table. */
 import { isoDuration } from '@grevy/protocol/iso-duration';
-import { parseDataSizeBytes } from './data-size.js';
-import { parseDurationMs } from './duration.js';
+import { formatDataSize, parseDataSizeBytes } from './data-size.js';
+import { formatDuration, parseDurationMs } from './duration.js';
 import { parseLowestKey } from './lowest-key.js';
 import { oneText, ValueFailure, type RawValue } from './raw-value.js';
 import { APPLIED, type Effect, type JsonSchema, type Setting } from './setting.js';
@@ -120,26 +120,28 @@ export function decimal<Field extends string = never>(
   );
 }
 
-/** Milliseconds. Bounds are milliseconds, too. */
+/** Milliseconds, as are the limits and a default that is a number. */
 export function duration<Field extends string = never>(
-  entry: Entry<Field> & Bounds & { readonly default: string },
+  entry: Entry<Field> & Bounds & { readonly default: string | number },
 ): Setting<number, Field> {
   const schema = { type: ['string', 'integer'] };
-  return setting(entry, 'duration', parseDurationMs(entry.default), entry.default, schema, (raw) =>
+  const defaultText = textOf(entry.default, formatDuration);
+  return setting(entry, 'duration', parseDurationMs(defaultText), defaultText, schema, (raw) =>
     bounded(parseDurationMs(oneText(raw, 'a duration')), entry, isoDuration),
   );
 }
 
 /** Milliseconds; undefined for `unlimited`. */
 export function durationOrUnlimited<Field extends string = never>(
-  entry: Entry<Field> & { readonly default: string },
+  entry: Entry<Field> & { readonly default: string | number },
 ): Setting<number | undefined, Field> {
   const schema = { type: ['string', 'integer'] };
+  const defaultText = textOf(entry.default, formatDuration);
   return setting(
     entry,
     'duration or unlimited',
-    parseDurationOrUnlimited(entry.default),
-    entry.default,
+    parseDurationOrUnlimited(defaultText),
+    defaultText,
     schema,
     parseDurationOrUnlimited,
   );
@@ -154,12 +156,13 @@ export function parseDurationOrUnlimited(raw: RawValue): number | undefined {
   return durationMs;
 }
 
-/** Bytes. Bounds are bytes, too. */
+/** Bytes, as are the limits and a default that is a number. */
 export function dataSize<Field extends string = never>(
-  entry: Entry<Field> & Bounds & { readonly default: string },
+  entry: Entry<Field> & Bounds & { readonly default: string | number },
 ): Setting<number, Field> {
   const schema = { type: ['string', 'integer'] };
-  return setting(entry, 'size', parseDataSizeBytes(entry.default), entry.default, schema, (raw) =>
+  const defaultText = textOf(entry.default, formatDataSize);
+  return setting(entry, 'size', parseDataSizeBytes(defaultText), defaultText, schema, (raw) =>
     bounded(parseDataSizeBytes(oneText(raw, 'a size')), entry, String),
   );
 }
@@ -228,6 +231,10 @@ export function positions<Field extends string = never>(
 }
 
 const LIST_SCHEMA: JsonSchema = { type: ['array', 'string'], items: { type: ['string', 'integer'] } };
+
+function textOf(value: string | number, format: (value: number) => string): string {
+  return typeof value === 'string' ? value : format(value);
+}
 
 function itemsOf(raw: RawValue): readonly string[] {
   return (typeof raw === 'string' ? raw.split(',') : raw)

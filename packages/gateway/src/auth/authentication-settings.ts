@@ -1,5 +1,5 @@
 /** Who may call, and where their tenants and permissions come from (spec 01 §7.1 and §8.2, spec 32 §1 and §2). */
-import { DEFAULT_TENANT_LOOKUP_TIMEOUT_MS, MAX_CLOCK_SKEW_MS, MAX_TIMER_MS } from '../limits.js';
+import { MAX_CLOCK_SKEW_MS, MAX_TIMER_MS } from '../limits.js';
 import { isClaimPath } from './claim-path.js';
 import type { RoleSettings } from './roles.js';
 
@@ -85,17 +85,6 @@ export interface TenantSettings {
 }
 
 export const NO_AUTHENTICATION: AuthenticationSettings = { mode: 'none' };
-
-/** What identity settings are unless they are set. There is no default issuer. */
-export const DEFAULT_IDENTITY: Omit<IdentitySettings, 'issuerBackendUrl'> = {
-  issuer: undefined,
-  jwksUrl: undefined,
-  audience: 'zeebe-api',
-  clockSkewMs: 5_000,
-  tenants: { claim: 'tenants', ofClients: {} },
-  baseUrl: undefined,
-  tenantLookupTimeoutMs: DEFAULT_TENANT_LOOKUP_TIMEOUT_MS,
-};
 
 /** @throws RangeError for settings that cannot work, with the name of the setting */
 export function checkAuthentication(settings: AuthenticationSettings): void {

@@ -11,8 +11,6 @@ export interface SecretSettings {
   readonly allowsUnprotectedApi?: boolean | undefined;
 }
 
-export const DEFAULT_SECRET_CACHE_TTL_MS = 20_000;
-
 /** A `reason` completes the sentence "Failed to resolve secret …: ", and never has a value. */
 export type SecretOutcome =
   | { readonly kind: 'value'; readonly value: string }

@@ -7,9 +7,10 @@
 import type { Runtime } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
 import { isApiProtected } from '../auth/authentication-settings.js';
+import { DEFAULT_SECRET_CACHE_TTL_MS } from '../default-settings.js';
 import { MAX_CACHED_SECRETS, MAX_SECRET_READ_MS, MAX_SECRET_WAIT_MS } from '../limits.js';
 import type { GatewaySettings } from '../settings.js';
-import { DEFAULT_SECRET_CACHE_TTL_MS, type SecretOutcome, type SecretSource } from './secret-source.js';
+import type { SecretOutcome, SecretSource } from './secret-source.js';
 
 const UNPROTECTED =
   'the API of this server needs no authentication, so everybody could read it. Switch authentication on, or set grevy.secrets.allowUnprotectedApi';

@@ -1,5 +1,5 @@
 /** Where backups go (spec 15 §8). */
-import { ConfigurationError, SETTINGS, type Configuration } from '@grevy/configuration';
+import { ConfigurationError, sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
 import type { BackupSettings } from '../backup/open-backup-store.js';
 import type { S3Settings } from '../backup/s3-backup-store.js';
 import { backupTiming } from './backup-schedule-options.js';
@@ -46,9 +46,7 @@ function s3Settings(configuration: Configuration): S3Settings {
     ...s3Keys(configuration),
     endpoint,
     region: s3Region(configuration),
-    basePath: configuration.value(SETTINGS['zeebe.broker.data.backup.s3.basePath']),
-    hasPathStyle: configuration.value(SETTINGS['zeebe.broker.data.backup.s3.forcePathStyleAccess']),
-    timeoutMs: configuration.value(SETTINGS['zeebe.broker.data.backup.s3.apiCallTimeout']),
+    ...sectionsOf(configuration).backupBucket,
   };
 }
 

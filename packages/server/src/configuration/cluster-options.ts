@@ -27,12 +27,12 @@ const USUAL_CONTACT_POINT = '127.0.0.1:26502';
 
 /** Undefined for a broker that is alone, with its own gateway. */
 export function clusterOptions(configuration: Configuration): ConfiguredCluster | undefined {
-  const { cluster } = sectionsOf(configuration);
+  const { cluster, leadership } = sectionsOf(configuration);
   const hasGateway = configuration.value(SETTINGS['zeebe.broker.gateway.enable']);
   const existing = existingNatsOptions(configuration);
   if (cluster.clusterSize === 1 && hasGateway && existing.existingNats === undefined) return undefined;
   return {
-    electionTimeoutMs: configuration.value(SETTINGS['zeebe.broker.cluster.electionTimeout']),
+    ...leadership,
     rebalanceDelayMs: configuration.value(SETTINGS['grevy.cluster.autoRebalance'])
       ? configuration.value(SETTINGS['grevy.cluster.autoRebalanceDelay'])
       : undefined,
@@ -57,8 +57,7 @@ export function standaloneGatewayOptions(
   const advertisedHost = configuration.value(SETTINGS['zeebe.broker.gateway.cluster.advertisedHost']);
   const advertisedPort = configuration.value(SETTINGS['zeebe.broker.gateway.cluster.advertisedPort']) ?? port;
   return {
-    clusterName: configuration.value(SETTINGS['zeebe.broker.gateway.cluster.clusterName']),
-    memberId: configuration.value(SETTINGS['zeebe.broker.gateway.cluster.memberId']),
+    ...sectionsOf(configuration).standaloneGateway,
     initialContactPoints: points.length > 0 ? points : [single ?? USUAL_CONTACT_POINT],
     internalApi: {
       port,

@@ -8,13 +8,18 @@ import type {
   ExporterSpec,
   FlowControlSettings,
 } from '@grevy/broker';
-import type { ClusterSettings } from '@grevy/cluster';
+import type { ClusterSettings, ExistingNats } from '@grevy/cluster';
 import type { Sections } from '@grevy/configuration';
 import type { GatewaySettings, IdentitySettings, OidcSettings, TlsSettings } from '@grevy/gateway';
 import type { RestServerSettings } from '@grevy/rest';
+import type { S3Settings } from '../backup/s3-backup-store.js';
 import type { LogSettings } from '../logging/log-settings.js';
+import type { NotificationSettings } from '../notifications/notification-settings.js';
+import type { ServerOptions } from '../server-options.js';
+import type { ConfiguredCluster, StandaloneGatewaySettings } from './cluster-options.js';
 
 interface Consumers {
+  readonly server: ServerOptions;
   readonly broker: BrokerOptions;
   readonly partitions: CommonPartitionSettings;
   /** Those of the algorithm that is chosen. */
@@ -24,11 +29,16 @@ interface Consumers {
   /** Of each exporter. */
   readonly exporters: ExporterSpec;
   readonly cluster: ClusterSettings;
+  readonly leadership: ConfiguredCluster;
+  readonly existingNats: ExistingNats;
+  readonly standaloneGateway: StandaloneGatewaySettings;
   readonly gateway: GatewaySettings;
   readonly identity: IdentitySettings;
   readonly oidc: OidcSettings;
   readonly tls: TlsSettings;
   readonly rest: RestServerSettings;
+  readonly backupBucket: S3Settings;
+  readonly notifications: NotificationSettings;
   readonly log: LogSettings;
 }
 

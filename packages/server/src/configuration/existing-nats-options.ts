@@ -1,10 +1,11 @@
 /** The settings of a NATS that somebody else runs (ADR 103). */
 import type { ExistingNats, MemberSettings, NatsLogin } from '@grevy/cluster';
-import { ConfigurationError, SETTINGS, type Configuration } from '@grevy/configuration';
+import { ConfigurationError, sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
 
 /** Nothing without `grevy.nats.url`. @throws ConfigurationError when the settings contradict each other, or one is missing */
 export function existingNatsOptions(configuration: Configuration): Pick<MemberSettings, 'existingNats'> {
-  const urls = configuration.value(SETTINGS['grevy.nats.url']);
+  const { existingNats } = sectionsOf(configuration);
+  const { urls } = existingNats;
   if (urls.length === 0) return {};
   const isGateway = configuration.value(SETTINGS['zeebe.standalone.gateway']);
   const contactPoints = isGateway
@@ -17,10 +18,8 @@ export function existingNatsOptions(configuration: Configuration): Pick<MemberSe
   }
   return {
     existingNats: {
-      urls,
+      ...existingNats,
       login: loginOf(configuration),
-      caFile: configuration.value(SETTINGS['grevy.nats.caFile']),
-      replicas: configuration.value(SETTINGS['grevy.nats.replicas']),
       // A gateway writes nothing there.
       syncs: isGateway ? { kind: 'promised' } : syncsOf(configuration),
     },

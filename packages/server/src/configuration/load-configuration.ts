@@ -4,6 +4,7 @@ import {
   originText,
   readConfiguration,
   relaxed,
+  sectionsOf,
   SETTINGS,
   type Configuration,
   type EffectiveSetting,
@@ -116,6 +117,7 @@ function serverOptions(
   const offset = configuration.value(SETTINGS['zeebe.broker.network.portOffset']) * 10;
   const hasGateway = configuration.value(SETTINGS['zeebe.broker.gateway.enable']);
   return {
+    ...sectionsOf(configuration).server,
     host: hasGateway
       ? (configuration.value(SETTINGS['zeebe.broker.gateway.network.host']) ?? brokerHost)
       : '127.0.0.1',
@@ -129,12 +131,10 @@ function serverOptions(
       configuration.value(SETTINGS['zeebe.broker.network.commandApi.port']) + offset,
     managementHost:
       configuration.value(SETTINGS['management.server.address']) ?? hostFlag(configuration) ?? '0.0.0.0',
-    managementPort: configuration.value(SETTINGS['management.server.port']),
     managementBasePath: managementBasePath(configuration),
     managementHostNames: configuration.value(SETTINGS['grevy.rest.hostNames']),
     brokerVersion: REPORTED_VERSIONS[configuration.value(SETTINGS['grevy.compatibility'])],
     partitionCount: configuration.value(SETTINGS['zeebe.broker.cluster.partitionsCount']),
-    recordsFile: configuration.value(SETTINGS['grevy.records.file']),
     recordsFileFormat: configuration.value(SETTINGS['grevy.exporting.recordFormat']),
     exporters: exporterSpecs(configuration),
     broker: brokerOptions(configuration),

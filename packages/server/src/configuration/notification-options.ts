@@ -4,6 +4,7 @@ import {
   checksTenants,
   type Configuration,
   ConfigurationError,
+  sectionsOf,
   SETTINGS,
 } from '@grevy/configuration';
 import type { ChannelSettings, Mailbox, MailServer } from '@grevy/notifications';
@@ -40,8 +41,7 @@ export function notificationOptions(configuration: Configuration): NotificationS
   }
   return {
     channels,
-    events: configuration.value(SETTINGS['grevy.notifications.events']),
-    language: configuration.value(SETTINGS['grevy.notifications.language']),
+    ...sectionsOf(configuration).notifications,
     tasklistUrl: `${publicUrl(configuration)}/tasklist`,
     userAddresses: configuredAddresses(configuration, 'grevy.notifications.email.userAddresses'),
     groupAddresses: configuredAddresses(configuration, 'grevy.notifications.email.groupAddresses'),

@@ -24,26 +24,22 @@ export function restOptions(
   isContainer = false,
 ): RestServerSettings | undefined {
   if (!configuration.value(SETTINGS['grevy.rest.enabled'])) return undefined;
-  const port = SETTINGS['grevy.rest.port'];
+  const groupsClaim = configuration.value(SETTINGS['grevy.tasklist.groupsClaim']);
   return {
     ...sectionsOf(configuration).rest,
     ...publicAddressOptions(configuration),
     host: restHost(configuration, { isContainer, hasSignIn: requiresCredentials(configuration) }),
-    port: configuration.value(port),
-    mayUseOtherPort: configuration.given(port) === undefined,
+    mayUseOtherPort: configuration.given(SETTINGS['grevy.rest.port']) === undefined,
     hasSignIn: requiresCredentials(configuration),
     tls: restTls(configuration),
     pagesDirectory: hasMonitor(configuration) ? monitorDirectory() : undefined,
     browserSignIn: hasMonitor(configuration) ? browserSignIn(configuration) : undefined,
     sessionSecret: sessionSecret(configuration),
-    hasTenantsApi: configuration.value(SETTINGS['camunda.security.multiTenancy.apiEnabled']),
-    hasMcp: configuration.value(SETTINGS['camunda.mcp.enabled']),
     apiVersion: apiVersion(configuration),
     listsStartEventsOnce: configuration.value(SETTINGS['grevy.compatibility']) === '8.10',
     formOrigins: formOrigins(configuration),
-    groupsClaim: configuration.value(SETTINGS['grevy.tasklist.groupsClaim']) ?? 'groups',
+    ...(groupsClaim !== undefined && { groupsClaim }),
     roles: roleSettings(configuration),
-    maskedVariables: configuration.value(SETTINGS['grevy.rest.maskedVariables']),
   };
 }
 

@@ -1,0 +1,12 @@
+/**
+ * How many records the log keeps for an exporter that is behind, as far as it has capacity for them, and what happens then:
+ * - `stop-commands`: the partition takes no more commands until the exporter has caught up a little
+ * - `give-up-exporter`: the exporter stops, and its target misses the records that are then compacted
+ */
+export interface LagPolicy {
+  readonly maxRecords: number;
+  readonly then: 'stop-commands' | 'give-up-exporter';
+}
+
+/** About 20 GB of log. */
+export const DEFAULT_LAG_POLICY: LagPolicy = { maxRecords: 100_000_000, then: 'stop-commands' };
