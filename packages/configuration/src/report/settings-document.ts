@@ -1,43 +1,75 @@
 /** The table of settings as Markdown, for the documentation. */
 import { variableOf } from '../sources/environment-variables.js';
-import { isTreeSetting, SETTING_ENTRIES, type AnySetting } from '../settings/settings.js';
+import { isTreeSetting, SETTING_ENTRIES, SETTINGS, type AnySetting } from '../settings/settings.js';
+import { type Topic, TOPICS } from '../settings/topics.js';
 import { UNIFIED_NAMES } from '../settings/unified-names.js';
 
-/** A setting belongs to the first section whose pattern matches its path. */
-const SECTIONS: readonly (readonly [title: string, paths: RegExp])[] = [
-  ['Network', /^zeebe\.broker\.network\./],
-  ['Backups', /^zeebe\.broker\.data\.backup\./],
-  ['Storage', /^(zeebe\.broker\.data|grevy\.data|grevy\.readModel)\./],
-  ['Cluster', /^(zeebe\.broker\.cluster|grevy\.(broker|cluster))\./],
-  ['NATS', /^grevy\.nats\./],
-  ['Exporters', /^(zeebe\.broker|grevy)\.(export|records)/],
-  ['Back-pressure', /^zeebe\.broker\.backpressure\./],
-  ['Engine', /^zeebe\.broker\.(processing|experimental)\./],
-  ['Gateway security', /^zeebe\.broker\.gateway\.(security|multiTenancy|interceptors)/],
-  ['Gateway', /^(zeebe\.broker|zeebe\.standalone|grevy)\.gateway/],
-  ['REST API and monitor', /^(grevy\.(rest|monitor)|server\.ssl)\./],
-  ['Notifications', /^grevy\.notifications\./],
-  ['Management and logging', /^/],
+const TOPIC_NAMES = Object.keys(TOPICS) as readonly Topic[];
+const WITHOUT_EFFECT = 'Settings without effect';
+
+/** The few settings that most installations need, with the task that each one serves. */
+const COMMON: readonly (readonly [task: string, path: keyof typeof SETTINGS])[] = [
+  ['Choose where data is stored', 'zeebe.broker.data.directory'],
+  ['Serve the REST API and the web pages to other machines', 'grevy.rest.host'],
+  ['Change the REST port', 'grevy.rest.port'],
+  ['Change the gRPC port', 'zeebe.broker.gateway.network.port'],
+  ['Require passwords or tokens', 'camunda.security.authentication.method'],
+  ['Create the first users', 'camunda.security.initialization'],
+  ['Use TLS on the REST port', 'server.ssl.certificate'],
+  ['Use TLS on the gRPC port', 'zeebe.broker.gateway.security.enabled'],
+  ['Change how long the history is kept', 'grevy.readModel.retention'],
+  ['Take backups', 'zeebe.broker.data.backup.store'],
+  ['Use more cores', 'zeebe.broker.cluster.partitionsCount'],
+  ['Run several brokers', 'zeebe.broker.cluster.clusterSize'],
+  ['Change the log level', 'zeebe.log.level'],
 ];
 
-/** The settings that have an effect, by section; then the others, grouped by the reason. */
+/** The common settings, then all that have an effect by topic, then the others by the reason why they have none. */
 export function settingsDocument(): string {
-  const applied = SETTING_ENTRIES.filter(([, { effect }]) => effect.kind !== 'none');
-  const sections = SECTIONS.flatMap(([title]) => [
-    `## ${title}`,
+  return [...commonSection(), ...topicSections(), ...sectionWithoutEffect()].join('\n');
+}
+
+function commonSection(): readonly string[] {
+  return [
+    '## Common settings',
+    '',
+    '| To | Set | Described under |',
+    '|---|---|---|',
+    ...COMMON.map(([task, path]) => `| ${task} | \`${path}\` | ${linkTo(SETTINGS[path].topic)} |`),
+    '',
+    `All topics: ${TOPIC_NAMES.map(linkTo).join(' · ')}.`,
+    '',
+  ];
+}
+
+function linkTo(topic: Topic | undefined): string {
+  const title = topic === undefined ? WITHOUT_EFFECT : TOPICS[topic].title;
+  const anchor = title.toLowerCase().replaceAll(/[`,]/g, '').replaceAll(' ', '-');
+  return `[${title}](#${anchor})`;
+}
+
+function topicSections(): readonly string[] {
+  return TOPIC_NAMES.flatMap((topic) => [
+    `## ${TOPICS[topic].title}`,
+    '',
+    TOPICS[topic].introduction,
     '',
     '| Setting | Type | Default | Description |',
     '|---|---|---|---|',
-    ...applied.filter(([path]) => sectionOf(path) === title).map(([path, setting]) => row(path, setting)),
+    ...SETTING_ENTRIES.filter(([, setting]) => setting.topic === topic).map(([path, setting]) =>
+      row(path, setting),
+    ),
     '',
   ]);
+}
+
+function sectionWithoutEffect(): readonly string[] {
   const byReason = new Map<string, string[]>();
   for (const [path, { effect }] of SETTING_ENTRIES) {
     if (effect.kind === 'none') byReason.set(effect.reason, [...(byReason.get(effect.reason) ?? []), path]);
   }
   return [
-    ...sections,
-    '## Settings without effect',
+    `## ${WITHOUT_EFFECT}`,
     '',
     'These Zeebe settings are accepted and named once in the log at startup.',
     '',
@@ -47,11 +79,7 @@ export function settingsDocument(): string {
       ([reason, paths]) => `| ${reason} | ${paths.map((path) => `\`${path}\``).join(', ')} |`,
     ),
     '',
-  ].join('\n');
-}
-
-function sectionOf(path: string): string | undefined {
-  return SECTIONS.find(([, paths]) => paths.test(path))?.[0];
+  ];
 }
 
 function row(path: string, setting: AnySetting): string {
@@ -61,7 +89,9 @@ function row(path: string, setting: AnySetting): string {
   const kindOfAlias = alias?.startsWith('--') === true ? 'Flag' : 'Also';
   const other = alias === undefined ? '' : ` ${kindOfAlias} \`${alias}\`.`;
   const refused =
-    setting.effect.kind === 'refused' ? ` Any other value prevents the start: ${setting.effect.reason}.` : '';
+    setting.effect.kind === 'refused'
+      ? ` Any ${isTree ? '' : 'other '}value prevents the start: ${setting.effect.reason}.`
+      : '';
   const newer = UNIFIED_NAMES.filter((each) => each.path === path).map((each) => `\`${each.name}\``);
   const unified = newer.length === 0 ? '' : ` Unified name: ${newer.join(' or ')}.`;
   const name = isTree ? `${path}.…` : path;

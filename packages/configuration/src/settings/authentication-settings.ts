@@ -6,28 +6,34 @@ import { tree } from '../values/setting-tree.js';
 
 export const AUTHENTICATION_SETTINGS = {
   'zeebe.broker.gateway.security.authentication.mode': choice(['none', 'identity', 'basic'], {
+    topic: 'identityMode',
     default: 'none',
     documentation:
       'With `identity`, every call needs a JWT from the OpenID Connect provider. `basic` is the same as `camunda.security.authentication.method=basic`.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.issuerBackendUrl': optionalText({
+    topic: 'identityMode',
     field: 'identity.issuerBackendUrl',
-    documentation: 'URL of the OpenID Connect provider, below which its discovery document is found.',
+    documentation: 'URL of the OpenID Connect provider. Its discovery document is read from there.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.issuer': optionalText({
+    topic: 'identityMode',
     field: 'identity.issuer',
     documentation: 'Expected `iss` claim. Defaults to the value in the discovery document.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.jwksUrl': optionalText({
+    topic: 'identityMode',
     field: 'identity.jwksUrl',
     documentation: 'URL of the provider’s signing keys. Defaults to the value in the discovery document.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.audience': text({
+    topic: 'identityMode',
     field: 'identity.audience',
     default: DEFAULT_IDENTITY.audience,
     documentation: 'Value that the `aud` claim must equal or contain.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.clockSkew': duration({
+    topic: 'identityMode',
     field: 'identity.clockSkewMs',
     default: DEFAULT_IDENTITY.clockSkewMs,
     min: 0,
@@ -35,12 +41,14 @@ export const AUTHENTICATION_SETTINGS = {
     documentation: 'How far the clocks of issuer and gateway may differ.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenants.claim': text({
+    topic: 'identityMode',
     field: 'identity.tenants.claim',
     default: DEFAULT_IDENTITY.tenants.claim,
     documentation: 'Claim with the tenants of a caller; use dots for nested claims.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenants.ofClients': tree({
-    documentation: 'Tenants of callers by their client id, as lists.',
+    topic: 'identityMode',
+    documentation: 'Lists of tenant IDs by client ID, in addition to the tenants in the claim.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.type': choice(['keycloak', 'auth0'], {
     default: 'keycloak',
@@ -48,11 +56,13 @@ export const AUTHENTICATION_SETTINGS = {
     effect: { kind: 'none', reason: 'all OpenID Connect providers are treated alike' },
   }),
   'zeebe.broker.gateway.security.authentication.identity.baseUrl': optionalText({
+    topic: 'identityMode',
     field: 'identity.baseUrl',
     documentation:
       'URL of an Identity service that provides the tenants of a caller, instead of the claim and `ofClients`.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenantLookupTimeout': duration({
+    topic: 'identityMode',
     field: 'identity.tenantLookupTimeoutMs',
     default: DEFAULT_IDENTITY.tenantLookupTimeoutMs,
     min: 1,

@@ -17,12 +17,14 @@ import { NO_BROKER_TRAFFIC, NO_JVM, NO_RAFT } from './effects.js';
 
 export const CLUSTER_SETTINGS = {
   'zeebe.broker.cluster.nodeId': integer({
+    topic: 'cluster',
     field: 'cluster.nodeId',
     default: 0,
     documentation:
-      'ID of this broker, counted from 0. A broker whose ID the cluster does not have waits until it is added.',
+      'ID of this broker, counted from 0. A broker whose ID is not yet part of the cluster waits until it is added.',
   }),
   'zeebe.broker.cluster.partitionsCount': integer({
+    topic: 'cluster',
     field: 'cluster.partitionsCount',
     default: 1,
     min: 1,
@@ -31,29 +33,34 @@ export const CLUSTER_SETTINGS = {
     documentation: 'Number of partitions at the first start. `grevy cluster scale` adds more.',
   }),
   'zeebe.broker.cluster.replicationFactor': integer({
+    topic: 'cluster',
     field: 'cluster.replicationFactor',
     default: 1,
     documentation:
       'Number of replicas of each partition, each on a different broker, at the first start. `grevy cluster scale` changes it.',
   }),
   'zeebe.broker.cluster.clusterSize': integer({
+    topic: 'cluster',
     field: 'cluster.clusterSize',
     default: 1,
     documentation: 'Number of brokers at the first start. `grevy cluster scale` changes it.',
   }),
   'zeebe.broker.cluster.clusterName': text({
+    topic: 'cluster',
     field: 'cluster.clusterName',
     default: DEFAULT_SETTINGS.clusterId,
     documentation: 'Name that brokers and gateways of a cluster share: letters, digits, `-` and `_`.',
   }),
   'zeebe.broker.cluster.clusterId': optionalText({
+    topic: 'cluster',
     documentation:
       'The `clusterId` that the topology reports. Defaults to the cluster name. Give all nodes the same value.',
   }),
   'zeebe.broker.cluster.initialContactPoints': list({
+    topic: 'cluster',
     field: 'cluster.initialContactPoints',
     documentation:
-      '`host:port` of other brokers, with their `network.internalApi` port. The list does not have to be complete.',
+      '`host:port` of other brokers, where the port is their `network.internalApi.port`. The list does not have to be complete.',
   }),
   'zeebe.broker.cluster.heartbeatInterval': duration({
     default: '250ms',
@@ -61,6 +68,7 @@ export const CLUSTER_SETTINGS = {
     effect: NO_RAFT,
   }),
   'zeebe.broker.cluster.electionTimeout': duration({
+    topic: 'cluster',
     field: 'leadership.electionTimeoutMs',
     default: '2500ms',
     min: 1,
@@ -77,6 +85,7 @@ export const CLUSTER_SETTINGS = {
     effect: NO_BROKER_TRAFFIC,
   }),
   'grevy.broker.partitionThreads': optionalInteger({
+    topic: 'cluster',
     field: 'broker.maxThreads',
     min: 0,
     documentation:
@@ -109,51 +118,63 @@ export const CLUSTER_SETTINGS = {
     effect: NO_BROKER_TRAFFIC,
   }),
   'grevy.cluster.secret': optionalText({
+    topic: 'cluster',
     documentation:
       'A string of at least 16 characters that all brokers and gateways need to join the cluster.',
   }),
   'grevy.cluster.secretFile': optionalText({
+    topic: 'cluster',
     documentation:
-      'A file that contains the secret. Surrounding whitespace is ignored. When its content changes, the cluster rotates to the new secret.',
+      'A file that contains the cluster secret. Surrounding whitespace is ignored. When its content changes, the cluster rotates to the new secret.',
   }),
   'grevy.cluster.nextSecret': optionalText({
-    documentation: 'A new secret. The running cluster switches to it once all brokers and gateways have it.',
+    topic: 'cluster',
+    documentation:
+      'A new cluster secret. The running cluster switches to it once all brokers and gateways have it.',
   }),
   'grevy.cluster.autoRebalance': toggle({
+    topic: 'cluster',
     default: true,
     documentation:
       'Whether leadership returns to the preferred replica of each partition after a restart or a failover.',
   }),
   'grevy.cluster.autoRebalanceDelay': duration({
+    topic: 'cluster',
     default: '5m',
     min: 1,
     documentation: 'How long the preferred replica must have been caught up before leadership returns to it.',
   }),
   'grevy.cluster.tlsHostNames': toggle({
+    topic: 'tls',
     default: true,
     documentation: 'Whether the certificates of other brokers must match their host names.',
   }),
   'grevy.nats.server': optionalText({
+    topic: 'nats',
     documentation:
       'Path of the `nats-server` program, which a cluster needs. By default it is found on the PATH.',
   }),
   'grevy.nats.url': list({
+    topic: 'nats',
     field: 'existingNats.urls',
     alias: '--nats-url',
     documentation:
       'Servers of an external NATS, such as `nats://host:4222`. The logs are then stored there, and no `nats-server` is started.',
   }),
-  'grevy.nats.user': optionalText({ documentation: 'User for the external NATS.' }),
-  'grevy.nats.password': optionalText({ documentation: 'Password of that user.' }),
+  'grevy.nats.user': optionalText({ topic: 'nats', documentation: 'User for the external NATS.' }),
+  'grevy.nats.password': optionalText({ topic: 'nats', documentation: 'Password for the external NATS.' }),
   'grevy.nats.credentialsFile': optionalText({
-    documentation: 'A `.creds` file instead of user and password.',
+    topic: 'nats',
+    documentation: 'A `.creds` file for the external NATS, instead of a user and a password.',
   }),
   'grevy.nats.caFile': optionalText({
+    topic: 'nats',
     field: 'existingNats.caFile',
     documentation:
       'PEM file with the certificate authorities of the external NATS. It makes TLS mandatory, and the URLs must use host names instead of IP addresses.',
   }),
   'grevy.nats.replicas': optionalInteger({
+    topic: 'nats',
     field: 'existingNats.replicas',
     min: 1,
     max: 5,
@@ -161,13 +182,15 @@ export const CLUSTER_SETTINGS = {
       'Replicas of each log in the external NATS. Defaults to the replication factor. It cannot change after the first start.',
   }),
   'grevy.nats.systemUser': optionalText({
+    topic: 'nats',
     documentation:
       'User of the system account, with which a broker checks at startup that all servers sync each write to disk.',
   }),
-  'grevy.nats.systemPassword': optionalText({ documentation: 'Password of the system user.' }),
+  'grevy.nats.systemPassword': optionalText({ topic: 'nats', documentation: 'Password of the system user.' }),
   'grevy.nats.synced': toggle({
+    topic: 'nats',
     default: false,
     documentation:
-      'Skips that check. Set it only if you have verified that all servers have `sync_interval: always`.',
+      'Whether to skip the check that the external NATS syncs each write to disk. Set it only if you have verified that all servers have `sync_interval: always`.',
   }),
 };

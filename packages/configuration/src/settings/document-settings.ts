@@ -4,37 +4,49 @@ import { dataSize, optionalText, text } from '../values/setting-types.js';
 
 export const DOCUMENT_SETTINGS = {
   'document.defaultStoreId': optionalText({
+    topic: 'documents',
     documentation:
-      'The document store of requests that name none (`DOCUMENT_DEFAULT_STORE_ID`). Defaults to the only configured store, or else to the built-in store `local`.',
+      'The document store for requests that do not name one (`DOCUMENT_DEFAULT_STORE_ID`). Defaults to the only configured store, or to the built-in store `local` if none is configured.',
   }),
   'document.store': tree({
+    topic: 'documents',
     depth: 2,
     documentation:
-      'Document stores by id, as in `DOCUMENT_STORE_<ID>_CLASS`: class, path, bucket, bucketPath, bucketTtl, endpoint, forcePathStyle.',
+      'Document stores by ID, as in `DOCUMENT_STORE_<ID>_CLASS`. Each has a `class`, and depending on it `path`, `bucket`, `bucketPath`, `bucketTtl`, `endpoint` and `forcePathStyle`.',
   }),
   'document.aws.region': text({
+    topic: 'documents',
     default: 'us-east-1',
     alias: 'AWS_REGION',
     documentation: 'Region of the S3 buckets of document stores.',
   }),
   'document.aws.accessKeyId': optionalText({
+    topic: 'documents',
     alias: 'AWS_ACCESS_KEY_ID',
     documentation:
-      'Access key ID for these buckets. Without keys, the role of the pod, task or instance is used.',
+      'Access key ID for the S3 buckets of document stores. Without keys, the IAM role of the pod, task or instance is used.',
   }),
   'document.aws.secretAccessKey': optionalText({
+    topic: 'documents',
     alias: 'AWS_SECRET_ACCESS_KEY',
     documentation: 'Secret access key for these buckets.',
   }),
   'document.aws.sessionToken': optionalText({
+    topic: 'documents',
     alias: 'AWS_SESSION_TOKEN',
     documentation: 'Session token, if these keys are temporary.',
   }),
   'spring.servlet.multipart.maxFileSize': orUnlimited(
-    dataSize({ default: '10MB', min: 0, documentation: 'Largest document; -1 for no limit.' }),
+    dataSize({
+      topic: 'documents',
+      default: '10MB',
+      min: 0,
+      documentation: 'Largest document; -1 for no limit.',
+    }),
   ),
   'spring.servlet.multipart.maxRequestSize': orUnlimited(
     dataSize({
+      topic: 'documents',
       default: '100MB',
       min: 0,
       documentation: 'Largest request that uploads documents, with all its files; -1 for no limit.',

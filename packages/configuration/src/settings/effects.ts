@@ -1,7 +1,7 @@
 /** Why settings of Zeebe have no effect here, or stop the start. */
-import type { Effect } from '../values/setting.js';
+import type { Effect, NoEffect } from '../values/setting.js';
 
-const none = (reason: string): Effect => ({ kind: 'none', reason });
+const none = (reason: string): NoEffect => ({ kind: 'none', reason });
 
 export const NO_JVM = none('there is no Java virtual machine with thread pools to tune');
 export const NO_ROCKSDB = none('the state is not kept in RocksDB');
@@ -14,7 +14,7 @@ export const START_SCRIPT = none('the start script of the image reads it');
 export const NO_COMPRESSION = none('backups are not compressed');
 
 /** An interceptor may be what keeps callers out. */
-export const NO_INTERCEPTORS: Effect = {
+export const NO_INTERCEPTORS = {
   kind: 'refused',
   reason: 'this server has none, and calls would not be intercepted',
-};
+} as const satisfies Effect;

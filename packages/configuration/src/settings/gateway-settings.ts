@@ -18,27 +18,33 @@ import { NO_BROKER_TRAFFIC, NO_INTERCEPTORS, NO_JVM } from './effects.js';
 
 export const GATEWAY_SETTINGS = {
   'zeebe.broker.gateway.enable': toggle({
+    topic: 'standaloneGateway',
     default: true,
     documentation:
       'Whether clients can reach the broker’s own gateway. If not, it listens on a free loopback port, and standalone gateways serve the clients.',
   }),
   'zeebe.broker.gateway.network.host': optionalText({
+    topic: 'addresses',
     alias: '--host',
-    documentation: 'Address to listen on for clients; `zeebe.broker.network.host` by default.',
+    documentation:
+      'Address of the gRPC port. Defaults to `zeebe.broker.network.host`. The flag is also the default address of the other ports.',
   }),
   'zeebe.broker.gateway.network.port': integer({
+    topic: 'addresses',
     default: 26500,
     min: 0,
     max: MAX_PORT,
     alias: '--port',
-    documentation: 'Port for clients; 0 picks a free port.',
+    documentation: 'The gRPC port; 0 picks a free one.',
   }),
   'zeebe.broker.gateway.network.minKeepAliveInterval': duration({
+    topic: 'gateway',
     field: 'gateway.connections.minKeepAliveIntervalMs',
     default: DEFAULT_CONNECTION_SETTINGS.minKeepAliveIntervalMs,
     min: 1,
     boundsError: 'Minimum keep alive interval must be positive.',
-    documentation: 'Clients that ping more often than this are disconnected.',
+    documentation:
+      'Shortest allowed interval between the pings of a client. Clients that keep pinging more often are disconnected.',
   }),
   'zeebe.broker.gateway.network.maxMessageSize': dataSize({
     default: '4MB',
@@ -48,23 +54,27 @@ export const GATEWAY_SETTINGS = {
     effect: { kind: 'none', reason: 'use zeebe.broker.network.maxMessageSize instead' },
   }),
   'zeebe.broker.gateway.cluster.requestTimeout': duration({
+    topic: 'gateway',
     field: 'gateway.requestTimeoutMs',
     default: DEFAULT_SETTINGS.requestTimeoutMs,
     min: 1,
     documentation: 'How long a gateway waits for a partition to respond.',
   }),
   'zeebe.broker.gateway.network.maxConnections': integer({
+    topic: 'gateway',
     field: 'gateway.connections.maxConnections',
     default: DEFAULT_CONNECTION_SETTINGS.maxConnections,
     min: 1,
     documentation: 'Maximum number of client connections. Further ones are closed immediately.',
   }),
   'grevy.network.trustedProxies': list({
+    topic: 'addresses',
     field: 'gateway.connections.trustedProxies',
     documentation:
       'Addresses or ranges of reverse proxies, such as `10.0.0.0/8`. The headers `X-Forwarded-For`, `X-Forwarded-Host` and `X-Forwarded-Prefix` are trusted only from these, over gRPC and REST.',
   }),
   'zeebe.broker.gateway.network.serverPingInterval': duration({
+    topic: 'gateway',
     field: 'gateway.connections.serverPingIntervalMs',
     default: DEFAULT_CONNECTION_SETTINGS.serverPingIntervalMs,
     min: 1,
@@ -72,6 +82,7 @@ export const GATEWAY_SETTINGS = {
     documentation: 'How often the gateway pings its clients.',
   }),
   'zeebe.broker.gateway.network.serverPingTimeout': duration({
+    topic: 'gateway',
     field: 'gateway.connections.serverPingTimeoutMs',
     default: DEFAULT_CONNECTION_SETTINGS.serverPingTimeoutMs,
     min: 1,
@@ -79,12 +90,14 @@ export const GATEWAY_SETTINGS = {
     documentation: 'Clients that do not respond to a ping within this time are disconnected.',
   }),
   'zeebe.broker.gateway.network.http2': choice(['platform', 'own'], {
+    topic: 'gateway',
     field: 'gateway.connections.http2',
     default: DEFAULT_CONNECTION_SETTINGS.http2,
     documentation:
       'HTTP/2 implementation. `platform` is `node:http2`, which takes about three times the CPU per call.',
   }),
   'zeebe.broker.gateway.network.handshakeTimeout': duration({
+    topic: 'gateway',
     field: 'gateway.connections.handshakeTimeoutMs',
     default: DEFAULT_CONNECTION_SETTINGS.handshakeTimeoutMs,
     min: 1,
@@ -92,6 +105,7 @@ export const GATEWAY_SETTINGS = {
     documentation: 'Timeout for the TLS and HTTP/2 handshakes of a new connection.',
   }),
   'zeebe.broker.gateway.network.requestReceiveTimeout': duration({
+    topic: 'gateway',
     field: 'gateway.connections.requestReceiveTimeoutMs',
     default: DEFAULT_CONNECTION_SETTINGS.requestReceiveTimeoutMs,
     min: 1,
@@ -99,6 +113,7 @@ export const GATEWAY_SETTINGS = {
     documentation: 'Timeout for receiving a complete request.',
   }),
   'zeebe.broker.gateway.network.maxRequestBytes': dataSize({
+    topic: 'gateway',
     field: 'gateway.connections.maxRequestBytes',
     default: DEFAULT_CONNECTION_SETTINGS.maxRequestBytes,
     min: 1,
@@ -106,18 +121,20 @@ export const GATEWAY_SETTINGS = {
       'Memory for all requests that are being received or served. Further requests are rejected.',
   }),
   'zeebe.broker.gateway.network.maxUnreadResponseBytes': dataSize({
+    topic: 'gateway',
     field: 'gateway.connections.maxUnreadResponseBytes',
     default: DEFAULT_CONNECTION_SETTINGS.maxUnreadResponseBytes,
     min: 1,
     documentation:
-      'Memory for all responses that clients have not read. Beyond it, the slowest connection is closed.',
+      'Memory for all responses that clients have not read. Beyond it, the connection with the most unread data is closed.',
   }),
   ...alone(),
   'grevy.gateway.processes': optionalInteger({
+    topic: 'gateway',
     min: 1,
     max: MAX_GATEWAY_PROCESSES,
     documentation:
-      'Gateway processes that share the port, including the server’s own. Defaults to one for every four cores, with at most four and at most one per partition.',
+      'Number of gateway processes that share the port, including the server’s own. Defaults to one for every four cores, up to four, and on a broker up to one per partition.',
   }),
   'zeebe.broker.gateway.threads.managementThreads': integer({
     default: 1,
@@ -135,54 +152,65 @@ export const GATEWAY_SETTINGS = {
     effect: NO_JVM,
   }),
   'zeebe.broker.gateway.security.enabled': toggle({
+    topic: 'tls',
     field: 'tls.enabled',
     default: false,
     documentation: 'Whether the gRPC port uses TLS.',
   }),
   'zeebe.broker.gateway.security.certificateChainPath': optionalText({
+    topic: 'tls',
     field: 'tls.certificateChainPath',
-    documentation: 'PEM file with the certificate chain.',
+    documentation: 'PEM file with the certificate chain of the gRPC port.',
   }),
   'zeebe.broker.gateway.security.privateKeyPath': optionalText({
+    topic: 'tls',
     field: 'tls.privateKeyPath',
-    documentation: 'PEM file with the private key (PKCS #8).',
+    documentation: 'PEM file with the private key (PKCS #8) of the gRPC port.',
   }),
   'zeebe.broker.gateway.security.clientCaPath': optionalText({
+    topic: 'tls',
     field: 'tls.clientCaPath',
     documentation:
-      'PEM file with certificate authorities. Clients must then present a certificate signed by one of them.',
+      'PEM file with certificate authorities. gRPC clients must then present a certificate signed by one of them.',
   }),
   ...AUTHENTICATION_SETTINGS,
   'zeebe.broker.gateway.longPolling.enabled': toggle({
+    topic: 'gateway',
     field: 'gateway.longPolling.enabled',
     default: DEFAULT_SETTINGS.longPolling.enabled,
     documentation: 'Whether job activation requests wait until jobs are available.',
   }),
   'zeebe.broker.gateway.longPolling.timeout': duration({
+    topic: 'gateway',
     field: 'gateway.longPolling.timeoutMs',
     default: DEFAULT_SETTINGS.longPolling.timeoutMs,
     min: 1,
     documentation: 'Duration of a long poll that sets no timeout of its own.',
   }),
   'zeebe.broker.gateway.longPolling.probeTimeout': duration({
+    topic: 'gateway',
     field: 'gateway.longPolling.probeTimeoutMs',
     default: DEFAULT_SETTINGS.longPolling.probeTimeoutMs,
     min: 1,
     documentation: 'After this time without a job notification, one waiting poll checks for jobs anyway.',
   }),
   'zeebe.broker.gateway.longPolling.minEmptyResponses': integer({
+    topic: 'gateway',
     field: 'gateway.longPolling.minEmptyResponses',
     default: DEFAULT_SETTINGS.longPolling.minEmptyResponses,
     min: 1,
     documentation: 'Number of empty responses after which polls for a job type wait for a notification.',
   }),
   'zeebe.broker.gateway.multiTenancy.enabled': toggle({
+    topic: 'tenants',
     field: 'gateway.multiTenancyEnabled',
     default: DEFAULT_SETTINGS.multiTenancyEnabled,
-    documentation: 'Whether multi-tenancy is on.',
+    documentation:
+      'Whether callers are restricted to their tenants. This is Zeebe 8.3’s name for `camunda.security.multiTenancy.checksEnabled`; either one switches the checks on.',
   }),
   'zeebe.broker.gateway.interceptors': tree({
-    documentation: 'Interceptors of calls.',
+    topic: 'compatibility',
+    documentation: 'Zeebe’s gRPC interceptors, which are not supported.',
     effect: NO_INTERCEPTORS,
   }),
 };
@@ -191,36 +219,44 @@ export const GATEWAY_SETTINGS = {
 function alone() {
   return {
     'zeebe.broker.gateway.cluster.initialContactPoints': list({
+      topic: 'standaloneGateway',
       alias: '--contact-points',
       documentation:
         '`host:port` of brokers for a standalone gateway. One DNS name for all of them is enough.',
     }),
     'zeebe.broker.gateway.cluster.contactPoint': optionalText({
+      topic: 'standaloneGateway',
       documentation: 'Deprecated: a single contact point instead of `initialContactPoints`.',
     }),
     'zeebe.broker.gateway.cluster.clusterName': text({
+      topic: 'standaloneGateway',
       field: 'standaloneGateway.clusterName',
       default: DEFAULT_SETTINGS.clusterId,
       documentation: 'Name of the cluster that a standalone gateway joins.',
     }),
     'zeebe.broker.gateway.cluster.memberId': text({
+      topic: 'standaloneGateway',
       field: 'standaloneGateway.memberId',
       default: 'gateway',
       documentation: 'Name of a standalone gateway in its cluster. It does not have to be unique.',
     }),
     'zeebe.broker.gateway.cluster.host': optionalText({
+      topic: 'standaloneGateway',
       documentation: 'Address on which a standalone gateway listens for brokers.',
     }),
     'zeebe.broker.gateway.cluster.port': integer({
+      topic: 'standaloneGateway',
       default: 26502,
       min: 1,
       max: MAX_PORT,
       documentation: 'Port on which a standalone gateway listens for brokers.',
     }),
     'zeebe.broker.gateway.cluster.advertisedHost': optionalText({
+      topic: 'standaloneGateway',
       documentation: 'Host at which brokers reach a standalone gateway.',
     }),
     'zeebe.broker.gateway.cluster.advertisedPort': optionalInteger({
+      topic: 'standaloneGateway',
       min: 0,
       max: MAX_PORT,
       documentation: 'Port at which brokers reach a standalone gateway.',
@@ -235,13 +271,16 @@ function alone() {
       effect: NO_BROKER_TRAFFIC,
     }),
     'zeebe.broker.gateway.cluster.security.enabled': toggle({
+      topic: 'tls',
       default: false,
       documentation: 'Whether a standalone gateway connects to brokers over TLS.',
     }),
     'zeebe.broker.gateway.cluster.security.certificateChainPath': optionalText({
+      topic: 'tls',
       documentation: 'PEM file with the certificate of the gateway and of the brokers that it trusts.',
     }),
     'zeebe.broker.gateway.cluster.security.privateKeyPath': optionalText({
+      topic: 'tls',
       documentation: 'PEM file with the private key of the certificate.',
     }),
   };

@@ -4,23 +4,28 @@ import { optionalText, toggle } from '../values/setting-types.js';
 
 export const IDENTITY_SETTINGS = {
   'camunda.security.initialization': tree({
+    topic: 'access',
     documentation:
-      'The lists `users`, `groups`, `roles`, `tenants`, `mapping-rules` and `authorizations`, and the members of `default-roles`. A start creates the entries that are new. It changes nothing that exists, and what was deleted stays deleted.',
+      'Initial identity data: the lists `users`, `groups`, `roles`, `tenants`, `mapping-rules` and `authorizations`, and the members of `default-roles`. New entries are created at startup. Existing entries are not changed, and deleted ones stay deleted.',
   }),
   'grevy.security.readyRoles': tree({
+    topic: 'access',
     isList: true,
     documentation:
-      'A list of ready roles to grant. Each entry has a `role` (`requester`, `clerk`, `operator`, `worker` or `deployer`) and who gets it: `users`, `groups`, `clients`, `roles` or `mappingRules`. It is for all processes unless it names `processes`, `decisions` or `messages`. A start grants what is new, and what was revoked stays revoked.',
+      'A list of ready roles to grant. Each entry has a `role` (`requester`, `clerk`, `operator`, `worker` or `deployer`) and its owners: `users`, `groups`, `clients`, `roles` or `mappingRules`. A role applies to all processes unless the entry names `processes`, `decisions` or `messages`. New entries are granted at startup, and revoked ones stay revoked.',
   }),
   'grevy.security.restoreInitialData': optionalText({
+    topic: 'access',
     documentation:
-      'Any string, such as today’s date. The first start with each new value also creates the entries of `camunda.security.initialization` and `grevy.security.readyRoles` that were deleted.',
+      'Any string, such as today’s date. The first start with a new value recreates the deleted entries of `camunda.security.initialization` and `grevy.security.readyRoles`.',
   }),
   'camunda.security.id-validation-pattern': optionalText({
+    topic: 'access',
     documentation:
-      'Regular expression for the ids of new users, groups, roles, tenants and mapping rules. By default they consist of letters, digits and `_@.+-`.',
+      'Regular expression for the IDs of new users, groups, roles, tenants and mapping rules. By default, IDs may contain letters, digits and `_@.+-`.',
   }),
   'grevy.security.allowRemoteSetup': toggle({
+    topic: 'access',
     default: false,
     documentation:
       'Whether `POST /v2/setup/user` may create the first administrator from another machine, or through a proxy.',

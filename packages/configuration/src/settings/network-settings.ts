@@ -8,19 +8,25 @@ const PORT = { min: 0, max: MAX_PORT } as const;
 
 export const NETWORK_SETTINGS = {
   'zeebe.broker.network.host': text({
+    topic: 'addresses',
     default: '0.0.0.0',
-    documentation: 'Address to listen on, for every port that does not set its own.',
+    documentation:
+      'Default address of the gRPC port and of the port between brokers. It does not apply to the REST port or the management port.',
   }),
   'zeebe.broker.network.advertisedHost': optionalText({
-    documentation: 'Host that the topology reports to clients. Defaults to the host to listen on.',
+    topic: 'addresses',
+    documentation:
+      'Host that the topology reports to clients, and at which other brokers reach this one. The topology reports `network.host` by default.',
   }),
   'zeebe.broker.network.portOffset': integer({
+    topic: 'addresses',
     default: 0,
     min: 0,
     documentation:
-      'Ten times this value is added to the gateway port and to the port that the topology reports.',
+      'Ten times this value is added to the gRPC port, the port between brokers, and the port that the topology reports.',
   }),
   'zeebe.broker.network.maxMessageSize': dataSize({
+    topic: 'gateway',
     field: 'partitions.engine.limits.maxBatchBytes',
     default: DEFAULT_LIMITS.maxBatchBytes,
     min: 1,
@@ -32,41 +38,51 @@ export const NETWORK_SETTINGS = {
     effect: NO_BROKER_TRAFFIC,
   }),
   'zeebe.broker.network.commandApi.port': integer({
+    topic: 'addresses',
     default: 26501,
     ...PORT,
     documentation: 'Broker port that the topology reports to clients. Nothing listens on it.',
   }),
   'zeebe.broker.network.commandApi.advertisedHost': optionalText({
+    topic: 'addresses',
     documentation: 'Host that the topology reports to clients, instead of `network.advertisedHost`.',
   }),
   'zeebe.broker.network.commandApi.advertisedPort': optionalInteger({
+    topic: 'addresses',
     ...PORT,
     documentation: 'Port that the topology reports to clients, instead of `commandApi.port`.',
   }),
   'zeebe.broker.network.internalApi.host': optionalText({
+    topic: 'cluster',
     documentation:
-      'Address to listen on for other brokers and gateways; `network.host` if that names one address, else that of the flag `--host`, else 0.0.0.0, by default.',
+      'Address of the port for other brokers and gateways. Defaults to `network.host` if that names a single address, else to the flag `--host`, else to all addresses.',
   }),
   'zeebe.broker.network.internalApi.port': integer({
+    topic: 'cluster',
     default: 26502,
     ...PORT,
     documentation: 'Port for other brokers and gateways. It is the only port used between machines.',
   }),
   'zeebe.broker.network.internalApi.advertisedHost': optionalText({
+    topic: 'cluster',
     documentation: 'Host at which other brokers reach this one.',
   }),
   'zeebe.broker.network.internalApi.advertisedPort': optionalInteger({
+    topic: 'cluster',
     ...PORT,
     documentation: 'Port at which other brokers reach this one.',
   }),
   'zeebe.broker.network.security.enabled': toggle({
+    topic: 'tls',
     default: false,
-    documentation: 'Whether brokers and gateways talk to each other over TLS, each with a certificate.',
+    documentation: 'Whether brokers and gateways use TLS between each other, each with its own certificate.',
   }),
   'zeebe.broker.network.security.certificateChainPath': optionalText({
+    topic: 'tls',
     documentation: 'PEM file with the certificate of this broker and the certificates that it trusts.',
   }),
   'zeebe.broker.network.security.privateKeyPath': optionalText({
+    topic: 'tls',
     documentation: 'PEM file with the private key of the certificate.',
   }),
 };

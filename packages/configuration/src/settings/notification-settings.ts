@@ -3,37 +3,47 @@ import { choice, choices, list, optionalText } from '../values/setting-types.js'
 
 export const NOTIFICATION_SETTINGS = {
   'grevy.notifications.events': choices(['new', 'assigned', 'overdue'], {
+    topic: 'notifications',
     field: 'notifications.events',
-    documentation: 'The events of user tasks that people are notified of.',
+    documentation: 'The user task events that people are notified of.',
   }),
   'grevy.notifications.language': choice(['en', 'de'], {
+    topic: 'notifications',
     field: 'notifications.language',
     default: 'en',
     documentation: 'Language of the notifications: English or German.',
   }),
   'grevy.notifications.email.url': optionalText({
+    topic: 'notifications',
     documentation:
       'The mail server, as `smtp://user:password@host:587` or `smtps://…`. It switches e-mail on, and needs `grevy.notifications.email.from` and, for the links, `grevy.monitor.signIn.serverAddress`.',
   }),
   'grevy.notifications.email.from': optionalText({
+    topic: 'notifications',
     documentation: 'The sender, as `tasks@example.com` or `Expenses <tasks@example.com>`.',
   }),
   'grevy.notifications.email.userAddresses': list({
+    topic: 'notifications',
     documentation:
       'Addresses of users, each as `username=address`. They replace the addresses of stored users.',
   }),
   'grevy.notifications.email.groupAddresses': list({
+    topic: 'notifications',
     documentation:
       'Addresses of groups, each as `groupId=address`. A group with an address is notified there, instead of its members.',
   }),
   'grevy.notifications.webhook.url': optionalText({
+    topic: 'notifications',
     documentation:
       'The URL to which notifications are posted. It switches the webhook on, and needs `grevy.monitor.signIn.serverAddress` for the links.',
   }),
   'grevy.notifications.webhook.secret': optionalText({
-    documentation: 'Signs the requests of the webhook: `whsec_` and a key in base64, or any string.',
+    topic: 'notifications',
+    documentation:
+      'Secret with which the webhook’s requests are signed: `whsec_` followed by a key in base64, or any string.',
   }),
   'grevy.notifications.webhook.authorization': optionalText({
+    topic: 'notifications',
     documentation: 'Value of the `Authorization` header in the requests of the webhook.',
   }),
 };

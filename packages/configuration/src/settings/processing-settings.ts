@@ -15,6 +15,7 @@ const POSITIVE = { min: 1 } as const;
 
 export const PROCESSING_SETTINGS = {
   'zeebe.broker.processing.maxCommandsInBatch': integer({
+    topic: 'engine',
     field: 'partitions.engine.limits.maxCommandsInBatch',
     default: DEFAULT_LIMITS.maxCommandsInBatch,
     min: 1,
@@ -28,43 +29,51 @@ export const PROCESSING_SETTINGS = {
     effect: ENGINE_FIXED,
   }),
   'zeebe.broker.processing.skipPositions': positions({
+    topic: 'engine',
     field: 'partitions.processing.skippedCommands',
     documentation:
-      'Log positions of commands to skip, in every partition. Use it for commands that harm the server.',
+      'Log positions of commands to skip, in every partition. Use it for a command that keeps a partition from making progress.',
   }),
   'zeebe.broker.exporting.skipRecords': positions({
+    topic: 'exporters',
     field: 'partitions.exporting.skippedRecords',
     documentation: 'Log positions of records that are not exported, in every partition.',
   }),
   'zeebe.broker.exporters': tree({
+    topic: 'exporters',
     documentation:
-      'Exporters by id: `className`, `jarPath` (the path of a JavaScript module; `className` is then the name of its export), `recordFormat` and `args`.',
+      'Exporters by ID, each with `className`, `args`, and optionally `recordFormat`. For an exporter of your own, `jarPath` is the path of a JavaScript module, and `className` the name of its export.',
   }),
   'grevy.exporting.recordFormat': choice(['8.3', '8.9', '8.10'], {
+    topic: 'exporters',
     field: 'exporters.recordFormat',
     default: '8.3',
     documentation:
       'Version of the records for `grevy.records.file` and for each exporter that has no `recordFormat` of its own. An older format leaves out newer value types, intents and fields. Defaults to `grevy.compatibility`.',
   }),
   'camunda.processing.engine.job.include-variables-in-job-completed-event': toggle({
+    topic: 'exporters',
     field: 'exporters.hasJobVariables',
     default: false,
     documentation:
       'Whether `JOB COMPLETED` has the job’s variables in the record format `8.10`. The older formats and `grevy.records.file` always have them.',
   }),
   'grevy.exporting.onRefusedRecord': choice(['file', 'file-on-any-error', 'wait'], {
+    topic: 'exporters',
     field: 'exporters.refusal.then',
     default: DEFAULT_REFUSAL_POLICY.then,
     documentation:
       'What to do with a record that an exporter’s target permanently rejects. `file`: write it to `refused-records/` in the partition’s directory and continue. `file-on-any-error`: do so after any error on a single record, for exporters that do not classify errors; this also catches an unreachable target. `wait`: retry forever.',
   }),
   'grevy.exporting.refusedRecordTries': integer({
+    topic: 'exporters',
     field: 'exporters.refusal.tries',
     default: DEFAULT_REFUSAL_POLICY.tries,
     min: 1,
     documentation: 'Number of attempts before a rejected record is written to the file.',
   }),
   'grevy.exporting.maxLag': integer({
+    topic: 'exporters',
     field: 'exporters.lag.maxRecords',
     default: DEFAULT_LAG_POLICY.maxRecords,
     min: 1,
@@ -72,50 +81,59 @@ export const PROCESSING_SETTINGS = {
       'Records that a partition’s log keeps for an exporter that is behind; 100 million take about 20 GB. The server warns at 50% and 80%.',
   }),
   'grevy.exporting.onMaxLag': choice(['stop-commands', 'give-up-exporter'], {
+    topic: 'exporters',
     field: 'exporters.lag.then',
     default: DEFAULT_LAG_POLICY.then,
     documentation:
       'What happens at `maxLag`. `stop-commands`: the partition rejects commands until the lag is down to 90%. `give-up-exporter`: the exporter stops until the next start, and its target misses records.',
   }),
   'zeebe.broker.backpressure.enabled': toggle({
+    topic: 'backPressure',
     default: true,
     documentation: 'Whether each partition rejects commands beyond its limit with RESOURCE_EXHAUSTED.',
   }),
   'zeebe.broker.backpressure.useWindowed': toggle({
+    topic: 'backPressure',
     field: 'flowControl.windowed',
     default: DEFAULT_FLOW_CONTROL.windowed,
     documentation: 'Whether the limit is adjusted once per window of samples instead of with every command.',
   }),
   'zeebe.broker.backpressure.algorithm': choice(['aimd', 'fixed', 'vegas', 'gradient', 'gradient2'], {
+    topic: 'backPressure',
     default: DEFAULT_FLOW_CONTROL.algorithm,
     otherwise: 'vegas',
     documentation: 'Algorithm that adapts the limit. Any other value means `vegas`.',
   }),
   'zeebe.broker.backpressure.aimd.requestTimeout': duration({
+    topic: 'backPressure',
     field: 'flowControl.aimd.requestTimeoutMs',
     default: DEFAULT_FLOW_CONTROL.requestTimeoutMs,
     ...POSITIVE,
     documentation: 'Latency above which the limit falls.',
   }),
   'zeebe.broker.backpressure.aimd.initialLimit': integer({
+    topic: 'backPressure',
     field: 'flowControl.aimd.initialLimit',
     default: DEFAULT_FLOW_CONTROL.initialLimit,
     ...POSITIVE,
     documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.aimd.minLimit': integer({
+    topic: 'backPressure',
     field: 'flowControl.aimd.minLimit',
     default: DEFAULT_FLOW_CONTROL.minLimit,
     ...POSITIVE,
     documentation: 'Lowest limit.',
   }),
   'zeebe.broker.backpressure.aimd.maxLimit': integer({
+    topic: 'backPressure',
     field: 'flowControl.aimd.maxLimit',
     default: DEFAULT_FLOW_CONTROL.maxLimit,
     ...POSITIVE,
     documentation: 'Highest limit.',
   }),
   'zeebe.broker.backpressure.aimd.backoffRatio': decimal({
+    topic: 'backPressure',
     field: 'flowControl.aimd.backoffRatio',
     default: DEFAULT_FLOW_CONTROL.backoffRatio,
     min: 0.5,
@@ -124,66 +142,77 @@ export const PROCESSING_SETTINGS = {
     documentation: 'Factor by which the limit falls.',
   }),
   'zeebe.broker.backpressure.fixed.limit': integer({
+    topic: 'backPressure',
     field: 'flowControl.fixed.limit',
     default: 20,
     ...POSITIVE,
-    documentation: 'The limit.',
+    documentation: 'Number of commands in progress beyond which further ones are rejected.',
   }),
   'zeebe.broker.backpressure.vegas.alpha': integer({
+    topic: 'backPressure',
     field: 'flowControl.vegas.alpha',
     default: 3,
     ...POSITIVE,
     documentation: 'Waiting commands below which the limit rises.',
   }),
   'zeebe.broker.backpressure.vegas.beta': integer({
+    topic: 'backPressure',
     field: 'flowControl.vegas.beta',
     default: 6,
     ...POSITIVE,
     documentation: 'Waiting commands above which the limit falls.',
   }),
   'zeebe.broker.backpressure.vegas.initialLimit': integer({
+    topic: 'backPressure',
     field: 'flowControl.vegas.initialLimit',
     default: 20,
     ...POSITIVE,
     documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.gradient.minLimit': integer({
+    topic: 'backPressure',
     field: 'flowControl.gradient.minLimit',
     default: 10,
     ...POSITIVE,
     documentation: 'Lowest limit.',
   }),
   'zeebe.broker.backpressure.gradient.initialLimit': integer({
+    topic: 'backPressure',
     field: 'flowControl.gradient.initialLimit',
     default: 20,
     ...POSITIVE,
     documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.gradient.rttTolerance': decimal({
+    topic: 'backPressure',
     field: 'flowControl.gradient.rttTolerance',
     default: 2,
     ...POSITIVE,
     documentation: 'Tolerated latency, as a multiple of the lowest latency.',
   }),
   'zeebe.broker.backpressure.gradient2.minLimit': integer({
+    topic: 'backPressure',
     field: 'flowControl.gradient2.minLimit',
     default: 10,
     ...POSITIVE,
     documentation: 'Lowest limit.',
   }),
   'zeebe.broker.backpressure.gradient2.initialLimit': integer({
+    topic: 'backPressure',
     field: 'flowControl.gradient2.initialLimit',
     default: 20,
     ...POSITIVE,
     documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.gradient2.rttTolerance': decimal({
+    topic: 'backPressure',
     field: 'flowControl.gradient2.rttTolerance',
     default: 2,
     ...POSITIVE,
     documentation: 'Tolerated latency, as a multiple of the average latency.',
   }),
   'zeebe.broker.backpressure.gradient2.longWindow': integer({
+    topic: 'backPressure',
     field: 'flowControl.gradient2.longWindow',
     default: 600,
     ...POSITIVE,
@@ -194,6 +223,7 @@ export const PROCESSING_SETTINGS = {
     effect: NO_APPENDER_LIMIT,
   }),
   'zeebe.broker.executionMetricsExporterEnabled': toggle({
+    topic: 'monitoring',
     field: 'partitions.metrics.measuresExecutionTimes',
     default: false,
     documentation: 'Whether to record histograms of instance duration, job lifetime and job activation time.',
@@ -213,65 +243,78 @@ export const PROCESSING_SETTINGS = {
     effect: ENGINE_FIXED,
   }),
   'zeebe.broker.experimental.engine.messages.ttlCheckerBatchLimit': integer({
+    topic: 'engine',
     field: 'partitions.processing.checks.messagesPerExpiryCheck',
     default: INT_MAX,
     ...POSITIVE,
-    documentation: 'Messages that expire in one step, before other commands run. At most 200 take effect.',
+    documentation:
+      'Number of messages that expire in one step, before other commands run. A value above 200 counts as 200.',
   }),
   'zeebe.broker.experimental.engine.messages.ttlCheckerInterval': duration({
+    topic: 'engine',
     field: 'partitions.processing.checks.messageExpiryPeriodMs',
     default: DEFAULT_CHECKS.messageExpiryPeriodMs,
     ...POSITIVE,
     documentation: 'How often expired messages are removed.',
   }),
   'zeebe.broker.experimental.engine.caches.drgCacheCapacity': integer({
+    topic: 'engine',
     field: 'partitions.state.cachedDecisionModels',
     default: 1000,
     ...POSITIVE,
     documentation: 'Number of parsed decision requirements graphs that are cached.',
   }),
   'zeebe.broker.experimental.engine.caches.candidateGroupNameResolution': toggle({
+    topic: 'engine',
     field: 'partitions.engine.resolvesGroupNames',
     default: true,
     documentation:
-      'Whether a candidate group of a new user task that is the name of exactly one group, and no ID, is replaced by the ID of that group.',
+      'Whether group names among the candidate groups of a new user task are replaced by group IDs. A name is replaced if exactly one group has it, and no group has it as its ID.',
   }),
   'zeebe.broker.experimental.engine.maxProcessDepth': integer({
+    topic: 'engine',
     field: 'partitions.engine.limits.maxCallDepth',
     default: DEFAULT_MAX_CALL_DEPTH,
     ...POSITIVE,
     documentation:
-      'Levels of called processes below a root instance. A call activity beyond them gets an incident. An instance with more than 1000 levels cannot be canceled.',
+      'Maximum depth of called processes below a root instance. A call activity that would exceed it gets an incident. An instance that is more than 1000 levels deep cannot be canceled.',
   }),
   'camunda.process-instance-creation.business-id-uniqueness-enabled': toggle({
+    topic: 'engine',
     field: 'partitions.engine.enforcesUniqueBusinessIds',
     default: false,
     documentation:
-      'Whether creating a process instance is rejected while a root instance of the same process and tenant with the same business id is active. Give all brokers the same value.',
+      'Whether a new process instance is rejected while an active root instance of the same process and tenant has the same business ID. Give all brokers the same value.',
   }),
   'camunda.cluster.global-listeners.user-task': tree({
+    topic: 'engine',
     documentation:
       'A list of task listeners for all native user tasks, each with `id`, `type`, `event-types`, and optionally `retries`, `after-non-global` and `priority`. Give all brokers the same list.',
   }),
   'grevy.userTasks.runAsJobs': toggle({
+    topic: 'engine',
     field: 'partitions.engine.runsUserTasksAsJobs',
     default: false,
     documentation:
-      'Whether user tasks with `zeebe:userTask` run as jobs of the type `io.camunda.zeebe:userTask`, for workers that take them as jobs. It applies to definitions that are deployed from then on. Give all brokers the same value.',
+      'Whether user tasks with `zeebe:userTask` run as jobs of the type `io.camunda.zeebe:userTask`, for job workers. It applies to definitions that are deployed afterwards. Give all brokers the same value.',
   }),
   'zeebe.broker.experimental.engine.jobs.timeoutCheckerPollingInterval': duration({
+    topic: 'engine',
     field: 'partitions.processing.checks.jobTimeoutPeriodMs',
     default: DEFAULT_CHECKS.jobTimeoutPeriodMs,
     ...POSITIVE,
     documentation: 'How often jobs are checked for timeouts.',
   }),
   'zeebe.broker.experimental.engine.jobs.timeoutCheckerBatchLimit': integer({
+    topic: 'engine',
     field: 'partitions.processing.checks.jobsPerTimeoutCheck',
     default: INT_MAX,
     ...POSITIVE,
-    documentation: 'Jobs that time out in one step, before other commands run. At most 200 take effect.',
+    documentation:
+      'Number of jobs that time out in one step, before other commands run. A value above 200 counts as 200.',
   }),
   'zeebe.broker.experimental.features.enableStraightThroughProcessingLoopDetector': toggle({
+    topic: 'engine',
     default: true,
     documentation: 'Whether to reject processes that would loop forever without a wait state.',
   }),

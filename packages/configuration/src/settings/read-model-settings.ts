@@ -5,15 +5,19 @@ import { tree } from '../values/setting-tree.js';
 
 export const READ_MODEL_SETTINGS = {
   'grevy.readModel.enabled': toggle({
+    topic: 'history',
     default: true,
     alias: '--no-read-model',
-    documentation: 'Whether the read model is kept. Without it, commands work but searches do not.',
+    documentation:
+      'Whether the read model is kept. Without it, single commands work, but searches, batch operations and the web pages do not.',
   }),
   'grevy.readModel.retention': durationOrUnlimited({
+    topic: 'history',
     default: DEFAULT_RETENTION_MS,
     documentation: 'How long a process instance stays in the history after it ends, or `unlimited`.',
   }),
   'grevy.readModel.retentionOfProcess': tree({
+    topic: 'history',
     documentation:
       'Retention per process ID, such as `grevy.readModel.retentionOfProcess.order: 7d`. Set it in a file, because environment variables cannot spell every ID.',
   }),

@@ -4,45 +4,53 @@ import { choice, integer, list, optionalText, toggle } from '../values/setting-t
 
 export const REST_SETTINGS = {
   'grevy.rest.enabled': toggle({
+    topic: 'rest',
     default: true,
     documentation: 'Whether the REST API is served.',
   }),
   'grevy.rest.host': optionalText({
+    topic: 'addresses',
     documentation:
-      'Address of the REST API and the monitor. Defaults to `--host`, or else 127.0.0.1; in a container 0.0.0.0, if `grevy.rest.privateHostNames` is on, or the compatibility is 8.9 or later and callers sign in.',
+      'Address of the REST port. Defaults to the flag `--host`, or else to 127.0.0.1. In a container the default is 0.0.0.0 if `grevy.rest.privateHostNames` is on, or if callers must sign in and the compatibility is 8.9 or later.',
   }),
   'grevy.rest.port': integer({
+    topic: 'addresses',
     field: 'rest.port',
     default: 8080,
     min: 0,
     max: MAX_PORT,
     alias: '--rest-port',
     documentation:
-      'Port of the REST API and the monitor; 0 picks a free one. If it is not set and the default is taken, the next free port is used.',
+      'Port of the REST API and the web pages; 0 picks a free one. If it is not set and the default port is in use, the next free port is used.',
   }),
   'grevy.rest.hostNames': list({
+    topic: 'addresses',
     field: 'rest.hostNames',
     documentation:
-      'Names under which clients reach the API and the management port, besides localhost and addresses. The API rejects other names unless callers need a token. The management port also accepts private names, and any name from probes and scrapers, unless it listens on loopback.',
+      'Host names under which clients may reach the REST port and the management port, besides `localhost` and IP addresses. The REST port rejects other names unless callers must sign in. The management port also accepts private names, and any name from probes and scrapers, unless it listens on loopback.',
   }),
   'grevy.rest.privateHostNames': toggle({
+    topic: 'addresses',
     field: 'rest.acceptsPrivateNames',
     default: false,
     documentation:
-      'Whether other containers may reach the API under their names for it: names without a dot, or below `.svc`, `.local`, `.internal` and `.home.arpa`. It is on if the API is declared unprotected, or `server.address` is its address.',
+      'Whether the REST port accepts the host names that containers use for each other: names without a dot, or ending in `.svc`, `.local`, `.internal` or `.home.arpa`. It is on if the API is declared unprotected, or if `server.address` sets the address of the REST port.',
   }),
   'grevy.rest.maskedVariables': list({
+    topic: 'access',
     field: 'rest.maskedVariables',
     documentation:
       'Names of variables whose values the REST API and the monitor hide; `*` is a wildcard. Workers still get the values.',
   }),
   'grevy.rest.readOnly': toggle({
+    topic: 'access',
     field: 'rest.isReadOnly',
     default: false,
     alias: '--read-only',
     documentation: 'Whether the REST API rejects every request that changes something.',
   }),
   'camunda.mcp.enabled': toggle({
+    topic: 'rest',
     field: 'rest.hasMcp',
     default: false,
     alias: '--mcp',
@@ -50,75 +58,95 @@ export const REST_SETTINGS = {
       'Whether AI agents can use the MCP servers at `/mcp/cluster` and `/mcp/processes` on the port of the REST API.',
   }),
   'server.servlet.contextPath': optionalText({
+    topic: 'addresses',
     documentation: 'Prefix of all paths on the REST port, such as `/orchestration`.',
   }),
   'server.ssl.enabled': toggle({
+    topic: 'tls',
     default: true,
-    documentation: 'Whether the REST API and the monitor use TLS when `server.ssl.certificate` is set.',
+    documentation:
+      'Whether the REST port uses TLS when `server.ssl.certificate` is set. Setting it to `true` without a certificate prevents the start.',
   }),
   'server.ssl.certificate': optionalText({
-    documentation: 'PEM file with the certificate chain of the REST API and the monitor.',
+    topic: 'tls',
+    documentation: 'PEM file with the certificate chain of the REST port.',
   }),
   'server.ssl.certificatePrivateKey': optionalText({
-    documentation: 'PEM file with the private key (PKCS #8) of this certificate.',
+    topic: 'tls',
+    documentation: 'PEM file with the private key (PKCS #8) of the REST port.',
   }),
   'server.ssl.clientAuth': choice(['none', 'want', 'need'], {
+    topic: 'tls',
     default: 'none',
     documentation:
-      'With `need`, clients must present a certificate signed by a CA in `server.ssl.trustCertificate`.',
+      'With `need`, REST clients must present a certificate signed by a CA in `server.ssl.trustCertificate`. `want` is treated as `none`.',
   }),
   'server.ssl.trustCertificate': optionalText({
+    topic: 'tls',
     documentation: 'PEM file with the certificate authorities of client certificates.',
   }),
   'grevy.monitor.enabled': toggle({
+    topic: 'rest',
     default: true,
     alias: '--no-monitor',
     documentation:
-      'Whether the monitor is served at `/operate`, the task list at `/tasklist` and the admin page at `/admin`, on the REST port.',
+      'Whether the REST port serves the monitor at `/operate`, the task list at `/tasklist` and the admin page at `/admin`. They need the read model.',
   }),
   'grevy.monitor.signIn.clientId': optionalText({
-    documentation:
-      'OpenID Connect client ID of the monitor. It enables sign-in when the authentication mode is `identity`.',
+    topic: 'identityMode',
+    documentation: 'OpenID Connect client ID with which people sign in to the web pages.',
   }),
   'grevy.monitor.signIn.clientSecret': optionalText({
-    documentation: 'Secret of that client; a public client has none.',
+    topic: 'identityMode',
+    documentation: 'Client secret of the web pages. A public client has none.',
   }),
   'grevy.monitor.signIn.scopes': list({
-    documentation: 'Scopes that the monitor requests; by default `openid` and `profile`.',
+    topic: 'identityMode',
+    documentation: 'Scopes that the web pages request. Defaults to `openid` and `profile`.',
   }),
   'grevy.monitor.signIn.serverAddress': optionalText({
+    topic: 'addresses',
     documentation:
       'Public URL of this server, such as `https://example.com/grevy`, with or without sign-in. Defaults to the URL that the browser requested.',
   }),
   'grevy.monitor.signIn.providerLogoutEnabled': toggle({
+    topic: 'identityMode',
     default: true,
-    documentation:
-      'Whether signing out ends the session at the provider too, in the authentication mode `identity`.',
+    documentation: 'Whether signing out also ends the session at the provider.',
   }),
   'grevy.monitor.signIn.sessionSecret': optionalText({
+    topic: 'access',
     documentation:
-      'A string of at least 16 characters that seals session cookies; give all gateways the same one. Defaults to the cluster secret, else the client secret, else a secret that the installation creates at its first start.',
+      'A string of at least 16 characters that protects session cookies. Give all gateways the same value. Defaults to the cluster secret, else to the client secret, else to a secret that is generated at the first start.',
   }),
   'grevy.tasklist.groupsClaim': optionalText({
+    topic: 'identityMode',
     documentation:
-      'Token claim with the groups whose tasks a person is offered; use dots for nested claims. Defaults to `groups`.',
+      'Token claim with the groups of a person, which are matched against the candidate groups of tasks. Use dots for nested claims. Defaults to `groups`.',
   }),
   'grevy.tasklist.formOrigins': list({
+    topic: 'rest',
     documentation:
-      'Origins whose images and pages forms may show, such as `https://intranet.example.com`. All others are blocked.',
+      'Origins from which forms may load images and embedded pages, such as `https://intranet.example.com`. All others are blocked.',
   }),
   'grevy.rest.roles.claim': optionalText({
+    topic: 'identityMode',
     documentation:
-      'Token claim with the caller’s roles, for REST and gRPC; use dots for nested claims, as in `realm_access.roles`. Without it, every token may do everything.',
+      'Token claim with the caller’s roles, for REST and gRPC. Use dots for nested claims, as in `realm_access.roles`. The roles `viewer`, `operator` and `admin` exist only in the mode `identity`, and only if this is set. Otherwise every valid token may do everything.',
   }),
   'grevy.rest.roles.viewer': list({
-    documentation: 'Claim values that grant the read-only role. Defaults to `viewer`.',
+    topic: 'identityMode',
+    documentation:
+      'If `grevy.rest.roles.claim` is set: the claim values that give the role `viewer`, which may only read. Defaults to `viewer`.',
   }),
   'grevy.rest.roles.operator': list({
+    topic: 'identityMode',
     documentation:
-      'Claim values that grant the role that starts, repairs and cancels instances. Defaults to `operator`.',
+      'If `grevy.rest.roles.claim` is set: the claim values that give the role `operator`, which may also start, repair and cancel instances, and work on jobs and user tasks. Defaults to `operator`.',
   }),
   'grevy.rest.roles.admin': list({
-    documentation: 'Claim values that grant the role that also deploys and deletes. Defaults to `admin`.',
+    topic: 'identityMode',
+    documentation:
+      'If `grevy.rest.roles.claim` is set: the claim values that give the role `admin`, which may do everything. Defaults to `admin`.',
   }),
 };

@@ -4,23 +4,27 @@ import { duration, optionalText, toggle } from '../values/setting-types.js';
 
 export const SECRET_SETTINGS = {
   'camunda.secrets.stores.file.default.path': optionalText({
+    topic: 'secrets',
     field: 'gateway.secrets.directory',
     documentation:
-      'Directory with a file for each secret. The secrets of another tenant than the default one are in a subdirectory with its id.',
+      'Directory with one file for each secret. The secrets of any tenant but the default one are in a subdirectory named after its ID.',
   }),
   'camunda.secrets.cache.ttl': duration({
+    topic: 'secrets',
     field: 'gateway.secrets.cacheTtlMs',
     default: DEFAULT_SECRET_CACHE_TTL_MS,
     min: 0,
-    documentation: 'How long the value of a secret is used before it is read again.',
+    documentation: 'How long the value of a secret is cached.',
   }),
   'grevy.secrets.readEnvironment': toggle({
+    topic: 'secrets',
     field: 'gateway.secrets.readsEnvironment',
     default: false,
     documentation:
-      'Whether the environment variables `SECRET_NAME`, which the connectors read, are secrets of the server too. They win over files.',
+      'Whether the server also reads secrets from the environment variables `SECRET_NAME`, as the connectors do. They take precedence over files.',
   }),
   'grevy.secrets.allowUnprotectedApi': toggle({
+    topic: 'secrets',
     field: 'gateway.secrets.allowsUnprotectedApi',
     default: false,
     documentation:

@@ -1,22 +1,24 @@
 /** Who may call, under the names of Camunda 8.8 and later (spec 32 §1 and §2). Their defaults apply once one of them is given. */
 import { MAX_CLOCK_SKEW_MS } from '../limits.js';
-import type { Effect } from '../values/setting.js';
+import type { NoEffect } from '../values/setting.js';
 import { tree } from '../values/setting-tree.js';
 import { choice, duration, list, optionalText, text, toggle } from '../values/setting-types.js';
 
-const OWN_BROWSER_RULES: Effect = { kind: 'none', reason: 'the monitor has its own rules for browsers' };
-const ALWAYS_CURRENT: Effect = { kind: 'none', reason: 'a change of memberships applies within a second' };
+const OWN_BROWSER_RULES: NoEffect = { kind: 'none', reason: 'the monitor has its own rules for browsers' };
+const ALWAYS_CURRENT: NoEffect = { kind: 'none', reason: 'a change of memberships applies within a second' };
 
 export const SECURITY_SETTINGS = {
   'camunda.security.authentication.method': choice(['basic', 'oidc', 'none'], {
+    topic: 'access',
     default: 'basic',
     documentation:
-      'With `basic`, callers are users with passwords; with `oidc`, they have tokens. The default applies once any `camunda.security` setting is given.',
+      'With `basic`, callers sign in with a username and a password; with `oidc`, they present tokens. The default applies as soon as any `camunda.security` setting is given.',
   }),
   'camunda.security.authentication.unprotectedApi': toggle({
+    topic: 'access',
     default: false,
     documentation:
-      'Whether REST and gRPC allow everything without credentials. The web pages still ask for them.',
+      'Whether REST and gRPC allow everything without credentials. The web pages still ask people to sign in.',
   }),
   'camunda.security.authentication.basic.allowUnauthenticatedApiAccess': toggle({
     default: false,
@@ -29,18 +31,24 @@ export const SECURITY_SETTINGS = {
     effect: ALWAYS_CURRENT,
   }),
   'camunda.security.authorizations.enabled': toggle({
+    topic: 'access',
     default: true,
-    documentation: 'Whether callers may only do what they have been granted. It needs a protected API.',
+    documentation:
+      'Whether callers may do only what they have been granted. It has no effect if the API is unprotected.',
   }),
   'camunda.security.multiTenancy.checksEnabled': toggle({
+    topic: 'tenants',
     default: false,
-    documentation: 'Whether callers are restricted to their tenants. It needs a protected API.',
+    documentation:
+      'Whether callers are restricted to their tenants. It cannot be combined with `unprotectedApi`.',
   }),
   'camunda.security.multiTenancy.enabled': toggle({
+    topic: 'tenants',
     default: false,
     documentation: 'An older name of `checksEnabled`.',
   }),
   'camunda.security.multiTenancy.apiEnabled': toggle({
+    topic: 'tenants',
     field: 'rest.hasTenantsApi',
     default: true,
     documentation: 'Whether tenants can be read and managed over REST.',
@@ -55,59 +63,73 @@ export const SECURITY_SETTINGS = {
   }),
 
   'camunda.security.authentication.oidc.issuerUri': optionalText({
+    topic: 'oidc',
     field: 'oidc.issuerUri',
     documentation:
-      'URL of the OpenID Connect provider. Its discovery document replaces the four URIs that follow.',
+      'URL of the OpenID Connect provider. Its discovery document supplies `jwkSetUri`, `authorizationUri`, `tokenUri` and `endSessionEndpointUri`.',
   }),
   'camunda.security.authentication.oidc.jwkSetUri': optionalText({
+    topic: 'oidc',
     field: 'oidc.jwkSetUri',
     documentation:
       'URL of the provider’s signing keys. Set `issuer` with it, or the claim `iss` is not checked.',
   }),
   'camunda.security.authentication.oidc.authorizationUri': optionalText({
-    documentation: 'URL at which browsers sign in.',
+    topic: 'oidc',
+    documentation: 'URL of the provider’s authorization endpoint, where people sign in.',
   }),
   'camunda.security.authentication.oidc.tokenUri': optionalText({
-    documentation: 'URL from which the server gets the tokens of a sign-in.',
+    topic: 'oidc',
+    documentation: 'URL of the provider’s token endpoint.',
   }),
   'camunda.security.authentication.oidc.endSessionEndpointUri': optionalText({
-    documentation: 'URL at which browsers sign out.',
+    topic: 'oidc',
+    documentation: 'URL of the provider’s end-session endpoint, where people sign out.',
   }),
   'camunda.security.authentication.oidc.issuer': optionalText({
+    topic: 'oidc',
     field: 'oidc.issuer',
     documentation:
-      'What the claim `iss` of every token must be. It is never called, so it can stand beside `jwkSetUri`. Defaults to the issuer in the discovery document.',
+      'Expected `iss` claim of every token. The server never calls this URL, so you can combine it with `jwkSetUri`. Defaults to the issuer in the discovery document.',
   }),
   'camunda.security.authentication.oidc.additionalJwkSetUris': list({
+    topic: 'oidc',
     field: 'oidc.additionalJwkSetUris',
-    documentation: 'URLs of further signing keys.',
+    documentation: 'URLs of additional sets of signing keys.',
   }),
   'camunda.security.authentication.oidc.audiences': list({
+    topic: 'oidc',
     field: 'oidc.audiences',
-    documentation: 'The claim `aud` must have one of these. Without any, it is not checked.',
+    documentation:
+      'The claim `aud` must contain one of these. If the list is empty, the claim is not checked.',
   }),
   'camunda.security.authentication.oidc.usernameClaim': text({
+    topic: 'oidc',
     field: 'oidc.usernameClaim',
     default: 'sub',
     documentation:
-      'Name or JSONPath of the claim that names a user. Choose one that the provider never gives to another person.',
+      'Name or JSONPath of the claim with the username. Choose a claim whose values the provider never reuses for another person.',
   }),
   'camunda.security.authentication.oidc.clientIdClaim': optionalText({
+    topic: 'oidc',
     field: 'oidc.clientIdClaim',
     documentation:
-      'Name or JSONPath of the claim that names a client. A token that has it is a client’s, unless Entra ID or Auth0 marks it as a person’s.',
+      'Name or JSONPath of the claim with the client ID. A token with this claim belongs to a client, unless Entra ID or Auth0 marks it as a user’s token.',
   }),
   'camunda.security.authentication.oidc.preferUsernameClaim': toggle({
+    topic: 'oidc',
     field: 'oidc.preferUsernameClaim',
     default: false,
-    documentation: 'Whether a token with both claims is a user’s.',
+    documentation: 'Whether a token with both the username claim and the client ID claim belongs to a user.',
   }),
   'camunda.security.authentication.oidc.groupsClaim': optionalText({
+    topic: 'oidc',
     field: 'oidc.groupsClaim',
     documentation:
-      'Name or JSONPath of the claim with a caller’s group IDs. It replaces stored memberships in groups.',
+      'Name or JSONPath of the claim with a caller’s group IDs. It replaces the stored group memberships.',
   }),
   'camunda.security.authentication.oidc.clockSkew': duration({
+    topic: 'oidc',
     field: 'oidc.clockSkewMs',
     default: '60s',
     min: 0,
@@ -115,38 +137,48 @@ export const SECURITY_SETTINGS = {
     documentation: 'How far the clocks of provider and gateway may differ.',
   }),
   'camunda.security.authentication.oidc.clientId': optionalText({
+    topic: 'oidc',
     field: 'oidc.clientId',
     documentation: 'Client ID with which people sign in to the web pages.',
   }),
   'camunda.security.authentication.oidc.clientSecret': optionalText({
-    documentation: 'Secret of that client; a public client has none.',
+    topic: 'oidc',
+    documentation: 'Client secret of the web pages. A public client has none.',
   }),
   'camunda.security.authentication.oidc.clientAuthenticationMethod': choice(
     ['client_secret_basic', 'client_secret_post'],
     {
+      topic: 'oidc',
       default: 'client_secret_basic',
-      documentation: 'How the secret is sent first. If the provider rejects that, the other way is tried.',
+      documentation:
+        'How the client secret is sent to the token endpoint. If the provider rejects this method, the other one is tried.',
     },
   ),
   'camunda.security.authentication.oidc.scope': list({
-    documentation: 'Scopes that a sign-in requests; by default `openid` and `profile`.',
+    topic: 'oidc',
+    documentation: 'Scopes that the web pages request. Defaults to `openid` and `profile`.',
   }),
   'camunda.security.authentication.oidc.redirectUri': text({
+    topic: 'oidc',
     default: '{baseUrl}/sso-callback',
-    documentation: 'Where the provider sends a browser back to. `{baseUrl}` is the URL of this server.',
+    documentation:
+      'Where the provider redirects the browser after the sign-in. `{baseUrl}` is the URL of this server.',
   }),
   'camunda.security.authentication.oidc.authorizeRequest.additionalParameters': tree({
+    topic: 'oidc',
     depth: 1,
-    documentation: 'Further parameters of the request to sign in, such as `audience`.',
+    documentation: 'Additional parameters of the authorization request, such as `audience`.',
   }),
   'camunda.security.authentication.oidc.idpLogoutEnabled': toggle({
+    topic: 'oidc',
     default: true,
     documentation:
-      'Whether signing out ends the session at the provider too, which returns to `/post-logout`.',
+      'Whether signing out also ends the session at the provider, which then redirects to `/post-logout`.',
   }),
   'camunda.security.authentication.oidc.grantType': choice(['authorization_code'], {
+    topic: 'oidc',
     default: 'authorization_code',
-    documentation: 'How people sign in.',
+    documentation: 'OAuth grant type of the sign-in. Only the authorization code flow is supported.',
   }),
   'camunda.security.authentication.oidc.userInfoEnabled': toggle({
     default: true,

@@ -9,19 +9,23 @@ import { NO_BROKER_TRAFFIC, START_SCRIPT } from './effects.js';
 
 export const SERVER_SETTINGS = {
   'grevy.compatibility': choice(['8.3', '8.9', '8.10'], {
+    topic: 'compatibility',
     default: '8.3',
     documentation:
-      'The version that the topology and records report, the default record format, and the meaning of `server.port` and `server.address`. It is `8.9` if the server is started as `camunda` or has a setting that came after 8.3, and `8.10` only if it is set so.',
+      'The Camunda version that the topology and the records report. It also decides the default record format, and the meaning of `server.port` and `server.address`. It becomes `8.9` if the server is started as `camunda` or has a setting that came after 8.3. It is `8.10` only if you set it.',
   }),
   'grevy.camundaHome': optionalText({
+    topic: 'compatibility',
     documentation:
-      'The directory `/usr/local/camunda` of the image. Its start commands `camunda` and `restore` set it.',
+      'The directory `/usr/local/camunda` of the container image. The image’s start commands `camunda` and `restore` set it.',
   }),
   'server.address': optionalText({
+    topic: 'addresses',
     documentation:
-      'Default of `management.server.address`, and from compatibility 8.9 on also of `grevy.rest.host`.',
+      'Default address of the management port, and from compatibility 8.9 on also of the REST port.',
   }),
   'server.port': integer({
+    topic: 'addresses',
     default: 9600,
     min: 0,
     max: MAX_PORT,
@@ -29,10 +33,12 @@ export const SERVER_SETTINGS = {
       'With compatibility 8.3 the management port; from 8.9 on the REST port, which defaults to 8080.',
   }),
   'management.server.address': optionalText({
+    topic: 'addresses',
     documentation:
       'Address of the management endpoints. Defaults to `server.address`, `--host`, or else 0.0.0.0.',
   }),
   'management.server.port': integer({
+    topic: 'addresses',
     field: 'server.managementPort',
     default: 9600,
     min: 0,
@@ -41,30 +47,38 @@ export const SERVER_SETTINGS = {
     documentation: 'Port of the management endpoints; 0 picks a free one.',
   }),
   'management.server.basePath': optionalText({
-    documentation: 'A path such as `/orchestration`, below which the management endpoints respond as well.',
+    topic: 'addresses',
+    documentation: 'A path such as `/orchestration`, below which the management endpoints are also served.',
   }),
   'management.endpoints.enabledByDefault': toggle({
+    topic: 'monitoring',
     default: false,
     alias: 'MANAGEMENT_ENDPOINTS_ENABLED_BY_DEFAULT',
     documentation:
-      'Whether all endpoints below `/actuator` are enabled. Otherwise only `health`, `prometheus`, `loggers` and `cluster` are, and `clock` if the clock is controlled.',
+      'Whether all endpoints below `/actuator` are enabled. Otherwise only `health`, `prometheus`, `loggers` and `cluster` are, and `clock` if the clock is controlled. Without it or `management.endpoint.cluster.enabled`, the cluster can be changed only from the same machine, and only if the API needs no credentials.',
   }),
   'management.endpoints.web.exposure.include': list({
+    topic: 'monitoring',
     documentation:
       'IDs of the only endpoints below `/actuator` that are exposed, besides health. `*` or no value exposes all.',
   }),
   'management.endpoints.web.exposure.exclude': list({
+    topic: 'monitoring',
     documentation: 'IDs of endpoints that are never exposed. `*` excludes all but health.',
   }),
   'management.endpoint': tree({
-    documentation: 'Single endpoints: `<id>.enabled`, such as `management.endpoint.clock.enabled`.',
+    topic: 'monitoring',
+    documentation:
+      'Enables or disables a single endpoint with `<id>.enabled`, such as `management.endpoint.clock.enabled`.',
   }),
   'logging.level': tree({
+    topic: 'monitoring',
     documentation: 'Levels of loggers by name: `root`, `grevy.broker`, `grevy.gateway` and others.',
   }),
   'zeebe.log.level': choice(['trace', 'debug', 'info', 'warn', 'error', 'off'], {
+    topic: 'monitoring',
     default: 'info',
-    documentation: 'Log level.',
+    documentation: 'Log level. `logging.level.root` takes precedence.',
   }),
   'atomix.log.level': text({
     default: 'warn',
@@ -72,31 +86,36 @@ export const SERVER_SETTINGS = {
     effect: NO_BROKER_TRAFFIC,
   }),
   'zeebe.log.appender': text({
+    topic: 'monitoring',
     default: 'Console',
     alias: '--json',
     documentation: 'Format of the log: `Console` for readable lines, `Stackdriver` or `JSON` for JSON.',
   }),
   'zeebe.log.stackdriver.serviceName': text({
+    topic: 'monitoring',
     field: 'log.service.name',
     default: 'zeebe',
     documentation: 'Name of the service in JSON logs.',
   }),
   'zeebe.log.stackdriver.serviceVersion': text({
+    topic: 'monitoring',
     field: 'log.service.version',
     default: 'development',
     documentation: 'Version of the service in JSON logs.',
   }),
   'zeebe.debug': toggle({
+    topic: 'monitoring',
     default: false,
-    documentation:
-      'Whether every record is written to the log of the server, by the exporter `DebugLogExporter`.',
+    documentation: 'Whether the exporter `DebugLogExporter` writes every record to the server log.',
   }),
   'camunda.cloud.organization.id': text({
+    topic: 'monitoring',
     field: 'partitions.metrics.organizationId',
     default: DEFAULT_ORGANIZATION_ID,
     documentation: 'Value of the label `organizationId` of metrics.',
   }),
   'zeebe.standalone.gateway': toggle({
+    topic: 'standaloneGateway',
     default: false,
     alias: '--standalone-gateway',
     documentation: 'Whether to run a standalone gateway, as `grevy gateway` does.',
@@ -106,14 +125,16 @@ export const SERVER_SETTINGS = {
     effect: START_SCRIPT,
   }),
   'zeebe.restore': toggle({
+    topic: 'compatibility',
     default: false,
-    documentation: 'Whether to restore a backup instead of starting.',
+    documentation: 'Zeebe’s switch to restore a backup instead of starting.',
     effect: {
       kind: 'refused',
       reason: '`grevy restore` does it, and the start script of the image calls it',
     },
   }),
   'zeebe.clock.controlled': toggle({
+    topic: 'testing',
     field: 'broker.isClockAdjustable',
     default: false,
     alias: '--controlled-clock',
@@ -121,22 +142,26 @@ export const SERVER_SETTINGS = {
       'Whether `/actuator/clock` may move the time of the server, and `/actuator/cluster/purge` may delete all its data. For tests only.',
   }),
   'grevy.data.allowPurge': toggle({
+    topic: 'testing',
     field: 'partitions.engine.allowsPurge',
     default: false,
     documentation:
       'Whether `/actuator/cluster/purge` may delete all data although the clock is not controlled. The management port has no authentication.',
   }),
   'grevy.data.keysAbove': lowestKey({
+    topic: 'storage',
     field: 'partitions.engine.lowestKeyCounter',
     documentation:
-      'Sets the lowest key. Give it the highest key of another engine, from any of its partitions. Every partition then continues 2^36 keys above the counter of that key, so the two engines issue different keys. It cannot be undone.',
+      'Keeps new keys apart from those of another engine. Set it to the highest key of that engine, from any of its partitions. Every partition then continues 2^36 keys above the counter of that key. This cannot be undone.',
   }),
   'grevy.data.ephemeral': toggle({
+    topic: 'testing',
     default: false,
     alias: '--ephemeral',
     documentation: 'Whether all data is kept in memory and lost when the server stops.',
   }),
   'grevy.records.file': optionalText({
+    topic: 'exporters',
     field: 'server.recordsFile',
     alias: '--records',
     documentation: 'File to which every record is written as a line of JSON.',

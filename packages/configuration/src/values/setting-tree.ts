@@ -4,7 +4,8 @@
  * Names match whatever their case and without dashes, because environment variables know neither; the name that came
  * first is kept.
  */
-import { APPLIED, type Effect } from './setting.js';
+import type { Topic } from '../settings/topics.js';
+import { APPLIED, type Effect, type Listing } from './setting.js';
 import type { RawValue } from './raw-value.js';
 
 /** Nested names with texts (or lists of them) as leaves. */
@@ -16,6 +17,8 @@ export interface SettingTree {
 export interface TreeSetting {
   readonly type: 'map';
   readonly documentation: string;
+  /** Undefined for a setting without effect. */
+  readonly topic: Topic | undefined;
   readonly effect: Effect;
   /** How many names a leaf has at most. Further underscores in a variable belong to the last name. */
   readonly depth: number;
@@ -24,10 +27,10 @@ export interface TreeSetting {
 }
 
 export function tree(
-  entry: Pick<TreeSetting, 'documentation'> & Partial<Pick<TreeSetting, 'effect' | 'depth' | 'isList'>>,
+  entry: Listing & Pick<TreeSetting, 'documentation'> & Partial<Pick<TreeSetting, 'depth' | 'isList'>>,
 ): TreeSetting {
-  const { documentation, effect = APPLIED, depth = Infinity, isList = false } = entry;
-  return { type: 'map', documentation, effect, depth, isList };
+  const { documentation, topic, effect = APPLIED, depth = Infinity, isList = false } = entry;
+  return { type: 'map', documentation, topic, effect, depth, isList };
 }
 
 export function isTree(value: RawValue | SettingTree | undefined): value is SettingTree {

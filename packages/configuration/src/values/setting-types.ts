@@ -4,18 +4,17 @@ import { formatDataSize, parseDataSizeBytes } from './data-size.js';
 import { formatDuration, parseDurationMs } from './duration.js';
 import { parseLowestKey } from './lowest-key.js';
 import { oneText, ValueFailure, type RawValue } from './raw-value.js';
-import { APPLIED, type Effect, type JsonSchema, type Setting } from './setting.js';
+import { APPLIED, type JsonSchema, type Listing, type Setting } from './setting.js';
 
-interface Entry<Field extends string> {
+type Entry<Field extends string> = Listing & {
   readonly documentation: string;
-  readonly effect?: Effect;
   /**
    * The part of the server that uses the value, and the field of its settings: `gateway.longPolling.timeoutMs`. Left out
    * when that takes more than the value; `@grevy/server` then reads it.
    */
   readonly field?: Field;
   readonly alias?: string;
-}
+};
 
 interface Bounds {
   readonly min?: number;
@@ -243,14 +242,14 @@ function itemsOf(raw: RawValue): readonly string[] {
 }
 
 function setting<T, Field extends string>(
-  { documentation, effect = APPLIED, field, alias }: Entry<Field>,
+  { documentation, topic, effect = APPLIED, field, alias }: Entry<Field>,
   type: string,
   defaultValue: T,
   defaultText: string,
   schema: JsonSchema,
   parse: (raw: RawValue) => T,
 ): Setting<T, Field> {
-  return { type, defaultValue, defaultText, documentation, effect, field, alias, schema, parse };
+  return { type, defaultValue, defaultText, documentation, topic, effect, field, alias, schema, parse };
 }
 
 function bounded(

@@ -1,4 +1,5 @@
 /** What the table says about one setting: its type, default, bounds, meaning, and whether it has an effect here. */
+import type { Topic } from '../settings/topics.js';
 import type { RawValue } from './raw-value.js';
 
 /** Whether a setting does something. Those without effect are accepted, so that existing files work, and named once. */
@@ -8,6 +9,13 @@ export type Effect =
   | { readonly kind: 'none'; readonly reason: string }
   /** Any value but the default stops the start: going on without it would be unsafe. */
   | { readonly kind: 'refused'; readonly reason: string };
+
+export type NoEffect = Extract<Effect, { readonly kind: 'none' }>;
+
+/** Where the reference page lists a setting: under its topic, or among those without effect. */
+export type Listing =
+  | { readonly topic: Topic; readonly effect?: Exclude<Effect, NoEffect> }
+  | { readonly topic?: never; readonly effect: NoEffect };
 
 /** A fragment of a JSON schema (draft 2020-12). */
 export type JsonSchema = Readonly<Record<string, unknown>>;
@@ -21,6 +29,8 @@ export interface Setting<T, Field extends string = string> {
   /** The default in the notation of the type, '' for none. */
   readonly defaultText: string;
   readonly documentation: string;
+  /** Undefined for a setting without effect. */
+  readonly topic: Topic | undefined;
   readonly effect: Effect;
   /** Where the value goes in the settings of the part that uses it; undefined when that takes more than the value. */
   readonly field: Field | undefined;

@@ -1,0 +1,96 @@
+/** The sections of the reference page, in their order. Every setting that has an effect names one. */
+
+interface TopicText {
+  readonly title: string;
+  /** Markdown, with links that are relative to `docs/reference/`. */
+  readonly introduction: string;
+}
+
+export const TOPICS = {
+  addresses: {
+    title: 'Addresses and ports',
+    introduction:
+      'A server has a gRPC port, a REST port that also serves the web pages, and a management port. See also [Reverse proxies](../guides/reverse-proxy.md).',
+  },
+  access: {
+    title: 'Authentication and authorization',
+    introduction:
+      'Without any of these settings, nobody has to sign in. Start with [Security](../guides/security.md).',
+  },
+  oidc: {
+    title: 'OpenID Connect',
+    introduction:
+      'These apply with `camunda.security.authentication.method=oidc`. See [OpenID Connect](../guides/openid-connect.md).',
+  },
+  identityMode: {
+    title: 'The authentication mode `identity`',
+    introduction:
+      'This is the token authentication of Zeebe 8.3. The settings apply with `zeebe.broker.gateway.security.authentication.mode=identity`. See [its guide](../guides/identity-mode.md).',
+  },
+  tenants: {
+    title: 'Multi-tenancy',
+    introduction: 'See [Multi-tenancy](../guides/security.md#multi-tenancy).',
+  },
+  tls: {
+    title: 'TLS',
+    introduction:
+      'The gRPC port, the REST port and the connections within a cluster each have their own settings. See [TLS](../guides/security.md#tls).',
+  },
+  secrets: {
+    title: 'Secrets',
+    introduction:
+      'Where the values of `camunda.secrets.NAME` come from. See [Secrets](../guides/secrets.md).',
+  },
+  storage: {
+    title: 'Data and disk space',
+    introduction: 'Where a broker keeps its log and its state. See [Production](../guides/production.md).',
+  },
+  history: {
+    title: 'History',
+    introduction:
+      'The read model holds the current state and the history that searches and the web pages show.',
+  },
+  backups: { title: 'Backups', introduction: 'See [Backup and restore](../guides/backup.md).' },
+  documents: { title: 'Documents', introduction: 'See [Documents](../guides/documents.md).' },
+  rest: {
+    title: 'REST API, web pages and MCP',
+    introduction:
+      'What the REST port serves. Its address is under [Addresses and ports](#addresses-and-ports).',
+  },
+  notifications: {
+    title: 'Notifications',
+    introduction: 'E-mails and webhooks about user tasks. See [Notifications](../guides/notifications.md).',
+  },
+  exporters: { title: 'Exporters', introduction: 'See [Exporters](../guides/exporters.md).' },
+  monitoring: {
+    title: 'Logs, metrics and management endpoints',
+    introduction: 'See [Monitoring](../guides/monitoring.md).',
+  },
+  cluster: { title: 'Cluster and partitions', introduction: 'See [Clusters](../guides/cluster.md).' },
+  standaloneGateway: {
+    title: 'Standalone gateway',
+    introduction: 'How a gateway without a broker joins its cluster.',
+  },
+  nats: {
+    title: 'NATS',
+    introduction:
+      'A cluster replicates its logs with NATS. Each broker starts its own `nats-server`, unless `grevy.nats.url` is set.',
+  },
+  engine: { title: 'Process engine', introduction: 'How partitions execute commands.' },
+  gateway: {
+    title: 'Client connections and long polling',
+    introduction: 'The limits and timeouts of the gateway.',
+  },
+  backPressure: {
+    title: 'Back-pressure',
+    introduction:
+      'Each partition limits the number of commands in progress. The settings below `aimd`, `fixed`, `vegas`, `gradient` and `gradient2` apply only to that algorithm.',
+  },
+  compatibility: {
+    title: 'Compatibility with Camunda',
+    introduction: 'See also [Settings of Camunda 8.6 and later](#settings-of-camunda-86-and-later).',
+  },
+  testing: { title: 'Testing', introduction: 'Do not use these in production.' },
+} as const satisfies Readonly<Record<string, TopicText>>;
+
+export type Topic = keyof typeof TOPICS;
