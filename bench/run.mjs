@@ -42,7 +42,6 @@ const BENCHMARKS = {
   fairness: 'end-to-end/fairness.mjs',
   monitor: 'monitor/monitor.mjs',
   cluster: 'cluster/cluster.mjs',
-  replication: 'cluster/replication.mjs',
   'open-monitors': 'monitor/open-monitors.mjs',
   'monitor-pages': 'monitor/pages.mjs',
 };
@@ -56,6 +55,7 @@ const QUICK = {
   MESSAGES: '5000',
   ROUNDS: '1',
   WORK_SECONDS: '1',
+  SCALE: '0.1',
 };
 
 const selected = process.argv.slice(2);

@@ -4,7 +4,7 @@ import { LAST_TASK, MODELS, PAYMENT_TASK } from './models.mjs';
 import { TRANSPORTS } from './transports.mjs';
 
 const RETRY_MS = 5;
-/** How long a server may take to get ready, or to finish the instances in flight. */
+/** How long a server may take to get ready, or to finish the next instance. */
 const TIMEOUT_MS = 30_000;
 
 const isNotServing = ({ status, code }) =>
@@ -19,6 +19,7 @@ export class Load {
   #fail;
   #failed = new Promise((_, reject) => (this.#fail = reject));
   #isClosed = false;
+  #timeout;
 
   constructor(server, transport, modelId) {
     this.api = TRANSPORTS[transport](server);
@@ -28,7 +29,7 @@ export class Load {
 
   /** Deploys the model as soon as the server is ready, and runs one instance. */
   first() {
-    return this.#inTime(0, async () => {
+    return this.#inTime(async () => {
       // A cluster that has just started may still move its leaders, and a deployment can be repeated safely.
       const mayRetry = (error) => isNotServing(error) || error.code === 'ABORTED';
       await this.#call(() => this.api.deploy(MODELS[this.modelId].resources), mayRetry);
@@ -37,22 +38,18 @@ export class Load {
     });
   }
 
-  /** Keeps `inFlight` instances running for `seconds`, and waits for the last ones. */
-  saturate(seconds, inFlight) {
-    return this.#inTime(seconds * 1_000, async () => {
-      const startedAt = performance.now();
-      const first = this.#serial;
-      const oneAfterAnother = async () => {
-        while (performance.now() - startedAt < seconds * 1_000) await this.#instance();
-      };
-      await Promise.all(Array.from({ length: inFlight }, oneAfterAnother));
-      return { count: this.#serial - first, seconds: (performance.now() - startedAt) / 1_000 };
-    });
+  /** Runs `count` instances, `inFlight` at a time. */
+  saturate(count, inFlight) {
+    const last = this.#serial + count;
+    const oneAfterAnother = async () => {
+      while (this.#serial < last) await this.#instance();
+    };
+    return this.#inTime(() => Promise.all(Array.from({ length: inFlight }, oneAfterAnother)));
   }
 
   /** The milliseconds that each of `count` instances takes when one begins every `intervalMs`. */
   steady(count, intervalMs) {
-    return this.#inTime(count * intervalMs, async () => {
+    return this.#inTime(async () => {
       const latencies = [];
       while (latencies.length < count) {
         const startedAt = performance.now();
@@ -78,7 +75,9 @@ export class Load {
   async #handle(job) {
     await this.#call(() => this.api.complete(job, `{"${job.elementId}Done":true}`));
     if (job.elementId === PAYMENT_TASK) await this.#call(() => this.api.publish(job));
-    if (job.elementId === LAST_TASK) this.#awaitedEnds.shift()();
+    if (job.elementId !== LAST_TASK) return;
+    this.#timeout.refresh();
+    this.#awaitedEnds.shift()();
   }
 
   async #call(request, mayRetry = isNotServing) {
@@ -93,13 +92,13 @@ export class Load {
     }
   }
 
-  async #inTime(expectedMs, work) {
+  async #inTime(work) {
     const late = () => this.#fail(new Error(`An instance has not ended within ${TIMEOUT_MS / 1_000} s`));
-    const timer = setTimeout(late, expectedMs + TIMEOUT_MS);
+    this.#timeout = setTimeout(late, TIMEOUT_MS);
     try {
       return await Promise.race([work(), this.#failed]);
     } finally {
-      clearTimeout(timer);
+      clearTimeout(this.#timeout);
     }
   }
 }

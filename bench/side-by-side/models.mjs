@@ -73,11 +73,21 @@ const ORDER_DETAILS = JSON.stringify({
   })),
 }).slice(1, -1);
 
-/** By the ID of the process. `variablesOf` gives the JSON of the instance with that serial number. */
+/**
+ * By the ID of the process. `variablesOf` gives the JSON of the instance with that serial number. A warm-up has a fixed
+ * number of instances, because V8 compiles by the number of calls: a cluster needs about 24,000 with one task.
+ */
 export const MODELS = {
-  'one-task': { resources: { 'one-task.bpmn': ONE_TASK }, variablesOf: () => HALF_A_KILOBYTE },
+  'one-task': {
+    resources: { 'one-task.bpmn': ONE_TASK },
+    variablesOf: () => HALF_A_KILOBYTE,
+    warmUpInstances: 24_000,
+    roundInstances: 8_000,
+  },
   realistic: {
     resources: { 'risk.dmn': RISK, 'order.bpmn': ORDER },
     variablesOf: (serial) => `{"orderId":"o-${serial}","amount":${serial % 4_000},${ORDER_DETAILS}}`,
+    warmUpInstances: 4_000,
+    roundInstances: 1_500,
   },
 };

@@ -27,7 +27,10 @@ function grevy(folder) {
     async start(size) {
       const brokers = [];
       while (brokers.length < size) brokers.push(await brokerPorts());
-      const server = new RunningServer(brokers[0]);
+      const server = new RunningServer(
+        brokers[0],
+        brokers.map(({ managementPort }) => managementPort),
+      );
       for (const [nodeId, { grpcPort, restPort, managementPort }] of brokers.entries()) {
         const ports = ['--port', grpcPort, '--rest-port', restPort, '--management-port', managementPort];
         const args = [
@@ -61,6 +64,7 @@ function clusterVariables(brokers, nodeId) {
   return {
     GREVY_CLUSTER_SECRET: 'a secret of the benchmark',
     GREVY_NATS_SERVER: process.env.GREVY_NATS_SERVER,
+    MANAGEMENT_ENDPOINT_REBALANCE_ENABLED: 'true',
     ZEEBE_BROKER_NETWORK_HOST: '127.0.0.1',
     ZEEBE_BROKER_NETWORK_INTERNALAPI_PORT: brokers[nodeId].clusterPort,
     ZEEBE_BROKER_CLUSTER_NODEID: nodeId,
@@ -73,16 +77,19 @@ function clusterVariables(brokers, nodeId) {
   };
 }
 
-/** Until every broker sees all replicas, and a leader for each partition. */
+/** Until every broker sees all replicas, and each broker leads one partition: the cost depends on who leads. */
 async function whenReady(server, brokers) {
-  const isReady = async ({ restPort }) => {
+  const isReady = async ({ restPort, managementPort }) => {
     const topology = await (await fetch(`http://127.0.0.1:${restPort}/v2/topology`)).json();
     const replicas = topology.brokers.flatMap(({ partitions }) => partitions);
-    const leaders = replicas.filter(({ role }) => role === 'leader');
-    return replicas.length === brokers.length ** 2 && leaders.length === brokers.length;
+    if (replicas.length < brokers.length ** 2) return false;
+    const leadsOne = ({ partitions }) => partitions.filter(({ role }) => role === 'leader').length === 1;
+    if (topology.brokers.every(leadsOne)) return true;
+    await fetch(`http://127.0.0.1:${managementPort}/actuator/rebalance`, { method: 'POST' });
+    return false;
   };
   try {
-    for (const broker of brokers) await server.startedWhen(() => isReady(broker).catch(() => false), 250);
+    for (const broker of brokers) await server.startedWhen(() => isReady(broker).catch(() => false), 1_000);
   } catch (error) {
     await server.stop();
     throw error;

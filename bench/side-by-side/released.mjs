@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const RELEASED_COMMIT = 'c44ac16';
-/** The first release with a read model. */
-export const LATEST_RELEASE = '194e4764';
+export const LATEST_RELEASE = '6cc835fd';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
 function run(command, args, options) {

@@ -1,33 +1,23 @@
-// The processes of one product with their data directory, and what Linux says that they have used.
+// The processes of one product with their data directory, and what they have used.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { childrenOf, contextSwitchesOf, cpuMsOf, rssMbOf, writtenKbOf } from './process-usage.mjs';
 
-const MS_PER_TICK = 10;
 /** A server is quiet when each of its programs uses less than a tenth of a core for this long. */
 const QUIET_MS = 300;
 const QUIET_SHARE = 0.1;
 const MAX_BUSY_MS = 30_000;
+/** A scrape costs the server CPU time, too. */
+const SCRAPE_PERIOD_MS = 1_500;
 const MAX_START_MS = 120_000;
 const CONNECT_PERIOD_MS = 5;
 
 const sum = (values) => values.reduce((total, value) => total + value, 0);
-
-function cpuMsOf(pid) {
-  const [user, system] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ').slice(11);
-  return (Number(user) + Number(system)) * MS_PER_TICK;
-}
-
-const rssMbOf = (pid) =>
-  Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))[1]) / 1_000;
-
-/** Such as the `nats-server` of a broker. */
-const childrenOf = (pid) =>
-  (readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []).map(Number);
 
 function accepts(port) {
   const socket = connect(port, '127.0.0.1');
@@ -43,9 +33,12 @@ export class RunningServer {
   directory = mkdtempSync(join(tmpdir(), 'grevy-bench-'));
   #programs = [];
 
-  /** @param ports `restPort`, and `grpcPort` if there is one */
-  constructor(ports) {
-    Object.assign(this, ports);
+  /**
+   * @param ports `restPort`, and `grpcPort` if there is one
+   * @param managementPorts of all brokers, if the product is Grevy
+   */
+  constructor(ports, managementPorts = []) {
+    Object.assign(this, ports, { managementPorts });
   }
 
   /** The program gets none of this shell's settings. */
@@ -64,6 +57,22 @@ export class RunningServer {
     return sum(this.#pids.map(rssMbOf));
   }
 
+  /** The counters of all its processes since their start. */
+  get usage() {
+    const pids = this.#pids;
+    return {
+      cpuMs: sum(pids.map(cpuMsOf)),
+      writtenKb: sum(pids.map(writtenKbOf)),
+      contextSwitches: sum(pids.map(contextSwitchesOf)),
+    };
+  }
+
+  /** What the leaders have appended to the logs since their start, without the headers of batches. */
+  async logKb() {
+    if (this.managementPorts.length === 0) return undefined;
+    return (await this.#sumOfMetric('zeebe_sequencer_batch_length_bytes_sum')) * 1.024;
+  }
+
   /** The REST port is the last one that a server opens. */
   whenListening() {
     return this.startedWhen(() => accepts(this.restPort), CONNECT_PERIOD_MS);
@@ -80,7 +89,12 @@ export class RunningServer {
     }
   }
 
-  /** Waits for the work that follows the responses, such as writing the history. */
+  /** Waits for the work that follows the responses, such as writing the history on every replica. */
+  async whenSettled() {
+    await this.whenQuiet();
+    while ((await this.#sumOfMetric('grevy_read_model_lag_records')) > 0) await sleep(SCRAPE_PERIOD_MS);
+  }
+
   async whenQuiet() {
     for (let waitedMs = 0; waitedMs < MAX_BUSY_MS; waitedMs += QUIET_MS) {
       const before = this.cpuMs;
@@ -95,6 +109,18 @@ export class RunningServer {
     for (const pid of this.#pids) process.kill(pid, 'SIGKILL');
     await Promise.all(this.#programs.map(({ exited }) => exited));
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  async #sumOfMetric(name) {
+    const sumOfBroker = async (port) => {
+      const response = await fetch(`http://127.0.0.1:${port}/actuator/prometheus`);
+      if (!response.ok) throw new Error(`The metrics respond with ${response.status}`);
+      const lines = (await response.text()).split('\n');
+      return sum(
+        lines.filter((line) => line.startsWith(`${name}{`)).map((line) => Number(line.split(' ').at(-1))),
+      );
+    };
+    return sum(await Promise.all(this.managementPorts.map(sumOfBroker)));
   }
 
   get #pids() {

@@ -1,4 +1,4 @@
-// Products as installed, in alternating rounds: throughput, CPU time, latency, start and memory.
+// Products as installed, in alternating rounds: saturated, at 10 instances per second and idle, and their start.
 // The method and the variables are in docs/reference/performance.md.
 import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,9 +13,11 @@ import { report, titleOf } from './report.mjs';
 import { TRANSPORTS } from './transports.mjs';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
-const WORK_SECONDS = Number(process.env.WORK_SECONDS ?? 2);
-const WARM_UP_SECONDS = Number(process.env.WARM_UP_SECONDS ?? 3 * WORK_SECONDS);
-const STEADY = Number(process.env.STEADY ?? 15);
+/** Multiplies the instances of a warm-up and of a round, and the duration of its other phases. */
+const SCALE = Number(process.env.SCALE ?? 1);
+const STEADY_INTERVAL_MS = 100;
+const STEADY_INSTANCES = Math.ceil(80 * SCALE);
+const IDLE_PHASE_MS = 6_000 * SCALE;
 const IN_FLIGHT = Number(process.env.IN_FLIGHT ?? 256);
 const STARTS = Number(process.env.STARTS ?? 5);
 /** V8 gives back what a start has needed when nothing has happened for some seconds. */
@@ -29,14 +31,14 @@ function chosen(variable, names) {
   return some;
 }
 
-/** A cluster takes long to start and to warm up, so it gets one scenario: the first model over the last transport. */
+/** A cluster takes long to start and to warm up, so it runs over the last transport only. */
 function chosenScenarios() {
   const transports = chosen('TRANSPORTS', Object.keys(TRANSPORTS));
   const models = chosen('MODELS', Object.keys(MODELS));
   const alone = transports.flatMap((transport) => models.map((model) => ({ transport, model, brokers: 1 })));
-  const cluster = { transport: transports.at(-1), model: models[0], brokers: 3 };
+  const clusters = models.map((model) => ({ transport: transports.at(-1), model, brokers: 3 }));
   const sizes = chosen('BROKERS', ['1', '3']).map(Number);
-  return [...alone, cluster].filter(({ brokers }) => sizes.includes(brokers));
+  return [...alone, ...clusters].filter(({ brokers }) => sizes.includes(brokers));
 }
 
 function medianOf(samples, figure) {
@@ -118,35 +120,78 @@ const summaryOfStarts = (samples) => ({
   idleMb: Math.round(samples.at(-1).idleMb),
 });
 
+/** Each phase runs with all products in turn, so that they meet the machine in the same state. */
 async function runRounds(inTurn) {
   await inTurn(async (contender) => {
     await contender.start();
-    await contender.load.saturate(WARM_UP_SECONDS, IN_FLIGHT);
-    await contender.server.whenQuiet();
+    await contender.load.saturate(
+      Math.ceil(MODELS[contender.scenario.model].warmUpInstances * SCALE),
+      IN_FLIGHT,
+    );
+    await contender.server.whenSettled();
   });
-  for (let i = 0; i < ROUNDS; i += 1)
-    await inTurn(async (contender) => contender.samples.push(await oneRound(contender)));
+  for (const [phase, measurePhase] of PHASES) {
+    for (let i = 0; i < ROUNDS; i += 1)
+      await inTurn(async (contender) =>
+        contender.samples.push({ phase, ...(await measurePhase(contender)) }),
+      );
+  }
 }
 
-async function oneRound({ server, load }) {
-  const before = { cpuMs: server.cpuMs, retries: load.retries };
-  const { count, seconds } = await load.saturate(WORK_SECONDS, IN_FLIGHT);
-  const loadedMb = server.rssMb;
-  await server.whenQuiet();
-  const serverCpuMs = (server.cpuMs - before.cpuMs) / count;
-  const retries = load.retries - before.retries;
-  const latencies = await load.steady(STEADY, 100);
-  return { instancesPerSecond: count / seconds, serverCpuMs, loadedMb, retries, latencies };
+/** The growth of the server's counters during `work`, divided by `units`. */
+async function usageDuring(server, units, work) {
+  const before = server.usage;
+  await work();
+  const growth = Object.entries(server.usage).map(([name, value]) => [name, (value - before[name]) / units]);
+  return Object.fromEntries(growth);
 }
 
-const summaryOfRounds = (samples) => ({
-  instancesPerSecond: Math.round(medianOf(samples, 'instancesPerSecond')),
-  serverCpuMs: round(medianOf(samples, 'serverCpuMs'), 3),
-  serverCpuMsByRound: samples.map(({ serverCpuMs }) => round(serverCpuMs, 3)),
-  p50Ms: percentiles(samples.flatMap(({ latencies }) => latencies)).p50,
-  loadedMb: Math.round(medianOf(samples, 'loadedMb')),
-  retries: medianOf(samples, 'retries'),
-});
+async function saturated({ server, load, scenario }) {
+  const count = Math.ceil(MODELS[scenario.model].roundInstances * SCALE);
+  const before = { logKb: await server.logKb(), retries: load.retries };
+  const figures = {};
+  const usage = await usageDuring(server, count, async () => {
+    const startedAt = performance.now();
+    await load.saturate(count, IN_FLIGHT);
+    figures.instancesPerSecond = (count * 1_000) / (performance.now() - startedAt);
+    figures.rssMb = server.rssMb;
+    await server.whenSettled();
+  });
+  const logKb = ((await server.logKb()) - before.logKb) / count;
+  return { ...figures, ...usage, logKb, retries: load.retries - before.retries };
+}
+
+/** The lead-in is as long as history is put off, so the measured time has as much earlier work as it leaves for later. */
+async function steady({ server, load, scenario }) {
+  await load.steady(scenario.brokers === 1 ? 10 : 50, STEADY_INTERVAL_MS);
+  let latencies;
+  const usage = await usageDuring(server, STEADY_INSTANCES, async () => {
+    latencies = await load.steady(STEADY_INSTANCES, STEADY_INTERVAL_MS);
+  });
+  await server.whenSettled();
+  return { ...usage, p50Ms: percentiles(latencies).p50 };
+}
+
+const idle = ({ server }) => usageDuring(server, IDLE_PHASE_MS / 1_000, () => sleep(IDLE_PHASE_MS));
+
+const PHASES = Object.entries({ saturated, steady, idle }).filter(([phase]) =>
+  chosen('PHASES', ['saturated', 'steady', 'idle']).includes(phase),
+);
+
+/** The medians of each phase. The bytes that are written come in bursts, at checkpoints, so they are a mean. */
+function summaryOfRounds(samples) {
+  const summaryOf = (rounds) => {
+    const figures = Object.keys(rounds[0]).filter((figure) => figure !== 'phase');
+    return {
+      ...Object.fromEntries(figures.map((figure) => [figure, round(medianOf(rounds, figure))])),
+      writtenKb: round(rounds.reduce((total, { writtenKb }) => total + writtenKb, 0) / rounds.length),
+      cpuMsByRound: rounds.map(({ cpuMs }) => round(cpuMs)),
+    };
+  };
+  return Object.fromEntries(
+    PHASES.map(([phase]) => [phase, summaryOf(samples.filter((sample) => sample.phase === phase))]),
+  );
+}
 
 async function measure(products, scenarios) {
   const first = { transport: 'rest', model: 'one-task', brokers: 1 };
@@ -156,12 +201,17 @@ async function measure(products, scenarios) {
     console.error(`Measuring ${titleOf(scenario)}`);
     measured.push({ ...scenario, results: await compare(products, scenario, runRounds, summaryOfRounds) });
   }
-  console.error(report({ start, scenarios: measured }));
+  console.error(
+    report(
+      { start, scenarios: measured },
+      PHASES.map(([phase]) => phase),
+    ),
+  );
   print({
     benchmark: 'side by side',
     machine: machine(),
     fsyncMs: await fsyncMs(tmpdir()),
-    workSeconds: WORK_SECONDS,
+    scale: SCALE,
     rounds: ROUNDS,
     start,
     scenarios: measured,
