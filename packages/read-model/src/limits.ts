@@ -12,18 +12,27 @@ export const MAX_MASKED_WORD_LENGTH = 5;
 /** A longer value is recognized by this many of its first characters, since messages shorten what they quote. */
 export const MASKED_PREFIX_LENGTH = 16;
 
-/** Milliseconds that a change waits for others, so that they are written together. */
+/** Milliseconds after which a change is written although no query has needed it. */
+export const MAX_WRITE_DELAY_MS = 1_000;
+
+/** The least milliseconds between two transactions that readers cause. */
 export const WRITE_PAUSE_MS = 50;
 
+/** Milliseconds that a change waits for others before it is announced. Every query after that sees the change. */
+export const ANNOUNCEMENT_PAUSE_MS = 50;
+
 /**
- * While records keep coming and no reader waits, a write is put off for up to so many pauses: what begins and ends meanwhile is
- * written once. As long as a file has only `FEW_ROWS` to write, little is gained by it.
+ * While records keep coming and no reader waits, an announcement is put off for up to so many pauses: an instance that begins and
+ * ends meanwhile is written once. As long as a file has only `FEW_ROWS` to write, that gains little.
  */
-export const MAX_WRITE_PAUSES = 10;
+export const MAX_ANNOUNCEMENT_PAUSES = 10;
 export const FEW_ROWS = 50;
 
 /** Records have stopped coming when so many pauses have ended since the last one. Under load they come about once a pause. */
-export const IDLE_WRITE_PAUSES = 3;
+export const IDLE_ANNOUNCEMENT_PAUSES = 3;
+
+/** Milliseconds that a query waits for the write of announced changes. After that, it reads what the file has. */
+export const MAX_ANNOUNCED_WAIT_MS = 2_000;
 
 /** Rows that wait to be written; more are written at once. */
 export const MAX_UNWRITTEN_ROWS = 5_000;

@@ -1,4 +1,5 @@
 /** What the read model shows by now, and what has just changed. */
+import type { Change } from '@grevy/api';
 
 /** How far the read model has come in a partition. */
 export interface Progress {
@@ -24,4 +25,12 @@ export interface HistoryGap {
   readonly isAccepted: boolean;
 }
 
-export type { Change } from '@grevy/api';
+export type { Change };
+
+/** For a change of which nobody knows what it has touched. */
+export const ANY_CHANGE: Change = {
+  processInstanceKeys: [],
+  processDefinitionKeys: [],
+  hasAllDefinitions: false,
+  isIncomplete: true,
+};

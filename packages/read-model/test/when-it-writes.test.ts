@@ -5,10 +5,19 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { PlayedExporter } from '@grevy/exporter-api/testing';
 import { startReadModel } from '@grevy/read-model';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { FULL_ACCESS } from '@grevy/protocol';
+import { SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
 import ReadModelExporter from '../src/exporter/read-model-exporter.js';
-import { awaitedChannel } from '../src/exporter/written.js';
-import { FEW_ROWS, IDLE_WRITE_PAUSES, MAX_WRITE_PAUSES, WRITE_PAUSE_MS } from '../src/limits.js';
+import { awaitedChannel, writtenChannel } from '../src/exporter/written.js';
+import {
+  ANNOUNCEMENT_PAUSE_MS,
+  FEW_ROWS,
+  IDLE_ANNOUNCEMENT_PAUSES,
+  MAX_ANNOUNCED_WAIT_MS,
+  MAX_ANNOUNCEMENT_PAUSES,
+  MAX_WRITE_DELAY_MS,
+  WRITE_PAUSE_MS,
+} from '../src/limits.js';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
 
 const MODEL = `
@@ -41,47 +50,102 @@ async function createMany(): Promise<number> {
   return scenario.engine.records.at(-1)?.position ?? 0;
 }
 
-it('writes a few changes after a short pause', async () => {
-  scenario.create('order');
-  await exporter.play(scenario.engine.records.slice(-20));
-  await exporter.pass(WRITE_PAUSE_MS);
-  expect(exporter.last.position).toBe(scenario.engine.records.at(-1)?.position);
-});
+async function createOne(): Promise<string> {
+  const played = scenario.engine.records.length;
+  const key = scenario.create('order');
+  await exporter.play(scenario.engine.records.slice(played));
+  return key;
+}
 
-it('lets many changes wait while more keep coming, but not for long', async () => {
-  await createMany();
-  for (let pause = 0; pause < MAX_WRITE_PAUSES; pause += 1) {
+/** A reader of the file, with the changes that it has heard of. */
+async function reader(runtime = SYSTEM_RUNTIME) {
+  const { readModel, close } = await startReadModel({ directory, runtime });
+  onTestFinished(close);
+  const changes = [];
+  readModel.onChange((change) => changes.push(change));
+  return { readModel, changes };
+}
+
+/** Messages take real time. All channels of a thread get one in the same turn of the event loop. */
+function nextMessage(channel): Promise<unknown> {
+  return new Promise((resolve) => {
+    channel.onmessage = ({ data }) => setImmediate(resolve, data);
+    channel.ref();
+  }).finally(() => channel.close());
+}
+
+/** Lets the time pass, and says whether changes were announced meanwhile. */
+async function isAnnouncedWithin(ms: number, played = exporter): Promise<boolean> {
+  const message = nextMessage(writtenChannel(file));
+  await played.pass(ms);
+  const sender = writtenChannel(file);
+  sender.postMessage({ kind: 'nothing' });
+  sender.close();
+  return (await message).kind === 'announced';
+}
+
+it('writes changes that nobody reads once a second', async () => {
+  for (let ms = 0; ms < MAX_WRITE_DELAY_MS; ms += 100) {
     expect(exporter.last.position).toBe(-1);
-    const played = scenario.engine.records.length;
-    scenario.create('order');
-    await exporter.play(scenario.engine.records.slice(played));
-    await exporter.pass(WRITE_PAUSE_MS);
+    await createOne();
+    await exporter.pass(100);
   }
   expect(exporter.last.position).toBe(scenario.engine.records.at(-1)?.position);
 });
 
-it('writes many changes when no more have come for a moment', async () => {
-  const position = await createMany();
-  await exporter.pass(WRITE_PAUSE_MS * (IDLE_WRITE_PAUSES - 1));
+it('announces a change after a short pause, and writes it for the first query', async () => {
+  const { readModel, changes } = await reader();
+  const key = await createOne();
+  await exporter.pass(ANNOUNCEMENT_PAUSE_MS);
+  await expect.poll(() => changes).toMatchObject([{ processInstanceKeys: [key] }]);
   expect(exporter.last.position).toBe(-1);
-  await exporter.pass(WRITE_PAUSE_MS);
-  expect(exporter.last.position).toBe(position);
+
+  const awaited = nextMessage(awaitedChannel(file));
+  const found = readModel.find('process-instances', key, FULL_ACCESS);
+  await awaited;
+  await exporter.pass(1);
+
+  expect(await found).toMatchObject({ processInstanceKey: key });
+  expect(changes).toHaveLength(1);
+});
+
+it('answers a query from the file while the writer is stuck, and tells the listeners again after the write', async () => {
+  const runtime = new VirtualRuntime();
+  const { readModel, changes } = await reader(runtime);
+  const key = await createOne();
+  await exporter.pass(ANNOUNCEMENT_PAUSE_MS);
+  await expect.poll(() => changes).toHaveLength(1);
+
+  const found = readModel.find('process-instances', key, FULL_ACCESS);
+  runtime.advance(MAX_ANNOUNCED_WAIT_MS);
+  expect(await found).toBeUndefined();
+  await exporter.pass(MAX_WRITE_DELAY_MS);
+
+  await expect.poll(() => changes[1]).toMatchObject({ isIncomplete: true });
+  expect(await readModel.find('process-instances', key, FULL_ACCESS)).toBeDefined();
+});
+
+it('announces many changes later while more keep coming', async () => {
+  await createMany();
+  for (let pause = 1; pause <= MAX_ANNOUNCEMENT_PAUSES; pause += 1) {
+    await createOne();
+    expect(await isAnnouncedWithin(ANNOUNCEMENT_PAUSE_MS)).toBe(pause === MAX_ANNOUNCEMENT_PAUSES);
+  }
+});
+
+it('announces many changes when no more have come for a moment', async () => {
+  await createMany();
+  expect(await isAnnouncedWithin(ANNOUNCEMENT_PAUSE_MS * (IDLE_ANNOUNCEMENT_PAUSES - 1))).toBe(false);
+  expect(await isAnnouncedWithin(ANNOUNCEMENT_PAUSE_MS)).toBe(true);
 });
 
 it('writes many changes at once when somebody waits for them', async () => {
   const position = await createMany();
-  const { readModel, close } = await startReadModel({ directory, runtime: SYSTEM_RUNTIME });
-  const channel = awaitedChannel(file);
-  onTestFinished(() => channel.close());
-  // Messages take real time. All channels of a thread get one in the same turn of the event loop.
-  const awaitedPositionArrived = () =>
-    new Promise((resolve) => {
-      channel.onmessage = () => setImmediate(resolve);
-      channel.ref();
-    });
+  const { readModel } = await reader();
   // given a read that must see the last change
+  const awaited = nextMessage(awaitedChannel(file));
   const isReached = readModel.reached(1, position, 30_000);
-  await awaitedPositionArrived();
+  await awaited;
   // when no pause is over yet
   await exporter.pass(1);
   // then it is written
@@ -89,13 +153,13 @@ it('writes many changes at once when somebody waits for them', async () => {
   expect(exporter.last.position).toBe(position);
   // but the next reader waits for the end of a pause, so that readers cannot multiply the transactions
   const nextPosition = await createMany();
+  const nextAwaited = nextMessage(awaitedChannel(file));
   const isNextReached = readModel.reached(1, nextPosition, 30_000);
-  await awaitedPositionArrived();
+  await nextAwaited;
   await exporter.pass(1);
   expect(exporter.last.position).toBe(position);
   await exporter.pass(WRITE_PAUSE_MS);
   expect(await isNextReached).toBe(true);
-  await close();
 });
 
 /** Of partition 2, with the same file. */
@@ -104,25 +168,21 @@ async function neighbour(): Promise<PlayedExporter> {
   return PlayedExporter.start(new ReadModelExporter(), { args, partitionId: 2 });
 }
 
-it('lets a few changes wait while another partition on the thread has many', async () => {
+it('announces a few changes later while another partition on the thread has many', async () => {
   const other = await neighbour();
   await createMany();
-  // given
   await other.play(scenario.engine.records.slice(0, 1));
-  // when
-  await other.pass(WRITE_PAUSE_MS);
-  // then
-  expect(other.last.position).toBe(-1);
-  await exporter.pass(WRITE_PAUSE_MS * MAX_WRITE_PAUSES);
-  await other.pass(WRITE_PAUSE_MS);
-  expect(other.last.position).toBe(1);
+
+  expect(await isAnnouncedWithin(ANNOUNCEMENT_PAUSE_MS, other)).toBe(false);
+  await exporter.pass(MAX_WRITE_DELAY_MS);
+  expect(await isAnnouncedWithin(ANNOUNCEMENT_PAUSE_MS, other)).toBe(true);
   await other.stop();
 });
 
 it('goes on writing when another partition on the thread has stopped', async () => {
   await (await neighbour()).stop();
   const position = await createMany();
-  await exporter.pass(WRITE_PAUSE_MS * MAX_WRITE_PAUSES);
+  await exporter.pass(MAX_WRITE_DELAY_MS);
   expect(exporter.last.position).toBe(position);
   expect(exporter.messages).toEqual([]);
 });

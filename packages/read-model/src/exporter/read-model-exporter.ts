@@ -8,25 +8,18 @@ import type {
   ExporterContext,
   ExporterController,
   ExporterLogger,
-  ScheduledTask,
 } from '@grevy/exporter-api';
 import type { AnyRecord } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BroadcastChannel } from 'node:worker_threads';
-import {
-  FEW_ROWS,
-  IDLE_WRITE_PAUSES,
-  MAX_UNWRITTEN_ROWS,
-  MAX_WRITE_PAUSES,
-  RETRY_PAUSE_MS,
-  WRITE_PAUSE_MS,
-} from '../limits.js';
+import { MAX_UNWRITTEN_ROWS } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
 import { Cleanup, type CleanupSettings } from '../retention/cleanup.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
+import { WriteSchedule } from './write-schedule.js';
 import { WrittenFile } from './written-file.js';
-import { awaitedChannel, writtenChannel, type Awaited, type Written } from './written.js';
+import { awaitedChannel, writtenChannel, type Announced, type Awaited, type Written } from './written.js';
 
 /** Plain data: it goes to the exporting thread. */
 export interface ReadModelExporterArguments extends CleanupSettings {
@@ -76,17 +69,9 @@ class OpenReadModel {
   readonly #file: WrittenFile;
   readonly #projection: Projection;
   readonly #cleanup: Cleanup;
+  readonly #schedule: WriteSchedule;
   readonly #channel: BroadcastChannel;
   readonly #awaited: BroadcastChannel;
-  /** Somebody waits until this record can be seen. */
-  #awaitedPosition = 0;
-  #plannedWrite: ScheduledTask | undefined;
-  /** Within a pause, only one write is brought forward for a reader. */
-  #mayWriteEarly = true;
-  /** Since the last write. */
-  #pauses = 0;
-  /** Those that have ended since the last record. */
-  #pausesSinceRecord = 0;
   /** The last attempt has failed, and the log says so. */
   #isFailing = false;
 
@@ -100,13 +85,18 @@ class OpenReadModel {
     this.#file = file;
     this.#projection = projection;
     this.#cleanup = new Cleanup(projection, settings);
+    this.#schedule = new WriteSchedule({
+      projection,
+      file,
+      controller,
+      announce: () => this.#announce(),
+      write: () => this.#attempt(() => this.#write()),
+    });
     this.#channel = writtenChannel(settings.file);
     this.#awaited = awaitedChannel(settings.file);
     this.#awaited.onmessage = (event) => {
       const awaited = (event as { readonly data: Awaited }).data;
-      if (awaited.partitionId !== partitionId) return;
-      this.#awaitedPosition = Math.max(awaited.position, this.#awaitedPosition);
-      this.#writeEarlyIfAwaited();
+      if (awaited.partitionId === partitionId) this.#schedule.awaited(awaited.position);
     };
     if (this.#projection.writtenPosition > 0) {
       controller.updateLastExportedRecordPosition(this.#projection.writtenPosition);
@@ -121,10 +111,8 @@ class OpenReadModel {
         this.#projection.apply(record);
         this.#cleanup.observe(record);
       }
-      this.#pausesSinceRecord = 0;
       if (this.#projection.unwritten >= MAX_UNWRITTEN_ROWS) this.#write();
-      else this.#planWrite();
-      this.#writeEarlyIfAwaited();
+      else this.#schedule.projected();
     } catch (error) {
       if (isDamage(error)) markDamaged(this.settings.file);
       throw error;
@@ -141,46 +129,17 @@ class OpenReadModel {
     }
   }
 
-  #planWrite(pauseMs = WRITE_PAUSE_MS): void {
-    this.#plannedWrite ??= this.controller.scheduleCancellableTask(pauseMs, () => {
-      this.#plannedWrite = undefined;
-      this.#pauses += 1;
-      this.#pausesSinceRecord += 1;
-      if (this.#mayWait()) this.#planWrite();
-      else {
-        this.#attempt(() => {
-          this.#write();
-        });
-      }
-    });
-  }
-
-  /** A reader whose record has come does not wait for the end of the pause. */
-  #writeEarlyIfAwaited(): void {
-    const { position, writtenPosition } = this.#projection;
-    const isDue = this.#awaitedPosition > writtenPosition && this.#awaitedPosition <= position;
-    if (!isDue || !this.#mayWriteEarly || this.#isFailing) return;
-    this.#mayWriteEarly = false;
-    this.controller.scheduleCancellableTask(WRITE_PAUSE_MS, () => {
-      this.#mayWriteEarly = true;
-    });
-    this.#plannedWrite?.cancel();
-    this.#plannedWrite = undefined;
-    this.#planWrite(0);
-  }
-
-  /** Whether to write later: then what has changed again by that time is written once. */
-  #mayWait(): boolean {
-    const isAwaited = this.#awaitedPosition > this.#projection.writtenPosition;
-    const isBusy = this.#pausesSinceRecord < IDLE_WRITE_PAUSES && this.#file.unwritten > FEW_ROWS;
-    return isBusy && !isAwaited && this.#pauses < MAX_WRITE_PAUSES;
+  #announce(): void {
+    const { partitionId, position, tables } = this.#projection;
+    const announced: Announced = { kind: 'announced', partitionId, position, change: tables.changes.take() };
+    this.#channel.postMessage(announced);
   }
 
   #write(): void {
-    this.#pauses = 0;
     const change = this.#projection.write(this.#file.cachedRows);
+    this.#schedule.written();
     const incidents = this.#projection.tables.incidentNotifications.take();
-    const written: Written = { progress: this.#projection.progress, change, incidents };
+    const written: Written = { kind: 'written', progress: this.#projection.progress, change, incidents };
     this.#channel.postMessage(written);
     this.controller.updateLastExportedRecordPosition(this.#projection.writtenPosition);
   }
@@ -207,7 +166,7 @@ class OpenReadModel {
       if (isDamage(error)) markDamaged(this.settings.file);
       if (!this.#isFailing) this.logger.error(this.#validationError(error));
       this.#isFailing = true;
-      this.#planWrite(RETRY_PAUSE_MS);
+      this.#schedule.failed();
     }
   }
 

@@ -1,9 +1,19 @@
-/** The messages that the writing threads publish after each transaction, and the messages that they receive from other threads. */
+/** The messages that the writing threads publish about their changes, and the messages that they receive from other threads. */
 import { BroadcastChannel } from 'node:worker_threads';
 import type { NewIncidents } from '../entities/incidents/new-incidents.js';
 import type { Change, Progress } from '../progress.js';
 
+/** Says that the changes up to this position are due, and will be written as soon as somebody awaits them. */
+export interface Announced {
+  readonly kind: 'announced';
+  readonly partitionId: number;
+  readonly position: number;
+  readonly change: Change;
+}
+
+/** Follows each transaction. Its `change` has only what was not announced. */
 export interface Written {
+  readonly kind: 'written';
   readonly progress: Progress;
   readonly change: Change;
   readonly incidents: NewIncidents;
@@ -15,6 +25,7 @@ export interface Awaited {
   readonly position: number;
 }
 
+/** Carries `Announced` and `Written` to the readers. */
 export function writtenChannel(file: string): BroadcastChannel {
   return channel(`grevy-read-model ${file}`);
 }

@@ -2,7 +2,7 @@
 import type { Runtime } from '@grevy/protocol';
 import { writtenChannel, type Written } from '../exporter/written.js';
 import { MAX_UNWRITTEN_ROWS } from '../limits.js';
-import type { Progress } from '../progress.js';
+import { ANY_CHANGE, type Progress } from '../progress.js';
 import { Projection } from '../projection/projection.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
 import { acceptGaps } from '../storage/history-gaps.js';
@@ -55,14 +55,14 @@ export function publishProgress(file: string, partitionId: number): Promise<void
 }
 
 function publish(file: string, progress: Progress): void {
-  const change = {
-    processInstanceKeys: [],
-    processDefinitionKeys: [],
-    hasAllDefinitions: false,
-    isIncomplete: true,
-  };
   const channel = writtenChannel(file);
-  channel.postMessage({ progress, change, incidents: { named: [], count: 0 } } satisfies Written);
+  const written: Written = {
+    kind: 'written',
+    progress,
+    change: ANY_CHANGE,
+    incidents: { named: [], count: 0 },
+  };
+  channel.postMessage(written);
   channel.close();
 }
 

@@ -4,10 +4,17 @@
  */
 import type { BroadcastChannel } from 'node:worker_threads';
 import type { Access, Runtime } from '@grevy/protocol';
-import { awaitedChannel, writtenChannel, type Awaited, type Written } from '../exporter/written.js';
+import {
+  awaitedChannel,
+  writtenChannel,
+  type Announced,
+  type Awaited,
+  type Written,
+} from '../exporter/written.js';
 import type { NewIncidents } from '../entities/incidents/new-incidents.js';
+import { MAX_ANNOUNCED_WAIT_MS } from '../limits.js';
 import type { EntityKind, Page, Query } from '../query.js';
-import type { Change, Progress } from '../progress.js';
+import { ANY_CHANGE, type Change, type Progress } from '../progress.js';
 import { type ReadModel } from '../read-model.js';
 import type { Request } from '../requests/request.js';
 import { RequestingReadModel } from '../requests/requesting-read-model.js';
@@ -32,6 +39,10 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   readonly #listeners = new Set<(change: Change) => void>();
   #onIncidents: (incidents: NewIncidents) => void = () => undefined;
   readonly #progress = new Map<number, Progress>();
+  /** By partition, the position up to which changes are announced, but not written yet. */
+  readonly #announced = new Map<number, number>();
+  /** The partitions whose announced changes a query has missed, so that listeners must hear of them again. */
+  readonly #missed = new Set<number>();
   /** The callers that wait for a position. */
   readonly #awaited = new Set<() => void>();
   readonly #reading: ReadingHealth;
@@ -50,7 +61,9 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     this.#channel = writtenChannel(file);
     this.#awaitedChannel = awaitedChannel(file);
     this.#channel.onmessage = (event) => {
-      this.#hear((event as { readonly data: Written }).data);
+      const message = (event as { readonly data: Announced | Written }).data;
+      if (message.kind === 'announced') this.#hearAnnounced(message);
+      else this.#hearWritten(message);
     };
   }
 
@@ -68,26 +81,12 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   }
 
   async reached(partitionId: number, position: number, timeoutMs: number): Promise<boolean> {
-    const isReached = () => this.progressOf(partitionId).position >= position;
-    if (isReached()) return true;
+    if (this.progressOf(partitionId).position >= position) return true;
     this.#awaitedChannel.postMessage({ partitionId, position } satisfies Awaited);
     // The file has the progress that was written before this object listened.
-    for (const progress of await this.progress()) this.reach(progress);
-    if (isReached()) return true;
-    return new Promise((resolve) => {
-      const settle = (answer: boolean) => {
-        timer.cancel();
-        this.#awaited.delete(look);
-        resolve(answer);
-      };
-      const look = () => {
-        if (isReached()) settle(true);
-      };
-      const timer = this.runtime.after(timeoutMs, () => {
-        settle(false);
-      });
-      this.#awaited.add(look);
-    });
+    for (const progress of (await this.#read({ kind: 'progress' })) as readonly Progress[])
+      this.reach(progress);
+    return this.#untilWritten(partitionId, position, timeoutMs);
   }
 
   override async progress(): Promise<readonly Progress[]> {
@@ -133,6 +132,38 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   }
 
   protected async request(request: Request): Promise<unknown> {
+    if (this.#announced.size > 0 && this.#writeFailure() === undefined) await this.#writeAnnounced();
+    return this.#read(request);
+  }
+
+  async #writeAnnounced(): Promise<void> {
+    const writes = [...this.#announced].map(async ([partitionId, position]) => {
+      this.#awaitedChannel.postMessage({ partitionId, position } satisfies Awaited);
+      if (await this.#untilWritten(partitionId, position, MAX_ANNOUNCED_WAIT_MS)) return;
+      // The writer is stuck. The next queries do not wait for it again.
+      this.#announced.delete(partitionId);
+      this.#missed.add(partitionId);
+    });
+    await Promise.all(writes);
+  }
+
+  #untilWritten(partitionId: number, position: number, timeoutMs: number): Promise<boolean> {
+    return new Promise((resolve) => {
+      const settle = (isWritten: boolean) => {
+        timer.cancel();
+        this.#awaited.delete(check);
+        resolve(isWritten);
+      };
+      const check = () => {
+        if (this.progressOf(partitionId).position >= position) settle(true);
+      };
+      const timer = this.runtime.after(timeoutMs, () => settle(false));
+      this.#awaited.add(check);
+      check();
+    });
+  }
+
+  async #read(request: Request): Promise<unknown> {
     if (this.#isClosed) throw new ReadModelUnavailableError('The read model is closed.');
     const isQuery = request.kind !== 'progress';
     const writeFailure = isQuery ? this.#writeFailure() : undefined;
@@ -160,10 +191,23 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     }
   }
 
-  #hear({ progress, change, incidents }: Written): void {
-    this.reach(progress);
-    for (const look of [...this.#awaited]) look();
+  #hearAnnounced({ partitionId, position, change }: Announced): void {
+    this.#announced.set(partitionId, position);
     for (const listener of this.#listeners) listener(change);
+  }
+
+  #hearWritten({ progress, change, incidents }: Written): void {
+    const { partitionId, position } = progress;
+    const isKnown = this.#announced.get(partitionId) === position && touchesNothing(change);
+    const notification = this.#missed.delete(partitionId) ? ANY_CHANGE : isKnown ? undefined : change;
+    this.#announced.delete(partitionId);
+    this.reach(progress);
+    for (const check of [...this.#awaited]) check();
+    if (notification !== undefined) for (const listener of this.#listeners) listener(notification);
     if (incidents.count > 0) this.#onIncidents(incidents);
   }
+}
+
+function touchesNothing({ processInstanceKeys, processDefinitionKeys, isIncomplete }: Change): boolean {
+  return processInstanceKeys.length === 0 && processDefinitionKeys.length === 0 && !isIncomplete;
 }

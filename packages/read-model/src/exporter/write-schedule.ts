@@ -1,0 +1,116 @@
+/**
+ * Decides when the changes of a partition are written (ADR 256). A transaction rewrites the same index pages however few rows it
+ * has, so changes are only announced at first. They are written when a query needs them, or else after `MAX_WRITE_DELAY_MS`.
+ */
+import type { ExporterController, ScheduledTask } from '@grevy/exporter-api';
+import {
+  ANNOUNCEMENT_PAUSE_MS,
+  FEW_ROWS,
+  IDLE_ANNOUNCEMENT_PAUSES,
+  MAX_ANNOUNCEMENT_PAUSES,
+  MAX_WRITE_DELAY_MS,
+  RETRY_PAUSE_MS,
+  WRITE_PAUSE_MS,
+} from '../limits.js';
+import type { Projection } from '../projection/projection.js';
+import type { WrittenFile } from './written-file.js';
+
+export interface WriteScheduleOptions {
+  readonly projection: Pick<Projection, 'position' | 'writtenPosition'>;
+  readonly file: Pick<WrittenFile, 'unwritten'>;
+  readonly controller: Pick<ExporterController, 'scheduleCancellableTask'>;
+  /** Tells the readers that the changes so far are due, so that their next query asks for the write. */
+  readonly announce: () => void;
+  /** Ends with a call of `written` or `failed`. */
+  readonly write: () => void;
+}
+
+export class WriteSchedule {
+  /** The highest position that a reader has waited for. */
+  #awaitedPosition = 0;
+  /** Readers know of the writes up to here. The projection also writes by itself, before some records. */
+  #publishedPosition: number;
+  #announcement: ScheduledTask | undefined;
+  #latestWrite: ScheduledTask | undefined;
+  /** Readers get one write in each pause, so that they cannot multiply the transactions. */
+  #mayWriteForReader = true;
+  #pausesSinceRecord = 0;
+  #isFailing = false;
+
+  constructor(private readonly options: WriteScheduleOptions) {
+    this.#publishedPosition = options.projection.writtenPosition;
+  }
+
+  /** Call it when records have been applied, but not written. */
+  projected(): void {
+    this.#pausesSinceRecord = 0;
+    if (this.#isFailing) return;
+    this.#latestWrite ??= this.#after(MAX_WRITE_DELAY_MS, this.options.write);
+    if (this.#announcement === undefined) this.#planAnnouncement(1);
+    this.#writeIfAwaited();
+  }
+
+  /** A reader waits until the record at this position can be seen. */
+  awaited(position: number): void {
+    this.#awaitedPosition = Math.max(position, this.#awaitedPosition);
+    this.#writeIfAwaited();
+  }
+
+  written(): void {
+    this.#cancel();
+    this.#publishedPosition = this.options.projection.writtenPosition;
+    this.#isFailing = false;
+  }
+
+  /** Only the retry writes from now on, whoever waits. */
+  failed(): void {
+    this.#cancel();
+    this.#isFailing = true;
+    this.#latestWrite = this.#after(RETRY_PAUSE_MS, this.options.write);
+  }
+
+  get #isAwaited(): boolean {
+    return this.#awaitedPosition > this.#publishedPosition;
+  }
+
+  /** Under load, announcements are rarer, because each lets the next query cause a transaction. */
+  #planAnnouncement(pause: number): void {
+    this.#announcement = this.#after(ANNOUNCEMENT_PAUSE_MS, () => {
+      this.#announcement = undefined;
+      this.#pausesSinceRecord += 1;
+      const isBusy =
+        this.#pausesSinceRecord < IDLE_ANNOUNCEMENT_PAUSES && this.options.file.unwritten > FEW_ROWS;
+      // The highest awaited record may still be on its way, while other readers wait for earlier ones.
+      if (this.#isAwaited) this.options.write();
+      else if (isBusy && pause < MAX_ANNOUNCEMENT_PAUSES) this.#planAnnouncement(pause + 1);
+      else this.options.announce();
+    });
+  }
+
+  #writeIfAwaited(): void {
+    const { projection, write } = this.options;
+    if (!this.#isAwaited || !this.#mayWriteForReader || this.#isFailing) return;
+    const hasArrived = this.#awaitedPosition <= projection.position;
+    if (!hasArrived) {
+      if (this.#announcement === undefined && this.#latestWrite !== undefined) this.#planAnnouncement(1);
+      return;
+    }
+    this.#mayWriteForReader = false;
+    this.#after(WRITE_PAUSE_MS, () => {
+      this.#mayWriteForReader = true;
+      this.#writeIfAwaited();
+    });
+    this.#cancel();
+    this.#latestWrite = this.#after(0, write);
+  }
+
+  #cancel(): void {
+    this.#announcement?.cancel();
+    this.#latestWrite?.cancel();
+    this.#announcement = this.#latestWrite = undefined;
+  }
+
+  #after(delayMs: number, task: () => void): ScheduledTask {
+    return this.options.controller.scheduleCancellableTask(delayMs, task);
+  }
+}
