@@ -79,14 +79,13 @@ export const EXPORTERS_RETRY_MS = 1000;
 
 /**
  * The read model of a replica is notified of commits so much later, and then processes them together (ADR 177). A follower's is
- * queried only while the leader's is unavailable, so it can wait longer.
+ * queried only while the leader's is unavailable, and such a query ends the delay.
  */
 export const LEADER_EXPORT_DELAY_MS = 15;
-export const FOLLOWER_EXPORT_DELAY_MS = 500;
+export const FOLLOWER_EXPORT_DELAY_MS = 4_000;
 
-/** A follower that has received at least so many records within its delay waits again, for up to so many delays in all. */
-export const BUSY_FOLLOWER_RECORDS = 1_000;
-export const MAX_FOLLOWER_EXPORT_DELAYS = 3;
+/** So many waiting records also end the delay. They bound the work of a new leader's read model, and the memory until then. */
+export const MAX_DELAYED_RECORDS = 20_000;
 
 /** Pause before the next attempt to get a snapshot that could not be read. */
 export const SNAPSHOT_RETRY_MS = 1000;

@@ -7,11 +7,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { RECORDING_EXPORTER, timerRecord } from '@grevy/test-support/broker/exporting-partition';
 import { ManualClock } from '@grevy/test-support/broker/manual-clock';
-import {
-  BUSY_FOLLOWER_RECORDS,
-  FOLLOWER_EXPORT_DELAY_MS,
-  MAX_FOLLOWER_EXPORT_DELAYS,
-} from '../src/limits.js';
+import { FOLLOWER_EXPORT_DELAY_MS, MAX_DELAYED_RECORDS } from '../src/limits.js';
 import { ReplicaExporting, type ReplicaExportingOptions } from '../src/replicas/replica-exporting.js';
 
 const POLLING = { timeout: 20_000 };
@@ -55,13 +51,12 @@ async function open(options: Partial<ReplicaExportingOptions>): Promise<void> {
   await exporting.open(() => Promise.resolve(Infinity));
 }
 
-/** Each in a batch of its own. */
-async function writeRecords(count: number): Promise<void> {
+async function writeRecords(count: number, recordCount = 1): Promise<void> {
   const leadership = await log.lead(log.end);
   if (leadership.kind !== 'leading') throw new Error('Nobody else writes this log.');
-  for (let position = 1; position <= count; position += 1) {
-    const payload = encodeRecords([timerRecord(position)]);
-    await leadership.writer.append({ firstPosition: position, recordCount: 1, payload });
+  for (let firstPosition = 1; firstPosition <= count; firstPosition += recordCount) {
+    const records = Array.from({ length: recordCount }, (_, index) => timerRecord(firstPosition + index));
+    await leadership.writer.append({ firstPosition, recordCount, payload: encodeRecords(records) });
   }
 }
 
@@ -98,6 +93,7 @@ test('given a log that has been compacted by more than an exporter may lag, then
 test.each([
   ['the delay ends', (clock: ManualClock) => clock.advance(1)],
   ['it becomes the leader', () => exporting.leads(true)],
+  ['a query needs them', () => exporting.notifyOwn()],
 ])('given a follower, then its own exporters get new records when %s', async (_, release) => {
   const clock = new ManualClock();
   await open({ exporters: [{ ...recording(), runsOnEachReplica: true }], runtime: clock });
@@ -112,30 +108,20 @@ test.each([
   await expect.poll(exportedPosition, POLLING).toBe(3);
 });
 
-test.each([
-  ['they stop coming', 1, 2],
-  ['it has waited for the longest time', MAX_FOLLOWER_EXPORT_DELAYS, MAX_FOLLOWER_EXPORT_DELAYS],
-])(
-  'given a follower that receives many records, then its own exporters get them when %s',
-  async (_, busyDelays, delays) => {
-    const clock = new ManualClock();
-    await open({
-      exporters: [{ ...recording({ onlyValueType: 'JOB' }), runsOnEachReplica: true }],
-      runtime: clock,
-    });
-    const exportedPosition = () => exporting.status().exporters[0]?.exportedPosition;
-    await writeRecords(1 + busyDelays * BUSY_FOLLOWER_RECORDS);
-    exporting.notifyCommitted(1);
+test('given a follower that receives many records, then its own exporters get them before the delay ends', async () => {
+  const exporters = [{ ...recording({ onlyValueType: 'JOB' }), runsOnEachReplica: true }];
+  const clock = new ManualClock();
+  await open({ exporters, runtime: clock });
+  const exportedPosition = () => exporting.status().exporters[0]?.exportedPosition;
+  await writeRecords(MAX_DELAYED_RECORDS, 1_000);
 
-    for (let delay = 1; delay <= delays; delay += 1) {
-      expect(exportedPosition()).toBe(-1);
-      if (delay <= busyDelays) exporting.notifyCommitted(1 + delay * BUSY_FOLLOWER_RECORDS);
-      await clock.advance(FOLLOWER_EXPORT_DELAY_MS);
-    }
+  exporting.notifyCommitted(MAX_DELAYED_RECORDS - 1_000);
+  await clock.advance(FOLLOWER_EXPORT_DELAY_MS - 1);
+  expect(exportedPosition()).toBe(-1);
+  exporting.notifyCommitted(MAX_DELAYED_RECORDS);
 
-    await expect.poll(exportedPosition, POLLING).toBe(log.end.position);
-  },
-);
+  await expect.poll(() => clock.advance(0).then(exportedPosition), POLLING).toBe(MAX_DELAYED_RECORDS);
+});
 
 test('given a record that its target refuses, then it is kept in the directory of the partition', async () => {
   await writeRecords(3);

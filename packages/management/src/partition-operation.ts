@@ -15,6 +15,8 @@ export type PartitionOperation =
   | { readonly kind: 'suspend-replica-exporters' }
   /** Opens them again, also if they have stopped by themselves. */
   | { readonly kind: 'resume-replica-exporters' }
+  /** Gives them the committed records at once, which a follower otherwise does in large steps. */
+  | { readonly kind: 'update-replica-exporters' }
   /** Without disk space clients' commands are refused and nothing is processed or written. */
   | { readonly kind: 'disk-space'; readonly isEnough: boolean }
   | { readonly kind: 'ban-instance'; readonly processInstanceKey: Key }

@@ -124,6 +124,8 @@ export class PartitionHost implements PartitionPort {
           throw new Error('A partition whose log is on this disk has no other replicas.');
         }
         return replica.setOwnExportersSuspended(operation.kind === 'suspend-replica-exporters');
+      case 'update-replica-exporters':
+        return replica.updateOwnExporters?.();
       case 'disk-space':
         return this.#processing.setBlocked('disk-space', !operation.isEnough);
       case 'begin-backup':

@@ -45,5 +45,7 @@ export interface Replica {
   readLog(lastPosition: number): AsyncIterable<LogBatch>;
   /** Stops or restarts the exporters that run on each replica; undefined where there are no other replicas. */
   setOwnExportersSuspended?(isSuspended: boolean): Promise<void>;
+  /** Gives those exporters the committed records without the usual delay. */
+  updateOwnExporters?(): void;
   close(): Promise<void>;
 }

@@ -23,11 +23,10 @@ import type { ExportingOperation } from '@grevy/management';
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { BrokerLogger } from '@grevy/broker';
 import {
-  BUSY_FOLLOWER_RECORDS,
   EXPORTERS_RETRY_MS,
   FOLLOWER_EXPORT_DELAY_MS,
   LEADER_EXPORT_DELAY_MS,
-  MAX_FOLLOWER_EXPORT_DELAYS,
+  MAX_DELAYED_RECORDS,
 } from '../limits.js';
 import type { Pauses } from '../roles/node-heartbeat.js';
 
@@ -56,6 +55,8 @@ export class ReplicaExporting {
   #isLeader = false;
   #change: Promise<void> = Promise.resolve();
   #committedPosition = 0;
+  /** The exporters of this machine know of the commits up to here. */
+  #notifiedPosition = 0;
   /** Set while the exporters of this machine have not been notified of a commit. */
   #ownDelay: Timer | undefined;
   #onAdmission: () => void = () => undefined;
@@ -109,7 +110,7 @@ export class ReplicaExporting {
   /** Whether this replica leads from now on. */
   leads(isLeader: boolean): void {
     this.#isLeader = isLeader;
-    this.#notifyOwn();
+    this.notifyOwn();
     this.#inTurn(() => this.#changeRole()).catch((error: unknown) => this.#failed(error));
   }
 
@@ -126,9 +127,17 @@ export class ReplicaExporting {
   notifyCommitted(position: number): void {
     this.#committedPosition = Math.max(this.#committedPosition, position);
     this.#led?.notifyCommitted(this.#committedPosition);
-    if (this.#ownDelay !== undefined) return;
-    if (this.#isLeader) this.#delayOwn(LEADER_EXPORT_DELAY_MS, 1);
-    else this.#delayOwn(FOLLOWER_EXPORT_DELAY_MS, MAX_FOLLOWER_EXPORT_DELAYS);
+    if (this.#committedPosition - this.#notifiedPosition >= MAX_DELAYED_RECORDS) return this.notifyOwn();
+    const delayMs = this.#isLeader ? LEADER_EXPORT_DELAY_MS : FOLLOWER_EXPORT_DELAY_MS;
+    this.#ownDelay ??= this.#options.runtime.after(delayMs, () => this.notifyOwn());
+  }
+
+  /** Tells the exporters of this machine of all commits, without a delay. */
+  notifyOwn(): void {
+    this.#ownDelay?.cancel();
+    this.#ownDelay = undefined;
+    this.#notifiedPosition = this.#committedPosition;
+    this.#own?.notifyCommitted(this.#committedPosition);
   }
 
   /** The log may go up to here for those that run where the partition is led; -1 where it is not. */
@@ -185,24 +194,8 @@ export class ReplicaExporting {
   async close(): Promise<void> {
     this.leads(false);
     await this.#change;
-    this.#notifyOwn();
+    this.notifyOwn();
     await this.#own?.close();
-  }
-
-  /** The delay is repeated only while many records arrive, so it ends soon after the leader has failed (ADR 177). */
-  #delayOwn(delayMs: number, maxDelays: number): void {
-    const positionBefore = this.#committedPosition;
-    this.#ownDelay = this.#options.runtime.after(delayMs, () => {
-      const isBusy = this.#committedPosition - positionBefore >= BUSY_FOLLOWER_RECORDS;
-      if (isBusy && maxDelays > 1) this.#delayOwn(delayMs, maxDelays - 1);
-      else this.#notifyOwn();
-    });
-  }
-
-  #notifyOwn(): void {
-    this.#ownDelay?.cancel();
-    this.#ownDelay = undefined;
-    this.#own?.notifyCommitted(this.#committedPosition);
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {

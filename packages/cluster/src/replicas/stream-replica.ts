@@ -174,6 +174,10 @@ export class StreamReplica implements Replica {
     this.#compactionBound.isBackedUp = false;
   }
 
+  updateOwnExporters(): void {
+    this.exporting.notifyOwn();
+  }
+
   setOwnExportersSuspended(isSuspended: boolean): Promise<void> {
     return isSuspended
       ? this.exporting.suspend()

@@ -197,7 +197,8 @@ export class ReplicaReadModel {
     const status = this.#partition?.status;
     if (status === undefined || status.exporting.phase === 'PAUSED') return true;
     const position = this.#catchUpPosition ?? status.confirmedPosition;
-    if (status.isFollower !== true) this.#catchUpPosition = position;
+    if (status.isFollower === true) await this.#partition?.operate({ kind: 'update-replica-exporters' });
+    else this.#catchUpPosition = position;
     return readModel.reached(this.options.partitionId, position, READ_MODEL_CATCH_UP_TIMEOUT_MS);
   }
 
