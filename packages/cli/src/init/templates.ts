@@ -12,7 +12,7 @@ export interface Template {
 export const TEMPLATES: Readonly<Record<TemplateName, Template>> = {
   order: {
     nextStep: 'Then run the server and the worker, each in its own terminal',
-    nextCommands: ['npx grevy start', 'npm start'],
+    nextCommands: ['npx grevy start --host 127.0.0.1', 'npm start'],
   },
   expenses: {
     nextStep: 'Then run the server and the application, and open http://localhost:8080',

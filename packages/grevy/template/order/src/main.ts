@@ -8,7 +8,7 @@ try {
   await client.deployResource({ resources: await readModelFiles('models') });
 } catch (error) {
   if (!(error instanceof GatewayError && error.code === 'UNAVAILABLE')) throw error;
-  console.error(`${error.message}\nStart a server in another terminal: npx grevy start`);
+  console.error(`${error.message}\nStart a server in another terminal: npx grevy start --host 127.0.0.1`);
   process.exit(1);
 }
 
