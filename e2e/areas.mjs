@@ -54,9 +54,11 @@ export const AREAS = {
     'container',
     'packages/grevy',
     'scripts/build',
+    'scripts/start.mjs',
+    ...inPackage('cli', 'commands/demo.ts', 'demo'),
   ],
   journeys: ['packages'],
-  manual: ['README.md', 'docs/guides', 'examples'],
+  manual: ['README.md', 'docs/guides', 'examples', 'site'],
   operations: ['packages/configuration', 'packages/management', 'packages/runtime', 'packages/server'],
   pages: [
     ...inPackage('cli', 'preview'),

@@ -1,5 +1,5 @@
 // Takes the screenshots in docs/images from the built product: a real server with some orders, a real coverage run
-// and a real cluster. An argument, `server`, `tasklist` or `cluster`, selects one of the sets.
+// and a real cluster. An argument, `demo`, `server`, `tasklist` or `cluster`, selects one of the sets.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -33,20 +33,34 @@ const grevy = (...args) => execFileSync(process.execPath, [GREVY, ...args], { cw
 
 const servers = [];
 
+/** Starts `grevy` in the background. Returns its output once that contains `ready`. */
+function startProgram(args, settings, ready) {
+  const server = spawn(process.execPath, [GREVY, ...args], {
+    cwd: folder,
+    env: { ...process.env, ...settings },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  servers.push({ server, exited: once(server, 'exit') });
+  let output = '';
+  return new Promise((resolve, reject) => {
+    server.stdout.on('data', (text) => (output += text).includes(ready) && resolve(output));
+    server.on('exit', (code) => reject(new Error(`The server exited with ${code}`)));
+  });
+}
+
+async function startDemo() {
+  const { address, restAddress } = JSON.parse(
+    await startProgram(['demo', '--rest-port', '0', '--json'], {}, '}'),
+  );
+  return { address, monitor: `${restAddress}/operate` };
+}
+
 /** Returns the addresses of a new server once it is ready. */
 async function startServer(settings = {}) {
   const [port, restPort, managementPort] = [await freePort(), await freePort(), await freePort()];
   const ports = ['--port', port, '--rest-port', restPort, '--management-port', managementPort].map(String);
-  const server = spawn(process.execPath, [GREVY, 'start', '--host', '127.0.0.1', ...ports], {
-    cwd: folder,
-    env: { ...process.env, ZEEBE_BROKER_DATA_DIRECTORY: `data-${restPort}`, ...settings },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  servers.push({ server, exited: once(server, 'exit') });
-  await new Promise((resolve, reject) => {
-    server.stdout.on('data', (text) => String(text).includes('is ready!') && resolve());
-    server.on('exit', (code) => reject(new Error(`The server exited with ${code}`)));
-  });
+  const environment = { ZEEBE_BROKER_DATA_DIRECTORY: `data-${restPort}`, ...settings };
+  await startProgram(['start', '--host', '127.0.0.1', ...ports], environment, 'is ready!');
   return {
     address: `127.0.0.1:${port}`,
     monitor: `http://127.0.0.1:${restPort}/operate`,
@@ -139,12 +153,15 @@ async function deployExample(client) {
   await client.deployResource({ resources: [{ name: 'order.bpmn', content: model }] });
 }
 
+async function showDemo(browser, _client, { monitor }) {
+  await save(await open(browser, `${monitor}/processes?process=order-fulfillment`, 720, '.badge'), 'demo');
+}
+
 async function showServer(browser, client, { monitor }) {
   const processPage = `${monitor}/processes?process=order`;
   await saveDiagram(await open(browser, processPage, 720, '.djs-element'), 'example-process');
 
   const blockedKey = await placeOrders(client);
-  await save(await open(browser, processPage, 720, '.badge'), 'monitor-process');
   await save(await open(browser, monitor, 340, 'text=The card has expired'), 'monitor-home');
   await save(await open(browser, `${monitor}/processes/${blockedKey}`, 720, '.badge'), 'monitor-instance');
   await showCoverage(browser);
@@ -170,6 +187,7 @@ async function showCluster(browser, client, { monitor, management }) {
 }
 
 const SETS = {
+  demo: [startDemo, showDemo],
   server: [startServer, showServer],
   tasklist: [startServer, showTaskList],
   cluster: [startCluster, showCluster],

@@ -59,7 +59,7 @@ export async function runGrevy(args: readonly string[]): Promise<number> {
 
 function buildProgram(isJson: boolean, commandName: string | undefined): Command {
   const program = new Command('grevy')
-    .description('A BPMN workflow engine. Run "grevy start" to start a server.')
+    .description('A BPMN workflow engine. Run "grevy demo" to try it, or "grevy start" to start a server.')
     .version(GREVY_VERSION, '-V, --version')
     .enablePositionalOptions()
     .configureHelp({ subcommandTerm: (command) => command.name(), formatHelp })

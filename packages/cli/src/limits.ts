@@ -93,3 +93,9 @@ export const IMPORT_PROGRESS_MS = 100;
 
 /** Keys, users or differences that one item of an import's report lists; `--json` has more. */
 export const MAX_LISTED_SUBJECTS = 10;
+
+/** Orders that `grevy demo` places while it runs, so that a forgotten demo does not fill the memory. */
+export const MAX_DEMO_ORDERS = 1_000;
+
+/** How long `grevy demo` waits for a search to show an incident of its history, in ms. */
+export const DEMO_SEARCH_TIMEOUT_MS = 30_000;

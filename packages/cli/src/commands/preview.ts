@@ -8,6 +8,7 @@ import { PreviewServer } from '../preview/preview-server.js';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { pauseUntilStopped } from '../terminal/file-poller.js';
 import { printResult, type OutputOptions } from '../terminal/output.js';
+import { portArgument } from '../terminal/port-argument.js';
 
 export interface PreviewOptions extends OutputOptions {
   readonly port?: string;
@@ -19,7 +20,7 @@ const DEFAULT_FOLDER = 'models';
 const DEFAULT_PORT = 8070;
 
 export async function preview(given: readonly string[], options: PreviewOptions): Promise<void> {
-  const port = options.port === undefined ? undefined : portOf(options.port);
+  const port = portArgument('--port', options.port);
   const formOrigins = (options.formOrigins?.split(',') ?? []).map(originOf);
   for (const path of given) await requireModelOrFolder(path);
   const paths = given.length > 0 ? given : [(await isFolder(DEFAULT_FOLDER)) ? DEFAULT_FOLDER : '.'];
@@ -53,11 +54,6 @@ async function requireModelOrFolder(path: string): Promise<void> {
   if (found === undefined) throw new CommandFailure(`There is no file or folder ${path}`);
   if (!found && kindOf(path) === undefined)
     throw new UsageFailure(`${path} cannot be previewed: name a .form, .bpmn or .dmn file, or a folder`);
-}
-
-function portOf(text: string): number {
-  if (/^\d{1,5}$/.test(text) && Number(text) <= 65_535) return Number(text);
-  throw new UsageFailure(`--port needs a number from 0 to 65535, but got "${text}"`);
 }
 
 function originOf(text: string): string {

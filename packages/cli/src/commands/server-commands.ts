@@ -9,6 +9,7 @@ import { addBackupCommands } from './backup-commands.js';
 import { addClusterCommands } from './cluster-commands.js';
 import type { ConfigOptions } from './config.js';
 import type { ConnectorsCommandOptions } from './connectors.js';
+import type { DemoOptions } from './demo.js';
 import { addHistoryCommands } from './history-commands.js';
 import { addRefusedCommands } from './refused-commands.js';
 import type { RestoreCommandOptions } from './restore.js';
@@ -52,6 +53,22 @@ export function addServerCommands(program: Command): void {
       await start(options);
     });
   addConnectorOptions(startCommand);
+  program
+    .command('demo')
+    .summary('Run a server with a living example')
+    .description(
+      'Run a temporary server on 127.0.0.1 with an example process, its workers, tasks, incidents and a week of history, until Ctrl-C. It reads no settings and keeps no data.',
+    )
+    .option('--port <port>', 'port for clients (default: a free one)')
+    .option(
+      '--rest-port <port>',
+      'port for the monitor, the task list and the REST API (default: 8090, or a free one if that is taken)',
+    )
+    .option('--json', 'print the addresses as JSON')
+    .action(async (options: DemoOptions) => {
+      const { demo } = await import('./demo.js');
+      await demo(options);
+    });
   program
     .command('gateway')
     .summary('Run a standalone gateway')

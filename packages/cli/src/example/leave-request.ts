@@ -1,4 +1,5 @@
 /** An example for the task list: a request with a start form, and a user task in which a manager decides on it. */
+import { formFile } from './form-file.js';
 
 const PROCESS = `<?xml version="1.0" encoding="UTF-8"?>
 <bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:bpmndi="http://www.omg.org/spec/BPMN/20100524/DI" xmlns:dc="http://www.omg.org/spec/DD/20100524/DC" xmlns:di="http://www.omg.org/spec/DD/20100524/DI" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" xmlns:modeler="http://camunda.org/schema/modeler/1.0" id="leave" targetNamespace="http://bpmn.io/schema/bpmn" modeler:executionPlatform="Camunda Cloud" modeler:executionPlatformVersion="8.9.0">
@@ -51,18 +52,12 @@ const PROCESS = `<?xml version="1.0" encoding="UTF-8"?>
 </bpmn:definitions>
 `;
 
-/** As Camunda Modeler saves one. */
-function form(id: string, components: readonly object[]): string {
-  const platform = { executionPlatform: 'Camunda Cloud', executionPlatformVersion: '8.9.0' };
-  return `${JSON.stringify({ id, type: 'default', schemaVersion: 19, ...platform, components }, null, 2)}\n`;
-}
-
 const required = { required: true };
 
 /** By the name of each file. */
 export const LEAVE_REQUEST_FILES: Readonly<Record<string, string>> = {
   'leave-request.bpmn': PROCESS,
-  'leave-start.form': form('leave-start', [
+  'leave-start.form': formFile('leave-start', [
     { id: 'employee', type: 'textfield', key: 'employee', label: 'Your name', validate: required },
     {
       id: 'firstDay',
@@ -81,7 +76,7 @@ export const LEAVE_REQUEST_FILES: Readonly<Record<string, string>> = {
       validate: { ...required, min: 1 },
     },
   ]),
-  'leave-decide.form': form('leave-decide', [
+  'leave-decide.form': formFile('leave-decide', [
     {
       id: 'request',
       type: 'text',

@@ -1,0 +1,65 @@
+/** The present of the demo: its workers, and customers who place orders and pay for them. */
+import { setTimeout as delay } from 'node:timers/promises';
+import type { GrevyClient } from '@grevy/client';
+import { MAX_DEMO_ORDERS } from '../limits.js';
+import { orderOf, payOrder, placeOrder, postcodeProblem } from './orders.js';
+import { PAST_ORDERS } from './past-orders.js';
+
+export const ORDER_INTERVAL_MS = 10_000;
+/** Long enough to see a token wait for the message. */
+const PAYMENT_DELAY_MS = 15_000;
+
+export class LiveShop {
+  readonly #client: GrevyClient;
+  readonly #stopped: AbortSignal;
+  readonly #onError: (error: unknown) => void;
+
+  /** @param onError receives failed calls; a visitor may, for example, have deleted the process */
+  constructor(client: GrevyClient, stopped: AbortSignal, onError: (error: unknown) => void) {
+    this.#client = client;
+    this.#stopped = stopped;
+    this.#onError = onError;
+  }
+
+  /** The workers run until the client is closed. */
+  openWorkers(): void {
+    this.#client.openWorker({
+      type: 'send-invoice',
+      name: 'demo',
+      handler: async (_job, context) => {
+        const { orderId } = context.variables;
+        await context.complete();
+        if (typeof orderId === 'string' || typeof orderId === 'number') void this.#payLater(String(orderId));
+      },
+    });
+    this.#client.openWorker({
+      type: 'ship-parcel',
+      name: 'demo',
+      handler: async (_job, context) => {
+        const errorMessage = postcodeProblem(context.variables['postcode']);
+        // A retry cannot help, so the job fails without one and raises an incident.
+        await (errorMessage === undefined ? context.complete() : context.fail({ errorMessage, retries: 0 }));
+      },
+    });
+  }
+
+  /** Resolves after the last order, or when the demo is stopped. */
+  async placeOrders(): Promise<void> {
+    for (let count = 1; count <= MAX_DEMO_ORDERS && !this.#stopped.aborted; count++) {
+      await placeOrder(this.#client, orderOf(PAST_ORDERS + count)).catch(this.#onError);
+      await this.#pause(ORDER_INTERVAL_MS);
+    }
+  }
+
+  async #payLater(orderId: string): Promise<void> {
+    await this.#pause(PAYMENT_DELAY_MS);
+    if (!this.#stopped.aborted) await payOrder(this.#client, orderId).catch(this.#onError);
+  }
+
+  /** Ends early when the demo is stopped. */
+  async #pause(durationMs: number): Promise<void> {
+    // A signal of its own, because Node.js warns about more than ten listeners on one.
+    const signal = AbortSignal.any([this.#stopped]);
+    await delay(durationMs, undefined, { signal }).catch(() => undefined);
+  }
+}

@@ -1,0 +1,6 @@
+/** The file of a form, as Camunda Modeler saves one. */
+
+export function formFile(id: string, components: readonly object[]): string {
+  const platform = { executionPlatform: 'Camunda Cloud', executionPlatformVersion: '8.9.0' };
+  return `${JSON.stringify({ id, type: 'default', schemaVersion: 19, ...platform, components }, null, 2)}\n`;
+}

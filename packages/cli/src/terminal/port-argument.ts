@@ -1,0 +1,12 @@
+/** The value of a flag that names a port to listen on. */
+import { UsageFailure } from './failure.js';
+
+/**
+ * @returns undefined if the flag is not given
+ * @throws UsageFailure
+ */
+export function portArgument(flag: string, text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  if (/^\d{1,5}$/.test(text) && Number(text) <= 65_535) return Number(text);
+  throw new UsageFailure(`${flag} needs a number from 0 to 65535, but got "${text}"`);
+}
