@@ -18,6 +18,9 @@ export const MAX_HANDLER_OUTPUT_BYTES = 4 * 1024 * 1024;
 /** How long a stop may take after the first Ctrl-C before the process ends anyway, in ms. */
 export const MAX_STOP_MS = 60_000;
 
+/** Under npm or npx, a second signal within this time counts as a copy of the first, in ms. */
+export const FORWARDED_SIGNAL_MS = 500;
+
 /** A table column that is cut to fit the terminal keeps at least so many characters. */
 export const MIN_CUT_COLUMN_WIDTH = 12;
 

@@ -77,8 +77,8 @@ Clients connect to ${address}. Ctrl-C stops the demo and discards its data.`;
 }
 
 /**
- * A second signal does not end the process at once, as it does for a server: npx may pass on the Ctrl-C that the terminal
- * has sent already, and the temporary files would stay.
+ * A second signal does not end the process at once, as it does for a server, because the temporary files would stay.
+ * For the same reason, closing the terminal stops the demo cleanly too.
  */
 function stopAtSignal(): AbortSignal {
   const stop = new AbortController();

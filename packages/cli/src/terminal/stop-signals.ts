@@ -1,4 +1,5 @@
 /** Ctrl-C and SIGTERM: the first one stops cleanly, a second one ends the process at once. */
+import { FORWARDED_SIGNAL_MS } from '../limits.js';
 import { ExitCode } from './failure.js';
 
 /**
@@ -7,16 +8,21 @@ import { ExitCode } from './failure.js';
  */
 export function stopSignal(hurry: () => void): Promise<NodeJS.Signals> {
   return new Promise((resolve) => {
-    let isStopping = false;
+    let firstMs: number | undefined;
     const listener = (signal: NodeJS.Signals): void => {
-      if (isStopping) {
+      if (firstMs !== undefined && !isForwarded(performance.now() - firstMs)) {
         hurry();
         process.exit(ExitCode.FAILURE);
       }
-      isStopping = true;
+      firstMs ??= performance.now();
       resolve(signal);
     };
     process.on('SIGINT', listener);
     process.on('SIGTERM', listener);
   });
+}
+
+/** A terminal sends Ctrl-C to npm and to this process, and npm forwards its own, so one key press can arrive twice. */
+function isForwarded(sinceFirstMs: number): boolean {
+  return process.env['npm_lifecycle_event'] !== undefined && sinceFirstMs < FORWARDED_SIGNAL_MS;
 }
