@@ -4,16 +4,14 @@ import type { Runtime } from '@grevy/protocol';
 import type { Cluster } from './open-cluster.js';
 import type { FillReadModel } from './replicas/read-model-gap.js';
 import type { ReplicaProgram } from './threads/replica-messages.js';
+import type { LeadershipSettings } from './roles/leadership-settings.js';
 
 export interface JoiningBroker {
   readonly version: string;
   /** Address that clients are shown. */
   readonly host: string;
   readonly port: number;
-  /** Silence of a leader after which another broker tries to lead. */
-  readonly electionTimeoutMs: number;
-  /** How long the preferred replica must be caught up before it gets the leadership back; undefined for never. */
-  readonly rebalanceDelayMs?: number | undefined;
+  readonly leadership: LeadershipSettings;
   /** For replicas on the broker's thread; undefined when it keeps no history. */
   readonly fillReadModel?: FillReadModel | undefined;
   /** Whether the read model of a replica has no gap and keeps up with the log; undefined when it keeps no history. */

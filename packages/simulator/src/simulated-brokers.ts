@@ -177,7 +177,7 @@ export class SimulatedBrokers {
     const cluster = clusteredBroker({
       member: `broker${this.#starts}`,
       settings: { nodeId },
-      broker: { ...joining, electionTimeoutMs: ELECTION_TIMEOUT_MS },
+      broker: { ...joining, leadership: { electionTimeoutMs: ELECTION_TIMEOUT_MS } },
       openDisk: (partitionId) => this.#diskOf(nodeId, partitionId).connect(process),
       cluster: {
         channel: this.network.connect(process),

@@ -11,6 +11,7 @@ import type { PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import type { Cluster } from '../open-cluster.js';
 import type { ConfigurationSource } from '@grevy/scaling';
+import type { LeadershipSettings } from '../roles/leadership-settings.js';
 import type { Membership } from '../roles/membership.js';
 import { ReplicaSet } from '../roles/replica-set.js';
 import { untilCancelled } from '../until-cancelled.js';
@@ -27,8 +28,7 @@ export interface ReplicaDependencies {
     Partial<Pick<Cluster, 'leadStreamHere' | 'missingReplicas'>>;
   readonly configuration: ConfigurationSource;
   readonly membership: Membership;
-  readonly electionTimeoutMs: number;
-  readonly rebalanceDelayMs?: number | undefined;
+  readonly leadership: LeadershipSettings;
   readonly fillReadModel?: FillReadModel | undefined;
   /** Called when the others can be reached, before the replica takes part; rejects when this broker cannot. */
   readonly mayJoin?: (() => Promise<void>) | undefined;
@@ -55,7 +55,7 @@ async function openStreamReplica(
   environment: ReplicaEnvironment,
 ): Promise<Replica> {
   const { settings, context } = environment;
-  const { cluster, configuration, membership, electionTimeoutMs, fillReadModel, mayJoin, openDisk, stopped } =
+  const { cluster, configuration, membership, leadership, fillReadModel, mayJoin, openDisk, stopped } =
     dependencies;
   const { partitionId } = settings;
   const disk = openDisk?.(partitionId) ?? checkpointFiles(settings);
@@ -91,8 +91,7 @@ async function openStreamReplica(
       membership,
       sharedPositions: sharedPositions(metadata, partitionId),
       replicas: new ReplicaSet(configuration, partitionId, membership.nodeId),
-      electionTimeoutMs,
-      rebalanceDelayMs: dependencies.rebalanceDelayMs,
+      leadership,
     }),
   );
 }

@@ -14,6 +14,7 @@ import type { LogBatch, LogWriter, PartitionLog } from '@grevy/log';
 import { join } from 'node:path';
 import { COMPACTION_LOG_BYTES, COMPACTION_PERIOD_MS, REPLICA_STOP_TIMEOUT_MS } from '../limits.js';
 import { loadEngineState, type EngineState } from '../roles/engine-state.js';
+import type { LeadershipSettings } from '../roles/leadership-settings.js';
 import type { Membership } from '../roles/membership.js';
 import type { ReplicaSet } from '../roles/replica-set.js';
 import { ReplicatedPartition, type FollowingState } from '../roles/replicated-partition.js';
@@ -37,8 +38,7 @@ export interface ReplicaOptions extends ReplicaEnvironment {
   readonly membership: Membership;
   readonly sharedPositions: PositionStore;
   readonly replicas: ReplicaSet;
-  readonly electionTimeoutMs: number;
-  readonly rebalanceDelayMs?: number | undefined;
+  readonly leadership: LeadershipSettings;
 }
 
 export class StreamReplica implements Replica {
@@ -104,6 +104,7 @@ export class StreamReplica implements Replica {
     this.#compactionBound = new CompactionBound({ ...options, partitionId, exporting, statePosition });
     this.#role = new ReplicatedPartition({
       ...options,
+      ...options.leadership,
       pausable: {
         pauses: () => ({ ...exporting.pauses, ...(processing.isPaused && { isProcessingPaused: true }) }),
         operate: ({ kind }) =>

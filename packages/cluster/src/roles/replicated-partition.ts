@@ -25,6 +25,7 @@ import { AutoRebalance } from './auto-rebalance.js';
 import { FollowerLag } from './follower-lag.js';
 import { InheritedPauses, type PausableReplica } from './inherited-pauses.js';
 import { LeaderFailureDetector, type LeaderFailureDetectorSettings } from './leader-failure-detector.js';
+import type { LeadershipSettings } from './leadership-settings.js';
 import type { Membership } from './membership.js';
 import type { NodeHeartbeat, PartitionHeartbeat, ReplicaRole } from './node-heartbeat.js';
 import { PreferredLeader } from './preferred-leader.js';
@@ -53,13 +54,11 @@ export interface LeadingState {
   close(): Promise<void>;
 }
 
-export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSettings {
+export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSettings, LeadershipSettings {
   readonly log: PartitionLog;
   readonly membership: Membership;
   readonly replicas: ReplicaSet;
   readonly runtime: Runtime;
-  /** See `JoiningBroker.rebalanceDelayMs`. */
-  readonly rebalanceDelayMs?: number | undefined;
   /** The state of the newest checkpoint, or an empty one. */
   readonly load: () => Promise<FollowingState>;
   /** Position from which on this replica still has to read the log. */

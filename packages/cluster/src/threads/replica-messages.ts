@@ -2,6 +2,7 @@
 import type { ClusterConfiguration } from '@grevy/scaling';
 import type { ClusterSettings } from '../cluster-settings.js';
 import type { ClientAccess } from '../nats/server-configuration.js';
+import type { LeadershipSettings } from '../roles/leadership-settings.js';
 import type { BrokerIdentity, PartitionHeartbeat } from '../roles/node-heartbeat.js';
 
 /** The program that runs a thread of replicas by `serveReplicas`, and plain data for it. */
@@ -17,8 +18,7 @@ export interface ReplicaThreadData<Own = unknown> {
   /** Of the `nats-server` beside the broker; undefined where it has none. */
   readonly server: ClientAccess | undefined;
   readonly identity: BrokerIdentity;
-  readonly electionTimeoutMs: number;
-  readonly rebalanceDelayMs?: number | undefined;
+  readonly leadership: LeadershipSettings;
   readonly own: Own;
 }
 

@@ -9,10 +9,7 @@ import { untilCancelled } from '../until-cancelled.js';
 import type { FromReplicas, ReplicaProgram, ReplicaThreadData, ToReplicas } from './replica-messages.js';
 import { ThreadHeartbeats } from './thread-heartbeats.js';
 
-export interface ReplicaThreadsOptions extends Pick<
-  JoiningBroker,
-  'electionTimeoutMs' | 'rebalanceDelayMs' | 'runtime' | 'stopped'
-> {
+export interface ReplicaThreadsOptions extends Pick<JoiningBroker, 'leadership' | 'runtime' | 'stopped'> {
   readonly cluster: Pick<Cluster, 'server' | 'configuration' | 'metadata' | 'beginCatchingUp'>;
   readonly settings: ClusterSettings;
   readonly program: ReplicaProgram;
@@ -50,14 +47,13 @@ export class ReplicaThreads {
   }
 
   #start(membership: Membership, ...[resourceLimits]: Parameters<StartWorker>): Worker {
-    const { cluster, settings, program, electionTimeoutMs, rebalanceDelayMs, runtime } = this.options;
+    const { cluster, settings, program, leadership, runtime } = this.options;
     const workerData: ReplicaThreadData = {
       settings,
       configuration: cluster.configuration.current,
       server: cluster.server,
       identity: membership.identity,
-      electionTimeoutMs,
-      rebalanceDelayMs,
+      leadership,
       own: program.own,
     };
     const worker = new Worker(program.entry, { workerData, resourceLimits });

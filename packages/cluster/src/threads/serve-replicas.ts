@@ -38,7 +38,7 @@ export function serveReplicas(
 
 async function join(
   port: MessagePort,
-  { settings, server, identity, electionTimeoutMs, rebalanceDelayMs }: ReplicaThreadData,
+  { settings, server, identity, leadership }: ReplicaThreadData,
   configuration: ConfigurationSource,
   logger: BrokerLogger,
   stopped: AbortSignal,
@@ -58,5 +58,5 @@ async function join(
         port.postMessage({ kind: 'heartbeats', partitions, hasChanged } satisfies FromReplicas),
     },
   });
-  return { cluster, configuration, membership, electionTimeoutMs, rebalanceDelayMs, stopped };
+  return { cluster, configuration, membership, leadership, stopped };
 }

@@ -208,11 +208,11 @@ export class BrokerBackend implements ServedBackend {
       throw new Error('Several brokers need a data directory each: start without --ephemeral.');
     }
     const history = readModel && dataDirectory;
-    const settings = { ...cluster.settings, directory: join(dataDirectory, 'nats') };
+    const { settings: configured, ...leadership } = cluster;
+    const settings = { ...configured, directory: join(dataDirectory, 'nats') };
     const broker: JoiningBroker = {
       ...this.#identity,
-      electionTimeoutMs: cluster.electionTimeoutMs,
-      rebalanceDelayMs: cluster.rebalanceDelayMs,
+      leadership,
       fillReadModel: fillReplicaReadModel(history, logger),
       isReadModelCaughtUp: readModel && ((partitionId) => this.#history?.isCaughtUp?.(partitionId) === true),
       replicaProgram: replicaProgram(history),
