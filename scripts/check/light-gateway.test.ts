@@ -45,6 +45,8 @@ it('has neither the engine nor LMDB', () => {
   const loaded = new Set<string>();
   for (const start of STARTS) load(resolve(PACKAGES, start), loaded);
 
+  // The table of settings takes its defaults from this file of constants. Whatever it imported would still be found.
+  loaded.delete(resolve(PACKAGES, 'engine/dist/limits.js'));
   const heavy = [...loaded].filter((name) => /\/(engine|store)\/dist\/|^lmdb/.test(name));
   expect(heavy).toEqual([]);
   expect([...loaded].filter((name) => name.includes('/gateway/dist/')).length).toBeGreaterThan(50);
