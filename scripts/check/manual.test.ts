@@ -78,10 +78,25 @@ it('lists every page in the index', () => {
   expect(pages.filter((page) => !filesLinkedFrom('docs/README.md').includes(page))).toEqual([]);
 });
 
-it('lists every decision record in their index', () => {
-  const listed = filesLinkedFrom('docs/adr/README.md');
+describe('decision records', () => {
+  const records = filesBelow('docs/adr', /^\d+-.*\.md$/);
 
-  expect(filesBelow('docs/adr', /^\d+-.*\.md$/).filter((record) => !listed.includes(record))).toEqual([]);
+  it('are listed once in their index, each with its title', () => {
+    const listed = readText('docs/adr/README.md').match(/^- .*/gm) ?? [];
+    const titled = records.map((file) => `- [${/^# (.*)/.exec(readText(file))?.[1]}](${basename(file)})`);
+
+    expect(listed.toSorted()).toEqual(titled.toSorted());
+  });
+
+  it('have a number each', () => {
+    const numbers = records.map((file) => parseInt(basename(file), 10));
+
+    expect(numbers).toEqual([...new Set(numbers)]);
+  });
+
+  it('link only to files and headings that exist', () => {
+    expect(records.flatMap((file) => brokenLinks(file))).toEqual([]);
+  });
 });
 
 it('shows every image on a page', () => {
