@@ -3,11 +3,14 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { writeBuildVersion } from './build/build-version.mjs';
 import { isServerBuilt } from './build/built-sources.mjs';
 
 const LOOPBACK = '127.0.0.1';
 
-if (!isServerBuilt()) {
+if (isServerBuilt()) {
+  writeBuildVersion();
+} else {
   const build = fileURLToPath(new URL('./build/build.mjs', import.meta.url));
   const { status } = spawnSync(process.execPath, [build, '--quiet'], { stdio: 'inherit' });
   if (status !== 0) process.exit(status ?? 1);

@@ -21,6 +21,10 @@ describe('grevy installed from a git URL', { timeout: 120_000 }, () => {
     await expectFirstInstance(application);
   });
 
+  it('shows its commit', async () => {
+    expect(await application.run(undefined, 'grevy', '--version')).toMatch(/^[\d.]+\+[0-9a-f]{8}\n$/);
+  });
+
   it('has all libraries, with their types', async () => {
     expect(await useTogether(application, FROM_GREVY)).toEqual(WORKING_TOGETHER);
     expect(await compile(application, typedProgram(FROM_GREVY), 'node16')).toBe('');

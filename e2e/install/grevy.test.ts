@@ -1,7 +1,7 @@
 // One install of the archive gives the server, the commands and all libraries, on each version of Node.
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { cp, mkdtemp, readFile } from 'node:fs/promises';
+import { cp, mkdtemp, readdir, readFile, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -21,6 +21,9 @@ import {
 import { installed, OLDEST_NODE, SUPPORTED_NODES } from '@grevy/test-support/install/node-versions';
 
 const run = promisify(execFile);
+
+/** The files of `grevy` itself. Its native dependencies have twice as much (ADR 249). */
+const MAX_PACKAGE_BYTES = 30_000_000;
 
 const EXPORTER = `
 import { writeFileSync } from 'node:fs';
@@ -90,6 +93,28 @@ describe('grevy installed from its archive', { timeout: 300_000 }, () => {
     const check = application.run(node, 'npm', 'ci', '--engine-strict', '--dry-run', '--prefer-offline');
 
     await expect(check).resolves.toBeTypeOf('string');
+  });
+
+  it('stays small', async () => {
+    const folder = join(application.directory, 'node_modules/grevy');
+    const files = await readdir(folder, { recursive: true });
+    const stats = await Promise.all(files.map((file) => stat(join(folder, file))));
+
+    const bytes = stats.filter((each) => each.isFile()).reduce((sum, { size }) => sum + size, 0);
+
+    expect(bytes).toBeLessThan(MAX_PACKAGE_BYTES);
+  });
+
+  it('shows its commit', async () => {
+    expect(await application.run(undefined, 'grevy', '--version')).toMatch(/^[\d.]+\+[0-9a-f]{8}\S*\n$/);
+  });
+
+  it('reads a file of settings with the bundled YAML parser', async () => {
+    await application.write({ 'settings.yaml': 'zeebe: { broker: { cluster: { partitionsCount: many } } }' });
+
+    const start = application.run(undefined, 'grevy', 'start', '--config', 'settings.yaml');
+
+    await expect(start).rejects.toThrow(/partitionsCount.*many|many.*partitionsCount/);
   });
 
   it.each(RESOLUTIONS)('has types that compile with the module resolution %s', async (resolution) => {

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { writeBuildVersion } from './build-version.mjs';
 import { currentSources, isServerBuilt, noteBuilt } from './built-sources.mjs';
 import { copyLicence } from './copy-licence.mjs';
 
@@ -12,7 +13,10 @@ const require = createRequire(import.meta.url);
 const tsc = join(dirname(require.resolve('tsc-native/package.json')), 'bin', 'tsc');
 const targets = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
 
-if (isServerBuilt()) process.exit(0);
+if (isServerBuilt()) {
+  writeBuildVersion();
+  process.exit(0);
+}
 
 const sources = currentSources();
 const result = spawnSync(process.execPath, [tsc, '-b', ...(targets.length > 0 ? targets : ['.'])], {
@@ -22,16 +26,9 @@ const result = spawnSync(process.execPath, [tsc, '-b', ...(targets.length > 0 ? 
 if (result.status !== 0) process.exit(result.status ?? 1);
 // After the compiler: it reads what that has written.
 if (targets.length === 0) {
-  const { bundleServer } = await import('./bundle-server.mjs');
-  await bundleServer();
-  const { bundleLibraries } = await import('./bundle-libraries.mjs');
-  await bundleLibraries();
-  const { rollUpDeclarations } = await import('./roll-up-declarations.mjs');
-  await rollUpDeclarations();
-  const { bundleMonitor } = await import('./bundle-monitor.mjs');
-  await bundleMonitor();
-  const { bundleReportPages } = await import('./bundle-report-pages.mjs');
-  await bundleReportPages();
+  const { bundleGrevy } = await import('./bundle-grevy.mjs');
+  await bundleGrevy();
+  writeBuildVersion();
   copyLicence();
   noteBuilt(sources);
 }

@@ -8,40 +8,40 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { build, transform } from 'esbuild';
+import { requireSharedPackages } from './bundle-shared-packages.mjs';
+import { bundledPackages } from './bundled-packages.mjs';
 import { specifierOf, writeGenerated } from './generated-files.mjs';
 import { GREVY_DIST, LIBRARIES, librariesNeededBy, libraryEntryOf, ROOT } from './libraries.mjs';
-import { licencesOf } from './third-party-licences.mjs';
-import { AI_SDK, onlyWorkspace } from './workspace-bundling.mjs';
-
-/** They have no CommonJS, and older versions of Node cannot require ES modules. */
-const ES_MODULES_ALONE = ['@noble/hashes', 'jose'];
-/** The server's bundle contains it too, so it is no dependency of `grevy`. */
-const FORM_PARSER = '@fastify/busboy';
-
-/** Installed, it would take more than 20 MB. The connectors run its code at the first job of the MCP client (ADR 161). */
-const MCP_CLIENT = '@modelcontextprotocol/client';
-
-/** Node.js parses all of a file that it loads, so the libraries of the AI agent are a file beside the bundle (ADR 231). */
-const AGENT_LIBRARIES = {
-  source: join(ROOT, 'packages/connectors/dist/agent/providers/libraries.js'),
-  file: 'agent-libraries.js',
-  inlined: [...AI_SDK, '@aws-sdk/credential-provider-node'],
-};
+import { writeSbom } from './sbom.mjs';
+import { sharedPackagesNeededBy } from './shared-packages.mjs';
+import { writeLicences } from './third-party-licences.mjs';
 
 const CJS = join(GREVY_DIST, 'cjs');
 const require = createRequire(import.meta.url);
 
-export async function bundleLibraries() {
-  await Promise.all(LIBRARIES.map(writeBundle));
+/**
+ * @param shared the folders of the third-party packages in each shared bundle
+ * @returns the folders of the third-party packages in the libraries' own bundles
+ */
+export async function bundleLibraries(shared) {
+  const bundled = await Promise.all(LIBRARIES.map((library) => writeBundle(library, shared)));
   for (const library of LIBRARIES) writeCommonJsEntries(library);
   for (const library of LIBRARIES) {
     writeModuleEntries(library);
     await writeSetupEntries(library);
   }
+  return bundled.flat();
 }
 
-async function writeBundle({ name, directory, manifest, entries }) {
-  const options = {
+async function writeBundle({ name, directory, manifest, entries }, shared) {
+  const target = join(CJS, name);
+  const outfile = join(target, 'bundle.js');
+  const { metafile } = await build({
+    stdin: {
+      contents: entries.map((entry) => `export * as '${entry}' from './${entry}.js';`).join('\n'),
+      resolveDir: join(directory, 'dist'),
+    },
+    outfile,
     absWorkingDir: ROOT,
     bundle: true,
     format: 'cjs',
@@ -50,36 +50,16 @@ async function writeBundle({ name, directory, manifest, entries }) {
     banner: { js: "'use strict';" },
     metafile: true,
     logLevel: 'warning',
-  };
-  const dependencies = manifest.dependencies ?? {};
-  const builds = await Promise.all([
-    build({
-      ...options,
-      stdin: {
-        contents: entries.map((entry) => `export * as '${entry}' from './${entry}.js';`).join('\n'),
-        resolveDir: join(directory, 'dist'),
-      },
-      outfile: join(CJS, name, 'bundle.js'),
-      plugins: [
-        OTHER_LIBRARIES,
-        WITHOUT_AGENT_LIBRARIES,
-        onlyWorkspace(dependencies, [...ES_MODULES_ALONE, FORM_PARSER, MCP_CLIENT]),
-      ],
-    }),
-    ...(name === 'connectors'
-      ? [
-          build({
-            ...options,
-            entryPoints: [AGENT_LIBRARIES.source],
-            outfile: join(CJS, name, AGENT_LIBRARIES.file),
-            plugins: [onlyWorkspace(dependencies, AGENT_LIBRARIES.inlined)],
-          }),
-        ]
-      : []),
-  ]);
-  const inputs = builds.flatMap(({ metafile }) => Object.keys(metafile.inputs));
-  const licences = licencesOf(inputs.map((input) => join(ROOT, input)));
-  if (licences !== '') writeGenerated(join(CJS, name, 'third-party-licences.txt'), licences);
+    plugins: [OTHER_LIBRARIES, requireSharedPackages('../../third-party')],
+  });
+  const own = bundledPackages(metafile);
+  writeLicences(target, own);
+  // The connectors come only with `grevy`. The archives of the other libraries need an SBOM of their own.
+  if (name !== 'connectors') {
+    const bundled = [...own, ...sharedPackagesNeededBy(outfile).flatMap((each) => shared.get(each))];
+    writeSbom(target, { manifest, bundled, folder: '' });
+  }
+  return own;
 }
 
 /** A library requires the others from their folders beside its own. */
@@ -90,17 +70,6 @@ const OTHER_LIBRARIES = {
       const entry = libraryEntryOf(path);
       return entry === undefined ? undefined : { path: `../${entry}.js`, external: true };
     });
-  },
-};
-
-const WITHOUT_AGENT_LIBRARIES = {
-  name: 'without-agent-libraries',
-  setup(build) {
-    build.onResolve({ filter: /^\.\/libraries\.js$/ }, ({ path, resolveDir }) =>
-      join(resolveDir, path) === AGENT_LIBRARIES.source
-        ? { path: `./${AGENT_LIBRARIES.file}`, external: true }
-        : undefined,
-    );
   },
 };
 

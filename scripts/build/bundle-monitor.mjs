@@ -1,9 +1,11 @@
 // Bundles the monitor, the task list, the admin page and the preview, with everything that they need: a browser that shows them asks no other host.
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { bundledPackages } from './bundled-packages.mjs';
 import { formJsTexts } from './form-js-texts.mjs';
+import { writeLicences } from './third-party-licences.mjs';
 import { unicodeIds } from './unicode-ids.mjs';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
@@ -55,6 +57,7 @@ const FORM_PREACT = {
   },
 };
 
+/** @returns the folders of the third-party packages in the bundle */
 export async function bundleMonitor() {
   const [target, ...copies] = TARGETS;
   rmSync(target, { recursive: true, force: true });
@@ -96,26 +99,10 @@ export async function bundleMonitor() {
     );
     writeFileSync(join(target, name), page.replace('</head>', `${preloads.join('')}</head>`));
   }
-  const inputs = Object.keys(metafile.inputs).filter((input) => !input.startsWith('form-feel:'));
-  writeFileSync(join(target, 'licences.txt'), licences(inputs));
+  const packages = bundledPackages(metafile);
+  writeLicences(target, packages, 'licences.txt');
   const { ORDER_PROCESS } = await import('../../packages/cli/dist/example/order-process.js');
   writeFileSync(join(target, 'order.bpmn'), ORDER_PROCESS);
   for (const copy of copies) cpSync(target, copy, { recursive: true });
-}
-
-/** Of every package that a file of the bundle comes from. */
-function licences(inputs) {
-  const packages = new Set(
-    inputs.flatMap((input) => /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(input)?.[1] ?? []),
-  );
-  const texts = [...packages].sort().map((directory) => {
-    const { name, version, license } = JSON.parse(
-      readFileSync(join(root, directory, 'package.json'), 'utf8'),
-    );
-    const file = readdirSync(join(root, directory)).find((each) => /^licen[cs]e/i.test(each));
-    const text =
-      file === undefined ? `Licence: ${license}` : readFileSync(join(root, directory, file), 'utf8');
-    return `${name} ${version}\n\n${text.trim()}\n`;
-  });
-  return texts.join(`\n${'-'.repeat(80)}\n\n`);
+  return packages;
 }

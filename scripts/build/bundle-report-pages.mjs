@@ -4,24 +4,27 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { bundledPackages } from './bundled-packages.mjs';
 import { unicodeIds } from './unicode-ids.mjs';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 /** Beside the module that reads them, which is in a package or in the bundle. */
 const TARGETS = ['packages/cli/dist/terminal', 'packages/grevy/dist'];
 
+/** @returns the folders of the third-party packages in the pages */
 export async function bundleReportPages() {
-  await Promise.all(['coverage', 'shadow-run'].map(bundlePage));
+  return (await Promise.all(['coverage', 'shadow-run'].map(bundlePage))).flat();
 }
 
 async function bundlePage(name) {
   const source = join(root, 'packages/monitor/src', name);
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     entryPoints: [join(source, 'main.tsx'), join(source, `${name}.css`)],
     outdir: join(root, 'packages/monitor/dist', name),
     absWorkingDir: root,
     bundle: true,
     write: false,
+    metafile: true,
     format: 'iife',
     target: 'es2022',
     jsx: 'automatic',
@@ -46,4 +49,5 @@ async function bundlePage(name) {
     mkdirSync(join(root, target), { recursive: true });
     writeFileSync(join(root, target, `${name}.html`), page);
   }
+  return bundledPackages(metafile);
 }

@@ -5,12 +5,13 @@ import { LIBRARIES, ROOT } from './libraries.mjs';
 
 export const LICENCE_FILES = ['LICENSE', 'NOTICE'];
 
-const OTHER_PACKAGES = ['grevy', 'connector-kafka', 'exporters/kafka', 'exporters/redis'];
+/** Installed beside `grevy` by those who need them. */
+export const SEPARATE_PACKAGES = ['connector-kafka', 'exporters/kafka', 'exporters/redis'];
 
 export function copyLicence() {
   const folders = [
     ...LIBRARIES.map(({ directory }) => directory),
-    ...OTHER_PACKAGES.map((name) => join(ROOT, 'packages', name)),
+    ...['grevy', ...SEPARATE_PACKAGES].map((name) => join(ROOT, 'packages', name)),
   ];
   for (const folder of folders) {
     for (const file of LICENCE_FILES) copyFileSync(join(ROOT, file), join(folder, file));

@@ -8,6 +8,7 @@ import { cpSync, existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { markAsCommonJs, specifierOf, writeGenerated } from './generated-files.mjs';
 import { GREVY_DIST, LIBRARIES, librariesNeededBy } from './libraries.mjs';
+import { SHARED_DIST, sharedPackagesNeededBy } from './shared-packages.mjs';
 
 const [step] = process.argv.slice(2);
 const library = LIBRARIES.find(({ directory }) => directory === process.cwd());
@@ -47,6 +48,8 @@ function addCommonJs(target) {
   const bundled = join(target, 'bundled/cjs');
   for (const { name } of librariesNeededBy(library)) {
     cpSync(join(GREVY_DIST, 'cjs', name), join(bundled, name), { recursive: true });
+    for (const shared of sharedPackagesNeededBy(join(bundled, name, 'bundle.js')))
+      cpSync(join(SHARED_DIST, shared), join(target, 'bundled/third-party', shared), { recursive: true });
   }
   markAsCommonJs(bundled);
   const cjs = join(target, 'cjs');

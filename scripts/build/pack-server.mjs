@@ -4,7 +4,7 @@ import { cpSync, existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { GREVY_DIST, ROOT } from './libraries.mjs';
 
-const MANUAL = ['README.md', 'CONTRIBUTING.md', 'SECURITY.md', 'docs', 'examples'];
+const MANUAL = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'docs', 'examples'];
 /** What running an example leaves in its folder. */
 const LEFT_OUT = ['node_modules', 'package-lock.json', 'grevy-data', 'coverage'];
 

@@ -32,7 +32,7 @@ import type { SimulateOptions } from './commands/simulate.js';
 import type { TestEngineOptions } from './commands/test-engine.js';
 import { addIdentityCommands } from './identity/identity-commands.js';
 import { addImportCommands } from './import/import-commands.js';
-import { GREVY_VERSION } from './version.js';
+import { buildVersion, GREVY_VERSION } from './version.js';
 import { GROUPED_COMMANDS } from './zbctl/commands.js';
 import { createWorker } from './zbctl/create-worker.js';
 import { mountCommand } from './zbctl/mount-command.js';
@@ -60,7 +60,7 @@ export async function runGrevy(args: readonly string[]): Promise<number> {
 function buildProgram(isJson: boolean, commandName: string | undefined): Command {
   const program = new Command('grevy')
     .description('A BPMN workflow engine. Run "grevy demo" to try it, or "grevy start" to start a server.')
-    .version(GREVY_VERSION, '-V, --version')
+    .version(buildVersion(), '-V, --version')
     .enablePositionalOptions()
     .configureHelp({ subcommandTerm: (command) => command.name(), formatHelp })
     .exitOverride()

@@ -1,7 +1,17 @@
 /** Versions that the command line shows. */
+import { existsSync, readFileSync } from 'node:fs';
 
 /** The release of Grevy. */
 export const GREVY_VERSION = '1.0.0';
+
+/**
+ * The release with the commit as SemVer's build metadata, such as `1.0.0+316c0804`. The build writes it beside the bundle;
+ * the modules of the workspace have none.
+ */
+export function buildVersion(): string {
+  const file = new URL('version.txt', import.meta.url);
+  return existsSync(file) ? readFileSync(file, 'utf8').trim() : GREVY_VERSION;
+}
 
 /** The release of the command line tool that `zbctl` stands in for. */
 export const ZBCTL_VERSION = '8.3.13';

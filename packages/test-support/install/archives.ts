@@ -23,6 +23,7 @@ const UNREAD = /^(reference|bench|packages\/(exporters\/)?[^/]+\/(src|test))\//;
 /** What packing reads of the build. */
 const BUILT = [
   'packages/grevy/dist',
+  'packages/grevy/dist/version.txt',
   ...PACKAGES.flatMap((name) => [`packages/${name}/LICENSE`, `packages/${name}/NOTICE`]),
 ];
 

@@ -2,6 +2,7 @@
 import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionExporter } from '@grevy/api';
 import { counted, gigabytes, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
+import { BuildVersion } from '../parts/build-version.js';
 import { State } from '../parts/icon.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
@@ -44,6 +45,7 @@ export function Cluster() {
           <Partitions partitions={cluster.partitions} />
           <Exporters partitions={cluster.partitions} />
           <Backups />
+          <BuildVersion />
         </>
       )}
     </main>

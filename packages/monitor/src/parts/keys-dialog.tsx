@@ -1,6 +1,7 @@
 /** The list of keys, which `?` opens. */
 import { BASE_PATH } from '../base-path.js';
 import { texts } from '../texts/texts.js';
+import { BuildVersion } from './build-version.js';
 import { Dialog } from './dialog.js';
 
 /** Titles, each with keys and what they do. */
@@ -32,6 +33,7 @@ export function KeysDialog({ groups }: { groups: KeyGroups }) {
         <a class="link" href={`${BASE_PATH}/operate/files/licences.txt`} target="_blank" rel="noreferrer">
           {texts.licences}
         </a>
+        <BuildVersion />
       </p>
     </Dialog>
   );

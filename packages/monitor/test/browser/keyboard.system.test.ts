@@ -168,6 +168,7 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
     await expect.poll(() => focused(page)).toContain('Order');
     await press('?');
     await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).locator(':focus').waitFor();
+    await page.getByText(/^Grevy \d+\.\d+\.\d+/).waitFor();
     await press('Escape');
     await expect.poll(() => focused(page)).toContain('Order');
   });
