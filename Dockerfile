@@ -3,25 +3,48 @@
 #
 # It has the directories of both Zeebe's and Camunda's image, so that volumes and mounted settings made for either fit.
 
-FROM node:22-bookworm-slim AS package
+ARG NODE_IMAGE=docker.io/library/node:24-bookworm-slim
+ARG NATS_IMAGE=docker.io/library/nats:2.15.3
+
+FROM ${NATS_IMAGE} AS nats
+
+FROM ${NODE_IMAGE} AS package
+# An archive of grevy in this folder, which a release passes. Without one, the sources are built.
+ARG ARCHIVE
+# The commit of the sources, for `grevy --version`: the folder .git is not copied.
+ARG COMMIT
 WORKDIR /source
 COPY . .
-RUN npm ci --no-audit --no-fund \
- && npm pack --workspace packages/grevy --pack-destination /tmp \
- && npm install --global --prefix /usr/local/zeebe --no-audit --no-fund /tmp/grevy-*.tgz
+RUN if [ -n "$ARCHIVE" ]; then cp "$ARCHIVE" /tmp/grevy-release.tgz; else \
+      GREVY_COMMIT=$COMMIT npm ci --no-audit --no-fund && npm pack --workspace packages/grevy --pack-destination /tmp; \
+    fi \
+ && npm install --global --prefix /usr/local/zeebe --ignore-scripts --no-audit --no-fund /tmp/grevy-*.tgz
+# Only a Node.js without SQLite of its own loads this package, which is a third of the installation.
+RUN if node -e "require('node:sqlite')"; then rm -r /usr/local/zeebe/lib/node_modules/grevy/node_modules/@photostructure; fi
 
-FROM node:22-bookworm-slim AS test-engine
+FROM ${NODE_IMAGE} AS test-engine
 COPY --from=package /usr/local/zeebe /usr/local/zeebe
 COPY LICENSE NOTICE /usr/share/doc/grevy/
 USER node
 EXPOSE 26500 26501
 ENTRYPOINT ["/usr/local/zeebe/bin/grevy", "test-engine", "--host", "0.0.0.0"]
 
-FROM node:22-bookworm-slim
+FROM ${NODE_IMAGE}
+ARG NODE_IMAGE
+ARG VERSION
+ARG COMMIT
+ARG CREATED
+LABEL org.opencontainers.image.title=Grevy \
+      org.opencontainers.image.description="A BPMN engine that is compatible with Camunda 8" \
+      org.opencontainers.image.licenses=Apache-2.0 \
+      org.opencontainers.image.version=$VERSION \
+      org.opencontainers.image.revision=$COMMIT \
+      org.opencontainers.image.created=$CREATED \
+      org.opencontainers.image.base.name=$NODE_IMAGE
 COPY --from=package /usr/local/zeebe /usr/local/zeebe
 COPY LICENSE NOTICE /usr/share/doc/grevy/
 # Brokers of a cluster share their logs through it. Its official image has no copy of its licence.
-COPY --from=nats:2.15.3 /nats-server /usr/local/bin/nats-server
+COPY --from=nats /nats-server /usr/local/bin/nats-server
 COPY container/nats-server.LICENSE /usr/share/doc/nats-server/LICENSE
 COPY container/broker container/gateway container/restore /usr/local/zeebe/bin/
 COPY container/camunda container/restore /usr/local/camunda/bin/

@@ -56,6 +56,7 @@ export const AREAS = {
     'scripts/build',
     'scripts/start.mjs',
     ...inPackage('cli', 'commands/demo.ts', 'demo'),
+    'scripts/release',
   ],
   journeys: ['packages'],
   manual: ['README.md', 'docs/guides', 'examples', 'site'],

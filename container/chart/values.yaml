@@ -1,5 +1,5 @@
 image:
-  # There is no published image: build it from the repository and push it to a registry of yours.
+  # There is no published image: load that of a release, or build it, and push it to a registry of yours.
   repository: ''
   # Defaults to the appVersion of the chart.
   tag: ''

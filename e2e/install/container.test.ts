@@ -1,5 +1,5 @@
 // The image's start command with the environment of compose.yaml, in the directories of the image but without a container
-// engine: an image is not built here.
+// engine. `release.test.ts` builds the image.
 import { execFile, spawn } from 'node:child_process';
 import { copyFile, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
