@@ -26,6 +26,7 @@ const BENCHMARKS = {
   questions: 'read-model/questions.mjs',
   'read-model': 'read-model/cost.mjs',
   inbox: 'read-model/inbox.mjs',
+  'history-export': 'read-model/export.mjs',
   retention: 'read-model/retention.mjs',
   'unit-tests': 'testing/unit-tests.mjs',
   'side-by-side': 'side-by-side/side-by-side.mjs',

@@ -41,7 +41,12 @@ export const AREAS = {
     'packages/http2',
     ...inPackage('server', 'gateways', 'standalone-gateway.ts'),
   ],
-  history: ['packages/api', 'packages/read-model', ...inPackage('server', 'read-model')],
+  history: [
+    'packages/api',
+    'packages/read-model',
+    ...inPackage('rest', 'history-export'),
+    ...inPackage('server', 'read-model'),
+  ],
   import: [
     'packages/import',
     ...inPackage('cli', 'import'),

@@ -1,6 +1,8 @@
 /// <reference lib="dom" />
 // Lists and what can be done to many at once, on both widths; links of other tools; files that are dropped; a server that goes.
+import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
@@ -160,6 +162,57 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
     await page.getByRole('button', { name: 'Server: Healthy' }).click();
     await page.getByRole('dialog', { name: 'Server' }).getByText('The partition is healthy.').waitFor();
     await closed(page);
+  });
+
+  it('exports a list or its selected instances, and saves no file if the download breaks off', async () => {
+    for (const zip of ['01067', '=1+1']) await shop.start('order', { zip, batch: 'export' });
+    const page = await browser.open('/processes?process=order&q=var.batch%3Dexport');
+    const dialog = page.getByRole('dialog', { name: 'Export' });
+    const downloaded = async () => {
+      const download = page.waitForEvent('download');
+      await dialog.getByRole('button', { name: 'Download' }).click();
+      const file = await download;
+      return [file.suggestedFilename(), await readFile(await file.path(), 'utf8')];
+    };
+    await page.getByText('2 instances').waitFor();
+    await page.getByRole('button', { name: 'Export…' }).click();
+    await dialog.getByRole('textbox', { name: /^Variables/ }).fill('zip');
+    await dialog.getByText('Show CLI command and API request').click();
+    await dialog
+      .getByText(
+        'grevy history export instances process:order var.batch=export --variables zip --output instances.csv',
+      )
+      .waitFor();
+    expect(await downloaded()).toEqual([
+      'instances.csv',
+      expect.stringMatching(/^\uFEFF.*"var.zip"\r\n.*,"'01067"\r\n.*,"'=1\+1"\r\n$/),
+    ]);
+
+    await page.locator('.instances tbody input[type=checkbox]').first().check();
+    await page.getByRole('button', { name: 'Export…' }).click();
+    await dialog.getByText('1 selected instance').waitFor();
+    await dialog.getByRole('combobox', { name: /^Rows/ }).selectOption('Event log');
+    await dialog.getByRole('combobox', { name: /^Format/ }).selectOption('JSON lines');
+    const [name, lines] = await downloaded();
+    expect([name, JSON.parse(lines).elementType]).toEqual(['event-log.jsonl', 'START_EVENT']);
+    expect(browser.takeProblems()).toEqual([]);
+
+    const breaking = createServer((_request, response) => {
+      response.writeHead(200, { 'content-type': 'text/csv', 'access-control-allow-origin': '*' });
+      response.write('"key"\r\n', () => response.socket?.end());
+    });
+    await once(breaking.listen(0, '127.0.0.1'), 'listening');
+    const url = `http://127.0.0.1:${breaking.address().port}/`;
+    await page.route('**/history/export/*', (route) => route.continue({ url }));
+    const saved: unknown[] = [];
+    page.on('download', (file) => saved.push(file));
+    await page.getByRole('button', { name: 'Export…' }).click();
+    await dialog.getByRole('button', { name: 'Download' }).click();
+    await dialog.getByRole('alert').getByText('The download broke off, so no file was saved.').waitFor();
+    breaking.close();
+    expect(saved).toEqual([]);
+    expect(browser.takeProblems()).toEqual([expect.stringContaining('ERR_INCOMPLETE_CHUNKED_ENCODING')]);
+    await page.close();
   });
 
   it('says when the server is gone, keeps what it knows, and sends nothing', async () => {

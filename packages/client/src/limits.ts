@@ -100,5 +100,8 @@ export const MAX_DEPLOYED_FILES = 1_000;
 /** A response of the REST API, in bytes. */
 export const MAX_REST_RESPONSE_BYTES = 256 * 1024 * 1024;
 
+/** A streamed response of the REST API counts as broken off when no byte moves for so long, in ms. */
+export const REST_STREAM_SILENCE_MS = 10 * 60_000;
+
 /** A kept connection is closed before a server does that, which would lose the request that is sent just then. */
 export const REST_IDLE_CONNECTION_MS = 4_000;

@@ -1,21 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { csvOf } from '../src/performance/csv.js';
 import { intervalName, intervalsOf, PERIODS } from '../src/performance/periods.js';
 import { countBounds, timeBounds } from '../src/process/heat-scale.js';
-
-it.each([
-  ['=HYPERLINK("x")', `"'=HYPERLINK(""x"")"`],
-  ['  +1', `"'  +1"`],
-  ['-1+1', `"'-1+1"`],
-  ['@SUM(A1)', `"'@SUM(A1)"`],
-  ['＝1', `"'＝1"`],
-  ['a;=1', `"a;'=1"`],
-  ['a\n=1', `"a\n'=1"`],
-  ['2251799813685251', `"'2251799813685251"`],
-  ['山田, A-1', '"山田, A-1"'],
-])('writes %j into a CSV file as text that a spreadsheet leaves alone', (text, field) => {
-  expect(csvOf([[text, 7, null]])).toBe(`\uFEFF${field},7,\r\n`);
-});
 
 it('fits the scale of the heat map to the values', () => {
   expect(timeBounds([0, 3])).toEqual([1, 2, 5, 10, 20]);

@@ -198,3 +198,17 @@ export const CONNECTOR_REPORT_RETENTION_MS = 60 * 60_000;
 export const MAX_CONNECTOR_RUNTIMES = 200;
 /** The last events that are shown of one inbound connector. */
 export const MAX_SHOWN_INBOUND_EVENTS = 10;
+
+/**
+ * Process instances that an export of the history finds with one search. Some filters have a fixed cost for each search, so the
+ * pages are large.
+ */
+export const EXPORTED_INSTANCES_PER_SEARCH = 5_000;
+/** Process instances whose variables, tasks or elements an export reads together. */
+export const EXPORTED_INSTANCES_PER_GROUP = 500;
+/** Tasks, elements or jobs that an export reads with one search. */
+export const EXPORTED_ROWS_PER_SEARCH = 5_000;
+/** Variables that an export holds, each with up to `MAX_SHOWN_VALUE_LENGTH` characters. Longer values are read one at a time. */
+export const MAX_HELD_EXPORTED_VARIABLES = 2_000;
+/** Characters that an export collects before it sends them. */
+export const EXPORTED_CHUNK_LENGTH = 64 * 1024;

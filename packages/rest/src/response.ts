@@ -81,6 +81,14 @@ export class FileResponse {
   ) {}
 }
 
+/** A file of unknown length, which is made as fast as the client reads it. */
+export class StreamedResponse {
+  constructor(
+    readonly file: { readonly fileName: string; readonly contentType: string },
+    readonly content: AsyncIterable<string>,
+  ) {}
+}
+
 /** No body, but a cookie for the browser. */
 export class CookieResponse {
   constructor(readonly cookies: string[]) {}

@@ -1,16 +1,22 @@
 /** The group `grevy history`. Its commands are loaded when they run. */
-import type { Command } from 'commander';
+import { EXPORT_CONTENTS, EXPORT_FORMATS, type ExportContent } from '@grevy/api/history-exports';
+import { INSTANCE_TERMS, searchHelp } from '@grevy/api/search';
+import { Argument, type Command, Option } from 'commander';
+import { addServerFlags } from '../terminal/help-layout.js';
+import type { ExportHistoryOptions } from './export-history.js';
 import type { HistoryOptions } from './history.js';
+import { onRest } from './monitoring-commands.js';
 import type { RestoreHistoryOptions } from './restore-history.js';
 
 /** @returns the command `restore`, which still needs the options that name a server's data and settings */
 export function addHistoryCommands(program: Command): Command {
   const history = program
     .command('history')
-    .summary('Restore lost history')
+    .summary('Export the history, or restore lost history')
     .description(
-      'Show which periods the history lacks after a read model was lost or damaged, restore them from a backup, or accept the loss.',
+      'Export the history as CSV or JSON lines. Show which periods it lacks after a read model was lost or damaged, restore them from a backup, or accept the loss.',
     );
+  addExportCommand(history);
   const status = history
     .command('status')
     .description(
@@ -48,4 +54,41 @@ export function addHistoryCommands(program: Command): Command {
       .option('--json', 'print JSON');
   }
   return restore;
+}
+
+function addExportCommand(history: Command): void {
+  const command = history
+    .command('export')
+    .summary('Write instances, user tasks or the event log to a file')
+    .description(
+      'Write the process instances that a search finds, their user tasks or their event log to a file. The file appears only ' +
+        `when it is complete.\n\n${searchHelp(INSTANCE_TERMS)}`,
+    )
+    .addArgument(new Argument('<content>', 'what each row is').choices(EXPORT_CONTENTS))
+    .argument('[search...]', 'search terms for the instances, such as process:order')
+    .requiredOption('-o, --output <file>', 'the file, or - for standard output')
+    .addOption(
+      new Option(
+        '--format <format>',
+        'csv is safe in a spreadsheet, and raw-csv changes no value (default: by the name of the file)',
+      ).choices(EXPORT_FORMATS),
+    )
+    .option(
+      '--variables <names>',
+      'variables of the instance to include, such as total,customer.city',
+      (names: string, earlier: string | undefined) => (earlier === undefined ? names : `${earlier},${names}`),
+    )
+    .option('--json', 'print JSON')
+    .action(
+      async (
+        content: ExportContent,
+        words: readonly string[],
+        options: ExportHistoryOptions,
+        self: Command,
+      ) => {
+        const { exportHistory } = await import('./export-history.js');
+        await onRest(self, (rest) => exportHistory(content, words, rest, options));
+      },
+    );
+  addServerFlags(command);
 }

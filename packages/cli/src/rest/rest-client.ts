@@ -1,6 +1,6 @@
 /** The API `/v2` of a server, which knows what has happened (docs/reference/rest.md). */
 import { inPlainWords } from '@grevy/api/plain-words';
-import { GatewayError, type RestRequest, type RestTransport } from '@grevy/client';
+import { GatewayError, type RestRequest, type RestResponse, type RestTransport } from '@grevy/client';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
 import { CommandFailure } from '../terminal/failure.js';
 
@@ -35,15 +35,34 @@ export class RestClient {
 
   /** The same with JSON that is there as text: parsed numbers would lose digits. */
   async sendText<Answer>(method: Method, path: string, body: string | undefined): Promise<Answer> {
-    const response = await this.transport.send({ method, path, body }).catch((error: unknown) => {
-      throw error instanceof GatewayError ? failureWithoutResponse(this.transport.root, error) : error;
-    });
+    const response = await this.#responseTo({ method, path, body });
     const serverMs = Date.parse(response.date ?? '');
     if (!Number.isNaN(serverMs)) this.clockAheadMs = serverMs - Date.now();
     const text = new TextDecoder().decode(response.body);
     const answer = parsed(text);
     if (response.error === undefined && (answer !== undefined || text === '')) return answer as Answer;
     throw failureOfResponse(this.transport.root, response.status, answer);
+  }
+
+  /**
+   * A file that the server sends piece by piece. Reading it throws if the response breaks off.
+   * @param contentType tells the file from a page with which a proxy responds
+   */
+  async download(path: string, body: unknown, contentType: string): Promise<AsyncIterable<Uint8Array>> {
+    const request = { method: 'POST', path, body: JSON.stringify(body), isStreamed: true } as const;
+    const response = await this.#responseTo(request);
+    if (response.stream !== undefined && response.contentType?.startsWith(contentType) === true)
+      return response.stream;
+    // An unread response would keep the process alive.
+    if (response.stream !== undefined) for await (const _ of response.stream) break;
+    const answer = parsed(new TextDecoder().decode(response.body));
+    throw failureOfResponse(this.transport.root, response.status, answer);
+  }
+
+  #responseTo(request: RestRequest): Promise<RestResponse> {
+    return this.transport.send(request).catch((error: unknown) => {
+      throw error instanceof GatewayError ? failureWithoutResponse(this.transport.root, error) : error;
+    });
   }
 }
 

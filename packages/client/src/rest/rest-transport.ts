@@ -5,7 +5,12 @@ import { readAll } from '@grevy/runtime/memory';
 import type { ClientSettings } from '../client-settings.js';
 import { GatewayError, type StatusName } from '../gateway-error.js';
 import { tlsOptions } from '../grpc/dialling.js';
-import { MAX_REST_RESPONSE_BYTES, MAX_TIMER_MS, REST_IDLE_CONNECTION_MS } from '../limits.js';
+import {
+  MAX_REST_RESPONSE_BYTES,
+  MAX_TIMER_MS,
+  REST_IDLE_CONNECTION_MS,
+  REST_STREAM_SILENCE_MS,
+} from '../limits.js';
 import type { Attempt } from '../transport.js';
 import { errorOfResponse } from './rest-errors.js';
 
@@ -18,6 +23,8 @@ export interface RestRequest {
   readonly contentType?: string | undefined;
   /** The client's request timeout by default. */
   readonly timeoutMs?: number | undefined;
+  /** Whether a successful response has a `stream` in place of its body. The timeout then ends with the headers. */
+  readonly isStreamed?: boolean | undefined;
 }
 
 export interface RestResponse {
@@ -26,6 +33,8 @@ export interface RestResponse {
   /** The header `Date`, which shows the server's clock. */
   readonly date: string | undefined;
   readonly body: Uint8Array;
+  /** Must be read to its end or left early. It throws if the response breaks off. */
+  readonly stream?: AsyncIterable<Uint8Array> | undefined;
   /** What a call over gRPC would have thrown; undefined if the request has succeeded. */
   readonly error: GatewayError | undefined;
 }
@@ -75,7 +84,7 @@ export class RestTransport {
    */
   attempt(
     call: string,
-    { method, path, body, contentType = 'application/json' }: RestRequest,
+    { method, path, body, contentType = 'application/json', isStreamed = false }: RestRequest,
     { headers, timeoutMs = MAX_TIMER_MS, signal }: Attempt,
   ): Promise<RestResponse> {
     const url = new URL(this.root + path);
@@ -115,11 +124,17 @@ export class RestTransport {
       request.on('error', fail);
       request.on('response', (response) => {
         const { statusCode: status = 0 } = response;
+        const head = { status, contentType: response.headers['content-type'], date: response.headers.date };
+        const isSuccess = status >= 200 && status < 300;
+        if (isStreamed && isSuccess) {
+          clearTimeout(timer);
+          request.setTimeout(REST_STREAM_SILENCE_MS, () => request.destroy());
+          resolve({ ...head, body: new Uint8Array(), stream: response, error: undefined });
+          return;
+        }
         readAll(response, MAX_REST_RESPONSE_BYTES, tooLong).then((content) => {
-          const error =
-            status >= 200 && status < 300 ? undefined : errorOfResponse(call, url.origin, status, content);
-          const { 'content-type': type, date } = response.headers;
-          resolve({ status, contentType: type, date, body: content, error });
+          const error = isSuccess ? undefined : errorOfResponse(call, url.origin, status, content);
+          resolve({ ...head, body: content, error });
         }, fail);
       });
       request.end(body);

@@ -11,6 +11,8 @@ const SLOW_MS = 5_000;
 
 interface ActionFootProps {
   readonly effect?: string;
+  /** Stands in place of the effect while an action that takes its time goes on. */
+  readonly progress?: string | undefined;
   /** The verb, with its number. */
   readonly action: string;
   readonly close?: string;
@@ -25,7 +27,7 @@ interface ActionFootProps {
 type Sending = 'no' | 'sending' | 'slow';
 
 export function ActionFoot(props: ActionFootProps) {
-  const { effect, action, close, isDangerous, isReady = true, needs = [], send } = props;
+  const { effect, progress, action, close, isDangerous, isReady = true, needs = [], send } = props;
   const denied = useDeniedText(needs);
   const [sending, setSending] = useState<Sending>('no');
   const [rejection, setRejection] = useState<string>();
@@ -55,6 +57,8 @@ export function ActionFoot(props: ActionFootProps) {
           <State name="cancelled" size={12} label={texts.refused} />
           <span>{problem}</span>
         </p>
+      ) : progress !== undefined ? (
+        <p class="effect">{progress}</p>
       ) : sending === 'slow' ? (
         <p class="effect">{texts.stillWaiting}</p>
       ) : (

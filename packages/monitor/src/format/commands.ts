@@ -1,4 +1,5 @@
 /** The same actions as commands of `grevy`, to be pasted into a shell. */
+import { type ExportContent, exportFileName, type ExportFormat } from '@grevy/api/history-exports';
 import { lineOf, type Term } from '@grevy/api/search';
 
 /** In single quotes, in which a shell changes nothing. */
@@ -12,10 +13,25 @@ export function commandLine(...words: readonly string[]): string {
 
 /** Terms of the search line as words of a command; `state:any` is what a command means without a state. */
 export function searchCommand(verb: string, terms: readonly Term[]): string {
-  const words = terms
-    .filter(({ name, value }) => name !== 'state' || value !== 'any')
-    .map((term) => lineOf([term]));
-  return commandLine(verb, ...words);
+  return commandLine(verb, ...wordsOf(terms));
+}
+
+function wordsOf(terms: readonly Term[]): readonly string[] {
+  return terms.filter(({ name, value }) => name !== 'state' || value !== 'any').map((term) => lineOf([term]));
+}
+
+export function exportCommand(
+  content: ExportContent,
+  terms: readonly Term[],
+  variableNames: readonly string[],
+  format: ExportFormat,
+): string {
+  return commandLine(
+    ...['history', 'export', content, ...wordsOf(terms)],
+    ...(variableNames.length === 0 ? [] : ['--variables', variableNames.join(',')]),
+    ...(format === 'raw-csv' ? ['--format', format] : []),
+    ...['--output', exportFileName(content, format)],
+  );
 }
 
 /** Which term of incidents says the same as one of instances. Those with an incident are active, so `state` says nothing. */

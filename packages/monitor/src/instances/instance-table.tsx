@@ -12,13 +12,14 @@ import { WriteButton } from '../parts/write-button.js';
 import { type Concerns, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { resolveCommand } from '../format/commands.js';
-import { numberText } from '../format/numbers.js';
+import { counted, numberText } from '../format/numbers.js';
 import { timeText } from '../format/times.js';
 import { BatchActions } from './batch-actions.js';
+import { ExportDialog } from './export-dialog.js';
 import { DEFAULT_FILTER, EVERYTHING, parsedFilter } from './filter.js';
 import { FilterControls } from './filter-controls.js';
 import { FilterLine } from './filter-line.js';
-import { findInstances, selectionOfKeys } from './find-instances.js';
+import { findInstances, type InstanceList, selectionOfKeys } from './find-instances.js';
 import { InstanceRow, processNameOf } from './instance-row.js';
 import { NoInstances } from './no-instances.js';
 import { SavedViews } from './saved-views.js';
@@ -116,6 +117,18 @@ export function InstanceTable({
     const command = resolveCommand(terms, within.processDefinitionKey);
     openDialog(<RetryInstances count={count} filter={filter} where={where} command={command} />);
   };
+  const openExport = () => {
+    const isWholeList = count === 0 || chosen === 'all';
+    const listed = value?.isTotalExact === true ? counted(total, 'instance') : 'All instances';
+    openDialog(
+      <ExportDialog
+        subject={isWholeList ? `${listed} of this list` : counted(count, 'selected instance')}
+        selection={isWholeList ? all : selection}
+        note={isWholeList ? exportNoteOf(text, value) : undefined}
+        processDefinitionId={processId}
+      />,
+    );
+  };
   const toggle = (key: string) => {
     const next = new Set(chosen === 'all' ? isShown : chosen);
     if (!next.delete(key)) next.add(key);
@@ -130,6 +143,9 @@ export function InstanceTable({
           <SortChoice query={address.query} />
           <button type="button" onClick={() => openDialog(<SavedViews />)}>
             Views…
+          </button>
+          <button type="button" disabled={value === undefined} onClick={openExport}>
+            Export…
           </button>
         </div>
         {count > 0 ? (
@@ -262,6 +278,14 @@ export function InstanceTable({
       </div>
     </section>
   );
+}
+
+function exportNoteOf(text: string | undefined, list: InstanceList | undefined): string | undefined {
+  if (list?.caseSearch?.isComplete === false)
+    return 'Only the newest instances were searched, so the file may lack older ones.';
+  return text === undefined
+    ? 'The list has only active instances. Change its filter to export finished ones.'
+    : undefined;
 }
 
 /** In place of the rows that are out of sight. */

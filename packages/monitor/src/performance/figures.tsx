@@ -1,9 +1,9 @@
 /** The figures of a period, an interval or a version: as text, as links to the instances that they count, and in CSV. */
 import type { PerformanceFigures } from '@grevy/api';
+import type { Cell } from '@grevy/api/csv';
 import type { ComponentChildren } from 'preact';
 import { numberText } from '../format/numbers.js';
 import { roughDurationText } from '../format/times.js';
-import type { Cell } from './csv.js';
 import type { TimeRange } from './periods.js';
 
 export const NO_FIGURES: PerformanceFigures = {

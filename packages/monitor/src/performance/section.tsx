@@ -1,7 +1,7 @@
 /** A part of the performance page, with the button that exports its table. */
+import { type Cell, csvOf } from '@grevy/api/csv';
 import type { ComponentChildren } from 'preact';
 import { saveFile } from '../parts/save-file.js';
-import { type Cell, csvOf } from './csv.js';
 
 interface SectionProps {
   readonly title: string;

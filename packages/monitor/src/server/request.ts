@@ -69,6 +69,41 @@ export async function send(
   return answered(method, path, body);
 }
 
+/**
+ * A file of any size, which the browser collects outside the memory of the page. It resolves only if the file is complete.
+ * @throws Rejection or Unreachable
+ */
+export async function download(
+  path: string,
+  body: unknown,
+  signal: AbortSignal,
+  onProgress: (bytes: number) => void,
+): Promise<Blob> {
+  const headers = { 'content-type': 'application/json', ...PAGE_HEADERS };
+  const failing = (message: string) => (error: unknown) => {
+    throw new Unreachable(message, { cause: error });
+  };
+  const response = await fetch(`${ROOT}${path}`, {
+    method: 'POST',
+    headers,
+    body: jsonOf(body),
+    signal,
+  }).catch(failing('The server does not respond.'));
+  noteSignInOf(response);
+  if (!response.ok)
+    throw new Rejection(response.status, detailOf(await response.text()) ?? response.statusText);
+  let bytes = 0;
+  const counting = new TransformStream<Uint8Array, Uint8Array>({
+    transform(chunk, controller) {
+      onProgress((bytes += chunk.length));
+      controller.enqueue(chunk);
+    },
+  });
+  return new Response(response.body?.pipeThrough(counting), { headers: response.headers })
+    .blob()
+    .catch(failing('The download broke off, so no file was saved. Try again, or use the command line.'));
+}
+
 async function answered(
   method: string,
   path: string,

@@ -35,7 +35,7 @@ export async function sendFile(
 }
 
 /** RFC 6266: the name in UTF-8, and a plain one for clients that cannot read that. Neither is a path. */
-function attachment(fileName: string): string {
+export function attachment(fileName: string): string {
   const name = fileName.slice(-MAX_DOWNLOAD_NAME_LENGTH).replaceAll(/[\p{Cc}\p{Cs}\p{Bidi_C}/\\]/gu, '_');
   const plain = name.replaceAll(/[^\w .,()+-]/g, '_');
   const encoded = encodeURIComponent(name).replaceAll(

@@ -8,6 +8,7 @@ import {
   FileResponse,
   MultiStatusResponse,
   RelayedResponse,
+  StreamedResponse,
   TextResponse,
 } from '../response.js';
 import { jsonText } from '../json-value.js';
@@ -15,6 +16,7 @@ import { MIN_COMPRESSED_BYTES } from '../limits.js';
 import type { Problem } from '../problem.js';
 import { acceptsGzip } from './accepted-encoding.js';
 import { sendFile } from './downloads.js';
+import { sendStreamed } from './streamed-files.js';
 
 const JSON_TYPE = 'application/json';
 
@@ -41,6 +43,7 @@ export function sendResponse(
   if (answer instanceof TextResponse) return sendText(exchange, status, answer.contentType, answer.text);
   if (answer instanceof EncodedText) return sendEncoded(exchange, status, answer);
   if (answer instanceof FileResponse) return sendFile(request, response, answer);
+  if (answer instanceof StreamedResponse) return sendStreamed(request, response, answer);
   if (answer instanceof MultiStatusResponse)
     return sendText(exchange, 207, JSON_TYPE, jsonText(answer.value));
   if (answer instanceof RelayedResponse) {

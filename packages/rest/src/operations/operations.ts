@@ -15,6 +15,7 @@ import { answersOperation } from './grevy/answers.js';
 import { CLUSTER_STATUS_OPERATIONS } from './grevy/cluster.js';
 import { CONNECTOR_OPERATIONS } from './grevy/connectors.js';
 import { DEFINITION_OPERATIONS } from './grevy/definitions.js';
+import { HISTORY_EXPORT_OPERATIONS } from './grevy/history-export.js';
 import { HISTORY_IMPORT_OPERATIONS } from './grevy/import-history.js';
 import { IMPORT_OPERATIONS } from './grevy/import.js';
 import { PERFORMANCE_OPERATIONS } from './grevy/performance.js';
@@ -102,6 +103,7 @@ const SINGLE: readonly Operation[] = [
   ...INCIDENT_JOB_AND_COMMAND_OPERATIONS,
   ...AUDIT_GROUP_OPERATIONS,
   ...BATCH_COUNT_OPERATIONS,
+  ...HISTORY_EXPORT_OPERATIONS,
   ...IMPORT_OPERATIONS,
   ...HISTORY_IMPORT_OPERATIONS,
 ];

@@ -1,5 +1,6 @@
 /** A page of process instances with the names of their cases, optionally only those whose name contains certain words. */
 import type { CaseSearch, Filter, ListedInstance, SearchPage, SearchRequest } from '@grevy/api';
+import type { Cases } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import { MAX_FOUND_CASES } from '../limits.js';
 import { found } from '../search.js';
@@ -11,13 +12,7 @@ export async function listWithCases(
   text: string,
   call: Call,
 ): Promise<SearchPage<ListedInstance> & { readonly caseSearch: CaseSearch | null }> {
-  const readModel = await call.readModel();
-  const casesOf = (filter: Filter, limit: number) =>
-    readModel.ask(
-      'cases',
-      { kind: 'process-instances', filter, sort: NEWEST_FIRST, text, limit },
-      call.access,
-    );
+  const casesOf = (filter: Filter, limit: number) => findCases(filter, text, limit, call);
   const matching = text === '' ? undefined : await casesOf(request.filter, MAX_FOUND_CASES);
   const processInstanceKeys = matching?.items.map(({ key }) => key) ?? [];
   const filter = matching === undefined ? request.filter : hasKeyAmong(processInstanceKeys);
@@ -33,6 +28,13 @@ export async function listWithCases(
   };
 }
 
-function hasKeyAmong(value: readonly string[]): Filter {
+/** The newest instances that match the filter and whose case has the words of the text. */
+export async function findCases(filter: Filter, text: string, limit: number, call: Call): Promise<Cases> {
+  const readModel = await call.readModel();
+  const query = { kind: 'process-instances', filter, sort: NEWEST_FIRST, text, limit } as const;
+  return readModel.ask('cases', query, call.access);
+}
+
+export function hasKeyAmong(value: readonly string[]): Filter {
   return { kind: 'field', field: 'processInstanceKey', comparison: { operator: '$in', value } };
 }

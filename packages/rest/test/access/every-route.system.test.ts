@@ -206,6 +206,7 @@ describe('the owner', { timeout: 120_000 }, () => {
         ],
         ...['/message-subscriptions/search', '/decision-instances/{decisionEvaluationInstanceKey}'],
         '/grevy/process-instances/{processInstanceKey}/records',
+        '/grevy/history/export/instances',
       ]),
     );
   });

@@ -65,6 +65,7 @@ export const NEUTRAL: Known = {
     section: 'INSTANCES',
   },
   ...{ runtimeId: 'any', host: 'any', isStopping: true, listeners: [] },
+  variableNames: ['iban', 'account'],
   documentId: 'any',
   businessId: 'any',
   references: 'camunda.secrets.any',

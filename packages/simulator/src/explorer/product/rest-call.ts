@@ -97,7 +97,20 @@ function responseOf(bytes: Buffer): Response {
   const content = bytes.subarray(head.length + END_OF_HEAD.length);
   const text = (/^transfer-encoding: chunked/im.test(head) ? joinedChunks(content) : content).toString();
   const isJson = text !== '' && /^content-type: application\/(problem\+)?json/im.test(head);
-  return { status, isSuccess: status < 300, body: isJson ? (JSON.parse(text) as Json) : text || null };
+  const body = isJson ? (JSON.parse(text) as Json) : isExportedLines(head) ? linesIn(text) : text || null;
+  return { status, isSuccess: status < 300, body };
+}
+
+function isExportedLines(head: string): boolean {
+  return /^content-disposition: attachment; filename="[\w-]+\.jsonl"/im.test(head);
+}
+
+/** As a list, the rows of an export are judged like the items of a search. */
+function linesIn(text: string): Json {
+  return text
+    .split('\n')
+    .slice(0, -1)
+    .map((line) => JSON.parse(line) as Json);
 }
 
 /** RFC 9112 §7.1 */

@@ -95,6 +95,14 @@ export const READ_RULES: Rules = {
       '/deletion/count',
     ),
   ),
+  ...each(
+    anywhere('PROCESS_DEFINITION', READ),
+    ...below('POST /grevy/history/export', '/instances', '/event-log'),
+  ),
+  'POST /grevy/history/export/user-tasks': all(
+    anywhere('PROCESS_DEFINITION', READ),
+    any(anywhere('PROCESS_DEFINITION', 'READ_USER_TASK'), anywhere('USER_TASK', 'READ')),
+  ),
   'POST /grevy/requests/search': narrowed,
   'GET /grevy/requests/{processInstanceKey}': onKey(
     'processInstanceKey',

@@ -15,6 +15,7 @@ import { PROCESS_INSTANCES } from './entities/process-instances.js';
 import { RESOURCES } from './entities/resources.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { VARIABLES } from './entities/variables.js';
+import { exportedEvents, exportedInstances, exportedUserTasks } from './history-exports.js';
 import { IDENTITY_CHECKS } from './identity-searches.js';
 import { inbox } from './inbox.js';
 import type { Check } from './inspection.js';
@@ -64,6 +65,10 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /grevy/people/recipients/search': people.recipients,
   'POST /audit-logs/search': auditLog,
   ...IDENTITY_CHECKS,
+
+  'POST /grevy/history/export/instances': exportedInstances,
+  'POST /grevy/history/export/user-tasks': exportedUserTasks,
+  'POST /grevy/history/export/event-log': exportedEvents,
 
   'GET /grevy/startable-processes': requests.startableProcesses,
   'POST /grevy/requests/search': requests.ownRequests,

@@ -1,0 +1,23 @@
+/** The request for an export of the history. */
+import { EXPORT_FORMATS } from '../history-exports.js';
+import { MAX_EXPORTED_VARIABLES } from '../limits.js';
+import { processInstanceResource } from '../resources/process-instances.js';
+import { listOf, object } from '../schema/composites.js';
+import { EVERYTHING } from '../schema/filter.js';
+import { choice, text } from '../schema/scalars.js';
+import { optional, type Read } from '../schema/schema.js';
+
+export const historyExportRequest = object(
+  {
+    /** Selects process instances, also for an export of their user tasks or their events. */
+    filter: optional(processInstanceResource.filter, EVERYTHING),
+    /** Words that the name of the case contains. */
+    caseName: optional(text, ''),
+    /** Variables of the process instance itself, or fields of them such as `customer.city`. */
+    variableNames: optional(listOf(text, MAX_EXPORTED_VARIABLES), []),
+    format: optional(choice(...EXPORT_FORMATS), 'csv'),
+  },
+  'refused',
+);
+
+export type HistoryExportRequest = Read<typeof historyExportRequest>;

@@ -1,0 +1,128 @@
+/** Downloads the instances of a list, their user tasks or their event log. */
+import {
+  EXPORT_CONTENTS,
+  EXPORT_FORMATS,
+  type ExportContent,
+  exportFileName,
+  type ExportFormat,
+  exportPath,
+  variableNamesIn,
+} from '@grevy/api/history-exports';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { ActionFoot } from '../dialogs/action-foot.js';
+import { callText, exportCommand } from '../format/commands.js';
+import { SameAs } from '../parts/copy.js';
+import { Dialog } from '../parts/dialog.js';
+import { Field } from '../parts/field.js';
+import { saveBlob } from '../parts/save-file.js';
+import { jsonOf } from '../server/json-text.js';
+import { download } from '../server/request.js';
+import { NEEDS } from '../sign-in/needs.js';
+import type { Selection } from './selection.js';
+
+const CONTENTS: Readonly<Record<ExportContent, readonly [label: string, hint: string]>> = {
+  instances: ['Instances', 'One row for each instance, with its state and its duration.'],
+  'user-tasks': ['User tasks', 'One row for each user task of these instances, open or ended.'],
+  'event-log': ['Event log', 'One row for each completed activity and event, for process mining.'],
+};
+
+const FORMATS: Readonly<Record<ExportFormat, readonly [label: string, hint: string]>> = {
+  csv: [
+    'CSV for a spreadsheet',
+    'A value that a spreadsheet would run or change gets an apostrophe in front.',
+  ],
+  'raw-csv': [
+    'CSV for a program',
+    'No value is changed. Do not open it in a spreadsheet, which may run formulas.',
+  ],
+  jsonl: ['JSON lines', 'One JSON object on each line, with exact numbers.'],
+};
+
+interface ExportDialogProps {
+  /** Says which instances are meant, as in `12 selected instances`. */
+  readonly subject: string;
+  readonly selection: Selection;
+  /** Why the selection may lack instances that the reader expects. */
+  readonly note?: string | undefined;
+  readonly processDefinitionId: string | undefined;
+}
+
+export function ExportDialog({ subject, selection, note, processDefinitionId }: ExportDialogProps) {
+  const [content, setContent] = useState<ExportContent>('instances');
+  const [format, setFormat] = useState<ExportFormat>('csv');
+  const [variables, setVariables] = useState('');
+  const [receivedBytes, setReceivedBytes] = useState<number>();
+  const closing = useMemo(() => new AbortController(), []);
+  useEffect(() => () => closing.abort(), []);
+  const variableNames = variableNamesIn(variables);
+  const body = { filter: selection.filter, variableNames, format };
+  const fileName = exportFileName(content, format);
+  const send = async () => {
+    setReceivedBytes(0);
+    try {
+      saveBlob(fileName, await download(exportPath(content), body, closing.signal, setReceivedBytes));
+      return { text: `Downloaded ${fileName}` };
+    } finally {
+      setReceivedBytes(undefined);
+    }
+  };
+  return (
+    <Dialog
+      title="Export"
+      subtitle={subject}
+      foot={
+        <ActionFoot
+          action="Download"
+          needs={NEEDS.readInstances(processDefinitionId)}
+          progress={
+            receivedBytes === undefined
+              ? undefined
+              : `${(receivedBytes / 1e6).toFixed(1)} MB received. Closing this dialog cancels the download.`
+          }
+          send={send}
+        />
+      }
+    >
+      {note !== undefined && <p class="soft">{note}</p>}
+      <Choice label="Rows" values={EXPORT_CONTENTS} texts={CONTENTS} value={content} onChange={setContent} />
+      <Field
+        label="Variables"
+        value={variables}
+        onChange={setVariables}
+        hint="Names with commas between them, such as total, customer.city"
+      />
+      <Choice label="Format" values={EXPORT_FORMATS} texts={FORMATS} value={format} onChange={setFormat} />
+      <SameAs
+        command={exportCommand(content, selection.terms, variableNames, format)}
+        call={callText('POST', exportPath(content), jsonOf(body, 2))}
+      />
+    </Dialog>
+  );
+}
+
+interface ChoiceProps<Value extends string> {
+  readonly label: string;
+  readonly values: readonly Value[];
+  readonly texts: Readonly<Record<Value, readonly [label: string, hint: string]>>;
+  readonly value: Value;
+  readonly onChange: (value: Value) => void;
+}
+
+function Choice<Value extends string>({ label, values, texts, value, onChange }: ChoiceProps<Value>) {
+  return (
+    <label class="field">
+      <span>{label}</span>
+      <select
+        value={value}
+        onChange={({ currentTarget }) => onChange(values[currentTarget.selectedIndex] ?? value)}
+      >
+        {values.map((each) => (
+          <option key={each} value={each}>
+            {texts[each][0]}
+          </option>
+        ))}
+      </select>
+      <em>{texts[value][1]}</em>
+    </label>
+  );
+}

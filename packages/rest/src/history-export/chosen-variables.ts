@@ -1,0 +1,65 @@
+/** The variables that an export names, for a group of process instances. */
+import type { Variable } from '@grevy/api';
+import { documentEntries, type JsonDocument } from '@grevy/protocol';
+import { HIDDEN, variablesOfPath } from '@grevy/read-model';
+import { type HistoryReader, isAmong } from './history-reader.js';
+
+/** The variables that a name such as `customer.city` may stand for, each with the fields below it. The longest name is first. */
+export type VariablePath = ReturnType<typeof variablesOfPath>;
+
+export function variablePathOf(name: string): VariablePath {
+  return variablesOfPath(name).toReversed();
+}
+
+export function namesOnPaths(paths: readonly VariablePath[]): readonly string[] {
+  return [...new Set(paths.flat().map(({ name }) => name))];
+}
+
+export class ChosenVariables {
+  readonly #reader: HistoryReader;
+  /** By the key of the instance and the name, with a blank between them. */
+  readonly #variables = new Map<string, Variable>();
+  /** The last long value, because the next field or the next row often needs it again. */
+  #whole: { readonly variableKey: string; readonly value: string | undefined } | undefined;
+
+  private constructor(reader: HistoryReader) {
+    this.#reader = reader;
+  }
+
+  static async read(
+    reader: HistoryReader,
+    processInstanceKeys: readonly string[],
+    names: readonly string[],
+  ): Promise<ChosenVariables> {
+    const chosen = new ChosenVariables(reader);
+    if (names.length === 0) return chosen;
+    const conditions = [isAmong('unindexedName', names), isAmong('scopeKey', processInstanceKeys)];
+    for await (const page of reader.partsOf('variables', processInstanceKeys, conditions)) {
+      for (const each of page) chosen.#variables.set(`${each.processInstanceKey} ${each.name}`, each);
+    }
+    return chosen;
+  }
+
+  /** The whole value as JSON text. Undefined if the instance has no such variable or field. */
+  async valueAt(processInstanceKey: string, path: VariablePath): Promise<string | undefined> {
+    for (const { name, fields } of path) {
+      const variable = this.#variables.get(`${processInstanceKey} ${name}`);
+      if (variable === undefined) continue;
+      const value = variable.isTruncated ? await this.#wholeValueOf(variable) : variable.value;
+      // It must not show whether a masked variable has the field.
+      return value === HIDDEN ? value : fields.reduce(fieldOf, value);
+    }
+    return undefined;
+  }
+
+  async #wholeValueOf({ variableKey }: Variable): Promise<string | undefined> {
+    if (this.#whole?.variableKey !== variableKey)
+      this.#whole = { variableKey, value: (await this.#reader.wholeVariable(variableKey))?.value };
+    return this.#whole.value;
+  }
+}
+
+function fieldOf(json: string | undefined, field: string): string | undefined {
+  if (json?.startsWith('{') !== true) return undefined;
+  return documentEntries(json as JsonDocument).findLast(([name]) => name === field)?.[1];
+}

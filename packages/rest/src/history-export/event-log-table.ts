@@ -1,0 +1,108 @@
+/**
+ * The event log for process mining: one row for each activity and each event that was completed. The view `event_log` of the
+ * PostgreSQL exporter has the same rows.
+ */
+import type { ElementInstance, ProcessInstance } from '@grevy/api';
+import { type HistoryReader, isAmong } from './history-reader.js';
+import { stateOf } from './instance-table.js';
+import { cellsOf, type Columns, type Table } from './table.js';
+
+interface LoggedEvent {
+  readonly instance: ProcessInstance;
+  readonly element: ElementInstance;
+  readonly resource: string | null;
+}
+
+/** Process mining finds the gateways by itself, and a sub-process or a multi-instance body would repeat what it contains. */
+const IS_LOGGED: Readonly<Record<ElementInstance['type'], boolean>> = {
+  START_EVENT: true,
+  INTERMEDIATE_CATCH_EVENT: true,
+  INTERMEDIATE_THROW_EVENT: true,
+  BOUNDARY_EVENT: true,
+  END_EVENT: true,
+  SERVICE_TASK: true,
+  RECEIVE_TASK: true,
+  USER_TASK: true,
+  MANUAL_TASK: true,
+  TASK: true,
+  BUSINESS_RULE_TASK: true,
+  SCRIPT_TASK: true,
+  SEND_TASK: true,
+  CALL_ACTIVITY: true,
+  PROCESS: false,
+  SUB_PROCESS: false,
+  EVENT_SUB_PROCESS: false,
+  AD_HOC_SUB_PROCESS: false,
+  AD_HOC_SUB_PROCESS_INNER_INSTANCE: false,
+  MULTI_INSTANCE_BODY: false,
+  EXCLUSIVE_GATEWAY: false,
+  INCLUSIVE_GATEWAY: false,
+  PARALLEL_GATEWAY: false,
+  EVENT_BASED_GATEWAY: false,
+  SEQUENCE_FLOW: false,
+  UNSPECIFIED: false,
+  UNKNOWN: false,
+};
+
+/** The first four names are those of the XES standard (IEEE 1849) as pm4py writes them in a table. */
+const COLUMNS: Columns<LoggedEvent> = {
+  'case:concept:name': ({ instance }) => instance.processInstanceKey,
+  'concept:name': ({ element }) => element.elementName || element.elementId,
+  'time:timestamp': ({ element }) => element.endDate,
+  'org:resource': ({ resource }) => resource,
+  start_timestamp: ({ element }) => element.startDate,
+  elementId: ({ element }) => element.elementId,
+  elementType: ({ element }) => element.type,
+  elementInstanceKey: ({ element }) => element.elementInstanceKey,
+  'case:businessId': ({ instance }) => instance.businessId,
+  'case:processDefinitionId': ({ instance }) => instance.processDefinitionId,
+  'case:processDefinitionVersion': ({ instance }) => instance.processDefinitionVersion,
+  'case:state': ({ instance }) => stateOf(instance),
+  'case:tenantId': ({ instance }) => instance.tenantId,
+};
+
+export const EVENT_LOG_TABLE: Table = {
+  summary: 'The event log of the process instances that a filter finds, as CSV or JSON lines',
+  needs: [['PROCESS_DEFINITION.READ_PROCESS_INSTANCE']],
+  columns: Object.keys(COLUMNS),
+  variablePrefix: 'case:var.',
+  async *rowsOf(instances, reader) {
+    const byKey = new Map(instances.map((each) => [each.processInstanceKey, each]));
+    // Events of the same millisecond follow in the order of their keys, which is the order in which they began.
+    const completed = [isAmong('state', ['COMPLETED'])];
+    for await (const page of reader.partsOf('element-instances', [...byKey.keys()], completed, ['endDate'])) {
+      const elements = page.filter(({ type }) => IS_LOGGED[type]);
+      const resources = await resourcesOf(elements, reader);
+      yield elements.flatMap((element) => {
+        const { processInstanceKey, elementInstanceKey } = element;
+        const instance = byKey.get(processInstanceKey);
+        if (instance === undefined) return [];
+        const resource = resources.get(elementInstanceKey) || null;
+        return [{ processInstanceKey, cells: cellsOf(COLUMNS, { instance, element, resource }) }];
+      });
+    }
+  },
+};
+
+/** The assignee of each user task, and the worker that has done the job of any other element. The newest task or job counts. */
+async function resourcesOf(
+  elements: readonly ElementInstance[],
+  reader: HistoryReader,
+): Promise<ReadonlyMap<string, string | null>> {
+  const partsOf = <Kind extends 'user-tasks' | 'jobs'>(kind: Kind, owners: readonly ElementInstance[]) => {
+    const instanceKeys = new Set(owners.map(({ processInstanceKey }) => processInstanceKey));
+    const elementKeys = owners.map(({ elementInstanceKey }) => elementInstanceKey);
+    return reader.partsOf(kind, [...instanceKeys], [isAmong('elementInstanceKey', elementKeys)]);
+  };
+  const isUserTask = ({ type }: ElementInstance) => type === 'USER_TASK';
+  const others = elements.filter((each) => !isUserTask(each));
+  const resources = new Map<string, string | null>();
+  for await (const tasks of partsOf('user-tasks', elements.filter(isUserTask))) {
+    for (const { elementInstanceKey, assignee } of tasks) resources.set(elementInstanceKey, assignee);
+  }
+  for await (const jobs of partsOf('jobs', others)) {
+    for (const { elementInstanceKey, kind, worker } of jobs)
+      if (kind === 'BPMN_ELEMENT') resources.set(elementInstanceKey, worker);
+  }
+  return resources;
+}

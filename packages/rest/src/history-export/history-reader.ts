@@ -1,0 +1,98 @@
+/** Reads the history for an export: ordinary searches with the caller's access, page by page. */
+import type { Filter, PageRequest, ProcessInstance, RowOf, SortField, WholeVariable } from '@grevy/api';
+import type { Access } from '@grevy/protocol';
+import type { EntityKind, Page, ReadModel } from '@grevy/read-model';
+import { EXPORTED_INSTANCES_PER_SEARCH, EXPORTED_ROWS_PER_SEARCH } from '../limits.js';
+
+type InstancePart = 'element-instances' | 'jobs' | 'user-tasks' | 'variables';
+
+const RANGES: readonly string[] = ['$eq', '$gt', '$gte', '$lt', '$lte'];
+
+export class HistoryReader {
+  readonly #readModel: ReadModel;
+  readonly #access: Access;
+  readonly #signal: AbortSignal;
+
+  /** @param signal ends the export before its next search */
+  constructor(readModel: ReadModel, access: Access, signal: AbortSignal) {
+    this.#readModel = readModel;
+    this.#access = access;
+    this.#signal = signal;
+  }
+
+  /** The matching instances, the oldest first. There is at least one page, which may be empty. */
+  async *instances(filter: Filter): AsyncGenerator<readonly ProcessInstance[]> {
+    // In another order than that of the index which serves the period, every page would sort all remaining instances.
+    const field = limitsEndDate(filter) ? 'endDate' : 'startDate';
+    const search = (order: SortField['order'], page: PageRequest) =>
+      this.#search('process-instances', filter, [{ field, order }], page);
+    const limit = EXPORTED_INSTANCES_PER_SEARCH;
+    let page: PageRequest = { kind: 'offset', from: 0, limit };
+    // Without an end that is fixed at the beginning, a slow reader would never catch up with a busy server.
+    let newestDate: string | undefined;
+    for (;;) {
+      const { items, endCursor }: Page<ProcessInstance> = await search('ASC', page);
+      const last = items[limit - 1];
+      if (last !== undefined && newestDate === undefined)
+        newestDate = (await search('DESC', { kind: 'offset', from: 0, limit: 1 })).items[0]?.[field] ?? '';
+      yield items;
+      if (last === undefined || endCursor === null) return;
+      // An instance from before the kept history shows a later start than the one by which it is sorted.
+      if (hasKnownStart(last) && (last[field] ?? '') > (newestDate ?? '')) return;
+      page = { kind: 'after', cursor: endCursor, limit };
+    }
+  }
+
+  /**
+   * The rows that belong to some instances, instance by instance, and within each in the order of `sort` and of their keys.
+   * @param conditions must have no index of their own, or each search would read the rows of all other instances
+   */
+  async *partsOf<Kind extends InstancePart>(
+    kind: Kind,
+    processInstanceKeys: readonly string[],
+    conditions: readonly Filter[] = [],
+    sort: readonly string[] = [],
+  ): AsyncGenerator<readonly RowOf<Kind>[]> {
+    const order = ['processInstanceKey', ...sort].map((field) => ({ field, order: 'ASC' }) as const);
+    const limit = EXPORTED_ROWS_PER_SEARCH;
+    let page: PageRequest = { kind: 'offset', from: 0, limit };
+    for (let keys = processInstanceKeys; keys.length > 0;) {
+      const filter = { kind: 'all', filters: [isAmong('processInstanceKey', keys), ...conditions] } as const;
+      const { items, endCursor }: Page<RowOf<Kind>> = await this.#search(kind, filter, order, page);
+      yield items;
+      const last: RowOf<InstancePart> | undefined = items[limit - 1];
+      if (last === undefined || endCursor === null) return;
+      page = { kind: 'after', cursor: endCursor, limit };
+      keys = keys.filter((key) => BigInt(key) >= BigInt(last.processInstanceKey));
+    }
+  }
+
+  wholeVariable(variableKey: string): Promise<WholeVariable | undefined> {
+    this.#signal.throwIfAborted();
+    return this.#readModel.find('variables', variableKey, this.#access);
+  }
+
+  #search<Kind extends EntityKind>(
+    kind: Kind,
+    filter: Filter,
+    sort: readonly SortField[],
+    page: PageRequest,
+  ): Promise<Page<RowOf<Kind>>> {
+    this.#signal.throwIfAborted();
+    return this.#readModel.search(kind, { filter, sort, page, maxTotal: 0 }, this.#access);
+  }
+}
+
+/** The rows of the read model have this field, although the contract does not name it. */
+export function hasKnownStart(instance: ProcessInstance): boolean {
+  return !('isStartDateExact' in instance) || instance.isStartDateExact !== false;
+}
+
+export function isAmong(field: string, value: readonly string[]): Filter {
+  return { kind: 'field', field, comparison: { operator: '$in', value } };
+}
+
+function limitsEndDate(filter: Filter): boolean {
+  if (filter.kind === 'all') return filter.filters.some(limitsEndDate);
+  return filter.kind === 'field' && filter.field === 'endDate' && RANGES.includes(filter.comparison.operator);
+}

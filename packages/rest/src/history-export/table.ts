@@ -1,0 +1,36 @@
+/** What an export consists of: columns, and the rows that some process instances have. */
+import type { ProcessInstance } from '@grevy/api';
+import type { Cell } from '@grevy/api/csv';
+import type { Permission } from '@grevy/protocol';
+import type { HistoryReader } from './history-reader.js';
+
+export interface ExportedRow {
+  /** The instance whose variables are added to the row. */
+  readonly processInstanceKey: string;
+  /** One for each column. */
+  readonly cells: readonly Cell[];
+}
+
+export interface Table {
+  readonly summary: string;
+  /** The caller needs one permission of each list, for at least one resource. */
+  readonly needs: readonly (readonly [Permission, ...Permission[]])[];
+  readonly columns: readonly string[];
+  /** In CSV, it stands before the name of each variable. */
+  readonly variablePrefix: string;
+  rowsOf(instances: readonly ProcessInstance[], reader: HistoryReader): AsyncIterable<readonly ExportedRow[]>;
+}
+
+export type Columns<Source> = Readonly<Record<string, (source: Source) => Cell>>;
+
+export function cellsOf<Source>(columns: Columns<Source>, source: Source): readonly Cell[] {
+  return Object.values(columns).map((cell) => cell(source));
+}
+
+export function durationMs(start: string | null, end: string | null): number | null {
+  return start === null || end === null ? null : Date.parse(end) - Date.parse(start);
+}
+
+export function listCell(items: readonly string[]): Cell {
+  return { text: JSON.stringify(items) };
+}

@@ -1,0 +1,104 @@
+/** Exports of the history as CSV or JSON lines, of any size (ADR 242). */
+import { type Filter, type HistoryExportRequest, historyExportRequest, text } from '@grevy/api';
+import {
+  EXPORT_CONTENTS,
+  type ExportContent,
+  exportFileName,
+  exportPath,
+  MEDIA_TYPES,
+} from '@grevy/api/history-exports';
+import { StatusCode } from '@grevy/gateway';
+import { isPermittedAnywhere, perResource, unauthorizedReadReason } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
+import type { Call } from '../../call.js';
+import { EVENT_LOG_TABLE } from '../../history-export/event-log-table.js';
+import { exportedText } from '../../history-export/exported-text.js';
+import { HistoryReader } from '../../history-export/history-reader.js';
+import { INSTANCE_TABLE } from '../../history-export/instance-table.js';
+import type { Table } from '../../history-export/table.js';
+import { USER_TASK_TABLE } from '../../history-export/user-task-table.js';
+import { optionalJsonBody } from '../../http/request-body.js';
+import { MAX_FOUND_CASES } from '../../limits.js';
+import { operation } from '../../operation.js';
+import { READS_INSTANCES, READS_USER_TASKS } from '../../permissions.js';
+import { forbidden, invalidArgument } from '../../problem.js';
+import { findCases, hasKeyAmong } from '../../process-instances/list-with-cases.js';
+import { StreamedResponse } from '../../response.js';
+
+const TABLES: Readonly<Record<ExportContent, Table>> = {
+  instances: INSTANCE_TABLE,
+  'user-tasks': USER_TASK_TABLE,
+  'event-log': EVENT_LOG_TABLE,
+};
+
+/** The event log names the assignees of those user tasks that the caller may read. */
+const READS_INSTANCES_AND_TASKS = perResource(
+  ...READS_INSTANCES.perResource,
+  ...READS_USER_TASKS.perResource,
+);
+
+export const HISTORY_EXPORT_OPERATIONS = EXPORT_CONTENTS.map((content) =>
+  operation({
+    method: 'POST',
+    path: exportPath(content),
+    summary: TABLES[content].summary,
+    writes: false,
+    permission: content === 'instances' ? READS_INSTANCES : READS_INSTANCES_AND_TASKS,
+    body: optionalJsonBody(historyExportRequest),
+    response: { status: 200, schema: text, contentType: MEDIA_TYPES.csv },
+    handle: async ({ body }, call) => {
+      checkNeeds(TABLES[content], call);
+      await call.catchUp();
+      const request = { ...body, filter: await filterOf(body, call) };
+      const contentType = `${MEDIA_TYPES[body.format]}; charset=utf-8`;
+      const file = { fileName: exportFileName(content, body.format), contentType };
+      return new StreamedResponse(file, textWhileWanted(TABLES[content], request, call));
+    },
+  }),
+);
+
+/** Searches hide what the caller may not read. If that is everything, an empty file would hide why. */
+function checkNeeds({ needs }: Table, { access }: Call): void {
+  const missing = needs.find((anyOf) => !anyOf.some((each) => isPermittedAnywhere(access.permissions, each)));
+  if (missing !== undefined) throw forbidden(unauthorizedReadReason(missing[0]));
+}
+
+async function filterOf({ filter, caseName }: HistoryExportRequest, call: Call): Promise<Filter> {
+  if (caseName.trim() === '') return filter;
+  const { items, isComplete } = await findCases(filter, caseName.trim(), MAX_FOUND_CASES, call);
+  if (isComplete) return hasKeyAmong(items.map(({ key }) => key));
+  throw invalidArgument(
+    `A search in the names of cases covers only the newest instances and finds at most ${MAX_FOUND_CASES}, so this export would be ` +
+      'incomplete. Narrow it by process or start date, or search by a variable.',
+  );
+}
+
+/** An export ends when its client has gone, and when its caller loses a right or signs out. */
+async function* textWhileWanted(
+  table: Table,
+  request: HistoryExportRequest,
+  call: Call,
+): AsyncGenerator<string> {
+  const ending = new AbortController();
+  const reader = new HistoryReader(await call.readModel(), call.access, ending.signal);
+  call.onGone(() => ending.abort());
+  // UNAVAILABLE asks the caller to call again because of a new right, which an export can do without.
+  const stopWatching = call.onAccessChange?.((reason) => {
+    if (reason.code !== StatusCode.UNAVAILABLE) ending.abort(reason);
+  });
+  let hasBegun = false;
+  try {
+    for await (const chunk of exportedText(table, request, reader)) {
+      ending.signal.throwIfAborted();
+      hasBegun = true;
+      yield chunk;
+    }
+  } catch (error) {
+    // After the headers, the response cannot give the reason any more.
+    if (hasBegun && !call.gone)
+      call.services.logger.warn({ reason: messageOf(error) }, 'An export of the history has broken off');
+    throw error;
+  } finally {
+    stopWatching?.();
+  }
+}

@@ -1,0 +1,76 @@
+/** The exports of instances, user tasks and the event log (docs/guides/analysis.md). */
+import type { Json } from '../../product.js';
+import { ELEMENT_INSTANCES } from './entities/element-instances.js';
+import { JOBS } from './entities/jobs.js';
+import { PROCESS_INSTANCES } from './entities/process-instances.js';
+import { USER_TASKS } from './entities/user-tasks.js';
+import { VARIABLES } from './entities/variables.js';
+import { type Entity, itemsOf } from './entity.js';
+import { matching } from './filter.js';
+import type { History } from './history.js';
+import { type Check, expectItems, pick, read } from './inspection.js';
+import { type Item, itemIn, itemsIn, textIn } from './item.js';
+import { drawFilter } from './search-check.js';
+
+const ACTIVITY_OR_EVENT = /(TASK|_EVENT|CALL_ACTIVITY)$/;
+
+export const exportedInstances = exportOf('processInstanceKey', (instance) => [
+  { ...instance, durationMs: durationMs(instance['startDate'], instance['endDate']) },
+]);
+
+export const exportedUserTasks = exportOf('userTaskKey', (instance, history) =>
+  partsOf(USER_TASKS, instance, history).map((task) => ({
+    ...task,
+    durationMs: durationMs(task['creationDate'], task['completionDate']),
+  })),
+);
+
+export const exportedEvents = exportOf('elementInstanceKey', (instance, history) =>
+  partsOf(ELEMENT_INSTANCES, instance, history)
+    .filter(({ state, type }) => state === 'COMPLETED' && ACTIVITY_OR_EVENT.test(textIn(type)))
+    .map((element) => ({
+      ...element,
+      ...Object.fromEntries(Object.entries(instance).map(([name, value]) => [`case:${name}`, value])),
+      'case:concept:name': textIn(instance['processInstanceKey']),
+      'concept:name': textIn(element['elementName']),
+      'time:timestamp': textIn(element['endDate']),
+      'org:resource': resourceOf(element, history),
+      start_timestamp: textIn(element['startDate']),
+      elementType: textIn(element['type']),
+    })),
+);
+
+/** @param id the field that identifies a row */
+function exportOf(id: string, rowsOf: (instance: Item, history: History) => readonly Item[]): Check {
+  return async (operation, inspection) => {
+    const { history, random } = inspection;
+    const all = itemsOf(PROCESS_INSTANCES, history);
+    const filter = all.length > 0 && random() < 0.5 ? drawFilter(operation, all, random) : {};
+    const name = textIn(pick(itemsOf(VARIABLES, history), inspection)?.['name'] ?? 'none');
+    const expected = matching(all, filter, PROCESS_INSTANCES).flatMap((instance) => {
+      const own = partsOf(VARIABLES, instance, history).findLast(
+        (each) => each['name'] === name && each['scopeKey'] === instance['processInstanceKey'],
+      );
+      const variables =
+        own === undefined ? {} : { [name]: JSON.parse(textIn(itemIn(own['whole'])['value'])) as Json };
+      return rowsOf(instance, history).map((row) => ({ ...row, variables }));
+    });
+    const query = { operation, body: { filter, variableNames: [name], format: 'jsonl' } };
+    expectItems(query, itemsIn(await read(query, inspection)), expected, [id]);
+  };
+}
+
+function partsOf(entity: Entity, { processInstanceKey }: Item, history: History): readonly Item[] {
+  return itemsOf(entity, history).filter((each) => each['processInstanceKey'] === processInstanceKey);
+}
+
+function resourceOf({ elementInstanceKey, type }: Item, history: History): Json {
+  const isOwn = (each: Item) => each['elementInstanceKey'] === elementInstanceKey;
+  if (type === 'USER_TASK') return itemsOf(USER_TASKS, history).findLast(isOwn)?.['assignee'] ?? null;
+  const job = itemsOf(JOBS, history).findLast((each) => isOwn(each) && each['kind'] === 'BPMN_ELEMENT');
+  return job?.['worker'] || null;
+}
+
+function durationMs(start: Json | undefined, end: Json | undefined): number | null {
+  return end === null ? null : Date.parse(textIn(end)) - Date.parse(textIn(start));
+}
