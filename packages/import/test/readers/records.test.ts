@@ -168,6 +168,29 @@ test.each([
   expect(kinds).toContain('not-at-rest');
 });
 
+test('given a token that was moved onto a join, then the instance is at rest, and the token waits there', async () => {
+  const driver = deployed();
+  driver.create('order', '{"id":"A"}');
+  const [[processInstanceKey]] = [...driver.state.elementInstances.entries()];
+  driver.send('PROCESS_INSTANCE_MODIFICATION', 'MODIFY', processInstanceKey, {
+    processInstanceKey,
+    moveInstructions: [
+      {
+        sourceElementId: 'pack',
+        sourceElementInstanceKey: NO_KEY,
+        targetElementId: 'join',
+        ancestorScopeKey: NO_KEY,
+        variableInstructions: [],
+      },
+    ],
+  });
+
+  const { kinds, entries } = await read(driver.records);
+
+  expect(kinds).not.toContain('not-at-rest');
+  expect(entries('WAITING_TOKENS')).toMatchObject([{ sequenceFlowId: 'packed', count: 1 }]);
+});
+
 test('given a banned instance, then it is listed without entries', async () => {
   const driver = deployed();
   driver.create('order', '{"id":"A"}');

@@ -242,12 +242,16 @@ export function foldMigration(
 }
 
 export function foldModification(
-  { instances }: FoldedState,
+  { instances, resources }: FoldedState,
   { value }: EventOf<'PROCESS_INSTANCE_MODIFICATION'>,
 ): void {
+  const root = instances.element(value.processInstanceKey)?.instance;
+  const model = root && resources.model(root.value.processDefinitionKey);
   for (const { elementId, ancestorScopeKeys } of value.activateInstructions) {
     for (const scopeKey of ancestorScopeKeys)
       changeElement(instances.element(scopeKey), { interruptingElementId: '' });
+    // A token that is moved onto a join has taken this flow, which has a record of its own (ADR 195).
+    if (model?.elementsById.get(elementId)?.elementType === 'SEQUENCE_FLOW') continue;
     // An inner scope is always younger than the scopes around it.
     const scopeKey = ancestorScopeKeys.reduce((a: Key, b) => (b > a ? b : a), value.processInstanceKey);
     request(instances.element(scopeKey), elementId);

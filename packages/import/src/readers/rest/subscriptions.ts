@@ -34,10 +34,11 @@ function addMessageSubscriptions(
         elementId === event.id && state !== 'DELETED' && (state !== 'CORRELATED' || !interrupting),
     );
     if (row === undefined) {
-      report(
-        'not-at-rest',
-        `Searches show no open subscription of ${nameOf(searched)} to the message of '${event.id}'.`,
-      );
+      const missing = `Searches show no open subscription of ${nameOf(searched)} to the message of '${event.id}'.`;
+      const isClosed = subscriptions.some(({ elementId }) => elementId === event.id);
+      if (isClosed && mayWaitToTerminate(searched))
+        report('unsearchable-state', `${missing} Its termination seems to wait for a listener.`);
+      else report('not-at-rest', missing);
       continue;
     }
     const value = VALUE_TYPES.PROCESS_MESSAGE_SUBSCRIPTION.value.create({
@@ -55,6 +56,15 @@ function addMessageSubscriptions(
       value: INSTANCE_ENTRIES.MESSAGE_SUBSCRIPTION.create(entry),
     });
   }
+}
+
+/** A terminating element has closed its subscriptions, and rests while a user task or a called process runs its listeners. */
+function mayWaitToTerminate({ element, userTasks, children }: SearchedElement): boolean {
+  return (
+    element.elementType === 'CALL_ACTIVITY' ||
+    userTasks.some(({ state }) => state === 'CANCELING') ||
+    children.some(mayWaitToTerminate)
+  );
 }
 
 function addSignalSubscriptions(

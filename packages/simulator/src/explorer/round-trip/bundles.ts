@@ -40,7 +40,11 @@ export async function readBundle(product: Product, reader: Reader): Promise<Bund
   const recorded = await bundleInMemory(readRecords(exportedRecords(product), { runningInstances }));
   if (reader === 'records') return recorded;
   const searched = await bundleInMemory(readSearches(connection, { nowMs: product.nowMs }));
-  compareDefinitions(await readWhole(recorded, 'resources'), await readWhole(searched, 'resources'));
+  const isSearchable = notErasedIn(product);
+  compareDefinitions(
+    (await readWhole(recorded, 'resources')).filter(isSearchable),
+    (await readWhole(searched, 'resources')).filter(isSearchable),
+  );
   // Searches show no messages and only some resources, so these come from the records. Both sides can then go on alike.
   const isUnsearchable = (name: string) => name === 'resources' || name === 'messages';
   const rejected = (await readWhole(searched, 'hierarchies')).filter(({ entries }) => entries.length === 0);
@@ -76,6 +80,21 @@ function exportedRecords(product: Product): RecordSource {
     findings: () => [],
     close: () => undefined,
   };
+}
+
+/** A definition that was deleted with its history is in no search, so the highest version of its id may be unknown. */
+function notErasedIn({ records }: Product): (entry: ResourceEntry) => boolean {
+  const erasedKeys = new Set(
+    records.flatMap(({ valueType, intent, value }) =>
+      valueType === 'HISTORY_DELETION' && intent === 'DEFINITION_DELETED' ? [value.resourceKey] : [],
+    ),
+  );
+  const erased = records.flatMap(({ valueType, value }) =>
+    valueType === 'PROCESS' && erasedKeys.has(value.processDefinitionKey) ? [value] : [],
+  );
+  return ({ type, value }) =>
+    type !== 'DELETED_VERSION' ||
+    !erased.some(({ bpmnProcessId, tenantId }) => bpmnProcessId === value.id && tenantId === value.tenantId);
 }
 
 function compareDefinitions(recorded: readonly ResourceEntry[], searched: readonly ResourceEntry[]): void {
