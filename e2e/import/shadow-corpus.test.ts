@@ -25,10 +25,10 @@ const LONG = { timeout: 600_000 };
 /** The runs that events alone do not determine, with the reason. */
 const NOT_ALIKE = {
   'elements/boundary-event/flow-scope-about-to-terminate': 'the engine asks which commands wait in the batch',
-  'elements/boundary-event/timer-cycle-fails': 'the instance is banned',
   'elements/call-activity/maximum-depth': 'a limit is lowered',
   'elements/execution-listeners/process': 'a modification skips the start event that a message has triggered',
   'elements/message-throw-event/publish-message-of-8.3': 'a fresh deployment of the model is rejected',
+  'elements/start-event/timer-cycle-fails': 'a shadow run does not repeat the timer that starts an instance',
   'elements/user-task/actors': 'only commands tell who has acted',
 };
 

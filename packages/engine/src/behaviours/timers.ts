@@ -1,7 +1,6 @@
-/** Creates, repeats and cancels timers (spec 12 §12.9, §12.10, §12.11). */
+/** Creates, moves and cancels timers (spec 12 §12.9, §12.10, §12.11). */
 import {
   firstOccurrence,
-  nextOccurrence,
   timerOf,
   type CatchEvent,
   type Timer as TimerOfModel,
@@ -47,7 +46,7 @@ export function evaluateFirstOccurrence(
   return isFailure(timer) ? timer : firstOccurrence(timer, processing.now, processing.feelRuntime.zone);
 }
 
-function evaluateTimer(
+export function evaluateTimer(
   processing: Processing,
   definition: TimerDefinition,
   scopeKey: Key,
@@ -59,7 +58,7 @@ function evaluateTimer(
 }
 
 export function createTimer(context: ElementContext, { event, occurrence }: AwaitedTimer): void {
-  writeCreated(context.processing, {
+  writeTimerCreated(context.processing, {
     elementInstanceKey: context.key,
     processInstanceKey: context.value.processInstanceKey,
     dueDate: occurrence.dueDateMs,
@@ -76,7 +75,7 @@ export function createStartTimer(
   startEventId: string,
   occurrence: TimerOccurrence,
 ): void {
-  writeCreated(processing, {
+  writeTimerCreated(processing, {
     elementInstanceKey: NO_KEY,
     processInstanceKey: NO_KEY,
     dueDate: occurrence.dueDateMs,
@@ -87,39 +86,11 @@ export function createStartTimer(
   });
 }
 
-/** A repeating timer could not be evaluated again: an error of the step, not an incident (spec 12 §12.10). */
-export class TimerRepetitionError extends Error {
-  override readonly name = 'TimerRepetitionError';
-}
-
-/** A timer that has fired is created anew if it repeats. `scopeKey`: its element instance or process definition. */
-export function repeatTimer(
-  processing: Processing,
-  definition: TimerDefinition,
-  scopeKey: Key,
-  fired: ValueOf<'TIMER'>,
-  firedAtMs: number,
-): void {
-  if (fired.repetitions !== -1 && fired.repetitions <= 1) return;
-  // A migration may have kept a repeating timer for an event that has no cycle.
-  if (definition.kind !== 'cycle') return;
-  const timer = evaluateTimer(processing, definition, scopeKey);
-  if (isFailure(timer)) {
-    throw new TimerRepetitionError(
-      `Expected to reschedule repeating timer for element with id '${fired.targetElementId}', ` +
-        `but an error occurred: ${timer.message}`,
-    );
-  }
-  const last = { dueDateMs: fired.dueDate, repetitions: fired.repetitions };
-  const next = nextOccurrence(timer, last, firedAtMs, processing.feelRuntime.zone);
-  writeCreated(processing, { ...fired, dueDate: next.dueDateMs, repetitions: next.repetitions });
-}
-
 /** The timer goes on under a new key, so that a TRIGGER that is already on its way finds nothing. Returns the new timer. */
 export function moveTimer(processing: Processing, timer: Timer, dueDate: number): Timer {
   cancelTimer(processing, timer);
   const value = { ...timer.value, dueDate };
-  return processing.state.timers.table.getOrThrow(writeCreated(processing, value));
+  return processing.state.timers.table.getOrThrow(writeTimerCreated(processing, value));
 }
 
 export function cancelTimer(processing: Processing, { key, value }: Timer): void {
@@ -132,7 +103,7 @@ export function cancelTimers({ processing, key }: ElementContext, isOf: (eventId
   }
 }
 
-function writeCreated(processing: Processing, value: ValueOf<'TIMER'>): Key {
+export function writeTimerCreated(processing: Processing, value: ValueOf<'TIMER'>): Key {
   const key = processing.newEvent('TIMER', 'CREATED', value);
   processing.afterCommit({ kind: 'due-date', dueDate: value.dueDate });
   return key;

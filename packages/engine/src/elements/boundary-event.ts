@@ -3,6 +3,7 @@
  * Its activation is written directly by behaviours/event-triggers.ts; no command asks for it.
  */
 import type { BoundaryEvent } from '@grevy/bpmn';
+import { scheduleParkedTimers } from '../behaviours/timer-cycles.js';
 import { InvariantError } from '../failure.js';
 import type { ElementProcessor } from './element.js';
 
@@ -10,4 +11,5 @@ export const boundaryEvent: ElementProcessor<BoundaryEvent> = {
   afterActivated({ element }) {
     throw new InvariantError(`Expected boundary event '${element.id}' to be activated by its trigger`);
   },
+  beforeCompleted: scheduleParkedTimers,
 };

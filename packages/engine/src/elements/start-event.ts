@@ -4,11 +4,13 @@
  */
 import type { StartEvent } from '@grevy/bpmn';
 import { subscribeToEvents } from '../behaviours/event-subscriptions.js';
+import { scheduleParkedTimers } from '../behaviours/timer-cycles.js';
 import type { ElementProcessor } from './element.js';
 import { contextOfInstance, flowScopeOf } from './transitions.js';
 
 export const startEvent: ElementProcessor<StartEvent> = {
   afterActivated: () => 'complete',
-  beforeCompleted: (context) => subscribeToEvents(contextOfInstance(context, flowScopeOf(context))),
+  beforeCompleted: (context) =>
+    scheduleParkedTimers(context) ?? subscribeToEvents(contextOfInstance(context, flowScopeOf(context))),
   resolvesIncidentLast: true,
 };

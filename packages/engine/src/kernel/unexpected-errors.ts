@@ -2,17 +2,11 @@
  * What becomes of an error that no handler expected: a bug of the engine, or a batch that is too large
  * (spec 10 §1.5.1, §1.5.3).
  */
-import {
-  intentDescription,
-  NO_BYTES,
-  NO_KEY,
-  owningInstanceOf,
-  recordToJson,
-  type AnyRecord,
-} from '@grevy/protocol';
+import { intentDescription, NO_BYTES, NO_KEY, recordToJson, type AnyRecord } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { MAX_KEPT_CHARACTERS, MAX_QUOTED_COMMAND_CHARACTERS } from '../limits.js';
 import { BatchSizeExceededError } from './errors.js';
+import { bannableInstanceOf } from './banning.js';
 import type { Processing } from './processing.js';
 
 /** Rejects the batch's initial command, and bans its process instance if its intent is a banning one. */
@@ -29,7 +23,7 @@ export function handleUnexpectedError(processing: Processing, error: unknown): v
     );
   }
   if (!intentDescription(command.valueType, command.intent).bans) return;
-  const processInstanceKey = owningInstanceOf(command) ?? NO_KEY;
+  const processInstanceKey = bannableInstanceOf(command) ?? NO_KEY;
   processing.takeAwaitedResult(processInstanceKey);
   processing.event('ERROR', 'CREATED', command.key, {
     exceptionMessage: messageOf(error) === '' ? 'Without exception message.' : messageOf(error),

@@ -42,4 +42,30 @@ describe('a process instance that an operator has banned', () => {
       'C TIMER TRIGGER',
     ]);
   });
+
+  it('does not stop the repeating timer that has started it', () => {
+    const driver = new EngineDriver();
+    const model = MODEL.replace('startEvent', 'startEvent timeCycle=R/PT10S').replace('PT1S', 'PT1H');
+    driver.deploy([{ resourceName: 'p.bpmn', resource: new TextEncoder().encode(modelToXml(model)) }]);
+    const instanceKeys = () =>
+      [...driver.state.elementInstances.entries()]
+        .filter(([, { value }]) => value.bpmnElementType === 'PROCESS')
+        .map(([key]) => key as Key);
+    const banLatest = () =>
+      driver.records.push(
+        driver.engine.ban(Math.max(...instanceKeys()), driver.records.length + 1, driver.now),
+      );
+    driver.advance(10_000);
+
+    banLatest();
+    driver.advance(10_000);
+    expect(instanceKeys()).toHaveLength(2);
+
+    banLatest();
+    const { key, value } = [...driver.state.timers.table.entries()].findLast(
+      ([, timer]) => timer.value.targetElementId === 'start',
+    )[1];
+    driver.send('TIMER', 'FIRE', key, { ...value, processInstanceKey: NO_KEY });
+    expect(instanceKeys()).toHaveLength(3);
+  });
 });

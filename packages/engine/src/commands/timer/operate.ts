@@ -1,6 +1,6 @@
 /** TIMER FIRE and RESCHEDULE: an operator triggers a waiting timer at once, or gives it another due date (ADR 134). */
 import { keyToText, NO_KEY, type Key, type RecordOf } from '@grevy/protocol';
-import { moveTimer, TimerRepetitionError } from '../../behaviours/timers.js';
+import { moveTimer } from '../../behaviours/timers.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 import { guarded, type NeededPermission, onProcess } from '../../permissions/guarded.js';
@@ -35,12 +35,6 @@ export const fireTimer = guarded<'TIMER', MatchingTimers>({
       );
     }
   },
-
-  onError(processing, _command, error) {
-    if (!(error instanceof TimerRepetitionError)) return false;
-    processing.rejectAndRespond('INVALID_STATE', error.message);
-    return true;
-  },
 });
 
 export const rescheduleTimer = guarded<'TIMER', MatchingTimers>({
@@ -68,7 +62,8 @@ function findTimers(
   const process = owner && state.processDefinitions.get(owner.value.processDefinitionKey)?.value;
   if (process === undefined || !processing.isAuthorizedFor(process.tenantId)) return noSuchTimer(expected);
   const timers = matchingTimers(state, command).filter(
-    ({ value }) => !state.bannedInstances.has(value.processInstanceKey),
+    ({ value }) =>
+      value.elementInstanceKey === NO_KEY || !state.bannedInstances.has(value.processInstanceKey),
   );
   return { timers, bpmnProcessId: process.bpmnProcessId, expected };
 }
@@ -79,7 +74,7 @@ function noSuchTimer(expected: string): Rejection {
 
 /** The timer of a start event starts an instance. */
 function toOperateTimer(matching: MatchingTimers): readonly NeededPermission[] {
-  const isOfStartEvent = matching.timers[0]?.value.processInstanceKey === NO_KEY;
+  const isOfStartEvent = matching.timers[0]?.value.elementInstanceKey === NO_KEY;
   return [onProcess(isOfStartEvent ? 'CREATE_PROCESS_INSTANCE' : 'UPDATE_PROCESS_INSTANCE', matching)];
 }
 

@@ -3,7 +3,7 @@ import { keyToText, NO_KEY, EMPTY_DOCUMENT, type ValueOf } from '@grevy/protocol
 import type { TimerDefinition } from '@grevy/bpmn';
 import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/event-triggers.js';
 import { startProcess } from '../../behaviours/process-starts.js';
-import { repeatTimer } from '../../behaviours/timers.js';
+import { repeatTimer } from '../../behaviours/timer-cycles.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import { invariant } from '../../failure.js';

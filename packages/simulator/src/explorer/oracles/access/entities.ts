@@ -1,5 +1,5 @@
 /** To which tenant, process, decision or task each key belongs, rebuilt from the events of the log. */
-import { type AnyRecord, type Key, keyToText, type RecordOf } from '@grevy/protocol';
+import { type AnyRecord, type Key, keyToText, NO_KEY, type RecordOf } from '@grevy/protocol';
 import type { TaskPeople } from './rights.js';
 
 export type EntityKind =
@@ -88,7 +88,15 @@ export class Entities {
       case 'INCIDENT':
       case 'PROCESS_MESSAGE_SUBSCRIPTION':
         return this.#addToInstance(key, 'part of instance', event.value);
-      case 'TIMER':
+      case 'TIMER': {
+        // A repeated start timer names the instance that it has started last.
+        const { elementInstanceKey, processInstanceKey } = event.value;
+        const value = {
+          ...event.value,
+          processInstanceKey: elementInstanceKey < 0 ? NO_KEY : processInstanceKey,
+        };
+        return event.intent === 'CREATED' ? this.#addEvent(key, value) : undefined;
+      }
       case 'MESSAGE_START_EVENT_SUBSCRIPTION':
         return event.intent === 'CREATED' ? this.#addEvent(key, event.value) : undefined;
       case 'SIGNAL_SUBSCRIPTION': {
