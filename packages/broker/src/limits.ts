@@ -150,6 +150,9 @@ export const MAX_YOUNG_MB_OF_THREAD = 192;
 /** How often the thread of a partition tells the broker how the partition is doing. */
 export const STATUS_PERIOD_MS = 250;
 
+/** The lag of the main thread's event loop is sampled so often. */
+export const EVENT_LOOP_SAMPLE_PERIOD_MS = 100;
+
 /** The broker checks so often whether such a thread still does. After so many silent checks it hangs, which is logged every minute. */
 export const HANG_CHECK_PERIOD_MS = 1_000;
 export const SILENT_CHECKS_UNTIL_HANG = 5;

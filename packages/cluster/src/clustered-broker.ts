@@ -28,21 +28,24 @@ export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJo
   readonly broker: JoiningBroker;
   /** Tells the starts of a broker apart: letters and digits. */
   readonly member: string;
+  /** See `MembershipOptions.hasAlerts`. */
+  readonly hasAlerts: boolean;
   /** Without them, replicas stay on the broker's thread. */
   readonly threads?: ReplicaThreads | undefined;
 }
 
 export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster {
-  const { cluster, settings, broker, member, mayJoin, openDisk, threads } = options;
-  const { version, host, port, logger, runtime, isReadModelCaughtUp } = broker;
+  const { cluster, settings, broker, member, mayJoin, openDisk, hasAlerts, threads } = options;
+  const { version, host, port, logger, runtime, isReadModelCaughtUp, leadership } = broker;
   const { channel, configuration, appliedVersion, natsVersion } = cluster;
   const { nodeId } = settings;
-  const channels = new MemberChannels({ member, channel, runtime, logger });
+  let membership: Membership | undefined;
+  const onWork = () => membership?.markBusy();
+  const channels = new MemberChannels({ member, channel, runtime, logger, onWork });
   const view = new ClusterView(channel, runtime);
-  const bus = new ClusterBus({ view, channels, runtime, nodeId });
+  const bus = new ClusterBus({ view, channels, runtime, nodeId, onWork });
   const requests = new BrokerRequests({ member, channel, view, runtime, nodeId });
   const shape = currentDimensions(configuration.current);
-  let membership: Membership | undefined;
   let fullDisk: FullDisk | undefined;
   const joined = (): Membership => {
     if (membership === undefined) throw new Error('Partitions open after the broker has joined.');
@@ -75,6 +78,8 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
         shape,
         channel,
         runtime,
+        hasAlerts,
+        electionTimeoutMs: leadership.electionTimeoutMs,
         isReadModelCaughtUp,
         natsVersion,
         configuration,

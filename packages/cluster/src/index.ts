@@ -23,6 +23,7 @@ export type { StreamFollower } from './jetstream/stream-info.js';
 export type { LogSize } from './jetstream/log-size.js';
 export type { PartitionMetadata } from './snapshots/partition-metadata.js';
 export type { SnapshotStore, StoredSnapshot } from './snapshots/snapshot-store.js';
+export { alertBrokers } from './roles/alerts.js';
 export { Membership, rebalance, type MembershipOptions } from './roles/membership.js';
 export type { NodeHeartbeat, PartitionHeartbeat, ReplicaRole } from './roles/node-heartbeat.js';
 export {

@@ -59,7 +59,8 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
         logger.error({ error }, error.message);
     });
   }
-  const joined = clusteredBroker({ cluster, settings, broker, member, mayJoin, threads });
+  const hasAlerts = cluster.server !== undefined;
+  const joined = clusteredBroker({ cluster, settings, broker, member, mayJoin, hasAlerts, threads });
   return {
     ...joined,
     documents: cluster.documents,

@@ -96,8 +96,16 @@ export const BATCH_MARGIN_BYTES = 1024;
 /** Brokers tell each other how they are so often, and at each change. */
 export const HEARTBEAT_MS = 250;
 
-/** A follower looks so often whether the leader's process is still there. */
+/** They do so less often while all of them are idle. A broker is idle after so many heartbeats without a change. */
+export const IDLE_HEARTBEAT_MS = 1000;
+export const HEARTBEATS_UNTIL_IDLE = 20;
+
+/** A broker with a shorter election timeout always needs heartbeats at the full rate. */
+export const MIN_ELECTION_TIMEOUT_FOR_IDLE_MS = 2500;
+
+/** A follower checks so often whether the leader's process is still there, and for so long after an alert. */
 export const PROBE_MS = 75;
+export const PROBE_AFTER_ALERT_MS = 2000;
 
 /** Nobody was there: it looks again so soon, and believes it after so many times. */
 export const PROBE_AGAIN_MS = 10;
@@ -111,6 +119,9 @@ export const NAMESAKE_TIMEOUT_MS = 1000;
 
 /** After a start, so long without a leader is enough to try. */
 export const NO_LEADER_MS = 500;
+
+/** The other replicas of a new partition wait up to so long for the preferred one, as long as its broker sends heartbeats. */
+export const FIRST_LEADER_MS = 5000;
 
 /** Each replica waits so much longer than the one before it, so that they do not all try at once. */
 export const CANDIDATE_STEP_MS = 150;
@@ -198,6 +209,9 @@ export const CONFIGURATION_CHECK_PERIOD_MS = 5000;
 export const VOTER_CHECK_PERIOD_MS = 3000;
 export const LEADERLESS_CHECKS_UNTIL_RESCUE = 4;
 
+/** After so many checks without a finding and without a change of connections, only one in so many is carried out. */
+export const CALM_VOTER_CHECKS = 10;
+
 /** A broker checks the health of its `nats-server` so often, and restarts it after so many checks without an answer. */
 export const SERVER_CHECK_PERIOD_MS = 2000;
 export const UNANSWERED_CHECKS_UNTIL_RESTART = 8;
@@ -211,6 +225,10 @@ export const DISK_PROBE_BYTES = 4 * 1024 * 1024;
 /** A client pings its server so often. It reconnects when so many pings are unanswered, which is after five seconds. */
 export const CLIENT_PING_INTERVAL_MS = 1000;
 export const CLIENT_UNANSWERED_PINGS = 4;
+
+/** The same for the `nats-server` beside the process. There is no other one to change to, so a frozen one is restarted instead. */
+export const OWN_SERVER_PING_INTERVAL_MS = 5000;
+export const OWN_SERVER_UNANSWERED_PINGS = 2;
 
 /** One attempt to connect to a server of an existing NATS, with TLS and login. */
 export const REMOTE_CONNECT_TIMEOUT_MS = 2000;
@@ -235,6 +253,9 @@ export const NATS_SERVER_LIMITS = {
   /** A silent route or client is closed after twelve seconds. */
   pingIntervalMs: 2000,
   unansweredPings: 5,
+  /** Each pair of servers has four routes, which are pinged from both ends even while they carry traffic. */
+  routePingIntervalMs: 4000,
+  unansweredRoutePings: 2,
   /** A lost route to a server that is no contact point is dialled once a second, so many times. By default it is given up. */
   routeRetries: 86_400,
   /** Connections between two servers, besides that of the system account. */

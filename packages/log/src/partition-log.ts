@@ -77,9 +77,10 @@ export interface PartitionLog {
   /**
    * The durable batches behind the cursor, those without records included, as they come; waits at the end, and ends with
    * the signal.
+   * @param isAtEnd whether the caller knows from elsewhere that it has missed no batch, so that the log need not poll for one
    * @throws {LogError} TRIMMED, CORRUPT, LOST, NEWER_FORMAT, CLOSED
    */
-  follow(from: LogCursor, signal: AbortSignal): AsyncIterable<FollowedBatch>;
+  follow(from: LogCursor, signal: AbortSignal, isAtEnd?: () => boolean): AsyncIterable<FollowedBatch>;
   /**
    * The cursor before the batch that holds a position, or before the oldest batch that is kept. The end of the log for a
    * position that it does not hold yet.

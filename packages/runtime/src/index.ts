@@ -2,6 +2,7 @@
  * `@grevy/runtime`: time, timers and randomness, of the platform or virtual (port: `Runtime` of `@grevy/protocol`), and
  * what servers need of the platform: listening, HTTP requests, cores and the heap.
  */
+export { afterAligned } from './after-aligned.js';
 export { BoundedMap } from './bounded-map.js';
 export { drive } from './drive.js';
 export { guardedRuntime } from './guarded-runtime.js';

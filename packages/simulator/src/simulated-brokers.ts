@@ -178,6 +178,7 @@ export class SimulatedBrokers {
       member: `broker${this.#starts}`,
       settings: { nodeId },
       broker: { ...joining, leadership: { electionTimeoutMs: ELECTION_TIMEOUT_MS } },
+      hasAlerts: true,
       openDisk: (partitionId) => this.#diskOf(nodeId, partitionId).connect(process),
       cluster: {
         channel: this.network.connect(process),

@@ -1,8 +1,8 @@
 /**
  * Messages between simulated processes, as core NATS brings them: in order from one process to another, at most once, and it
- * is known when nobody listens.
+ * is known when nobody listens. The brokers are alerted when a process connects or is killed, unless they are cut off from it.
  */
-import type { ChannelAnswer, ClusterChannel, ReceivedMessage } from '@grevy/cluster';
+import { alertBrokers, type ChannelAnswer, type ClusterChannel, type ReceivedMessage } from '@grevy/cluster';
 import { NO_BYTES, type Runtime } from '@grevy/protocol';
 import type { SimulatedProcess } from './simulated-process.js';
 
@@ -37,6 +37,12 @@ export class SimulatedNetwork {
   constructor(private readonly runtime: Runtime) {}
 
   connect(process: SimulatedProcess): ClusterChannel {
+    const alert = () =>
+      alertBrokers({
+        publish: (subject, bytes) => this.#deliver(process, subject, bytes, this.#receiversOf(subject)),
+      });
+    alert();
+    process.onKill(alert);
     return {
       publish: (subject, bytes, undelivered) => {
         // A promise may go on for a moment where no timer does.

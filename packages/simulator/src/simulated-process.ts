@@ -4,6 +4,7 @@ import type { Runtime, Timer } from '@grevy/protocol';
 export class SimulatedProcess implements Runtime {
   #state: 'running' | 'hanging' | 'killed' = 'running';
   #missed: (() => void)[] = [];
+  readonly #killListeners: (() => void)[] = [];
 
   constructor(private readonly outside: Runtime) {}
 
@@ -61,9 +62,14 @@ export class SimulatedProcess implements Runtime {
     for (const callback of this.#missed.splice(0)) this.outside.defer(callback);
   }
 
+  onKill(listener: () => void): void {
+    this.#killListeners.push(listener);
+  }
+
   /** Nothing of it runs any more. */
   kill(): void {
     this.#state = 'killed';
     this.#missed = [];
+    for (const listener of this.#killListeners.splice(0)) listener();
   }
 }

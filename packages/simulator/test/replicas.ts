@@ -4,6 +4,7 @@ import {
   rebalance,
   ReplicaSet,
   ReplicatedPartition,
+  type ClusterChannel,
   type FollowingState,
   type ReplicaRole,
 } from '@grevy/cluster';
@@ -32,19 +33,33 @@ export interface Replica<State> {
   readonly state: State;
 }
 
+export interface ReplicasOptions {
+  readonly seed?: number;
+  /** By node id; 2,500 ms by default. */
+  readonly electionTimeoutsMs?: readonly number[];
+  /** Those that neither get alerts nor say that they are idle, like older versions. */
+  readonly olderNodeIds?: readonly number[];
+}
+
 export class Replicas<State> {
-  readonly runtime = new VirtualRuntime({ seed: 5, startMs: 1_700_000_000_000 });
+  readonly runtime: VirtualRuntime;
+  /** The subjects of all that the brokers have published. */
+  readonly published: string[] = [];
   readonly failures: unknown[] = [];
   readonly all: Replica<State>[];
-  readonly #stream = new SimulatedStream(this.runtime);
+  readonly #stream: SimulatedStream;
   readonly #configuration = new KnownConfiguration(initialConfiguration('simulated', BROKER.shape));
-  readonly #network = new SimulatedNetwork(this.runtime);
+  readonly #network: SimulatedNetwork;
 
   constructor(
     private readonly newState: (process: SimulatedProcess, log: PartitionLog) => State,
     private readonly load: (state: State) => Promise<FollowingState>,
     private readonly rebalanceDelayMs?: number,
+    private readonly options: ReplicasOptions = {},
   ) {
+    this.runtime = new VirtualRuntime({ seed: options.seed ?? 5, startMs: 1_700_000_000_000 });
+    this.#stream = new SimulatedStream(this.runtime);
+    this.#network = new SimulatedNetwork(this.runtime);
     this.all = [0, 1, 2].map((nodeId) => this.#start(nodeId));
   }
 
@@ -53,6 +68,13 @@ export class Replicas<State> {
     replica.process.kill();
     const nodeId = this.all.indexOf(replica);
     this.all[nodeId] = this.#start(nodeId);
+  }
+
+  /** Starts a broker that sends heartbeats, but has not opened its replica. */
+  startWithoutReplica(nodeId: number): Membership {
+    const runtime = new SimulatedProcess(this.runtime);
+    const channel = this.#network.connect(runtime);
+    return new Membership({ ...BROKER, nodeId, member: 'opening', channel, runtime });
   }
 
   delayAppendsOf({ process }: Replica<State>, delayMs: number): void {
@@ -97,6 +119,16 @@ export class Replicas<State> {
     );
   }
 
+  pass(durationMs: number): Promise<void> {
+    return this.drive(new Promise((resolve) => this.runtime.after(durationMs, resolve)));
+  }
+
+  /** Kills a replica's process without an alert reaching the others. */
+  killUnnoticed({ process }: Replica<State>): void {
+    for (const other of this.all) this.#network.cut(process, other.process);
+    process.kill();
+  }
+
   drive<T>(promise: Promise<T>): Promise<T> {
     return drive(this.runtime, promise, LONGEST_WAIT_MS);
   }
@@ -104,16 +136,34 @@ export class Replicas<State> {
   #start(nodeId: number): Replica<State> {
     const process = new SimulatedProcess(this.runtime);
     const member = `${nodeId}-${this.runtime.random()}`;
-    const channel = this.#network.connect(process);
+    const connected = this.#network.connect(process);
+    const channel: ClusterChannel = {
+      ...connected,
+      publish: (subject, ...rest) => {
+        this.published.push(subject);
+        connected.publish(subject, ...rest);
+      },
+    };
+    const { electionTimeoutsMs = [], olderNodeIds = [] } = this.options;
+    const electionTimeoutMs = electionTimeoutsMs[nodeId] ?? 2500;
+    const hasAlerts = !olderNodeIds.includes(nodeId);
     const log = new StreamLog({ partitionId: 1, stream: this.#stream.connect(process), runtime: process });
     const roles: ReplicaRole[] = [];
     let state = this.newState(process, log);
-    const membership = new Membership({ ...BROKER, nodeId, member, channel, runtime: process });
+    const membership = new Membership({
+      ...BROKER,
+      nodeId,
+      member,
+      channel,
+      runtime: process,
+      hasAlerts,
+      electionTimeoutMs,
+    });
     const partition = new ReplicatedPartition({
       log,
       membership,
       runtime: process,
-      electionTimeoutMs: 2500,
+      electionTimeoutMs,
       rebalanceDelayMs: this.rebalanceDelayMs,
       replicas: new ReplicaSet(this.#configuration, 1, nodeId),
       load: () => {

@@ -1,58 +1,7 @@
 /** Who leads a partition, with a state that is the list of what was appended. */
-import type { FollowingState, LeadingState } from '@grevy/cluster';
-import {
-  LOG_START,
-  type FollowedBatch,
-  type LeadershipTransfer,
-  type LogCursor,
-  type LogWriter,
-} from '@grevy/log';
 import { beforeEach, expect, test } from 'vitest';
+import { List } from './list-state.js';
 import { Replicas } from './replicas.js';
-
-class List implements FollowingState, LeadingState {
-  cursor: LogCursor = LOG_START;
-  readonly texts: string[] = [];
-  #fence: () => void = () => undefined;
-  readonly fenced = new Promise<void>((resolve) => {
-    this.#fence = resolve;
-  });
-  #writer: LogWriter | undefined;
-  #position = 0;
-  /** The initial entry, and what has fenced the leader before. */
-  entriesToLead = 0;
-
-  apply(batch: FollowedBatch): void {
-    this.cursor = batch.cursor;
-    if (batch.payload.length > 0) this.texts.push(new TextDecoder().decode(batch.payload));
-  }
-
-  lead(writer: LogWriter, at: LogCursor): LeadingState {
-    this.#writer = writer;
-    this.#position = at.position;
-    this.entriesToLead = at.entry - this.cursor.entry;
-    return this;
-  }
-
-  async add(text: string): Promise<boolean> {
-    this.#position += 1;
-    const payload = new TextEncoder().encode(text);
-    const request = { firstPosition: this.#position, recordCount: 1, payload };
-    const isDurable = (await this.#writer?.append(request)) === 'durable';
-    if (isDurable) this.texts.push(text);
-    else this.#fence();
-    return isDurable;
-  }
-
-  async stepDown(): Promise<LeadershipTransfer | undefined> {
-    await this.#writer?.close();
-    return this.#writer?.leadershipTransfer;
-  }
-
-  close(): Promise<void> {
-    return this.#writer?.close() ?? Promise.resolve();
-  }
-}
 
 let replicas: Replicas<List>;
 beforeEach(() => {
@@ -131,18 +80,16 @@ test('given a preferred replica that was restarted, when it has been caught up f
     (list) => Promise.resolve(list),
     10_000,
   );
-  const pass = (durationMs: number) =>
-    replicas.drive(new Promise<void>((resolve) => replicas.runtime.after(durationMs, resolve)));
   const first = await replicas.leader();
   first.process.kill();
   const other = await replicas.leader(first);
   await replicas.drive(other.state.add('one'));
   replicas.restart(first);
 
-  await pass(9000);
+  await replicas.pass(9000);
   expect(other.roles).toEqual(['leader']);
   const next = await replicas.leader(other);
-  await pass(25_000);
+  await replicas.pass(25_000);
 
   expect(next).toBe(replicas.all[0]);
   expect(next.state.texts).toEqual(['one']);

@@ -28,7 +28,8 @@ export async function leaderOfStream(directory: string, stream: string): Promise
   return isObject(cluster) ? cluster['leader'] : undefined;
 }
 
-async function askServer<Answer>(
+/** Connects to the server for as long as `ask` takes. */
+export async function askServer<Answer>(
   directory: string,
   ask: (connection: NatsConnection) => Promise<Answer>,
 ): Promise<Answer> {

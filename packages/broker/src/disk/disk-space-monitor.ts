@@ -1,7 +1,7 @@
 /** Polls the free space of the data directory and reports when a watermark is crossed (spec 15 §6). */
 import type { BrokerLogger } from '../broker-logger.js';
 import type { Timer } from '@grevy/protocol';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { afterAligned, SYSTEM_RUNTIME } from '@grevy/runtime';
 import { diskLevel, type DiskLevel, type DiskWatermarks } from './disk-watermarks.js';
 
 export interface DiskSpaceMonitorOptions {
@@ -54,7 +54,7 @@ export class DiskSpaceMonitor {
       logger.warn({ error, directory }, 'The free disk space cannot be read; it is assumed to be unchanged');
     }
     if (this.#isClosed) return;
-    this.#timer = SYSTEM_RUNTIME.after(watermarks.checkIntervalMs, () => void this.#check());
+    this.#timer = afterAligned(SYSTEM_RUNTIME, watermarks.checkIntervalMs, () => void this.#check());
   }
 
   #levelIs(level: DiskLevel): void {

@@ -1,5 +1,9 @@
 /** What Node.js says of the process: its memory, event loop and garbage collection. */
 import { collectDefaultMetrics, Registry } from 'prom-client';
+import { measureEventLoopLag } from './event-loop-lag.js';
+
+/** The monitor of `prom-client` cannot be switched off, so it gets the longest period that timers have. */
+const NEVER_MS = 2 ** 31 - 1;
 
 let registry: Registry | undefined;
 
@@ -10,7 +14,8 @@ let registry: Registry | undefined;
 export function processMetrics(): Registry {
   if (registry === undefined) {
     registry = new Registry();
-    collectDefaultMetrics({ register: registry });
+    collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: NEVER_MS });
+    measureEventLoopLag(registry);
   }
   return registry;
 }

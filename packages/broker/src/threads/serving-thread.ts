@@ -2,7 +2,7 @@
 import { resourceLimits, type MessagePort } from 'node:worker_threads';
 import { BusServer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { afterAligned, SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BrokerLogger } from '../broker-logger.js';
 import { ExporterThread } from '../exporting/exporter-thread.js';
 import { STATUS_PERIOD_MS } from '../limits.js';
@@ -103,7 +103,7 @@ export class ServingThread {
   }
 
   #postStatusAgainAndAgain(): void {
-    SYSTEM_RUNTIME.after(STATUS_PERIOD_MS, () => {
+    afterAligned(SYSTEM_RUNTIME, STATUS_PERIOD_MS, () => {
       this.#postStatus();
       this.#postStatusAgainAndAgain();
     });

@@ -6,7 +6,7 @@ import { brokerOf } from '@grevy/scaling';
 import type { ReplicatedConfiguration } from '../configuration/replicated-configuration.js';
 import { isObject, readAnswer, type JsonObject } from '../jetstream/jetstream-api.js';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
-import { LEADERLESS_CHECKS_UNTIL_RESCUE, VOTER_CHECK_PERIOD_MS } from '../limits.js';
+import { CALM_VOTER_CHECKS, LEADERLESS_CHECKS_UNTIL_RESCUE, VOTER_CHECK_PERIOD_MS } from '../limits.js';
 import { repeatUntilClosed } from '../nats/repeat-until-closed.js';
 import type { SystemAccount } from '../nats/system-account.js';
 
@@ -41,7 +41,12 @@ export function removeStrayVoters(
 ): void {
   const serverNames = () => configuration.current.brokers.map(({ serverName }) => serverName);
   let leaderlessChecks = 0;
+  let calmChecks = 0;
+  void system.onConnectionChange(() => (calmChecks = 0));
   repeatUntilClosed(VOTER_CHECK_PERIOD_MS, waiting, async () => {
+    // The report is large, and a server has to connect before it can become a voter.
+    calmChecks += 1;
+    if (calmChecks > CALM_VOTER_CHECKS && calmChecks % CALM_VOTER_CHECKS !== 0) return;
     if (brokerOf(configuration.current, nodeId)?.state !== 'ACTIVE') return;
     const group = await currentMetaGroup(system);
     const hasLeader = group.leader !== undefined;
@@ -50,6 +55,7 @@ export function removeStrayVoters(
     const brokers = serverNames();
     const [stray] = strayVoters(group, brokers);
     leaderlessChecks = stray === undefined || hasLeader ? 0 : leaderlessChecks + 1;
+    if (stray !== undefined || !hasLeader) calmChecks = 0;
     if (stray === undefined) return;
     if (hasLeader) {
       readAnswer(await system.request('$JS.API.SERVER.REMOVE', { peer: stray.name, peer_id: stray.peer }));

@@ -43,6 +43,8 @@ export interface ClusterBusOptions {
   readonly runtime: Runtime;
   /** The node id of the broker in this process; undefined when there is none. */
   readonly nodeId?: number;
+  /** Is called before that broker gets a command. */
+  readonly onWork?: () => void;
 }
 
 /** What takes job streams: a broker, here or elsewhere. */
@@ -105,6 +107,7 @@ export class ClusterBus implements Bus, CommandTarget {
     const { partitionId } = request;
     const leader = view.leaders.get(partitionId);
     if (leader !== undefined && leader.nodeId === nodeId && this.#own !== undefined) {
+      this.options.onWork?.();
       return this.#requests.pass(this.#own, request, respond);
     }
     const peer = leader && this.#peers.get(leader.nodeId);

@@ -89,6 +89,10 @@ export class MemberChannel implements Channel {
   }
 }
 
+export function hasContent(frame: Uint8Array): boolean {
+  return numberOf(frame) < Signal.OPENED;
+}
+
 /** Whether a frame begins a channel. */
 export function isOpening(frame: Uint8Array): boolean {
   return numberOf(frame) === Signal.OPENED;

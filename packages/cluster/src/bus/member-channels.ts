@@ -7,16 +7,19 @@
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Channel, Runtime, Timer } from '@grevy/protocol';
+import { afterAligned } from '@grevy/runtime';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { CHANNEL_SIGN_MS, CHANNEL_SILENCE_MS } from '../limits.js';
-import { closingFrame, isClosing, isOpening, MemberChannel } from './member-channel.js';
+import { closingFrame, hasContent, isClosing, isOpening, MemberChannel } from './member-channel.js';
 
 export interface MemberChannelsOptions {
   /** Name of this process: letters and digits. */
   readonly member: string;
   readonly channel: ClusterChannel;
-  readonly runtime: Pick<Runtime, 'after' | 'monotonicMs'>;
+  readonly runtime: Pick<Runtime, 'after' | 'monotonicMs' | 'now'>;
   readonly logger: Pick<BrokerLogger, 'error'>;
+  /** Is called before this process reads what another one asks of it. */
+  readonly onWork?: () => void;
 }
 
 interface Accepted {
@@ -96,6 +99,7 @@ export class MemberChannels {
       accept(channel);
     }
     accepted.heardMs = runtime.monotonicMs();
+    if (hasContent(frame)) this.options.onWork?.();
     accepted.channel.receive(frame);
   }
 
@@ -112,7 +116,7 @@ export class MemberChannels {
     for (const { channel, heardMs } of [...this.#accepted.values()]) {
       if (runtime.monotonicMs() - heardMs > CHANNEL_SILENCE_MS) channel.close();
     }
-    this.#timer = runtime.after(CHANNEL_SIGN_MS, () => this.#tick());
+    this.#timer = afterAligned(runtime, CHANNEL_SIGN_MS, () => this.#tick());
   }
 }
 

@@ -2,8 +2,13 @@
 import { Socket } from 'node:net';
 import { connect, type NatsConnection, type NodeConnectionOptions } from '@nats-io/transport-node';
 import { isObject } from '../jetstream/jetstream-api.js';
-import { CLIENT_PING_INTERVAL_MS, CLIENT_UNANSWERED_PINGS } from '../limits.js';
-import { CLIENT_USER, type ClientAccess } from './server-configuration.js';
+import {
+  CLIENT_PING_INTERVAL_MS,
+  CLIENT_UNANSWERED_PINGS,
+  OWN_SERVER_PING_INTERVAL_MS,
+  OWN_SERVER_UNANSWERED_PINGS,
+} from '../limits.js';
+import { CLIENT_USER, SYSTEM_USER, type ClientAccess } from './server-configuration.js';
 
 export interface ConnectOptions {
   readonly user?: string;
@@ -25,6 +30,16 @@ const RECONNECTING = {
   noAsyncTraces: true,
 } as const;
 
+/** The client reports that a server has joined or left only if it also learns their addresses, which it must never dial. */
+const WITH_CLUSTER_UPDATES: NodeConnectionOptions = {
+  ignoreClusterUpdates: false,
+  reconnectToServer(pool) {
+    const server = pool.find(({ gossiped }) => !gossiped);
+    // The client paces its attempts by the server that it would have chosen itself.
+    return server === undefined ? null : { server, delay: RECONNECTING.reconnectTimeWait };
+  },
+};
+
 /** To the `nats-server` beside this process. @throws when nobody answers in time, or refuses the password */
 export function connectTo(
   { port, password }: ClientAccess,
@@ -36,6 +51,9 @@ export function connectTo(
     pass: password,
     timeout: timeoutMs,
     reconnect: isLasting,
+    pingInterval: OWN_SERVER_PING_INTERVAL_MS,
+    maxPingOut: OWN_SERVER_UNANSWERED_PINGS,
+    ...(user === SYSTEM_USER && WITH_CLUSTER_UPDATES),
   });
 }
 

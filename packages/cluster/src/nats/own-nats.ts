@@ -5,12 +5,14 @@ import { readAdmissionRecord } from '../admission/admission-record.js';
 import { Admission } from '../admission/admission.js';
 import { MetaVoters } from '../admission/meta-voters.js';
 import { removeStrayVoters } from '../admission/stray-voters.js';
+import { channelPrefix, natsChannel } from '../cluster-channel.js';
 import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
 import { otherSettingsMessage } from '../bootstrap-configuration.js';
 import { ReplicatedConfiguration } from '../configuration/replicated-configuration.js';
 import { JetStreamPlacement } from '../jetstream/jetstream-placement.js';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
+import { alertBrokers } from '../roles/alerts.js';
 import { hasChanged, hasSameDimensions, type StreamPlacement, type Voters } from '@grevy/scaling';
 import { CatchUp } from './catch-up.js';
 import type { NatsReport } from './nats-report.js';
@@ -89,6 +91,8 @@ export async function startOwnNats(
     members: () => known.current.brokers.map(({ serverName }) => serverName),
   });
   const { server, connection, system } = connected;
+  const channel = natsChannel(connection, channelPrefix(settings.clusterName));
+  void system.onConnectionChange(() => alertBrokers(channel));
   const natsVersion = connection.info?.version;
   const refusals = new Refusals(directory, runtime, onWaiting, connected.secret);
   const catchUp: CatchUp = new CatchUp(system, runtime, onWaiting);

@@ -1,4 +1,5 @@
 /** A periodic check of the `nats-server` beside a broker. */
+import { afterAligned } from '@grevy/runtime';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
 
 /** @param check a failure is left to the next one: the server may be restarting, or electing a leader */
@@ -10,8 +11,8 @@ export function repeatUntilClosed(
   if (closed.aborted) return;
   const run = async (): Promise<void> => {
     await check().catch(() => undefined);
-    if (!closed.aborted) timer = runtime.after(periodMs, () => void run());
+    if (!closed.aborted) timer = afterAligned(runtime, periodMs, () => void run());
   };
-  let timer = runtime.after(periodMs, () => void run());
+  let timer = afterAligned(runtime, periodMs, () => void run());
   closed.addEventListener('abort', () => timer.cancel(), { once: true });
 }

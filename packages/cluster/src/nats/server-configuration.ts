@@ -104,7 +104,6 @@ export function serverConfiguration(
     max_connections: limits.connections,
     max_control_line: limits.controlLineBytes,
     write_deadline: `${limits.writeDeadlineMs}ms`,
-    // For clients and routes alike.
     ping_interval: `${limits.pingIntervalMs}ms`,
     ping_max: limits.unansweredPings,
     ...(hasStreams ? { jetstream } : {}),
@@ -163,6 +162,8 @@ function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled
     listen: hostAndPort(internalApi.host, internalApi.port),
     ...(advertised === undefined ? {} : { cluster_advertise: advertised }),
     pool_size: NATS_SERVER_LIMITS.routePoolSize,
+    ping_interval: `${NATS_SERVER_LIMITS.routePingIntervalMs}ms`,
+    ping_max: NATS_SERVER_LIMITS.unansweredRoutePings,
     connect_retries: NATS_SERVER_LIMITS.routeRetries,
     ...(tls === undefined ? {} : { tls: tlsOf(tls) }),
     authorization: { user: CLIENT_USER, password: accepted, timeout: 2 },

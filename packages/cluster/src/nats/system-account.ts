@@ -1,7 +1,8 @@
-/** Requests that only the system user may send to NATS. */
+/** Requests that only the system user may send to NATS, and events that only it receives. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { isObject, readAnswer, type JsonObject } from '../jetstream/jetstream-api.js';
 import { REQUEST_TIMEOUT_MS, SYSTEM_REQUEST_TIMEOUT_MS } from '../limits.js';
+import { subscribeLasting } from './lasting-subscription.js';
 
 export class SystemAccount {
   constructor(private readonly connection: NatsConnection) {}
@@ -50,6 +51,19 @@ export class SystemAccount {
   async healthProblem(): Promise<string | undefined> {
     const { status, error } = await this.askOwnServer('HEALTHZ');
     return status === 'ok' ? undefined : String(error ?? status);
+  }
+
+  /**
+   * Calls when a process has connected to any server of the cluster or has gone, and when this server has gained or lost the
+   * routes to another one. It lasts as long as the connection.
+   */
+  async onConnectionChange(listener: () => void): Promise<void> {
+    // https://docs.nats.io/running-a-nats-service/configuration/sys_accounts
+    for (const event of ['CONNECT', 'DISCONNECT'])
+      subscribeLasting(this.connection, `$SYS.ACCOUNT.GREVY.${event}`, listener);
+    for await (const { type } of this.connection.status()) {
+      if (type === 'update' || type === 'reconnect') listener();
+    }
   }
 
   #subjectOfOwnServer(request: string): string {

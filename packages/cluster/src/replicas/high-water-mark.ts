@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '@grevy/broker';
 import { isTrimmed, systemErrorCode, type LogCursor, type LogWriter, type PartitionLog } from '@grevy/log';
 import type { Runtime, Timer } from '@grevy/protocol';
+import { afterAligned } from '@grevy/runtime';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { HIGH_WATER_MARK_PERIOD_MS } from '../limits.js';
 
@@ -30,7 +31,7 @@ export class HighWaterMarkFile {
   /** @param directory of the partition */
   constructor(
     private readonly directory: string,
-    private readonly runtime: Pick<Runtime, 'after'>,
+    private readonly runtime: Pick<Runtime, 'after' | 'now'>,
   ) {
     this.#timer = this.#storeLater();
   }
@@ -51,7 +52,7 @@ export class HighWaterMarkFile {
   }
 
   #storeLater(): Timer {
-    return this.runtime.after(HIGH_WATER_MARK_PERIOD_MS, () => {
+    return afterAligned(this.runtime, HIGH_WATER_MARK_PERIOD_MS, () => {
       this.#timer = this.#storeLater();
       void this.#store();
     });

@@ -2,12 +2,13 @@
 import type { BrokerLogger } from '@grevy/broker';
 import type { LogWriter } from '@grevy/log';
 import type { Runtime, Timer } from '@grevy/protocol';
+import { afterAligned } from '@grevy/runtime';
 import { STALL_MS, WAITING_LINE_MS } from '../limits.js';
 
 export interface StallMonitorOptions {
   readonly partitionId: number;
   readonly writer: Pick<LogWriter, 'stalledSince'>;
-  readonly runtime: Pick<Runtime, 'after'>;
+  readonly runtime: Pick<Runtime, 'after' | 'now'>;
   readonly logger: Pick<BrokerLogger, 'info' | 'warn'>;
   /** Called when `isStalled` has changed. */
   readonly onChange: () => void;
@@ -45,7 +46,7 @@ export class StallMonitor {
     }
     if (wasStalled && !isStill)
       logger.info({ partitionId }, `The log of partition ${partitionId} is available again`);
-    this.#timer = runtime.after(STALL_MS, () => this.#check());
+    this.#timer = afterAligned(runtime, STALL_MS, () => this.#check());
     if (wasStalled !== isStill) onChange();
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Decides when a leader gives the partition back to the preferred replica after a restart or a failover. Pure: it is told what
- * was heard, and the time.
+ * Decides when a leader gives the partition back to the preferred replica after a restart, a failover or a late first
+ * start. Pure: it is told what was heard, and the time.
  */
 import { MAX_REBALANCE_BACKOFF, REBALANCE_SLOT_MS, REBALANCE_SILENCE_MS } from '../limits.js';
 import type { PartitionHeartbeat, Pauses } from './node-heartbeat.js';
@@ -25,8 +25,20 @@ export class AutoRebalance {
   #streak: Streak | undefined;
   /** Doubles with each transfer, until the preferred replica has kept the leadership for the delay. */
   #backoff = 1;
+  /** The preferred replica has never led. There is no failure to wait out then, so it leads as soon as it can (ADR 247). */
+  #isFirstTransferDue = false;
 
   constructor(private readonly options: AutoRebalanceOptions) {}
+
+  /** This replica has read nothing yet, so it is told of every leader that the partition has had. */
+  startsEmpty(): void {
+    this.#isFirstTransferDue = true;
+  }
+
+  /** Is told who leads, or has led. */
+  leads(nodeId: number): void {
+    if (nodeId === this.options.replicas.electable[0]) this.#isFirstTransferDue = false;
+  }
 
   /** This replica has become the leader. Whatever made it so, the cluster has to be calm for the whole delay again. */
   restart(): void {
@@ -56,6 +68,10 @@ export class AutoRebalance {
     const { replicas, delayMs } = this.options;
     const streak = this.#streak;
     if (nodeId !== replicas.electable[0] || streak?.role !== 'follower') return false;
+    if (this.#isFirstTransferDue) {
+      this.#isFirstTransferDue = false;
+      return true;
+    }
     if (streak.heardMs - streak.sinceMs < delayMs * this.#backoff) return false;
     if (!isTurnOf(partitionId, replicas.partitionCount, wallMs)) return false;
     this.#streak = undefined;

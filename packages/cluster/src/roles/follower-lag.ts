@@ -9,8 +9,10 @@ export class FollowerLag {
   #target: { readonly entry: number; readonly heardMs: number } | undefined;
   /** It has everything that the log had at this time. */
   #levelAtMs = -Infinity;
+  #leaderEntry: number | undefined;
 
   leaderReported(leaderEntry: number, ownEntry: number, nowMs: number): void {
+    this.#leaderEntry = leaderEntry;
     if (this.#target !== undefined && ownEntry >= this.#target.entry) {
       this.#levelAtMs = this.#target.heardMs;
       this.#target = undefined;
@@ -23,6 +25,11 @@ export class FollowerLag {
   reset(): void {
     this.#target = undefined;
     this.#levelAtMs = -Infinity;
+  }
+
+  /** Whether the leader has just said that the log ends with this entry. */
+  isAtEnd(ownEntry: number, nowMs: number): boolean {
+    return ownEntry === this.#leaderEntry && this.isCaughtUp(nowMs);
   }
 
   isCaughtUp(nowMs: number): boolean {

@@ -3,7 +3,7 @@
  *
  * Trying too early costs an initial entry on the log, never a record: the log decides (ADR 35).
  */
-import { CANDIDATE_STEP_MS, NO_LEADER_MS } from '../limits.js';
+import { CANDIDATE_STEP_MS, FIRST_LEADER_MS, NO_LEADER_MS } from '../limits.js';
 import type { ReplicaSet } from './replica-set.js';
 
 export interface LeaderFailureDetectorSettings {
@@ -21,6 +21,7 @@ export class LeaderFailureDetector {
   #goneSinceMs: number | undefined;
   /** Whether the leader has named this replica as its successor; undefined when it has named none. */
   #isNamed: boolean | undefined;
+  #awaitsPreferredUntilMs = -Infinity;
 
   constructor(
     private readonly settings: LeaderFailureDetectorSettings,
@@ -36,6 +37,17 @@ export class LeaderFailureDetector {
   /** The highest epoch that was heard of; 0 before. */
   get epoch(): number {
     return this.#leader?.epoch ?? 0;
+  }
+
+  /** The replica has read nothing yet, so the partition may never have had a leader. */
+  startsEmpty(nowMs: number): void {
+    this.#awaitsPreferredUntilMs = nowMs + FIRST_LEADER_MS;
+  }
+
+  /** A broker is running. If it is the preferred one of a new partition, it is about to lead (ADR 247). */
+  heardBroker(nodeId: number, nowMs: number): void {
+    if (this.#leader !== undefined || nowMs >= this.#awaitsPreferredUntilMs) return;
+    if (nodeId === this.settings.replicas.electable[0]) this.#heardMs = nowMs;
   }
 
   /** A heartbeat or an initial entry says who leads. One of an earlier epoch is out of date. */

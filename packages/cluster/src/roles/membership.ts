@@ -1,10 +1,13 @@
 /** Tells the other brokers how this one is, and hears how they are. */
 import { LATEST_FEATURE_LEVEL, NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
+import { afterAligned } from '@grevy/runtime';
 import type { ConfigurationSource } from '@grevy/scaling';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { announcedCluster, type AnnouncedCluster } from '../configuration/cluster-layout.js';
-import { HEARTBEAT_MS } from '../limits.js';
+import { HEARTBEAT_MS, IDLE_HEARTBEAT_MS, MIN_ELECTION_TIMEOUT_FOR_IDLE_MS } from '../limits.js';
+import { onAlert } from './alerts.js';
 import { ClusterFeatureLevel } from './cluster-feature-level.js';
+import { HeartbeatRate } from './heartbeat-rate.js';
 import {
   decodeHeartbeat,
   encodeHeartbeat,
@@ -25,6 +28,10 @@ export function rebalance(channel: ClusterChannel): void {
 export interface MembershipOptions extends BrokerIdentity {
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
+  /** See `ProcessFailureDetectorOptions.hasAlerts`. */
+  readonly hasAlerts?: boolean;
+  /** Of its replicas. Without it or without alerts, it needs heartbeats at the full rate. */
+  readonly electionTimeoutMs?: number;
   /** A replica is caught up only if its read model is, which it cannot see from its own thread. */
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
   /** What heartbeats announce in place of `shape` and `layout`, as it changes. */
@@ -44,18 +51,32 @@ export class Membership {
   readonly #partitions = new Map<number, () => PartitionHeartbeat | undefined>();
   readonly #listeners = new Set<(heartbeat: NodeHeartbeat) => void>();
   readonly #eligibilityListeners = new Set<() => void>();
-  readonly #unsubscribe: () => void;
+  readonly #subscriptions: readonly (() => void)[];
+  /** Undefined where it is never reduced. */
+  readonly #rate: HeartbeatRate | undefined;
   readonly #processes: ProcessFailureDetector;
   readonly #featureLevel: ClusterFeatureLevel;
   readonly #stopFollowing: (() => void) | undefined;
   #cluster: AnnouncedCluster;
   #timer: Timer | undefined;
+  /** Whether that timer runs for the longer period. */
+  #isRateReduced = false;
   #isIneligible = false;
   #isClosed = false;
 
   constructor(options: MembershipOptions) {
     this.#options = options;
-    const { thread, configuration, shape, layout } = options;
+    const {
+      channel,
+      thread,
+      configuration,
+      shape,
+      layout,
+      hasAlerts = false,
+      electionTimeoutMs = 0,
+    } = options;
+    const mayIdle = hasAlerts && electionTimeoutMs >= MIN_ELECTION_TIMEOUT_FOR_IDLE_MS;
+    this.#rate = mayIdle ? new HeartbeatRate() : undefined;
     this.#cluster = configuration === undefined ? { shape, layout } : announcedCluster(configuration.current);
     this.#featureLevel = new ClusterFeatureLevel(options.nodeId, this.#cluster);
     this.#stopFollowing = configuration?.onChange(() => {
@@ -67,7 +88,13 @@ export class Membership {
       ...options,
       ...(thread && { member: thread.name, isObserver: true }),
     });
-    this.#unsubscribe = options.channel.subscribe('beat', ({ bytes }) => this.#heard(bytes));
+    this.#subscriptions = [
+      channel.subscribe('beat', ({ bytes }) => this.#heard(bytes)),
+      onAlert(channel, () => {
+        this.#processes.alert();
+        this.markBusy();
+      }),
+    ];
     this.#heartbeat();
   }
 
@@ -116,6 +143,7 @@ export class Membership {
   /** Adds a partition to the heartbeats, as long as its state is known. @returns a function that takes it out */
   add(partitionId: number, state: () => PartitionHeartbeat | undefined): () => void {
     this.#partitions.set(partitionId, state);
+    this.markBusy();
     return () => {
       this.#partitions.delete(partitionId);
       // The thread may end before its next heartbeat.
@@ -125,7 +153,14 @@ export class Membership {
 
   /** Something has changed that the others wait for. */
   announce(): void {
-    this.#publish(true);
+    if (!this.#isRateReduced) this.#publish(true);
+    this.markBusy();
+  }
+
+  /** Work is about to begin. An idle broker sends a heartbeat first, so that the work has the whole election timeout. */
+  markBusy(): void {
+    this.#rate?.markBusy();
+    if (this.#isRateReduced) this.#heartbeat();
   }
 
   /** Calls with the heartbeats of other brokers. */
@@ -152,12 +187,18 @@ export class Membership {
     this.#timer?.cancel();
     this.#stopFollowing?.();
     this.#processes.close();
-    this.#unsubscribe();
+    for (const unsubscribe of this.#subscriptions) unsubscribe();
   }
 
   #heartbeat(): void {
+    if (this.#isClosed) return;
+    const { runtime } = this.#options;
+    this.#timer?.cancel();
     this.#publish(false);
-    this.#timer = this.#options.runtime.after(HEARTBEAT_MS, () => this.#heartbeat());
+    this.#processes.probeIfSilent();
+    this.#isRateReduced = this.#rate?.isReduced(runtime.monotonicMs()) === true;
+    const periodMs = this.#isRateReduced ? IDLE_HEARTBEAT_MS : HEARTBEAT_MS;
+    this.#timer = afterAligned(runtime, periodMs, () => this.#heartbeat());
   }
 
   #publish(hasChanged: boolean): void {
@@ -168,11 +209,13 @@ export class Membership {
       thread.publish(partitions, hasChanged);
       return;
     }
-    const heartbeat = {
+    this.#rate?.reports(partitions);
+    const heartbeat: NodeHeartbeat = {
       ...this.identity,
       wallMs: runtime.now(),
       featureLevel: LATEST_FEATURE_LEVEL,
       configurationVersion: appliedVersion?.() ?? configuration?.current.version,
+      ...(this.#rate?.isIdle === true && { isIdle: true }),
       partitions,
     };
     channel.publish('beat', encodeHeartbeat(heartbeat));
@@ -197,5 +240,8 @@ export class Membership {
     this.#processes.heard(heartbeat.nodeId);
     this.#featureLevel.announced(heartbeat.nodeId, heartbeat.featureLevel);
     for (const listener of this.#listeners) listener(heartbeat);
+    if (heartbeat.isIdle === true) return;
+    this.#rate?.heardBusyBroker(this.#options.runtime.monotonicMs());
+    if (this.#isRateReduced) this.#heartbeat();
   }
 }

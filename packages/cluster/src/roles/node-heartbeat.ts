@@ -1,4 +1,4 @@
-/** The heartbeat that each broker publishes several times a second and at each change. It says who leads which partition. */
+/** The heartbeat that each broker publishes periodically and at each change. It says who leads which partition. */
 import { isClusterLayout, type AnnouncedCluster } from '../configuration/cluster-layout.js';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { isClusterDimensions } from '@grevy/scaling';
@@ -51,13 +51,15 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   readonly configurationVersion?: number | undefined;
   /** Of the `nats-server` beside it. */
   readonly natsVersion?: string | undefined;
+  /** Whether heartbeats at the reduced rate are enough for it (heartbeat-rate.ts). Older versions never send it. */
+  readonly isIdle?: true;
   readonly partitions: readonly PartitionHeartbeat[];
 }
 
 /** What the heartbeats of a process say besides its partitions. */
 export type BrokerIdentity = Omit<
   NodeHeartbeat,
-  'partitions' | 'wallMs' | 'featureLevel' | 'configurationVersion'
+  'partitions' | 'wallMs' | 'featureLevel' | 'configurationVersion' | 'isIdle'
 >;
 
 const ROLES: readonly unknown[] = ['leader', 'resigned', 'follower', 'failed'];

@@ -9,6 +9,7 @@ import type { ClusterChannel } from '../cluster-channel.js';
 import { ClusterError } from '../cluster-error.js';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { HEARTBEAT_MS, GONE_AFTER_MS, NAMESAKE_TIMEOUT_MS } from '../limits.js';
+import { alertBrokers } from './alerts.js';
 import { decodeHeartbeat } from './node-heartbeat.js';
 
 export interface NodeIdsOptions {
@@ -41,10 +42,11 @@ export class NodeIds {
 
   /** Asks when others can be reached. @throws {ClusterError} SETTINGS */
   async refuseTwin(): Promise<void> {
-    const { nodeId, runtime } = this.options;
+    const { nodeId, channel, runtime } = this.options;
     if ((await this.#twinSince(this.#startedMs)) === undefined) return;
     // What its predecessor said last may have waited on the way: only one that goes on speaking is there.
     const askedMs = runtime.monotonicMs();
+    alertBrokers(channel);
     await new Promise<void>((resolve) => runtime.after(3 * HEARTBEAT_MS, resolve));
     const twin = await this.#twinSince(askedMs);
     if (twin === undefined) return;

@@ -1,19 +1,31 @@
 /**
  * Notices when the process of a broker has ended: `nats-server` closes its subscriptions with its connection, and says so to
- * whoever sends it something. One that hangs is still there; only its heartbeats are missing.
+ * whoever sends it something. One that hangs is still there; only its heartbeats are missing. Where
+ * alerts tell of every closed connection, it probes only after one, or when heartbeats are overdue (ADR 246).
  *
  *     node.<id>                 asks nothing, and is answered only where nobody is
  *     ended.<member>.<id>       nobody was there
  */
 import { NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
-import { NO_LEADER_MS, PROBE_AGAIN_MS, PROBE_MS, PROBES_UNTIL_GONE, STEADY_AFTER_MS } from '../limits.js';
+import {
+  HEARTBEAT_MS,
+  IDLE_HEARTBEAT_MS,
+  NO_LEADER_MS,
+  PROBE_AFTER_ALERT_MS,
+  PROBE_AGAIN_MS,
+  PROBE_MS,
+  PROBES_UNTIL_GONE,
+  STEADY_AFTER_MS,
+} from '../limits.js';
 
 export interface ProcessFailureDetectorOptions {
   readonly nodeId: number;
   readonly member: string;
   /** Whether another thread of this process shows that it is there. */
   readonly isObserver?: boolean;
+  /** Whether an alert comes when a connection of the cluster opens or closes. Otherwise it probes all the time. */
+  readonly hasAlerts?: boolean;
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
 }
@@ -34,9 +46,12 @@ export class ProcessFailureDetector {
   readonly #watched = new Set<Watched>();
   /** When a broker was heard for the first time since its process had ended. */
   readonly #heardSince = new Map<number, number>();
+  readonly #lastHeardMs = new Map<number, number>();
   /** Since it was last heard, nobody was there. */
   readonly #misses = new Map<number, Misses>();
   readonly #subscriptions: readonly (() => void)[];
+  #probeUntilMs = Infinity;
+  /** Undefined while it does not probe. */
   #timer: Timer | undefined;
 
   constructor(options: ProcessFailureDetectorOptions) {
@@ -49,7 +64,7 @@ export class ProcessFailureDetector {
         if (isUndelivered) this.#missed(Number(subject.split('.').at(-1)));
       }),
     ];
-    this.#probeAll();
+    this.alert();
   }
 
   /** @returns a function that ends it */
@@ -61,10 +76,24 @@ export class ProcessFailureDetector {
 
   /** A broker has said something. */
   heard(nodeId: number): void {
+    const nowMs = this.#options.runtime.monotonicMs();
     this.#misses.delete(nodeId);
-    if (!this.#heardSince.has(nodeId)) {
-      this.#heardSince.set(nodeId, this.#options.runtime.monotonicMs());
-    }
+    this.#lastHeardMs.set(nodeId, nowMs);
+    if (!this.#heardSince.has(nodeId)) this.#heardSince.set(nodeId, nowMs);
+  }
+
+  /** A process may have ended. The first probe waits a moment, until the servers have removed its subscriptions. */
+  alert(): void {
+    const { runtime, hasAlerts = false } = this.#options;
+    if (hasAlerts) this.#probeUntilMs = runtime.monotonicMs() + PROBE_AFTER_ALERT_MS;
+    this.#timer ??= runtime.after(PROBE_AGAIN_MS, () => this.#probeAll());
+  }
+
+  /** An alert may get lost, or may have come before the broker was known to lead. */
+  probeIfSilent(): void {
+    const overdueMs = this.#options.runtime.monotonicMs() - IDLE_HEARTBEAT_MS - HEARTBEAT_MS;
+    const isSilent = (nodeId: number) => (this.#lastHeardMs.get(nodeId) ?? -Infinity) < overdueMs;
+    if (this.#watchedIds().some(isSilent)) this.alert();
   }
 
   close(): void {
@@ -72,12 +101,17 @@ export class ProcessFailureDetector {
     for (const unsubscribe of this.#subscriptions) unsubscribe();
   }
 
+  /** Each of the other brokers once, however many partitions it leads. */
+  #watchedIds(): readonly number[] {
+    const nodeIds = new Set([...this.#watched].flatMap((watched) => watched.nodeId() ?? []));
+    return [...nodeIds].filter((nodeId) => nodeId !== this.#options.nodeId);
+  }
+
   #probeAll(): void {
-    const { nodeId: own, runtime } = this.#options;
-    for (const nodeId of new Set([...this.#watched].map((watched) => watched.nodeId()))) {
-      if (nodeId !== undefined && nodeId !== own) this.#probe(nodeId);
-    }
-    this.#timer = runtime.after(PROBE_MS, () => this.#probeAll());
+    const { runtime } = this.#options;
+    for (const nodeId of this.#watchedIds()) this.#probe(nodeId);
+    const goesOn = runtime.monotonicMs() < this.#probeUntilMs;
+    this.#timer = goesOn ? runtime.after(PROBE_MS, () => this.#probeAll()) : undefined;
   }
 
   #probe(nodeId: number): void {

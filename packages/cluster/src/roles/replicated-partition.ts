@@ -177,6 +177,10 @@ export class ReplicatedPartition {
       this.#lag.reset();
       const state = await this.#options.load();
       this.#entry = state.cursor.entry;
+      if (this.#entry === 0) {
+        this.#failureDetector.startsEmpty(this.#options.runtime.monotonicMs());
+        this.#autoRebalance?.startsEmpty();
+      }
       const leading = await this.#followUntilLeading(state).catch(async (error: unknown) => {
         await state.abandon?.();
         if (error instanceof LogError && error.code === 'TRIMMED') return 'too-late' as const;
@@ -281,13 +285,15 @@ export class ReplicatedPartition {
 
   /** Follows up to an entry at least, and then for as long as somebody leads. */
   async #follow(state: FollowingState, lastEntry: number): Promise<void> {
+    const { log, runtime } = this.#options;
     const end = new AbortController();
     const stop = () => end.abort();
     const isLevel = () => state.cursor.entry >= lastEntry;
+    const isAtEnd = () => this.#lag.isAtEnd(this.#entry, runtime.monotonicMs());
     this.#closed.signal.addEventListener('abort', stop);
     void this.#endWithoutLeader(end, isLevel);
     try {
-      for await (const batch of this.#options.log.follow(state.cursor, end.signal)) {
+      for await (const batch of log.follow(state.cursor, end.signal, isAtEnd)) {
         const wasLevel = isLevel();
         state.apply(batch);
         this.#entry = batch.cursor.entry;
@@ -332,14 +338,17 @@ export class ReplicatedPartition {
   #leads(nodeId: number, epoch: number): void {
     this.#failureDetector.leads(nodeId, epoch, this.#options.runtime.monotonicMs());
     this.#preferredLeader.leads(nodeId);
+    this.#autoRebalance?.leads(nodeId);
   }
 
-  #heard({ nodeId, member, partitions }: NodeHeartbeat): void {
-    const heartbeat = partitions.find(({ partitionId }) => partitionId === this.#options.log.partitionId);
-    if (heartbeat === undefined) return;
-    const { membership, runtime, replicas } = this.#options;
+  #heard({ nodeId, member, partitions, isIdle }: NodeHeartbeat): void {
+    const { log, membership, runtime, replicas } = this.#options;
     const nowMs = runtime.monotonicMs();
-    this.#successors.heard(nodeId, heartbeat, nowMs);
+    const heartbeat = partitions.find(({ partitionId }) => partitionId === log.partitionId);
+    if (heartbeat?.role !== 'failed' && heartbeat?.isUnhealthy !== true)
+      this.#failureDetector.heardBroker(nodeId, nowMs);
+    if (heartbeat === undefined) return;
+    this.#successors.heard(nodeId, heartbeat, isIdle === true, nowMs);
     this.#autoRebalance?.heard(nodeId, member, heartbeat, nowMs);
     if (heartbeat.role === 'follower') {
       if (this.#role !== 'leader') return;

@@ -52,6 +52,7 @@ async function join(
     ...identity,
     channel: cluster.channel,
     runtime,
+    hasAlerts: server !== undefined,
     thread: {
       name: `${identity.member}t${threadId}`,
       publish: (partitions, hasChanged) =>

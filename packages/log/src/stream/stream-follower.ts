@@ -1,4 +1,5 @@
 /** Follows a replicated log: what the stream announces as it comes, and what was missed from any replica. */
+import { afterAligned } from '@grevy/runtime';
 import { BEHIND_READ_MS, IDLE_READ_MS } from '../limits.js';
 import { LogProgress } from '../log-progress.js';
 import type { FollowedBatch, LogCursor } from '../partition-log.js';
@@ -11,6 +12,7 @@ export async function* followStream(
   access: StreamAccess,
   from: LogCursor,
   signal: AbortSignal,
+  isAtEnd: () => boolean,
 ): AsyncGenerator<FollowedBatch> {
   const chain = new StreamChain(access.partitionId, from);
   const tail = new StreamTail();
@@ -36,7 +38,8 @@ export async function* followStream(
       // Who is level with what was announced hears of what comes next, or asks after a while.
       const isLevel = next !== undefined && tail.last < chain.nextEntry;
       if ((entries.length > 0 && !isLevel) || signal.aborted) continue;
-      await waitForProgress(access, progress, tail.last >= chain.nextEntry ? BEHIND_READ_MS : IDLE_READ_MS);
+      if (tail.last >= chain.nextEntry) await waitForProgress(access, progress, BEHIND_READ_MS);
+      else await waitForProgress(access, progress, IDLE_READ_MS, isAtEnd);
     }
   } finally {
     stop();
@@ -47,9 +50,14 @@ export async function* followStream(
 async function waitForProgress(
   { runtime }: StreamAccess,
   progress: LogProgress,
-  longestMs: number,
+  pollMs: number,
+  skipsPoll = () => false,
 ): Promise<void> {
-  const timer = runtime.after(longestMs, () => progress.advance());
+  const poll = (): void => {
+    if (skipsPoll()) timer = afterAligned(runtime, pollMs, poll);
+    else progress.advance();
+  };
+  let timer = runtime.after(pollMs, poll);
   await progress.next();
   timer.cancel();
 }

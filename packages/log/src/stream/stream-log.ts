@@ -49,8 +49,8 @@ export class StreamLog implements PartitionLog {
     this.#maxPayloadBytes = maxPayloadBytes;
   }
 
-  follow(from: LogCursor, signal: AbortSignal): AsyncIterable<FollowedBatch> {
-    return followStream(this.#access, from, signal);
+  follow(from: LogCursor, signal: AbortSignal, isAtEnd = () => false): AsyncIterable<FollowedBatch> {
+    return followStream(this.#access, from, signal, isAtEnd);
   }
 
   async find(position: number | 'start'): Promise<LogCursor> {

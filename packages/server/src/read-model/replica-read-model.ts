@@ -9,6 +9,7 @@
  */
 import type { BrokerLogger, ExporterSpec, PartitionPort } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
+import { afterAligned } from '@grevy/runtime';
 import {
   missingHistoryOf,
   ReadModelUnavailableError,
@@ -221,7 +222,7 @@ export class ReplicaReadModel {
       }
     }
     if (!this.#ended.aborted)
-      this.#timer = runtime.after(READ_MODEL_CHECK_PERIOD_MS, () => void this.#check());
+      this.#timer = afterAligned(runtime, READ_MODEL_CHECK_PERIOD_MS, () => void this.#check());
   }
 
   async #join(): Promise<void> {

@@ -1,0 +1,45 @@
+/**
+ * The statistics of the event loop's lag, under the names that `prom-client` gives them. Its own monitor wakes an idle thread a
+ * hundred times a second, and with a longer period it would report that period as lag (ADR 246).
+ */
+import { monitorEventLoopDelay, type IntervalHistogram } from 'node:perf_hooks';
+import { Gauge, type Registry } from 'prom-client';
+import { EVENT_LOOP_SAMPLE_PERIOD_MS } from '../limits.js';
+
+const NANOSECONDS_PER_SECOND = 1e9;
+
+/** The histogram has the time between two samples, in nanoseconds. */
+function lagSeconds(intervalNs: number): number {
+  return Math.max(0, intervalNs / NANOSECONDS_PER_SECOND - EVENT_LOOP_SAMPLE_PERIOD_MS / 1000);
+}
+
+const STATISTICS: Readonly<Record<string, (histogram: IntervalHistogram) => number>> = {
+  min: ({ min }) => lagSeconds(min),
+  max: ({ max }) => lagSeconds(max),
+  mean: ({ mean }) => lagSeconds(mean),
+  stddev: ({ stddev }) => stddev / NANOSECONDS_PER_SECOND,
+  p50: (histogram) => lagSeconds(histogram.percentile(50)),
+  p90: (histogram) => lagSeconds(histogram.percentile(90)),
+  p99: (histogram) => lagSeconds(histogram.percentile(99)),
+};
+
+/** Replaces those metrics in a registry that has the default ones. Each scrape covers the time since the last one. */
+export function measureEventLoopLag(registry: Registry): void {
+  const histogram = monitorEventLoopDelay({ resolution: EVENT_LOOP_SAMPLE_PERIOD_MS });
+  histogram.enable();
+  const statistics = Object.entries(STATISTICS);
+  for (const [index, [statistic, valueOf]] of statistics.entries()) {
+    const name = `nodejs_eventloop_lag_${statistic}_seconds`;
+    registry.removeSingleMetric(name);
+    const gauge: Gauge = new Gauge({
+      name,
+      help: `Lag of the event loop since the last scrape (${statistic}).`,
+      registers: [registry],
+      collect() {
+        gauge.set(histogram.count === 0 ? 0 : valueOf(histogram));
+        // A registry collects its metrics in the order of their registration.
+        if (index === statistics.length - 1) histogram.reset();
+      },
+    });
+  }
+}

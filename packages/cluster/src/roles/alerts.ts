@@ -1,0 +1,17 @@
+/**
+ * An alert says that some process of the cluster may have come or gone. Brokers then probe their leaders and send heartbeats at
+ * the full rate for a while. It proves nothing, so one too many does no harm (ADR 246).
+ */
+import { NO_BYTES } from '@grevy/protocol';
+import type { ClusterChannel } from '../cluster-channel.js';
+
+const SUBJECT = 'alert';
+
+export function alertBrokers(channel: Pick<ClusterChannel, 'publish'>): void {
+  channel.publish(SUBJECT, NO_BYTES);
+}
+
+/** @returns a function that ends the subscription */
+export function onAlert(channel: ClusterChannel, listener: () => void): () => void {
+  return channel.subscribe(SUBJECT, listener);
+}

@@ -1,0 +1,40 @@
+/**
+ * How often a broker sends heartbeats (ADR 246). Pure: it is told what was sent and heard, and the time.
+ *
+ * Invariant: a broker sends fewer heartbeats only while it and every broker that it hears say that they are idle. So a broker
+ * that starts, catches up, processes commands or runs an older version gets them at the full rate.
+ */
+import { HEARTBEATS_UNTIL_IDLE, IDLE_HEARTBEAT_MS } from '../limits.js';
+import type { PartitionHeartbeat } from './node-heartbeat.js';
+
+export class HeartbeatRate {
+  #lastReport = '';
+  #unchangedHeartbeats = 0;
+  #busyBrokerHeardMs = -Infinity;
+
+  /** Whether this broker says that it is idle. */
+  get isIdle(): boolean {
+    return this.#unchangedHeartbeats >= HEARTBEATS_UNTIL_IDLE;
+  }
+
+  /** Is told what each heartbeat of this broker reports, before it is sent. */
+  reports(partitions: readonly PartitionHeartbeat[]): void {
+    const report = JSON.stringify(partitions);
+    // A replica that is not caught up may not know the leader yet, and then waits for less than an idle period.
+    const isUnchanged = report === this.#lastReport && partitions.every(({ isCaughtUp }) => isCaughtUp);
+    this.#unchangedHeartbeats = isUnchanged ? this.#unchangedHeartbeats + 1 : 0;
+    this.#lastReport = report;
+  }
+
+  markBusy(): void {
+    this.#unchangedHeartbeats = 0;
+  }
+
+  heardBusyBroker(nowMs: number): void {
+    this.#busyBrokerHeardMs = nowMs;
+  }
+
+  isReduced(nowMs: number): boolean {
+    return this.isIdle && nowMs - this.#busyBrokerHeardMs > IDLE_HEARTBEAT_MS;
+  }
+}
