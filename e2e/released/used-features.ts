@@ -57,6 +57,20 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   const poll = { type: 'unused', timeout: 1_000, maxJobsToActivate: 1, requestTimeout: -1 };
   await call('POST', '/jobs/activation', poll);
 
+  // An older broker cannot read a reference to a value that the log has already, so none is written until the upgrade ends.
+  const packing = modelToXml(`process ${name}-packing
+    start: startEvent
+    pack: serviceTask type=${name}-packing
+    f1: start -> pack`);
+  await expect
+    .poll(async () => (await deployed(server, packing, 'packing.bpmn')).status, EVENTUALLY)
+    .toBe(200);
+  const variables = { address: 'a long value, also with ü and €. '.repeat(50) };
+  await call('POST', '/process-instances', { processDefinitionId: `${name}-packing`, variables });
+  const takeJob = async () =>
+    (await call('POST', '/jobs/activation', { ...poll, type: `${name}-packing` })).jobs[0];
+  await expect.poll(takeJob, EVENTUALLY).toMatchObject({ variables });
+
   // An older partition cannot store who has completed a task.
   const model = modelToXml(`process ${name}
     start: startEvent

@@ -3,6 +3,12 @@
 /** Bytes of records after which one turn of the partition's loop ends and is appended. */
 export const TURN_BYTES = 200 * 1024;
 
+/** The same with the values that the records only refer to, which their readers put back. */
+export const TURN_WHOLE_BYTES = 1024 * 1024;
+
+/** Characters of variables from which a command is written to the log only when it is the next to be processed (ADR 244). */
+export const LARGE_VARIABLES_LENGTH = 1024;
+
 /** Bytes of records after which the buffer that a turn has written into is not used for the next one. */
 export const KEPT_WRITER_BYTES = 1024 * 1024;
 
@@ -206,3 +212,6 @@ export const MAX_EXPORTED_LISTS_LENGTH = 32 * 1024 * 1024;
 
 /** The shortest pause between two checks for draining definitions that have lost their last instance. */
 export const DRAINING_CHECK_MS = 200;
+
+/** How many changes of its base are noted for an exporter that has not acknowledged its records yet (ADR 245). */
+export const MAX_NOTED_BASES = 1_000;

@@ -22,7 +22,7 @@ export { pendingSubscriptions, type PendingSubscription } from './checks/pending
 export { dueTimers } from './checks/timers.js';
 export { distributionsToResend, type DistributionCycles } from './checks/pending-distributions.js';
 export { queryIdentities } from './commands/identity/query.js';
-export { visibleVariables } from './state/variable-scopes.js';
+export { scopeOfVariable, visibleVariables } from './state/variable-scopes.js';
 export { businessIdOfJob } from './behaviours/business-ids.js';
 export { currentPartitionCount, isReadyPartition } from './behaviours/partitions.js';
 export { scalingProgress } from './commands/scale/scale-up.js';

@@ -67,7 +67,7 @@ export function documentEntries(document: JsonDocument): readonly DocumentEntry[
   while (document.charCodeAt(at) === DOUBLE_QUOTE) {
     const nameEnd = endOfString(document, at);
     const valueEnd = endOfValue(document, nameEnd + 1);
-    entries.push([stringOf(document.slice(at, nameEnd)), document.slice(nameEnd + 1, valueEnd) as JsonText]);
+    entries.push([nameOfEntry(document, at, nameEnd), document.slice(nameEnd + 1, valueEnd) as JsonText]);
     at = valueEnd + 1;
   }
   return entries;
@@ -82,9 +82,10 @@ export function documentFromEntries(entries: Iterable<DocumentEntry>): JsonDocum
 
 const DOUBLE_QUOTE = 0x22;
 
-/** The string of its JSON text. */
-function stringOf(text: string): string {
-  if (!text.includes('\\')) return text.slice(1, -1);
-  const value: unknown = JSON.parse(text);
+/** The name whose JSON text lies between two offsets of a document. */
+export function nameOfEntry(document: string, start: number, end: number): string {
+  const name = document.slice(start + 1, end - 1);
+  if (!name.includes('\\')) return name;
+  const value: unknown = JSON.parse(document.slice(start, end));
   return String(value);
 }

@@ -14,7 +14,10 @@ export const FEATURE_LEVELS = {
   ENGINE_OF_8_9: 3,
   /** The value types, intents and fields that are marked with `SINCE_HARDENING` or `STORED_ONLY_SINCE_HARDENING`. */
   HARDENING: 4,
-  /** What is marked with `SINCE_8_10` or `STORED_ONLY_SINCE_8_10`, which includes the import of running instances. */
+  /**
+   * What is marked with `SINCE_8_10` or `STORED_ONLY_SINCE_8_10`, which includes the import of running instances, and references to
+   * values that the log has already (ADR 244, ADR 245).
+   */
   ENGINE_OF_8_10: 5,
 } as const;
 

@@ -46,6 +46,8 @@ export {
   type ListUpdate,
 } from './list-updates.js';
 export { jsonString } from './json-string.js';
+export { JobVariableReader } from './job-variables/job-variable-reader.js';
+export { JobVariableWriter } from './job-variables/job-variable-writer.js';
 export * from './json-text.js';
 export * from './key.js';
 export * from './limits.js';

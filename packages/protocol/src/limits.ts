@@ -45,5 +45,16 @@ export const MAX_EPOCH_MS = 8_640_000_000_000_000;
  */
 export const LIST_WINDOW_RECORDS = 250_000;
 
+/** Characters from which the log refers to a JSON text that it has already (ADR 244). Stored logs rely on this number. */
+export const MIN_SHARED_JSON_LENGTH = 48;
+
+/**
+ * The variables of a job may refer to a value until the log has this many further records, or further long values of this many
+ * characters, each of which counts with the overhead (ADR 245). Stored logs rely on these numbers, so they must not change.
+ */
+export const RECENT_VARIABLES_RECORDS = 250_000;
+export const RECENT_VARIABLES_LENGTH = 16 * 1024 * 1024;
+export const RECENT_VARIABLE_OVERHEAD = 256;
+
 /** What an import adds to the highest counter of its source, so that a source that runs on never issues a key of the target. */
 export const IMPORT_KEY_GAP = 2 ** 36;

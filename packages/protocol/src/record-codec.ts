@@ -36,8 +36,12 @@ const SENT_BY_CLIENT = 1 << 4;
 const ATTACHMENT = 1 << 5;
 /** From feature level ENGINE_OF_8_9 on. */
 const SENDER_PERMISSIONS = 1 << 6;
-const KNOWN_EXTENSIONS =
-  RECORD_TYPE_MASK | OPERATION_REFERENCE | SENT_BY_USER | SENT_BY_CLIENT | ATTACHMENT | SENDER_PERMISSIONS;
+/**
+ * From feature level ENGINE_OF_8_10 on, in the first record of a batch: values of the batch may be references (ADR 244, ADR 245).
+ * Older readers stop here. This is the last free flag; the next extension can put EXTENDED in place of the record type again.
+ */
+const SHARES_TEXTS = 1 << 7;
+const EXTENDED_DETAILS = OPERATION_REFERENCE | SENT_BY_USER | SENT_BY_CLIENT;
 
 /** Any of them: there is more between envelope and value. */
 const WITH_DETAILS = REJECTION | OTHER_TENANTS | OTHER_RECORD_VERSION;
@@ -86,7 +90,12 @@ export function encodeRecord(writer: BatchWriter, record: AnyRecord, attachment?
   const envelopeContinues = continuesEnvelope(writer, record);
   const sameValue = writer.previousValues[valueTypeId] === value;
 
-  const extended = operationReference !== undefined || sender !== undefined || attachment !== undefined;
+  const { sharedTexts } = writer;
+  sharedTexts?.beginRecord(record.position, record.sourceRecordPosition, record.recordType === 'COMMAND');
+  const beginsSharing = sharedTexts !== undefined && writer.length === 0;
+
+  const extended =
+    operationReference !== undefined || sender !== undefined || attachment !== undefined || beginsSharing;
   writer.writeByte(
     (extended ? EXTENDED : recordTypeId(record.recordType)) |
       (record.processedInBatch ? PROCESSED_IN_BATCH : 0) |
@@ -101,6 +110,7 @@ export function encodeRecord(writer: BatchWriter, record: AnyRecord, attachment?
       recordTypeId(record.recordType) |
         (operationReference === undefined ? 0 : OPERATION_REFERENCE) |
         (attachment === undefined ? 0 : ATTACHMENT) |
+        (beginsSharing ? SHARES_TEXTS : 0) |
         (sender?.permissions === undefined ? 0 : SENDER_PERMISSIONS) |
         (sender === undefined ? 0 : sender.kind === 'user' ? SENT_BY_USER : SENT_BY_CLIENT),
     );
@@ -149,10 +159,10 @@ export function readHeader(reader: BatchReader): RecordHeader {
   const extended = (flags & RECORD_TYPE_MASK) === EXTENDED;
   const extension = extended ? reader.readByte() : flags & RECORD_TYPE_MASK;
   const recordTypeId = extension & RECORD_TYPE_MASK;
-  if (recordTypeId === EXTENDED) throw reader.error('Expected a record type from 0 to 2, but was 3');
-  if ((extension & ~KNOWN_EXTENSIONS) !== 0) {
-    throw reader.error(`Expected known flags of a record, but was ${extension}: a newer version wrote it`);
+  if (recordTypeId === EXTENDED) {
+    throw reader.error('Expected a record type from 0 to 2, but was 3: a newer version wrote it');
   }
+  if ((extension & SHARES_TEXTS) !== 0) reader.sharesTexts = true;
   const valueTypeId = reader.readByte();
   const intentNumber = reader.readByte();
   const key = reader.readKey();
@@ -168,7 +178,7 @@ export function readHeader(reader: BatchReader): RecordHeader {
     previous.brokerVersion = reader.readIdentifier();
   }
   previous.hasSameValue = (flags & SAME_VALUE) !== 0;
-  const hasDetails = extended || (flags & WITH_DETAILS) !== 0;
+  const hasDetails = (extension & EXTENDED_DETAILS) !== 0 || (flags & WITH_DETAILS) !== 0;
   const details = hasDetails ? readDetails(reader, flags, extension) : NO_DETAILS;
   previous.attachment = (extension & ATTACHMENT) === 0 ? undefined : reader.readBytes();
   const kind = recordKind(recordTypeId, valueTypeId, intentNumber);

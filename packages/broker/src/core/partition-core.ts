@@ -23,7 +23,6 @@ import {
   type RequestId,
 } from '@grevy/engine';
 import {
-  BatchWriter,
   DEFAULT_TENANT_ID,
   LATEST_FEATURE_LEVEL,
   NO_KEY,
@@ -40,7 +39,7 @@ import {
 } from '@grevy/protocol';
 import { CommandLimiter } from '../flow-control/command-limiter.js';
 import { DEFAULT_FLOW_CONTROL, type FlowControlSettings } from '../flow-control/flow-control-settings.js';
-import { KEPT_WRITER_BYTES, MAX_WAITING_COMMANDS, MAX_WAITING_INTERNAL_COMMANDS } from '../limits.js';
+import { MAX_WAITING_COMMANDS, MAX_WAITING_INTERNAL_COMMANDS } from '../limits.js';
 import type { CheckOutlet } from './check-outlet.js';
 import type { CheckSettings } from './check-settings.js';
 import { CommandExchange } from './command-exchange.js';
@@ -49,6 +48,7 @@ import type { CountEvent } from './counted-events.js';
 import { misrouted } from './misrouted-commands.js';
 import type { Moment } from './moment.js';
 import { ScheduledChecks } from './scheduled-checks.js';
+import { TurnWriter } from './turn-writer.js';
 import { Turn, type TurnResult } from './turn.js';
 
 export interface CoreSettings {
@@ -86,8 +86,7 @@ export class PartitionCore {
   readonly #logged: Fifo<LoggedCommand>;
   /** Turns whose effects wait for the log. */
   readonly #unreleased = new Fifo<TurnResult>();
-  /** All turns write with it, so that its buffer has grown to their size. */
-  #writer = new BatchWriter();
+  readonly #writer: TurnWriter;
   readonly #limiter: CommandLimiter;
   readonly #exchange: CommandExchange;
   readonly #checks: ScheduledChecks;
@@ -122,6 +121,7 @@ export class PartitionCore {
     this.#startedAt = at;
     this.#lastProcessedPosition = lastProcessedPosition;
     this.#logged = logged;
+    this.#writer = new TurnWriter(engine);
     this.#limiter = new CommandLimiter(flowControl === 'none' ? undefined : flowControl);
     this.#skippedCommands = new Set(skippedCommands);
     this.#exchange = new CommandExchange(engine, position, clusterFeatureLevel);
@@ -275,7 +275,6 @@ export class PartitionCore {
       count,
     };
     this.#repeated = [];
-    this.#writer.reset();
     const turn = new Turn(this.engine, this.#exchange, start, this.#skippedCommands, this.#writer);
     const queues = { bans: this.#bans, incoming: this.#incoming, logged: this.#logged };
     if (this.#bans.length > 0) this.#checks.instanceBanned();
@@ -285,8 +284,6 @@ export class PartitionCore {
     for (const task of result.postCommitTasks) {
       if (task.kind === 'due-date') this.#checks.dueAt(task.dueDate, at);
     }
-    // The memory that one large batch needed is not kept forever.
-    if (result.payload.length > KEPT_WRITER_BYTES) this.#writer = new BatchWriter();
     this.#lastPosition += result.recordCount;
     this.#lastProcessedPosition = result.processedPosition ?? this.#lastProcessedPosition;
     this.#lastLoggedRequest = result.lastRequestId;

@@ -2,13 +2,14 @@
  * One turn of the partition's loop: commands that arrived become log records, waiting commands are processed, and all
  * of it becomes one batch on the log (ADR 6).
  */
-import { encodeRecord, type AnyRecord, type BatchWriter, type Key } from '@grevy/protocol';
+import type { AnyRecord, Key } from '@grevy/protocol';
 import type { Engine, EngineResponse, PostCommitTask, RequestId } from '@grevy/engine';
-import { TURN_BYTES, TURN_MS } from '../limits.js';
+import { LARGE_VARIABLES_LENGTH, TURN_MS } from '../limits.js';
 import type { CommandExchange } from './command-exchange.js';
 import type { Fifo, IncomingCommand, LoggedCommand } from './command-queue.js';
 import { isCountedEvent, type CountEvent } from './counted-events.js';
 import type { Moment } from './moment.js';
+import type { TurnWriter } from './turn-writer.js';
 
 export interface CommandTiming {
   /** From its arrival to its processing. */
@@ -82,8 +83,7 @@ export class Turn {
     private readonly exchange: CommandExchange,
     private readonly start: TurnStart,
     private readonly skipped: ReadonlySet<number>,
-    /** Empty; what it has written is copied at the end of the turn. */
-    private readonly writer: BatchWriter,
+    private readonly writer: TurnWriter,
   ) {
     this.#lastRequestId = start.lastRequestId;
     this.#postCommitTasks = [...start.tasks];
@@ -94,11 +94,15 @@ export class Turn {
    * @param elapsedMs milliseconds since the turn began; when they are too many, it ends
    */
   run({ bans, incoming, logged }: TurnQueues, processes: boolean, elapsedMs: () => number): TurnResult {
+    this.writer.begin();
     this.#ban(bans);
-    this.#log(incoming, logged);
+    // Follow-up commands may come without end, so nothing waits for a log that has none left.
+    const hasFollowUps = (logged.last?.record.sourceRecordPosition ?? -1) >= 0;
+    this.#log(incoming, logged, processes && !hasFollowUps);
     let passedMs = processes && logged.length > 0 ? elapsedMs() : 0;
-    while (processes && this.writer.length < TURN_BYTES && passedMs < TURN_MS) {
-      const next = logged.shift();
+    while (processes && !this.writer.isFull && passedMs < TURN_MS) {
+      if (logged.length === 0) this.#log(incoming, logged, true);
+      const next = this.writer.isFull ? undefined : logged.shift();
       if (next === undefined) break;
       if (this.skipped.has(next.record.position)) {
         this.#passOver(next);
@@ -119,7 +123,7 @@ export class Turn {
     return {
       firstPosition: this.start.firstPosition,
       recordCount: this.#recordCount,
-      payload: this.writer.bytes().slice(),
+      payload: this.writer.end(),
       responses: this.#responses,
       postCommitTasks: this.#postCommitTasks,
       processedPosition: this.#processed.at(-1)?.position,
@@ -140,11 +144,16 @@ export class Turn {
     }
   }
 
-  /** Gives arriving commands their position and timestamp, as far as they fit into this turn's batch. */
-  #log(incoming: Fifo<IncomingCommand>, logged: Fifo<LoggedCommand>): void {
-    while (this.writer.length < TURN_BYTES) {
-      const next = incoming.shift();
-      if (next === undefined) return;
+  /**
+   * Gives arriving commands their position and timestamp, as far as they fit into this turn's batch.
+   * @param defersLarge stops at a command with large variables while others are before it. Its results can refer to the variables
+   * only in the same batch, and the turn may end before it is processed (ADR 244).
+   */
+  #log(incoming: Fifo<IncomingCommand>, logged: Fifo<LoggedCommand>, defersLarge: boolean): void {
+    while (!this.writer.isFull) {
+      const next = incoming.first;
+      if (next === undefined || (defersLarge && logged.length > 0 && hasLargeVariables(next))) return;
+      incoming.shift();
       const record = this.#commandRecord(next);
       this.#append(record, this.exchange.logged(record, next.sequence));
       logged.push({ record, requestId: next.requestId, loggedMs: this.start.at.monotonicMs });
@@ -188,7 +197,7 @@ export class Turn {
   }
 
   #append(record: AnyRecord, attachment?: Uint8Array): void {
-    encodeRecord(this.writer, record, attachment);
+    this.writer.append(record, attachment);
     this.#recordCount += 1;
   }
 
@@ -216,4 +225,8 @@ export class Turn {
       sender,
     } as AnyRecord;
   }
+}
+
+function hasLargeVariables({ command: { value } }: IncomingCommand): boolean {
+  return 'variables' in value && value.variables.length >= LARGE_VARIABLES_LENGTH;
 }

@@ -16,12 +16,13 @@ import type { ExporterProgress } from './exporter-progress.js';
 import type { ExportingTiming } from './exporting-timing.js';
 import type { FeedBatch } from './feed-batch.js';
 import type { PausablePhase } from './pause-file.js';
-import type { StoredPosition } from './position-store.js';
+import { oldestBaseOf, type StoredPosition } from './position-store.js';
 import type { FeedReader, RecordFeed } from './record-feed.js';
 import { RecordSelection, type SelectableRecord } from './record-selection.js';
 import { sleep } from './sleep.js';
 import { confined } from './uncaught-errors.js';
 import type { WakeUp } from './wake-up.js';
+import { takesJobVariables, WholeJobs } from './whole-jobs.js';
 import { WholeLists } from './whole-lists.js';
 
 /** What the exporters of a partition share. */
@@ -71,6 +72,8 @@ export class ExporterLoop {
   readonly #selection: RecordSelection;
   /** Undefined for an exporter that takes no variables, or takes them as the log has them. */
   readonly #lists: WholeLists | undefined;
+  /** Undefined for an exporter that takes neither activations nor commands of jobs, and for the read model. */
+  readonly #jobs: WholeJobs | undefined;
   #opening: Promise<number | undefined> | undefined;
   #reader: FeedReader | undefined;
   #running: Promise<void> = Promise.resolve();
@@ -89,28 +92,31 @@ export class ExporterLoop {
     this.filter = options.filter;
     this.#options = options;
     this.#selection = new RecordSelection([options.filter], options.context.skippedPositions);
-    const { context, view, filter, logger } = options;
+    const { context, delivery, view, filter, logger } = options;
+    const { feed, committedPosition, isLogInMemory } = context;
+    const rebuild = { openSource: feed.open.bind(feed), committedPosition, logger, isLogInMemory };
     if (!view.readsWholeLog && filter.acceptType('EVENT') && filter.acceptValue('VARIABLE')) {
-      const { feed, committedPosition, isLogInMemory } = context;
-      this.#lists = new WholeLists({
-        openSource: (from) => feed.open(from),
-        committedPosition,
-        logger,
-        isLogInMemory,
-      });
+      this.#lists = new WholeLists(rebuild);
     }
+    if (delivery.project === undefined && takesJobVariables(filter)) this.#jobs = new WholeJobs(rebuild);
   }
 
   /** Takes up the position where the exporter has stopped. */
   restore(stored: StoredPosition): void {
     this.progress.restore(stored);
     this.#lists?.restore(stored);
+    this.#jobs?.restore(stored);
   }
 
   positionToStore(): StoredPosition {
-    const { basePosition: _restored, ...effective } = this.progress.effective;
+    const { basePosition: _ofLists, jobsBasePosition: _ofJobs, ...effective } = this.progress.effective;
     const basePosition = this.#lists?.baseNeededAfter(effective.position);
-    return basePosition === undefined ? effective : { ...effective, basePosition };
+    const jobsBasePosition = this.#jobs?.baseNeededAfter(effective.position);
+    return {
+      ...effective,
+      ...(basePosition !== undefined && { basePosition }),
+      ...(jobsBasePosition !== undefined && { jobsBasePosition }),
+    };
   }
 
   get isGivenUp(): boolean {
@@ -124,7 +130,7 @@ export class ExporterLoop {
       exportedPosition: progress.exportedPosition,
       acknowledgedPosition: progress.effective.position,
       storedPosition: progress.stored.position,
-      basePosition: progress.stored.basePosition,
+      basePosition: oldestBaseOf(progress.stored),
       blocked: this.#blocked ?? this.#reported,
       refusedRecords: this.#refusedRecords,
       failure: this.#failure,
@@ -255,7 +261,9 @@ export class ExporterLoop {
     const stored = this.progress.effective.position;
     try {
       const position = await this.#options.delivery.open();
-      if (position !== undefined) this.#lists?.moved(stored, position);
+      if (position === undefined) return undefined;
+      this.#lists?.moved(stored, position);
+      this.#jobs?.moved(position);
       return position;
     } catch (cause) {
       const reason = messageOf(cause);
@@ -296,14 +304,14 @@ export class ExporterLoop {
   }
 
   async #exportUntilStopped(): Promise<void> {
-    const { context, delivery, stop, view, wakeUp } = this.#options;
+    const { context, delivery, stop, wakeUp } = this.#options;
     const { phase, committedPosition, onChange } = context;
     while (!stop.signal.aborted) {
       const retry = this.#retries.shift();
       if (retry !== undefined) await delivery.retry(retry.records).then(retry.resolve, retry.reject);
       const batch = phase() === 'PAUSED' ? undefined : await this.#reader?.next(committedPosition());
       if (batch !== undefined) {
-        if (!this.#project(batch)) await this.#exportAll(batch.exported(view.recordFormat));
+        if (!this.#project(batch)) await this.#exportAll(batch);
         else if (this.#endsTurn(batch.logged().length)) await this.#nextTurn();
         continue;
       }
@@ -327,9 +335,11 @@ export class ExporterLoop {
     return true;
   }
 
-  async #exportAll(records: readonly ExportedRecord[]): Promise<void> {
+  async #exportAll(batch: FeedBatch): Promise<void> {
     const { context, delivery, view } = this.#options;
     const { progress } = this;
+    const records = batch.exported(view.recordFormat);
+    const wholeJobs = this.#jobs && (await this.#jobs.wholeRecordsOf(batch));
     const wanted = records.filter(
       (exported) => (!exported.isLeftOut || view.readsWholeLog) && this.#selection.has(exported),
     );
@@ -344,6 +354,8 @@ export class ExporterLoop {
       // The first batch may begin below what is to be exported.
       if (logged.position <= progress.exportedPosition) continue;
       let exported = isWanted ? view.withSettingsApplied(logged) : undefined;
+      const wholeJob = isWanted ? wholeJobs?.get(logged.position) : undefined;
+      if (wholeJob !== undefined) [exported] = view.show([wholeJob]);
       if (listUpdate !== undefined && this.#selection.has(logged)) {
         exported = await this.#lists?.wholeRecordOf(listUpdate, logged);
       }

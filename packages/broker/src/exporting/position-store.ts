@@ -16,8 +16,15 @@ export interface StoredPosition {
   readonly deliveredPosition?: number;
   /** The log is needed from here on, for lists whose later changes refer to a record up to `position` (ADR 171). */
   readonly basePosition?: number;
+  /** The same for the variables of later jobs (ADR 245). */
+  readonly jobsBasePosition?: number;
   /** The log has kept nothing for this exporter since. */
   readonly isGivenUp?: true;
+}
+
+/** The oldest record up to its position that an exporter still needs. */
+export function oldestBaseOf({ basePosition, jobsBasePosition }: StoredPosition): number | undefined {
+  return basePosition === undefined ? jobsBasePosition : Math.min(basePosition, jobsBasePosition ?? Infinity);
 }
 
 export type StoredPositions = ReadonlyMap<string, StoredPosition>;
@@ -106,6 +113,9 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
     ...(delivered === undefined ? {} : { deliveredPosition: delivered }),
     ...('basePosition' in entry && isPosition(entry.basePosition)
       ? { basePosition: entry.basePosition }
+      : {}),
+    ...('jobsBasePosition' in entry && isPosition(entry.jobsBasePosition)
+      ? { jobsBasePosition: entry.jobsBasePosition }
       : {}),
     ...('isGivenUp' in entry && entry.isGivenUp === true ? { isGivenUp: true } : {}),
   };

@@ -1,4 +1,5 @@
 /** Where the export loop gets the committed records from, batch by batch. */
+import type { ExporterLogger } from '@grevy/exporter-api';
 import { LocalLogReader } from '@grevy/log';
 
 export interface RecordSource {
@@ -9,6 +10,15 @@ export interface RecordSource {
 
 /** Opens a source that begins with the batch that holds a position, or with the oldest batch that is kept. */
 export type OpenRecordSource = (from: number | 'start') => Promise<RecordSource>;
+
+/** For rebuilding the values that a record has only in part, from earlier records. */
+export interface RebuildOptions {
+  readonly openSource: OpenRecordSource;
+  readonly committedPosition: () => number;
+  readonly logger: ExporterLogger;
+  /** A log in memory has little capacity and no restart, so it keeps no bases, and all values stay in the cache. */
+  readonly isLogInMemory: boolean;
+}
 
 /** Reads the segment files of a local log; works in any thread. */
 export function logDirectorySource(directory: string): OpenRecordSource {

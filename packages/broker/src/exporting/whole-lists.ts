@@ -5,7 +5,7 @@
  *  1. The lists in memory are a cache. One that is missing is rebuilt from the log, beginning at its base.
  *  2. The log keeps every base that a record behind the exporter's stored position may refer to.
  */
-import { ExportedRecord, type ExporterLogger } from '@grevy/exporter-api';
+import { ExportedRecord } from '@grevy/exporter-api';
 import { decodeRecords, LogError } from '@grevy/log';
 import {
   isListUpdate,
@@ -17,7 +17,7 @@ import {
 } from '@grevy/protocol';
 import { MAX_EXPORTED_LISTS_LENGTH } from '../limits.js';
 import type { StoredPosition } from './position-store.js';
-import type { OpenRecordSource } from './record-source.js';
+import type { RebuildOptions } from './record-source.js';
 
 /** The part of the log in which changes may refer to a base. */
 interface BaseSpan {
@@ -30,16 +30,8 @@ interface OpenList {
   readonly span: BaseSpan;
 }
 
-export interface WholeListsOptions {
-  readonly openSource: OpenRecordSource;
-  readonly committedPosition: () => number;
-  readonly logger: ExporterLogger;
-  /** A log in memory has little capacity and no restart, so it keeps no bases, and all open lists stay in the cache. */
-  readonly isLogInMemory: boolean;
-}
-
 export class WholeLists {
-  readonly #options: WholeListsOptions;
+  readonly #options: RebuildOptions;
   readonly #lists = new UpdatedLists();
   /** By the key of their scope, which has one output collection at most. */
   readonly #open = new Map<Key, OpenList>();
@@ -47,7 +39,7 @@ export class WholeLists {
   /** The newest base that the log no longer has. */
   #lostPosition = 0;
 
-  constructor(options: WholeListsOptions) {
+  constructor(options: RebuildOptions) {
     this.#options = options;
   }
 

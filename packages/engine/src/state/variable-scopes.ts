@@ -25,6 +25,14 @@ export function variableOf(state: VariableScopes, scopeKey: Key, name: string): 
   return undefined;
 }
 
+/** The scope of that variable. */
+export function scopeOfVariable(state: VariableScopes, scopeKey: Key, name: string): Key | undefined {
+  let scope: Key | undefined = scopeKey;
+  while (scope !== undefined && state.localVariable(scope, name) === undefined)
+    scope = state.parentScopeOf(scope);
+  return scope;
+}
+
 /** The variables of one scope alone. */
 export function localDocument(state: VariableScopes, scopeKey: Key): JsonDocument {
   return documentFromEntries(

@@ -7,7 +7,7 @@ import { MAX_DECODED_LENGTH_BYTES } from '../limits.js';
 import { DecodeError } from './decode-error.js';
 import { knownAscii } from './known-texts.js';
 import { decodeUtf8 } from './text-encoding.js';
-import { KEY_ABSENT, KEY_LITERAL, RECENT_KEYS } from './wire.js';
+import { KEY_ABSENT, KEY_LITERAL, RECENT_KEYS, TEXT_REFERENCE } from './wire.js';
 
 /** Longer strings and identifiers are not looked for among those that were read before. */
 const KNOWN_STRING_LENGTH = 24;
@@ -30,11 +30,14 @@ export class BatchReader {
   /** The last value of each value type id. Used by the record codec. */
   readonly previousValues: unknown[] = [];
 
-  /** Where the text begins and ends in the bytes that `skipString` or `skipIdentifier` has passed over last. */
+  /** Where the text begins and ends in the bytes that `skipString`, `skipJson` or `skipIdentifier` has passed over last. */
   readonly text = { start: 0, end: 0 };
 
   /** Set by skipping a value, or copying its JSON, in which a field that 8.3 lacks differs from its default. */
   hasMetNewerFields = false;
+
+  /** Whether JSON texts may refer to earlier bytes (ADR 244). Set by the record codec. */
+  sharesTexts = false;
 
   readonly #buffer: Uint8Array;
   #offset = 0;
@@ -131,6 +134,12 @@ export class BatchReader {
     return this.#readText(KNOWN_STRING_LENGTH);
   }
 
+  readJson(): string {
+    if (!this.#isAtReference()) return this.readString();
+    this.#skipReference();
+    return this.#utf8(this.text.start, this.text.end - this.text.start);
+  }
+
   readIdentifier(): string {
     const number = this.readUnsigned();
     if (number === 0) {
@@ -149,6 +158,12 @@ export class BatchReader {
     this.text.end = this.#offset;
   }
 
+  /** The same for JSON text. */
+  skipJson(): void {
+    if (this.#isAtReference()) this.#skipReference();
+    else this.skipString();
+  }
+
   /** The same for an identifier. */
   skipIdentifier(): void {
     const number = this.readUnsigned();
@@ -162,6 +177,23 @@ export class BatchReader {
     this.#offset = this.#offsetOfIdentifier(number);
     this.skipString();
     this.#offset = behind;
+  }
+
+  #isAtReference(): boolean {
+    return this.sharesTexts && this.#buffer[this.#offset] === TEXT_REFERENCE;
+  }
+
+  #skipReference(): void {
+    const at = this.#offset++;
+    const length = this.#readLength();
+    const start = length === 0 ? 0 : this.readUnsigned();
+    if (start + length > at) {
+      throw this.error(
+        `Expected a reference to earlier bytes, but was to ${length} bytes from byte ${start}`,
+      );
+    }
+    this.text.start = start;
+    this.text.end = start + length;
   }
 
   /** An identifier that was passed over where it was written. */

@@ -6,8 +6,10 @@
  * read by one `BatchReader`.
  */
 import { type Key, NO_KEY } from '../key.js';
+import { MIN_SHARED_JSON_LENGTH } from '../limits.js';
+import { SharedTexts } from './shared-texts.js';
 import { encodeUtf8 } from './text-encoding.js';
-import { KEY_ABSENT, KEY_LITERAL, RECENT_KEYS } from './wire.js';
+import { KEY_ABSENT, KEY_LITERAL, RECENT_KEYS, TEXT_REFERENCE } from './wire.js';
 
 const USUAL_CAPACITY = 4096;
 /** Up to here a loop over the characters is faster than the encoder. */
@@ -28,6 +30,8 @@ export class BatchWriter {
 
   #buffer: Uint8Array;
   #length = 0;
+  #sharedTexts: SharedTexts | undefined;
+  #sharedBytes = 0;
   readonly #identifiers = new Map<string, number>();
   readonly #recentKeys = new Float64Array(RECENT_KEYS).fill(NO_KEY);
 
@@ -41,9 +45,24 @@ export class BatchWriter {
     return this.#length;
   }
 
-  /** Begins a new batch. What `bytes` returned before must have been copied. */
-  reset(): void {
+  /** Undefined unless the batch shares texts. Used by the record codec. */
+  get sharedTexts(): SharedTexts | undefined {
+    return this.#sharedTexts;
+  }
+
+  /** Bytes that references to texts have replaced so far. */
+  get sharedBytes(): number {
+    return this.#sharedBytes;
+  }
+
+  /**
+   * Begins a new batch. What `bytes` returned before must have been copied.
+   * @param sharesTexts only for a batch of records on a log of feature level ENGINE_OF_8_10 (ADR 244)
+   */
+  reset(sharesTexts = false): void {
     this.#length = 0;
+    this.#sharedTexts = sharesTexts ? new SharedTexts() : undefined;
+    this.#sharedBytes = 0;
     this.#identifiers.clear();
     this.#recentKeys.fill(NO_KEY);
     this.previousValues.length = 0;
@@ -147,6 +166,26 @@ export class BatchWriter {
     if (value.length > SHORT_STRING_LENGTH || !this.#writeShortAscii(value)) this.#writeUtf8(value);
   }
 
+  /** JSON text: a string, or a reference to the bytes if the batch shares texts and has them already. */
+  writeJson(value: string, isDocument: boolean): void {
+    const shared = this.#sharedTexts;
+    if (shared === undefined || value.length < MIN_SHARED_JSON_LENGTH) {
+      if (shared !== undefined && value === '') this.writeByte(TEXT_REFERENCE);
+      this.writeString(value);
+      return;
+    }
+    const range = shared.find(value, isDocument);
+    if (range === undefined) {
+      const length = this.#writeUtf8(value);
+      shared.add(value, isDocument, { start: this.#length - length, length });
+      return;
+    }
+    this.writeByte(TEXT_REFERENCE);
+    this.writeUnsigned(range.length);
+    this.writeUnsigned(range.start);
+    this.#sharedBytes += range.length;
+  }
+
   /** A string that repeats inside the batch: written at its first use, then referred to by number. */
   writeIdentifier(value: string): void {
     const known = this.#identifiers.get(value);
@@ -174,7 +213,8 @@ export class BatchWriter {
     return true;
   }
 
-  #writeUtf8(value: string): void {
+  /** @returns the length of the text in bytes */
+  #writeUtf8(value: string): number {
     const worstCase = value.length * 3;
     const lengthBytes = worstCase < 0x80 ? 1 : worstCase < 0x4000 ? 2 : 5;
     const offset = this.reserve(lengthBytes + worstCase);
@@ -186,6 +226,7 @@ export class BatchWriter {
     }
     this.#buffer[offset + lengthBytes - 1] = rest;
     this.#length = offset + lengthBytes + written;
+    return written;
   }
 
   #grow(needed: number): void {

@@ -6,3 +6,8 @@ export const RECENT_KEYS = 64;
 export const KEY_ABSENT = 0xff;
 /** First byte of a key that follows in full: 7 bytes, the low ones first. */
 export const KEY_LITERAL = 0xfe;
+/**
+ * In a batch that shares texts, this length of a JSON text announces a reference: the length in bytes follows, and unless that is 0
+ * too, the offset of the bytes in the batch.
+ */
+export const TEXT_REFERENCE = 0;

@@ -45,9 +45,10 @@ function missing(reader: BatchReader, name: string): never {
 function readerOf(kind: FieldKind): ReadValue {
   switch (kind.name) {
     case 'string':
+      return (reader) => reader.readString();
     case 'document':
     case 'jsonText':
-      return (reader) => reader.readString();
+      return (reader) => reader.readJson();
     case 'identifier':
       return (reader) => reader.readIdentifier();
     case 'int':

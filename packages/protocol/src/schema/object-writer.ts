@@ -16,9 +16,11 @@ type WriteValue = (writer: BatchWriter, value: unknown) => void;
 function writerOf(kind: FieldKind): WriteValue {
   switch (kind.name) {
     case 'string':
-    case 'document':
-    case 'jsonText':
       return (writer, value) => writer.writeString(value as string);
+    case 'document':
+      return (writer, value) => writer.writeJson(value as string, true);
+    case 'jsonText':
+      return (writer, value) => writer.writeJson(value as string, false);
     case 'identifier':
       return (writer, value) => writer.writeIdentifier(value as string);
     case 'int':

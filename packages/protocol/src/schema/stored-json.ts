@@ -29,9 +29,13 @@ const LIST_END = utf8Bytes(']');
 function copierOf(kind: FieldKind, format: RecordFormat): Copy {
   switch (kind.name) {
     case 'string':
-    case 'jsonText':
       return (source, target) => {
         source.skipString();
+        target.writeString(source.bytes, source.text.start, source.text.end);
+      };
+    case 'jsonText':
+      return (source, target) => {
+        source.skipJson();
         target.writeString(source.bytes, source.text.start, source.text.end);
       };
     case 'identifier':
@@ -41,7 +45,7 @@ function copierOf(kind: FieldKind, format: RecordFormat): Copy {
       };
     case 'document':
       return (source, target) => {
-        source.skipString();
+        source.skipJson();
         target.write(source.bytes.subarray(source.text.start, source.text.end));
       };
     case 'int':
@@ -102,11 +106,14 @@ function listCopier(copyElement: Copy): Copy {
 function skipperOf(kind: FieldKind): Skip {
   switch (kind.name) {
     case 'string':
-    case 'jsonText':
-    case 'document':
     case 'bytes':
       return (source) => {
         source.skipString();
+      };
+    case 'jsonText':
+    case 'document':
+      return (source) => {
+        source.skipJson();
       };
     case 'identifier':
       return (source) => {

@@ -1,11 +1,19 @@
 /** The log of a partition in memory. Records are decoded when somebody reads them: most tests read few. */
-import { BatchReader, decodeRecord, isListUpdate, UpdatedLists, type AnyRecord } from '@grevy/protocol';
+import {
+  BatchReader,
+  decodeRecord,
+  isListUpdate,
+  JobVariableReader,
+  UpdatedLists,
+  type AnyRecord,
+} from '@grevy/protocol';
 
 export class RecordLog {
   /** Batches as they were written, in log order. */
   readonly payloads: Uint8Array[] = [];
   readonly #records: AnyRecord[] = [];
   readonly #lists = new UpdatedLists();
+  readonly #jobVariables = new JobVariableReader();
   #decodedPayloads = 0;
 
   append(payload: Uint8Array): void {
@@ -22,8 +30,9 @@ export class RecordLog {
     return this.#records;
   }
 
-  /** Tests see variables as exporters do (ADR 171). */
-  #withWholeValue(record: AnyRecord): AnyRecord {
+  /** Tests see variables as exporters do (ADR 171, ADR 245). */
+  #withWholeValue(stored: AnyRecord): AnyRecord {
+    const record = this.#jobVariables.fromStored(stored);
     if (!isListUpdate(record)) return record;
     this.#lists.apply(record);
     return this.#lists.wholeRecordOf(record) ?? record;

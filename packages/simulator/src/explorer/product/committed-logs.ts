@@ -1,7 +1,7 @@
 /** Everything that the partitions have committed. It is read as it is written, because the logs are compacted. */
 import type { ReplayedBatch } from '@grevy/broker';
 import { decodeRecords, LOG_START, type PartitionLog } from '@grevy/log';
-import type { AnyRecord } from '@grevy/protocol';
+import { JobVariableReader, type AnyRecord } from '@grevy/protocol';
 
 export class CommittedLogs {
   /** Of all partitions, each in its order. */
@@ -22,13 +22,15 @@ export class CommittedLogs {
 
   async follow(log: PartitionLog): Promise<void> {
     const batches: ReplayedBatch[] = [];
+    const jobVariables = new JobVariableReader();
     this.#batches.set(log.partitionId, batches);
     for await (const batch of log.follow(LOG_START, new AbortController().signal)) {
       // A leader's initial entry has no records.
       if (batch.payload.length === 0) continue;
       batches.push(batch);
       this.#positions.set(log.partitionId, batch.lastPosition);
-      for (const record of decodeRecords(batch.payload)) {
+      for (const stored of decodeRecords(batch.payload)) {
+        const record = jobVariables.fromStored(stored);
         this.records.push(record);
         this.onRecord(record);
       }

@@ -1,0 +1,48 @@
+/** Encodes the records of a leader's turns, one batch for each. From feature level 5 on, it stores each long value once. */
+import { scopeOfVariable, type Engine } from '@grevy/engine';
+import { BatchWriter, encodeRecord, JobVariableWriter, type AnyRecord } from '@grevy/protocol';
+import { KEPT_WRITER_BYTES, TURN_BYTES, TURN_WHOLE_BYTES } from '../limits.js';
+
+export class TurnWriter {
+  readonly #engine: Engine;
+  readonly #jobVariables: JobVariableWriter;
+  /** All turns write with it, so that its buffer has grown to their size. */
+  #batch = new BatchWriter();
+  #writesReferences = false;
+  #omittedBefore = 0;
+
+  constructor(engine: Engine) {
+    this.#engine = engine;
+    this.#jobVariables = new JobVariableWriter((scopeKey, name) =>
+      scopeOfVariable(engine.state, scopeKey, name),
+    );
+  }
+
+  get isFull(): boolean {
+    const { length, sharedBytes } = this.#batch;
+    const omittedLength = this.#jobVariables.omittedLength - this.#omittedBefore;
+    return length >= TURN_BYTES || length + sharedBytes + omittedLength >= TURN_WHOLE_BYTES;
+  }
+
+  begin(): void {
+    this.#writesReferences = this.#engine.state.featureLevel.has('ENGINE_OF_8_10');
+    this.#omittedBefore = this.#jobVariables.omittedLength;
+    this.#batch.reset(this.#writesReferences);
+  }
+
+  append(record: AnyRecord, attachment: Uint8Array | undefined): void {
+    encodeRecord(
+      this.#batch,
+      this.#writesReferences ? this.#jobVariables.toStored(record) : record,
+      attachment,
+    );
+  }
+
+  /** The batch, in bytes of its own. */
+  end(): Uint8Array {
+    const payload = this.#batch.bytes().slice();
+    // The memory that one large batch needed is not kept forever.
+    if (payload.length > KEPT_WRITER_BYTES) this.#batch = new BatchWriter();
+    return payload;
+  }
+}

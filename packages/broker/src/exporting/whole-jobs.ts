@@ -1,0 +1,139 @@
+/**
+ * Gives one exporter the whole variables of activated and yielded jobs, whose long values the log has in earlier records (ADR 245).
+ *
+ * Invariant: the log keeps every record that a record behind the exporter's stored position may refer to.
+ */
+import type { RecordFilter } from '@grevy/exporter-api';
+import { decodeRecords, isTrimmed } from '@grevy/log';
+import { JobVariableReader, RECENT_VARIABLES_RECORDS, type AnyRecord } from '@grevy/protocol';
+import { MAX_NOTED_BASES } from '../limits.js';
+import type { FeedBatch } from './feed-batch.js';
+import type { StoredPosition } from './position-store.js';
+import type { RebuildOptions } from './record-source.js';
+
+/** The records behind `position` refer to none before `basePosition`. */
+interface NotedBase {
+  readonly position: number;
+  /** Undefined if they refer to none up to `position`. */
+  readonly basePosition: number | undefined;
+}
+
+export function takesJobVariables(filter: RecordFilter): boolean {
+  const takesCommands = filter.acceptType('COMMAND') || filter.acceptType('COMMAND_REJECTION');
+  return (
+    (filter.acceptType('EVENT') && filter.acceptValue('JOB_BATCH')) ||
+    (takesCommands && filter.acceptValue('JOB'))
+  );
+}
+
+export class WholeJobs {
+  readonly #options: RebuildOptions;
+  #reader = new JobVariableReader();
+  /** In log order. The stored position lags behind the reader. */
+  #bases: NotedBase[] = [];
+  /** Where the reader has to begin before it takes the first batch. */
+  #resumePosition: number | undefined;
+  /** Whether the reader has had all that the log has of the records that may be referred to. */
+  #hasReadAll = false;
+  #hasWarned = false;
+
+  constructor(options: RebuildOptions) {
+    this.#options = options;
+  }
+
+  /** Takes up what an earlier run has stored. */
+  restore({
+    position,
+    jobsBasePosition: basePosition,
+  }: Pick<StoredPosition, 'position' | 'jobsBasePosition'>): void {
+    this.#resumePosition = basePosition;
+    this.#bases = [{ position, basePosition }];
+  }
+
+  /** The exporter goes on behind another position than the stored one, for which no base is known. */
+  moved(to: number): void {
+    this.restore({ position: to, jobsBasePosition: earliestBaseOf(to) });
+  }
+
+  /** The oldest record that records behind this position may refer to. Positions must not decrease from call to call. */
+  baseNeededAfter(position: number): number | undefined {
+    while ((this.#bases[1]?.position ?? Infinity) <= position) this.#bases.shift();
+    const [noted] = this.#bases;
+    const isNeeded = noted?.basePosition !== undefined && noted.basePosition <= position;
+    return isNeeded && !this.#options.isLogInMemory ? noted.basePosition : undefined;
+  }
+
+  /** Takes every batch of the log, in order. @returns the records that differ from their stored form, by their positions */
+  async wholeRecordsOf(batch: FeedBatch): Promise<ReadonlyMap<number, AnyRecord>> {
+    if (this.#resumePosition !== undefined) await this.#readAgain(this.#resumePosition, batch);
+    this.#resumePosition = undefined;
+    let read = this.#read(batch);
+    // An exporter whose filter has changed has not stored a base.
+    if (!read.isComplete && !this.#hasReadAll) {
+      this.#hasReadAll = true;
+      await this.#readAgain(earliestBaseOf(batch.firstPosition), batch);
+      read = this.#read(batch);
+    }
+    if (!read.isComplete) this.#warn();
+    this.#noteBase(batch.lastPosition);
+    return read.records;
+  }
+
+  #read(batch: FeedBatch): {
+    readonly records: ReadonlyMap<number, AnyRecord>;
+    readonly isComplete: boolean;
+  } {
+    const { missingValues } = this.#reader;
+    const records = new Map<number, AnyRecord>();
+    for (const stored of batch.logged()) {
+      const whole = this.#reader.fromStored(stored);
+      if (whole !== stored) records.set(stored.position, whole);
+    }
+    return { records, isComplete: this.#reader.missingValues === missingValues };
+  }
+
+  /** Starts over with the records before a batch, as far as the log still has them. */
+  async #readAgain(from: number | 'start', batch: FeedBatch): Promise<void> {
+    this.#reader = new JobVariableReader();
+    try {
+      await this.#readBefore(from, batch.firstPosition);
+    } catch (error) {
+      if (!isTrimmed(error)) throw error;
+      await this.#readAgain('start', batch);
+    }
+  }
+
+  async #readBefore(from: number | 'start', endPosition: number): Promise<void> {
+    const source = await this.#options.openSource(from);
+    try {
+      for (;;) {
+        const payload = await source.next(endPosition - 1);
+        if (payload === undefined) return;
+        for (const record of decodeRecords(payload)) this.#reader.fromStored(record);
+      }
+    } finally {
+      await source.close();
+    }
+  }
+
+  #noteBase(position: number): void {
+    const { basePosition } = this.#reader;
+    const last = this.#bases.at(-1)?.basePosition;
+    // Bases only move forward, so an older one may stay in force.
+    if (last === basePosition || (last !== undefined && this.#bases.length >= MAX_NOTED_BASES)) return;
+    this.#bases.push({ position, basePosition });
+  }
+
+  #warn(): void {
+    if (this.#hasWarned) return;
+    this.#hasWarned = true;
+    this.#options.logger.warn(
+      'The exporter began after the log was compacted, and the log no longer has the values of some variables of running ' +
+        'instances. JOB_BATCH ACTIVATED and JOB YIELD records lack these variables until their values are written again.',
+    );
+  }
+}
+
+function earliestBaseOf(position: number): number {
+  return Math.max(1, position - RECENT_VARIABLES_RECORDS);
+}

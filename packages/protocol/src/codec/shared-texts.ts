@@ -1,0 +1,103 @@
+/**
+ * Finds a JSON text among the bytes that a batch has already (ADR 244). The results of a command repeat its document, whole or
+ * variable by variable, so the search covers the command that is being processed and the last few texts.
+ *
+ * Invariants: what is found depends on the characters alone, never on the identity of a string. The searches of a batch take
+ * time in proportion to its texts.
+ */
+import { utf8Size } from '../message-pack-size.js';
+
+/** Bytes of the batch. */
+export interface ByteRange {
+  readonly start: number;
+  readonly length: number;
+}
+
+interface WrittenText extends ByteRange {
+  readonly text: string;
+  /** How many more searches for a part of the text may fail or start over. */
+  searchesLeft: number;
+  /** Behind the part that was found last, in characters and in bytes. Variables are written in the order of their document. */
+  cursor: number;
+  cursorBytes: number;
+}
+
+const RECENT_TEXTS = 8;
+const SEARCHES_PER_DOCUMENT = 8;
+/** A part is searched by its first characters, which bounds the cost of a search in repetitive text. */
+const SEARCHED_LENGTH = 32;
+/** Half of a pair has other bytes by itself than inside the pair. Canonical JSON escapes both halves. */
+const SURROGATE = /[\ud800-\udfff]/;
+
+export class SharedTexts {
+  /** The newest first. */
+  readonly #recent: WrittenText[] = [];
+  /** The last text of each command of the batch, by its position. */
+  readonly #ofCommands = new Map<number, WrittenText>();
+  #sourcePosition = -1;
+  /** Undefined while another record than a command is written. */
+  #commandPosition: number | undefined;
+
+  /** The following texts are those of this record. */
+  beginRecord(position: number, sourcePosition: number, isCommand: boolean): void {
+    this.#commandPosition = isCommand ? position : undefined;
+    if (sourcePosition === this.#sourcePosition) return;
+    this.#sourcePosition = sourcePosition;
+    const ofSource = this.#ofCommands.get(sourcePosition);
+    if (ofSource !== undefined) this.#remember(ofSource);
+  }
+
+  /** Where the batch has the text. Only a value is also looked for inside of documents. */
+  find(text: string, isDocument: boolean): ByteRange | undefined {
+    for (const written of this.#recent) {
+      if (written.text !== text) continue;
+      this.add(text, isDocument, written);
+      return written;
+    }
+    if (isDocument) return undefined;
+    for (const written of this.#recent) {
+      const part = findPart(written, text);
+      if (part !== undefined) return part;
+    }
+    return undefined;
+  }
+
+  /** Notes where the batch has a text. */
+  add(text: string, isDocument: boolean, { start, length }: ByteRange): void {
+    const hasParts = isDocument && (length === text.length || !SURROGATE.test(text));
+    const searchesLeft = hasParts ? SEARCHES_PER_DOCUMENT : 0;
+    const written = { text, start, length, searchesLeft, cursor: 0, cursorBytes: 0 };
+    this.#remember(written);
+    if (this.#commandPosition !== undefined) this.#ofCommands.set(this.#commandPosition, written);
+  }
+
+  #remember(written: WrittenText): void {
+    const older = this.#recent.findIndex(({ start }) => start === written.start);
+    if (older >= 0) this.#recent.splice(older, 1);
+    if (this.#recent.unshift(written) > RECENT_TEXTS) this.#recent.pop();
+  }
+}
+
+function findPart(document: WrittenText, part: string): ByteRange | undefined {
+  const { text } = document;
+  if (document.searchesLeft === 0 || part.length >= text.length) return undefined;
+  let at = offsetOf(part, text, document.cursor);
+  if (at < 0) {
+    document.searchesLeft -= 1;
+    at = document.cursor === 0 ? -1 : offsetOf(part, text, 0);
+    if (at < 0) return undefined;
+    document.cursor = document.cursorBytes = 0;
+  }
+  const isAscii = document.length === text.length;
+  const offset = isAscii ? at : document.cursorBytes + utf8Size(text.slice(document.cursor, at));
+  const length = isAscii ? part.length : utf8Size(part);
+  document.cursor = at + part.length;
+  document.cursorBytes = offset + length;
+  return { start: document.start + offset, length };
+}
+
+/** Negative if the first place that begins like the part is not the part. */
+function offsetOf(part: string, text: string, from: number): number {
+  const at = text.indexOf(part.slice(0, SEARCHED_LENGTH), from);
+  return at >= 0 && text.slice(at, at + part.length) === part ? at : -1;
+}

@@ -1,0 +1,83 @@
+/** Puts the values back into the variables of jobs that refer to earlier records (ADR 245). */
+import { nameOfEntry } from '../documents.js';
+import { endOfString, endOfValue } from '../json-scanner.js';
+import type { JsonDocument, JsonText } from '../json-text.js';
+import type { AnyRecord } from '../record.js';
+import type { JobValue } from '../values/job.js';
+import { RecentVariables } from './recent-variables.js';
+import { DEFINITION, mapJobVariables, REFERENCE, scopeKeyOf } from './stored-form.js';
+
+/** A YIELD command that has not been processed. If the next leader rejects it, the rejection repeats its references. */
+interface WaitingYield {
+  readonly position: number;
+  readonly variables: JsonDocument;
+  readonly basePosition: number | undefined;
+}
+
+export class JobVariableReader {
+  #recent = new RecentVariables();
+  /** In log order. */
+  readonly #yields: WaitingYield[] = [];
+  #position = 0;
+  #missingValues = 0;
+
+  /** How many variables it has left out so far, because it was not given the records that have their values. */
+  get missingValues(): number {
+    return this.#missingValues;
+  }
+
+  /** The oldest record that later records may refer to. */
+  get basePosition(): number | undefined {
+    return this.#yields[0]?.basePosition ?? this.#recent.oldestPosition;
+  }
+
+  /** Takes every record of the log, in order, and returns it as the engine wrote it. */
+  fromStored(record: AnyRecord): AnyRecord {
+    const { position, sourceRecordPosition, valueType } = record;
+    // Any value may have changed in a gap.
+    if (position !== this.#position + 1) this.#recent = new RecentVariables();
+    this.#position = position;
+    this.#recent.observe(record);
+    const whole = valueType === 'JOB' || valueType === 'JOB_BATCH' ? this.#withValues(record) : record;
+    while ((this.#yields[0]?.position ?? Infinity) <= sourceRecordPosition) this.#yields.shift();
+    return whole;
+  }
+
+  #withValues(record: AnyRecord): AnyRecord {
+    const { recordType, position, sourceRecordPosition } = record;
+    return mapJobVariables(record, (job) => {
+      if (!job.variables.includes(REFERENCE) && !job.variables.includes(DEFINITION)) return job.variables;
+      if (recordType === 'COMMAND_REJECTION') {
+        const command = this.#yields.find((waiting) => waiting.position === sourceRecordPosition);
+        // The recent values may have changed since the command.
+        return command?.variables ?? this.#wholeVariables(job, position, new RecentVariables());
+      }
+      const variables = this.#wholeVariables(job, position, this.#recent);
+      const basePosition = this.#recent.oldestPosition;
+      if (recordType === 'COMMAND') this.#yields.push({ position, variables, basePosition });
+      return variables;
+    });
+  }
+
+  #wholeVariables(job: JobValue, position: number, recent: RecentVariables): JsonDocument {
+    const stored = job.variables;
+    let members = '';
+    for (let at = 1; at < stored.length - 1;) {
+      const start = endOfString(stored, at) + 1;
+      const end = endOfValue(stored, start);
+      const name = nameOfEntry(stored, at, start - 1);
+      let value = stored.slice(start, end) as JsonText | undefined;
+      if (stored[start] === REFERENCE) {
+        value = recent.get(scopeKeyOf(stored.slice(start + 1, end), job), name);
+      } else if (stored[start] === DEFINITION) {
+        const colon = stored.indexOf(':', start);
+        value = stored.slice(colon + 1, end) as JsonText;
+        recent.set(scopeKeyOf(stored.slice(start + 1, colon), job), name, value, position);
+      }
+      if (value === undefined) this.#missingValues += 1;
+      else members += (members === '' ? '' : ',') + stored.slice(at, start) + value;
+      at = end + 1;
+    }
+    return `{${members}}` as JsonDocument;
+  }
+}

@@ -1,0 +1,114 @@
+/**
+ * The long values of variables that the recent part of a log has, which the variables of jobs may refer to (ADR 245). The writer
+ * of a log and its readers each keep one, by the same rules. Stored logs depend on these rules, so they must not change.
+ *
+ * Invariant: a value and its expiry follow from the record that has the whole value and from the records behind it. A reader
+ * that has begun no later than the writer therefore has every value that the writer has, and a reader that has begun later has
+ * fewer values, but no different ones.
+ */
+import { JsonList } from '../json-list.js';
+import type { JsonText } from '../json-text.js';
+import type { Key } from '../key.js';
+import {
+  MIN_SHARED_JSON_LENGTH,
+  RECENT_VARIABLE_OVERHEAD,
+  RECENT_VARIABLES_LENGTH,
+  RECENT_VARIABLES_RECORDS,
+} from '../limits.js';
+import type { AnyRecord, RecordOf } from '../record.js';
+
+interface RecentValue {
+  readonly scopeKey: Key;
+  readonly name: string;
+  /** Of the record that has the whole value. */
+  readonly position: number;
+  /** The count of characters, with this value as the last one. */
+  readonly writtenLength: number;
+  /** Undefined once it is replaced or forgotten. */
+  value: JsonText | JsonList | undefined;
+  next: RecentValue | undefined;
+}
+
+export class RecentVariables {
+  readonly #scopes = new Map<Key, Map<string, RecentValue>>();
+  /** The ends of a queue in log order. */
+  #oldest: RecentValue | undefined;
+  #newest: RecentValue | undefined;
+  /** Counts the characters of all values so far. */
+  #writtenLength = 0;
+
+  /** The position of the oldest record whose value is still known. */
+  get oldestPosition(): number | undefined {
+    return this.#oldest?.position;
+  }
+
+  /** Takes every record of the log, in order, before its references are written or read. */
+  observe(record: AnyRecord): void {
+    if (record.valueType === 'VARIABLE') this.#observeVariable(record);
+    else if (record.valueType === 'PROCESS_INSTANCE' && endsScope(record)) this.#forgetScope(record.key);
+    if (this.#oldest !== undefined) this.#expire(record.position);
+  }
+
+  get(scopeKey: Key, name: string): JsonText | undefined {
+    const value = this.#scopes.get(scopeKey)?.get(name)?.value;
+    return value instanceof JsonList ? value.text : value;
+  }
+
+  /** The record at this position has the whole value. */
+  set(scopeKey: Key, name: string, value: JsonText, position: number): void {
+    const writtenLength = (this.#writtenLength += value.length + RECENT_VARIABLE_OVERHEAD);
+    const recent: RecentValue = { scopeKey, name, position, writtenLength, value, next: undefined };
+    const scope = this.#scopes.get(scopeKey) ?? new Map<string, RecentValue>();
+    const replaced = scope.get(name);
+    if (replaced !== undefined) replaced.value = undefined;
+    this.#scopes.set(scopeKey, scope.set(name, recent));
+    if (this.#newest === undefined) this.#oldest = recent;
+    else this.#newest.next = recent;
+    this.#newest = recent;
+  }
+
+  #observeVariable({ recordType, intent, position, value: variable }: RecordOf<'VARIABLE'>): void {
+    if (recordType !== 'EVENT') return;
+    const { scopeKey, name, value, itemIndex } = variable;
+    if (intent !== 'ITEM_UPDATED') {
+      if (value.length >= MIN_SHARED_JSON_LENGTH) this.set(scopeKey, name, value, position);
+      return;
+    }
+    this.#writtenLength += value.length;
+    const recent = this.#scopes.get(scopeKey)?.get(name);
+    if (recent?.value === undefined) return;
+    const list = recent.value instanceof JsonList ? recent.value : JsonList.of(recent.value);
+    if (list === undefined || itemIndex > list.size) this.#forget(recent);
+    else recent.value = list.with(itemIndex, value);
+  }
+
+  #forgetScope(scopeKey: Key): void {
+    const scope = this.#scopes.get(scopeKey);
+    if (scope === undefined) return;
+    for (const recent of scope.values()) recent.value = undefined;
+    this.#scopes.delete(scopeKey);
+  }
+
+  #forget(recent: RecentValue): void {
+    recent.value = undefined;
+    const scope = this.#scopes.get(recent.scopeKey);
+    scope?.delete(recent.name);
+    if (scope?.size === 0) this.#scopes.delete(recent.scopeKey);
+  }
+
+  #expire(position: number): void {
+    for (let oldest = this.#oldest; oldest !== undefined; oldest = this.#oldest = oldest.next) {
+      if (oldest.value === undefined) continue;
+      const isRecent =
+        position - oldest.position <= RECENT_VARIABLES_RECORDS &&
+        this.#writtenLength - oldest.writtenLength <= RECENT_VARIABLES_LENGTH;
+      if (isRecent) return;
+      this.#forget(oldest);
+    }
+    this.#newest = undefined;
+  }
+}
+
+function endsScope({ intent }: RecordOf<'PROCESS_INSTANCE'>): boolean {
+  return intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED';
+}
