@@ -98,7 +98,7 @@ describe('a started server', { timeout: 120_000 }, () => {
       .poll(async () => {
         await first.client.setVariables({
           elementInstanceKey: processInstanceKey,
-          variables: { text: 'x'.repeat(9_000) },
+          variables: { text: 'x'.repeat(18_000) },
         });
         return (await readdir(log)).includes('segment-0000000001.log');
       })

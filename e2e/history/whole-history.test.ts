@@ -99,7 +99,7 @@ describe.skipIf(NATS_SERVER === undefined)(
         await calls.call('DeployResource', {
           resources: [{ name: 'o.bpmn', content: Buffer.from(chargeProcess('orders')) }],
         });
-        const request = { bpmnProcessId: 'orders', version: -1, variables: `{"a":"${'x'.repeat(9_000)}"}` };
+        const request = { bpmnProcessId: 'orders', version: -1, variables: `{"a":"${'x'.repeat(27_000)}"}` };
         const keys = [];
         while (keys.length < ENDED + 8)
           keys.push((await calls.callOnceDeployed('CreateProcessInstance', request)).processInstanceKey);

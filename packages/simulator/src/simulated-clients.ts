@@ -53,6 +53,9 @@ const DAY_MS = 86_400_000;
 const JOB_TIMEOUT_MS = 10_000;
 const POLL_MS = 5_000;
 
+/** Long enough for the log to refer to it (ADR 244, ADR 245). */
+const noteOf = (id: string): string => `für ${id}, `.repeat(80);
+
 export class SimulatedClients {
   readonly process: SimulatedProcess;
   /** Keys of instances whose creation, and whose message, were confirmed. */
@@ -63,6 +66,7 @@ export class SimulatedClients {
   readonly operator: SimulatedOperator;
   readonly #client: GrevyClient;
   #orders = 0;
+  #wrongJob: string | undefined;
 
   constructor(
     private readonly name: string,
@@ -90,7 +94,9 @@ export class SimulatedClients {
       requestTimeoutMs: POLL_MS,
       autoComplete: false,
       onError: () => undefined,
-      handler: async ({ key }) => {
+      handler: async ({ key, variables }) => {
+        const { id, note } = JSON.parse(variables) as Partial<Record<string, string>>;
+        if (id !== undefined && note !== noteOf(id)) this.#wrongJob ??= key;
         await client.completeJob({ jobKey: key });
         this.completedJobs.push(key);
       },
@@ -99,6 +105,7 @@ export class SimulatedClients {
 
   /** Something that they were told, and that the logs do not show yet. */
   lossIn({ ended, completed }: ConfirmedEvents): string | undefined {
+    if (this.#wrongJob !== undefined) return `Job ${this.#wrongJob} came without the note of its order.`;
     const lostJob = this.completedJobs.find((key) => !completed.has(key));
     if (lostJob !== undefined) return `The completion of job ${lostJob} was confirmed and is lost.`;
     const open = this.confirmed.find((key) => !ended.has(key));
@@ -125,7 +132,7 @@ export class SimulatedClients {
 
   /** Sends the instance its message until that is confirmed. */
   async #order(id: string): Promise<void> {
-    const key = await this.#create('order', { id });
+    const key = await this.#create('order', { id, note: noteOf(id) });
     if (key === undefined) return;
     const message = { name: 'paid', correlationKey: id, messageId: id, timeToLive: DAY_MS };
     await this.#untilDone(() => this.#client.publishMessage(message));
