@@ -147,7 +147,7 @@ const outputCollection =
 const CASES = {
   'items, parallel': outputCollection(false, ['item']),
   'items, sequential': outputCollection(true, ['item']),
-  // Each job has both lists, so these two are quadratic, and run with a fifth of the items.
+  // Each job has both lists, so the CPU time of these two is quadratic, and they run with a fifth of the items.
   'all variables fetched, parallel': outputCollection(false, [], 0.2),
   'all variables fetched, sequential': outputCollection(true, [], 0.2),
   async 'a crash in the middle of the items'(grevy, count) {
