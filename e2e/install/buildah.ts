@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { userEnvironment } from '@grevy/test-support/install/application';
 import { installed } from '@grevy/test-support/install/node-versions';
 import { NATS_SERVER } from '@grevy/test-support/nats/nats-program';
+import { NEWEST_NODE, nodeProgram } from '@grevy/test-support/processes/node-programs';
 import { cachedTool, execute } from '@grevy/test-support/processes/tool-cache';
 
 const run = promisify(execFile);
@@ -39,8 +40,18 @@ export class Buildah {
     );
     const base = await this.run('from', 'scratch');
     await this.run('add', base, join(debian, 'root'), '/');
-    for (const folder of ['bin', 'lib'])
-      await this.run('add', base, join(node.bin, '..', folder), `/usr/local/${folder}`);
+    // The build of conda-forge reads files from where it was installed, so only its npm is taken.
+    await this.run('add', base, await nodeProgram(NEWEST_NODE[24]), '/usr/local/bin/node');
+    await this.run('add', base, join(node.bin, '../lib/node_modules/npm'), '/usr/local/lib/node_modules/npm');
+    await this.run(
+      'run',
+      base,
+      '--',
+      '/bin/ln',
+      '-s',
+      '../lib/node_modules/npm/bin/npm-cli.js',
+      '/usr/local/bin/npm',
+    );
     await this.run('config', '--env', 'PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', base);
     // npm has to trust the registry as it does on this machine, which may use a mirror.
     if (existsSync(HOST_CERTIFICATES)) {

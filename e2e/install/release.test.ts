@@ -60,22 +60,22 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'])('a trial release', { timeout: 
   const inApplication = () => ({ cwd: application.directory, env: userEnvironment() });
   const shell = (command: string) => network.run(['sh', '-c', command], inApplication());
 
-  /** Starts the entry point, and resolves when it has printed the text. */
-  async function startContainer(container: string, flags: readonly string[], ready = 'Broker is ready!') {
+  /** Starts the entry point, and resolves when the server is ready. */
+  async function startContainer(container: string, flags: readonly string[], args: readonly string[] = []) {
     const { Entrypoint } = JSON.parse(await buildah.run('inspect', container)).OCIv1.config;
     // The container shares the process ids of this machine, so the signal can go straight to its first process.
-    const command = ['sh', '-c', 'echo "pid $$" && exec "$@"', 'sh', ...Entrypoint];
+    const command = ['sh', '-c', 'echo "pid $$" && exec "$@"', 'sh', ...Entrypoint, ...args];
     const env = buildah.environment;
     const child = network.start(['buildah', 'run', ...flags, container, '--', ...command], { env });
     const ended = once(child, 'close');
-    const output = await outputUntil(child, ready);
+    const output = await outputUntil(child, 'Broker is ready!');
     const pid = Number(/^pid (\d+)/m.exec(output)?.[1]);
     const terminate = async (): Promise<number> => {
       if (child.exitCode === null) process.kill(pid, 'SIGTERM');
       return (await ended)[0];
     };
     onTestFinished(async () => void (await terminate()));
-    return { terminate, output };
+    return { terminate };
   }
 
   it('has every file with its checksum, and says that it is a trial', async () => {
@@ -120,7 +120,7 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'])('a trial release', { timeout: 
     const program = `
       const { KAFKA_PRODUCER } = await import('@grevy/connector-kafka');
       const { KafkaExporter } = await import('@grevy/exporter-kafka');
-      console.log(KAFKA_PRODUCER.type, typeof new KafkaExporter().export);`;
+      console.log(KAFKA_PRODUCER.type, typeof new KafkaExporter().exportBatch);`;
 
     const output = await application.run(undefined, 'node', '--input-type=module', '-e', program);
 
@@ -177,7 +177,7 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'])('a trial release', { timeout: 
     it.for([
       { layout: 'zeebe', user: 1000, flags: [] },
       { layout: 'camunda', user: 1001, flags: ['--user=1001'] },
-    ])('runs the example of the README in /usr/local/$layout, as user $user', async (setUp) => {
+    ])('runs the example of the README in the layout $layout, as user $user', async (setUp) => {
       // Given
       const volume = newVolume(setUp.user);
       const flags = [...setUp.flags, `--volume=${volume}:/usr/local/${setUp.layout}/data`];
@@ -214,7 +214,9 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'])('a trial release', { timeout: 
     const worker = startWorker();
     const commands = examplesOf('README.md').filter((each) => each.kind === 'command');
     expect(commands.at(-1).output).toContain('"charged":true');
-    for (const { text, output } of commands) expect(await shell(text), text).toBe(output);
+    // Keys depend on whether the worker or the deployment comes first.
+    const withoutKeys = (text: string) => text.replace(/\d{16}/g, 'KEY');
+    for (const { text, output } of commands) expect(withoutKeys(await shell(text))).toBe(withoutKeys(output));
     await stop(worker);
   }
 
@@ -228,7 +230,7 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'])('a trial release', { timeout: 
     expect(await buildah.run('run', container, '--', '/usr/local/zeebe/bin/grevy', '--version')).toBe(
       `${VERSION}+${commit.slice(0, 8)}`,
     );
-    await startContainer(container, [], '26501');
+    await startContainer(container, [], ['--camunda-process-test']);
     expect(await shell('npx grevy example > order.bpmn && npx grevy deploy order.bpmn')).toContain('order');
   });
 });
