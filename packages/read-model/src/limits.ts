@@ -236,3 +236,22 @@ export const CASES_PER_READ = 2_000;
 
 /** The same for an older broker, which sends the variables of these rows to the gateway. */
 export const MAX_CASES_SEARCHED_BY_TRANSFER = 1_000;
+
+/** One step of a change feed ends with the write that reaches one of these numbers. */
+export const FEED_KEYS_PER_STEP = 20_000;
+export const FEED_WRITES_PER_STEP = 1_000;
+export const FEED_DELETIONS_PER_STEP = 1_000;
+
+/** How long a change feed remembers a deletion of history: a year. */
+export const FEED_DELETION_RETENTION_MS = 365 * 86_400_000;
+
+/** Keys whose rows an export reads with one statement. Evaluations and the elements of a model can be large. */
+export const EXPORTED_KEYS_PER_PAGE = 1_000;
+export const EXPORTED_EVALUATIONS_PER_PAGE = 50;
+export const EXPORTED_MODELS_PER_PAGE = 20;
+
+/** An export reads no further page in a snapshot once it has this many characters. */
+export const EXPORTED_CHARACTERS_PER_SNAPSHOT = 8_000_000;
+
+/** An export has this many characters of an error message. A worker's failure is shorter, but the errors that it throws need not be. */
+export const MAX_EXPORTED_MESSAGE_LENGTH = 32_768;

@@ -1,6 +1,7 @@
 /** Opens the file of a read model once, before anybody reads or writes it: it then has an identity and this version's tables. */
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
+import { startFeed, stopFeed } from './change-feed/feed-switch.js';
 import type { Progress } from './progress.js';
 import { Projection } from './projection/projection.js';
 import { isDamage, isMarkedDamaged, markDamaged, moveAside, planSalvage } from './storage/damage.js';
@@ -8,12 +9,15 @@ import { makeShrinkable } from './storage/free-space.js';
 import { adoptGapsOfOlderReleases } from './storage/history-gaps.js';
 import { forgetIdentity, identityOf } from './storage/identity.js';
 import { openDatabase } from './storage/open-database.js';
+import { inTransaction } from './storage/transaction.js';
 
 export interface FileOptions {
   /** The partitions that write it; only the first one by default. */
   readonly partitionIds?: readonly number[];
   /** The position that the broker has stored for an exporter in a partition, if any. */
   readonly exportedPosition?: (exporterId: string, partitionId: number) => Promise<number | undefined>;
+  /** Whether an exporter follows the change feed of these partitions. Default: false. */
+  readonly hasChangeFeed?: boolean;
   readonly runtime: Runtime;
 }
 
@@ -37,10 +41,14 @@ export async function prepareFile(file: string, options: FileOptions): Promise<P
   }
 }
 
-async function inspect(file: string, { partitionIds = [1], exportedPosition, runtime }: FileOptions) {
+async function inspect(file: string, options: FileOptions) {
+  const { partitionIds = [1], exportedPosition, hasChangeFeed = false, runtime } = options;
   const database = openDatabase(file);
   try {
     adoptGapsOfOlderReleases(database);
+    inTransaction(database, () => {
+      for (const partitionId of partitionIds) (hasChangeFeed ? startFeed : stopFeed)(database, partitionId);
+    });
     // A projection reads from every table, as the exporters will.
     const progress = partitionIds.map((partitionId) => new Projection(database, partitionId).progress);
     const exporterId = () => `read-model-${identityOf(database, runtime)}`;

@@ -1,4 +1,5 @@
 /** What every folder of `entities/` has to provide (ADR 199). `Rows` has the row type of each table that the entity owns. */
+import type { EntityExport } from '../change-feed/table-export.js';
 import type { MaskingOf } from '../masking/entity-masking.js';
 import type { ProjectedType, ProjectionStart, Projector } from '../projection/projector.js';
 import type { Tables } from '../projection/tables.js';
@@ -11,6 +12,7 @@ export interface Entity<Rows, Types extends ProjectedType> {
   readonly projection: (tables: Tables, start: ProjectionStart) => Projector<Types>;
   readonly retention: TableRules<Rows>;
   readonly restoring: Restoring<Rows>;
+  readonly export: EntityExport;
 }
 
 /** An entity that is a resource of the API. Other entities are read only by queries, and each query has its own masking. */

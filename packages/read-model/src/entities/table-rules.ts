@@ -1,4 +1,5 @@
 /** Collects the rules of all tables. A test fails for a table of the schema that is missing here. */
+import { CHANGE_FEED_OLDER_ROWS, CHANGE_FEED_RETENTION } from '../change-feed/row.js';
 import { type MergeRule, type MergeRules, PRESENT } from '../restoring/restoring.js';
 import { DICTIONARY, type TableRule, type TableRules } from '../retention/table-rule.js';
 import type { SharedTables } from '../storage/shared-rows.js';
@@ -22,11 +23,13 @@ const SHARED_OLDER_ROWS: MergeRules<SharedTables> = {
 export const TABLE_RULES = byTable<TableRule>([
   ...ALL_ENTITIES.toReversed().map(({ retention }) => retention),
   SHARED_RETENTION,
+  CHANGE_FEED_RETENTION,
 ]);
 
 /** In the order in which the rows of an older file are added. */
 export const MERGE_RULES = byTable<MergeRule>([
   SHARED_OLDER_ROWS,
+  CHANGE_FEED_OLDER_ROWS,
   ...ALL_ENTITIES.map(({ restoring }) => restoring.olderRows),
 ]);
 

@@ -25,6 +25,7 @@ export function applyHistoryDeletion(
  */
 export function deleteHistory(tables: Tables, deletion: HistoryDeletionValue): boolean {
   const { resourceType, resourceKey } = deletion;
+  tables.noted.delete(deletion);
   for (const { sql, parameters } of statementsOf(deletion)) tables.statements.add(sql, ...parameters);
   if (resourceType === 'DEFINITION') tables.changes.touch(NO_KEY, resourceKey);
   if (resourceType !== 'PROCESS_INSTANCE') return true;

@@ -7,6 +7,7 @@
  *  2. Each counter equals the number of rows that it counts.
  */
 import type { AnyRecord } from '@grevy/protocol';
+import { FeedRecorder, type RecordedWrite } from '../change-feed/feed-recorder.js';
 import { completesStoredParts } from '../entities/imports/projection.js';
 import { MAX_CACHED_ROWS } from '../limits.js';
 import type { Change, Progress } from '../progress.js';
@@ -29,6 +30,7 @@ interface Writers {
 
 export class Projection {
   #writers: Writers;
+  readonly #feed: FeedRecorder;
   #purgeId: number;
   /** Whether another partition has purged the file, and this partition has not reached that purge yet. */
   #isBehindPurge: boolean;
@@ -49,6 +51,7 @@ export class Projection {
     this.#recordTimeMs = row?.recordTimeMs ?? 0;
     this.#completeSinceMs = row?.completeSinceMs ?? null;
     this.#isRestoring = row?.isRestoring === 1;
+    this.#feed = new FeedRecorder(partitionId, this.#isRestoring);
     this.#purgeId = row?.purgeId ?? 0;
     this.#isBehindPurge = latestPurgeId(database) > this.#purgeId;
     this.#writers = this.#newWriters();
@@ -108,6 +111,7 @@ export class Projection {
       this.#completeSinceMs = next.timestamp;
     }
     this.#isRestoring = true;
+    this.#feed.noteGap();
   }
 
   /** Says that everything that was running after the record at this position has been restored. */
@@ -126,6 +130,7 @@ export class Projection {
     }
     this.#position = record.position;
     this.#recordTimeMs = record.timestamp;
+    this.#feed.observe(record.timestamp);
   }
 
   /**
@@ -150,6 +155,7 @@ export class Projection {
     inTransaction(this.database, () => {
       removePurgedRows(this.database, purge);
       this.#storeProgress(purge.changeId, 0);
+      this.#feed.write(this.tables, this.#pendingWrite);
     });
     this.#purgeId = purge.changeId;
     this.#writtenPosition = this.#position;
@@ -163,6 +169,7 @@ export class Projection {
     this.#store(0);
     inTransaction(this.database, () => removeImportedRows(this.database, this.partitionId));
     this.#writers = this.#newWriters();
+    this.tables.noted.delete({ resourceType: 'IMPORT', resourceKey: 0, decisionNumber: 0 });
     this.tables.changes.touchAll();
   }
 
@@ -179,13 +186,25 @@ export class Projection {
 
   #store(cachedRows: number): void {
     const { tables } = this;
+    const write = this.#pendingWrite;
     inTransactionOfSmallStatements(this.database, () => {
       this.#isBehindPurge = latestPurgeId(this.database) > this.#purgeId;
       if (!this.#isBehindPurge) tables.write();
       this.#storeProgress(this.#purgeId, tables.startOrder.backMs);
+      this.#feed.write(tables, write);
     });
+    this.#feed.written(tables, write);
     tables.written(cachedRows);
     this.#writtenPosition = this.#position;
+  }
+
+  get #pendingWrite(): RecordedWrite {
+    return {
+      writtenPosition: this.#writtenPosition,
+      position: this.#position,
+      recordTimeMs: this.#recordTimeMs,
+      isRestoring: this.#isRestoring,
+    };
   }
 
   #storeProgress(purgeId: number, startsBackMs: number): void {

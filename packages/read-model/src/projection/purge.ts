@@ -8,6 +8,9 @@ import type { Purge } from '../restoring/running-state.js';
 import { LATEST_PURGE_ID } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
 
+/** They describe how far the file and its export are, and have no history. */
+const KEPT_TABLES: readonly string[] = ['partitions', 'changeFeeds', 'feedChanges'];
+
 export function latestPurgeId(database: Database): number {
   return database.prepare<{ id: number }>(`SELECT ${LATEST_PURGE_ID} AS id`).get()?.id ?? 0;
 }
@@ -16,7 +19,7 @@ export function latestPurgeId(database: Database): number {
 export function removePurgedRows(database: Database, { changeId, key }: Purge): void {
   if (changeId > latestPurgeId(database)) {
     for (const table of Object.keys(TABLE_RULES)) {
-      if (table !== 'partitions') database.exec(`DELETE FROM ${table}`);
+      if (!KEPT_TABLES.includes(table)) database.exec(`DELETE FROM ${table}`);
     }
     return;
   }

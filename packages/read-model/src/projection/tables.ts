@@ -1,5 +1,6 @@
 /** All tables that the records of one partition change. */
 import type { Key } from '@grevy/protocol';
+import { NotedChanges } from '../change-feed/changed-keys.js';
 import { AUDIT_LOG_TABLE, type AuditRow } from '../entities/audit-logs/row.js';
 import { ELEMENT_INSTANCES_TABLE, type ElementInstanceRow } from '../entities/element-instances/row.js';
 import {
@@ -68,6 +69,7 @@ export class Tables {
   readonly statements: PendingStatements;
   readonly lists: StoredLists;
   readonly changes = new Changes();
+  readonly noted = new NotedChanges();
   readonly incidentNotifications = new IncidentNotifications();
   readonly startOrder: StartOrder;
   /** The parts that collect changes in memory, in the order in which they are written. */

@@ -103,6 +103,7 @@ export interface Queries {
   readonly 'sequence-flows': QueryType<SequenceFlowsQuery, readonly TakenFlow[]>;
   readonly 'slowest-instances': QueryType<SlowestInstancesQuery, SlowestInstances>;
   readonly 'start-form': QueryType<StartFormQuery, StartForm>;
+  readonly 'feed-installation': QueryType<object, string | undefined>;
   readonly 'start-timers': QueryType<StartTimersQuery, readonly StartTimer[]>;
   readonly 'subscription-statistics': QueryType<
     SubscriptionStatisticsQuery,

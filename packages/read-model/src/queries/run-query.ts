@@ -12,6 +12,7 @@ import { DEFINITION_STATISTICS } from './definition-statistics.js';
 import { ELEMENT_DURATION_COUNTS, ELEMENT_DURATIONS } from './element-durations.js';
 import { ELEMENT_STATISTICS } from './element-statistics.js';
 import { EMBEDDED_FORM } from './embedded-form.js';
+import { FEED_INSTALLATION } from './feed-installation.js';
 import { FINISHED_INSTANCES } from './finished-instances.js';
 import { FIRST_WAITING_REASONS } from './first-waiting-reasons.js';
 import { withoutForeignKeys } from './foreign-keys.js';
@@ -86,6 +87,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'sequence-flows': SEQUENCE_FLOWS,
   'slowest-instances': SLOWEST_INSTANCES_OF_PROCESS,
   'start-form': START_FORM,
+  'feed-installation': FEED_INSTALLATION,
   'start-timers': START_TIMERS,
   'subscription-statistics': SUBSCRIPTION_STATISTICS,
   usage: USAGE,

@@ -1,5 +1,7 @@
 /** Removes the history whose retention has passed. The steps are short, so that records can be written between them. */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
+import { CHANGED_KINDS } from '../change-feed/changed-keys.js';
+import { retentionHold, type RetentionHold } from '../change-feed/retention-hold.js';
 import type { ProcessRow } from '../entities/process-definitions/row.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { INSTANCES_PER_CLEANUP, ROWS_PER_CLEANUP } from '../limits.js';
@@ -26,9 +28,11 @@ export function removeExpired(
   nowMs: number,
   maxInstances = INSTANCES_PER_CLEANUP,
 ): boolean {
-  const removed = removeExpiredInstances(projection, retention, nowMs, maxInstances);
+  const { database } = projection.tables;
+  const hold = retentionHold(database, projection.partitionId);
+  const removed = removeExpiredInstances(projection, retention, nowMs, hold, maxInstances);
   if (removed > 0) return true;
-  return removeExpiredRows(projection.tables.database, retention, nowMs);
+  return removeExpiredRows(database, retention, nowMs, hold);
 }
 
 /** @returns the number of removed instances */
@@ -36,12 +40,13 @@ function removeExpiredInstances(
   { tables, partitionId }: Projection,
   { afterEndMs, ofProcess }: Retention,
   nowMs: number,
+  hold: RetentionHold,
   maxInstances: number,
 ): number {
   // A called instance stays as long as its root instance is kept.
   const select = tables.statements.prepared<{ key: number }>(
     `SELECT key FROM processInstances INDEXED BY instancesByProcessAndEnd
-     WHERE process = ? AND endedMs < ? AND key BETWEEN ? AND ?
+     WHERE process = ? AND endedMs < ? AND key BETWEEN ? AND ? AND coalesce(until, 0) <= ?
        AND NOT EXISTS (SELECT 1 FROM processInstances top WHERE top.key = processInstances.root)
      LIMIT ?`,
   );
@@ -54,7 +59,8 @@ function removeExpiredInstances(
     const own = retentionByProcess.get(processId);
     const retentionMs = own === undefined ? afterEndMs : own;
     if (retentionMs === null) continue;
-    for (const { key } of select.all(id, nowMs - retentionMs, ...keys, maxInstances - removed)) {
+    const endedBeforeMs = Math.min(nowMs - retentionMs, hold.fromMs);
+    for (const { key } of select.all(id, endedBeforeMs, ...keys, hold.position, maxInstances - removed)) {
       if (removeInstance(tables, key)) removed += 1;
     }
     if (removed === maxInstances) break;
@@ -63,16 +69,22 @@ function removeExpiredInstances(
 }
 
 /** Removes rows that belong to no process instance. @returns whether there may be more */
-function removeExpiredRows(database: Database, { afterEndMs }: Retention, nowMs: number): boolean {
+function removeExpiredRows(
+  database: Database,
+  { afterEndMs }: Retention,
+  nowMs: number,
+  hold: RetentionHold,
+): boolean {
   let hasMore = false;
   for (const [table, { expired, retentionMs = afterEndMs }] of Object.entries(TABLE_RULES)) {
     if (expired === undefined || retentionMs === null) continue;
+    const heldFromMs = CHANGED_KINDS.some((kind) => kind === table) ? hold.fromMs : Infinity;
     const key = primaryKeyOf(database, table).join(', ');
     const { changes } = database
       .prepare(
         `DELETE FROM ${table} WHERE (${key}) IN (SELECT ${key} FROM ${table} WHERE ${expired} LIMIT ?2)`,
       )
-      .run(nowMs - retentionMs, ROWS_PER_CLEANUP);
+      .run(Math.min(nowMs - retentionMs, heldFromMs), ROWS_PER_CLEANUP);
     hasMore ||= Number(changes) === ROWS_PER_CLEANUP;
   }
   return hasMore;

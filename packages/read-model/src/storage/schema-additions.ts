@@ -79,4 +79,24 @@ CREATE TABLE IF NOT EXISTS suspendedInstances (instance INTEGER PRIMARY KEY, sus
 
 -- The partitions on which a deleted process definition still has running instances.
 CREATE TABLE IF NOT EXISTS drainingDefinitions (definition INTEGER, partition INTEGER, PRIMARY KEY (definition, partition)) WITHOUT ROWID;
+
+-- When an incident was resolved. The time is unknown for those that an older release has projected. Retention removes the rows
+-- whose incidents an older release has removed.
+CREATE TABLE IF NOT EXISTS incidentResolutions (incident INTEGER PRIMARY KEY, resolvedMs INTEGER NOT NULL);
+
+-- The change feed, as change-feed/row.ts describes it. After an older release has written the file, untilPosition is no longer
+-- the position of the partition, and the feed begins anew.
+CREATE TABLE IF NOT EXISTS changeFeeds (
+  partition INTEGER PRIMARY KEY, phase TEXT NOT NULL, installation TEXT, fromPosition INTEGER NOT NULL, fromMs INTEGER,
+  highestKey INTEGER NOT NULL, untilPosition INTEGER NOT NULL, untilMs INTEGER
+);
+CREATE TABLE IF NOT EXISTS feedChanges (
+  partition INTEGER, untilPosition INTEGER, untilMs INTEGER NOT NULL, minMs INTEGER NOT NULL, maxMs INTEGER NOT NULL,
+  highestKey INTEGER NOT NULL, keyCount INTEGER NOT NULL, changedKeys TEXT NOT NULL, PRIMARY KEY (partition, untilPosition)
+);
+CREATE TABLE IF NOT EXISTS feedDeletions (
+  partition INTEGER, position INTEGER, resourceType TEXT, resourceKey INTEGER, decisionNumber INTEGER, deletedMs INTEGER NOT NULL,
+  PRIMARY KEY (partition, position, resourceType, resourceKey, decisionNumber)
+) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS feedDeletionsByTime ON feedDeletions (deletedMs);
 `;

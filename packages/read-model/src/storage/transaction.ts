@@ -30,3 +30,13 @@ export function inTransaction<Result>(database: Database, work: () => Result): R
     throw error;
   }
 }
+
+/** Everything that the work reads is from one point in time. */
+export function inSnapshot<Result>(database: Database, work: () => Result): Result {
+  database.exec('BEGIN');
+  try {
+    return work();
+  } finally {
+    database.exec('COMMIT');
+  }
+}

@@ -1,5 +1,6 @@
 /** Puts the parts of the entries of the audit log together. */
 import type { SearchableEntity } from '../entity.js';
+import { AUDIT_LOG_EXPORT } from './export.js';
 import { AUDIT_LOG_FIELDS } from './fields.js';
 import { AUDIT_LOG_MASKING } from './masking.js';
 import { projectAuditLog } from './projection.js';
@@ -13,4 +14,5 @@ export const AUDIT_LOGS: SearchableEntity<'audit-logs', AuditLogTables, never> =
   retention: AUDIT_LOG_RETENTION,
   restoring: AUDIT_LOG_RESTORING,
   masking: AUDIT_LOG_MASKING,
+  export: AUDIT_LOG_EXPORT,
 };

@@ -33,7 +33,7 @@ import { namesCaller } from '../user-tasks/fields.js';
 import { storedEntityKey } from './identity-subjects.js';
 import { AuditResult } from './row.js';
 
-const ACTOR_TYPE = `CASE WHEN name = '' THEN 'ANONYMOUS' WHEN kind = ${ACTOR_KINDS.indexOf('USER')} THEN 'USER' ELSE 'CLIENT' END`;
+export const ACTOR_TYPE = `CASE WHEN name = '' THEN 'ANONYMOUS' WHEN kind = ${ACTOR_KINDS.indexOf('USER')} THEN 'USER' ELSE 'CLIENT' END`;
 
 const ofActor = (source: Source): Source => referOptionally('actor', 'actors', 'id', source);
 

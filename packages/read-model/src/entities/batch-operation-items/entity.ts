@@ -17,4 +17,5 @@ export const BATCH_OPERATION_ITEMS: SearchableEntity<
   retention: BATCH_ITEM_RETENTION,
   restoring: BATCH_ITEM_RESTORING,
   masking: BATCH_ITEM_MASKING,
+  export: 'The audit log has an entry for each item.',
 };

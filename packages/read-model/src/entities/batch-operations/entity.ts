@@ -17,4 +17,5 @@ export const BATCH_OPERATIONS: SearchableEntity<
   retention: BATCH_OPERATION_RETENTION,
   restoring: BATCH_OPERATION_RESTORING,
   masking: BATCH_OPERATION_MASKING,
+  export: 'The audit log has their creation and their items.',
 };

@@ -17,4 +17,5 @@ export const CLUSTER_VARIABLES: SearchableEntity<
   retention: CLUSTER_VARIABLE_RETENTION,
   restoring: CLUSTER_VARIABLE_RESTORING,
   masking: CLUSTER_VARIABLE_MASKING,
+  export: 'They are configuration, and have no history.',
 };

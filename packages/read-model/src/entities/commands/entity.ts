@@ -9,4 +9,5 @@ export const COMMANDS: Entity<CommandTables, never> = {
   projection: projectCommands,
   retention: COMMAND_RETENTION,
   restoring: COMMAND_RESTORING,
+  export: 'The audit log has the commands that matter to an auditor.',
 };

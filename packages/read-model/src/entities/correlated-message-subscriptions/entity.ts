@@ -17,4 +17,5 @@ export const CORRELATED_MESSAGE_SUBSCRIPTIONS: SearchableEntity<
   retention: CORRELATION_RETENTION,
   restoring: CORRELATION_RESTORING,
   masking: CORRELATION_MASKING,
+  export: 'The element instances show when a message has arrived.',
 };

@@ -1,5 +1,6 @@
 /** Puts the parts of decision definitions together. */
 import type { SearchableEntity } from '../entity.js';
+import { DECISION_DEFINITION_EXPORT } from './export.js';
 import { DECISION_DEFINITION_FIELDS } from './fields.js';
 import { DECISION_DEFINITION_MASKING } from './masking.js';
 import { projectDecisionDefinitions } from './projection.js';
@@ -17,4 +18,5 @@ export const DECISION_DEFINITIONS: SearchableEntity<
   retention: DECISION_DEFINITION_RETENTION,
   restoring: DECISION_DEFINITION_RESTORING,
   masking: DECISION_DEFINITION_MASKING,
+  export: DECISION_DEFINITION_EXPORT,
 };

@@ -10,6 +10,7 @@ export function projectDecisionDefinitions(tables: Tables): Projector<'DECISION'
 
 export function applyDecision(tables: Tables, { value, intent }: ProjectedEvent<'DECISION'>): void {
   const key = value.decisionKey;
+  tables.noted.change('decisions', key);
   if (intent === 'DELETED') markDeleted(tables, 'decisions', key);
   else if (!isKnown(tables, 'decisions', key)) {
     keepDeployment(tables, value.decisionRequirementsKey, value.deploymentKey);

@@ -1,5 +1,6 @@
 /** Puts the parts of evaluated decisions together. */
 import type { SearchableEntity } from '../entity.js';
+import { DECISION_INSTANCE_EXPORT } from './export.js';
 import { DECISION_INSTANCE_FIELDS } from './fields.js';
 import { DECISION_INSTANCE_MASKING } from './masking.js';
 import { projectDecisionInstances } from './projection.js';
@@ -17,4 +18,5 @@ export const DECISION_INSTANCES: SearchableEntity<
   retention: DECISION_INSTANCE_RETENTION,
   restoring: DECISION_INSTANCE_RESTORING,
   masking: DECISION_INSTANCE_MASKING,
+  export: DECISION_INSTANCE_EXPORT,
 };

@@ -13,6 +13,12 @@ import { decisionExpressions, type DecisionExpressions } from './decision-expres
 type Decision = RowOf<'decision-instances'> &
   Partial<Pick<WholeRowOf<'decision-instances'>, 'evaluatedInputs' | 'matchedRules'>>;
 
+/** The fields that masking reads or changes. */
+export type DecisionParts = Pick<
+  Decision,
+  'processInstanceKey' | 'evaluationFailure' | 'result' | 'evaluatedInputs' | 'matchedRules'
+>;
+
 export const DECISION_INSTANCE_MASKING: MaskingOf<'decision-instances'> = {
   maskRows: async (rows, masking) => maskByInstance(await maskedDecisions(rows, masking), masking),
   searchedTexts: [],
@@ -23,7 +29,7 @@ export const DECISION_INSTANCE_MASKING: MaskingOf<'decision-instances'> = {
 const FEEL_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|`([^`]*)`|([\p{L}_$][\p{L}\p{N}_$]*)/gu;
 
 /** Which parts of a decision's evaluations may show a masked variable. */
-interface Exposure {
+export interface Exposure {
   readonly hasInput: (index: number) => boolean;
   readonly hasResult: boolean;
   readonly hasFailure: boolean;
@@ -52,6 +58,10 @@ export async function maskedDecisions(
     masked.push(maskedDecision(row, exposure, names));
   }
   return masked;
+}
+
+export function exposureOfDecision(xml: string, decisionId: string, masked: MaskedNames): Exposure {
+  return exposureOf(decisionId, maskedFileOf(xml, masked), masked);
 }
 
 /** The decisions of one DMN file, and the results among them that are hidden. */
@@ -107,7 +117,11 @@ function exposureOf(
   };
 }
 
-function maskedDecision(row: Decision, exposure: Exposure, masked: MaskedNames): Decision {
+export function maskedDecision<Row extends DecisionParts>(
+  row: Row,
+  exposure: Exposure,
+  masked: MaskedNames,
+): Row {
   const hasMaskedProperty = (json: string | null): boolean =>
     typeof json === 'string' && propertyNamesIn(json).some((name) => masked.has(name));
   const isResultHidden = exposure.hasResult || hasMaskedProperty(row.result);

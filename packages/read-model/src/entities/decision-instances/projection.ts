@@ -12,6 +12,7 @@ export function projectDecisionInstances(tables: Tables): Projector<'DECISION_EV
 export function applyDecisionEvaluation(tables: Tables, event: ProjectedEvent<'DECISION_EVALUATION'>): void {
   const { key, value, intent, timestamp } = event;
   tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
+  tables.noted.change('decisionInstances', key);
   value.evaluatedDecisions.forEach((decision, index) => {
     const isFailed = intent === 'FAILED' && decision.decisionId === value.failedDecisionId;
     tables.statements.add(

@@ -17,4 +17,5 @@ export const DECISION_REQUIREMENTS: SearchableEntity<
   retention: DECISION_REQUIREMENTS_RETENTION,
   restoring: DECISION_REQUIREMENTS_RESTORING,
   masking: DECISION_REQUIREMENTS_MASKING,
+  export: 'Each decision names its graph.',
 };

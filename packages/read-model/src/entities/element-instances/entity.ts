@@ -1,5 +1,6 @@
 /** Puts the parts of element instances together. */
 import type { SearchableEntity } from '../entity.js';
+import { ELEMENT_INSTANCE_EXPORT } from './export.js';
 import { ELEMENT_INSTANCE_FIELDS } from './fields.js';
 import { ELEMENT_INSTANCE_MASKING } from './masking.js';
 import { projectElementInstances } from './projection.js';
@@ -17,4 +18,5 @@ export const ELEMENT_INSTANCES: SearchableEntity<
   retention: ELEMENT_INSTANCE_RETENTION,
   restoring: ELEMENT_INSTANCE_RESTORING,
   masking: ELEMENT_INSTANCE_MASKING,
+  export: ELEMENT_INSTANCE_EXPORT,
 };

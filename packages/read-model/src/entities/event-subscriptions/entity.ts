@@ -9,4 +9,5 @@ export const EVENT_SUBSCRIPTIONS: Entity<EventSubscriptionTables, EventSubscript
   projection: projectEventSubscriptions,
   retention: EVENT_SUBSCRIPTION_RETENTION,
   restoring: EVENT_SUBSCRIPTION_RESTORING,
+  export: 'They describe the present, and have no history.',
 };

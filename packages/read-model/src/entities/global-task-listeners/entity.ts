@@ -17,4 +17,5 @@ export const GLOBAL_TASK_LISTENERS: SearchableEntity<
   retention: GLOBAL_LISTENER_RETENTION,
   restoring: GLOBAL_LISTENER_RESTORING,
   masking: GLOBAL_LISTENER_MASKING,
+  export: 'They are configuration, and have no history.',
 };

@@ -6,4 +6,5 @@ export const IMPORTED_HISTORY: Entity<Record<never, never>, 'HISTORY'> = {
   projection: projectImportedHistory,
   retention: {},
   restoring: { fromState: 'The engine keeps no history.', olderRows: {} },
+  export: 'Its rows are those of other entities.',
 };

@@ -171,6 +171,8 @@ class PastRows {
   #importedInstance(key: Key, tenantId: string): ProcessInstanceRow | undefined {
     const row = this.#tables.processInstances.find(key);
     if (row?.since !== 0) return undefined;
+    // The target of an export may have expired the instance, and would then keep the new rows for ever.
+    this.#tables.noted.change('processInstances', key);
     const process = this.#tables.statements
       .prepared<{ tenantId: string }>('SELECT tenantId FROM processes WHERE id = ?')
       .get(row.process);

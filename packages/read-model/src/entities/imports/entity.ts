@@ -9,4 +9,5 @@ export const IMPORTS: Entity<ImportTables, 'IMPORT'> = {
   projection: projectImports,
   retention: IMPORT_RETENTION,
   restoring: IMPORT_RESTORING,
+  export: 'Its rows are those of other entities.',
 };

@@ -1,5 +1,6 @@
 /** Puts the parts of incidents together. */
 import type { SearchableEntity } from '../entity.js';
+import { INCIDENT_EXPORT } from './export.js';
 import { INCIDENT_FIELDS } from './fields.js';
 import { INCIDENT_MASKING } from './masking.js';
 import { projectIncidents } from './projection.js';
@@ -13,4 +14,5 @@ export const INCIDENTS: SearchableEntity<'incidents', IncidentTables, 'INCIDENT'
   retention: INCIDENT_RETENTION,
   restoring: INCIDENT_RESTORING,
   masking: INCIDENT_MASKING,
+  export: INCIDENT_EXPORT,
 };

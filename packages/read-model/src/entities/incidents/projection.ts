@@ -85,6 +85,7 @@ function resolved(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   const incident = tables.incidents.find(key);
   if (incident === undefined || incident.state !== ACTIVE) return;
   tables.incidents.change(incident, { state: RESOLVED, until: position });
+  tables.statements.add('INSERT OR REPLACE INTO incidentResolutions VALUES (?, ?)', key, timestamp);
   countAround(tables, value.elementInstanceKey, value.processInstanceKey, -1);
   const element = tables.elementInstances.find(value.elementInstanceKey);
   if (element !== undefined) tables.elementInstances.change(element, { incident: null });

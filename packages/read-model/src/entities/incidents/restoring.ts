@@ -1,7 +1,7 @@
 /** Restores active incidents. An incident that the engine no longer has is resolved. */
 import { endOlderRows, UNTIL_NOW, updateFromOlder } from '../../restoring/older-file/merge-statements.js';
 import type { Restoration } from '../../restoring/restoration.js';
-import type { Restoring } from '../../restoring/restoring.js';
+import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import { HOUR_MS } from '../../storage/column-values.js';
 import { ACTIVE } from '../../storage/states.js';
 import { applyIncident, countAround } from './projection.js';
@@ -10,6 +10,7 @@ import { type IncidentTables, RESOLVED } from './row.js';
 export const INCIDENT_RESTORING: Restoring<IncidentTables> = {
   fromState: restoreIncidents,
   olderRows: {
+    incidentResolutions: HISTORY,
     incidents: { kind: 'history', references: { cause: 'causes' } },
     causes: { kind: 'numbered', id: 'id', uniqueKey: ['definition', 'element', 'errorType', 'cause'] },
     incidentCounts: {

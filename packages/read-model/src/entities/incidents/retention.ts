@@ -1,9 +1,15 @@
 /** Incidents are removed with their process instance. A cause has an error text, so it is removed with its last incident. */
 import { INCIDENT_COUNTS_RETENTION_MS } from '../../limits.js';
-import { hourlySums, PART_OF_INSTANCE, type TableRules } from '../../retention/table-rule.js';
+import { hourlySums, PART_OF_INSTANCE, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import type { IncidentTables } from './row.js';
 
 export const INCIDENT_RETENTION: TableRules<IncidentTables> = {
+  incidentResolutions: {
+    partition: partitionOf('incident'),
+    ofInstance: 'incident IN (SELECT key FROM incidents WHERE instance = ?1)',
+    // An older release removes incidents without knowing this table.
+    expired: 'NOT EXISTS (SELECT 1 FROM incidents WHERE key = incident)',
+  },
   incidents: PART_OF_INSTANCE,
   causes: {
     partition: null,

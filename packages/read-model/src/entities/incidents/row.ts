@@ -2,6 +2,7 @@
 import type { TableDescription } from '../../storage/row-table.js';
 
 export interface IncidentTables {
+  readonly incidentResolutions: IncidentResolutionRow;
   readonly incidents: IncidentRow;
   readonly causes: CauseRow;
   readonly incidentCounts: IncidentCountRow;
@@ -43,6 +44,11 @@ export const INCIDENTS_TABLE: TableDescription<IncidentRow> = {
   ],
   changing: ['state', 'until'],
 };
+
+export interface IncidentResolutionRow {
+  readonly incident: number;
+  readonly resolvedMs: number;
+}
 
 export interface CauseRow {
   readonly id: number;

@@ -1,5 +1,6 @@
 /** Puts the parts of jobs together. */
 import type { SearchableEntity } from '../entity.js';
+import { JOB_EXPORT } from './export.js';
 import { JOB_FIELDS } from './fields.js';
 import { JOB_MASKING } from './masking.js';
 import { type JobEvents, projectJobs } from './projection.js';
@@ -13,4 +14,5 @@ export const JOBS: SearchableEntity<'jobs', JobTables, JobEvents> = {
   retention: JOB_RETENTION,
   restoring: JOB_RESTORING,
   masking: JOB_MASKING,
+  export: JOB_EXPORT,
 };

@@ -17,4 +17,5 @@ export const MESSAGE_SUBSCRIPTIONS: SearchableEntity<
   retention: MESSAGE_SUBSCRIPTION_RETENTION,
   restoring: MESSAGE_SUBSCRIPTION_RESTORING,
   masking: MESSAGE_SUBSCRIPTION_MASKING,
+  export: 'The element instances show how long an instance has waited.',
 };

@@ -9,4 +9,5 @@ export const MESSAGES: Entity<MessageTables, MessageEvents> = {
   projection: projectMessages,
   retention: MESSAGE_RETENTION,
   restoring: MESSAGE_RESTORING,
+  export: 'The element instances show when a message has arrived.',
 };

@@ -1,5 +1,6 @@
 /** Puts the parts of process definitions together. */
 import type { SearchableEntity } from '../entity.js';
+import { PROCESS_DEFINITION_EXPORT } from './export.js';
 import { PROCESS_DEFINITION_FIELDS } from './fields.js';
 import { PROCESS_DEFINITION_MASKING } from './masking.js';
 import { projectProcessDefinitions } from './projection.js';
@@ -17,4 +18,5 @@ export const PROCESS_DEFINITIONS: SearchableEntity<
   retention: PROCESS_DEFINITION_RETENTION,
   restoring: PROCESS_DEFINITION_RESTORING,
   masking: PROCESS_DEFINITION_MASKING,
+  export: PROCESS_DEFINITION_EXPORT,
 };

@@ -19,6 +19,7 @@ export function applyDraining(tables: Tables, value: ProcessDrainingValue, isDra
   const { processDefinitionKey: key, partitionId } = value;
   const { database } = tables;
   tables.changes.touch(-1, key);
+  tables.noted.change('definitions', key);
   const change = isDraining
     ? 'INSERT OR IGNORE INTO drainingDefinitions VALUES (?, ?)'
     : 'DELETE FROM drainingDefinitions WHERE definition = ? AND partition = ?';
@@ -32,6 +33,7 @@ export function applyProcess(tables: Tables, { value, intent }: ProjectedEvent<'
   const { database } = tables;
   const key = value.processDefinitionKey;
   tables.changes.touch(-1, key);
+  tables.noted.change('definitions', key);
   if (intent === 'DELETED') markDeleted(tables, 'definitions', key);
   if (intent !== 'CREATED' || isKnown(tables, 'definitions', key)) return;
   const model = describeProcess(value.resource, value.bpmnProcessId);

@@ -1,5 +1,6 @@
 /** Puts the parts of process instances together. */
 import type { SearchableEntity } from '../entity.js';
+import { PROCESS_INSTANCE_EXPORT } from './export.js';
 import { PROCESS_INSTANCE_FIELDS } from './fields.js';
 import { PROCESS_INSTANCE_MASKING } from './masking.js';
 import { type ProcessInstanceEvents, projectProcessInstances } from './projection.js';
@@ -17,4 +18,5 @@ export const PROCESS_INSTANCES: SearchableEntity<
   retention: PROCESS_INSTANCE_RETENTION,
   restoring: PROCESS_INSTANCE_RESTORING,
   masking: PROCESS_INSTANCE_MASKING,
+  export: PROCESS_INSTANCE_EXPORT,
 };

@@ -94,6 +94,7 @@ export function applySuspension(
 ): void {
   if (intent !== 'SUSPENDED' && intent !== 'RESUMED') return;
   tables.changes.touch(key, value.processDefinitionKey);
+  tables.noted.change('processInstances', key);
   if (intent === 'RESUMED') return forgetSuspension(tables, key);
   keepSuspension(tables, key, timestamp, value.actor);
 }

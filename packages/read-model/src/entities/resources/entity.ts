@@ -13,4 +13,5 @@ export const RESOURCES: SearchableEntity<'resources', ResourceTables, ResourceEv
   retention: RESOURCE_RETENTION,
   restoring: RESOURCE_RESTORING,
   masking: RESOURCE_MASKING,
+  export: 'Forms and scripts are not history.',
 };

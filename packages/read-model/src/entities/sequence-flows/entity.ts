@@ -9,4 +9,5 @@ export const SEQUENCE_FLOWS: Entity<SequenceFlowTables, 'PROCESS_INSTANCE'> = {
   projection: projectSequenceFlows,
   retention: SEQUENCE_FLOW_RETENTION,
   restoring: SEQUENCE_FLOW_RESTORING,
+  export: 'They are a column of their process instance.',
 };

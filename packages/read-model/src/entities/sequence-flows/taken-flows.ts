@@ -45,6 +45,10 @@ export class TakenFlows {
     }
   }
 
+  unwrittenInstances(): number[] {
+    return this.#taken.map(({ instance }) => instance);
+  }
+
   write(): void {
     this.#add.run(this.#taken);
     this.#totals.write();

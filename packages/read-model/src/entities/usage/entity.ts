@@ -9,4 +9,5 @@ export const USAGE: Entity<UsageTables, UsageEvents> = {
   projection: projectUsage,
   retention: USAGE_RETENTION,
   restoring: USAGE_RESTORING,
+  export: 'The exported instances and tasks give the same figures.',
 };

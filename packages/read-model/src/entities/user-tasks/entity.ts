@@ -1,5 +1,6 @@
 /** Puts the parts of user tasks together. */
 import type { SearchableEntity } from '../entity.js';
+import { USER_TASK_EXPORT } from './export.js';
 import { USER_TASK_FIELDS } from './fields.js';
 import { USER_TASK_MASKING } from './masking.js';
 import { projectUserTasks, type UserTaskEvents } from './projection.js';
@@ -13,4 +14,5 @@ export const USER_TASKS: SearchableEntity<'user-tasks', UserTaskTables, UserTask
   retention: USER_TASK_RETENTION,
   restoring: USER_TASK_RESTORING,
   masking: USER_TASK_MASKING,
+  export: USER_TASK_EXPORT,
 };

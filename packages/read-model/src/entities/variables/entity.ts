@@ -1,5 +1,6 @@
 /** Puts the parts of variables together. */
 import type { SearchableEntity } from '../entity.js';
+import { VARIABLE_EXPORT } from './export.js';
 import { VARIABLE_FIELDS } from './fields.js';
 import { VARIABLE_MASKING } from './masking.js';
 import { projectVariables } from './projection.js';
@@ -13,4 +14,5 @@ export const VARIABLES: SearchableEntity<'variables', VariableTables, 'VARIABLE'
   retention: VARIABLE_RETENTION,
   restoring: VARIABLE_RESTORING,
   masking: VARIABLE_MASKING,
+  export: VARIABLE_EXPORT,
 };

@@ -1,0 +1,239 @@
+/**
+ * Reads the rows of one partition in the form of the tables for analysts, with masking and variable filters applied.
+ *
+ * SQLite turns a page of rows into one JSON text, which costs a fraction of reading them column by column. Only the rows that need
+ * JavaScript are parsed.
+ */
+import { FULL_ACCESS, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
+import { EXPORTED_CHARACTERS_PER_SNAPSHOT, EXPORTED_KEYS_PER_PAGE } from '../limits.js';
+import { MaskedNames } from '../masking/masked-names.js';
+import { MaskedValues } from '../masking/masked-values.js';
+import { variableValues } from '../queries/variable-values.js';
+import type { Database } from '../storage/sqlite.js';
+import { inSnapshot } from '../storage/transaction.js';
+import type { FeedStep } from './change-feed.js';
+import { EXPORTED_TABLE_NAMES, EXPORTED_TABLES, type ExportedTable } from './exported-tables.js';
+import type { ExportContext, ExportedRow, ExportedValue, TableExport } from './table-export.js';
+
+/** Each is a list of names, in which `*` stands for any characters. Case does not matter. */
+export interface VariableRules {
+  readonly maskedVariables: readonly string[];
+  /** Empty for all variables. */
+  readonly includeVariables: readonly string[];
+  readonly excludeVariables: readonly string[];
+}
+
+export type RowBatch = { readonly table: ExportedTable; readonly characters: number } & (
+  | {
+      readonly kind: 'text';
+      /** A JSON list of lists, with the columns of `EXPORTED_TABLES`. */ readonly json: string;
+    }
+  | { readonly kind: 'rows'; readonly rows: readonly ExportedRow[] }
+  /** The variables that the filters leave out. The target may have them from a time with other filters. */
+  | { readonly kind: 'filtered'; readonly keys: readonly string[] }
+);
+
+/** The place up to which all rows have been copied. */
+export interface CopyCursor {
+  readonly table: ExportedTable;
+  readonly afterKey: number;
+}
+
+export const START_OF_COPY: CopyCursor = { table: 'process_definitions', afterKey: 0 };
+
+/** The instances of a JSON list, and all that they have called. */
+const CALL_TREES = `
+  WITH RECURSIVE tree (key) AS (
+    SELECT value FROM json_each(?) UNION SELECT i.key FROM tree JOIN processInstances i ON i.parent = tree.key)
+  SELECT key FROM tree`;
+
+const NO_VALUES = new MaskedValues([]);
+
+export class ExportReader {
+  readonly #masked: MaskedNames | undefined;
+  readonly #included: MaskedNames | undefined;
+  readonly #excluded: MaskedNames | undefined;
+  readonly #selects = new Map(EXPORTED_TABLE_NAMES.map((name) => [name, selectOf(EXPORTED_TABLES[name])]));
+
+  constructor(
+    private readonly database: Database,
+    private readonly partitionId: number,
+    rules: VariableRules,
+  ) {
+    const namesOf = (names: readonly string[]) => (names.length === 0 ? undefined : new MaskedNames(names));
+    this.#masked = namesOf(rules.maskedVariables);
+    this.#included = namesOf(rules.includeVariables);
+    this.#excluded = namesOf(rules.excludeVariables);
+  }
+
+  /** The rows as they are now, which may be newer than the step. A row that is gone is left out. */
+  changedRows(step: FeedStep): Iterable<RowBatch> {
+    return this.#inSnapshots(this.#changedRows(step));
+  }
+
+  /** The next rows of a copy of everything. `next` is undefined after the last ones. */
+  copiedRows({ table, afterKey }: CopyCursor, maxKeys: number) {
+    const { table: source, keyColumn, isDeployed }: TableExport = EXPORTED_TABLES[table];
+    const lowest = isDeployed ? 0 : makeKey(this.partitionId, 0);
+    const highest = isDeployed ? Number.MAX_SAFE_INTEGER : makeKey(this.partitionId, MAX_KEY_COUNTER);
+    const keys = this.#keys(
+      `SELECT DISTINCT ${keyColumn} AS key FROM ${source} WHERE ${keyColumn} BETWEEN ? AND ? ORDER BY 1 LIMIT ?`,
+      Math.max(afterKey + 1, lowest),
+      highest,
+      maxKeys,
+    );
+    const nextTable = EXPORTED_TABLE_NAMES[EXPORTED_TABLE_NAMES.indexOf(table) + 1];
+    const lastKey = keys[maxKeys - 1];
+    const next: CopyCursor | undefined =
+      lastKey === undefined ? nextTable && { table: nextTable, afterKey: 0 } : { table, afterKey: lastKey };
+    return { batches: this.#inSnapshots(this.#rows(table, keys)), next };
+  }
+
+  /** The caller waits for the target between batches. No snapshot is open then, because it would make SQLite's log grow. */
+  *#inSnapshots(batches: Iterator<RowBatch>): Iterable<RowBatch> {
+    for (let isDone = false; !isDone;) {
+      const read: RowBatch[] = [];
+      isDone = inSnapshot(this.database, () => {
+        for (let characters = 0; characters < EXPORTED_CHARACTERS_PER_SNAPSHOT;) {
+          const next = batches.next();
+          if (next.done === true) return true;
+          read.push(next.value);
+          characters += next.value.characters;
+        }
+        return false;
+      });
+      yield* read;
+    }
+  }
+
+  *#changedRows({ changed, fromPosition }: FeedStep): Generator<RowBatch> {
+    const instances = changed.processInstances ?? [];
+    const remasked = this.#instancesToMaskAgain(changed.variables ?? []);
+    for (const name of EXPORTED_TABLE_NAMES) {
+      const description: TableExport = EXPORTED_TABLES[name];
+      const { kind, table, keyColumn, dependentKeys } = description;
+      let further: readonly number[] = [];
+      if (dependentKeys !== undefined && instances.length > 0)
+        further = this.#keys(dependentKeys, JSON.stringify(instances), fromPosition);
+      if ('mask' in description && remasked.length > 0) {
+        const ofInstances = `SELECT ${keyColumn} AS key FROM ${table} WHERE instance IN (SELECT value FROM json_each(?))`;
+        further = further.concat(this.#keys(ofInstances, JSON.stringify(remasked)));
+      }
+      const keys = changed[kind] ?? [];
+      yield* this.#rows(name, further.length === 0 ? keys : [...new Set([...keys, ...further])]);
+    }
+  }
+
+  /** A masked variable may get a value that rows from before repeat. */
+  #instancesToMaskAgain(variableKeys: readonly number[]): readonly number[] {
+    const masked = this.#masked;
+    if (masked === undefined || variableKeys.length === 0) return [];
+    const owners = this.database
+      .prepare<{ name: string; instances: string }>(
+        `SELECT n.name, group_concat(v.instance) AS instances FROM json_each(?) k
+         CROSS JOIN variables v ON v.key = k.value CROSS JOIN names n ON n.id = v.name GROUP BY v.name`,
+      )
+      .all(JSON.stringify(variableKeys))
+      .flatMap(({ name, instances }) => (masked.has(name) ? [instances] : []));
+    return owners.length === 0 ? [] : this.#keys(CALL_TREES, `[${owners.join(',')}]`);
+  }
+
+  *#rows(table: ExportedTable, keys: readonly number[]): Generator<RowBatch> {
+    const description: TableExport = EXPORTED_TABLES[table];
+    const { pageSize = EXPORTED_KEYS_PER_PAGE } = description;
+    const isFiltered = table === 'variables' && (this.#included ?? this.#excluded) !== undefined;
+    const isMasked = 'mask' in description && this.#masked !== undefined;
+    for (let start = 0; start < keys.length; start += pageSize) {
+      const page = this.database
+        .prepare<{ json: string; isIncomplete: number }>(this.#selects.get(table) ?? '')
+        .get(JSON.stringify(keys.slice(start, start + pageSize)));
+      if (page === undefined || page.json === '[]') continue;
+      const { json, isIncomplete } = page;
+      if (isFiltered || isMasked || isIncomplete === 1 || 'finish' in description)
+        yield* this.#parsedRows(table, json);
+      else yield { kind: 'text', table, json, characters: json.length };
+    }
+  }
+
+  *#parsedRows(table: ExportedTable, json: string): Generator<RowBatch> {
+    const description: TableExport = EXPORTED_TABLES[table];
+    const columns = Object.keys(description.columns);
+    const context = this.#newContext();
+    const filtered: string[] = [];
+    let rows: ExportedRow[] = [];
+    let characters = 0;
+    // A row leaves the list when it is completed, so that its large value can be freed with its batch.
+    const parsed = parseRows(table, json).reverse();
+    for (let row = parsed.pop(); row !== undefined; row = parsed.pop()) {
+      if (table === 'variables' && !this.#isIncluded(String(row['name']))) {
+        filtered.push(String(row['variable_key']));
+        continue;
+      }
+      description.prepare?.(row, context);
+      if (this.#masked !== undefined) description.mask?.(row, context);
+      description.finish?.(row);
+      rows.push(row);
+      for (const column of columns) {
+        const value = row[column];
+        if (typeof value === 'string') characters += value.length;
+      }
+      if (characters < EXPORTED_CHARACTERS_PER_SNAPSHOT) continue;
+      yield { kind: 'rows', table, rows, characters };
+      rows = [];
+      characters = 0;
+    }
+    if (rows.length > 0) yield { kind: 'rows', table, rows, characters };
+    if (filtered.length > 0) yield { kind: 'filtered', table, keys: filtered, characters: 0 };
+  }
+
+  #isIncluded(name: string): boolean {
+    return this.#included?.has(name) !== false && this.#excluded?.has(name) !== true;
+  }
+
+  #newContext(): ExportContext {
+    const { database } = this;
+    const maskedNames = this.#masked;
+    const known = new Map<string, MaskedValues>();
+    const maskedValuesOf = (key: ExportedValue): MaskedValues => {
+      if (maskedNames === undefined || typeof key !== 'string') return NO_VALUES;
+      let values = known.get(key);
+      if (values === undefined) {
+        const query = { processInstanceKeys: [key], namePattern: maskedNames.pattern.source };
+        const [found] = variableValues(database, query, FULL_ACCESS);
+        values = found === undefined ? NO_VALUES : new MaskedValues(found.values);
+        known.set(key, values);
+      }
+      return values;
+    };
+    return { database, maskedNames, maskedValuesOf };
+  }
+
+  #keys(select: string, ...parameters: readonly (string | number)[]): readonly number[] {
+    const keys = this.database
+      .prepare<{ keys: string }>(`SELECT json_group_array(key) AS keys FROM (${select})`)
+      .get(...parameters)?.keys;
+    return JSON.parse(keys ?? '[]') as number[];
+  }
+}
+
+function selectOf({
+  table,
+  keyColumn,
+  joins = '',
+  only = 'true',
+  isIncomplete = '0',
+  columns,
+}: TableExport): string {
+  return `SELECT json_group_array(json_array(${Object.values(columns).join(', ')})) AS json, max(${isIncomplete}) AS isIncomplete
+    FROM json_each(?) k CROSS JOIN ${table} r ON r.${keyColumn} = k.value ${joins} WHERE ${only}`;
+}
+
+/** The rows of a batch of the kind `text`. */
+export function parseRows(table: ExportedTable, json: string): ExportedRow[] {
+  const columns = Object.keys(EXPORTED_TABLES[table].columns);
+  return (JSON.parse(json) as ExportedValue[][]).map((values) => {
+    const row: ExportedRow = {};
+    columns.forEach((column, index) => (row[column] = values[index] ?? null));
+    return row;
+  });
+}

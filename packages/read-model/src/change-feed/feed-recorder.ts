@@ -1,0 +1,102 @@
+/** Adds each write of a projection to the change feed of its partition, in the same transaction. Without a feed it writes nothing. */
+import { type Key, partitionOfKey } from '@grevy/protocol';
+import type { Tables } from '../projection/tables.js';
+import { CHANGED_KINDS, type ChangedKeys, type ChangedKind } from './changed-keys.js';
+import { isUnbroken, restartFeed } from './feed-switch.js';
+import type { ChangeFeedRow } from './row.js';
+
+export interface RecordedWrite {
+  /** The position of the write before. */
+  readonly writtenPosition: number;
+  readonly position: number;
+  readonly recordTimeMs: number;
+  readonly isRestoring: boolean;
+}
+
+export class FeedRecorder {
+  #minMs = Infinity;
+  #maxMs = -Infinity;
+
+  /** @param hasGap whether rows are being restored, which changes them without records */
+  constructor(
+    private readonly partitionId: number,
+    private hasGap: boolean,
+  ) {}
+
+  observe(timestamp: number): void {
+    if (timestamp < this.#minMs) this.#minMs = timestamp;
+    if (timestamp > this.#maxMs) this.#maxMs = timestamp;
+  }
+
+  noteGap(): void {
+    this.hasGap = true;
+  }
+
+  /** Must run after the rows and the progress have been written. */
+  write(tables: Tables, write: RecordedWrite): void {
+    const feed = tables.statements
+      .prepared<ChangeFeedRow>('SELECT * FROM changeFeeds WHERE partition = ?')
+      .get(this.partitionId);
+    if (feed === undefined || write.isRestoring) return;
+    this.#writeDeletions(tables, write);
+    if (feed.phase === 'OFF') return;
+    if (this.hasGap || !isUnbroken(feed, write.writtenPosition))
+      restartFeed(tables.database, this.partitionId);
+    else if (write.position > write.writtenPosition) this.#writeChanges(tables, write);
+  }
+
+  /** The deletions of a gap wait for its end, because only then does the position show that they have happened. */
+  written(tables: Tables, { isRestoring }: RecordedWrite): void {
+    tables.noted.written({ keepsDeletions: isRestoring });
+    this.hasGap = isRestoring;
+    this.#minMs = Infinity;
+    this.#maxMs = -Infinity;
+  }
+
+  #writeDeletions({ noted, statements }: Tables, { position, recordTimeMs }: RecordedWrite): void {
+    for (const { resourceType, resourceKey, decisionNumber } of noted.deletions) {
+      statements
+        .prepared('INSERT OR IGNORE INTO feedDeletions VALUES (?, ?, ?, ?, ?, ?)')
+        .run(this.partitionId, position, resourceType, resourceKey, decisionNumber, recordTimeMs);
+    }
+  }
+
+  #writeChanges(tables: Tables, { position, recordTimeMs }: RecordedWrite): void {
+    const changed: ChangedKeys = {};
+    let keyCount = 0;
+    let highestKey = 0;
+    for (const kind of CHANGED_KINDS) {
+      const keys = [...unwrittenKeys(tables, kind), ...tables.noted.keysOf(kind)];
+      if (keys.length > 0) changed[kind] = keys;
+      keyCount += keys.length;
+      if (kind === 'auditLog') continue;
+      for (const key of keys)
+        if (key > highestKey && partitionOfKey(key as Key) === this.partitionId) highestKey = key;
+    }
+    const times = [recordTimeMs, Math.min(this.#minMs, recordTimeMs), Math.max(this.#maxMs, recordTimeMs)];
+    tables.statements
+      .prepared('INSERT OR REPLACE INTO feedChanges VALUES (?, ?, ?, ?, ?, ?, ?, ?)')
+      .run(this.partitionId, position, ...times, highestKey, keyCount, JSON.stringify(changed));
+    tables.statements
+      .prepared('UPDATE changeFeeds SET untilPosition = ?, untilMs = ? WHERE partition = ?')
+      .run(position, recordTimeMs, this.partitionId);
+  }
+}
+
+function unwrittenKeys(tables: Tables, kind: ChangedKind): Iterable<number> {
+  switch (kind) {
+    case 'definitions':
+    case 'decisions':
+    case 'decisionInstances':
+      return [];
+    case 'processInstances':
+      return new Set([...tables.processInstances.unwrittenKeys(), ...tables.takenFlows.unwrittenInstances()]);
+    case 'elementInstances':
+    case 'variables':
+    case 'jobs':
+    case 'incidents':
+    case 'userTasks':
+    case 'auditLog':
+      return tables[kind].unwrittenKeys();
+  }
+}

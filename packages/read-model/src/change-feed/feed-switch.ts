@@ -1,0 +1,61 @@
+/** Switches the change feed of a partition on and off. Each function must run inside a transaction. */
+import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
+import type { PartitionRow } from '../storage/shared-rows.js';
+import type { Database } from '../storage/sqlite.js';
+import { CHANGED_KINDS } from './changed-keys.js';
+import type { ChangeFeedRow } from './row.js';
+
+/** The keys of the audit log are made of positions. */
+const HIGHEST_KEYS = CHANGED_KINDS.filter((table) => table !== 'auditLog').map((table) => {
+  const key = table === 'decisionInstances' ? 'evaluation' : 'key';
+  return `coalesce((SELECT max(${key}) FROM ${table} WHERE ${key} BETWEEN ?4 AND ?5), 0)`;
+});
+
+const RESTART = `
+  INSERT INTO changeFeeds (partition, phase, fromPosition, fromMs, untilPosition, untilMs, highestKey)
+  VALUES (?1, 'NEW', ?2, ?3, ?2, ?3, max(?4, ${HIGHEST_KEYS.join(', ')}))
+  ON CONFLICT DO UPDATE SET phase = 'NEW', fromPosition = ?2, fromMs = ?3, untilPosition = ?2, untilMs = ?3,
+    highestKey = max(highestKey, excluded.highestKey)`;
+
+export function feedOf(database: Database, partitionId: number): ChangeFeedRow | undefined {
+  return database.prepare<ChangeFeedRow>('SELECT * FROM changeFeeds WHERE partition = ?').get(partitionId);
+}
+
+export function progressOf(database: Database, partitionId: number): PartitionRow | undefined {
+  return database.prepare<PartitionRow>('SELECT * FROM partitions WHERE id = ?').get(partitionId);
+}
+
+/** Whether the feed has recorded every write of its partition. An older release writes the file without it. */
+export function isUnbroken(feed: ChangeFeedRow | undefined, writtenPosition: number): feed is ChangeFeedRow {
+  return feed !== undefined && feed.phase !== 'OFF' && feed.untilPosition === writtenPosition;
+}
+
+export function startFeed(database: Database, partitionId: number): void {
+  const position = progressOf(database, partitionId)?.position ?? 0;
+  if (!isUnbroken(feedOf(database, partitionId), position)) restartFeed(database, partitionId);
+}
+
+/** Begins anew at the position that the partition has written. */
+export function restartFeed(database: Database, partitionId: number): void {
+  const progress = progressOf(database, partitionId);
+  const isTimeExact = progress !== undefined && progress.position > 0 && progress.completeSinceMs === null;
+  dropChanges(database, partitionId);
+  database
+    .prepare(RESTART)
+    .run(
+      partitionId,
+      progress?.position ?? 0,
+      isTimeExact ? progress.recordTimeMs : null,
+      makeKey(partitionId, 0),
+      makeKey(partitionId, MAX_KEY_COUNTER),
+    );
+}
+
+export function stopFeed(database: Database, partitionId: number): void {
+  dropChanges(database, partitionId);
+  database.prepare("UPDATE changeFeeds SET phase = 'OFF' WHERE partition = ?").run(partitionId);
+}
+
+function dropChanges(database: Database, partitionId: number): void {
+  database.prepare('DELETE FROM feedChanges WHERE partition = ?').run(partitionId);
+}

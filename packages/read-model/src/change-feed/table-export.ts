@@ -1,0 +1,106 @@
+/** Says how the rows of an entity become the rows of a table for analysts, and has the SQL that several entities share for it. */
+import type { MaskedNames } from '../masking/masked-names.js';
+import type { MaskedValues } from '../masking/masked-values.js';
+import { KEYS_PER_PARTITION } from '../storage/column-values.js';
+import type { Database } from '../storage/sqlite.js';
+import type { ChangedKind } from './changed-keys.js';
+
+/** Keys are decimal strings, times are epoch milliseconds, booleans are 0 and 1, and a JSON value is a string with its text. */
+export type ExportedValue = string | number | null | readonly string[];
+
+export type ExportedRow<Column extends string = string> = Record<Column, ExportedValue>;
+
+/** What decides which values an export shows. */
+export interface ExportContext {
+  readonly database: Database;
+  /** Undefined if no variable is masked. */
+  readonly maskedNames: MaskedNames | undefined;
+  /** The values of the masked variables of an instance and its callers. */
+  maskedValuesOf(processInstanceKey: ExportedValue): MaskedValues;
+}
+
+export interface TableExport<Column extends string = string> {
+  /** The changes of this kind select the rows. */
+  readonly kind: ChangedKind;
+  /** The table of the read model, which is `r` in all SQL, and its column with the keys of that kind. */
+  readonly table: string;
+  readonly keyColumn: string;
+  /** Whether every partition has the rows. */
+  readonly isDeployed?: true;
+  readonly joins?: string;
+  readonly only?: string;
+  /** SQL for each column. */
+  readonly columns: Readonly<Record<Column, string>>;
+  /** How many keys are read at once, if the rows can be large. */
+  readonly pageSize?: number;
+  /** Selects further keys whose rows depend on the process instances in the JSON list `?1`, which have changed after position `?2`. */
+  readonly dependentKeys?: string;
+  /** Hides the values of masked variables in a row. A table without this function has only ids, names from models and times. */
+  mask?(row: ExportedRow<Column>, context: ExportContext): void;
+  /** A condition for the rows that need `prepare`. */
+  readonly isIncomplete?: string;
+  /** Completes a row before it is masked. */
+  prepare?(row: ExportedRow<Column>, context: ExportContext): void;
+  /** Gives a row its final form after it is masked. */
+  finish?(row: ExportedRow<Column>): void;
+}
+
+/** The tables of an entity by their names in the target, or the reason why the entity is not exported. */
+export type EntityExport = Readonly<Record<string, TableExport>> | string;
+
+export function tableExport<Column extends string>(description: TableExport<Column>): TableExport<Column> {
+  return description;
+}
+
+/** The key as clients know it, which has the partition above 51 bits. */
+export function keyText(key: string): string {
+  return `CAST(${key} + ${key} / ${KEYS_PER_PARTITION} * ${2 ** 51 - KEYS_PER_PARTITION} AS TEXT)`;
+}
+
+const FIRST_MS = Date.parse('0001-01-01T00:00:00.000Z');
+const LAST_MS = Date.parse('9999-12-31T23:59:59.999Z');
+
+/** A due date or a controlled clock may be outside the years that databases and their clients can represent. */
+export function time(epochMs: string): string {
+  return `min(max(${epochMs}, ${FIRST_MS}), ${LAST_MS})`;
+}
+
+/** A start before the kept history is stored as 0. */
+export function knownTime(epochMs: string): string {
+  return time(`nullif(${epochMs}, 0)`);
+}
+
+export function nameAmong(index: string, names: readonly string[]): string {
+  return `CASE ${index} ${names.map((name, each) => `WHEN ${each} THEN '${name}'`).join(' ')} ELSE 'UNKNOWN' END`;
+}
+
+export function list(json: string): string {
+  return `json(iif(json_valid(${json}), ${json}, '[]'))`;
+}
+
+/** For a table with the columns `instance` and `element`. After a gap in the history, the definition may be unknown. */
+export const PLACE_JOINS = `CROSS JOIN elements e ON e.id = r.element
+  LEFT JOIN definitions d ON d.key = e.definition LEFT JOIN processes p ON p.id = d.process`;
+
+export const PLACE_COLUMNS = {
+  process_instance_key: keyText('r.instance'),
+  process_definition_key: keyText('e.definition'),
+  process_id: "coalesce(p.processId, '')",
+  element_id: 'e.elementId',
+  element_name: 'e.name',
+  tenant_id: "coalesce(p.tenantId, '')",
+};
+
+/** Hides the masked values of a row's own process instance in columns with text or lists of text. */
+export function hideIn<Column extends string>(
+  row: ExportedRow<Column | 'process_instance_key'>,
+  columns: readonly Column[],
+  context: ExportContext,
+): void {
+  for (const column of columns) {
+    const value: ExportedValue = row[column];
+    if (value === null || typeof value === 'number' || value.length === 0) continue;
+    const values = context.maskedValuesOf(row.process_instance_key);
+    row[column] = typeof value === 'string' ? values.hideIn(value) : value.map((text) => values.hideIn(text));
+  }
+}

@@ -1,0 +1,22 @@
+/** The exported columns of decision definitions. */
+import { keyText, tableExport } from '../../change-feed/table-export.js';
+
+export const DECISION_DEFINITION_EXPORT = {
+  decision_definitions: tableExport({
+    kind: 'decisions',
+    table: 'decisions',
+    keyColumn: 'key',
+    isDeployed: true,
+    // A graph that was deleted with its history has no file any more (ADR 198).
+    only: 'EXISTS (SELECT 1 FROM resources WHERE key = r.requirements)',
+    columns: {
+      decision_definition_key: keyText('r.key'),
+      decision_id: 'r.decisionId',
+      name: 'r.name',
+      version: 'r.version',
+      decision_requirements_key: keyText('r.requirements'),
+      is_deleted: 'r.isDeleted',
+      tenant_id: 'r.tenantId',
+    },
+  }),
+};

@@ -1,0 +1,12 @@
+/** The id by which the target of the change feed knows this installation. The other partitions take it from the first one. */
+import { feedOf } from '../change-feed/feed-switch.js';
+import { hasNoValues, type QueryDefinition } from './query-definition.js';
+
+const FIRST_PARTITION_ID = 1;
+
+export const FEED_INSTALLATION: QueryDefinition<object, string | undefined> = {
+  permission: 'of-each-kind',
+  run: (database) => feedOf(database, FIRST_PARTITION_ID)?.installation ?? undefined,
+  merge: (query, shards) => shards.askPartition(FIRST_PARTITION_ID, query),
+  mask: hasNoValues,
+};
