@@ -29,7 +29,16 @@ const ALLOWED_IMPORTS = {
   http2: ['runtime'],
   client: ['protocol', 'runtime', 'http2'],
   /** Of the parts of the server only the subpaths with their defaults. */
-  configuration: ['protocol', 'runtime', 'engine', 'log', 'broker', 'gateway', 'read-model'],
+  configuration: [
+    'protocol',
+    'runtime',
+    'engine',
+    'log',
+    'broker',
+    'gateway',
+    'read-model',
+    'exporter-postgresql',
+  ],
   cluster: ['protocol', 'runtime', 'engine', 'log', 'store', 'scaling', 'management', 'broker'],
   api: ['protocol', 'identity'],
   'read-model': ['protocol', 'identity', 'runtime', 'xml', 'exporter-api', 'api'],
@@ -42,7 +51,7 @@ const ALLOWED_IMPORTS = {
   'exporters/opensearch': ['protocol', 'runtime', 'exporter-api', 'exporter-elasticsearch'],
   'exporters/kafka': ['protocol', 'exporter-api'],
   'exporters/opentelemetry': ['protocol', 'exporter-api'],
-  'exporters/postgresql': ['protocol', 'exporter-api', 'read-model'],
+  'exporters/postgresql': ['protocol', 'read-model'],
   'exporters/redis': ['protocol', 'exporter-api'],
   'exporters/webhook': ['protocol', 'exporter-api'],
   /** Of `api` the types. */
@@ -111,6 +120,7 @@ const ALLOWED_IMPORTS = {
     'exporter-webhook',
   ],
   cli: [
+    'exporter-postgresql',
     'protocol',
     'runtime',
     'xml',

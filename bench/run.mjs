@@ -20,6 +20,7 @@ const BENCHMARKS = {
   dmn: 'dmn/decision-table.mjs',
   exporting: 'exporting/export.mjs',
   'processing-while-exporting': 'exporting/processing.mjs',
+  postgresql: 'exporting/postgresql.mjs',
   gateway: 'gateway/gateway.mjs',
   calls: 'client/calls.mjs',
   connectors: 'connectors/rest-calls.mjs',

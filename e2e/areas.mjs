@@ -27,7 +27,8 @@ export const AREAS = {
     'packages/notifications',
     ...inPackage('broker', 'exporting'),
     ...inPackage('protocol', 'record-format'),
-    ...inPackage('server', 'exporters', 'notifications'),
+    ...inPackage('read-model', 'change-feed'),
+    ...inPackage('server', 'exporters', 'notifications', 'postgresql'),
   ],
   failover: [
     ...inPackage('broker', 'core', 'local-replica', 'replicas'),

@@ -39,6 +39,8 @@ tests:
         values: 3x79 9x40
       - series: grevy_exporter_blocked{job="grevy", instance="a", partition="1", exporter="search"}
         values: 0x19 1x40
+      - series: grevy_postgresql_blocked{job="grevy", instance="a", partition="1"}
+        values: 0x19 1x40
       - series: grevy_exporter_lag_share{job="grevy", instance="a", partition="1", exporter="search"}
         values: 0.4x19 0.6x40
       - series: grevy_exporter_refused_records{job="grevy", instance="a", partition="1", exporter="search"}
@@ -148,6 +150,12 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: grevy, instance: a, partition: '1', exporter: search }
             exp_annotations: { summary: Exporter search is blocked on partition 1. }
+      - { alertname: GrevyPostgresqlBlocked, eval_time: 19m }
+      - alertname: GrevyPostgresqlBlocked
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a, partition: '1' }
+            exp_annotations: { summary: The export to PostgreSQL is blocked on partition 1. }
       - { alertname: GrevyExporterNearLimit, eval_time: 19m }
       - alertname: GrevyExporterNearLimit
         eval_time: 45m

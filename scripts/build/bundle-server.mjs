@@ -26,6 +26,7 @@ const ENTRIES = [
   'store/dist/verify-checkpoint.js',
   'read-model/dist/exporter/read-model-exporter.js',
   'read-model/dist/thread/query-thread-main.js',
+  'exporters/postgresql/dist/thread/postgresql-thread-main.js',
   ...readdirSync(join(packages, 'server/dist/exporters'))
     .filter((file) => file.endsWith('-exporter.js'))
     .map((file) => `server/dist/exporters/${file}`),

@@ -18,8 +18,9 @@ interface Manifest {
 /** The file behind an import of one of our packages; undefined for those of others. */
 function fileOf(name: string, importer: string): string | undefined {
   if (name.startsWith('.')) return resolve(dirname(importer), name);
-  const [, directory, rest = ''] = /^@grevy\/([^/]+)(\/.*)?$/.exec(name) ?? [];
-  if (directory === undefined) return undefined;
+  const [, own, rest = ''] = /^@grevy\/([^/]+)(\/.*)?$/.exec(name) ?? [];
+  if (own === undefined) return undefined;
+  const directory = own.replace(/^exporter-(?!api$)/, 'exporters/');
   const manifest = JSON.parse(readFileSync(`${PACKAGES}${directory}/package.json`, 'utf8')) as Manifest;
   const entry = manifest.exports[`.${rest}`] ?? manifest.exports[`.${dirname(rest)}/*`];
   if (entry === undefined) throw new Error(`${name} is not exported.`);

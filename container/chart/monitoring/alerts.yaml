@@ -75,6 +75,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Exporter {{ $labels.exporter }} is blocked on partition {{ $labels.partition }}.'
+      - alert: GrevyPostgresqlBlocked
+        expr: grevy_postgresql_blocked == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The export to PostgreSQL is blocked on partition {{ $labels.partition }}.'
       - alert: GrevyExporterNearLimit
         expr: grevy_exporter_lag_share > 0.5
         for: 5m

@@ -4,11 +4,19 @@ import { exporterProblem } from './exporting-status.js';
 import { upOrDown, type ComponentHealth } from './health-component.js';
 import type { ManagedBroker } from './managed-broker.js';
 
+export interface PostgresqlProblem {
+  readonly partitionId: number;
+  /** A fixed sentence, which quotes neither data nor settings. */
+  readonly reason: string;
+}
+
 export interface ObservedBroker {
   /** Undefined until it has started. */
   broker(): ManagedBroker | undefined;
   /** Why a read model of this broker cannot be written or read at present. */
   readModelFailure?(): string | undefined;
+  /** Why the export of the history to PostgreSQL gets no further; undefined without that export. */
+  postgresqlProblems?(): readonly PostgresqlProblem[] | undefined;
   /** The files of this broker that hold refused records. */
   ownRefusedRecords?(): Promise<readonly RefusedRecordsFile[]> | undefined;
 }
@@ -23,6 +31,7 @@ export async function brokerHealth(observed: ObservedBroker): Promise<ComponentH
     .filter(({ status }) => status.isThreadHung === true)
     .map(({ partitionId }) => partitionId);
   const readModel = observed.readModelFailure?.();
+  const postgresql = observed.postgresqlProblems?.() ?? [];
   const refusedRecords = ((await observed.ownRefusedRecords?.()) ?? []).map(
     ({ partitionId, exporterId, records }) => ({ partitionId, exporterId, records }),
   );
@@ -31,6 +40,7 @@ export async function brokerHealth(observed: ObservedBroker): Promise<ComponentH
     ...(exporters.length === 0 ? {} : { exporters }),
     ...(refusedRecords.length === 0 ? {} : { refusedRecords }),
     ...(readModel === undefined ? {} : { readModel }),
+    ...(postgresql.length === 0 ? {} : { postgresql }),
   };
   return Object.keys(details).length === 0 ? upOrDown(isHealthy) : { status: 'DOWN', details };
 }

@@ -42,3 +42,4 @@ export type {
   ProcessingPhase,
 } from './partition-status.js';
 export type { ManagedPurge, PurgeOutcome } from './endpoints/purge.js';
+export type { PostgresqlProblem } from './broker-health.js';

@@ -7,11 +7,13 @@ import {
   type RefusedRecordsFile,
 } from '@grevy/management';
 import type { BrokerReport, ExporterReport } from '@grevy/rest';
+import type { ServerExport } from './postgresql/server-export.js';
 
 export interface ReportingBroker {
   readonly broker: Broker;
   readonly nodeId: number;
   readonly neededDiskBytes: number;
+  readonly postgresql?: Pick<ServerExport, 'reportsOf'> | undefined;
   refusedRecords(): Promise<readonly RefusedRecordsFile[]> | undefined;
 }
 
@@ -23,16 +25,20 @@ export async function brokerReport(reporting: ReportingBroker): Promise<BrokerRe
     nodeId,
     disk: diskOf(reporting),
     change: await changeOf(broker),
-    replicas: broker.partitions.map(({ partitionId, status: { health, confirmedPosition, exporting } }) => ({
-      partitionId,
-      health,
-      position: confirmedPosition,
-      exporters: exporting.exporters.map((exporter) => ({
+    replicas: broker.partitions.map((partition) => {
+      const { health, confirmedPosition, exporting } = partition.status;
+      const exporters = exporting.exporters.map((exporter) => ({
         exporterId: exporter.id,
         state: exporterState(exporter, exporting),
         lag: Math.max(0, confirmedPosition - Math.max(0, exporter.acknowledgedPosition)),
-      })),
-    })),
+      }));
+      return {
+        partitionId: partition.partitionId,
+        health,
+        position: confirmedPosition,
+        exporters: [...exporters, ...(reporting.postgresql?.reportsOf(partition) ?? [])],
+      };
+    }),
     refusedRecords: files.map(({ partitionId, exporterId, records }) => ({
       partitionId,
       exporterId,

@@ -1,5 +1,6 @@
 /** What the engine is started with as a library, and what it offers. */
 import type { BrokerLogger, ExporterSpec } from '@grevy/broker';
+import type { PostgresqlOptions } from '@grevy/exporter-postgresql/settings';
 import type { Logger } from '@grevy/gateway';
 import type { GatewayCalls } from '@grevy/protocol';
 import type { PublicReadModel } from '@grevy/read-model';
@@ -17,6 +18,8 @@ export interface EmbeddedOptions {
   readonly gateway?: Pick<ConfiguredGateway, 'settings'>;
   /** Remembers what happens, for `EmbeddedServer.readModel`; undefined for none. */
   readonly readModel?: ReadModelSettings | undefined;
+  /** Exports the history to PostgreSQL; undefined for no export. It needs a read model. */
+  readonly postgresql?: PostgresqlOptions | undefined;
   /** Warnings and errors go to the error output by default. */
   readonly logger?: Logger & BrokerLogger;
 }

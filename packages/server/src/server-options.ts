@@ -1,5 +1,6 @@
 /** What a server that listens is started with, and what it offers. */
 import type { BrokerLogger, ExporterSpec } from '@grevy/broker';
+import type { PostgresqlOptions } from '@grevy/exporter-postgresql/settings';
 import type { Logger } from '@grevy/gateway';
 import type { Loggers } from '@grevy/management';
 import type { RecordFormat } from '@grevy/protocol';
@@ -48,6 +49,8 @@ export interface ServerOptions {
   readonly rest?: RestServerSettings | undefined;
   /** Remembers what happens, for `Server.readModel`; undefined for none. */
   readonly readModel?: ReadModelSettings | undefined;
+  /** Exports the history to PostgreSQL; undefined for no export. It needs a read model. */
+  readonly postgresql?: PostgresqlOptions | undefined;
   /** The stores of `/v2/documents`; by default the built-in one alone. */
   readonly documents?: DocumentSettings | undefined;
   /** Where backups go; undefined for none. It needs a data directory. */

@@ -21,9 +21,10 @@ export type Example =
     }
   | { readonly kind: 'background'; readonly commands: readonly string[] };
 
-/** Blocks that only illustrate, and commands that need a network, a clone, Docker or Camunda. */
+/** Blocks that only illustrate, and commands that need a network, a clone, Docker, Camunda or PostgreSQL. */
 const NOT_RUN = [
   'csv',
+  'sql',
   'nginx',
   'haproxy',
   'mermaid',
@@ -34,6 +35,7 @@ const NOT_RUN = [
   'sh in-clone',
   'sh needs-docker',
   'sh needs-camunda',
+  'sh needs-postgresql',
 ];
 const FILE_NAME = /^(?:\/\/|#|<!--) ([\w./-]+\.\w+)(?:, continued| -->)?\n/;
 

@@ -12,6 +12,8 @@ export const PANEL_QUERIES = DASHBOARD.panels.flatMap(({ targets = [] }) => targ
 
 /** Prometheus adds them. */
 const OF_PROMETHEUS = ['up', 'namespace', 'job', 'instance'];
+/** Only a server that exports to PostgreSQL has it, and the test of that export reads it. */
+const OF_POSTGRESQL = 'grevy_postgresql_blocked';
 const KEYWORDS = ['and', 'or', 'unless', 'bool', 'offset', 'sum', 'avg', 'min', 'max', 'count'];
 const LABEL_LIST = /\b(?:by|on|without|ignoring|group_left|group_right) \(([^)]*)\)/g;
 
@@ -46,5 +48,5 @@ export function missingIn(scrapes: string): readonly string[] {
         : [metric],
     );
   });
-  return [...new Set(missing)];
+  return [...new Set(missing)].filter((metric) => metric !== OF_POSTGRESQL);
 }

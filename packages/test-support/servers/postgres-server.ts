@@ -14,6 +14,10 @@ export interface PostgresServer {
   readonly port: number;
   /** In PEM format. It is its own authority. */
   readonly certificate: string;
+  /** Ends the server as a crash would, and keeps its data. */
+  halt(): void;
+  /** Starts a halted server again, at the same port. */
+  resume(): void;
   stop(): void;
 }
 
@@ -53,16 +57,27 @@ export async function startPostgres(user: string, password: string, host: string
     ssl_key_file: file('server.key', key),
   }).map(([name, value]) => `-c ${name}=${value}`);
   const log = file('log', '');
-  try {
-    run('pg_ctl', 'start', '-w', '-l', log, '-o', settings.join(' '));
-  } catch (error) {
-    throw new Error(`PostgreSQL did not start: ${readFileSync(log, 'utf8')}`, { cause: error });
-  }
+  let isRunning = false;
+  const resume = (): void => {
+    try {
+      if (!isRunning) run('pg_ctl', 'start', '-w', '-l', log, '-o', settings.join(' '));
+    } catch (error) {
+      throw new Error(`PostgreSQL did not start: ${readFileSync(log, 'utf8')}`, { cause: error });
+    }
+    isRunning = true;
+  };
+  const halt = (): void => {
+    if (isRunning) run('pg_ctl', 'stop', '-w', '-m', 'immediate');
+    isRunning = false;
+  };
+  resume();
   return {
     port,
     certificate: cert.toString(),
+    halt,
+    resume,
     stop() {
-      run('pg_ctl', 'stop', '-w', '-m', 'immediate');
+      halt();
       rmSync(directory, { recursive: true });
     },
   };

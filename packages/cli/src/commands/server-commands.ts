@@ -11,6 +11,7 @@ import type { ConfigOptions } from './config.js';
 import type { ConnectorsCommandOptions } from './connectors.js';
 import type { DemoOptions } from './demo.js';
 import { addHistoryCommands } from './history-commands.js';
+import { addPostgresqlCommands } from './postgresql-commands.js';
 import { addRefusedCommands } from './refused-commands.js';
 import type { RestoreCommandOptions } from './restore.js';
 import type { StartOptions } from './start-flags.js';
@@ -44,6 +45,7 @@ export function addServerCommands(program: Command): void {
     .option('--no-read-model', 'keep no history: faster, but searches do not work')
     .option('--no-monitor', 'do not serve the monitor under /operate')
     .option('--connectors', 'run the connectors too, such as REST calls and webhooks')
+    .option('--postgresql <url>', 'export the history to this database (GREVY_POSTGRESQL_URL)')
     .option('--records <file>', 'write every record to this file as a line of JSON')
     .option('--nats-url <list>', 'servers of an external NATS (GREVY_NATS_URL)')
     .option('--json', 'write the log as lines of JSON')
@@ -129,6 +131,7 @@ export function addServerCommands(program: Command): void {
       await acceptLoss(options);
     });
   addRefusedCommands(program);
+  addPostgresqlCommands(program).option(...CONFIG);
   program
     .command('config')
     .summary('Show the configuration')

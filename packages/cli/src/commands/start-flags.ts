@@ -20,6 +20,7 @@ export interface StartOptions extends ConnectorFlags {
   /** False with `--no-monitor`. */
   readonly monitor?: boolean;
   readonly records?: string;
+  readonly postgresql?: string;
   readonly json?: boolean;
   /** Only a gateway, without a broker. */
   readonly isGatewayAlone?: boolean;
@@ -49,6 +50,7 @@ export function startFlags(options: StartOptions): Flags {
     '--no-read-model': options.readModel === false ? 'false' : undefined,
     '--no-monitor': options.monitor === false ? 'false' : undefined,
     '--records': options.records,
+    '--postgresql': options.postgresql,
     '--json': options.json === true ? 'JSON' : undefined,
     '--standalone-gateway': options.isGatewayAlone === true ? 'true' : undefined,
     '--contact-points': options.contactPoints,

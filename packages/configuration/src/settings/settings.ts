@@ -8,6 +8,7 @@ import { GATEWAY_SETTINGS } from './gateway-settings.js';
 import { IDENTITY_SETTINGS } from './identity-settings.js';
 import { NETWORK_SETTINGS } from './network-settings.js';
 import { NOTIFICATION_SETTINGS } from './notification-settings.js';
+import { POSTGRESQL_SETTINGS } from './postgresql-settings.js';
 import { PROCESSING_SETTINGS } from './processing-settings.js';
 import { REST_SETTINGS } from './rest-settings.js';
 import { READ_MODEL_SETTINGS } from './read-model-settings.js';
@@ -26,6 +27,7 @@ export const SETTINGS = {
   ...SECRET_SETTINGS,
   ...REST_SETTINGS,
   ...READ_MODEL_SETTINGS,
+  ...POSTGRESQL_SETTINGS,
   ...DOCUMENT_SETTINGS,
   ...NOTIFICATION_SETTINGS,
   ...SERVER_SETTINGS,

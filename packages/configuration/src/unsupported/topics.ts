@@ -54,6 +54,7 @@ const SUPPORTED: NamesByTopic = [
       ...['data.directory', 'data.backup', 'exporters'].map((name) => `${BROKER}.${name}`),
       ...['data.ephemeral', 'records.file', 'nats.url', 'nats.replicas'].map((name) => `grevy.${name}`),
       'document.defaultStoreId',
+      'grevy.postgresql',
     ],
   ],
   ['notifications', ['grevy.notifications']],
@@ -82,7 +83,10 @@ const SECTIONS: NamesByTopic = [
       'grevy.nats',
     ],
   ],
-  ['where data is stored', ['camunda.physical-tenants', 'camunda.data', `${BROKER}.data`, 'grevy.data']],
+  [
+    'where data is stored',
+    ['camunda.physical-tenants', 'camunda.data', `${BROKER}.data`, 'grevy.data', 'grevy.postgres'],
+  ],
   ['notifications', ['grevy.notifications']],
 ];
 

@@ -5,9 +5,6 @@
  * `fromPosition` have changed, up to `untilPosition`.
  */
 import type { HistoryDeletionValue } from '@grevy/protocol';
-import { type MergeRules, PRESENT } from '../restoring/restoring.js';
-import { FEED_DELETION_RETENTION_MS } from '../limits.js';
-import type { TableRules } from '../retention/table-rule.js';
 
 export interface ChangeFeedTables {
   readonly changeFeeds: ChangeFeedRow;
@@ -69,20 +66,3 @@ export interface FeedDeletionRow {
   readonly decisionNumber: number;
   readonly deletedMs: number;
 }
-
-export const CHANGE_FEED_RETENTION: TableRules<ChangeFeedTables> = {
-  changeFeeds: { partition: 'partition', kept: 'The table has one row for each partition.' },
-  feedChanges: { partition: 'partition', kept: 'The exporter removes the rows that it has followed.' },
-  // They outlast their export, because the target may be restored from a backup of its own.
-  feedDeletions: {
-    partition: 'partition',
-    expired: 'deletedMs < ?1',
-    retentionMs: FEED_DELETION_RETENTION_MS,
-  },
-};
-
-export const CHANGE_FEED_OLDER_ROWS: MergeRules<ChangeFeedTables> = {
-  changeFeeds: PRESENT,
-  feedChanges: PRESENT,
-  feedDeletions: PRESENT,
-};

@@ -1,5 +1,5 @@
 /** Collects the rules of all tables. A test fails for a table of the schema that is missing here. */
-import { CHANGE_FEED_OLDER_ROWS, CHANGE_FEED_RETENTION } from '../change-feed/row.js';
+import { CHANGE_FEED_OLDER_ROWS, CHANGE_FEED_RETENTION } from '../change-feed/table-rules.js';
 import { type MergeRule, type MergeRules, PRESENT } from '../restoring/restoring.js';
 import { DICTIONARY, type TableRule, type TableRules } from '../retention/table-rule.js';
 import type { SharedTables } from '../storage/shared-rows.js';

@@ -52,6 +52,7 @@ export class BrokerBackend implements ServedBackend {
     cluster: () => this.#cluster && operatedCluster(this.#cluster.requests),
     backups: () => this.#backups,
     readModelFailure: () => this.#history?.failure(),
+    postgresqlProblems: () => this.#engine.postgresql?.problems(),
     history: () =>
       this.#broker &&
       (this.#cluster ? historyOfCluster(this.#cluster.requests) : historyOfSingleBroker(this.#history)),
@@ -268,6 +269,7 @@ export class BrokerBackend implements ServedBackend {
       broker,
       nodeId: this.#cluster?.requests.nodeId ?? 0,
       neededDiskBytes: this.#neededDiskBytes,
+      postgresql: this.#engine.postgresql,
       refusedRecords: () => this.#refusedRecords.own?.list(),
     };
   }

@@ -1,8 +1,10 @@
 /** A broker with its read model. It is the whole backend of an embedded engine, and the core of a server's. */
 import { Broker, type BrokerOptions } from '@grevy/broker';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
+import { checkedExportSettings } from '../configuration/postgresql-options.js';
 import type { EmbeddedOptions } from '../embedded-options.js';
 import { StepTimes } from '../metrics/step-times.js';
+import type { ServerExport } from '../postgresql/server-export.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
 import { startSingleBrokerReadModel } from '../read-model/single-broker-read-model.js';
 import { readModelContext, type ReadModelContext } from '../read-model/start-read-model.js';
@@ -18,6 +20,7 @@ export interface RunningEngine extends RunningBackend {
 export class EngineBackend implements Backend<RunningEngine> {
   #broker: Broker | undefined;
   #history: ServerReadModel | undefined;
+  #postgresql: ServerExport | undefined;
 
   constructor(
     private readonly options: EngineOptions,
@@ -29,12 +32,18 @@ export class EngineBackend implements Backend<RunningEngine> {
     return this.#history;
   }
 
+  /** Undefined unless the history is exported to PostgreSQL. */
+  get postgresql(): ServerExport | undefined {
+    return this.#postgresql;
+  }
+
   /** @param ofServer what a server knows better than an embedded engine */
   async start(
     ofServer: Partial<BrokerOptions> = {},
     startReadModel: (context: ReadModelContext) => Promise<ServerReadModel> = startSingleBrokerReadModel,
   ): Promise<RunningEngine> {
     const { dataDirectory, partitionCount, exporters = [], readModel, logger } = this.options;
+    const postgresql = (this.#postgresql = await this.#openExport());
     const broker = (this.#broker = await Broker.start({
       dataDirectory,
       partitionCount,
@@ -45,13 +54,14 @@ export class EngineBackend implements Backend<RunningEngine> {
       startCompanion:
         readModel &&
         (async (partitions) => {
-          const context = readModelContext(this.options, readModel, partitions);
+          const context = { ...readModelContext(this.options, readModel, partitions), postgresql };
           return (this.#history = await this.steps.starting('read-model', () => startReadModel(context)));
         }),
       logger,
       ...ofServer,
       ...this.options.broker,
     }));
+    if (this.#history !== undefined) postgresql?.start(broker, this.#history.readModel);
     return {
       broker,
       bus: broker.bus,
@@ -65,6 +75,15 @@ export class EngineBackend implements Backend<RunningEngine> {
     const history = this.#history;
     await history?.stopRepairs?.();
     if (broker !== undefined) await this.steps.closing('broker', () => broker.close());
+    await this.#postgresql?.close();
     if (history !== undefined) await this.steps.closing('read-model', () => history.close());
+  }
+
+  async #openExport(): Promise<ServerExport | undefined> {
+    const { postgresql, readModel, logger } = this.options;
+    if (postgresql === undefined) return undefined;
+    const settings = checkedExportSettings(postgresql, readModel !== undefined);
+    const { ServerExport } = await import('../postgresql/server-export.js');
+    return new ServerExport(settings, logger);
   }
 }

@@ -30,6 +30,7 @@ import { hostFlag } from './listen-hosts.js';
 import { isEndpointEnabled, managementBasePath } from './management-options.js';
 import { logSettings } from './log-options.js';
 import { notificationOptions } from './notification-options.js';
+import { postgresqlOptions } from './postgresql-options.js';
 import { restOptions } from './rest-options.js';
 import { readModelOptions } from './read-model-options.js';
 import { withTracing } from './tracing-options.js';
@@ -142,6 +143,7 @@ function serverOptions(
     gateway: gatewayOptions(configuration),
     rest: restOptions(configuration, isContainer),
     readModel: readModelOptions(configuration),
+    postgresql: postgresqlOptions(configuration),
     documents: documentOptions(configuration),
     backups: backupOptions(configuration),
     notifications: notificationOptions(configuration),

@@ -10,6 +10,7 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { join } from 'node:path';
 import type { ConfiguredBroker } from '../configuration/broker-options.js';
 import type { ReadModelSettings } from '../configuration/read-model-options.js';
+import type { ServerExport } from '../postgresql/server-export.js';
 
 /** What all files of a broker's read model have in common. */
 export interface ReadModelContext {
@@ -20,6 +21,8 @@ export interface ReadModelContext {
   readonly dataDirectory: string | undefined;
   /** The partitions that this broker starts with, by their ids; they have no directories when everything is kept in memory. */
   readonly partitions: ReadonlyMap<number, PartitionDirectories | undefined>;
+  /** Undefined unless the history is exported to PostgreSQL. */
+  readonly postgresql?: ServerExport | undefined;
   readonly logger: BrokerLogger;
 }
 
@@ -50,7 +53,7 @@ export function readModelDirectory(dataDirectory: string, partitionId?: number):
 
 /** @param partitionId as for `readModelDirectory` */
 export async function startReadModelFile(
-  { settings, isClockAdjustable, dataDirectory, partitions, logger }: ReadModelContext,
+  { settings, isClockAdjustable, dataDirectory, partitions, postgresql, logger }: ReadModelContext,
   partitionId?: number,
 ): Promise<StartedReadModel> {
   const started = await startReadModel({
@@ -58,6 +61,7 @@ export async function startReadModelFile(
     directory: dataDirectory === undefined ? undefined : readModelDirectory(dataDirectory, partitionId),
     partitionIds: partitionId === undefined ? [...partitions.keys()] : [partitionId],
     exportedPosition: (exporterId, id) => exportedPosition(dataDirectory, id, exporterId),
+    hasChangeFeed: postgresql !== undefined,
     followsWallClock: !isClockAdjustable,
     runtime: SYSTEM_RUNTIME,
   });
@@ -73,7 +77,7 @@ export async function startReadModelFile(
       `The read model could not be converted to the format that gives disk space back; the next start tries again: ${started.shrinkFailure}`,
     );
   }
-  return started;
+  return postgresql?.follow(started, partitionId) ?? started;
 }
 
 async function exportedPosition(

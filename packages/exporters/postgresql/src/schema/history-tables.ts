@@ -117,6 +117,7 @@ export const HISTORY_TABLES = {
     indexes: {
       by_start: '(started_at)',
       by_end: '(ended_at)',
+      by_definition: '(process_definition_key)',
       by_root: '(root_process_instance_key) WHERE parent_process_instance_key IS NOT NULL',
       by_business_id: 'USING hash (business_id) WHERE business_id IS NOT NULL',
     },
@@ -225,7 +226,7 @@ export const HISTORY_TABLES = {
       ...OF_PROCESS,
       ...OF_ELEMENT,
       error_type: required('text', 'Such as `JOB_NO_RETRIES` or `EXTRACT_VALUE_ERROR`.'),
-      error_message: required('text', 'The whole message.'),
+      error_message: required('text', 'The message.'),
       cause: required(
         'text',
         'The message without the parts that vary, such as ids and numbers. The monitor groups incidents by process, element, error type and cause.',
@@ -296,6 +297,7 @@ export const HISTORY_TABLES = {
       decision_name: required('text', 'The name of the decision in the model.'),
       decision_version: required('integer', 'The version of the decision.'),
       decision_type: required('text', 'Such as `DECISION_TABLE` or `LITERAL_EXPRESSION`.'),
+      decision_requirements_key: required('bigint', 'The key of the deployed DMN file.'),
       root_decision_definition_key: required('bigint', 'The decision that was asked for.'),
       process_instance_key: optional(
         'bigint',
@@ -318,7 +320,7 @@ export const HISTORY_TABLES = {
       ...TENANT,
     },
     primaryKey: ['decision_evaluation_key', 'decision_number'],
-    indexes: { ...BY_OPTIONAL_INSTANCE, by_time: '(evaluated_at)' },
+    indexes: { ...BY_OPTIONAL_INSTANCE, by_time: '(evaluated_at)', by_file: '(decision_requirements_key)' },
   },
 
   audit_log: {

@@ -2,11 +2,12 @@
 import { createHash } from 'node:crypto';
 import { VIEW_STATEMENTS } from '../views/views.js';
 import { HISTORY_TABLES } from './history-tables.js';
-import { quoteName } from './quoting.js';
+import { deletionFunction } from './instance-deletion.js';
+import { quoteName, quoteString } from './quoting.js';
 import { STATUS_TABLES } from './status-tables.js';
 import { creationOf, type Table } from './table.js';
 
-export const DEFAULT_SCHEMA = 'grevy';
+export const ALL_TABLES: Readonly<Record<string, Table>> = { ...STATUS_TABLES, ...HISTORY_TABLES };
 
 /** A later version only adds to the tables, so a broker that is not upgraded yet, or is rolled back, can still write them. */
 export const SCHEMA_VERSION = 1;
@@ -18,17 +19,42 @@ export const VIEWS_CHECKSUM = createHash('sha256')
 
 /** The statements must run in one transaction, and the schema must exist. */
 export function migrationStatements(schema: string): string[] {
-  const tables: Readonly<Record<string, Table>> = { ...STATUS_TABLES, ...HISTORY_TABLES };
   return [
     `SET LOCAL search_path = ${quoteName(schema)}`,
-    ...Object.entries(tables).flatMap(([name, table]) => creationOf(name, table)),
+    ...Object.entries(ALL_TABLES).flatMap(([name, table]) => creationOf(name, table)),
+    ...deletionFunction(quoteName(schema)),
     ...VIEW_STATEMENTS,
     `INSERT INTO schema_version VALUES (${SCHEMA_VERSION}, '${VIEWS_CHECKSUM}', now()) ON CONFLICT DO NOTHING`,
   ];
 }
 
+export interface SchemaRoles {
+  /** The user of the export. */
+  readonly writer?: string | undefined;
+  readonly reader?: string | undefined;
+}
+
 /** The whole migration as a script for `psql`. */
-export function schemaScript(schema: string): string {
-  const statements = [`CREATE SCHEMA IF NOT EXISTS ${quoteName(schema)}`, ...migrationStatements(schema)];
+export function schemaScript(schema: string, { writer, reader }: SchemaRoles = {}): string {
+  const name = quoteName(schema);
+  // Even with IF NOT EXISTS, creating a schema needs a privilege on the database that the owner of the schema may lack.
+  const creation = `BEGIN IF to_regnamespace(${quoteString(name)}) IS NULL THEN CREATE SCHEMA ${name}; END IF; END`;
+  const written = Object.keys(ALL_TABLES).filter((table) => table !== 'schema_version');
+  const statements = [
+    `DO ${quoteString(creation)}`,
+    ...migrationStatements(schema),
+    ...grants(name, writer, [
+      'SELECT ON schema_version',
+      `SELECT, INSERT, UPDATE, DELETE ON ${written.join(', ')}`,
+    ]),
+    ...grants(name, reader, [`SELECT ON ALL TABLES IN SCHEMA ${name}`]),
+  ];
   return ['BEGIN', ...statements, 'COMMIT'].map((statement) => `${statement};\n`).join('');
+}
+
+function grants(schema: string, role: string | undefined, privileges: readonly string[]): string[] {
+  if (role === undefined) return [];
+  return [`USAGE ON SCHEMA ${schema}`, ...privileges].map(
+    (privilege) => `GRANT ${privilege} TO ${quoteName(role)}`,
+  );
 }

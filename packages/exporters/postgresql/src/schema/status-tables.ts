@@ -1,4 +1,4 @@
-/** The tables in which the exporter keeps the version of the schema and its own progress. */
+/** The tables in which the exporter keeps the version of the schema, its own progress, and what a restore has undone. */
 import { optional, required, type Table } from './table.js';
 
 export const STATUS_TABLES = {
@@ -13,14 +13,57 @@ export const STATUS_TABLES = {
     indexes: {},
   },
 
+  installation: {
+    comment:
+      'One row for the installation of Grevy that writes this schema. Other installations are rejected.',
+    columns: {
+      installation_id: required('text', 'A random id, which the installation keeps in its read model.'),
+      claimed_at: required('timestamptz', 'When the installation first wrote the schema.'),
+    },
+    primaryKey: ['installation_id'],
+    indexes: {},
+  },
+
   export_status: {
     comment: 'One row for each partition, which changes in the same transaction as the history.',
     columns: {
       partition_id: required('integer', 'The partition.'),
       position: required('bigint', 'The position in the log up to which the changes have been exported.'),
-      exported_until: optional('timestamptz', 'The time of the record at that position.'),
+      exported_until: optional(
+        'timestamptz',
+        'The time of the last record whose changes have been exported.',
+      ),
+      checked_at: required(
+        'timestamptz',
+        'When the leader last confirmed this row, which it does every few seconds.',
+      ),
+      copying_table: optional(
+        'text',
+        'The table that a full copy has reached. Null when no full copy is running.',
+      ),
+      copying_after: optional('bigint', 'Internal: the place in that table.'),
+      read_position: required('bigint', 'Internal: no row is newer than this position.'),
+      read_epoch_ms: optional('bigint', 'Internal: the time of the record at that position.'),
+      purge_id: required('bigint', 'Internal: the last purge that has been followed.'),
+      settings_checksum: required('text', 'Internal: identifies the masking and the variable filters.'),
     },
     primaryKey: ['partition_id'],
     indexes: {},
+  },
+
+  undone_rows: {
+    comment:
+      'The rows that were created after a backup that has been restored. The engine uses their keys again.',
+    columns: {
+      undone_at: required('timestamptz', 'When the exporter followed the restore.'),
+      table_name: required('text', 'The table that had the row.'),
+      process_instance_key: optional(
+        'bigint',
+        'The key that the process instance of the row had before the restore.',
+      ),
+      content: required('jsonb', 'The row as an object.'),
+    },
+    primaryKey: [],
+    indexes: { by_instance: '(process_instance_key)', by_time: '(undone_at)' },
   },
 } as const satisfies Readonly<Record<string, Table>>;

@@ -1,0 +1,25 @@
+/** `grevy postgresql`: the commands for the export of the history to PostgreSQL. */
+import type { Command } from 'commander';
+import type { PostgresqlSchemaOptions } from './postgresql-schema.js';
+
+/** @returns the command that reads the settings */
+export function addPostgresqlCommands(program: Command): Command {
+  return program
+    .command('postgresql')
+    .summary('Prepare the export to PostgreSQL')
+    .description(
+      'Prepare a database for the export of the history, which "grevy start --postgresql <url>" switches on.',
+    )
+    .command('schema')
+    .summary('Print the SQL that creates or migrates the schema')
+    .description(
+      'Print the SQL that creates or migrates the tables and views, for an administrator to run. It may be run repeatedly.',
+    )
+    .option('--schema <name>', 'name of the schema (GREVY_POSTGRESQL_SCHEMA, default grevy)')
+    .option('--writer <role>', 'also grant this role what the export needs')
+    .option('--reader <role>', 'also let this role read all tables and views')
+    .action(async (options: PostgresqlSchemaOptions) => {
+      const { printPostgresqlSchema } = await import('./postgresql-schema.js');
+      printPostgresqlSchema(options);
+    });
+}

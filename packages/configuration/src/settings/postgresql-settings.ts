@@ -1,0 +1,42 @@
+/** The export of the history to PostgreSQL, which its URL switches on. */
+import { DEFAULT_MAX_OUTAGE_MS, DEFAULT_SCHEMA } from '@grevy/exporter-postgresql/default-settings';
+import { durationOrUnlimited, list, optionalText, text } from '../values/setting-types.js';
+
+export const POSTGRESQL_SETTINGS = {
+  'grevy.postgresql.url': optionalText({
+    topic: 'history',
+    alias: '--postgresql',
+    documentation:
+      'Exports the history to this database, such as `postgresql://user:password@host/database?sslmode=verify-full`. It needs the read model.',
+  }),
+  'grevy.postgresql.password': optionalText({
+    topic: 'history',
+    documentation:
+      'The password of the database user. It replaces that of the URL, and needs no percent-encoding.',
+  }),
+  'grevy.postgresql.schema': text({
+    topic: 'history',
+    default: DEFAULT_SCHEMA,
+    documentation: 'The schema of the tables. Each installation needs its own.',
+  }),
+  'grevy.postgresql.retention': durationOrUnlimited({
+    topic: 'history',
+    default: 'unlimited',
+    documentation: 'How long a process instance stays in PostgreSQL after it ends, or `unlimited`.',
+  }),
+  'grevy.postgresql.maxOutage': durationOrUnlimited({
+    topic: 'history',
+    default: DEFAULT_MAX_OUTAGE_MS,
+    documentation:
+      'How far the export may fall behind before the read model removes expired history that is not exported yet, or `unlimited`.',
+  }),
+  'grevy.postgresql.includeVariables': list({
+    topic: 'history',
+    documentation:
+      'Exports only the variables with these names. `*` stands for any characters, and case does not matter.',
+  }),
+  'grevy.postgresql.excludeVariables': list({
+    topic: 'history',
+    documentation: 'Leaves out the variables with these names, also if they are included.',
+  }),
+};

@@ -1,0 +1,208 @@
+/**
+ * One connection to the PostgreSQL server that takes writes.
+ *
+ * It keeps no state in its session: statements are unnamed, names are qualified, and settings and locks end with their transaction.
+ * A pooler such as PgBouncer may therefore give each transaction to another session.
+ */
+import { readFile } from 'node:fs/promises';
+import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
+import { messageOf } from '@grevy/protocol/message-of';
+import pg from 'pg';
+import { ExportProblem } from '../errors.js';
+import {
+  IDLE_TRANSACTION_TIMEOUT_MS,
+  LOCK_TIMEOUT_MS,
+  RESPONSE_TIMEOUT_MS,
+  STATEMENT_TIMEOUT_MS,
+} from '../limits.js';
+import { type ConnectionSettings, type Endpoint, formatEndpoint } from './connection-url.js';
+import { problemOf, sqlStateOf, UNREACHABLE } from './problems.js';
+
+/** The exporter relies on seeing the latest row once it has its lock, whatever the default of the database is. */
+const BEGIN = `BEGIN ISOLATION LEVEL READ COMMITTED;
+  SET LOCAL statement_timeout = ${STATEMENT_TIMEOUT_MS}; SET LOCAL lock_timeout = ${LOCK_TIMEOUT_MS};
+  SET LOCAL idle_in_transaction_session_timeout = ${IDLE_TRANSACTION_TIMEOUT_MS}`;
+
+/** Generated columns came with this version. */
+const OLDEST_VERSION = 12;
+
+/** `pg_hba.conf` has no entry for a connection with, or without, TLS. */
+const INVALID_AUTHORIZATION = '28000';
+
+export type Parameter = string | number | boolean | null | readonly string[];
+
+export class Connection {
+  readonly #client: pg.Client;
+
+  private constructor(client: pg.Client) {
+    this.#client = client;
+    // The next statement fails with the same error.
+    client.on('error', () => undefined);
+  }
+
+  /** @throws {ExportProblem} of the endpoint that came furthest */
+  static async open(settings: ConnectionSettings): Promise<Connection> {
+    const problems: ExportProblem[] = [];
+    for (const endpoint of settings.endpoints) {
+      try {
+        return await Connection.#openAt(endpoint, settings);
+      } catch (error) {
+        problems.push(problemOf(error, formatEndpoint(endpoint)));
+      }
+    }
+    throw problems.reduce((first, each) => (first.summary === UNREACHABLE ? each : first));
+  }
+
+  /** `Row` declares the selected columns. A `bigint` comes as a string. */
+  async query<Row = unknown>(text: string, ...values: readonly Parameter[]): Promise<readonly Row[]> {
+    try {
+      return (await this.#client.query(text, [...values])).rows as Row[];
+    } catch (error) {
+      throw problemOf(error);
+    }
+  }
+
+  async transaction<Result>(work: () => Promise<Result>): Promise<Result> {
+    await this.query(BEGIN);
+    try {
+      const result = await work();
+      await this.query('COMMIT');
+      return result;
+    } catch (error) {
+      if (error instanceof ExportProblem && error.summary === UNREACHABLE) throw error;
+      await this.query('ROLLBACK').catch(() => undefined);
+      throw error;
+    }
+  }
+
+  /** Serializes the transactions that name the same subject. */
+  async lock(subject: string): Promise<void> {
+    await this.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', `grevy ${subject}`);
+  }
+
+  /** Does not wait, because the server may no longer respond. */
+  close(): void {
+    this.#client.end().catch(() => undefined);
+    setImmediate(() => this.#client.connection.stream.destroy());
+  }
+
+  /** `allow` and `prefer` try the other way if the server does not take the first one. */
+  static async #openAt(endpoint: Endpoint, settings: ConnectionSettings): Promise<Connection> {
+    const { sslMode } = settings;
+    const mayUseTls = sslMode !== 'disable' && !endpoint.host.startsWith('/');
+    const usesTls = mayUseTls && sslMode !== 'allow';
+    try {
+      return await Connection.#connect(endpoint, settings, usesTls);
+    } catch (error) {
+      const lacksTls = messageOf(error).includes('does not support SSL');
+      const hasOtherWay = mayUseTls && (sslMode === 'allow' || sslMode === 'prefer');
+      if (!hasOtherWay || !(lacksTls || sqlStateOf(error) === INVALID_AUTHORIZATION)) throw error;
+      return Connection.#connect(endpoint, settings, !usesTls);
+    }
+  }
+
+  static async #connect(
+    endpoint: Endpoint,
+    settings: ConnectionSettings,
+    usesTls: boolean,
+  ): Promise<Connection> {
+    const client = new pg.Client({
+      ...endpoint,
+      database: settings.database,
+      user: settings.user,
+      password: () => passwordOf(settings),
+      ssl: usesTls && (await tlsOptionsOf(endpoint, settings)),
+      sslnegotiation: 'postgres',
+      enableChannelBinding: usesTls && settings.channelBinding !== 'disable',
+      application_name: settings.applicationName,
+      options: settings.options,
+      keepAlive: true,
+      keepAliveInitialDelayMillis: LOCK_TIMEOUT_MS,
+      connectionTimeoutMillis: settings.connectTimeoutMs,
+      query_timeout: RESPONSE_TIMEOUT_MS,
+    });
+    const connection = new Connection(client);
+    try {
+      await (settings.channelBinding === 'require'
+        ? connectWithChannelBinding(client, usesTls)
+        : client.connect());
+      await connection.#checkServer();
+      return connection;
+    } catch (error) {
+      connection.close();
+      throw error;
+    }
+  }
+
+  async #checkServer(): Promise<void> {
+    const [server] = await this.query<{ version: string; encoding: string; read_only: string }>(
+      `SELECT current_setting('server_version_num') AS version, current_setting('server_encoding') AS encoding,
+         current_setting('transaction_read_only') AS read_only`,
+    );
+    if (Number(server?.version) < OLDEST_VERSION * 10_000)
+      throw new ExportProblem(
+        'PostgreSQL is too old.',
+        `The export needs version ${OLDEST_VERSION} or newer.`,
+      );
+    if (server?.encoding !== 'UTF8') {
+      throw new ExportProblem(
+        'The database cannot store all characters.',
+        `Its encoding is ${server?.encoding}. Create one with ENCODING 'UTF8'.`,
+      );
+    }
+    if (server.read_only === 'on')
+      throw new ExportProblem(
+        'PostgreSQL is read-only.',
+        'Name the primary server in the URL, or all servers.',
+      );
+  }
+}
+
+function passwordOf({ password = process.env['PGPASSWORD'] }: ConnectionSettings): string {
+  if (password !== undefined) return password;
+  throw new ExportProblem(
+    'PostgreSQL asks for a password.',
+    'Put it into the URL or into grevy.postgresql.password.',
+  );
+}
+
+/** The driver uses channel binding if the server offers it, but cannot insist on it. */
+async function connectWithChannelBinding(client: pg.Client, usesTls: boolean): Promise<void> {
+  const unbound = new ExportProblem(
+    'PostgreSQL does not support channel binding.',
+    'channel_binding=require needs TLS and the authentication method scram-sha-256.',
+  );
+  if (!usesTls) throw unbound;
+  const server = { hasProvedItself: false };
+  const { connection } = client;
+  const abort = (): void => void connection.stream.destroy(unbound);
+  // These listeners run before those of the driver, so no password is sent.
+  connection.on('authenticationCleartextPassword', abort).on('authenticationMD5Password', abort);
+  connection.on('authenticationSASL', ({ mechanisms }: { mechanisms: readonly string[] }) => {
+    if (!mechanisms.includes('SCRAM-SHA-256-PLUS')) abort();
+  });
+  connection.on('authenticationSASLFinal', () => (server.hasProvedItself = true));
+  await client.connect();
+  if (!server.hasProvedItself) throw unbound;
+}
+
+/** As in libpq, the weaker modes verify the certificate only if a CA is given. The files are read anew for each connection. */
+async function tlsOptionsOf({ host }: Endpoint, settings: ConnectionSettings): Promise<ConnectionOptions> {
+  const { sslMode, caFile, certificateFile, keyFile, keyPassword } = settings;
+  return {
+    ca: await contentOf(caFile),
+    cert: await contentOf(certificateFile),
+    key: await contentOf(keyFile),
+    passphrase: keyPassword,
+    rejectUnauthorized: sslMode === 'verify-full' || caFile !== undefined,
+    checkServerIdentity: (_name, certificate) =>
+      sslMode === 'verify-full' ? checkServerIdentity(host, certificate) : undefined,
+  };
+}
+
+async function contentOf(file: string | undefined): Promise<Buffer | undefined> {
+  if (file === undefined) return undefined;
+  return readFile(file).catch((cause: unknown) => {
+    throw new ExportProblem('A file for TLS cannot be read.', messageOf(cause), { cause });
+  });
+}

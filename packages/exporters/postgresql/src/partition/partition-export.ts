@@ -1,0 +1,261 @@
+/**
+ * The export of one partition from one replica. The leader copies rows, and a follower only learns how far the leader is, so that
+ * its own change feed and retention can go on (ADR 239).
+ *
+ * Invariants:
+ *  1. Rows and the partition's status change in one transaction, under the partition's lock.
+ *  2. A replica writes only if its read model is at least as new as every row in the tables. A deposed leader that goes on for a
+ *     while is therefore harmless: it is one more replica of the same log.
+ *  3. The feed is acknowledged only after the commit.
+ */
+import { createHash } from 'node:crypto';
+import {
+  type ChangeFeed,
+  type CopyCursor,
+  ExportReader,
+  type FeedState,
+  START_OF_COPY,
+} from '@grevy/read-model/change-feed';
+import type { Connection } from '../connection/connection.js';
+import { isDataError } from '../connection/problems.js';
+import {
+  ACKNOWLEDGEMENT_PERIOD_MS,
+  COPIED_KEYS_PER_STEP,
+  HEARTBEAT_PERIOD_MS,
+  MAX_OUTAGE_GRACE_MS,
+  MAX_RETENTION_PERIOD_MS,
+  MIN_OUTAGE_GRACE_MS,
+  MIN_RETENTION_PERIOD_MS,
+} from '../limits.js';
+import { RowRemoval } from '../rows/row-removal.js';
+import { RowWriter } from '../rows/row-writer.js';
+import { quoteName } from '../schema/quoting.js';
+import type { ExportSettings } from '../settings.js';
+import { Lineage, type LineageContext } from './lineage.js';
+import { type PartitionStatus, StatusStore, type StoredStatus } from './status-store.js';
+
+export interface Role {
+  readonly isLeader: boolean;
+  /** The last committed position, which only a leader knows. */
+  readonly logEnd: number;
+  /** Of the whole installation. */
+  readonly partitionCount: number;
+}
+
+export interface PartitionContext extends Pick<LineageContext, 'installationOfFirstPartition'> {
+  readonly settings: ExportSettings;
+  log(level: 'info' | 'warn' | 'error', message: string): void;
+}
+
+export class PartitionExport {
+  readonly #schema: string;
+  readonly #checksum: string;
+  readonly #lineage: Lineage;
+  readonly #reader: ExportReader;
+  readonly #writer: RowWriter;
+  /** The newest status that is known to be of this history. */
+  #status: PartitionStatus | undefined;
+  /** A status that a follower's read model had not reached when it was read. */
+  #awaitedStatus: PartitionStatus | undefined;
+  #isCareful = false;
+  /** Since when the backlog has been longer than an outage may be. */
+  #beyondSinceMs: number | undefined;
+  /** Monotonic times. */
+  readonly #due = { heartbeat: 0, acknowledgement: 0, retention: 0, feed: 0 };
+
+  constructor(
+    readonly feed: ChangeFeed,
+    private readonly context: PartitionContext,
+  ) {
+    const { schema, variables } = context.settings;
+    this.#schema = quoteName(schema);
+    this.#checksum = createHash('sha256').update(JSON.stringify(variables)).digest('hex').slice(0, 16);
+    this.#lineage = new Lineage(feed, { ...context, schema: this.#schema });
+    this.#reader = new ExportReader(feed.database, feed.partitionId, variables);
+    this.#writer = new RowWriter(this.#schema, (message) => context.log('warn', message));
+  }
+
+  /** Undefined until PostgreSQL has said it. */
+  get exportedPosition(): number | undefined {
+    return this.#status?.position;
+  }
+
+  get isCopying(): boolean {
+    return this.#status?.copy !== undefined;
+  }
+
+  /**
+   * Does whatever is due.
+   * @returns `more` if the next step should follow at once, and `idle` if PostgreSQL was not needed
+   */
+  async step(connect: () => Promise<Connection>, role: Role): Promise<'idle' | 'done' | 'more'> {
+    const local = this.feed.state();
+    if (this.#isTooFarBehind(local)) this.#giveUpBacklog();
+    else if (local !== undefined && !this.#isDue(local, role)) return 'idle';
+    // The pause of the feed is for failures that leave the connection intact. Otherwise it stays off until there is one.
+    const connection = await connect().catch((error: unknown) => {
+      this.#due.feed = 0;
+      throw error;
+    });
+    if (this.feed.state() === undefined && performance.now() >= this.#due.feed) this.feed.start();
+    const store = new StatusStore(connection, this.#schema, this.feed.partitionId);
+    const hasMore = role.isLeader ? await this.#lead(connection, store, role) : await this.#follow(store);
+    this.#due.heartbeat = performance.now() + HEARTBEAT_PERIOD_MS;
+    return hasMore ? 'more' : 'done';
+  }
+
+  #isDue(local: FeedState, { isLeader }: Role): boolean {
+    const nowMs = performance.now();
+    if (nowMs >= this.#due.heartbeat) return true;
+    const expires = this.context.settings.retentionMs !== undefined && nowMs >= this.#due.retention;
+    const isCurrent = this.#status?.position === local.untilPosition && local.phase === 'FOLLOWING';
+    return isLeader && (expires || this.isCopying || !isCurrent);
+  }
+
+  /** A clock that jumps, or a server that was stopped, makes the backlog look long until its next acknowledgement. */
+  #isTooFarBehind(local: FeedState | undefined): boolean {
+    const nowMs = performance.now();
+    const isBeyond = local !== undefined && local.backlogMs > this.context.settings.maxOutageMs;
+    this.#beyondSinceMs = isBeyond ? (this.#beyondSinceMs ?? nowMs) : undefined;
+    return nowMs - (this.#beyondSinceMs ?? nowMs) > this.#graceMs;
+  }
+
+  get #graceMs(): number {
+    return Math.min(Math.max(this.context.settings.maxOutageMs, MIN_OUTAGE_GRACE_MS), MAX_OUTAGE_GRACE_MS);
+  }
+
+  /** The read model must not fill the disk, because that would stop the engine. */
+  #giveUpBacklog(): void {
+    this.feed.stop();
+    this.#due.feed = performance.now() + this.#graceMs;
+    this.context.log(
+      'error',
+      'The export to PostgreSQL is further behind than grevy.postgresql.maxOutage, so the retention of the read model no longer waits for it. ' +
+        'The history that expires before the export resumes will be missing in PostgreSQL. All other history is copied then.',
+    );
+  }
+
+  /** Under load, a follower's read model is always behind the newest status, so an older one is kept until it can be compared. */
+  async #follow(store: StatusStore): Promise<false> {
+    const { installation, status } = await store.read();
+    const local = this.feed.state();
+    if (status === undefined || local === undefined) return false;
+    const awaited = this.#awaitedStatus;
+    const reached = [status, awaited].find((each) => this.#lineage.compare(each, local, Infinity) === 'same');
+    const isStillAwaited = awaited !== undefined && awaited.readPosition > local.untilPosition;
+    if (!isStillAwaited || status.readPosition < awaited.readPosition) this.#awaitedStatus = status;
+    if (reached === undefined) return false;
+    this.#lineage.confirm(local, installation);
+    this.#acknowledge(reached, local);
+    return false;
+  }
+
+  async #lead(connection: Connection, store: StatusStore, role: Role): Promise<boolean> {
+    try {
+      const exported = await connection.transaction(() => this.#export(connection, store, role));
+      this.#isCareful = false;
+      if (exported === undefined) return false;
+      const { status, local, hasMore } = exported;
+      this.#lineage.confirm(local, undefined);
+      if (this.#status === undefined || this.isCopying !== (status.copy !== undefined)) {
+        const words = status.copy === undefined ? 'Exporting changes' : 'Copying the whole history';
+        this.context.log('info', `${words} to the schema ${this.#schema} of PostgreSQL`);
+      }
+      this.#acknowledge(status, local);
+      return hasMore;
+    } catch (error) {
+      this.#isCareful ||= isDataError(error);
+      throw error;
+    }
+  }
+
+  /** @returns undefined if this replica has to wait */
+  async #export(connection: Connection, store: StatusStore, role: Role) {
+    const target = await store.lockAndRead();
+    const local = this.feed.state();
+    if (local === undefined) return undefined;
+    const verdict = await this.#lineage.judge(connection, store, target, local, role.logEnd);
+    if (verdict === 'wait') return undefined;
+    const removal = new RowRemoval(connection, this.#schema, this.feed);
+    if (verdict === 'undo') await this.#undo(removal, local, role);
+    else if (target.status !== undefined && target.status.purgeId !== local.purgeId) await removal.purge();
+    const start = this.#startOfStep(target.status, local, verdict === 'undo');
+
+    const step = this.feed.stepAfter(start.position);
+    await removal.follow(step.deletions);
+    await this.#writer.write(connection, this.#reader.changedRows(step), this.#isCareful);
+    const isCleared = step.deletions.some(({ resourceType }) => resourceType === 'IMPORT');
+    const copy = await this.#copy(connection, isCleared ? START_OF_COPY : start.copy);
+    // Retention would remove an instance whose other rows the copy adds later.
+    const expiresMore = copy === undefined && (await this.#expire(removal, local));
+
+    const read = this.feed.state();
+    // The read model has found a gap meanwhile, so rows may have changed unrecorded.
+    if (read?.fromPosition !== local.fromPosition) throw new Error('The change feed has begun anew.');
+    const status: PartitionStatus = {
+      position: step.untilPosition,
+      readPosition: read.untilPosition,
+      readMs: read.untilMs,
+      purgeId: local.purgeId,
+      settingsChecksum: this.#checksum,
+      copy,
+    };
+    await store.write(status, step.untilMs);
+    return {
+      status,
+      local,
+      hasMore: expiresMore || copy !== undefined || step.untilPosition < local.untilPosition,
+    };
+  }
+
+  async #undo(removal: RowRemoval, local: FeedState, { partitionCount }: Role): Promise<void> {
+    this.context.log(
+      'warn',
+      `The engine has been restored to an earlier state than PostgreSQL has. The later rows are moved to ${this.#schema}.undone_rows.`,
+    );
+    await removal.undoAfter(local);
+    if (this.feed.partitionId === 1) await removal.undoPartitionsAbove(partitionCount);
+  }
+
+  /** Everything is copied if the feed cannot say what the tables lack. */
+  #startOfStep(status: StoredStatus | undefined, local: FeedState, isUndone: boolean) {
+    if (status === undefined) return { position: local.fromPosition, copy: START_OF_COPY };
+    if (isUndone) return { position: Math.min(status.position, local.fromPosition), copy: START_OF_COPY };
+    const isComplete =
+      local.phase !== 'NEW' &&
+      status.position >= local.fromPosition &&
+      status.purgeId === local.purgeId &&
+      status.settingsChecksum === this.#checksum;
+    return { position: status.position, copy: isComplete ? status.copy : START_OF_COPY };
+  }
+
+  /** Goes on through the tables until one has a full step of keys. @returns where the next step begins */
+  async #copy(connection: Connection, from: CopyCursor | undefined): Promise<CopyCursor | undefined> {
+    for (let cursor = from; cursor !== undefined;) {
+      const { batches, next } = this.#reader.copiedRows(cursor, COPIED_KEYS_PER_STEP);
+      await this.#writer.write(connection, batches, this.#isCareful);
+      if (next?.table === cursor.table) return next;
+      cursor = next;
+    }
+    return undefined;
+  }
+
+  /** A controlled clock may be ahead, and retention follows it. @returns whether there may be more to remove */
+  async #expire(removal: RowRemoval, { untilMs }: FeedState): Promise<boolean> {
+    const { retentionMs } = this.context.settings;
+    if (retentionMs === undefined || performance.now() < this.#due.retention) return false;
+    const hasMore = await removal.expire(Math.max(Math.max(Date.now(), untilMs ?? 0) - retentionMs, 0));
+    const periodMs = Math.min(Math.max(retentionMs / 2, MIN_RETENTION_PERIOD_MS), MAX_RETENTION_PERIOD_MS);
+    if (!hasMore) this.#due.retention = performance.now() + periodMs;
+    return hasMore;
+  }
+
+  #acknowledge(status: PartitionStatus, local: FeedState): void {
+    this.#status = status;
+    const phase = status.copy === undefined ? 'FOLLOWING' : 'COPYING';
+    const isDue = status.position > local.fromPosition && performance.now() >= this.#due.acknowledgement;
+    if (phase === local.phase && !isDue) return;
+    this.feed.acknowledge(status.position, phase);
+    this.#due.acknowledgement = performance.now() + ACKNOWLEDGEMENT_PERIOD_MS;
+  }
+}

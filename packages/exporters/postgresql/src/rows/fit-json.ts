@@ -1,0 +1,67 @@
+/** Changes JSON text as little as necessary for `jsonb` to take it. */
+import { MAX_FRACTION_DIGITS, MAX_INTEGER_DIGITS, MAX_JSON_CHARACTERS, MAX_JSON_DEPTH } from '../limits.js';
+
+const HIGH_SURROGATE = String.raw`\\ud[89ab][0-9a-f]{2}`;
+const LOW_SURROGATE = String.raw`\\ud[c-f][0-9a-f]{2}`;
+
+/** An escaped backslash and a whole pair are matched too, so that their parts are not mistaken for the captured escapes. */
+const ESCAPES = new RegExp(
+  String.raw`\\\\|${HIGH_SURROGATE}${LOW_SURROGATE}|(\\u0000|${HIGH_SURROGATE}|${LOW_SURROGATE})`,
+  'gi',
+);
+
+/** A shorter text without such an exponent is neither too deep nor has a number with too many digits. */
+const HARMLESS_LENGTH = 2 * MAX_JSON_DEPTH;
+const LONG_EXPONENT = /\d[eE][+-]?\d{4}/;
+
+const NUMBER = /-?(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?/y;
+
+/** Whether a text may contain a value that `fitJson` changes, provided that none of its values has more than `HARMLESS_LENGTH`. */
+export function mayNeedFitting(text: string): boolean {
+  return text.includes('\\u') || LONG_EXPONENT.test(text);
+}
+
+/** Replaces NUL and lone surrogates, which no string of PostgreSQL can have, with U+FFFD. */
+export function fitEscapes(json: string): string {
+  if (!json.includes('\\u')) return json;
+  return json.replace(ESCAPES, (escape, rejected?: string) => (rejected === undefined ? escape : '\\ufffd'));
+}
+
+/** Also puts numbers beyond `numeric` into quotes. @returns null for a value that is too deep or too long */
+export function fitJson(json: string): string | null {
+  if (json.length > MAX_JSON_CHARACTERS) return null;
+  const text = fitEscapes(json);
+  return text.length <= HARMLESS_LENGTH && !LONG_EXPONENT.test(text) ? text : fitStructure(text);
+}
+
+function fitStructure(json: string): string | null {
+  let fitted = '';
+  let copiedUntil = 0;
+  let depth = 0;
+  for (let at = 0; at < json.length; at += 1) {
+    const character = json.charAt(at);
+    if (character === '"') at = endOfString(json, at);
+    else if (character === ']' || character === '}') depth -= 1;
+    else if (character === '[' || character === '{') {
+      depth += 1;
+      if (depth > MAX_JSON_DEPTH) return null;
+    } else if (character === '-' || (character >= '0' && character <= '9')) {
+      NUMBER.lastIndex = at;
+      const [number = character, integer = '', fraction = '', exponent = '0'] = NUMBER.exec(json) ?? [];
+      const shift = Number(exponent);
+      if (integer.length + shift > MAX_INTEGER_DIGITS || fraction.length - shift > MAX_FRACTION_DIGITS) {
+        fitted += `${json.slice(copiedUntil, at)}"${number}"`;
+        copiedUntil = at + number.length;
+      }
+      at += number.length - 1;
+    }
+  }
+  return copiedUntil === 0 ? json : fitted + json.slice(copiedUntil);
+}
+
+/** The index of the closing quote. */
+function endOfString(json: string, start: number): number {
+  let at = start + 1;
+  while (at < json.length && json[at] !== '"') at += json[at] === '\\' ? 2 : 1;
+  return at;
+}

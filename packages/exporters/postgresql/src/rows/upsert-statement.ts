@@ -1,0 +1,68 @@
+/** The statement that writes a batch of rows into a table. Its only parameter is a JSON list of lists. */
+import { EXPORTED_TABLES, type ExportedColumn, type ExportedTable } from '@grevy/read-model/change-feed';
+import { HISTORY_TABLES, type HistoryTableName } from '../schema/history-tables.js';
+import type { Column, ColumnType, Table } from '../schema/table.js';
+
+type DescribedColumn<Name extends HistoryTableName> = Exclude<
+  keyof (typeof HISTORY_TABLES)[Name]['columns'],
+  'duration'
+>;
+
+type Mismatch<Name extends ExportedTable> =
+  Exclude<ExportedColumn<Name>, DescribedColumn<Name>> | Exclude<DescribedColumn<Name>, ExportedColumn<Name>>;
+
+/** This stops compiling when a column is only in the read model's export or only in the schema. The message names it. */
+export const MISMATCHED_COLUMNS: Readonly<
+  Record<{ [Name in ExportedTable]: Mismatch<Name> }[ExportedTable], never>
+> = {};
+
+const FROM_JSON: Readonly<Record<ColumnType, (index: number) => string>> = {
+  text: (index) => `r ->> ${index}`,
+  bigint: (index) => `(r ->> ${index})::bigint`,
+  integer: (index) => `(r ->> ${index})::integer`,
+  boolean: (index) => `(r ->> ${index})::boolean`,
+  interval: (index) => `(r ->> ${index})::interval`,
+  jsonb: (index) => `(r ->> ${index})::jsonb`,
+  timestamptz: (index) => timeOf(`(r ->> ${index})::float8`),
+  'text[]': (index) => `ARRAY(SELECT jsonb_array_elements_text(r -> ${index}))`,
+};
+
+/** A read model with a gap lacks the starts of some rows, and guesses the ends of others. The table may know better. */
+const STARTS: readonly string[] = ['started_at', 'created_at'];
+const KEEPS_REAL_END =
+  'NOT (excluded.is_outcome_unknown AND NOT t.is_outcome_unknown AND t.ended_at IS NOT NULL)';
+
+export function timeOf(epochMs: string): string {
+  return `timestamptz '1970-01-01 00:00:00+00' + ${epochMs} * interval '1 millisecond'`;
+}
+
+export function columnsOf(name: ExportedTable): readonly (Column & { readonly name: string })[] {
+  const { columns }: Table = HISTORY_TABLES[name];
+  return Object.keys(EXPORTED_TABLES[name].columns).flatMap((column) =>
+    columns[column] === undefined ? [] : [{ ...columns[column], name: column }],
+  );
+}
+
+/** @param schema quoted */
+export function upsertStatement(schema: string, name: ExportedTable): string {
+  const { primaryKey }: Table = HISTORY_TABLES[name];
+  const columns = columnsOf(name);
+  const insert = `INSERT INTO ${schema}.${name} AS t (${columns.map((column) => column.name).join(', ')})
+    SELECT ${columns.map(({ type }, index) => FROM_JSON[type](index)).join(', ')}
+    FROM jsonb_array_elements($1) AS batch (r)`;
+  // The row of the definition was written before in the same transaction, and its lock keeps other partitions out.
+  if (name === 'elements') {
+    return `WITH former AS (DELETE FROM ${schema}.elements
+      WHERE process_definition_key IN (SELECT (r ->> 0)::bigint FROM jsonb_array_elements($1) AS batch (r))) ${insert}`;
+  }
+  const changing = columns.map((column) => column.name).filter((column) => !primaryKey.includes(column));
+  const values = changing
+    .map((column) =>
+      STARTS.includes(column) ? `coalesce(excluded.${column}, t.${column})` : `excluded.${column}`,
+    )
+    .join(', ');
+  // A full copy would otherwise leave a dead version of every row.
+  const differs = `(${changing.map((column) => `t.${column}`).join(', ')}) IS DISTINCT FROM (${values})`;
+  return `${insert} ON CONFLICT (${primaryKey.join(', ')}) DO UPDATE SET (${changing.join(', ')}) = (${values})
+    WHERE ${differs}${changing.includes('is_outcome_unknown') ? ` AND ${KEEPS_REAL_END}` : ''}`;
+}

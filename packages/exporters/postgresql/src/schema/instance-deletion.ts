@@ -1,0 +1,24 @@
+/** Deletes process instances with all of their rows. The exporter and a function for administrators run the same statements. */
+import { HISTORY_TABLES } from './history-tables.js';
+import { quoteString } from './quoting.js';
+
+export const TABLES_OF_INSTANCES: readonly string[] = Object.entries(HISTORY_TABLES).flatMap(
+  ([name, { columns }]) => ('process_instance_key' in columns ? [name] : []),
+);
+
+/** Their parameter is an array of keys. @param schema quoted */
+export function instanceDeletions(schema: string): readonly string[] {
+  return [...TABLES_OF_INSTANCES, 'undone_rows'].map(
+    (table) => `DELETE FROM ${schema}.${table} WHERE process_instance_key = ANY ($1)`,
+  );
+}
+
+/** The API cannot delete an instance that the read model no longer has. The function runs with the privileges of its caller. */
+export function deletionFunction(schema: string): readonly string[] {
+  const signature = 'delete_process_instances(VARIADIC process_instance_keys bigint[])';
+  const body = instanceDeletions(schema).map((statement) => `\n  ${statement};`);
+  return [
+    `CREATE OR REPLACE FUNCTION ${signature} RETURNS void LANGUAGE sql AS ${quoteString(`${body.join('')}\n`)}`,
+    `COMMENT ON FUNCTION ${signature} IS 'Deletes process instances that have expired in Grevy, with all of their rows.'`,
+  ];
+}

@@ -1,0 +1,14 @@
+/** The name of the schema that has the tables. It is quoted in all SQL, so its case matters. */
+import { SettingError } from '../errors.js';
+import { MAX_NAME_BYTES } from '../limits.js';
+
+/** @throws {SettingError} */
+export function checkSchemaName(name: string): void {
+  const bytes = Buffer.byteLength(name);
+  // PostgreSQL reserves `pg_` for itself, and `$user` has a meaning of its own in a search path.
+  if (bytes > 0 && bytes <= MAX_NAME_BYTES && !/^pg_|^\$user$|\p{Cc}/u.test(name)) return;
+  throw new SettingError(
+    'schema',
+    `Expected a schema name of 1 to ${MAX_NAME_BYTES} bytes that does not begin with pg_, but was ${JSON.stringify(name)}.`,
+  );
+}

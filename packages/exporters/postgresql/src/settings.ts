@@ -1,0 +1,47 @@
+/** What the exporter is started with. It is plain data, because it is sent to the exporter's thread. */
+import type { VariableRules } from '@grevy/read-model/change-feed';
+import { type ConnectionSettings, parseConnectionUrl } from './connection/connection-url.js';
+import { DEFAULT_MAX_OUTAGE_MS, DEFAULT_SCHEMA } from './default-settings.js';
+import { checkSchemaName } from './schema/schema-name.js';
+
+export { SettingError } from './errors.js';
+
+export interface PostgresqlOptions {
+  /** A connection URL as `psql` takes it, such as `postgresql://user:password@host/database?sslmode=verify-full`. */
+  readonly url: string;
+  /** Replaces the password of the URL. */
+  readonly password?: string | undefined;
+  /** Default: `grevy`. */
+  readonly schema?: string | undefined;
+  /** How long history stays in PostgreSQL after its end. Default: for ever. */
+  readonly retentionMs?: number | undefined;
+  /** How long the read model keeps what is not exported yet; null for no limit. Default: 7 days. */
+  readonly maxOutageMs?: number | null | undefined;
+  /** The names of the variables whose values are hidden. In all three lists, `*` stands for any characters. */
+  readonly maskedVariables?: readonly string[] | undefined;
+  /** If it has names, only these variables are exported. */
+  readonly includeVariables?: readonly string[] | undefined;
+  readonly excludeVariables?: readonly string[] | undefined;
+}
+
+export interface ExportSettings {
+  readonly connection: ConnectionSettings;
+  readonly schema: string;
+  readonly retentionMs: number | undefined;
+  readonly maxOutageMs: number;
+  readonly variables: VariableRules;
+}
+
+/** @throws {SettingError} whose message does not repeat the URL */
+export function exportSettings(options: PostgresqlOptions): ExportSettings {
+  const { schema = DEFAULT_SCHEMA, maxOutageMs = DEFAULT_MAX_OUTAGE_MS, password, retentionMs } = options;
+  const { maskedVariables = [], includeVariables = [], excludeVariables = [] } = options;
+  checkSchemaName(schema);
+  return {
+    connection: { ...parseConnectionUrl(options.url), ...(password !== undefined && { password }) },
+    schema,
+    retentionMs,
+    maxOutageMs: maxOutageMs ?? Infinity,
+    variables: { maskedVariables, includeVariables, excludeVariables },
+  };
+}

@@ -1,0 +1,92 @@
+/** The inside of the export's thread: it has the files of the read model open, and gives each partition to a loop. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ChangeFeed, type Database, openFeedFile } from '@grevy/read-model/change-feed';
+import { DRAIN_TIMEOUT_MS, MAX_CONNECTIONS } from '../limits.js';
+import { PartitionExport } from '../partition/partition-export.js';
+import type { ExportSettings } from '../settings.js';
+import { ExportLoop } from './export-loop.js';
+import type { AttachedFile, FromThread, HostedPartition, ToThread } from './messages.js';
+
+export class ExportThread {
+  readonly #files = new Map<string, AttachedFile & { readonly database: Database }>();
+  readonly #loops = new Map<number, ExportLoop>();
+  #partitions: readonly HostedPartition[] = [];
+  #installation: string | undefined;
+
+  constructor(
+    private readonly settings: ExportSettings,
+    private readonly send: (message: FromThread) => void,
+  ) {}
+
+  receive(message: ToThread): void {
+    switch (message.kind) {
+      case 'attach':
+        this.#files.set(message.file, { ...message, database: openFeedFile(message.file) });
+        return this.#assignPartitions();
+      case 'detach':
+        this.#detach(message.file);
+        return this.send({ kind: 'detached', file: message.file });
+      case 'partitions':
+        this.#partitions = message.partitions;
+        return this.#assignPartitions();
+      case 'installation':
+        this.#installation = message.installation;
+        return;
+      case 'close':
+        void this.#close();
+    }
+  }
+
+  async #close(): Promise<void> {
+    const drained = Promise.all([...this.#loops.values()].map((loop) => loop.drain()));
+    await Promise.race([drained, sleep(DRAIN_TIMEOUT_MS)]);
+    for (const file of this.#files.keys()) this.#detach(file);
+    this.send({ kind: 'closed' });
+  }
+
+  #detach(file: string): void {
+    for (const { turns } of this.#loops.values())
+      for (const turn of turns.values()) if (turn.file === file) turns.delete(turn.partitionId);
+    this.#files.get(file)?.database.close();
+    this.#files.delete(file);
+  }
+
+  #assignPartitions(): void {
+    for (const role of this.#partitions) {
+      const { partitionId } = role;
+      const attached = [...this.#files.values()].find(
+        (each) => (each.partitionId ?? partitionId) === partitionId,
+      );
+      if (attached === undefined) continue;
+      const { turns } = this.#loopOf(partitionId);
+      const turn = turns.get(partitionId);
+      if (turn !== undefined) turn.role = role;
+      else
+        turns.set(partitionId, {
+          partitionId,
+          file: attached.file,
+          role,
+          exporter: this.#exporterOf(attached.database, partitionId),
+        });
+    }
+  }
+
+  #loopOf(partitionId: number): ExportLoop {
+    const index = partitionId % MAX_CONNECTIONS;
+    const loop = this.#loops.get(index) ?? new ExportLoop(this.settings, this.send);
+    this.#loops.set(index, loop);
+    return loop;
+  }
+
+  #exporterOf(database: Database, partitionId: number): PartitionExport {
+    return new PartitionExport(new ChangeFeed(database, partitionId), {
+      settings: this.settings,
+      log: (level, message) => this.send({ kind: 'log', level, partitionId, message }),
+      installationOfFirstPartition: () => {
+        // The answer serves the next attempt.
+        this.send({ kind: 'needsInstallation' });
+        return this.#installation;
+      },
+    });
+  }
+}

@@ -1,0 +1,43 @@
+/** The messages between a server and the thread of its export. */
+import type { Role } from '../partition/partition-export.js';
+
+export interface HostedPartition extends Role {
+  readonly partitionId: number;
+}
+
+export interface PartitionReport {
+  readonly partitionId: number;
+  /** Undefined until PostgreSQL has said it. */
+  readonly exportedPosition: number | undefined;
+  /** Whether a copy of the whole history is running. */
+  readonly isCopying: boolean;
+  /** Why the export gets no further, as a sentence that quotes no data and no setting. */
+  readonly problem: string | undefined;
+}
+
+export interface LogLine {
+  readonly level: 'info' | 'warn' | 'error';
+  readonly partitionId: number | undefined;
+  readonly message: string;
+}
+
+/** The file of a read model. Without a partition, it has all partitions of the broker. */
+export interface AttachedFile {
+  readonly file: string;
+  readonly partitionId: number | undefined;
+}
+
+export type ToThread =
+  | ({ readonly kind: 'attach' } & AttachedFile)
+  | { readonly kind: 'detach'; readonly file: string }
+  | { readonly kind: 'partitions'; readonly partitions: readonly HostedPartition[] }
+  | { readonly kind: 'installation'; readonly installation: string | undefined }
+  /** Exports what is left, for a short time at most, and closes everything. */
+  | { readonly kind: 'close' };
+
+export type FromThread =
+  | ({ readonly kind: 'log' } & LogLine)
+  | { readonly kind: 'report'; readonly report: PartitionReport }
+  | { readonly kind: 'detached'; readonly file: string }
+  | { readonly kind: 'needsInstallation' }
+  | { readonly kind: 'closed' };

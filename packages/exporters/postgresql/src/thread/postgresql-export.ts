@@ -1,0 +1,135 @@
+/** The export as its server sees it. The work happens on a thread of its own, so nothing here ever waits for PostgreSQL. */
+import { Worker } from 'node:worker_threads';
+import { messageOf } from '@grevy/protocol/message-of';
+import { POLL_PERIOD_MS, THREAD_RESTART_PAUSE_MS, YOUNG_GENERATION_MB } from '../limits.js';
+import type { ExportSettings } from '../settings.js';
+import type {
+  AttachedFile,
+  FromThread,
+  HostedPartition,
+  LogLine,
+  PartitionReport,
+  ToThread,
+} from './messages.js';
+
+export interface ExportHost {
+  /** The partitions that are open on this broker. */
+  partitions(): readonly HostedPartition[];
+  /** Asks the read model of the first partition, on whichever broker it is. */
+  installation(): Promise<string | undefined>;
+  log(line: LogLine): void;
+}
+
+export class PostgresqlExport {
+  readonly #files = new Map<string, AttachedFile>();
+  readonly #reports = new Map<number, PartitionReport>();
+  /** Who waits for the thread to close a file, by that file. The empty name stands for all. */
+  readonly #closing = new Map<string, () => void>();
+  readonly #poll = setInterval(() => this.#sendPartitions(), POLL_PERIOD_MS).unref();
+  /** Undefined after the thread has ended. */
+  #worker: Worker | undefined;
+  #restart: NodeJS.Timeout | undefined;
+  #sentPartitions = '';
+  #isClosed = false;
+
+  constructor(
+    private readonly settings: ExportSettings,
+    private readonly host: ExportHost,
+  ) {
+    this.#startThread();
+  }
+
+  /** Undefined until the export of the partition has made its first attempt. */
+  reportOf(partitionId: number): PartitionReport | undefined {
+    if (this.#worker !== undefined || this.#isClosed) return this.#reports.get(partitionId);
+    return {
+      partitionId,
+      exportedPosition: undefined,
+      isCopying: false,
+      problem: 'The thread of the export has failed.',
+    };
+  }
+
+  attach(file: AttachedFile): void {
+    this.#files.set(file.file, file);
+    this.#send({ kind: 'attach', ...file });
+  }
+
+  /** Resolves when the thread has closed the file, which may then be replaced or deleted. */
+  async detach(file: string): Promise<void> {
+    const partitionId = this.#files.get(file)?.partitionId;
+    this.#files.delete(file);
+    await this.#untilClosed(file, { kind: 'detach', file });
+    if (partitionId !== undefined) this.#reports.delete(partitionId);
+  }
+
+  /** Close the partitions first, so that their last changes are exported. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    clearInterval(this.#poll);
+    clearTimeout(this.#restart);
+    await this.#untilClosed('', { kind: 'close' });
+    await this.#worker?.terminate();
+  }
+
+  #startThread(): void {
+    const worker = new Worker(new URL('./postgresql-thread-main.js', import.meta.url), {
+      workerData: this.settings,
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
+    });
+    worker.on('message', (message: FromThread) => this.#receive(message));
+    worker.on('error', (error) => {
+      const message = `The thread of the export to PostgreSQL has failed, and is restarted: ${messageOf(error)}`;
+      this.host.log({ level: 'error', partitionId: undefined, message });
+    });
+    worker.on('exit', () => {
+      this.#worker = undefined;
+      for (const resolve of this.#closing.values()) resolve();
+      if (!this.#isClosed)
+        this.#restart = setTimeout(() => this.#startThread(), THREAD_RESTART_PAUSE_MS).unref();
+    });
+    this.#worker = worker;
+    this.#sentPartitions = '';
+    for (const file of this.#files.values()) this.attach(file);
+  }
+
+  #receive(message: FromThread): void {
+    switch (message.kind) {
+      case 'log':
+        return this.host.log(message);
+      case 'report':
+        this.#reports.set(message.report.partitionId, message.report);
+        return;
+      case 'detached':
+        return this.#closing.get(message.file)?.();
+      case 'closed':
+        return this.#closing.get('')?.();
+      case 'needsInstallation':
+        // The first partition may have no leader. The thread asks again with its next attempt.
+        this.host.installation().then(
+          (installation) => this.#send({ kind: 'installation', installation }),
+          () => undefined,
+        );
+    }
+  }
+
+  #sendPartitions(): void {
+    const partitions = this.host.partitions();
+    const text = JSON.stringify(partitions);
+    if (text !== this.#sentPartitions) this.#send({ kind: 'partitions', partitions });
+    this.#sentPartitions = text;
+  }
+
+  async #untilClosed(name: string, message: ToThread): Promise<void> {
+    if (this.#worker === undefined) return;
+    await new Promise<void>((resolve) => {
+      this.#closing.set(name, resolve);
+      this.#send(message);
+    });
+    this.#closing.delete(name);
+  }
+
+  #send(message: ToThread): void {
+    this.#worker?.postMessage(message);
+  }
+}

@@ -1,0 +1,22 @@
+/** When the rows of the change feed are removed, and that none of them is taken from an older file. */
+import { FEED_DELETION_RETENTION_MS } from '../limits.js';
+import { type MergeRules, PRESENT } from '../restoring/restoring.js';
+import type { TableRules } from '../retention/table-rule.js';
+import type { ChangeFeedTables } from './row.js';
+
+export const CHANGE_FEED_RETENTION: TableRules<ChangeFeedTables> = {
+  changeFeeds: { partition: 'partition', kept: 'The table has one row for each partition.' },
+  feedChanges: { partition: 'partition', kept: 'The exporter removes the rows that it has followed.' },
+  // They outlast their export, because the target may be restored from a backup of its own.
+  feedDeletions: {
+    partition: 'partition',
+    expired: 'deletedMs < ?1',
+    retentionMs: FEED_DELETION_RETENTION_MS,
+  },
+};
+
+export const CHANGE_FEED_OLDER_ROWS: MergeRules<ChangeFeedTables> = {
+  changeFeeds: PRESENT,
+  feedChanges: PRESENT,
+  feedDeletions: PRESENT,
+};

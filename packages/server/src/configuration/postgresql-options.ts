@@ -1,0 +1,44 @@
+/** The export of the history to PostgreSQL. */
+import { ConfigurationError, SETTINGS, type Configuration } from '@grevy/configuration';
+import {
+  exportSettings,
+  type ExportSettings,
+  type PostgresqlOptions,
+  SettingError,
+} from '@grevy/exporter-postgresql/settings';
+
+/**
+ * Undefined for no export.
+ * @throws ConfigurationError when the export cannot work with these settings
+ */
+export function postgresqlOptions(configuration: Configuration): PostgresqlOptions | undefined {
+  const url = configuration.value(SETTINGS['grevy.postgresql.url']);
+  if (url === undefined) return undefined;
+  const options = {
+    url,
+    password: configuration.value(SETTINGS['grevy.postgresql.password']),
+    schema: configuration.value(SETTINGS['grevy.postgresql.schema']),
+    retentionMs: configuration.value(SETTINGS['grevy.postgresql.retention']),
+    maxOutageMs: configuration.value(SETTINGS['grevy.postgresql.maxOutage']) ?? null,
+    maskedVariables: configuration.value(SETTINGS['grevy.rest.maskedVariables']),
+    includeVariables: configuration.value(SETTINGS['grevy.postgresql.includeVariables']),
+    excludeVariables: configuration.value(SETTINGS['grevy.postgresql.excludeVariables']),
+  };
+  checkedExportSettings(options, configuration.value(SETTINGS['grevy.readModel.enabled']));
+  return options;
+}
+
+/** @throws ConfigurationError */
+export function checkedExportSettings(options: PostgresqlOptions, hasReadModel: boolean): ExportSettings {
+  if (!hasReadModel) {
+    throw new ConfigurationError([
+      'The export to PostgreSQL (grevy.postgresql.url) copies the read model, so it cannot be used with --no-read-model (grevy.readModel.enabled).',
+    ]);
+  }
+  try {
+    return exportSettings(options);
+  } catch (error) {
+    if (!(error instanceof SettingError)) throw error;
+    throw new ConfigurationError([`grevy.postgresql.${error.setting}: ${error.message}`]);
+  }
+}
