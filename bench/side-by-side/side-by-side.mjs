@@ -124,11 +124,12 @@ const summaryOfStarts = (samples) => ({
 async function runRounds(inTurn) {
   await inTurn(async (contender) => {
     await contender.start();
-    await contender.load.saturate(
-      Math.ceil(MODELS[contender.scenario.model].warmUpInstances * SCALE),
-      IN_FLIGHT,
-    );
-    await contender.server.whenSettled();
+    const { server, load, scenario } = contender;
+    // The first scrape and the first query make V8 discard compiled code, so they come in the middle.
+    for (let half = 0; half < 2; half += 1) {
+      await load.saturate(Math.ceil((MODELS[scenario.model].warmUpInstances * SCALE) / 2), IN_FLIGHT);
+      await server.whenSettled();
+    }
   });
   for (const [phase, measurePhase] of PHASES) {
     for (let i = 0; i < ROUNDS; i += 1)
