@@ -22,7 +22,7 @@ const ALLOWED_IMPORTS = {
   store: ['protocol'],
   'exporter-api': ['protocol', 'runtime'],
   scaling: ['protocol', 'runtime'],
-  operations: ['protocol', 'runtime', 'scaling'],
+  management: ['protocol', 'runtime', 'scaling'],
   broker: ['protocol', 'runtime', 'engine', 'log', 'store', 'exporter-api', 'scaling', 'management'],
   /** Of `engine` only `@grevy/engine/deployment`, which has no state. */
   gateway: ['protocol', 'identity', 'runtime', 'http2', 'xml', 'feel', 'bpmn', 'engine', 'api'],
