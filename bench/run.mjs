@@ -28,6 +28,7 @@ const BENCHMARKS = {
   'read-model': 'read-model/cost.mjs',
   inbox: 'read-model/inbox.mjs',
   'history-export': 'read-model/export.mjs',
+  'postgresql-views': 'postgresql/views.mjs',
   retention: 'read-model/retention.mjs',
   'unit-tests': 'testing/unit-tests.mjs',
   'side-by-side': 'side-by-side/side-by-side.mjs',

@@ -37,7 +37,7 @@ async function rows(content: string, body: object) {
 
 beforeAll(async () => {
   server = await startServer(['--ephemeral'], { ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '2' });
-  expect(await (await deployed(server, MODELS)).text()).toContain("deploymentKey");
+  expect(await (await deployed(server, MODELS)).text()).toContain('deploymentKey');
   const client = new GrevyClient({ address: server.address, environment: {} });
   const create = async (bpmnProcessId: string, variables: object) =>
     (await client.createProcessInstance({ bpmnProcessId, variables })).processInstanceKey;

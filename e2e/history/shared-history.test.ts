@@ -112,6 +112,11 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway alone in front of three br
     for (const server of [gateway, other]) {
       expect((await found(server, '/process-instances/search', ended)).page.totalItems).toBe(INSTANCES);
       expect(await operation(server)).toMatchObject(done);
+      const exported = await send(server, 'POST', '/grevy/history/export/instances', {
+        body: { variableNames: ['count'] },
+      });
+      const counts = String(exported.body).match(/\d+(?=\r\n)/g);
+      expect(counts?.map(Number).sort()).toEqual([...keys.keys()]);
       // A new operation waits for the position of the new leader, which its read model must reach without further commands.
       const resolve = async () =>
         (await send(server, 'POST', '/process-instances/incident-resolution', { body: { filter: {} } }))

@@ -28,7 +28,7 @@ const FORMULA_AFTER_SEPARATOR = /[;\t\r\n](?=[ "\v\f\u00a0\u2000-\u200a\u202f\u3
 
 /** The letters that a number, a date or a time may have. */
 const NOTATION =
-  /(?<=\d)e(?=[+-]?\d)|jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:tember|t)?|oct(?:ober)?|(?:nov|dec)(?:ember)?|[ap]m/gi;
+  /(?<=\d)[et](?=[+-]?\d)|jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:tember|t)?|oct(?:ober)?|(?:nov|dec)(?:ember)?|[ap]m/gi;
 const OTHER_THAN_NUMERIC = /[^\p{Nd}\p{Sc}\s.,:/()%+-]/u;
 const DIGIT = /\p{Nd}/u;
 const CONSTANT = /^\s*(?:true|false|#N\/A|#[A-Z/0]+[!?])\s*$/i;

@@ -17,7 +17,7 @@ it.each([
 
 it.each([
   ...['2251799813685251', '007', '1.10', '1e5', '12E3', '1-2', '2026-12-24', '10:30 PM', 'MARCH1', '1 Dec'],
-  ...['50%', '$5', '(5)', '1,5', '１２', 'TRUE', '#N/A', '#DIV/0!'],
+  ...['50%', '$5', '(5)', '1,5', '１２', 'TRUE', '#N/A', '#DIV/0!', '2026-12-24T10:00:00'],
 ])('keeps a spreadsheet from converting the string %j', (text) => {
   expect([csvField(text, 'spreadsheet'), csvField(text, 'raw')]).toEqual([`"'${text}"`, `"${text}"`]);
 });

@@ -153,12 +153,17 @@ export function pythonRest10Driver(): Promise<Program | undefined> {
   return pythonProgram('camunda-orchestration-sdk 10', 'python-rest-10');
 }
 
+/** A program that discovers processes with pm4py. */
+export function processMiner(): Promise<Program | undefined> {
+  return pythonProgram('pm4py', 'pm4py');
+}
+
 function pythonProgram(client: string, name: string): Promise<Program | undefined> {
   const source = join(DRIVERS, name);
   return available(client, ['python3'], async () => {
     const built = await cached(name, join(source, 'requirements.txt'), async (directory) => {
       await execute('python3', ['-m', 'venv', directory], directory);
-      const pip = ['-m', 'pip', 'install', '-q', '--disable-pip-version-check'];
+      const pip = ['-m', 'pip', 'install', '-q', '--disable-pip-version-check', '--no-compile'];
       await execute(
         join(directory, 'bin', 'python'),
         [...pip, '-r', join(source, 'requirements.txt')],

@@ -23,8 +23,8 @@ const BEGIN = `BEGIN ISOLATION LEVEL READ COMMITTED;
   SET LOCAL statement_timeout = ${STATEMENT_TIMEOUT_MS}; SET LOCAL lock_timeout = ${LOCK_TIMEOUT_MS};
   SET LOCAL idle_in_transaction_session_timeout = ${IDLE_TRANSACTION_TIMEOUT_MS}`;
 
-/** Generated columns came with this version. */
-const OLDEST_VERSION = 12;
+/** Only since this version can a view read with the rights of its reader (ADR 243). */
+const OLDEST_VERSION = 15;
 
 /** `pg_hba.conf` has no entry for a connection with, or without, TLS. */
 const INVALID_AUTHORIZATION = '28000';

@@ -153,7 +153,7 @@ export const HISTORY_TABLES = {
       ...TENANT,
     },
     primaryKey: ['element_instance_key'],
-    indexes: { ...BY_INSTANCE, by_start: '(started_at)' },
+    indexes: { ...BY_INSTANCE, by_start: '(started_at)', by_end: '(ended_at)' },
   },
 
   variables: {
@@ -213,7 +213,11 @@ export const HISTORY_TABLES = {
       ...TENANT,
     },
     primaryKey: ['job_key'],
-    indexes: { ...BY_INSTANCE, by_creation: '(created_at)' },
+    indexes: {
+      ...BY_INSTANCE,
+      by_element_instance: "(element_instance_key, job_key) WHERE kind = 'BPMN_ELEMENT'",
+      by_creation: '(created_at)',
+    },
   },
 
   incidents: {

@@ -1,7 +1,33 @@
 /** The views on the history tables. They are created and printed with the tables, and replaced whenever their text has changed. */
+import { CASE_EVENTS, EVENT_LOG } from './event-log.js';
+import { INCIDENT_CAUSES } from './incident-causes.js';
+import { PATHS } from './paths.js';
+import { REWORK } from './rework.js';
+import { CYCLE_TIMES, ELEMENT_TIMES } from './times.js';
+import { OVERDUE_TASKS, TASK_TIMES, WORKLOAD } from './user-tasks.js';
+import { type Report, reportStatements, type View, viewStatements } from './view.js';
+
+export const REPORTS: Readonly<Record<string, Report>> = {
+  cycle_times: CYCLE_TIMES,
+  element_times: ELEMENT_TIMES,
+  paths: PATHS,
+  rework: REWORK,
+  incident_causes: INCIDENT_CAUSES,
+  task_times: TASK_TIMES,
+  case_events: CASE_EVENTS,
+};
+
+export const VIEWS: Readonly<Record<string, View>> = {
+  event_log: EVENT_LOG,
+  workload: WORKLOAD,
+  overdue_tasks: OVERDUE_TASKS,
+};
 
 /**
  * The statements run in the transaction of the migration, after the tables exist, with the schema as the only entry of
  * `search_path`. Each must be repeatable, as `CREATE OR REPLACE VIEW` is, which also keeps the privileges that were granted.
  */
-export const VIEW_STATEMENTS: readonly string[] = [];
+export const VIEW_STATEMENTS: readonly string[] = [
+  ...Object.entries(VIEWS).flatMap(([name, view]) => viewStatements(name, view)),
+  ...Object.entries(REPORTS).flatMap(([name, report]) => reportStatements(name, report)),
+];

@@ -1,0 +1,25 @@
+/** Groups of the values in `element_instances.element_type`, as lists for SQL. */
+import { quoteString } from '../schema/quoting.js';
+
+const ACTIVITIES = [
+  ...['SERVICE_TASK', 'RECEIVE_TASK', 'USER_TASK', 'MANUAL_TASK', 'TASK'],
+  ...['BUSINESS_RULE_TASK', 'SCRIPT_TASK', 'SEND_TASK', 'CALL_ACTIVITY'],
+];
+const EVENTS = [
+  ...['START_EVENT', 'INTERMEDIATE_CATCH_EVENT', 'INTERMEDIATE_THROW_EVENT'],
+  ...['BOUNDARY_EVENT', 'END_EVENT'],
+];
+
+const listOf = (types: readonly string[]): string => `(${types.map(quoteString).join(', ')})`;
+
+/** The same elements as in the event log of `grevy history export`. */
+export const LOGGED_TYPES = listOf([...ACTIVITIES, ...EVENTS]);
+
+/** The elements that stand for work. An event sub-process is not among them, because it is meant to run for each event. */
+export const WORK_TYPES = listOf([...ACTIVITIES, 'SUB_PROCESS', 'AD_HOC_SUB_PROCESS', 'MULTI_INSTANCE_BODY']);
+
+/** The elements that only a worker can do, or that are done by a worker if the model says so. */
+export const JOB_TYPES = listOf([
+  ...['SERVICE_TASK', 'BUSINESS_RULE_TASK', 'SCRIPT_TASK', 'SEND_TASK'],
+  ...['INTERMEDIATE_THROW_EVENT', 'END_EVENT'],
+]);

@@ -1,0 +1,60 @@
+/** The descriptions of a view and of a report, from which their SQL is made (ADR 243). */
+import { quoteString } from '../schema/quoting.js';
+
+export interface View {
+  readonly comment: string;
+  readonly query: string;
+}
+
+/** A query about a period. It becomes a function of that period, and a view with the rows of each month. */
+export interface Report {
+  readonly comment: string;
+  /** The indexed column that decides which period a row belongs to. */
+  readonly time: { readonly table: string; readonly column: string };
+  /** The types of the result. PostgreSQL cannot replace a function by one with other columns. */
+  readonly columns: Readonly<Record<string, string>>;
+  /** @param isInPeriod a condition on the column `time` of a table with this alias */
+  query(isInPeriod: (alias: string) => string): string;
+}
+
+/** Without `security_invoker`, a view would read with the rights of its owner, and ignore the row-level security of its reader. */
+export function viewStatements(name: string, { comment, query }: View): string[] {
+  return [
+    `CREATE OR REPLACE VIEW ${name} WITH (security_invoker = true) AS${query}`,
+    `COMMENT ON VIEW ${name} IS ${quoteString(comment)}`,
+  ];
+}
+
+/**
+ * A body in `BEGIN ATOMIC` is bound to its tables when it is created, so the caller's `search_path` does not matter. PostgreSQL
+ * inlines such a function, and applies a condition on the process or the tenant before it aggregates.
+ */
+export function reportStatements(name: string, report: Report): string[] {
+  const { comment, time, columns } = report;
+  const signature = `${name}(period_start timestamptz, period_end timestamptz)`;
+  const result = Object.entries(columns).map(([column, type]) => `${column} ${type}`);
+  const query = report.query(
+    (alias) => `${alias}.${time.column} >= period_start AND ${alias}.${time.column} < period_end`,
+  );
+  return [
+    `CREATE OR REPLACE FUNCTION ${signature}\nRETURNS TABLE (${result.join(', ')})\nLANGUAGE sql STABLE PARALLEL SAFE BEGIN ATOMIC${query};\nEND`,
+    `COMMENT ON FUNCTION ${signature} IS ${quoteString(comment)}`,
+    ...viewStatements(`${name}_by_month`, byMonth(name, report)),
+  ];
+}
+
+/** A condition on `month` removes months before their report is made. A plain GROUP BY would need an index on each month's expression. */
+function byMonth(name: string, { time: { table, column } }: Report): View {
+  const monthOf = (aggregate: string) =>
+    `(SELECT date_trunc('month', ${aggregate}(${column}) AT TIME ZONE 'UTC') FROM ${table})`;
+  return {
+    comment: `The rows of the function ${name} for each month in UTC.`,
+    query: `
+      SELECT first_day::date AS month, report.*
+      FROM generate_series(${monthOf('min')}, ${monthOf('max')}, interval '1 month') first_day
+      CROSS JOIN LATERAL ${name}(first_day AT TIME ZONE 'UTC', (first_day + interval '1 month') AT TIME ZONE 'UTC') report`,
+  };
+}
+
+export const OF_PROCESS = { tenant_id: 'text', process_id: 'text' };
+export const OF_ELEMENT = { ...OF_PROCESS, element_id: 'text', element_name: 'text' };
