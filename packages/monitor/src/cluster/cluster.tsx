@@ -45,7 +45,9 @@ export function Cluster() {
           <Partitions partitions={cluster.partitions} />
           <Exporters partitions={cluster.partitions} />
           <Backups />
-          <BuildVersion />
+          <section>
+            <BuildVersion />
+          </section>
         </>
       )}
     </main>
