@@ -157,7 +157,13 @@ describe.skipIf(!hasPostgres)(
       const undone = await database.column(
         "SELECT process_instance_key FROM grevy.undone_rows WHERE table_name = 'process_instances'",
       );
-      expect([...(await database.column(instances)), ...undone]).toEqual(expect.arrayContaining(before));
+      // The work after the restore may have deleted some of them on purpose.
+      const deleted = await database.column(
+        "SELECT entity_key FROM grevy.audit_log WHERE entity_type = 'PROCESS_INSTANCE' AND operation = 'DELETE'",
+      );
+      expect([...(await database.column(instances)), ...undone, ...deleted]).toEqual(
+        expect.arrayContaining(before),
+      );
       expect(undone.map((key) => BigInt(key) >> 51n)).toContain(4n);
       expect(await database.column('SELECT partition_id FROM grevy.export_status ORDER BY 1')).toEqual([
         1, 2, 3,
