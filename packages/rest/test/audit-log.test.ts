@@ -18,6 +18,14 @@ async function auditScene() {
   return { ...scene, entries };
 }
 
+it('has no entity key for a command that names nothing', async () => {
+  const { server, entries } = await auditScene();
+  await send(server, 'POST', '/grevy/import/hold', { body: {} });
+  await send(server, 'POST', '/grevy/import/hold/lift', { body: {} });
+
+  expect(await entries({ entityKey: { $exists: false } })).toContain('RESOURCE RESUME SUCCESS');
+});
+
 it('tells what was done to an instance, the newest first', async () => {
   const { server, post, search, start, activate, entries } = await auditScene();
   const processInstanceKey = await start('order', '{"paid":false}');

@@ -15,7 +15,7 @@ import type { AuditRow } from './row.js';
 /** Identity data concerns all tenants, so its entries are shown to the callers who have access to the default tenant. */
 export function subjectOfIdentity(identity: IdentityValue): Partial<AuditRow> {
   const { type, value } = entityOfValue(identity);
-  const about = (id: string) => ({ tenantId: DEFAULT_TENANT_ID, entityKey: storedEntityKey(id) });
+  const about = (id: string) => ({ tenantId: DEFAULT_TENANT_ID, entityKey: entityKeyOfId(id) });
   switch (type) {
     case 'USER':
       return about(value.username);
@@ -48,6 +48,11 @@ export function subjectOfReadyRole(value: Omit<ReadyRoleValue, 'isExternal'>): P
       detail: `${role} for ${formatScopes(scopes)}`,
     }),
   };
+}
+
+/** A command may name nothing, such as the lifting of whichever hold there is. Its entry then has no entity key. */
+export function entityKeyOfId(id: string): number | string | null {
+  return id === '' ? null : storedEntityKey(id);
 }
 
 /** A filter does not say whether it names a key or an id, so an id that reads like a key is stored as that key. */

@@ -12,7 +12,7 @@ import {
 } from '@grevy/protocol';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { placeOf, tenantOfSender } from '../commands/command-place.js';
-import { storedEntityKey, subjectOfIdentity, subjectOfReadyRole } from './identity-subjects.js';
+import { entityKeyOfId, subjectOfIdentity, subjectOfReadyRole } from './identity-subjects.js';
 import { AuditResult, type AuditRow } from './row.js';
 
 export type Subject = Partial<AuditRow>;
@@ -105,7 +105,7 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
 function named(kind: AuditedKind, name: string, tenantId: string): Subject {
   return {
     tenantId,
-    entityKey: storedEntityKey(name),
+    entityKey: entityKeyOfId(name),
     description: formatAuditDescription({ kind, detail: name }),
   };
 }
