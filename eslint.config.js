@@ -51,7 +51,7 @@ const ALLOWED_IMPORTS = {
   'exporters/opensearch': ['protocol', 'runtime', 'exporter-api', 'exporter-elasticsearch'],
   'exporters/kafka': ['protocol', 'exporter-api'],
   'exporters/opentelemetry': ['protocol', 'exporter-api'],
-  'exporters/postgresql': ['protocol', 'read-model'],
+  'exporters/postgresql': ['protocol', 'runtime', 'read-model'],
   'exporters/redis': ['protocol', 'exporter-api'],
   'exporters/webhook': ['protocol', 'exporter-api'],
   /** Of `api` the types. */

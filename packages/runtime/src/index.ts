@@ -15,6 +15,7 @@ export { listen, type ListenAddress } from './listen.js';
 export { seededRandom } from './seeded-random.js';
 export { sendWithin } from './send-within.js';
 export { serveBus, type ServedToBrokers } from './serve-bus.js';
+export { sleep } from './sleep.js';
 export { SYSTEM_RUNTIME } from './system-runtime.js';
 export { systemZone, type SystemZone } from './system-zone.js';
 export { usableCores } from './usable-cores.js';

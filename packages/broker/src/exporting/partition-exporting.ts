@@ -11,6 +11,7 @@ import { ACCEPT_ALL } from '@grevy/exporter-api';
 import type { ExporterPhase, ExportingStatus } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
+import { sleep } from '@grevy/runtime';
 import { BatchDelivery, DEFAULT_BATCH_LIMITS } from './batch-delivery.js';
 import type { Delivery } from './delivery.js';
 import { exporterLogger } from './exporter-logger.js';
@@ -34,7 +35,6 @@ import { RecordTally } from './record-tally.js';
 import { DEFAULT_REFUSAL_POLICY } from './refusal-policy.js';
 import { recordOfRefusedLine } from './refused-line.js';
 import type { RefusedRecords } from './refused-records.js';
-import { sleep } from './sleep.js';
 import { unconfined } from './uncaught-errors.js';
 import { WakeUp } from './wake-up.js';
 

@@ -8,10 +8,10 @@ import { RecordRefusedError, type ExportedRecord, type ExporterLogger } from '@g
 import type { BlockedExport } from '@grevy/management';
 import { keyToText, type Runtime, type Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
+import { sleep } from '@grevy/runtime';
 import type { ExportingTiming } from './exporting-timing.js';
 import type { RefusalPolicy } from './refusal-policy.js';
 import type { RefusedEntry, RefusedRecords } from './refused-records.js';
-import { sleep } from './sleep.js';
 
 /** Some records of a batch are refused, the others are taken. */
 export class RecordsRefused extends Error {

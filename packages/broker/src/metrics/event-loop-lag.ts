@@ -2,6 +2,7 @@
  * The statistics of the event loop's lag, under the names that `prom-client` gives them. Its own monitor wakes an idle thread a
  * hundred times a second, and with a longer period it would report that period as lag (ADR 246).
  */
+// eslint-disable-next-line no-restricted-imports -- The metric describes the real event loop, and no decision depends on it.
 import { monitorEventLoopDelay, type IntervalHistogram } from 'node:perf_hooks';
 import { Gauge, type Registry } from 'prom-client';
 import { EVENT_LOOP_SAMPLE_PERIOD_MS } from '../limits.js';

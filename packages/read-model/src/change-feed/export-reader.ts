@@ -165,8 +165,9 @@ export class ExportReader {
     // A row leaves the list when it is completed, so that its large value can be freed with its batch.
     const parsed = parseRows(table, json).reverse();
     for (let row = parsed.pop(); row !== undefined; row = parsed.pop()) {
-      if (table === 'variables' && !this.#isIncluded(String(row['name']))) {
-        filtered.push(String(row['variable_key']));
+      const { name, variable_key: variableKey } = row;
+      if (table === 'variables' && !this.#isIncluded(String(name))) {
+        filtered.push(String(variableKey));
         continue;
       }
       description.prepare?.(row, context);

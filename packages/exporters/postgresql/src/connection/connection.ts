@@ -7,6 +7,7 @@
 import { readFile } from 'node:fs/promises';
 import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
 import { messageOf } from '@grevy/protocol/message-of';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import pg from 'pg';
 import { ExportProblem } from '../errors.js';
 import {
@@ -83,7 +84,7 @@ export class Connection {
   /** Does not wait, because the server may no longer respond. */
   close(): void {
     this.#client.end().catch(() => undefined);
-    setImmediate(() => this.#client.connection.stream.destroy());
+    SYSTEM_RUNTIME.defer(() => this.#client.connection.stream.destroy());
   }
 
   /** `allow` and `prefer` try the other way if the server does not take the first one. */

@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { type Key, keyFromText, keyToText, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import type { ChangeFeed, FeedState } from '@grevy/read-model/change-feed';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { Connection } from '../connection/connection.js';
 import { ExportProblem } from '../errors.js';
 import { COMPARED_INSTANCES, LEASE_MS } from '../limits.js';
@@ -114,9 +115,10 @@ export class Lineage {
   /** A copy of the installation, such as a restored backup in a test environment, must not take the schema from the original. */
   #verdictOnDivergence({ checkedAt, silenceMs }: StoredStatus): Verdict {
     if (!this.#isConfirmed && silenceMs >= LEASE_MS) return 'undo';
-    this.#divergence ??= { sinceMs: performance.now(), checkedAt };
+    this.#divergence ??= { sinceMs: SYSTEM_RUNTIME.monotonicMs(), checkedAt };
     // A deposed leader sees the same until it learns of its successor.
-    const mayBeDeposed = this.#isConfirmed && performance.now() - this.#divergence.sinceMs < LEASE_MS;
+    const mayBeDeposed =
+      this.#isConfirmed && SYSTEM_RUNTIME.monotonicMs() - this.#divergence.sinceMs < LEASE_MS;
     if (mayBeDeposed || (!this.#isConfirmed && checkedAt === this.#divergence.checkedAt)) return 'wait';
     throw new ExportProblem(
       'Another copy of this installation writes the schema.',

@@ -16,6 +16,7 @@ import {
   type FeedState,
   START_OF_COPY,
 } from '@grevy/read-model/change-feed';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { Connection } from '../connection/connection.js';
 import { isDataError } from '../connection/problems.js';
 import {
@@ -97,15 +98,15 @@ export class PartitionExport {
       this.#due.feed = 0;
       throw error;
     });
-    if (this.feed.state() === undefined && performance.now() >= this.#due.feed) this.feed.start();
+    if (this.feed.state() === undefined && SYSTEM_RUNTIME.monotonicMs() >= this.#due.feed) this.feed.start();
     const store = new StatusStore(connection, this.#schema, this.feed.partitionId);
     const hasMore = role.isLeader ? await this.#lead(connection, store, role) : await this.#follow(store);
-    this.#due.heartbeat = performance.now() + HEARTBEAT_PERIOD_MS;
+    this.#due.heartbeat = SYSTEM_RUNTIME.monotonicMs() + HEARTBEAT_PERIOD_MS;
     return hasMore ? 'more' : 'done';
   }
 
   #isDue(local: FeedState, { isLeader }: Role): boolean {
-    const nowMs = performance.now();
+    const nowMs = SYSTEM_RUNTIME.monotonicMs();
     if (nowMs >= this.#due.heartbeat) return true;
     const expires = this.context.settings.retentionMs !== undefined && nowMs >= this.#due.retention;
     const isCurrent = this.#status?.position === local.untilPosition && local.phase === 'FOLLOWING';
@@ -114,7 +115,7 @@ export class PartitionExport {
 
   /** A clock that jumps, or a server that was stopped, makes the backlog look long until its next acknowledgement. */
   #isTooFarBehind(local: FeedState | undefined): boolean {
-    const nowMs = performance.now();
+    const nowMs = SYSTEM_RUNTIME.monotonicMs();
     const isBeyond = local !== undefined && local.backlogMs > this.context.settings.maxOutageMs;
     this.#beyondSinceMs = isBeyond ? (this.#beyondSinceMs ?? nowMs) : undefined;
     return nowMs - (this.#beyondSinceMs ?? nowMs) > this.#graceMs;
@@ -127,7 +128,7 @@ export class PartitionExport {
   /** The read model must not fill the disk, because that would stop the engine. */
   #giveUpBacklog(): void {
     this.feed.stop();
-    this.#due.feed = performance.now() + this.#graceMs;
+    this.#due.feed = SYSTEM_RUNTIME.monotonicMs() + this.#graceMs;
     this.context.log(
       'error',
       'The export to PostgreSQL is further behind than grevy.postgresql.maxOutage, so the retention of the read model no longer waits for it. ' +
@@ -243,19 +244,22 @@ export class PartitionExport {
   /** A controlled clock may be ahead, and retention follows it. @returns whether there may be more to remove */
   async #expire(removal: RowRemoval, { untilMs }: FeedState): Promise<boolean> {
     const { retentionMs } = this.context.settings;
-    if (retentionMs === undefined || performance.now() < this.#due.retention) return false;
-    const hasMore = await removal.expire(Math.max(Math.max(Date.now(), untilMs ?? 0) - retentionMs, 0));
+    if (retentionMs === undefined || SYSTEM_RUNTIME.monotonicMs() < this.#due.retention) return false;
+    const hasMore = await removal.expire(
+      Math.max(Math.max(SYSTEM_RUNTIME.now(), untilMs ?? 0) - retentionMs, 0),
+    );
     const periodMs = Math.min(Math.max(retentionMs / 2, MIN_RETENTION_PERIOD_MS), MAX_RETENTION_PERIOD_MS);
-    if (!hasMore) this.#due.retention = performance.now() + periodMs;
+    if (!hasMore) this.#due.retention = SYSTEM_RUNTIME.monotonicMs() + periodMs;
     return hasMore;
   }
 
   #acknowledge(status: PartitionStatus, local: FeedState): void {
     this.#status = status;
     const phase = status.copy === undefined ? 'FOLLOWING' : 'COPYING';
-    const isDue = status.position > local.fromPosition && performance.now() >= this.#due.acknowledgement;
+    const isDue =
+      status.position > local.fromPosition && SYSTEM_RUNTIME.monotonicMs() >= this.#due.acknowledgement;
     if (phase === local.phase && !isDue) return;
     this.feed.acknowledge(status.position, phase);
-    this.#due.acknowledgement = performance.now() + ACKNOWLEDGEMENT_PERIOD_MS;
+    this.#due.acknowledgement = SYSTEM_RUNTIME.monotonicMs() + ACKNOWLEDGEMENT_PERIOD_MS;
   }
 }

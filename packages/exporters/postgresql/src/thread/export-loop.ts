@@ -1,6 +1,6 @@
 /** One connection, and the partitions that take turns at it. A failure is reported and tried again, and ends nothing. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '@grevy/protocol/message-of';
+import { sleep, SYSTEM_RUNTIME } from '@grevy/runtime';
 import { Connection } from '../connection/connection.js';
 import { ExportProblem } from '../errors.js';
 import { FAILURES_BEFORE_BLOCKED, POLL_PERIOD_MS, RETRY_PAUSES_MS } from '../limits.js';
@@ -53,14 +53,14 @@ export class ExportLoop {
       for (const turn of [...this.turns.values()]) hasMore = (await this.#take(turn)) || hasMore;
       if (hasMore) continue;
       if (isLastRound) return;
-      await sleep(POLL_PERIOD_MS, undefined, { signal }).catch(() => undefined);
+      await sleep(SYSTEM_RUNTIME, POLL_PERIOD_MS, signal);
     }
   }
 
   /** @returns whether the partition has more to do at once */
   async #take(turn: Turn): Promise<boolean> {
     const failure = this.#failures.get(turn);
-    if (!this.#has(turn) || performance.now() < (failure?.retryAtMs ?? 0)) return false;
+    if (!this.#has(turn) || SYSTEM_RUNTIME.monotonicMs() < (failure?.retryAtMs ?? 0)) return false;
     try {
       const outcome = await turn.exporter.step(() => this.#connect(), turn.role);
       if (outcome === 'idle') return false;
@@ -85,7 +85,7 @@ export class ExportLoop {
         : new ExportProblem('The read model cannot be read.', messageOf(error));
     const problem = count >= FAILURES_BEFORE_BLOCKED ? cause : undefined;
     const pauseMs = RETRY_PAUSES_MS[Math.min(count, RETRY_PAUSES_MS.length) - 1] ?? 0;
-    this.#failures.set(turn, { count, retryAtMs: performance.now() + pauseMs, problem });
+    this.#failures.set(turn, { count, retryAtMs: SYSTEM_RUNTIME.monotonicMs() + pauseMs, problem });
     if (problem === undefined || problem.summary === before?.problem?.summary) return;
     this.#log(
       'error',

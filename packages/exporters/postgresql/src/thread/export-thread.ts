@@ -1,6 +1,6 @@
 /** The inside of the export's thread: it has the files of the read model open, and gives each partition to a loop. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { ChangeFeed, type Database, openFeedFile } from '@grevy/read-model/change-feed';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { DRAIN_TIMEOUT_MS, MAX_CONNECTIONS } from '../limits.js';
 import { PartitionExport } from '../partition/partition-export.js';
 import type { ExportSettings } from '../settings.js';
@@ -39,7 +39,8 @@ export class ExportThread {
 
   async #close(): Promise<void> {
     const drained = Promise.all([...this.#loops.values()].map((loop) => loop.drain()));
-    await Promise.race([drained, sleep(DRAIN_TIMEOUT_MS)]);
+    const late = new Promise<void>((resolve) => SYSTEM_RUNTIME.after(DRAIN_TIMEOUT_MS, resolve));
+    await Promise.race([drained, late]);
     for (const file of this.#files.keys()) this.#detach(file);
     this.send({ kind: 'closed' });
   }

@@ -1,6 +1,8 @@
 /** The export as its server sees it. The work happens on a thread of its own, so nothing here ever waits for PostgreSQL. */
 import { Worker } from 'node:worker_threads';
+import type { Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
+import { afterAligned, SYSTEM_RUNTIME } from '@grevy/runtime';
 import { POLL_PERIOD_MS, THREAD_RESTART_PAUSE_MS, YOUNG_GENERATION_MB } from '../limits.js';
 import type { ExportSettings } from '../settings.js';
 import type {
@@ -25,10 +27,10 @@ export class PostgresqlExport {
   readonly #reports = new Map<number, PartitionReport>();
   /** Who waits for the thread to close a file, by that file. The empty name stands for all. */
   readonly #closing = new Map<string, () => void>();
-  readonly #poll = setInterval(() => this.#sendPartitions(), POLL_PERIOD_MS).unref();
+  #poll = this.#pollLater();
   /** Undefined after the thread has ended. */
   #worker: Worker | undefined;
-  #restart: NodeJS.Timeout | undefined;
+  #restart: Timer | undefined;
   #sentPartitions = '';
   #isClosed = false;
 
@@ -66,8 +68,8 @@ export class PostgresqlExport {
   /** Close the partitions first, so that their last changes are exported. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    clearInterval(this.#poll);
-    clearTimeout(this.#restart);
+    this.#poll.cancel();
+    this.#restart?.cancel();
     await this.#untilClosed('', { kind: 'close' });
     await this.#worker?.terminate();
   }
@@ -86,7 +88,7 @@ export class PostgresqlExport {
       this.#worker = undefined;
       for (const resolve of this.#closing.values()) resolve();
       if (!this.#isClosed)
-        this.#restart = setTimeout(() => this.#startThread(), THREAD_RESTART_PAUSE_MS).unref();
+        this.#restart = SYSTEM_RUNTIME.after(THREAD_RESTART_PAUSE_MS, () => this.#startThread());
     });
     this.#worker = worker;
     this.#sentPartitions = '';
@@ -111,6 +113,13 @@ export class PostgresqlExport {
           () => undefined,
         );
     }
+  }
+
+  #pollLater(): Timer {
+    return afterAligned(SYSTEM_RUNTIME, POLL_PERIOD_MS, () => {
+      this.#poll = this.#pollLater();
+      this.#sendPartitions();
+    });
   }
 
   #sendPartitions(): void {
