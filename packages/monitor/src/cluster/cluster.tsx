@@ -32,7 +32,7 @@ export function Cluster() {
     POLL_INTERVAL_MS,
   );
   return (
-    <main class="operations cluster">
+    <main class="operations cluster" tabIndex={0}>
       {rejection !== undefined && (
         <p class="nothing" role="alert">
           {formatRejection(rejection)}
