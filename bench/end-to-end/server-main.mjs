@@ -1,6 +1,6 @@
 // The server of a benchmark in a process of its own. It answers questions about itself over the parent's channel.
 import { PerformanceObserver, monitorEventLoopDelay } from 'node:perf_hooks';
-import { limitHeapGrowth } from '../../packages/runtime/dist/index.js';
+import { tuneGarbageCollection } from '../../packages/runtime/dist/index.js';
 import { startServer } from '../../packages/server/dist/index.js';
 import { TurnWatch } from './turn-watch.mjs';
 
@@ -20,7 +20,7 @@ let turns;
 
 const server = await startServer({ host: '127.0.0.1', port: 0, managementPort: 0, logger, ...settings });
 // As `grevy start` does.
-limitHeapGrowth();
+tuneGarbageCollection();
 process.send({
   ready: true,
   // What passed since the process was created, module loading included.

@@ -6,7 +6,7 @@ export { afterAligned } from './after-aligned.js';
 export { BoundedMap } from './bounded-map.js';
 export { drive } from './drive.js';
 export { guardedRuntime } from './guarded-runtime.js';
-export { limitHeapGrowth } from './heap-growth.js';
+export { tuneGarbageCollection } from './garbage-collection.js';
 export { BodyRejection, type IncomingRequest } from './http/incoming-request.js';
 export { hostNameOf, isFromOtherOrigin, isOwnHostName, isPrivateName } from './http/other-sites.js';
 export { isPathPrefix } from './http/path-prefix.js';

@@ -1,6 +1,6 @@
 /** `grevy connectors`: runs the connectors against a gateway until Ctrl-C. */
 import type { Log } from '@grevy/connectors';
-import { limitHeapGrowth } from '@grevy/runtime';
+import { tuneGarbageCollection } from '@grevy/runtime';
 import type { ConnectorFlags, ManagementFlags } from '../connectors/connector-options.js';
 import { launchConnectors, optionsOfFlags } from '../connectors/launch-connectors.js';
 import type { FlagValues } from '../terminal/flag-options.js';
@@ -23,7 +23,7 @@ export async function connectors(options: ConnectorsCommandOptions, flags: FlagV
     { ...(await optionsOfFlags(options)), client, managementHost, managementPort },
     log,
   );
-  limitHeapGrowth();
+  tuneGarbageCollection();
   log.info('Connectors are ready!');
   log.info(
     `${await signal}: stopping. Jobs in progress are completed; press Ctrl-C again to stop immediately.`,

@@ -1,7 +1,7 @@
 /** `grevy start` and `grevy gateway`: run the server, or a gateway without a broker, until Ctrl-C. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { ConfigurationError } from '@grevy/configuration';
-import { limitHeapGrowth } from '@grevy/runtime';
+import { tuneGarbageCollection } from '@grevy/runtime';
 import { CommandFailure, reportOf, UsageFailure } from '../terminal/failure.js';
 import { MAX_STOP_MS } from '../limits.js';
 import { openToOthers, serverLog, startServer, startStandaloneGateway, type Server } from '@grevy/server';
@@ -48,7 +48,7 @@ export async function start(options: StartOptions): Promise<void> {
   const server = await Promise.race([starting, signal.then(() => undefined)]).catch((error: unknown) => {
     throw startFailure(error, settings);
   });
-  limitHeapGrowth();
+  tuneGarbageCollection();
   const connectors =
     server &&
     (await startConnectors?.(server).catch(async (error: unknown) => {
