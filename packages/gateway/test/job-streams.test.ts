@@ -104,6 +104,22 @@ describe('StreamActivatedJobs', () => {
     expect(await registered?.push(pushed(11))).toBe(false);
   });
 
+  test('a client that reads takes a whole burst, although its buffer holds only a part', async () => {
+    const { bus, client } = await givenGateway({ runtime: new VirtualRuntime() });
+    const stream = client.open('StreamActivatedJobs', STREAM);
+    await until(() => bus.jobStreams.size === 1);
+    const [registered] = bus.jobStreams;
+    const burst = Array.from({ length: 100 }, (_, index) =>
+      pushed(index + 1, `{"a":"${'x'.repeat(5_000)}"}`),
+    );
+
+    const taken = await Promise.all(burst.map((job) => registered.push(job)));
+
+    expect(taken).toEqual(burst.map(() => true));
+    const keys = (await stream.received(burst.length)).map(({ key }) => BigInt(key) - 2n ** 51n);
+    expect(keys).toEqual(burst.map((_, index) => BigInt(index + 1)));
+  });
+
   test('a client that does not read takes no more jobs, until it reads again', async () => {
     const { bus, client, push } = await given();
     const stream = client.open('StreamActivatedJobs', STREAM);

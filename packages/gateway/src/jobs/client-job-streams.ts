@@ -1,7 +1,7 @@
 /**
  * Streams of pushed jobs (spec 01 §4.3, spec 13 §5). Clients that want exactly the same share one stream of the bus.
  *
- * Invariant: a job is taken by exactly one client, or by none, and then the broker learns it at once: also when the client
+ * Invariant: a job is taken by exactly one client, or by none, and then the broker learns it promptly: also when the client
  * is gone before it has read the job. A client that reads too slowly takes none.
  */
 import type { Bus, JobStreamHandle, JobStreamSpec, PushedJob, Runtime } from '@grevy/protocol';
@@ -10,9 +10,10 @@ import { BoundedMap } from '@grevy/runtime';
 import { shuttingDown, streamRegistrationFailed, tooManyJobStreams } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import type { GatewayObserver } from '../observer.js';
-import { MAX_OPEN_JOB_STREAMS, MAX_TRACKED_PUSHED_JOBS } from '../limits.js';
+import { MAX_OPEN_JOB_STREAMS, MAX_PUSH_WAIT_MS, MAX_TRACKED_PUSHED_JOBS } from '../limits.js';
 import { type JobSecrets, needsSecrets } from '../secrets/job-secrets.js';
 import { activatedJob } from './activated-job.js';
+import { PushQueue } from './push-queue.js';
 import { StreamedClient, type JobStreamClient } from './streamed-client.js';
 import { traceContextAdder } from './trace-context.js';
 import { UnreportedJobs } from './unreported-jobs.js';
@@ -21,11 +22,15 @@ interface SharedStream {
   readonly spec: JobStreamSpec;
   /** An array, because every push picks one at random. */
   readonly clients: StreamedClient[];
+  readonly queue: PushQueue;
   readonly handle: JobStreamHandle;
 }
 
 /** Share of its lease after which a job that did not arrive is left to the end of the lease. */
 const LATEST_YIELD = 0.5;
+
+/** Share of its lease that a job may spend waiting for space in the buffer of a client. */
+const LONGEST_WAIT = 0.1;
 
 export class ClientJobStreams {
   readonly #shared = new Map<string, SharedStream>();
@@ -91,9 +96,10 @@ export class ClientJobStreams {
   /** Ends every stream and takes no more. */
   close(): void {
     this.#closed = true;
-    for (const { clients, handle } of this.#shared.values()) {
+    for (const { clients, queue, handle } of this.#shared.values()) {
       handle.close();
-      for (const { client } of clients) client.fail(shuttingDown());
+      for (const { client } of clients.splice(0)) client.fail(shuttingDown());
+      queue.drain();
     }
     this.#shared.clear();
     this.#open = 0;
@@ -103,41 +109,41 @@ export class ClientJobStreams {
     const known = this.#shared.get(identity);
     if (known !== undefined) return known;
     const clients: StreamedClient[] = [];
+    const queue = new PushQueue(clients, this.runtime);
     const handle = this.bus.openJobStream({ ...spec, fetchesBusinessIds: true }, (pushed) =>
-      this.#prepareAndPush(clients, this.addTraceContext(pushed), spec),
+      this.#prepareAndPush(queue, this.addTraceContext(pushed), spec),
     );
-    const stream = { spec, clients, handle };
+    const stream = { spec, clients, queue, handle };
     this.#shared.set(identity, stream);
     return stream;
   }
 
   #prepareAndPush(
-    clients: readonly StreamedClient[],
+    queue: PushQueue,
     pushed: PushedJob,
     { withLease, timeoutMs }: JobStreamSpec,
   ): Promise<boolean> {
     // A broker of an older version gives no lease, and a worker that has asked for one must not work without it.
     if (withLease === true && pushed.job.leaseToken === '') return Promise.resolve(false);
-    if (!needsSecrets(pushed)) return this.#push(clients, pushed, timeoutMs);
+    if (!needsSecrets(pushed)) return this.#push(queue, pushed, timeoutMs);
     // A job that has been given back for its secrets must not be yielded too.
-    return this.secrets
-      .inject(pushed)
-      .then((job) => job === undefined || this.#push(clients, job, timeoutMs));
+    return this.secrets.inject(pushed).then((job) => job === undefined || this.#push(queue, job, timeoutMs));
   }
 
-  async #push(
-    clients: readonly StreamedClient[],
-    { key, job }: PushedJob,
-    leaseMs: number,
-  ): Promise<boolean> {
-    const client = anyTaking(clients, this.runtime.random());
-    if (client?.unreported !== undefined) this.#unreported.set(key, client.unreported);
+  async #push(queue: PushQueue, { key, job }: PushedJob, leaseMs: number): Promise<boolean> {
     const startMs = this.runtime.monotonicMs();
-    const isTaken =
-      client !== undefined &&
-      ((await client.deliver(activatedJob(key, job))) ||
-        // A job that is yielded so late could already belong to another worker.
-        this.runtime.monotonicMs() - startMs > leaseMs * LATEST_YIELD);
+    const deadlineMs = startMs + Math.min(MAX_PUSH_WAIT_MS, leaseMs * LONGEST_WAIT);
+    const activated = activatedJob(key, job);
+    const isDelivered = await new Promise<boolean>((resolve) => {
+      const assign = (client: StreamedClient | undefined): void => {
+        if (client?.unreported !== undefined) this.#unreported.set(key, client.unreported);
+        resolve(client?.deliver(activated) ?? false);
+      };
+      queue.add({ deadlineMs, assign });
+    });
+    queue.drain();
+    // A job that is yielded so late could already belong to another worker.
+    const isTaken = isDelivered || this.runtime.monotonicMs() - startMs > leaseMs * LATEST_YIELD;
     this.observer?.jobPushed(isTaken);
     return isTaken;
   }
@@ -153,22 +159,6 @@ export class ClientJobStreams {
     this.#shared.delete(identity);
     stream.handle.close();
   }
-}
-
-/**
- * A client that takes jobs now, and if possible one that keeps up with them; undefined if none does.
- * @param random which one is asked first, from 0 to below 1
- */
-function anyTaking(clients: readonly StreamedClient[], random: number): StreamedClient | undefined {
-  const first = Math.floor(random * clients.length);
-  let behind: StreamedClient | undefined;
-  for (let step = 0; step < clients.length; step++) {
-    const client = clients[(first + step) % clients.length];
-    if (client?.takesJobs !== true) continue;
-    if (client.unreported?.isBehind !== true) return client;
-    behind ??= client;
-  }
-  return behind;
 }
 
 /** Equal for streams that may be shared: same type, worker, timeout, variables, tenants, processes and leases. */

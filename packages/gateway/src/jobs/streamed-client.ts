@@ -5,7 +5,7 @@
 import type { Runtime } from '@grevy/protocol';
 import type { ActivatedJob } from '../grpc/messages.js';
 import type { GrpcError } from '../grpc/status.js';
-import { MAX_PUSH_RECEIPT_MS } from '../limits.js';
+import { MAX_PUSH_RECEIPT_MS, MAX_READING_PAUSE_MS } from '../limits.js';
 import { ReadingPace } from './reading-pace.js';
 import type { UnreportedJobs } from './unreported-jobs.js';
 
@@ -39,6 +39,13 @@ export class StreamedClient {
     const [oldest] = this.#sent;
     if (oldest !== undefined && nowMs - oldest.atMs > MAX_PUSH_RECEIPT_MS) return false;
     return unreadBytes <= this.#pace.allowedUnreadBytes(nowMs);
+  }
+
+  /** Whether all its unread jobs were sent only just now, so that a full buffer says nothing about the worker yet. */
+  get mayTakeJobsSoon(): boolean {
+    const [oldest] = this.#sent;
+    if (oldest === undefined || this.client.gone || this.unreported?.isSilent === true) return false;
+    return this.runtime.monotonicMs() - oldest.atMs < MAX_READING_PAUSE_MS;
   }
 
   async deliver(job: ActivatedJob): Promise<boolean> {

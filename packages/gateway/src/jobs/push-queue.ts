@@ -1,0 +1,70 @@
+/**
+ * Gives each pushed job to one of the clients that share a stream. A burst can fill all their buffers before any of them has had
+ * the chance to read, so the rest of the burst waits here for a moment instead of being yielded (ADR 28).
+ *
+ * Invariant: jobs are assigned in the order of their arrival, each exactly once.
+ */
+import type { Runtime, Timer } from '@grevy/protocol';
+import { PUSH_QUEUE_CHECK_MS } from '../limits.js';
+import type { StreamedClient } from './streamed-client.js';
+
+export interface QueuedPush {
+  /** The monotonic time after which the job waits no longer. */
+  readonly deadlineMs: number;
+  /** Must send the job before it returns. The client is undefined if none takes the job. */
+  readonly assign: (client: StreamedClient | undefined) => void;
+}
+
+export class PushQueue {
+  readonly #waiting = new Set<QueuedPush>();
+  #check: Timer | undefined;
+
+  /** @param clients is changed by the owner of the stream */
+  constructor(
+    private readonly clients: readonly StreamedClient[],
+    private readonly runtime: Runtime,
+  ) {}
+
+  add(push: QueuedPush): void {
+    this.#waiting.add(push);
+    this.drain();
+  }
+
+  /** Call it when a client may have space again, or when all clients have left. */
+  drain(): void {
+    for (const push of this.#waiting) {
+      const client = anyTaking(this.clients, this.runtime.random());
+      if (client === undefined && this.#mayWait(push)) return this.#checkLater();
+      this.#waiting.delete(push);
+      push.assign(client);
+    }
+  }
+
+  #mayWait({ deadlineMs }: QueuedPush): boolean {
+    return this.runtime.monotonicMs() < deadlineMs && this.clients.some((client) => client.mayTakeJobsSoon);
+  }
+
+  /** A client that stops reading causes no further call. */
+  #checkLater(): void {
+    this.#check ??= this.runtime.after(PUSH_QUEUE_CHECK_MS, () => {
+      this.#check = undefined;
+      this.drain();
+    });
+  }
+}
+
+/**
+ * A client that takes jobs now, and if possible one that keeps up with them; undefined if none does.
+ * @param random which one is asked first, from 0 to below 1
+ */
+function anyTaking(clients: readonly StreamedClient[], random: number): StreamedClient | undefined {
+  const first = Math.floor(random * clients.length);
+  let behind: StreamedClient | undefined;
+  for (let step = 0; step < clients.length; step++) {
+    const client = clients[(first + step) % clients.length];
+    if (client?.takesJobs !== true) continue;
+    if (client.unreported?.isBehind !== true) return client;
+    behind ??= client;
+  }
+  return behind;
+}
