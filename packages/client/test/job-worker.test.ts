@@ -26,6 +26,31 @@ it('a worker polls, and waits at the gateway, if that has no streams', async () 
   expect(errors).toMatchObject([{ code: 'UNIMPLEMENTED' }]);
 });
 
+it('a streaming worker reads its stream while a poll is under way', async () => {
+  const asked: number[] = [];
+  const completed: string[] = [];
+  const aborted = (signal) => new Promise((resolve) => signal.addEventListener('abort', resolve));
+  const gateway = {
+    ...gatewayWithoutStreams(() => [], completed),
+    async *activateJobs({ maxJobsToActivate }, { signal }) {
+      asked.push(maxJobsToActivate);
+      await aborted(signal);
+      yield { jobs: [] };
+    },
+    async *streamActivatedJobs(_request, { signal }) {
+      await expect.poll(() => asked).toHaveLength(1);
+      yield* ['1', '2', '3', '4', '5'].map(job);
+      await aborted(signal);
+    },
+  };
+  const options = { type: 'work', stream: true, maxJobsActive: 4, autoComplete: true };
+  const worker = new JobWorker(gateway, { ...options, handler: async () => undefined });
+
+  await expect.poll(() => completed).toHaveLength(5);
+  await worker.close();
+  expect(asked).toEqual([2]);
+});
+
 it('a worker handles all jobs of a gateway that sends more than it was asked for', async () => {
   const completed: string[] = [];
   let polls = 0;

@@ -14,6 +14,12 @@ import type { WorkerCapacity } from './worker-capacity.js';
 
 const NO_WAITING = -1;
 
+/**
+ * The stream is not read while all capacity is reserved. The gateway would then yield its jobs, the next poll would find them, and
+ * polling would never end.
+ */
+const SHARE_BESIDE_STREAM = 0.5;
+
 export class JobPoller {
   #pauseMs: number;
   #resting = new AbortController();
@@ -76,7 +82,7 @@ export class JobPoller {
   async #poll(): Promise<number> {
     const { type, name, timeoutMs, fetchVariables, tenantIds, tenantFilter } = this.settings;
     const requestTimeoutMs = this.isStreaming() ? NO_WAITING : this.settings.requestTimeoutMs;
-    const asked = this.capacity.reserveAll();
+    const asked = this.capacity.reserve(this.isStreaming() ? SHARE_BESIDE_STREAM : 1);
     let count = 0;
     try {
       const answers = this.gateway.activateJobs(

@@ -34,9 +34,9 @@ export class WorkerCapacity {
     for (const waiter of waiters) waiter();
   }
 
-  /** Sets everything aside that is free. */
-  reserveAll(): number {
-    const count = this.free;
+  /** Reserves a share of the free capacity, rounded up, and returns the number of jobs. */
+  reserve(share: number): number {
+    const count = Math.ceil(this.free * share);
     this.#reserved += count;
     return count;
   }
