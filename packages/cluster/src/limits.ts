@@ -236,6 +236,12 @@ export const REMOTE_CONNECT_TIMEOUT_MS = 2000;
 /** Pause before a subscription that the server has ended is renewed. */
 export const RESUBSCRIBE_MS = 1000;
 
+/**
+ * The share of the cores that the `nats-server` beside a process uses, unless `GOMAXPROCS` is set. With more, the idle threads of
+ * Go wake each other for every message, and take the time from the broker.
+ */
+export const NATS_SERVER_CORE_SHARE = 0.5;
+
 /** What the `nats-server` beside a process is configured with, so that none of its defaults decides. */
 export const NATS_SERVER_LIMITS = {
   /** More than any disk: the broker's own watermarks decide. By default it stops at three quarters of the free space. */

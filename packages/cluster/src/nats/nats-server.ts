@@ -11,9 +11,10 @@ import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Runtime } from '@grevy/protocol';
+import { usableCores } from '@grevy/runtime';
 import { ClusterError } from '../cluster-error.js';
 import type { MemberSettings } from '../cluster-settings.js';
-import { RESTART_PAUSES_MS, STOP_TIMEOUT_MS } from '../limits.js';
+import { NATS_SERVER_CORE_SHARE, RESTART_PAUSES_MS, STOP_TIMEOUT_MS } from '../limits.js';
 import type { RoutePasswords } from '../secret/route-passwords.js';
 import { stopOrphan } from './orphaned-server.js';
 import { dataOwnerOf } from './same-node.js';
@@ -195,6 +196,7 @@ export class NatsServer {
     const file = hasRole ? CONFIGURATION : CONFIGURATION_WITHOUT_STREAMS;
     // In a group of its own: an interrupt of the terminal is for the broker, which stops it in good order.
     const child = spawn(this.#program, ['-c', join(this.#directory, file)], {
+      env: { GOMAXPROCS: String(Math.ceil(usableCores() * NATS_SERVER_CORE_SHARE)), ...process.env },
       stdio: 'ignore',
       detached: true,
     });
