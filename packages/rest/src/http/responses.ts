@@ -89,26 +89,23 @@ function sendEmpty({ response, headers }: Exchange, status: number): undefined {
   response.writeHead(status, [...headers]).end();
 }
 
-/** A string is written together with the headers, which costs less than a buffer. */
+/** A short string is written together with the headers, which costs less than a buffer. Node.js would copy a long one for that. */
 function sendText(
   exchange: Exchange,
   status: number,
   contentType: string,
   text: string,
 ): Promise<void> | undefined {
-  const length = Buffer.byteLength(text);
-  if (isCompressed(exchange, length))
-    return sendEncoded(exchange, status, new EncodedText(contentType, text));
-  return sendBody(exchange, status, contentType, text, length);
+  if (text.length < MIN_COMPRESSED_BYTES) return sendBody(exchange, status, contentType, text);
+  return sendEncoded(exchange, status, new EncodedText(contentType, text));
 }
 
 async function sendEncoded(exchange: Exchange, status: number, text: EncodedText): Promise<void> {
   const { contentType, plain } = text;
-  if (!isCompressed(exchange, plain.length))
-    return sendBody(exchange, status, contentType, plain, plain.length);
+  if (!isCompressed(exchange, plain.length)) return sendBody(exchange, status, contentType, plain);
   const body = await text.compressed;
   const headers = [...exchange.headers, 'content-encoding', 'gzip', 'vary', 'accept-encoding'];
-  sendBody({ ...exchange, headers }, status, contentType, body, body.length);
+  sendBody({ ...exchange, headers }, status, contentType, body);
 }
 
 function isCompressed({ request }: Exchange, length: number): boolean {
@@ -120,12 +117,11 @@ function sendBody(
   status: number,
   contentType: string,
   body: string | Buffer,
-  length: number,
 ): undefined {
   // prettier-ignore
   response.writeHead(status, [
     'content-type', contentType,
-    'content-length', String(length),
+    'content-length', String(Buffer.byteLength(body)),
     'cache-control', 'no-store',
     ...headers,
   ]);
