@@ -67,6 +67,9 @@ export async function bundleServer(installed) {
     splitting: true,
     format: 'esm',
     banner: { js: WITH_REQUIRE },
+    // Every thread keeps the source in memory. Names stay, and lines are short, so that stack traces can be read.
+    minifyWhitespace: true,
+    lineLimit: 160,
     metafile: true,
     external: installed,
     plugins: [withoutPushgateway, importSharedPackages],
