@@ -18,6 +18,12 @@ export const MAX_WRITE_DELAY_MS = 1_000;
 /** The least milliseconds between two transactions that readers cause. */
 export const WRITE_PAUSE_MS = 50;
 
+/**
+ * A position that so many transactions have not reached no longer hurries the next ones. It may lie beyond the end of the log, as
+ * when a client has kept it from before a restore.
+ */
+export const MAX_WRITES_FOR_POSITION = 20;
+
 /** Milliseconds that a change waits for others before it is announced. Every query after that sees the change. */
 export const ANNOUNCEMENT_PAUSE_MS = 50;
 

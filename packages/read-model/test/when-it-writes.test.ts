@@ -16,6 +16,7 @@ import {
   MAX_ANNOUNCED_WAIT_MS,
   MAX_ANNOUNCEMENT_PAUSES,
   MAX_WRITE_DELAY_MS,
+  MAX_WRITES_FOR_POSITION,
   WRITE_PAUSE_MS,
 } from '../src/limits.js';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
@@ -160,6 +161,22 @@ it('writes many changes at once when somebody waits for them', async () => {
   expect(exporter.last.position).toBe(position);
   await exporter.pass(WRITE_PAUSE_MS);
   expect(await isNextReached).toBe(true);
+});
+
+it('returns to rare writes after somebody has waited for a position beyond the end of the log', async () => {
+  const { readModel } = await reader();
+  const awaited = nextMessage(awaitedChannel(file));
+  await readModel.reached(1, 1_000_000_000, 1);
+  await awaited;
+  const isWrittenAfterOnePause = async () => {
+    await createOne();
+    await exporter.pass(ANNOUNCEMENT_PAUSE_MS);
+    return exporter.last.position === scenario.engine.records.at(-1)?.position;
+  };
+
+  for (let write = 0; write < MAX_WRITES_FOR_POSITION; write += 1)
+    expect(await isWrittenAfterOnePause()).toBe(true);
+  expect(await isWrittenAfterOnePause()).toBe(false);
 });
 
 /** Of partition 2, with the same file. */

@@ -9,6 +9,7 @@ import {
   IDLE_ANNOUNCEMENT_PAUSES,
   MAX_ANNOUNCEMENT_PAUSES,
   MAX_WRITE_DELAY_MS,
+  MAX_WRITES_FOR_POSITION,
   RETRY_PAUSE_MS,
   WRITE_PAUSE_MS,
 } from '../limits.js';
@@ -28,6 +29,7 @@ export interface WriteScheduleOptions {
 export class WriteSchedule {
   /** The highest position that a reader has waited for. */
   #awaitedPosition = 0;
+  #writesSinceAwaited = 0;
   /** Readers know of the writes up to here. The projection also writes by itself, before some records. */
   #publishedPosition: number;
   #announcement: ScheduledTask | undefined;
@@ -52,7 +54,10 @@ export class WriteSchedule {
 
   /** A reader waits until the record at this position can be seen. */
   awaited(position: number): void {
-    this.#awaitedPosition = Math.max(position, this.#awaitedPosition);
+    if (position >= this.#awaitedPosition) {
+      this.#awaitedPosition = position;
+      this.#writesSinceAwaited = 0;
+    }
     this.#writeIfAwaited();
   }
 
@@ -60,6 +65,8 @@ export class WriteSchedule {
     this.#cancel();
     this.#publishedPosition = this.options.projection.writtenPosition;
     this.#isFailing = false;
+    this.#writesSinceAwaited += 1;
+    if (this.#writesSinceAwaited >= MAX_WRITES_FOR_POSITION) this.#awaitedPosition = 0;
   }
 
   /** Only the retry writes from now on, whoever waits. */
