@@ -76,6 +76,7 @@ const ORDER_DETAILS = JSON.stringify({
 /**
  * By the ID of the process. `variablesOf` gives the JSON of the instance with that serial number. A warm-up has a fixed
  * number of instances, because V8 compiles by the number of calls: a cluster needs about 24,000 with one task.
+ * `singleInstances` run one at a time, and make about 5,000 commits.
  */
 export const MODELS = {
   'one-task': {
@@ -83,11 +84,13 @@ export const MODELS = {
     variablesOf: () => HALF_A_KILOBYTE,
     warmUpInstances: 24_000,
     roundInstances: 8_000,
+    singleInstances: 2_500,
   },
   realistic: {
     resources: { 'risk.dmn': RISK, 'order.bpmn': ORDER },
     variablesOf: (serial) => `{"orderId":"o-${serial}","amount":${serial % 4_000},${ORDER_DETAILS}}`,
     warmUpInstances: 4_000,
     roundInstances: 1_500,
+    singleInstances: 500,
   },
 };

@@ -15,6 +15,8 @@ import { TRANSPORTS } from './transports.mjs';
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
 /** Multiplies the instances of a warm-up and of a round, and the duration of its other phases. */
 const SCALE = Number(process.env.SCALE ?? 1);
+/** The instances that run before a saturated round without being measured, as a share of the round. */
+const LEAD_IN_SHARE = 0.4;
 const STEADY_INTERVAL_MS = 100;
 const STEADY_INSTANCES = Math.ceil(80 * SCALE);
 const IDLE_PHASE_MS = 6_000 * SCALE;
@@ -80,14 +82,19 @@ class Contender {
   }
 }
 
-/** Gives each product's summary by its name. `run` gets a function that takes one step with each product in turn. */
+/**
+ * Gives each product's summary by its name. `run` gets a function that takes one step with each product in turn. The order is
+ * reversed after each step, so that no product always goes first.
+ */
 async function compare(products, scenario, run, summaryOf) {
   const contenders = products
     .filter(([, product]) => product.offers(scenario))
     .map(([name, product]) => new Contender(name, product, scenario));
+  const order = [...contenders];
   try {
     await run(async (step) => {
-      for (const contender of contenders) await contender.attempt(step);
+      for (const contender of order) await contender.attempt(step);
+      order.reverse();
     });
   } finally {
     for (const contender of contenders) await contender.stop();
@@ -132,11 +139,18 @@ async function runRounds(inTurn) {
     }
   });
   for (const [phase, measurePhase] of PHASES) {
+    if (phase === 'steady') await inTurn(warmUpCommits);
     for (let i = 0; i < ROUNDS; i += 1)
       await inTurn(async (contender) =>
         contender.samples.push({ phase, ...(await measurePhase(contender)) }),
       );
   }
+}
+
+/** A saturated server commits rarely, so V8 has not yet compiled the code that runs once for each commit. */
+async function warmUpCommits({ server, load, scenario }) {
+  await load.saturate(Math.ceil(MODELS[scenario.model].singleInstances * SCALE), 1);
+  await server.whenSettled();
 }
 
 /** The growth of the server's counters during `work`, divided by `units`. */
@@ -149,6 +163,9 @@ async function usageDuring(server, units, work) {
 
 async function saturated({ server, load, scenario }) {
   const count = Math.ceil(MODELS[scenario.model].roundInstances * SCALE);
+  // V8 shrinks the heap of a server that was idle during the other products' rounds, and discards compiled code.
+  await load.saturate(Math.ceil(count * LEAD_IN_SHARE), IN_FLIGHT);
+  await server.whenSettled();
   const before = { logKb: await server.logKb(), retries: load.retries };
   const figures = {};
   const usage = await usageDuring(server, count, async () => {
