@@ -43,6 +43,24 @@ const send = (cluster: TestCluster, entries) =>
 const UNUSED_KEY = makeKey(1, MOVED.highestCounter + 1);
 const ELEMENT = 'ELEMENT_INSTANCE';
 
+it.each([
+  ['a-stored-tenant+with@more-than-31-characters', true],
+  ['x'.repeat(257), false],
+  ['two words', false],
+])('the state of the tenant %s is accepted: %s', (tenantId, isAccepted) => {
+  const moved = structuredClone(MOVED);
+  const rename = (part): void => {
+    if (typeof part !== 'object' || part === null || ArrayBuffer.isView(part)) return;
+    if (part.tenantId === '<default>') part.tenantId = tenantId;
+    Object.values(part).forEach(rename);
+  };
+  rename(moved);
+
+  const [finding] = importState(new TestCluster(1), moved);
+
+  expect(finding).toEqual(isAccepted ? undefined : expect.stringContaining('has an invalid tenant id'));
+});
+
 const rejecting = target();
 it.each([
   [

@@ -276,9 +276,6 @@ export const MAX_CHUNK_ATTEMPTS = 3;
 /** Characters in the id, and in the job type, of a global task listener. */
 export const MAX_GLOBAL_LISTENER_NAME_LENGTH = 256;
 
-/** Characters in the id of a user, client, group, role, tenant or mapping rule. */
-export const MAX_IDENTITY_ID_LENGTH = 256;
-
 /** Characters in every other text of the identity data, and in a password. */
 export const MAX_IDENTITY_TEXT_LENGTH = 4_000;
 

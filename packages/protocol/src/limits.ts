@@ -15,7 +15,10 @@ export const MAX_REMEMBERED_FORMS = 500;
 /** Longest string or byte field the binary codec accepts when it decodes. */
 export const MAX_DECODED_LENGTH_BYTES = 64 * 1024 * 1024;
 
-/** Characters of a tenant id. */
+/** Characters in the id of a user, client, group, role, tenant or mapping rule. */
+export const MAX_IDENTITY_ID_LENGTH = 256;
+
+/** Characters of the id of a tenant that Grevy does not store, as in Camunda 8.3. */
 export const MAX_TENANT_ID_LENGTH = 31;
 
 /** Characters of a client's text that an error message repeats; a longer one is cut and ends in `...`. */

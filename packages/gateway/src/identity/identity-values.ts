@@ -2,11 +2,12 @@
 import {
   type AuthorizationValue,
   type IdentityEntity,
+  MAX_IDENTITY_ID_LENGTH,
   RESOURCE_PERMISSIONS,
   USER_TASK_PROPERTIES,
   VALUE_TYPES,
 } from '@grevy/protocol';
-import { MAX_IDENTITY_ID_LENGTH, MAX_IDENTITY_TEXT_LENGTH } from '../limits.js';
+import { MAX_IDENTITY_TEXT_LENGTH } from '../limits.js';
 import { RESOURCE_TYPES } from './default-roles.js';
 import type { RequestedAuthorization } from './identity-settings.js';
 

@@ -1,7 +1,7 @@
 /** The form of a ready role that is granted or revoked, whether through the API or in the settings (spec 32 §5). */
 import { isReadyRoleId, READY_ROLE_IDS, SCOPE_LISTS, takesScope } from '@grevy/identity';
-import { ANY_RESOURCE } from '@grevy/protocol';
-import { MAX_IDENTITY_ID_LENGTH, MAX_READY_ROLE_SCOPES } from '../limits.js';
+import { ANY_RESOURCE, MAX_IDENTITY_ID_LENGTH } from '@grevy/protocol';
+import { MAX_READY_ROLE_SCOPES } from '../limits.js';
 import type { RequestedReadyRole } from './identity-settings.js';
 import { violationsOfRequiredText } from './identity-values.js';
 

@@ -1,5 +1,11 @@
 /** Which keys, times and tenant ids a source can have given. */
-import { counterOfKey, MAX_EPOCH_MS, MAX_TENANT_ID_LENGTH, partitionOfKey, type Key } from '@grevy/protocol';
+import {
+  counterOfKey,
+  MAX_EPOCH_MS,
+  MAX_IDENTITY_ID_LENGTH,
+  partitionOfKey,
+  type Key,
+} from '@grevy/protocol';
 import type { EngineState } from '../../state/engine-state.js';
 
 /** A higher counter could be issued by the target as well. Undefined if the key is valid. */
@@ -17,6 +23,7 @@ export function areDates(...epochMs: readonly number[]): boolean {
   return epochMs.every((time) => time >= -MAX_EPOCH_MS && time <= MAX_EPOCH_MS);
 }
 
+/** A stored tenant may have a longer id, and more kinds of characters, than 8.3 allows (spec 32 §1). */
 export function isTenantId(tenantId: string): boolean {
-  return tenantId.length <= MAX_TENANT_ID_LENGTH && /^(<default>|[\w.-]+)$/.test(tenantId);
+  return tenantId.length <= MAX_IDENTITY_ID_LENGTH && /^(<default>|[\w@.+-]+)$/.test(tenantId);
 }
