@@ -3,6 +3,8 @@ import { expect, it } from 'vitest';
 import { JobWorker } from '../src/index.js';
 import { gatewayWithoutStreams, job } from './job-gateway.js';
 
+const aborted = (signal) => new Promise((resolve) => signal.addEventListener('abort', resolve));
+
 it('a worker polls, and waits at the gateway, if that has no streams', async () => {
   const waits: unknown[] = [];
   const errors: unknown[] = [];
@@ -29,7 +31,6 @@ it('a worker polls, and waits at the gateway, if that has no streams', async () 
 it('a streaming worker reads its stream while a poll is under way', async () => {
   const asked: number[] = [];
   const completed: string[] = [];
-  const aborted = (signal) => new Promise((resolve) => signal.addEventListener('abort', resolve));
   const gateway = {
     ...gatewayWithoutStreams(() => [], completed),
     async *activateJobs({ maxJobsToActivate }, { signal }) {
@@ -49,6 +50,30 @@ it('a streaming worker reads its stream while a poll is under way', async () => 
   await expect.poll(() => completed).toHaveLength(5);
   await worker.close();
   expect(asked).toEqual([2]);
+});
+
+it('a streaming worker fills all its capacity with the jobs that were there before its stream', async () => {
+  const asked: number[] = [];
+  let lastKey = 0;
+  const gateway = {
+    ...gatewayWithoutStreams(({ maxJobsToActivate }) => {
+      asked.push(maxJobsToActivate);
+      return Array.from({ length: maxJobsToActivate }, () => job(String(++lastKey)));
+    }),
+    async *streamActivatedJobs(_request, { signal }) {
+      await aborted(signal);
+      yield* [];
+    },
+  };
+  const ended = new AbortController();
+  const handler = () => aborted(ended.signal);
+  const worker = new JobWorker(gateway, { type: 'work', stream: true, maxJobsActive: 8, handler });
+
+  await expect.poll(() => worker.jobsActive).toBe(8);
+  expect(asked).toEqual([4, 2, 1, 1]);
+  const closed = worker.close();
+  ended.abort();
+  await closed;
 });
 
 it('a worker handles all jobs of a gateway that sends more than it was asked for', async () => {

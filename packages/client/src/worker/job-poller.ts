@@ -23,6 +23,8 @@ const SHARE_BESIDE_STREAM = 0.5;
 export class JobPoller {
   #pauseMs: number;
   #resting = new AbortController();
+  /** The last poll got all that it asked for, and has left capacity free, so the next one does not wait for the threshold. */
+  #isFillingUp = false;
 
   constructor(
     private readonly gateway: JobGateway,
@@ -54,7 +56,8 @@ export class JobPoller {
   }
 
   get #wantsJobs(): boolean {
-    return this.capacity.active <= this.settings.pollThreshold && this.capacity.free > 0;
+    const { active, free } = this.capacity;
+    return (active <= this.settings.pollThreshold || this.#isFillingUp) && free > 0;
   }
 
   /** Whether it is worth asking again at once. */
@@ -106,6 +109,7 @@ export class JobPoller {
       }
     } finally {
       this.capacity.releaseReserved(Math.max(0, asked - count));
+      this.#isFillingUp = count >= asked && this.isStreaming() && this.capacity.free > 0;
     }
     return count;
   }
