@@ -4,7 +4,7 @@
  *
  * Invariant: jobs are assigned in the order of their arrival, each exactly once.
  */
-import type { Runtime, Timer } from '@grevy/protocol';
+import type { Runtime } from '@grevy/protocol';
 import { PUSH_QUEUE_CHECK_MS } from '../limits.js';
 import type { StreamedClient } from './streamed-client.js';
 
@@ -17,7 +17,7 @@ export interface QueuedPush {
 
 export class PushQueue {
   readonly #waiting = new Set<QueuedPush>();
-  #check: Timer | undefined;
+  #isCheckPlanned = false;
 
   /** @param clients is changed by the owner of the stream */
   constructor(
@@ -46,8 +46,10 @@ export class PushQueue {
 
   /** A client that stops reading causes no further call. */
   #checkLater(): void {
-    this.#check ??= this.runtime.after(PUSH_QUEUE_CHECK_MS, () => {
-      this.#check = undefined;
+    if (this.#isCheckPlanned) return;
+    this.#isCheckPlanned = true;
+    this.runtime.after(PUSH_QUEUE_CHECK_MS, () => {
+      this.#isCheckPlanned = false;
       this.drain();
     });
   }
