@@ -26,8 +26,12 @@ export function suspensionOracle(product: Product): Oracle {
   const suspended = new Set<Key>();
   /** Each as `<partition> <definition>`. */
   const deleted = new Set<string>();
+  /** By partition, the last command that took tokens off their flows. A migration puts them on the new flows afterwards. */
+  const tokenMigrations = new Map<number, number>();
   const follow = (event: AnyRecord): void => {
-    const { valueType, intent, key, value, partitionId } = event;
+    const { valueType, intent, key, value, partitionId, sourceRecordPosition } = event;
+    if (intent === 'SEQUENCE_FLOW_DELETED') tokenMigrations.set(partitionId, sourceRecordPosition);
+    if (intent === 'SEQUENCE_FLOW_TAKEN' && tokenMigrations.get(partitionId) === sourceRecordPosition) return;
     if (valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent === 'SUSPENDED') suspended.add(key);
     if (valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent === 'RESUMED') suspended.delete(key);
     if (valueType === 'PROCESS' && intent === 'DELETING')

@@ -66,7 +66,12 @@ function partsOf(entity: Entity, { processInstanceKey }: Item, history: History)
 
 function resourceOf({ elementInstanceKey, type }: Item, history: History): Json {
   const isOwn = (each: Item) => each['elementInstanceKey'] === elementInstanceKey;
-  if (type === 'USER_TASK') return itemsOf(USER_TASKS, history).findLast(isOwn)?.['assignee'] ?? null;
+  if (type === 'USER_TASK') {
+    // A migration may have replaced a job-based task by a native one, which has the higher key.
+    const keyOf = (task: Item) => BigInt(textIn(task['userTaskKey']));
+    const tasks = itemsOf(USER_TASKS, history).filter(isOwn);
+    return tasks.toSorted((one, other) => Number(keyOf(one) - keyOf(other))).at(-1)?.['assignee'] ?? null;
+  }
   const job = itemsOf(JOBS, history).findLast((each) => isOwn(each) && each['kind'] === 'BPMN_ELEMENT');
   return job?.['worker'] || null;
 }
