@@ -88,8 +88,11 @@ export const MAX_BURST_PUSH_BYTES = 2 * 1024 * 1024;
 /** A client counts as reading for so long after each job that it has read, in ms. */
 export const MAX_READING_PAUSE_MS = 250;
 
-/** A pushed job waits at most so long, in ms, for space in the buffer of a client that is reading. It is checked so often. */
+/** The longest wait of a pushed job for space in the buffer of a client that is reading: in ms, and as a share of its lease. */
 export const MAX_PUSH_WAIT_MS = 500;
+export const MAX_PUSH_WAIT_SHARE = 0.1;
+
+/** While pushed jobs wait, their deadlines and their clients are checked so often, in ms. */
 export const PUSH_QUEUE_CHECK_MS = 25;
 
 /** A client that has not read a pushed job after so long, in ms, gets no more until it has. */

@@ -10,7 +10,12 @@ import { BoundedMap } from '@grevy/runtime';
 import { shuttingDown, streamRegistrationFailed, tooManyJobStreams } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import type { GatewayObserver } from '../observer.js';
-import { MAX_OPEN_JOB_STREAMS, MAX_PUSH_WAIT_MS, MAX_TRACKED_PUSHED_JOBS } from '../limits.js';
+import {
+  MAX_OPEN_JOB_STREAMS,
+  MAX_PUSH_WAIT_MS,
+  MAX_PUSH_WAIT_SHARE,
+  MAX_TRACKED_PUSHED_JOBS,
+} from '../limits.js';
 import { type JobSecrets, needsSecrets } from '../secrets/job-secrets.js';
 import { activatedJob } from './activated-job.js';
 import { PushQueue } from './push-queue.js';
@@ -28,9 +33,6 @@ interface SharedStream {
 
 /** Share of its lease after which a job that did not arrive is left to the end of the lease. */
 const LATEST_YIELD = 0.5;
-
-/** Share of its lease that a job may spend waiting for space in the buffer of a client. */
-const LONGEST_WAIT = 0.1;
 
 export class ClientJobStreams {
   readonly #shared = new Map<string, SharedStream>();
@@ -132,7 +134,7 @@ export class ClientJobStreams {
 
   async #push(queue: PushQueue, { key, job }: PushedJob, leaseMs: number): Promise<boolean> {
     const startMs = this.runtime.monotonicMs();
-    const deadlineMs = startMs + Math.min(MAX_PUSH_WAIT_MS, leaseMs * LONGEST_WAIT);
+    const deadlineMs = startMs + Math.min(MAX_PUSH_WAIT_MS, leaseMs * MAX_PUSH_WAIT_SHARE);
     const activated = activatedJob(key, job);
     const isDelivered = await new Promise<boolean>((resolve) => {
       const assign = (client: StreamedClient | undefined): void => {

@@ -44,7 +44,7 @@ export class PushQueue {
     return this.runtime.monotonicMs() < deadlineMs && this.clients.some((client) => client.mayTakeJobsSoon);
   }
 
-  /** A client that stops reading causes no further call. */
+  /** Deliveries drain the queue as they end. None ends once the clients have stopped reading, so a timer has to do it. */
   #checkLater(): void {
     if (this.#isCheckPlanned) return;
     this.#isCheckPlanned = true;
