@@ -1,7 +1,7 @@
 /** A real PostgreSQL for tests, with TLS and one user who has a password. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { chownSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chownSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makeCertificate } from '../network/certificates.js';
 import { freePorts } from '../network/free-port.js';
@@ -22,12 +22,30 @@ export interface PostgresServer {
 }
 
 const NOBODY = 65_534;
+const WRITABLE_BY_OTHERS = 0o002;
+
+interface Account {
+  /** Absent if the files and processes belong to the user of the test. */
+  readonly owner?: { readonly uid: number; readonly gid: number };
+  /** The words in front of each command. */
+  readonly launcher: readonly string[];
+}
+
+/**
+ * PostgreSQL does not run as root, so root starts it as `nobody`. But `initdb` writes to the null device, which `nobody` may not
+ * do on some machines. There the server keeps the user of the test, under another ID in a user namespace.
+ */
+function serverAccount(): Account {
+  if (process.getuid?.() !== 0) return { launcher: [] };
+  if (statSync(devNull).mode & WRITABLE_BY_OTHERS)
+    return { owner: { uid: NOBODY, gid: NOBODY }, launcher: [] };
+  return { launcher: ['unshare', '--user', `--map-user=${NOBODY}`, `--map-group=${NOBODY}`] };
+}
 
 /** @param host the name in its certificate; it listens on 127.0.0.1 */
 export async function startPostgres(user: string, password: string, host: string): Promise<PostgresServer> {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-postgres-'));
-  // The server does not run as root.
-  const owner = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : undefined;
+  const { owner, launcher } = serverAccount();
   const { key, cert } = makeCertificate(join(directory, 'database'), { host: `DNS:${host}` });
   const file = (name: string, content: Buffer | string): string => {
     const path = join(directory, name);
@@ -37,7 +55,8 @@ export async function startPostgres(user: string, password: string, host: string
   };
   if (owner !== undefined) chownSync(directory, owner.uid, owner.gid);
   const run = (program: string, ...args: readonly string[]): void => {
-    execFileSync(program, ['-D', join(directory, 'data'), ...args], {
+    const [command = program, ...words] = [...launcher, program, '-D', join(directory, 'data'), ...args];
+    execFileSync(command, words, {
       ...owner,
       cwd: directory,
       env: { PATH: process.env['PATH'] },
