@@ -48,9 +48,9 @@ export async function orderScene(options: Parameters<typeof startEmbeddedApi>[0]
       );
       return (body as { processInstanceKey: string }).processInstanceKey;
     },
-    async activate(worker = 'worker') {
+    async activate(worker = 'worker', type = 'pay') {
       const { body } = await post('/jobs/activation', {
-        type: 'pay',
+        type,
         worker,
         timeout: 60_000,
         maxJobsToActivate: 1,

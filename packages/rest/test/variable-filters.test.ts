@@ -10,6 +10,7 @@ const UNPAID = variable('paid', 'false');
 async function filterScene(model: string, options?: Parameters<typeof orderScene>[0]) {
   const scene = await orderScene(options);
   await scene.deploy(model);
+  let nowMs = Date.now() + 1000;
   const keysOf = async (filter: object) =>
     (await scene.search('process-instances', filter)).items.map((item) => item['processInstanceKey']);
   return {
@@ -18,6 +19,13 @@ async function filterScene(model: string, options?: Parameters<typeof orderScene
     async completeJob(variables: object = {}) {
       const completion = await scene.post(`/jobs/${await scene.activate()}/completion`, { variables });
       expect(completion.status).toBe(204);
+    },
+    /** Needs an adjustable clock. */
+    async completeLater(type: string) {
+      const jobKey = await scene.activate('worker', type);
+      nowMs += 1000;
+      expect((await send(scene.server, 'PUT', '/clock', { body: { timestamp: nowMs } })).status).toBe(204);
+      expect((await scene.post(`/jobs/${jobKey}/completion`)).status).toBe(204);
     },
     async setVariables(scopeKey: string, variables: object) {
       const body = { variables, local: true };
@@ -38,6 +46,26 @@ process mapped
   ship: userTask native=true
   f1: start -> collect
   f2: collect -> ship`;
+
+const WITH_CANCEL_LISTENER = `
+process delayed listeners=cancel:tidy
+  start: startEvent
+  collect: serviceTask type=pay in.attempt="=1"
+  pack: serviceTask type=pack in.parcel="=7"
+  f1: start -> collect
+  f2: start -> pack`;
+
+const IMPATIENT_CALLER = `
+process impatient
+  start: startEvent
+  call: callActivity calls=delayed
+  wait: serviceTask type=give-up
+  end: endEvent terminate=true
+  f1: start -> call
+  f2: start -> wait
+  f3: wait -> end`;
+
+const END_AFTER_PAYING = { type: 'TERMINATE_PROCESS_INSTANCE', afterElementId: 'collect' };
 
 describe('an order that has been paid', () => {
   it('is not selected by the copy that its message start event has kept', async () => {
@@ -129,6 +157,37 @@ describe('a local variable', () => {
     await completeJob();
     expect(await keysOf({ state: 'TERMINATED', ...variable('item', '1') })).toEqual([]);
     expect(await keysOf({ state: 'TERMINATED', ...variable('item', '2') })).toEqual([key]);
+  });
+
+  it.each([
+    [
+      'a runtime instruction',
+      'pay',
+      { processDefinitionId: 'delayed', runtimeInstructions: [END_AFTER_PAYING] },
+    ],
+    ['a terminate end event of the caller', 'give-up', { processDefinitionId: 'impatient' }],
+  ])(
+    'counts if %s has terminated the instance, and a listener has delayed the end',
+    async (_, jobType, creation) => {
+      const { post, deploy, keysOf, completeLater } = await filterScene(WITH_CANCEL_LISTENER, {
+        isClockAdjustable: true,
+      });
+      await deploy(IMPATIENT_CALLER);
+      await post('/process-instances', creation);
+      const [key] = await keysOf(variable('parcel', '7'));
+      await completeLater(jobType);
+      await completeLater('tidy');
+      expect(await keysOf({ state: 'TERMINATED', ...variable('parcel', '7') })).toEqual([key]);
+    },
+  );
+
+  it('counts if a modification has left no token, but not if an earlier one has terminated its element', async () => {
+    const { post, start, keysOf } = await filterScene(WITH_CANCEL_LISTENER);
+    const key = await start('delayed');
+    for (const elementId of ['collect', 'pack'])
+      await post(`/process-instances/${key}/modification`, { terminateInstructions: [{ elementId }] });
+    expect(await keysOf({ state: 'TERMINATED', ...variable('parcel', '7') })).toEqual([key]);
+    expect(await keysOf(variable('attempt', '1'))).toEqual([]);
   });
 
   it('still finds its user task when that is completed', async () => {

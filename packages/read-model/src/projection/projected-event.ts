@@ -6,7 +6,7 @@ export type ProjectedEvent<V extends ValueType> = Pick<
   RecordOf<V>,
   'key' | 'value' | 'intent' | 'timestamp' | 'position' | 'partitionId'
 > &
-  Partial<Pick<RecordOf<V>, 'brokerVersion'>>;
+  Partial<Pick<RecordOf<V>, 'brokerVersion' | 'sourceRecordPosition'>>;
 
 /** The columns that the end of a process instance or an element instance sets. */
 export interface End {

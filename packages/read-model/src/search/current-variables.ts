@@ -15,17 +15,21 @@ const CANCEL_POSITION = `(
   WHERE instance = coalesce(ended.root, ended.key) AND intent = 'CANCEL' AND result = ${COMMAND_RESULTS.indexOf('DONE')}
   AND position < ended.until)`;
 
+/** Null for history that was imported or that an older release has projected, unless a command has canceled the instance. */
+const TERMINATION_POSITION = `coalesce(
+  (SELECT commandPosition FROM instanceTerminations WHERE instance = ended.key), ${CANCEL_POSITION})`;
+
 const LAST_START_POSITION = `(
   SELECT since FROM elementInstances newest
   WHERE newest.instance = ended.key AND newest.scope IS NULL ORDER BY newest.key DESC LIMIT 1)`;
 
 /**
- * Whether the element instance `holder` was terminated together with its process instance: after the command that canceled the
- * instance or, where the model terminated the instance, at the same time. The process must not have gone on in between.
+ * Whether the element instance `holder` was terminated together with its process instance: after the command that began the
+ * termination or, if that command is unknown, at the same time. The process must not have gone on in between.
  */
 const ENDED_WITH_INSTANCE = `holder.state = ${TERMINATED} AND NOT holder.isOutcomeUnknown AND EXISTS (
   SELECT 1 FROM processInstances ended WHERE ended.key = holder.instance AND ended.state = ${TERMINATED}
-  AND coalesce(holder.until > ${CANCEL_POSITION}, holder.endedMs = ended.endedMs) AND holder.until > ${LAST_START_POSITION})`;
+  AND coalesce(holder.until > ${TERMINATION_POSITION}, holder.endedMs = ended.endedMs) AND holder.until > ${LAST_START_POSITION})`;
 
 const IS_IN_CURRENT_SCOPE = `(variables.scope IS NULL OR EXISTS (
   SELECT 1 FROM elementInstances holder

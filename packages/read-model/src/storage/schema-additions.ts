@@ -70,6 +70,10 @@ CREATE TABLE IF NOT EXISTS messageBusinessIds (message INTEGER PRIMARY KEY, busi
 -- The MCP tool whose call an entry of the audit log records.
 CREATE TABLE IF NOT EXISTS auditedToolCalls (entry INTEGER PRIMARY KEY, toolName TEXT NOT NULL);
 
+-- The position of the command that began the termination of a process instance. A termination that an older release has projected
+-- has no row (ADR 189). If an older release removes the instance, the row stays and is never read, because keys are not reused.
+CREATE TABLE IF NOT EXISTS instanceTerminations (instance INTEGER PRIMARY KEY, commandPosition INTEGER NOT NULL);
+
 -- For the deletion of a process instance. SQLite maintains the index under every release.
 CREATE INDEX IF NOT EXISTS batchOperationItemsByInstance ON batchOperationItems (instance);
 

@@ -31,6 +31,9 @@ function applyProcessInstance(tables: Tables, event: Event): void {
     case 'ELEMENT_ACTIVATING':
       startInstance(tables, event, event.position);
       break;
+    case 'ELEMENT_TERMINATING':
+      beginTermination(tables, event);
+      break;
     case 'ELEMENT_COMPLETED':
     case 'ELEMENT_TERMINATED':
       endInstance(tables, event);
@@ -115,6 +118,12 @@ export function assignBusinessId(
     position,
     timestamp,
   );
+}
+
+/** The command counts and not the event, because a modification terminates the last elements before their instance. */
+function beginTermination({ statements }: Tables, { key, sourceRecordPosition = -1 }: Event): void {
+  if (sourceRecordPosition >= 0)
+    statements.add('INSERT OR IGNORE INTO instanceTerminations VALUES (?, ?)', key, sourceRecordPosition);
 }
 
 function endInstance(tables: Tables, event: Event): void {

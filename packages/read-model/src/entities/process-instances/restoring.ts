@@ -38,6 +38,7 @@ export const PROCESS_INSTANCE_RESTORING: Restoring<ProcessInstanceTables> = {
     bannedInstances: HISTORY,
     businessIdAssignments: HISTORY,
     instanceStarters: HISTORY,
+    instanceTerminations: HISTORY,
     suspendedInstances: PRESENT,
     processInstances: HISTORY,
     instanceCounts: {

@@ -17,6 +17,7 @@ export const PROCESS_INSTANCE_RETENTION: TableRules<ProcessInstanceTables> = {
   bannedInstances: BY_OWN_KEY,
   businessIdAssignments: PART_OF_INSTANCE,
   instanceStarters: PART_OF_INSTANCE,
+  instanceTerminations: PART_OF_INSTANCE,
   suspendedInstances: PART_OF_INSTANCE,
   processInstances: BY_OWN_KEY,
   instanceCounts: COUNTER,

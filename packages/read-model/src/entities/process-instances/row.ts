@@ -6,6 +6,7 @@ export interface ProcessInstanceTables {
   readonly bannedInstances: BannedInstanceRow;
   readonly businessIdAssignments: BusinessIdAssignmentRow;
   readonly instanceStarters: InstanceStarterRow;
+  readonly instanceTerminations: InstanceTerminationRow;
   readonly suspendedInstances: SuspendedInstanceRow;
   readonly processInstances: ProcessInstanceRow & UnknownOutcome;
   readonly instanceCounts: InstanceCountRow;
@@ -75,6 +76,12 @@ export interface InstanceStarterRow {
   readonly username: string;
   /** The same as in the row of the instance. */
   readonly startedMs: number;
+}
+
+/** Listeners can delay the end of a terminated instance, so its own row does not tell when the termination began. */
+export interface InstanceTerminationRow {
+  readonly instance: number;
+  readonly commandPosition: number;
 }
 
 /** The row exists while the instance is suspended. */
