@@ -46,8 +46,10 @@ const ELEMENT = 'ELEMENT_INSTANCE';
 it.each([
   ['a-stored-tenant+with@more-than-31-characters', true],
   ['x'.repeat(257), false],
-  ['two words', false],
-])('the state of the tenant %s is accepted: %s', (tenantId, isAccepted) => {
+  ['müller:eu west', true],
+  ['', false],
+  ['two\u0000parts', false],
+])('the state of the tenant %j is accepted: %s', (tenantId, isAccepted) => {
   const moved = structuredClone(MOVED);
   const rename = (part): void => {
     if (typeof part !== 'object' || part === null || ArrayBuffer.isView(part)) return;
@@ -180,7 +182,7 @@ it('rejects a model that a deployment would reject, and a file that is not the o
       { bpmnProcessId: 'other' },
       { semanticsLevel: 99 },
       { version: 1 },
-      { tenantId: 'a b' },
+      { tenantId: 'a\nb' },
     ].map(kindOf),
   ).toEqual([...Array(3).fill('rejected-model'), ...Array(2).fill('inconsistent-entry')]);
 });

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { expectContent, pathOf } from '@grevy/test-support/rest/document-calls';
-import { send } from '@grevy/test-support/rest/rest-calls';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { type RunningServer, startServer } from '@grevy/test-support/server/running-server';
 import { fillWithUntidyData } from '@grevy/test-support/untidy-data/fill.mjs';
 import { call, grevy, headersOf, search, type Server, succeeded } from './moves.js';
@@ -22,7 +23,7 @@ let contract;
 let activatedJob;
 let shownBySource;
 
-async function secured(password: string, partitions = 3): Promise<Server> {
+async function secured(password: string, partitions = 3, env = {}): Promise<Server> {
   const server = await startServer(['--ephemeral'], {
     ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: String(partitions),
     CAMUNDA_SECURITY_AUTHENTICATION_UNPROTECTEDAPI: 'false',
@@ -30,6 +31,7 @@ async function secured(password: string, partitions = 3): Promise<Server> {
     CAMUNDA_SECURITY_INITIALIZATION_USERS_0_USERNAME: 'root',
     CAMUNDA_SECURITY_INITIALIZATION_USERS_0_PASSWORD: password,
     CAMUNDA_SECURITY_INITIALIZATION_DEFAULTROLES_ADMIN_USERS_0: 'root',
+    ...env,
   });
   running.push(server);
   return { restAddress: server.restAddress, user: ['root', password] };
@@ -310,4 +312,36 @@ describe('a move from Grevy to Grevy', { timeout: 120_000 }, () => {
     await succeeded(source, 'export', '--lift-hold');
     await call(source, 'POST', `/jobs/${activatedJob.jobKey}/completion`, {});
   });
+});
+
+test('instances move with a tenant whose id only a custom pattern allows', { timeout: 120_000 }, async () => {
+  const tenantId = 'müller:eu/west';
+  const env = {
+    CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'true',
+    CAMUNDA_SECURITY_IDVALIDATIONPATTERN: '^.+$',
+  };
+  const [from, to] = await Promise.all([secured('old password', 3, env), secured('new password', 3, env)]);
+  await call(from, 'POST', '/tenants', { tenantId, name: 'Müller' });
+  await call(from, 'PUT', `/tenants/${encodeURIComponent(tenantId)}/users/root`);
+  const model = modelToXml(
+    'process paying\n start: startEvent\n pay: serviceTask type=pay\n f: start -> pay',
+  );
+  expect((await deployed(from, model, 'paying.bpmn', headersOf(from), tenantId)).status).toBe(200);
+  const { processInstanceKey } = await call(from, 'POST', '/process-instances', {
+    processDefinitionId: 'paying',
+    tenantId,
+  });
+
+  const ofTenant = join(directory, 'of-tenant');
+  await succeeded(from, 'export', '--out', ofTenant);
+  await succeeded(to, 'import', 'apply', ofTenant);
+  await succeeded(to, 'import', 'release');
+
+  const activation = { type: 'pay', timeout: 60_000, maxJobsToActivate: 1, tenantIds: [tenantId] };
+  const { jobs } = await call(to, 'POST', '/jobs/activation', activation);
+  expect(jobs).toMatchObject([{ processInstanceKey, tenantId }]);
+  await call(to, 'POST', `/jobs/${jobs[0].jobKey}/completion`, {});
+  await expect
+    .poll(() => search(to, 'process-instances', { tenantId }), EVENTUALLY)
+    .toMatchObject([{ processInstanceKey, state: 'COMPLETED' }]);
 });

@@ -23,7 +23,7 @@ export function areDates(...epochMs: readonly number[]): boolean {
   return epochMs.every((time) => time >= -MAX_EPOCH_MS && time <= MAX_EPOCH_MS);
 }
 
-/** A stored tenant may have a longer id, and more kinds of characters, than 8.3 allows (spec 32 §1). */
+/** The source's `id-validation-pattern` is unknown here and may allow any printable character (spec 32 §1). */
 export function isTenantId(tenantId: string): boolean {
-  return tenantId.length <= MAX_IDENTITY_ID_LENGTH && /^(<default>|[\w@.+-]+)$/.test(tenantId);
+  return tenantId.length <= MAX_IDENTITY_ID_LENGTH && /^\P{Cc}+$/u.test(tenantId);
 }
