@@ -224,3 +224,6 @@ export const IMPORT_PAGE_BATCH_SHARE = 1 / 8;
 
 /** Subscriptions or hierarchies in such a page, however small they are. */
 export const IMPORT_PAGE_ITEMS = 1_000;
+
+/** Parsed decision requirements graphs that a partition caches. Any other graph is parsed again from its stored resource. */
+export const DEFAULT_CACHED_DECISION_MODELS = 1000;

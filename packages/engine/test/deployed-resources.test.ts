@@ -1,7 +1,8 @@
 // What transcripts cannot show about resources: files that are no text, and models that a restarted engine reads again.
 import { makeKey, NO_KEY, VALUE_TYPES, type AnyRecord, type ValueOf } from '@grevy/protocol';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { Engine, EngineState } from '../src/index.js';
+import { DEFAULT_CACHED_DECISION_MODELS } from '../src/limits.js';
 import { DecisionModels } from '../src/state/decision-models.js';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -144,5 +145,17 @@ describe('the models of decisions', () => {
     for (const key of [one, two, one, three, one, two]) models.get(key);
 
     expect(read).toEqual([one, two, three, two].map(Number));
+  });
+
+  it('are limited in number without a setting', () => {
+    const resourceOf = vi.fn(() => bytes(DMN));
+    const models = new DecisionModels(resourceOf);
+    const first = models.get(makeKey(1, 0));
+    for (let counter = 1; counter <= DEFAULT_CACHED_DECISION_MODELS; counter += 1)
+      models.remember(makeKey(1, counter), first);
+
+    models.get(makeKey(1, 0));
+
+    expect(resourceOf).toHaveBeenCalledTimes(2);
   });
 });

@@ -5,7 +5,7 @@ import {
   DEFAULT_LAG_POLICY,
   DEFAULT_REFUSAL_POLICY,
 } from '@grevy/broker/default-settings';
-import { DEFAULT_LIMITS, DEFAULT_MAX_CALL_DEPTH } from '@grevy/engine/limits';
+import { DEFAULT_CACHED_DECISION_MODELS, DEFAULT_LIMITS, DEFAULT_MAX_CALL_DEPTH } from '@grevy/engine/limits';
 import { choice, decimal, duration, integer, positions, toggle } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
 import { ENGINE_FIXED, NO_APPENDER_LIMIT, NO_JVM, NO_ROCKSDB } from './effects.js';
@@ -260,7 +260,7 @@ export const PROCESSING_SETTINGS = {
   'zeebe.broker.experimental.engine.caches.drgCacheCapacity': integer({
     topic: 'engine',
     field: 'partitions.state.cachedDecisionModels',
-    default: 1000,
+    default: DEFAULT_CACHED_DECISION_MODELS,
     ...POSITIVE,
     documentation: 'Number of parsed decision requirements graphs that are cached.',
   }),

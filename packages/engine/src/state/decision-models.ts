@@ -4,6 +4,7 @@
  */
 import { readDmn, type DmnModel } from '@grevy/dmn';
 import type { Key } from '@grevy/protocol';
+import { DEFAULT_CACHED_DECISION_MODELS } from '../limits.js';
 
 export class DecisionModels {
   /** The least recently used first. */
@@ -12,7 +13,7 @@ export class DecisionModels {
   constructor(
     private readonly resourceOf: (key: Key) => Uint8Array | undefined,
     /** Models that are kept; at least the one that is used now is. */
-    private readonly capacity = Infinity,
+    private readonly capacity = DEFAULT_CACHED_DECISION_MODELS,
   ) {}
 
   /** Takes a model that a deployment has just read, so that it is not parsed again. */

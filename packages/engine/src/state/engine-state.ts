@@ -83,7 +83,7 @@ const NO_VARIABLES: readonly Variable[] = [];
 
 /** How much of the state stays in memory. */
 export interface StateSettings extends Pick<TableSetOptions, 'budgetBytes'> {
-  /** Parsed decision requirements graphs that are kept; all by default. */
+  /** Parsed decision requirements graphs that are kept. */
   readonly cachedDecisionModels?: number | undefined;
 }
 
