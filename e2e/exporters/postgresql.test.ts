@@ -33,6 +33,12 @@ process order
   third: review -> old
   fourth: old -> done`);
 
+const CALLER = modelToXml(`
+process caller
+  start: startEvent
+  call: callActivity calls=quick propagateAllParentVariables=false propagateAllChildVariables=false in.account="=iban"
+  f1: start -> call`);
+
 let database: HistoryDatabase;
 let directory: string;
 
@@ -265,6 +271,20 @@ describe.skipIf(!hasPostgres)('the export to PostgreSQL', { timeout: 120_000 }, 
     const everything = (await database.column(rows.join(' UNION ALL '))).join();
     expect(everything).toContain('No funds on (hidden)');
     expect(everything).not.toMatch(/4711-0815|"+gold/);
+  });
+
+  test('keeps a copy in a called instance masked when the history of its caller is deleted', async () => {
+    const server = await start('called', { GREVY_REST_MASKEDVARIABLES: 'iban' });
+    await server.deploy();
+    await server.deploy(CALLER, 'caller.bpmn');
+    const caller = await server.create('caller', { iban: 'DE-4711-0815' });
+    const variables = () => eventually("SELECT name || '=' || is_masked FROM called.variables ORDER BY 1");
+    await variables().toEqual(['account=true', 'account=true', 'iban=true']);
+
+    await server.post(`/process-instances/${caller}/deletion`);
+
+    await variables().toEqual(['account=true']);
+    await database.expectAgreement(server, 'called');
   });
 
   test('lets a user with few rights write the schema that an administrator has made from the printed SQL', async () => {
