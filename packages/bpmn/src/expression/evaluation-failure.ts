@@ -10,16 +10,18 @@ export interface DeploymentEvaluation {
   readonly runtime: FeelRuntime;
   /** The cluster variables. Without a server they are not known, and expressions that read them are not judged. */
   readonly variables?: Lookup;
+  /** Whether the start timers exist already, as in an import. The cluster variables that they read may have changed since. */
+  readonly hasStartTimers?: boolean;
   /** Without one, only each single expression has a budget. */
   readonly meter?: ReadMeter | undefined;
 }
 
+export function readsClusterVariables(expression: Expression): boolean {
+  return expression.kind === 'feel' && expression.compiled.freeNames.includes(CAMUNDA_VARIABLE);
+}
+
 export function readsUnknownVariables(expression: Expression, { variables }: DeploymentEvaluation): boolean {
-  return (
-    variables === undefined &&
-    expression.kind === 'feel' &&
-    expression.compiled.freeNames.includes(CAMUNDA_VARIABLE)
-  );
+  return variables === undefined && readsClusterVariables(expression);
 }
 
 /** Evaluates outside of any process instance. */

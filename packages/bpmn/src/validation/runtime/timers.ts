@@ -3,6 +3,7 @@ import type { XmlElement } from '@grevy/xml';
 import { childOf, eventDefinitionsOf, isBpmn, textOf } from '../../document/bpmn-document.js';
 import {
   evaluateConstant,
+  readsClusterVariables,
   readsUnknownVariables,
   withWarnings,
   type DeploymentEvaluation,
@@ -46,6 +47,7 @@ function timerProblem(
   if (!result.ok) return startsProcess ? result.message : undefined;
   if (result.expression.kind === 'feel' && !startsProcess) return undefined;
   if (readsUnknownVariables(result.expression, deployment)) return undefined;
+  if (deployment.hasStartTimers === true && readsClusterVariables(result.expression)) return undefined;
   // Digits are no timer either way, and Zeebe's rejection calls them a number.
   const evaluation = evaluateConstant(numeric(result.expression), deployment);
   if (!evaluation.ok) return withWarnings(evaluation.failure, evaluation.warnings);

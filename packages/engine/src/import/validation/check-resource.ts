@@ -120,7 +120,12 @@ function readFile({ state, environment, feelRuntime }: Processing, entry: FileEn
   const kept = entry.type === 'PROCESS' && entry.value.keepsSemantics ? entry.value.value : undefined;
   const runsUserTasksAsJobs = kept === undefined ? environment.runsUserTasksAsJobs : kept.runsUserTasksAsJobs;
   const [read] = readEachResource([{ resourceName, resource }], {
-    evaluation: { runtime: feelRuntime, variables: clusterVariablesOf(state, tenantId), runsUserTasksAsJobs },
+    evaluation: {
+      runtime: feelRuntime,
+      variables: clusterVariablesOf(state, tenantId),
+      hasStartTimers: true,
+      runsUserTasksAsJobs,
+    },
     allowsStraightThroughLoops: environment.allowsStraightThroughLoops === true,
   });
   // A file that is bound to others of its deployment has both a resource and a rejection, because it is read alone.
