@@ -115,3 +115,25 @@ it('lists, fires and reschedules timers on the command line', async () => {
     'The timer remind is due',
   );
 });
+
+it('keeps a repeating start timer listed and running, whatever happens to the instance that it has started', async () => {
+  const model =
+    'process daily\n due: startEvent timeCycle=R/P1D\n work: serviceTask type=daily\n f: due -> work';
+  const [{ processDefinition }] = (await (await deployed(server, modelToXml(model))).json()).deployments;
+  const path = `/grevy/process-definitions/${processDefinition.processDefinitionKey}/start-timers`;
+  const nextTimer = async () => {
+    const { items } = (await send(server, 'GET', path)).body;
+    expect(items).toMatchObject([{ elementId: 'due' }]);
+    return `/grevy/timers/${items[0].timerKey}`;
+  };
+  const instances = async () =>
+    (await post('/process-instances/search', { filter: { processDefinitionId: 'daily' } })).body.items;
+
+  const { processInstanceKey } = (await post(`${await nextTimer()}/firing`)).body;
+  expect((await post(`/process-instances/${processInstanceKey}/suspension`)).status).toBe(204);
+  const dueDate = new Date().toISOString();
+  expect((await post(`${await nextTimer()}/rescheduling`, { dueDate })).status).toBe(200);
+
+  await expect.poll(instances, { timeout: 10_000 }).toHaveLength(2);
+  await nextTimer();
+});

@@ -54,8 +54,12 @@ function elementsChangedBy(
       return [(state.jobs.get(command.key) ?? state.userTasks.native.get(command.key))?.value];
     case 'INCIDENT':
       return [state.incidents.get(command.key)?.value];
-    case 'TIMER':
-      return [state.timers.get(command.key)?.value ?? instanceWith(state, command.value.processInstanceKey)];
+    case 'TIMER': {
+      const timer = state.timers.get(command.key)?.value;
+      // A start timer belongs to its definition.
+      if (timer?.elementInstanceKey === NO_KEY) return [];
+      return [timer ?? instanceWith(state, command.value.processInstanceKey)];
+    }
     case 'AD_HOC_SUB_PROCESS_INSTRUCTION':
       return [instanceWith(state, command.value.adHocSubProcessInstanceKey)];
     case 'VARIABLE_DOCUMENT':

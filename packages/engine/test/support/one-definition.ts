@@ -1,5 +1,5 @@
 // All that belongs to a process instance speaks of the same process definition.
-import { NO_CATCH_EVENT_FOUND } from '@grevy/protocol';
+import { NO_CATCH_EVENT_FOUND, NO_KEY } from '@grevy/protocol';
 import { MIGRATION_RULES } from '../../src/commands/process-instance-migration/table-rules.js';
 import type { EngineState } from '../../src/index.js';
 
@@ -12,6 +12,8 @@ export function strangersIn(state: EngineState): readonly string[] {
   for (const table of tablesOf(state)) {
     if (MIGRATION_RULES[table.name] === 'under way' || MIGRATED_LATER.includes(table.name)) continue;
     for (const [key, row] of table.entries()) {
+      // A repeated start timer names the instance that it has started last, but stays with its definition.
+      if (table.name === 'timers' && row.value.elementInstanceKey === NO_KEY) continue;
       if (row.state !== 'CLOSING' && namesOtherDefinition(state, key, row))
         strangers.push(`${table.name} ${key}`);
     }

@@ -21,7 +21,8 @@ export function applyTimer(tables: Tables, { key, value, intent }: ProjectedEven
   if (intent !== 'CREATED' && intent !== 'MIGRATED') return;
   tables.timers.put({
     key,
-    instance: keyOrNull(value.processInstanceKey),
+    // A repeated start timer names the instance that it has started last, but belongs to its definition.
+    instance: value.elementInstanceKey === NO_KEY ? null : keyOrNull(value.processInstanceKey),
     elementInstance: keyOrNull(value.elementInstanceKey),
     definition: value.processDefinitionKey,
     targetElementId: value.targetElementId,

@@ -50,7 +50,6 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /grevy/process-instances/{processInstanceKey}/steps',
     'GET /grevy/process-instances/{processInstanceKey}/moment',
     'GET /grevy/process-instances/{processInstanceKey}/records',
-    'GET /grevy/process-definitions/{processDefinitionKey}/start-timers',
     'POST /grevy/messages/search',
   ],
   'The oracle has no rules for which commands belong to this list.': [
