@@ -96,6 +96,25 @@ describe('a gap', () => {
     expect(starts(file)).toEqual(starts(backup));
   });
 
+  it('loses the state of a failed job, and a backup brings it back unless the job has changed since', async () => {
+    scenario.create('order');
+    scenario.create('order');
+    const [first, second] = [...scenario.engine.state.jobs.entries()].map(([key]) => key);
+    const fail = (key, retries: number) => scenario.engine.send('JOB', 'FAIL', key, { retries });
+    fail(first, 2);
+    fail(second, 0);
+    const backup = await wholeFile();
+    scenario.engine.send('JOB', 'UPDATE_RETRIES', second, { retries: 1 });
+    const file = await fileAfterLoss();
+
+    await merge(file, backup);
+
+    expect(withDatabase(file, shownHistory).jobs).toMatchObject([
+      { state: 'FAILED', retries: 2, hasFailedWithRetriesLeft: true },
+      { state: 'CREATED', retries: 1 },
+    ]);
+  });
+
   it('is reported until its loss is accepted, or the longest retention has passed', async () => {
     ended(1);
     const file = await fileAfterLoss();

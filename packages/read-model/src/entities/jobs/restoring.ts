@@ -13,6 +13,11 @@ import { IS_OPEN_JOB, JOB_STATES, JobPhase, type JobTables } from './row.js';
 
 const CANCELED = JOB_STATES.indexOf('CANCELED');
 
+/** The engine's state does not have the last event of a job. The older file has that event if the job is unchanged since. */
+const LACKS_LAST_EVENT = `n.state = ${JOB_STATES.indexOf('CREATED')} AND n.updatedMs <= o.updatedMs
+  AND n.phase = o.phase AND n.retries = o.retries`;
+const LAST_EVENT = 'state = o.state, updatedMs = o.updatedMs, errorCode = o.errorCode';
+
 export const JOB_RESTORING: Restoring<JobTables> = {
   fromState: restoreJobs,
   olderRows: {
@@ -32,8 +37,10 @@ export const JOB_RESTORING: Restoring<JobTables> = {
       `phase = ${JobPhase.ENDED}, state = ${CANCELED}, endedMs = ${nowMs}`,
     ),
   removeGuesses: (database) => removeGuessedWork(database, 'jobs'),
-  completeRows: (database) =>
-    updateFromOlder(database, 'jobs', 'createdMs = o.createdMs', 'o.createdMs < n.createdMs'),
+  completeRows: (database) => {
+    updateFromOlder(database, 'jobs', 'createdMs = o.createdMs', 'o.createdMs < n.createdMs');
+    updateFromOlder(database, 'jobs', LAST_EVENT, LACKS_LAST_EVENT);
+  },
 };
 
 function restoreJobs(restoration: Restoration): void {
