@@ -33,9 +33,8 @@ const SHARED_DATA = /^(stream |as |send\S* (tenants=\S+ )?(CLUSTER_VARIABLE|GLOB
 
 /** These transcripts end their round trips at the step with this number. */
 const LAST_STEPS: Readonly<Record<string, number>> = {
-  // They leave an instance that waits for nothing, which an import rejects.
+  // It leaves an instance that waits for nothing, which an import rejects.
   'commands/timer-cancel.transcript': 2,
-  'elements/escalation-throw-event/thrown-by-the-handler-itself.transcript': 1,
   // A command that no client can send makes a job with an incident activatable.
   'commands/job-rejections.transcript': 29,
   // The next steps name a deleted definition, or repeat the distribution of its deletion.

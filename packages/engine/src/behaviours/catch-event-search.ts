@@ -44,16 +44,23 @@ export function findErrorCatchEvent(
   return { availableCodes };
 }
 
-/** What catches an escalation; unlike an error it also meets the catch events of the first interrupted scope. */
+/**
+ * What catches an escalation; unlike an error it also meets the catch events of the first interrupted scope. An escalation that
+ * leaves an interrupting event sub-process passes the events that can no longer be triggered, or its throw event would stay for ever.
+ */
 export function findEscalationCatchEvent(
   state: EngineState,
   escalationCode: string,
   startKey: Key,
 ): Caught | undefined {
+  let leavesHandler = false;
   for (const instance of scopesOutwards(state, startKey)) {
-    for (const { event, code } of codedCatchEventsOf(state.modelElement(instance.value), 'ESCALATION')) {
+    const element = state.modelElement(instance.value);
+    for (const { event, code } of codedCatchEventsOf(element, 'ESCALATION')) {
+      if (leavesHandler && !state.acceptsTrigger(instance, event.id)) continue;
       if (code === '' || code === escalationCode) return { event, instance };
     }
+    leavesHandler = element.elementType === 'EVENT_SUB_PROCESS' && element.startEvent.interrupting;
   }
   return undefined;
 }
