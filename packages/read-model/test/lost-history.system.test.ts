@@ -27,6 +27,9 @@ process order
   charge: serviceTask type=charge
   f1: start -> charge
 `;
+const INCIDENTS_WITH_CAUSES = `
+  SELECT key, elementId, causeId, resolvedMs FROM incidents i JOIN elements e ON e.id = i.element
+  JOIN causes c ON c.id = i.cause LEFT JOIN incidentResolutions ON incident = key ORDER BY key`;
 const DAY_MS = 86_400_000;
 const PAGE_BYTES = 4_096;
 
@@ -113,6 +116,26 @@ describe('a gap', () => {
       { state: 'FAILED', retries: 2, hasFailedWithRetriesLeft: true },
       { state: 'CREATED', retries: 1 },
     ]);
+  });
+
+  it('hides the element of an uncaught error and the incident that was resolved later, until a backup fills it', async () => {
+    const { engine } = scenario;
+    scenario.create('order');
+    scenario.create('order');
+    const [first, second] = [...engine.state.jobs.entries()].map(([key]) => key);
+    engine.send('JOB', 'THROW_ERROR', first, { errorCode: 'early' });
+    const [[incident]] = engine.state.incidents.entries();
+    const [backup, dropped] = [await wholeFile(), engine.records.length];
+    engine.send('INCIDENT', 'RESOLVE', incident, {});
+    engine.send('JOB', 'THROW_ERROR', second, { errorCode: 'late' });
+    const file = await fileAfterLoss(dropped);
+
+    await merge(file, backup);
+
+    const incidentsIn = (each: string) =>
+      withDatabase(each, (database) => database.prepare(INCIDENTS_WITH_CAUSES).all());
+    expect(incidentsIn(file)).toMatchObject([{ elementId: 'charge' }, { elementId: 'charge' }]);
+    expect(incidentsIn(file)).toEqual(incidentsIn(await wholeFile()));
   });
 
   it('is reported until its loss is accepted, or the longest retention has passed', async () => {

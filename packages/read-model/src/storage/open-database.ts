@@ -28,7 +28,7 @@ export class ReadModelUnavailableError extends ReadModelError {}
 export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STEPS): Database {
   const database = opened(file, false);
   try {
-    // The steps of the schema call these functions.
+    // The steps of the schema and the merge of an older file call these functions.
     database.function('causeOf', (message) => causeOf(String(message)));
     database.function('causeIdOf', (description) => causeIdOf(String(description)));
     database.function('durationBucket', (durationMs) => durationBucket(Number(durationMs)));

@@ -83,10 +83,13 @@ function activeRowOf(tables: Tables, event: ProjectedEvent<'INCIDENT'>): Inciden
 function resolved(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   const { key, value, position, timestamp } = event;
   const incident = tables.incidents.find(key);
-  if (incident === undefined || incident.state !== ACTIVE) return;
-  tables.incidents.change(incident, { state: RESOLVED, until: position });
+  if (incident?.state === RESOLVED) return;
+  // An incident that was created in a gap has no row, until a backup brings that back.
+  if (incident !== undefined) {
+    tables.incidents.change(incident, { state: RESOLVED, until: position });
+    countAround(tables, value.elementInstanceKey, value.processInstanceKey, -1);
+  }
   tables.statements.add('INSERT OR REPLACE INTO incidentResolutions VALUES (?, ?)', key, timestamp);
-  countAround(tables, value.elementInstanceKey, value.processInstanceKey, -1);
   const element = tables.elementInstances.find(value.elementInstanceKey);
   if (element !== undefined) tables.elementInstances.change(element, { incident: null });
   // The job can be activated again, although no JOB event says so.

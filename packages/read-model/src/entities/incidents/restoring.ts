@@ -1,8 +1,14 @@
 /** Restores active incidents. An incident that the engine no longer has is resolved. */
-import { endOlderRows, UNTIL_NOW, updateFromOlder } from '../../restoring/older-file/merge-statements.js';
+import {
+  endOlderRows,
+  nameUnknownElements,
+  UNTIL_NOW,
+  updateFromOlder,
+} from '../../restoring/older-file/merge-statements.js';
 import type { Restoration } from '../../restoring/restoration.js';
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import { HOUR_MS } from '../../storage/column-values.js';
+import type { Database } from '../../storage/sqlite.js';
 import { ACTIVE } from '../../storage/states.js';
 import { applyIncident, countAround } from './projection.js';
 import { type IncidentTables, RESOLVED } from './row.js';
@@ -22,9 +28,23 @@ export const INCIDENT_RESTORING: Restoring<IncidentTables> = {
   },
   trimOlderFile: (older) =>
     endOlderRows(older, 'incidents', `state = ${ACTIVE}`, `state = ${RESOLVED}, ${UNTIL_NOW}`),
-  completeRows: (database) =>
-    updateFromOlder(database, 'incidents', 'createdMs = o.createdMs, since = o.since', 'o.since < n.since'),
+  completeRows: (database) => {
+    updateFromOlder(database, 'incidents', 'createdMs = o.createdMs, since = o.since', 'o.since < n.since');
+    for (const key of nameUnknownElements(database, 'incidents')) renewCause(database, key);
+  },
 };
+
+/** The element is a part of the cause by which incidents are grouped. */
+function renewCause(database: Database, key: number): void {
+  const insert = `INSERT OR IGNORE INTO main.causes (definition, element, errorType, cause, causeId)
+    SELECT e.definition, element, errorType, causeOf(message),
+      causeIdOf(processId || ' ' || elementId || ' ' || errorType || ' ' || causeOf(message))
+    FROM main.incidents i JOIN main.elements e ON e.id = element JOIN main.definitions d ON d.key = e.definition
+    JOIN main.processes p ON p.id = d.process WHERE i.key = ?`;
+  const update = `UPDATE main.incidents AS i SET cause = c.id FROM main.causes c
+    WHERE i.key = ? AND c.element = i.element AND c.errorType = i.errorType AND c.cause = causeOf(i.message)`;
+  for (const statement of [insert, update]) database.prepare(statement).run(key);
+}
 
 function restoreIncidents(restoration: Restoration): void {
   const { tables, running, nowMs } = restoration;

@@ -1,6 +1,7 @@
 /** Restores open jobs. A job that the engine no longer has is canceled. */
 import {
   endOlderRows,
+  nameUnknownElements,
   removeGuessedWork,
   updateFromOlder,
 } from '../../restoring/older-file/merge-statements.js';
@@ -40,6 +41,7 @@ export const JOB_RESTORING: Restoring<JobTables> = {
   completeRows: (database) => {
     updateFromOlder(database, 'jobs', 'createdMs = o.createdMs', 'o.createdMs < n.createdMs');
     updateFromOlder(database, 'jobs', LAST_EVENT, LACKS_LAST_EVENT);
+    nameUnknownElements(database, 'jobs');
   },
 };
 
@@ -67,7 +69,7 @@ function restoreJob(restoration: Restoration, job: RunningJob): void {
     phase: JobPhase[phase],
     retries: value.retries,
     worker: value.worker,
-    deadlineMs: phase === 'ACTIVATED' ? value.deadline : null,
+    deadlineMs: value.deadline > 0 ? value.deadline : null,
     retryMs: phase === 'BACKING_OFF' ? value.recurringTime : null,
     errorMessage: value.errorMessage === '' ? null : value.errorMessage,
   });

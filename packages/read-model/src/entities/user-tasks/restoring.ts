@@ -2,6 +2,7 @@
 import type { Tables } from '../../projection/tables.js';
 import {
   endOlderRows,
+  nameUnknownElements,
   removeGuessedWork,
   updateFromOlder,
 } from '../../restoring/older-file/merge-statements.js';
@@ -20,8 +21,10 @@ export const USER_TASK_RESTORING: Restoring<UserTaskTables> = {
   trimOlderFile: (older, nowMs) =>
     endOlderRows(older, 'userTasks', 'endedMs IS NULL', `state = ${CANCELED}, endedMs = ${nowMs}`),
   removeGuesses: (database) => removeGuessedWork(database, 'userTasks'),
-  completeRows: (database) =>
-    updateFromOlder(database, 'userTasks', 'createdMs = o.createdMs', 'o.createdMs < n.createdMs'),
+  completeRows: (database) => {
+    updateFromOlder(database, 'userTasks', 'createdMs = o.createdMs', 'o.createdMs < n.createdMs');
+    nameUnknownElements(database, 'userTasks');
+  },
 };
 
 /** The jobs must have been restored before, because a job-based task stays open as long as its job. */

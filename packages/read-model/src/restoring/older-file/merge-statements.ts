@@ -1,4 +1,5 @@
 /** Statements that several entities use when an older file is merged. The older row is called `o`, and the current row `n`. */
+import { NO_CATCH_EVENT_FOUND } from '@grevy/protocol';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { Database } from '../../storage/sqlite.js';
 import { ACTIVE, TERMINATED } from '../../storage/states.js';
@@ -44,3 +45,20 @@ export function updateFromOlder(database: Database, table: string, changes: stri
 
 /** A condition for `updateFromOlder`: the instance was running at the end of a gap, and only the older file has its start. */
 export const LACKS_START = 'n.since = 0 AND o.since > 0';
+
+/**
+ * Replaces the placeholder that the record of an uncaught error has instead of an element id. The placeholder was stored if the
+ * element instance had begun in the gap.
+ * @returns the keys of the changed rows
+ */
+export function nameUnknownElements(
+  database: Database,
+  table: 'jobs' | 'userTasks' | 'incidents',
+): readonly number[] {
+  const update = `UPDATE main.${table} AS n SET element = i.element FROM main.elementInstances i
+    WHERE i.key = n.elementInstance AND n.element IN (SELECT id FROM main.elements WHERE elementId = ?) RETURNING key`;
+  return database
+    .prepare<{ key: number }>(update)
+    .all(NO_CATCH_EVENT_FOUND)
+    .map(({ key }) => key);
+}
