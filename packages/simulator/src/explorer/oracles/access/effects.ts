@@ -69,15 +69,22 @@ function eventThatStandsFor(command: AnyRecord, caused: readonly AnyRecord[]): A
 }
 
 function checkTenants(caused: readonly AnyRecord[], rights: Rights, operation: string): void {
-  const foreign = caused.filter(
-    ({ valueType, value }) =>
-      !ACROSS_TENANTS.includes(valueType) && 'tenantId' in value && !rights.hasTenant(value.tenantId),
-  );
+  const foreign = caused
+    .filter((record) => !isSuspendedStep(record))
+    .filter(
+      ({ valueType, value }) =>
+        !ACROSS_TENANTS.includes(valueType) && 'tenantId' in value && !rights.hasTenant(value.tenantId),
+    );
   if (foreign.length > 0)
     throw new Violation(
       `access: ${operation} has changed another tenant`,
       `${rights.username}: ${listOf(foreign)}`,
     );
+}
+
+/** The records of deferred and released steps name only their instance, so their tenant is the default one. */
+function isSuspendedStep({ valueType, intent }: AnyRecord): boolean {
+  return valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent !== 'SUSPENDED' && intent !== 'RESUMED';
 }
 
 type AnyRule = (event: AnyRecord, context: EffectContext) => boolean;
