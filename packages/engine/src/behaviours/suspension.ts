@@ -6,12 +6,12 @@ import {
   type Key,
   type ProcessInstanceSuspensionValue,
   type ProcessInstanceValue,
-  NO_KEY,
   VALUE_TYPES,
   type CommandIntentOf,
 } from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
 import { isSuspended } from '../state/suspended-elements.js';
+import { instanceOfTimer } from '../state/timers.js';
 
 export type DeferredCommand = {
   [V in DeferredValueType]: Pick<
@@ -37,9 +37,8 @@ const WAITS: { readonly [V in DeferredValueType]: readonly CommandIntentOf<V>[] 
 /** Returns whether the command has been deferred, and is not to be processed now. */
 export function deferIfSuspended(processing: Processing, command: AnyRecord): boolean {
   if (processing.state.suspensions.isEmpty || !waitsForResumption(command)) return false;
-  // A repeated start timer names the instance that it has started last, but belongs to its definition.
-  if (command.valueType === 'TIMER' && command.value.elementInstanceKey === NO_KEY) return false;
-  const { processInstanceKey } = command.value;
+  const processInstanceKey =
+    command.valueType === 'TIMER' ? instanceOfTimer(command.value) : command.value.processInstanceKey;
   if (!isSuspended(processing.state, { processInstanceKey, elementInstanceKey: command.key })) return false;
   defer(processing, command);
   return true;

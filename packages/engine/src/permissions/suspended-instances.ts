@@ -13,6 +13,7 @@ import {
 import type { Processing } from '../kernel/processing.js';
 import type { EngineState } from '../state/engine-state.js';
 import { type ElementReference, isSuspended } from '../state/suspended-elements.js';
+import { instanceOfTimer } from '../state/timers.js';
 
 const JOB_RESULTS: readonly string[] = ['COMPLETE', 'FAIL', 'THROW_ERROR', 'REPORT_SECRET_ERROR'];
 
@@ -56,9 +57,8 @@ function elementsChangedBy(
       return [state.incidents.get(command.key)?.value];
     case 'TIMER': {
       const timer = state.timers.get(command.key)?.value;
-      // A start timer belongs to its definition.
-      if (timer?.elementInstanceKey === NO_KEY) return [];
-      return [timer ?? instanceWith(state, command.value.processInstanceKey)];
+      if (timer === undefined) return [instanceWith(state, command.value.processInstanceKey)];
+      return [{ processInstanceKey: instanceOfTimer(timer), elementInstanceKey: timer.elementInstanceKey }];
     }
     case 'AD_HOC_SUB_PROCESS_INSTRUCTION':
       return [instanceWith(state, command.value.adHocSubProcessInstanceKey)];

@@ -1,5 +1,5 @@
 /** Timers of waiting elements and of timer start events (spec 12 §12.11). */
-import { isKey, VALUE_TYPES, type Key } from '@grevy/protocol';
+import { isKey, NO_KEY, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import { DueIndex } from './table/due-index.js';
@@ -40,4 +40,9 @@ export class Timers {
       if (owned !== undefined) yield owned;
     }
   }
+}
+
+/** NO_KEY for a start timer. A repeated one names the instance that it has started last, but belongs to its definition. */
+export function instanceOfTimer({ elementInstanceKey, processInstanceKey }: Timer['value']): Key {
+  return elementInstanceKey === NO_KEY ? NO_KEY : processInstanceKey;
 }
