@@ -33,6 +33,7 @@ const BENCHMARKS = {
   sweep: 'read-model/sweep.mjs',
   'unit-tests': 'testing/unit-tests.mjs',
   'side-by-side': 'side-by-side/side-by-side.mjs',
+  'last-release': 'side-by-side/last-release.mjs',
   'other-engines': 'side-by-side/other-engines.mjs',
   'many-tasks': 'side-by-side/many-tasks.mjs',
   growth: 'growth/growth.mjs',

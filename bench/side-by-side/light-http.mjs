@@ -10,13 +10,16 @@ export class LightHttp {
   #connections = new Set();
   #isClosed = false;
 
-  constructor(port) {
+  constructor(port, headers = {}) {
     this.port = port;
+    this.headers = Object.entries(headers)
+      .map(([name, value]) => `${name}: ${value}\r\n`)
+      .join('');
   }
 
   /** Resolves to the body. @throws an error with `status` for a response other than 2xx */
   post(path, body, type = 'application/json') {
-    const head = `POST ${path} HTTP/1.1\r\nHost: localhost:${this.port}\r\nAccept: application/json\r\nContent-Type: ${type}\r\nContent-Length: ${body.length}`;
+    const head = `POST ${path} HTTP/1.1\r\nHost: localhost:${this.port}\r\n${this.headers}Accept: application/json\r\nContent-Type: ${type}\r\nContent-Length: ${body.length}`;
     return new Promise((resolve, reject) => this.#send({ text: head + END_OF_HEAD + body, resolve, reject }));
   }
 

@@ -16,6 +16,8 @@ export class Load {
   #serial = 0;
   /** Instances are alike, so whichever ends next counts for the one that has waited longest. */
   #awaitedEnds = [];
+  /** The ends of instances by their keys, while `atRate` runs. */
+  #endsByKey;
   #fail;
   #failed = new Promise((_, reject) => (this.#fail = reject));
   #isClosed = false;
@@ -33,7 +35,11 @@ export class Load {
       // A cluster that has just started may still move its leaders, and a deployment can be repeated safely.
       const mayRetry = (error) => isNotServing(error) || error.code === 'ABORTED';
       await this.#call(() => this.api.deploy(MODELS[this.modelId].resources), mayRetry);
-      this.api.work((job) => this.#handle(job).catch(this.#fail), this.#fail);
+      this.api.work(
+        (job) => this.#handle(job).catch(this.#fail),
+        this.#fail,
+        (poll) => this.#call(poll),
+      );
       await this.#instance();
     });
   }
@@ -61,15 +67,56 @@ export class Load {
     });
   }
 
+  /** Begins instances on a schedule, however slow the server is. `onEnd` gets the milliseconds since each was due. */
+  atRate(count, perSecond, shouldStop, onEnd) {
+    return this.#inTime(async () => {
+      this.#endsByKey = new Map();
+      const running = new Set();
+      for (
+        let i = 0, dueAt = performance.now();
+        i < count && !shouldStop();
+        i += 1, dueAt += 1_000 / perSecond
+      ) {
+        while (dueAt > performance.now()) await sleep(dueAt - performance.now());
+        const instance = this.#instanceByKey().then(() => {
+          running.delete(instance);
+          onEnd(performance.now() - dueAt);
+        }, this.#fail);
+        running.add(instance);
+      }
+      await Promise.all(running);
+      this.#endsByKey = undefined;
+    });
+  }
+
   async close() {
     this.#isClosed = true;
     await this.api.close();
   }
 
-  #instance() {
+  #create() {
     const variables = MODELS[this.modelId].variablesOf(this.#serial++);
-    const ended = new Promise((resolve) => this.#awaitedEnds.push(resolve));
-    return Promise.all([ended, this.#call(() => this.api.create(this.modelId, variables))]);
+    return this.#call(() => this.api.create(this.modelId, variables));
+  }
+
+  #instance() {
+    return Promise.all([new Promise((resolve) => this.#awaitedEnds.push(resolve)), this.#create()]);
+  }
+
+  async #instanceByKey() {
+    const key = this.api.keyOf(await this.#create());
+    await this.#endOf(key).reached;
+    this.#endsByKey.delete(key);
+  }
+
+  /** The last job of an instance can overtake the response that tells its key. */
+  #endOf(key) {
+    if (!this.#endsByKey.has(key)) {
+      const end = {};
+      end.reached = new Promise((resolve) => (end.reach = resolve));
+      this.#endsByKey.set(key, end);
+    }
+    return this.#endsByKey.get(key);
   }
 
   async #handle(job) {
@@ -77,7 +124,8 @@ export class Load {
     if (job.elementId === PAYMENT_TASK) await this.#call(() => this.api.publish(job));
     if (job.elementId !== LAST_TASK) return;
     this.#timeout.refresh();
-    this.#awaitedEnds.shift()();
+    if (this.#endsByKey === undefined) this.#awaitedEnds.shift()();
+    else this.#endOf(job.processInstanceKey).reach();
   }
 
   async #call(request, mayRetry = isNotServing) {

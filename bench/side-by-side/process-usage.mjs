@@ -27,5 +27,8 @@ export function contextSwitchesOf(pid) {
   return readdirSync(`/proc/${pid}/task`).reduce((total, thread) => total + ofThread(thread), 0);
 }
 
-/** Such as the `nats-server` of a broker. */
-export const childrenOf = (pid) => (textOf(pid, `task/${pid}/children`).match(/\d+/g) ?? []).map(Number);
+/** Such as the `nats-server` of a broker. The supervisor of slow syncs stands for the disk, and does not count. */
+export const childrenOf = (pid) =>
+  (textOf(pid, `task/${pid}/children`).match(/\d+/g) ?? [])
+    .map(Number)
+    .filter((child) => textOf(child, 'comm') !== 'slow-sync\n');

@@ -4,25 +4,39 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { freePort } from '../free-port.mjs';
 import { installed } from './installed.mjs';
 import { canEnterNamespace, isInNamespace } from './loopback-only.mjs';
+import { nodeCommand, PROFILE } from './profile.mjs';
 import { buildReleased, LATEST_RELEASE } from './released.mjs';
 import { RunningServer } from './running-server.mjs';
 
 export const NANO_BPM = 'nano-bpm';
 const NANO_BPM_PROGRAM = 'node_modules/@nanobpm/c8ctl-plugin-nano-linux-x64/nanobpm-gateway-rest-server';
 
+const CHECKOUT = fileURLToPath(new URL('../../', import.meta.url));
+const SIGN_IN_SETTINGS = fileURLToPath(new URL('sign-in.yaml', import.meta.url));
+const SIGNED_IN = { authorization: `Basic ${btoa('bench:a-password')}` };
+
 /** Flags of the servers' Node.js. */
 const SERVER_FLAGS = (process.env.BENCH_SERVER_FLAGS ?? '').split(' ').filter((flag) => flag !== '');
 
 /** Each installs or builds its product if necessary, and gives undefined if it cannot run here. */
-export const PRODUCTS = {
-  grevy: () => grevy(fileURLToPath(new URL('../../', import.meta.url))),
+const PRODUCTS = {
+  grevy: () => grevy(CHECKOUT),
   [LATEST_RELEASE]: () => grevy(buildReleased(LATEST_RELEASE)),
   [NANO_BPM]: nanoBpm,
+  'with-sign-in': () => grevy(CHECKOUT, { ...PROFILE, signIn: true }),
+  'on-node-20': () => grevy(CHECKOUT, { ...PROFILE, node: '20' }),
 };
+export const DEFAULT_PRODUCTS = ['grevy', LATEST_RELEASE, NANO_BPM];
 
-function grevy(folder) {
+/** Any other name is a commit, so that a cost can be bisected. */
+export const productNamed = (name) => (name in PRODUCTS ? PRODUCTS[name]() : grevy(buildReleased(name)));
+
+function grevy(folder, profile = PROFILE) {
   const main = join(folder, 'packages/grevy/dist/main.js');
+  const [program, ...words] = nodeCommand(profile);
+  const headers = profile.signIn ? SIGNED_IN : {};
   return {
+    headers,
     offers: () => true,
     // The client's windows decide much of the rate, so each release is measured with its own.
     client: async () =>
@@ -37,6 +51,7 @@ function grevy(folder) {
       for (const [nodeId, { grpcPort, restPort, managementPort }] of brokers.entries()) {
         const ports = ['--port', grpcPort, '--rest-port', restPort, '--management-port', managementPort];
         const args = [
+          ...words,
           ...SERVER_FLAGS,
           main,
           'start',
@@ -45,11 +60,11 @@ function grevy(folder) {
           '--host',
           '127.0.0.1',
           ...ports,
+          ...(profile.signIn ? ['--config', SIGN_IN_SETTINGS] : []),
         ];
-        const variables = size === 1 ? {} : clusterVariables(brokers, nodeId);
-        server.run(process.execPath, args, { ZEEBE_BROKER_BACKPRESSURE_ENABLED: 'false', ...variables });
+        server.run(program, args, size === 1 ? {} : clusterVariables(brokers, nodeId));
       }
-      if (size > 1) await whenReady(server, brokers);
+      if (size > 1) await whenReady(server, brokers, headers);
       return server;
     },
   };
@@ -81,9 +96,9 @@ function clusterVariables(brokers, nodeId) {
 }
 
 /** Until every broker sees all replicas, and each broker leads one partition: the cost depends on who leads. */
-async function whenReady(server, brokers) {
+async function whenReady(server, brokers, headers) {
   const isReady = async ({ restPort, managementPort }) => {
-    const topology = await (await fetch(`http://127.0.0.1:${restPort}/v2/topology`)).json();
+    const topology = await (await fetch(`http://127.0.0.1:${restPort}/v2/topology`, { headers })).json();
     const replicas = topology.brokers.flatMap(({ partitions }) => partitions);
     if (replicas.length < brokers.length ** 2) return false;
     const leadsOne = ({ partitions }) => partitions.filter(({ role }) => role === 'leader').length === 1;
@@ -109,7 +124,7 @@ function nanoBpm() {
   const folder = installed(NANO_BPM, 'npm', 'install', '--ignore-scripts', '--no-audit', '--no-fund');
   if (folder === undefined) return undefined;
   return {
-    offers: ({ transport, brokers }) => transport === 'rest' && brokers === 1,
+    offers: ({ transport, brokers }) => transport === 'rest' && brokers === 1 && !PROFILE.signIn,
     async start() {
       if (!isInNamespace())
         throw new Error(`${NANO_BPM} runs only in a network namespace with loopback alone`);
@@ -118,7 +133,6 @@ function nanoBpm() {
         PORT: server.restPort,
         NANOBPMN_DATA_DIR: join(server.directory, 'data'),
         NANOBPMN_DURABILITY: 'sync',
-        NANOBPMN_BACKPRESSURE_MAX_INFLIGHT: 'off',
       });
       return server;
     },

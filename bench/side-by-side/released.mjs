@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const RELEASED_COMMIT = 'c44ac16';
-export const LATEST_RELEASE = '6cc835fd';
+export const LATEST_RELEASE = 'b0bb97ba';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
 function run(command, args, options) {
@@ -26,7 +26,7 @@ export function buildReleased(commit = RELEASED_COMMIT) {
   run('tar', ['-xf', archive], { cwd: folder });
   rmSync(archive);
   run('npm', ['ci', '--no-audit', '--no-fund'], { cwd: folder });
-  run(process.execPath, ['scripts/build.mjs'], { cwd: folder });
+  run('npm', ['run', 'build'], { cwd: folder });
   writeFileSync(built, '');
   return folder;
 }

@@ -15,9 +15,21 @@ const COLUMNS_OF_PHASES = {
     contextSwitches: 'Context switches each',
     p50Ms: 'p50, ms',
   },
+  sustained: {
+    instancesPerSecond: 'Instances/s',
+    p50Ms: 'p50, ms',
+    p99Ms: 'p99, ms',
+    cpuMs: 'CPU each, ms',
+    rssMb: 'Memory, MB',
+  },
   idle: { cpuMs: 'CPU, ms/s', contextSwitches: 'Context switches/s' },
 };
-const TITLES_OF_PHASES = { saturated: 'Saturated', steady: '10 per second', idle: 'Idle' };
+const TITLES_OF_PHASES = {
+  saturated: 'Saturated',
+  steady: '10 per second',
+  sustained: 'Highest rate',
+  idle: 'Idle',
+};
 const START_COLUMNS = {
   wallMs: 'Start → first instance, ms',
   cpuMs: 'CPU until then, ms',

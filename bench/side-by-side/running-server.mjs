@@ -67,6 +67,13 @@ export class RunningServer {
     };
   }
 
+  /** The growth of the counters, divided by `units`. */
+  usageSince(before, units) {
+    return Object.fromEntries(
+      Object.entries(this.usage).map(([name, value]) => [name, (value - before[name]) / units]),
+    );
+  }
+
   /** What the leaders have appended to the logs since their start, without the headers of batches. */
   async logKb() {
     if (this.managementPorts.length === 0) return undefined;

@@ -6,10 +6,12 @@ import { fsyncMs } from '../end-to-end/fsync.mjs';
 import { percentiles, round } from '../end-to-end/workload.mjs';
 import { machine, print } from '../machine.mjs';
 import { delayedPort } from './delayed-link.mjs';
+import { highestRate } from './highest-rate.mjs';
 import { Load } from './load.mjs';
 import { isInNamespace, runAgainInNamespace } from './loopback-only.mjs';
 import { MODELS } from './models.mjs';
-import { NANO_BPM, PRODUCTS } from './products.mjs';
+import { DEFAULT_PRODUCTS, NANO_BPM, productNamed } from './products.mjs';
+import { PROFILE } from './profile.mjs';
 import { report, titleOf } from './report.mjs';
 import { TRANSPORTS } from './transports.mjs';
 
@@ -22,13 +24,12 @@ const STEADY_INTERVAL_MS = 100;
 const STEADY_INSTANCES = Math.ceil(80 * SCALE);
 const IDLE_PHASE_MS = 6_000 * SCALE;
 const IN_FLIGHT = Number(process.env.IN_FLIGHT ?? 256);
-const ROUND_TRIP_MS = Number(process.env.ROUND_TRIP_MS ?? 0);
 const STARTS = Number(process.env.STARTS ?? 5);
 /** V8 gives back what a start has needed when nothing has happened for some seconds. */
 const IDLE_SECONDS = Number(process.env.IDLE_SECONDS ?? 20);
 
-function chosen(variable, names) {
-  const some = process.env[variable]?.split(',') ?? names;
+function chosen(variable, names, defaults = names) {
+  const some = process.env[variable]?.split(',') ?? defaults;
   const unknown = some.find((name) => !names.includes(name));
   if (unknown !== undefined)
     throw new Error(`${variable} has "${unknown}", but there are only ${names.join(', ')}.`);
@@ -72,9 +73,13 @@ class Contender {
     const { brokers, transport, model } = this.scenario;
     this.server = await this.product.start(brokers);
     await this.server.whenListening();
-    const restPort = await delayedPort(this.server.restPort, ROUND_TRIP_MS);
-    const grpcPort = await delayedPort(this.server.grpcPort, ROUND_TRIP_MS);
-    this.load = new Load({ restPort, grpcPort, Client: await this.product.client?.() }, transport, model);
+    const restPort = await delayedPort(this.server.restPort, PROFILE.roundTripMs);
+    const grpcPort = await delayedPort(this.server.grpcPort, PROFILE.roundTripMs);
+    this.load = new Load(
+      { restPort, grpcPort, headers: this.product.headers, Client: await this.product.client?.() },
+      transport,
+      model,
+    );
     await this.load.first();
   }
 
@@ -144,7 +149,7 @@ async function runRounds(inTurn) {
   });
   for (const [phase, measurePhase] of PHASES) {
     if (phase === 'steady') await inTurn(warmUpCommits);
-    for (let i = 0; i < ROUNDS; i += 1)
+    for (let i = 0; i < (phase === 'sustained' ? 1 : ROUNDS); i += 1)
       await inTurn(async (contender) =>
         contender.samples.push({ phase, ...(await measurePhase(contender)) }),
       );
@@ -161,8 +166,7 @@ async function warmUpCommits({ server, load, scenario }) {
 async function usageDuring(server, units, work) {
   const before = server.usage;
   await work();
-  const growth = Object.entries(server.usage).map(([name, value]) => [name, (value - before[name]) / units]);
-  return Object.fromEntries(growth);
+  return server.usageSince(before, units);
 }
 
 async function saturated({ server, load, scenario }) {
@@ -196,9 +200,16 @@ async function steady({ server, load, scenario }) {
 
 const idle = ({ server }) => usageDuring(server, IDLE_PHASE_MS / 1_000, () => sleep(IDLE_PHASE_MS));
 
-const PHASES = Object.entries({ saturated, steady, idle }).filter(([phase]) =>
-  chosen('PHASES', ['saturated', 'steady', 'idle']).includes(phase),
-);
+async function sustained(contender) {
+  await warmUpCommits(contender);
+  return highestRate(contender, Number(process.env.RATE ?? (await saturated(contender)).instancesPerSecond));
+}
+
+const ALL_PHASES = { saturated, steady, sustained, idle };
+const PHASES = chosen('PHASES', Object.keys(ALL_PHASES), ['saturated', 'steady', 'idle']).map((phase) => [
+  phase,
+  ALL_PHASES[phase],
+]);
 
 /** The medians of each phase. The bytes that are written come in bursts, at checkpoints, so they are a mean. */
 function summaryOfRounds(samples) {
@@ -235,7 +246,7 @@ async function measure(products, scenarios) {
     fsyncMs: await fsyncMs(tmpdir()),
     scale: SCALE,
     rounds: ROUNDS,
-    roundTripMs: ROUND_TRIP_MS,
+    profile: PROFILE,
     start,
     scenarios: measured,
   });
@@ -244,8 +255,8 @@ async function measure(products, scenarios) {
 if (process.platform === 'linux') {
   const scenarios = chosenScenarios();
   // Installing needs the network, so it comes before the namespace.
-  const products = chosen('PRODUCTS', Object.keys(PRODUCTS))
-    .map((name) => [name, PRODUCTS[name]()])
+  const products = (process.env.PRODUCTS?.split(',') ?? DEFAULT_PRODUCTS)
+    .map((name) => [name, productNamed(name)])
     .filter(([, product]) => product !== undefined);
   if (products.some(([name]) => name === NANO_BPM) && !isInNamespace())
     process.exitCode = runAgainInNamespace();

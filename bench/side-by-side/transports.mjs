@@ -14,8 +14,8 @@ const ACTIVATION = JSON.stringify({
   requestTimeout: 20_000,
 });
 
-function rest({ restPort }) {
-  const http = new LightHttp(restPort);
+function rest({ restPort, headers }) {
+  const http = new LightHttp(restPort, headers);
   return {
     deploy(resources) {
       const parts = Object.entries(resources).map(
@@ -30,6 +30,7 @@ function rest({ restPort }) {
     },
     create: (id, variables) =>
       http.post('/v2/process-instances', `{"processDefinitionId":"${id}","variables":${variables}}`),
+    keyOf: (created) => JSON.parse(created).processInstanceKey,
     complete: ({ jobKey }, variables) =>
       http.post(`/v2/jobs/${jobKey}/completion`, `{"variables":${variables}}`),
     publish: ({ variables }) =>
@@ -37,10 +38,10 @@ function rest({ restPort }) {
         '/v2/messages/publication',
         `{"name":"${MESSAGE_NAME}","correlationKey":"${variables.orderId}","timeToLive":${MESSAGE_TTL_MS},"variables":${PAID}}`,
       ),
-    work(handle, onFailure) {
+    work(handle, onFailure, retried) {
+      const activate = () => http.post('/v2/jobs/activation', ACTIVATION);
       const poll = async () => {
-        for (;;)
-          for (const job of JSON.parse(await http.post('/v2/jobs/activation', ACTIVATION)).jobs) handle(job);
+        for (;;) for (const job of JSON.parse(await retried(activate)).jobs) handle(job);
       };
       for (let i = 0; i < LONG_POLLS; i += 1) poll().catch(onFailure);
     },
@@ -48,8 +49,12 @@ function rest({ restPort }) {
   };
 }
 
-function grpc({ grpcPort, Client = GrevyClient }) {
-  const client = new Client({ address: `127.0.0.1:${grpcPort}` });
+function grpc({ grpcPort, headers = {}, Client = GrevyClient }) {
+  const credentials = headers.authorization && {
+    applyCredentials: async (ofCall) => void ofCall.set('authorization', headers.authorization),
+    shouldRetry: async () => false,
+  };
+  const client = new Client({ address: `127.0.0.1:${grpcPort}`, credentials });
   return {
     deploy: (resources) =>
       client.deployResource({
@@ -57,6 +62,7 @@ function grpc({ grpcPort, Client = GrevyClient }) {
       }),
     create: (bpmnProcessId, variables) =>
       client.createProcessInstance({ bpmnProcessId, version: -1, variables }),
+    keyOf: (created) => created.processInstanceKey,
     complete: ({ key }, variables) => client.completeJob({ jobKey: key, variables }),
     publish: ({ variables }) =>
       client.publishMessage({

@@ -1,0 +1,41 @@
+// The surroundings of the servers in one run of the side-by-side benchmark.
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const CACHE = fileURLToPath(new URL('../../.cache/bench/', import.meta.url));
+const SLOW_SYNC = fileURLToPath(
+  new URL('../../packages/test-support/processes/slow-sync.c', import.meta.url),
+);
+/** The version in the Dockerfile. */
+const NODE_OF_IMAGE = '24';
+
+const PROFILES = {
+  defaults: { signIn: false, syncMs: 0, roundTripMs: 0 },
+  'as-deployed': { signIn: true, syncMs: 3, roundTripMs: 2 },
+};
+
+const { PROFILE: name = 'defaults', ROUND_TRIP_MS, SERVER_NODE = NODE_OF_IMAGE } = process.env;
+if (!(name in PROFILES))
+  throw new Error(`PROFILE is "${name}", but there are only ${Object.keys(PROFILES).join(', ')}.`);
+
+export const PROFILE = {
+  ...PROFILES[name],
+  roundTripMs: Number(ROUND_TRIP_MS ?? PROFILES[name].roundTripMs),
+  node: SERVER_NODE,
+};
+
+/** The words of the command that starts Node.js in a profile. The first call installs it from conda-forge. */
+export function nodeCommand({ node, syncMs }) {
+  mkdirSync(CACHE, { recursive: true });
+  const prefix = join(CACHE, `node-${node}`);
+  const program = join(prefix, 'bin/node');
+  if (!existsSync(program))
+    execFileSync('micromamba', ['create', '-q', '-y', '-p', prefix, '-c', 'conda-forge', `nodejs=${node}`]);
+  if (syncMs === 0) return [program];
+  const [slowSync, delay] = [join(CACHE, 'slow-sync'), join(CACHE, 'sync-ms')];
+  if (!existsSync(slowSync)) execFileSync('cc', ['-pthread', '-o', slowSync, SLOW_SYNC]);
+  writeFileSync(delay, String(syncMs));
+  return [slowSync, delay, program];
+}
