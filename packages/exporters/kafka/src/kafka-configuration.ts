@@ -14,8 +14,8 @@ interface Route {
 }
 
 const DEFAULTS = {
-  /** Records that are sent together. */
-  maxBatchSize: 100,
+  /** Records that are sent together. Each batch takes a round trip, and one instance has dozens of records. */
+  maxBatchSize: 1_000,
   flushIntervalMs: 1_000,
   producer: {
     /** Addresses with commas between. */

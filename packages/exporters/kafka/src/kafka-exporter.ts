@@ -17,6 +17,7 @@ import { readClientProperties } from './client-properties.js';
 import { stopIdleTimer } from './idle-timer.js';
 import { readKafkaConfiguration, topicOf, type KafkaConfiguration } from './kafka-configuration.js';
 import { describedFailure, failureKind } from './kafka-failure.js';
+import { MAX_BATCH_JSON_BYTES } from './limits.js';
 
 /** The only errors that can come from what is in a record. */
 const TOO_LARGE: ReadonlySet<string> = new Set(['MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE']);
@@ -40,7 +41,11 @@ export class KafkaExporter implements BatchExporter {
       acceptType: (recordType) => types.has(recordType),
       acceptValue: (valueType) => routes.has(valueType),
     });
-    context.setBatchLimits({ records: Math.max(maxBatchSize, 1), delayMs: flushIntervalMs });
+    context.setBatchLimits({
+      records: Math.max(maxBatchSize, 1),
+      jsonLength: MAX_BATCH_JSON_BYTES,
+      delayMs: flushIntervalMs,
+    });
     this.#configuration = configuration;
     this.#partitionId = context.partitionId;
     stopIdleTimer(import.meta.url);

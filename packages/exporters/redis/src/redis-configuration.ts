@@ -19,7 +19,7 @@ const DEFAULTS = {
   maxTimeToLiveInSeconds: 300,
   /** Removes entries as soon as all consumer groups have acknowledged them. */
   deleteAfterAcknowledge: false,
-  batchSize: 250,
+  batchSize: 2_000,
   batchCycleMillis: 500,
   /** A connection on which no reply arrives for so long is replaced. */
   requestTimeoutMs: 5_000,

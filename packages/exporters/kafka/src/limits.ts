@@ -1,0 +1,4 @@
+/** The limits of the Kafka exporter. */
+
+/** A batch ends with the record that reaches this size. Kafka takes 1 MB by default, and keys and framing need room too. */
+export const MAX_BATCH_JSON_BYTES = 768 * 1024;
