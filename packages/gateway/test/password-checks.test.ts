@@ -2,7 +2,10 @@
 import { randomBytes, scryptSync } from 'node:crypto';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { expect, it } from 'vitest';
+import { BasicAuthentication } from '../src/auth/basic-authentication.js';
+import { KnownCallers } from '../src/auth/known-callers.js';
 import { PasswordChecks } from '../src/auth/password-checks.js';
+import { StatusCode } from '../src/grpc/status.js';
 import { HashQueue } from '../src/identity/hash-queue.js';
 import { GUESSES_OF_ADDRESS, GUESSES_OF_USER } from '../src/limits.js';
 
@@ -49,6 +52,31 @@ it('stops guessing at one address, but neither other addresses nor connections t
   expect(() => check('right', worker)).toThrow('Too many wrong passwords');
   clock.nowMs += GUESSES_OF_USER.intervalMs;
   expect(check('right')).toBe(true);
+});
+
+it.each([
+  ['has a new password', [{ username: 'mia', passwordHash: cheapHash('new') }], 'right'],
+  ['is deleted', [], 'right'],
+  ['sends a wrong password', undefined, 'wrong'],
+])('rejects the next call of an admitted connection whose user %s', async (_, users, password) => {
+  const lists = { tenants: [], memberships: [], authorizations: [], roleAssignments: [] };
+  const directory = {
+    data: { ...lists, users: [{ username: 'mia', passwordHash: HASH }] },
+    current: async () => undefined,
+  };
+  const callers = new KnownCallers(directory, {}, SYSTEM_RUNTIME);
+  const basic = new BasicAuthentication(
+    callers,
+    { warn: () => undefined, debug: () => undefined },
+    SYSTEM_RUNTIME,
+  );
+  const peer = from('office');
+  const call = async (given: string) => basic.authenticate(`Basic ${btoa(`mia:${given}`)}`, peer);
+  expect(await call('right')).toBe(await call('right'));
+
+  if (users !== undefined) directory.data = { ...lists, users };
+
+  await expect(call(password)).rejects.toMatchObject({ code: StatusCode.UNAUTHENTICATED });
 });
 
 it('stops an address that tries one password on many users', async () => {

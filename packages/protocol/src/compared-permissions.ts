@@ -3,6 +3,7 @@
  * or the candidates of a task, and only the gateway knows what a caller was granted.
  */
 import type { Access } from './access.js';
+import { memoize } from './memoize.js';
 import type { Sender } from './record.js';
 import {
   type GrantedPermissions,
@@ -68,16 +69,33 @@ const COMPARED_PERMISSIONS: Readonly<Partial<Record<ValueType, Compared>>> = {
   VARIABLE_DOCUMENT: { needed: [UPDATE] },
 };
 
+/** A gateway resolves a caller's permissions once for each version of the identity data, so they can be the key of a cache. */
+const lastSendersOf = memoize<
+  GrantedPermissions,
+  Map<Compared, { access: Access; sender: Sender | undefined }>
+>(() => new Map());
+
 /** The sender of a command. It has permissions only if the partition has something to compare. */
-export function senderOfCommand(
-  { sender, permissions, maskedVariables }: Access,
-  valueType: ValueType,
-  intent: string,
+export function senderOfCommand(access: Access, valueType: ValueType, intent: string): Sender | undefined {
+  const { permissions } = access;
+  if (permissions.kind === 'all') return access.sender;
+  const compared =
+    valueType === 'JOB' && intent === 'COMPLETE' ? TO_COMPLETE_JOB : COMPARED_PERMISSIONS[valueType];
+  if (compared === undefined) return access.sender;
+  const lastSenders = lastSendersOf(permissions);
+  const last = lastSenders.get(compared);
+  if (last?.access.maskedVariables === access.maskedVariables && last.access.sender === access.sender)
+    return last.sender;
+  const sender = restrictedSender(access, permissions, compared);
+  lastSenders.set(compared, { access, sender });
+  return sender;
+}
+
+function restrictedSender(
+  { sender, maskedVariables }: Access,
+  permissions: GrantedPermissions,
+  { needed, lesser = [] }: Compared,
 ): Sender | undefined {
-  if (permissions.kind === 'all') return sender;
-  const isJobCompletion = valueType === 'JOB' && intent === 'COMPLETE';
-  const { needed = [], lesser = [] } =
-    (isJobCompletion ? TO_COMPLETE_JOB : COMPARED_PERMISSIONS[valueType]) ?? {};
   const unlimited = unlimitedPermissions(permissions);
   if (needed.every((permission) => isPermitted(unlimited, permission))) return sender;
   const scopesIn = (held: GrantedPermissions) =>

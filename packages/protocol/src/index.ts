@@ -252,3 +252,4 @@ export {
 } from './values/import.js';
 export { admitTheSame, inboundFingerprintOf, OUTDATED_INBOUND_EVENT } from './inbound-fingerprint.js';
 export { type InboundEventValue, NO_INBOUND_EVENT } from './values/inbound-event.js';
+export { memoize } from './memoize.js';

@@ -48,6 +48,9 @@ export const MAX_EPOCH_MS = 8_640_000_000_000_000;
  */
 export const LIST_WINDOW_RECORDS = 250_000;
 
+/** Different permissions of senders that a reader of the log keeps parsed. */
+export const MAX_CACHED_PERMISSIONS = 16;
+
 /** Characters from which the log refers to a JSON text that it has already (ADR 244). Stored logs rely on this number. */
 export const MIN_SHARED_JSON_LENGTH = 48;
 

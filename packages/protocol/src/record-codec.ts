@@ -15,7 +15,7 @@ import type { Key } from './key.js';
 import { recordKind, type RecordKind } from './record-kind.js';
 import type { AnyRecord, RecordEnvelope, RecordType, Sender } from './record.js';
 import { REJECTION_TYPES, rejectionTypeById } from './rejections.js';
-import type { GrantedPermissions } from './required-permissions.js';
+import { jsonOfPermissions, permissionsOfJson } from './stored-permissions.js';
 import { valueTypeById, valueTypeDescription } from './value-types.js';
 
 const RECORD_TYPE_MASK = 0b11;
@@ -304,7 +304,7 @@ function readRejectionType(reader: BatchReader): AnyRecord['rejectionType'] {
 
 function writeSender(writer: BatchWriter, { name, permissions }: Sender): void {
   writer.writeIdentifier(name);
-  if (permissions !== undefined) writer.writeString(JSON.stringify(permissions));
+  if (permissions !== undefined) writer.writeString(jsonOfPermissions(permissions));
 }
 
 function readSender(reader: BatchReader, extension: number): Sender | undefined {
@@ -314,7 +314,7 @@ function readSender(reader: BatchReader, extension: number): Sender | undefined 
   if ((extension & SENDER_PERMISSIONS) === 0) return { kind, name };
   const text = reader.readString();
   try {
-    return { kind, name, permissions: JSON.parse(text) as GrantedPermissions };
+    return { kind, name, permissions: permissionsOfJson(text) };
   } catch {
     throw reader.error('Expected the permissions of a sender to be JSON');
   }

@@ -41,9 +41,15 @@ export function isPerResource(required: RequiredPermission): required is PerReso
   return typeof required === 'object' && 'perResource' in required;
 }
 
+/** Splitting a name for each check would make new strings, which are slow as the keys of properties. */
+const PARTS = new Map<Permission, readonly [ResourceType, PermissionType]>();
+
 export function partsOfPermission(permission: Permission): readonly [ResourceType, PermissionType] {
+  let parts = PARTS.get(permission);
   // The type `Permission` is made of these two.
-  return permission.split('.') as [ResourceType, PermissionType];
+  if (parts === undefined)
+    PARTS.set(permission, (parts = permission.split('.') as [ResourceType, PermissionType]));
+  return parts;
 }
 
 export function scopeOfPermission(permissions: Permissions, permission: Permission): Scope {

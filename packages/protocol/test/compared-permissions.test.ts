@@ -58,3 +58,13 @@ test('any other caller sends only the grants that matter, and waits for the upgr
   });
   expect(levelOfCompletion(sender)).toBe(FEATURE_LEVELS.ENGINE_OF_8_9);
 });
+
+test('callers who share their permissions keep their own names', () => {
+  const access = accessWith({ UPDATE_PROCESS_INSTANCE: on('order') });
+  const other = { ...access, sender: { kind: 'user', name: 'mia' } };
+
+  const senders = [access, access, other].map((each) => senderOfCommand(each, 'JOB', 'FAIL'));
+
+  expect(senders.map(({ name }) => name)).toEqual(['worker', 'worker', 'mia']);
+  expect(senders[1]).toBe(senders[0]);
+});

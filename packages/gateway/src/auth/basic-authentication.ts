@@ -21,10 +21,18 @@ export interface PasswordSignIn {
   identify(user: User): Identified;
 }
 
+interface AdmittedCall {
+  readonly authorization: string | undefined;
+  readonly address: string;
+  readonly user: User;
+}
+
 export class BasicAuthentication implements PasswordSignIn {
   readonly #passwords: PasswordChecks;
   readonly #log: RefusalLog;
   readonly #proven = new WeakMap<User, Proven>();
+  /** Spares the next call of a connection the digest of its password, until the stored user changes. */
+  readonly #lastCalls = new WeakMap<object, AdmittedCall>();
 
   constructor(
     private readonly callers: KnownCallers,
@@ -37,8 +45,22 @@ export class BasicAuthentication implements PasswordSignIn {
   }
 
   authenticate(authorization: string | undefined, peer = IN_PROCESS): Identified | Promise<Identified> {
-    const user = this.check(credentialsOf(authorization), peer);
-    return 'then' in user ? user.then((checked) => this.identify(checked)) : this.identify(user);
+    const { connection, address } = peer;
+    const last = this.#lastCalls.get(connection);
+    if (
+      last?.address === address &&
+      last.authorization === authorization &&
+      this.callers.isCurrent(last.user)
+    )
+      return this.identify(last.user);
+    // Otherwise a guesser on a proxy's connection could compare any number of passwords with the remembered one.
+    this.#lastCalls.delete(connection);
+    const admit = (user: User): Identified => {
+      this.#lastCalls.set(connection, { authorization, address, user });
+      return this.identify(user);
+    };
+    const checked = this.check(credentialsOf(authorization), peer);
+    return 'then' in checked ? checked.then(admit) : admit(checked);
   }
 
   check(credentials: Credentials, peer: Peer): User | Promise<User> {

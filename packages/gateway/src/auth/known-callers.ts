@@ -49,6 +49,11 @@ export class KnownCallers {
     return this.directory.current().then(use);
   }
 
+  /** Whether the identity data is available, and has this user unchanged. */
+  isCurrent(user: User): boolean {
+    return this.directory.data !== undefined && this.userNamed(user.username) === user;
+  }
+
   /** @throws GrpcError (UNAVAILABLE) while the gateway has no identity data */
   userNamed(username: string): User | undefined {
     return this.#current().users.get(username);

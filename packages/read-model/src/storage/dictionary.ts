@@ -7,6 +7,7 @@ import { TupleMap } from './tuple-map.js';
 
 export class Dictionary<Key extends readonly SqlValue[]> {
   readonly #ids = new TupleMap<Key, number>();
+  readonly #keys = new Map<number, Key>();
   readonly #select: Statement<{ id: number; marked: number | null }>;
   readonly #unmark: Statement;
   readonly #insert: Statement;
@@ -37,7 +38,13 @@ export class Dictionary<Key extends readonly SqlValue[]> {
     return this.#ids.get(key) ?? this.#keep(key, this.#stored(key) ?? this.#added(key));
   }
 
+  /** Undefined unless `idOf` has given this number lately. */
+  cachedKeyOf(id: number): Key | undefined {
+    return this.#keys.get(id);
+  }
+
   clear(): void {
+    this.#keys.clear();
     this.#ids.clear();
   }
 
@@ -57,7 +64,8 @@ export class Dictionary<Key extends readonly SqlValue[]> {
   }
 
   #keep(key: Key, id: number): number {
-    if (this.#ids.values.length >= this.maxCached) this.#ids.clear();
+    if (this.#ids.values.length >= this.maxCached) this.clear();
+    this.#keys.set(id, key);
     this.#ids.add(key, id);
     return id;
   }

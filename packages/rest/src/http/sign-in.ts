@@ -7,7 +7,7 @@ import {
   type RoleSettings,
   textsInClaim,
 } from '@grevy/gateway';
-import { ALL_PERMISSIONS, type Permissions } from '@grevy/protocol';
+import { ALL_PERMISSIONS, memoize, type Permissions } from '@grevy/protocol';
 import type { SignIn } from '../call.js';
 
 export interface TokenClaimSettings {
@@ -35,8 +35,8 @@ export function signInOf(
 }
 
 /** Only tells the pages what to offer. The permissions themselves decide what is allowed. */
-function nearestRole(permissions: Permissions): Role {
+const nearestRole = memoize((permissions: Permissions): Role => {
   if (permissions.kind === 'all' || permissions.grants.RESOURCE?.CREATE !== undefined) return 'admin';
   const granted = Object.values(permissions.grants).flatMap((scopes) => Object.keys(scopes));
   return granted.some((name) => !name.startsWith('READ') && name !== 'ACCESS') ? 'operator' : 'viewer';
-}
+});

@@ -54,13 +54,17 @@ export function tenantOfSender({ authorizedTenants }: AnyRecord): string | null 
 /** Null if the instance is not known. */
 export function tenantOfInstance(tables: Tables, instance: number | null): string | null {
   const process = instance === null ? undefined : tables.processInstances.find(instance)?.process;
-  return process === undefined ? null : tenantBy(tables, TENANT_OF_PROCESS, process);
+  if (process === undefined) return null;
+  const [, tenantId] = tables.processes.cachedKeyOf(process) ?? [];
+  return tenantId ?? tenantBy(tables, TENANT_OF_PROCESS, process);
 }
 
 /** The process instance that a record names, directly or by one of its parts. */
-export function instanceOf(tables: Tables, { key, value }: AnyRecord): number | null {
+export function instanceOf(tables: Tables, { key, value, valueType }: AnyRecord): number | null {
   if ('processInstanceKey' in value && value.processInstanceKey > 0) return value.processInstanceKey;
-  return instanceOfKey(tables, 'scopeKey' in value ? value.scopeKey : key);
+  // Each table that lacks the key costs a query, and workers send many commands.
+  const job = valueType === 'JOB' ? tables.jobs.find(key) : undefined;
+  return job?.instance ?? instanceOfKey(tables, 'scopeKey' in value ? value.scopeKey : key);
 }
 
 /** The process instance that has this key, or that has a part with this key. */
