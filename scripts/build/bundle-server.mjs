@@ -6,8 +6,10 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { importSharedPackages } from './bundle-shared-packages.mjs';
 import { bundledPackages } from './bundled-packages.mjs';
+import { deferredModules } from './deferred-modules.mjs';
 import { markAsCommonJs } from './generated-files.mjs';
 import { ROOT } from './libraries.mjs';
+import { writeChunks } from './write-chunks.mjs';
 
 const packages = fileURLToPath(new URL('../../packages/', import.meta.url));
 const target = join(packages, 'grevy/dist');
@@ -32,15 +34,15 @@ const ENTRIES = [
     .map((file) => `server/dist/exporters/${file}`),
 ];
 
-/** Some bundled packages are CommonJS, which has `require` for the modules of Node.js. */
-const WITH_REQUIRE =
-  "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);";
-
-/** Nothing pushes metrics, and the class for it would load HTTP and TLS into every thread that has a metric. */
-const withoutPushgateway = {
-  name: 'without-pushgateway',
+/** Grevy neither pushes metrics nor adds exemplars to them, which would load HTTP, TLS and OpenTelemetry into every thread. */
+const withoutUnusedMetricsCode = {
+  name: 'without-unused-metrics-code',
   setup(bundler) {
-    bundler.onLoad({ filter: /prom-client[\\/]lib[\\/]pushgateway\.js$/ }, () => ({ contents: '' }));
+    const namespace = 'unused';
+    bundler.onResolve({ filter: /\/pushgateway$|^@opentelemetry\/api$/ }, ({ path, importer }) =>
+      importer.includes('prom-client') ? { namespace, path } : undefined,
+    );
+    bundler.onLoad({ filter: /./, namespace }, () => ({ contents: '' }));
   },
 };
 
@@ -59,21 +61,22 @@ export async function bundleServer(installed) {
   };
   const entryPoints = ENTRIES.map((entry) => join(packages, entry));
   const chunkNames = '[name]-[hash]';
-  const { metafile } = await build({
+  const { metafile, outputFiles } = await build({
     ...options,
     entryPoints,
     chunkNames,
     outdir: target,
     splitting: true,
     format: 'esm',
-    banner: { js: WITH_REQUIRE },
+    write: false,
     // Every thread keeps the source in memory. Names stay, and lines are short, so that stack traces can be read.
     minifyWhitespace: true,
     lineLimit: 160,
     metafile: true,
     external: installed,
-    plugins: [withoutPushgateway, importSharedPackages],
+    plugins: [withoutUnusedMetricsCode, deferredModules, importSharedPackages],
   });
+  writeChunks({ metafile, outputFiles });
   const cjs = join(target, 'cjs');
   await build({
     ...options,

@@ -1,7 +1,7 @@
 /** The commands that run a server, or work on its data and settings. Each is loaded when it runs. */
 import type { Command } from 'commander';
 import { addConnectorOptions, addManagementOptions } from '../connectors/connector-options.js';
-import { REST_ADDRESS_FLAG } from '../rest/rest-address.js';
+import { REST_ADDRESS_FLAG } from '../terminal/gateway-options.js';
 import { addFlags, FlagValues } from '../terminal/flag-options.js';
 import { addGatewayFlags } from '../terminal/help-layout.js';
 import type { AcceptLossCommandOptions } from './accept-loss.js';

@@ -2,14 +2,6 @@
 import { type ClientSettings, RestTransport } from '@grevy/client';
 import { UsageFailure } from '../terminal/failure.js';
 import type { FlagValues } from '../terminal/flag-options.js';
-import type { Flag } from '../terminal/flag.js';
-
-export const REST_ADDRESS_FLAG: Flag = {
-  name: 'restAddress',
-  type: 'string',
-  description:
-    "Address of the REST API, such as 'http://localhost:8080' (ZEEBE_REST_ADDRESS, default port 8080 of the gateway's host)",
-};
 
 /**
  * The flag takes precedence over the address of the client.

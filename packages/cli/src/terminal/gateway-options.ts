@@ -4,6 +4,13 @@ import type { FlagValues } from './flag-options.js';
 import type { Flag } from './flag.js';
 import { GREVY_VERSION } from '../version.js';
 
+export const REST_ADDRESS_FLAG: Flag = {
+  name: 'restAddress',
+  type: 'string',
+  description:
+    "Address of the REST API, such as 'http://localhost:8080' (ZEEBE_REST_ADDRESS, default port 8080 of the gateway's host)",
+};
+
 const DEFAULT_REQUEST_TIMEOUT_MS = 10_000;
 
 export const GATEWAY_FLAGS: readonly Flag[] = [

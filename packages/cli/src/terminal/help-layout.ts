@@ -1,8 +1,7 @@
 /** Help texts of grevy: what a command does comes first, how to reach the server last, since few need it. */
 import { Help, type Command } from 'commander';
-import { REST_ADDRESS_FLAG } from '../rest/rest-address.js';
 import { addFlags } from './flag-options.js';
-import { GATEWAY_FLAGS } from './gateway-options.js';
+import { GATEWAY_FLAGS, REST_ADDRESS_FLAG } from './gateway-options.js';
 
 const CONNECTION = 'Connection:';
 

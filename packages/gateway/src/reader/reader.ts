@@ -1,5 +1,6 @@
 /** Reads the models and evaluates the expressions that callers send, without holding up the gateway's event loop (ADR 185). */
 import type { Runtime } from '@grevy/protocol';
+import { systemZone } from '@grevy/runtime';
 import type { Caller } from '../caller.js';
 import { INLINE_READ_BUDGET, MAX_INLINE_DEPLOYMENT_BYTES, READER_THREAD_LIMITS } from '../limits.js';
 import { modelWarnings, type ModelFile } from '../model-warnings/model-warnings.js';
@@ -20,7 +21,6 @@ export class Reader {
   /** Deployments, checks and expressions do not wait for each other. Undefined if tasks run on the caller's thread. */
   readonly #threads: Readonly<Record<TaskName, ReaderThread>> | undefined;
   readonly #expressionTimeoutMs: number | undefined;
-  #zone: string | undefined;
 
   constructor({ runtime, requestTimeoutMs, expressionTimeoutMs, createThread }: ReaderOptions) {
     this.#runtime = runtime;
@@ -69,7 +69,6 @@ export class Reader {
   }
 
   #clock(): ReaderTask['clock'] {
-    this.#zone ??= Intl.DateTimeFormat().resolvedOptions().timeZone;
-    return { nowMs: this.#runtime.now(), zone: this.#zone };
+    return { nowMs: this.#runtime.now(), zone: systemZone().id };
   }
 }

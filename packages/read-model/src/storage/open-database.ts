@@ -112,6 +112,8 @@ function opened(
 function migrate(database: Database, steps: readonly string[]): void {
   inTransaction(database, () => {
     for (const step of steps.slice(versionOf(database))) database.exec(step);
+    // On its own, each addition would wait for a sync.
+    if (versionOf(database) === 0 && steps === SCHEMA_STEPS) database.exec(SCHEMA_ADDITIONS);
     database.exec(`PRAGMA user_version = ${Math.max(steps.length, versionOf(database))}`);
   });
 }

@@ -95,9 +95,9 @@ function prepare<Row>(database: Database, sql: string): Statement<Row> {
 
 /** Node.js warns that its SQLite module is experimental. That warning is of no use to the operator of a server. */
 function loadBuiltIn(): SqliteModule | undefined {
-  const ownVersion = process.versions.sqlite ?? '0';
-  const isRecent = ownVersion.localeCompare(MIN_SQLITE_VERSION, 'en', { numeric: true }) >= 0;
-  if (!isRecent) return undefined;
+  // A numeric collation would load ICU's tables, which delays the start.
+  const sortable = (version: string): string => version.replace(/\d+/g, (part) => part.padStart(4, '0'));
+  if (sortable(process.versions.sqlite ?? '0') < sortable(MIN_SQLITE_VERSION)) return undefined;
   const { emitWarning } = process;
   process.emitWarning = () => undefined;
   try {

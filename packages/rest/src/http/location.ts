@@ -7,6 +7,7 @@ export type Location = Readonly<Pick<URL, 'pathname' | 'search' | 'searchParams'
 
 /** Nothing in it is normalized or encoded by the URL parser. Nearly all commands have such a path. */
 const PLAIN_PATH = /^\/[\w/-]*$/;
+const NO_QUERY = new URLSearchParams();
 
 export function locationOf({ url }: IncomingMessage): Location {
   return parsed(url?.startsWith('/') === true ? url : '/');
@@ -27,7 +28,7 @@ export function withoutContextPath(
 }
 
 function parsed(target: string): Location {
-  if (PLAIN_PATH.test(target)) return { pathname: target, search: '', searchParams: new URLSearchParams() };
+  if (PLAIN_PATH.test(target)) return { pathname: target, search: '', searchParams: NO_QUERY };
   try {
     return new URL(`http://grevy${target}`);
   } catch {

@@ -1,6 +1,5 @@
 /** The server as a browser sees it. Every URL, redirect and cookie that the server makes for itself starts here (ADR 156). */
 import type { IncomingMessage } from 'node:http';
-import { TLSSocket } from 'node:tls';
 import type { TrustedProxies } from '@grevy/gateway';
 import { isPathPrefix, rememberLast } from '@grevy/runtime';
 
@@ -44,7 +43,7 @@ function requestedAddressOf(
 ): PublicAddress {
   const forwarded = proxies.has(socket.remoteAddress) ? headers : {};
   // Anybody may say this: it only makes the sender's own cookies and links stricter.
-  const isEncrypted = socket instanceof TLSSocket || firstOf(headers['x-forwarded-proto']) === 'https';
+  const isEncrypted = 'encrypted' in socket || firstOf(headers['x-forwarded-proto']) === 'https';
   const scheme = isEncrypted ? 'https' : 'http';
   const url = `${scheme}://${firstOf(forwarded['x-forwarded-host']) ?? headers.host ?? ''}`;
   const prefix = firstOf(forwarded['x-forwarded-prefix'])?.replace(/\/+$/, '') ?? '';

@@ -6,8 +6,6 @@ import type { Directory } from './directory.js';
 
 export type Named = Omit<Recipient, 'canOpen'>;
 
-const ALPHABET = new Intl.Collator('en');
-
 /** Where the server stores everybody, a membership of a user who does not exist names nobody. */
 export function storedPeople(directory: Directory, { users, groups }: IdentityData): readonly Named[] {
   const stored = {
@@ -56,7 +54,7 @@ export function matching(people: readonly Named[], search: string): readonly Nam
       return { person, label, searched, rank };
     })
     .filter(({ searched }) => words.every((word) => searched.includes(word)))
-    .sort((one, other) => one.rank - other.rank || ALPHABET.compare(one.label, other.label))
+    .sort((one, other) => one.rank - other.rank || one.label.localeCompare(other.label, 'en'))
     .map(({ person }) => person);
 }
 

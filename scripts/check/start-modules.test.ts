@@ -1,4 +1,4 @@
-// What a process loads that is a gateway without a broker, as the built packages import it.
+// The modules that a server and a standalone gateway load at their start, as the built packages import them.
 import { readFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -42,7 +42,7 @@ function load(file: string, loaded: Set<string>): void {
   }
 }
 
-it('has neither the engine nor LMDB', () => {
+it('starts a gateway without the engine and LMDB', () => {
   const loaded = new Set<string>();
   for (const start of STARTS) load(resolve(PACKAGES, start), loaded);
 
@@ -51,4 +51,14 @@ it('has neither the engine nor LMDB', () => {
   const heavy = [...loaded].filter((name) => /\/(engine|store)\/dist\/|^lmdb/.test(name));
   expect(heavy).toEqual([]);
   expect([...loaded].filter((name) => name.includes('/gateway/dist/')).length).toBeGreaterThan(50);
+});
+
+it('starts a server without the client, or a feature that has to be switched on', () => {
+  const loaded = new Set<string>();
+  for (const start of ['cli/dist/index.js', 'cli/dist/commands/start.js', 'server/dist/server.js'])
+    load(resolve(PACKAGES, start), loaded);
+
+  const optional = /\/(client|cluster|connectors|import|notifications|testing)\/dist\/index|^node:http2/;
+  expect([...loaded].filter((name) => optional.test(name))).toEqual([]);
+  expect(loaded).toContain('lmdb');
 });
