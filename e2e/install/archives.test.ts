@@ -68,6 +68,7 @@ it('ships the README of grevy with the pages that it links to', { timeout: 300_0
   expect(stdout.split('\n')).toEqual(
     expect.arrayContaining(['package/README.md', 'package/docs/guides/testing.md']),
   );
+  expect(stdout).not.toContain('docs/adr');
 });
 
 it('lists the libraries of the server and the monitor, and native ones', { timeout: 300_000 }, async () => {

@@ -1,4 +1,4 @@
-// `grevy demo` as the README has it: installed from the archive, visited in a browser, and stopped with Ctrl-C.
+// `grevy demo`, installed from the archive, visited in a browser, and stopped with Ctrl-C.
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, readdir } from 'node:fs/promises';

@@ -6,7 +6,7 @@ import { brokenLinks, filesBelow, readText } from '@grevy/test-support/repositor
 import { examplesOf, MANUAL_PAGES, PACKAGE_READMES, USER_PAGES } from '@grevy/test-support/repository/pages';
 
 /** What the archive of `grevy` contains of the repository. */
-const SHIPPED = /^(README\.md$|CHANGELOG\.md$|CONTRIBUTING\.md$|SECURITY\.md$|docs\/|examples\/)/;
+const SHIPPED = /^(README\.md$|CHANGELOG\.md$|CONTRIBUTING\.md$|SECURITY\.md$|docs\/(?!adr)|examples\/)/;
 
 /** Expressions that nobody outside the project would search for, each with the field's term. */
 const PRIVATE_WORDS: readonly (readonly [RegExp, string])[] = [
