@@ -171,3 +171,28 @@ test('the history of a running instance is not deleted', () => {
     VALUE_TYPES.HISTORY_DELETION.value.create(deletion),
   ]);
 });
+
+test.each([
+  ['before its start erases nothing', [], 300],
+  ['after its start still erases its messages, in several batches', ['START'], 0],
+  ['while it is suspended still erases its messages', ['START', 'SUSPEND'], 0],
+])('an erasure that is canceled %s', (_name, intents, left) => {
+  const { cluster, instances, create, addChunk, control, finish, outcomes } = scene(2, 1, {
+    maxBatchBytes: 32_768,
+  });
+  const key = create('DELETE_PROCESS_INSTANCE', { isErasure: true });
+  const message = { name: 'paid', correlationKey: 'a', timeToLive: 60_000 };
+  for (let chunk = 1; chunk <= 12; chunk += 1) {
+    const publish = () =>
+      cluster.partitions[chunk % 2].send('MESSAGE', 'PUBLISH', NO_KEY, message).record.key;
+    addChunk(key, chunk, Array.from({ length: 50 }, publish), 'MESSAGE');
+  }
+  addChunk(key, 13, instances);
+  for (const intent of intents) control(intent, key);
+
+  expect(control('CANCEL', key).record.intent).toBe('CANCELED');
+  finish();
+
+  expect(cluster.partitions.map(({ state }) => state.messages.table.size)).toEqual([left, left]);
+  expect(outcomes()).toEqual([]);
+});

@@ -38,11 +38,11 @@ export function batchOperationScene(partitionCount, instancesPerPartition, limit
   };
   const create = (batchOperationType, plan = {}, tenants = undefined) =>
     send('BATCH_OPERATION_CREATION', 'CREATE', NO_KEY, { batchOperationType, ...plan }, tenants).record.key;
-  const addChunk = (batchOperationKey, chunkNumber, keys) => {
+  const addChunk = (batchOperationKey, chunkNumber, keys, messageType = 'NONE') => {
     const items = keys.map((itemKey) => ({
       itemKey,
       decisionNumber: 0,
-      messageType: 'NONE',
+      messageType,
       processInstanceKey: itemKey,
       tenantId: '<default>',
     }));

@@ -20,6 +20,7 @@ import {
   sendTo,
   sendToOtherPartitions,
 } from './coordination.js';
+import { eraseRemainingMessages } from './erase-message.js';
 
 const LIFECYCLE = 'BATCH_OPERATION_LIFECYCLE_MANAGEMENT';
 type Lifecycle = typeof LIFECYCLE;
@@ -91,6 +92,9 @@ function handlerOf({ command, event, isAllowed }: Transition): CommandHandler<Li
       const isClients = commandKey !== NO_KEY && command !== 'FAIL';
       if (isClients && !operation.value.tenantIds.every((id) => processing.isAuthorizedFor(id))) {
         rejectMissing(processing, key, verb);
+      } else if (command === 'CANCEL' && !eraseRemainingMessages(processing, key)) {
+        processing.respond(LIFECYCLE, event, key, value);
+        processing.followUpInNextBatch(LIFECYCLE, command, NO_KEY, value);
       } else if (!isCoordinator(processing, key)) {
         processing.event(LIFECYCLE, event, key, value);
       } else if (isAllowed(operation.state, value)) {

@@ -27,3 +27,20 @@ export function eraseMessage(
     isErasure: true,
   });
 }
+
+/**
+ * A message is found through its receiver, which another partition may have erased already. An erasure that is canceled after its
+ * start therefore still erases its messages, which are its first items.
+ * @returns false if the batch has no capacity for all of them
+ */
+export function eraseRemainingMessages(processing: Processing, key: Key): boolean {
+  const { state, batch } = processing;
+  for (let isFirst = true; ; isFirst = false) {
+    const operation = state.batchOperations.get(key);
+    if (operation === undefined || operation.state === 'CREATED') return true;
+    const item = state.batchOperations.nextItemOf(operation);
+    if (item === undefined || item.messageType === 'NONE') return true;
+    if (!isFirst && !batch.hasCapacityFor(processing.environment.limits.maxBatchBytes / 2)) return false;
+    eraseMessage(processing, key, item);
+  }
+}
