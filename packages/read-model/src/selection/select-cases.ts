@@ -96,12 +96,17 @@ export async function selectMessages(
   instances: readonly number[],
   expiredByMs: number,
 ): Promise<SelectedMessages> {
-  const rows = await inPages(instances, async (keys) =>
-    inPages(await readModel.ask('case-addresses', { keys }, FULL_ACCESS), (addresses) =>
-      readModel.ask('case-messages', { addresses }, FULL_ACCESS),
-    ),
+  const addresses = await inPages(instances, (keys) =>
+    readModel.ask('case-addresses', { keys }, FULL_ACCESS),
   );
-  const all = [...new Map(rows.map((row) => [row.key, row])).values()];
+  const rows = await inPages(addresses, (page) =>
+    readModel.ask('case-messages', { addresses: page }, FULL_ACCESS),
+  );
+  // A buffered message has no row if an earlier receiver has taken the row with it.
+  const received = addresses.flatMap(({ message: key, tenantId }): CaseMessage[] =>
+    key !== null && key > 0 ? [{ key, tenantId, expiryMs: 0, receivers: '[]' }] : [],
+  );
+  const all = [...new Map([...received, ...rows].map((row) => [row.key, row])).values()];
   const erased = new Set(instances);
   const others = await existingInstances(
     readModel,

@@ -16,6 +16,8 @@ import { asDamaged } from './document-sweep.js';
 export interface StoredDocument {
   readonly store: DocumentStore;
   readonly entry: DocumentEntry;
+  /** The instances and messages by whose references the document was found. */
+  readonly holders: readonly number[];
 }
 
 export interface FoundDocuments {
@@ -68,7 +70,7 @@ export class CaseDocuments {
         const entry = await readEntry(store.storage, key).catch(asDamaged);
         if (entry === undefined) continue;
         if (entry !== 'damaged' && naming.some((reference) => belongsTo(entry, reference)))
-          own.push({ store, entry });
+          own.push({ store, entry, holders: naming.map(({ holder }) => holder) });
         else otherCount += 1;
       }
     }
@@ -84,8 +86,9 @@ export class CaseDocuments {
     const ignored = new Set(ignoredHolders);
     return inPages(all, async (page) => {
       const documents = page.map(({ entry: { documentId, contentHash } }) => ({ documentId, contentHash }));
+      const naming = new Set(page.flatMap(({ holders }) => holders.filter((key) => ignored.has(key))));
       const held = new Set(
-        await readModel.ask('held-documents', { documents, ignoredHolders, nowMs }, FULL_ACCESS),
+        await readModel.ask('held-documents', { documents, ignoredHolders: [...naming], nowMs }, FULL_ACCESS),
       );
       const owners = page.flatMap(({ entry }) => instanceOf(entry) ?? []).filter((key) => !ignored.has(key));
       const existing = await existingInstances(readModel, owners);

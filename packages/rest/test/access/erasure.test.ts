@@ -149,6 +149,14 @@ describe('a message', () => {
     expect((await publish('both')).status).toBe(200);
   });
 
+  it('goes with a case that has received it after its first receiver was deleted', async () => {
+    await post(`/process-instances/${await finished('claim', 'later')}/deletion`);
+
+    await erase(await finished('observer', 'later'));
+
+    expect((await publish('later')).status).toBe(200);
+  });
+
   it.each([
     [false, 1, 409],
     [true, 0, 200],
