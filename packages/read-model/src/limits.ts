@@ -311,6 +311,9 @@ export const MAX_ERASED_INSTANCES = 100_000;
 /** How long the deletion of a removed instance's documents is tried, for example while their store is down. */
 export const RELEASED_REFERENCE_RETENTION_MS = 7 * 86_400_000;
 
+/** The deletion is also tried for at least this long while the server runs, which is enough for several sweeps of the documents. */
+export const RELEASED_REFERENCE_GRACE_MS = { wallClock: 30 * 60_000, controlledClock: 10_000 } as const;
+
 /** Milliseconds to wait for the read model before a resource's history is selected, and until a batch operation is shown. */
 export const SELECTION_WAIT_MS = 10_000;
 

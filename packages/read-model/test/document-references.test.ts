@@ -4,6 +4,8 @@ import { expect, it } from 'vitest';
 import { CLAIM_FILES } from '@grevy/test-support/models/claim-case';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
 import { completeDocumentReferences } from '../src/entities/document-references/restoring.js';
+import { RELEASED_REFERENCE_GRACE_MS } from '../src/limits.js';
+import { Cleanup } from '../src/retention/cleanup.js';
 import { removeExpired } from '../src/retention/remove-expired.js';
 
 const DOCUMENTS = ['short', 'long', 'unused'].map((documentId) => ({
@@ -73,4 +75,19 @@ it('forgets the references of expired instances and messages after a week', () =
   };
 
   expect([rowsAfter(1), heldIn(scenario), rowsAfter(7), rowsAfter(9)]).toEqual([4, [], 4, 0]);
+});
+
+it('gives the sweep of documents time to see the released references after a long stop', () => {
+  const { database, projection } = started().scenario;
+  database.exec('UPDATE documentReferences SET releasedMs = 1');
+  const cleanup = new Cleanup(projection, {
+    retention: { afterEndMs: null, ofProcess: {} },
+    followsWallClock: true,
+  });
+  const rowsAfter = (runningMs: number) => {
+    cleanup.step(30 * 86_400_000 + runningMs, () => projection.write());
+    return database.prepare('SELECT * FROM documentReferences').all().length;
+  };
+
+  expect([0, 60_000, RELEASED_REFERENCE_GRACE_MS.wallClock].map(rowsAfter)).toEqual([2, 2, 0]);
 });

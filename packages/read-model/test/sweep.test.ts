@@ -13,6 +13,7 @@ import { removeExpired, type Retention } from '../src/retention/remove-expired.j
 import { Sweep } from '../src/retention/sweep.js';
 import { InstanceTrimming } from '../src/retention/trim-instances.js';
 import { releaseIds, removeUnusedRows } from '../src/retention/unused-rows.js';
+import { addGap } from '../src/storage/history-gaps.js';
 import { wrongCounters } from './support/stored-truth.js';
 
 const DAY_MS = 86_400_000;
@@ -220,6 +221,69 @@ describe('a running instance', () => {
 
     expect(masks.valuesOf(keyFromText(key)).hideIn(`was ${tokenOf(0)}`)).toBe('was (hidden)');
     expect(column(scenario, 'json_array_length(writtenValues) FROM trimmedInstances')).toEqual([2]);
+  });
+
+  it('loses the old flows that it has taken after a gap in the history', () => {
+    const rowsAfter = (days: number) => {
+      const { scenario } = loop(days, ({ database }) =>
+        addGap(database, 1, { fromPosition: 0, fromMs: 0, untilPosition: 100, untilMs: 0, isAccepted: true }),
+      );
+      sweep(scenario, 0.5, TRIMMED);
+      return column(scenario, "1 FROM flowsAfterGaps JOIN elements ON id = element WHERE elementId = 'f2'")
+        .length;
+    };
+    expect([rowsAfter(5), rowsAfter(9)]).toEqual([2, 2]);
+  });
+
+  describe('with documents', () => {
+    const reference = (documentId: string) => ({
+      'camunda.document.type': 'camunda',
+      documentId,
+      contentHash: 'ab',
+    });
+    const documents = ['lasting', 'old', 'called', 'recent'].map(reference);
+    const heldIn = (scenario: Scenario) =>
+      scenario
+        .ask('held-documents', { documents, ignoredHolders: [], nowMs: 0 })
+        .map((index) => documents[index].documentId);
+
+    function trimmed(deletesDocuments: boolean): Scenario {
+      const scenario = new Scenario();
+      scenario.deploy(`process loop
+        start: startEvent
+        call: callActivity calls=child out.isDone="=true"
+        work: serviceTask type=work
+        f1: start -> call
+        f2: call -> work
+        f3: work -> work
+      process child
+        begin: startEvent
+        fetch: serviceTask type=fetch
+        f4: begin -> fetch`);
+      scenario.create('loop', JSON.stringify({ terms: reference('lasting'), scan: reference('old') }));
+      complete(scenario, 'fetch', { own: reference('called') });
+      scenario.engine.advance(DAY_MS);
+      // The history keeps only the beginning of this value when it is overwritten.
+      complete(scenario, 'work', { scan: ['x'.repeat(9_000), reference('recent')] });
+      scenario.engine.advance(9 * DAY_MS);
+      complete(scenario, 'work', { scan: null });
+      sweep(scenario, 0.5, { ...TRIMMED, deletesDocuments });
+      return scenario;
+    }
+
+    it('keeps all references of its case for an erasure, unless documents are deleted with the history', () => {
+      expect(heldIn(trimmed(false))).toEqual(['lasting', 'old', 'called', 'recent']);
+    });
+
+    it('releases the references of the values that it has lost, until it gets one back', () => {
+      const scenario = trimmed(true);
+      expect(heldIn(scenario)).toEqual(['lasting', 'recent']);
+
+      complete(scenario, 'work', { scan: reference('old') });
+      sweep(scenario, 3, { ...TRIMMED, deletesDocuments: true });
+
+      expect(heldIn(scenario)).toEqual(['lasting', 'old']);
+    });
   });
 
   it('has the same rows on a replica that sweeps less often', () => {

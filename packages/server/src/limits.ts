@@ -76,6 +76,9 @@ export const MAX_GATEWAYS_BY_DEFAULT = 4;
 /** How often expired documents are removed. */
 export const DOCUMENT_SWEEP_PERIOD_MS = 60_000;
 
+/** The same under a controlled clock, where days can pass in a second. */
+export const CONTROLLED_DOCUMENT_SWEEP_PERIOD_MS = 2_000;
+
 /** How far a sweep for the documents of removed cases goes back before the previous one, because replicas remove them at different times. */
 export const CASE_SWEEP_OVERLAP_MS = 5 * 60_000;
 

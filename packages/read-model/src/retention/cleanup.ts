@@ -5,6 +5,7 @@ import {
   INSTANCES_PER_CLEANUP,
   MAX_CLEANUP_PERIOD_MS,
   MIN_CLEANUP_PERIOD_MS,
+  RELEASED_REFERENCE_GRACE_MS,
 } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
 import { releaseFreePages } from '../storage/free-space.js';
@@ -30,6 +31,8 @@ export class Cleanup {
   #endedInstances = 0;
   /** The time of the newest record, and the wall clock when a step first saw it. */
   #newestRecord = { recordTimeMs: -1, seenMs: 0 };
+  /** The latest rounds, each with the wall clock at its end. */
+  #endedRounds: { readonly roundMs: number; readonly wallClockMs: number }[] = [];
 
   constructor(
     private readonly projection: Projection,
@@ -68,11 +71,30 @@ export class Cleanup {
     // Rows that are only in memory would be left behind.
     write();
     releaseIds(projection);
-    const hasMore = removeExpired(projection, settings.retention, nowMs, maxInstances);
+    const hasMore = removeExpired(
+      projection,
+      settings.retention,
+      nowMs,
+      maxInstances,
+      this.#sweptMs(wallClockMs),
+    );
     if (hasMore) write();
-    if (!hasMore && !releaseFreePages(projection.tables.database)) return this.periodMs;
+    if (!hasMore && !releaseFreePages(projection.tables.database)) {
+      this.#endedRounds.push({ roundMs: nowMs, wallClockMs });
+      return this.periodMs;
+    }
     this.#roundMs = nowMs;
     return CLEANUP_PAUSE_MS;
+  }
+
+  /** After a long stop or a jump of the clock, released references would expire before their documents are deleted. */
+  #sweptMs(wallClockMs: number): number {
+    const graceMs =
+      RELEASED_REFERENCE_GRACE_MS[this.settings.followsWallClock === true ? 'wallClock' : 'controlledClock'];
+    const index = this.#endedRounds.findLastIndex((round) => round.wallClockMs + graceMs <= wallClockMs);
+    if (index === -1) return 0;
+    this.#endedRounds = this.#endedRounds.slice(index);
+    return this.#endedRounds[0]?.roundMs ?? 0;
   }
 
   /** The time by the engine's clock. */

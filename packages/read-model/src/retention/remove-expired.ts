@@ -22,11 +22,14 @@ export interface Retention {
   readonly whileRunningMs?: number | null;
   /** How long a deleted resource can still be read. Default: null. */
   readonly deletedResourcesMs?: number | null;
+  /** Whether documents are deleted with the history. Otherwise a running instance keeps all references, for a later erasure. */
+  readonly deletesDocuments?: boolean;
 }
 
 /**
  * Does one step. Everything that the projection has applied must be written before the step, and the projection must write again
  * after the step.
+ * @param sweptMs the sweep of documents has had time to see the references that were released until then
  * @returns whether there may be more to remove
  */
 export function removeExpired(
@@ -34,13 +37,14 @@ export function removeExpired(
   retention: Retention,
   nowMs: number,
   maxInstances = INSTANCES_PER_CLEANUP,
+  sweptMs = nowMs,
 ): boolean {
   const { database } = projection.tables;
   const hold = retentionHold(database, projection.partitionId);
   const removed = removeExpiredInstances(projection, retention, nowMs, hold, maxInstances);
   if (removed > 0) return true;
   dateReleasedReferences(database, nowMs);
-  return removeExpiredRows(projection, retention, nowMs, hold);
+  return removeExpiredRows(projection, retention, nowMs, hold, sweptMs);
 }
 
 export function auditRetentionOf(
@@ -101,6 +105,7 @@ function removeExpiredRows(
   retention: Retention,
   nowMs: number,
   hold: RetentionHold,
+  sweptMs: number,
 ): boolean {
   const { afterEndMs } = retention;
   let hasMore = false;
@@ -108,12 +113,13 @@ function removeExpiredRows(
     const retentionMs = own === 'audit' ? auditRetentionOf(retention, afterEndMs) : own;
     if (expired === undefined || retentionMs === null) continue;
     const heldFromMs = CHANGED_KINDS.some((kind) => kind === table) ? hold.fromMs : Infinity;
+    const neededFromMs = table === 'documentReferences' ? sweptMs : Infinity;
     const key = primaryKeyOf({ prepare: (sql) => statements.prepared(sql) }, table).join(', ');
     const { changes } = statements
       .prepared(
         `DELETE FROM ${table} WHERE (${key}) IN (SELECT ${key} FROM ${table} WHERE ${expired} LIMIT ?2)`,
       )
-      .run(Math.min(nowMs - retentionMs, heldFromMs), ROWS_PER_CLEANUP);
+      .run(Math.min(nowMs - retentionMs, heldFromMs, neededFromMs), ROWS_PER_CLEANUP);
     hasMore ||= Number(changes) === ROWS_PER_CLEANUP;
   }
   return hasMore;

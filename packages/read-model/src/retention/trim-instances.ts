@@ -1,6 +1,7 @@
 /** Removes the old history of process instances that are still running, if a setting asks for that (ADR 125). */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { retentionHold } from '../change-feed/retention-hold.js';
+import { inheritReferences, releaseTrimmedReferences } from '../entities/document-references/trimming.js';
 import { type CountedElement, countElement } from '../entities/element-instances/counters.js';
 import type { ProcessRow } from '../entities/process-definitions/row.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
@@ -83,10 +84,14 @@ export class InstanceTrimming {
           .all(key, beforeMs)
           .filter(isExpired);
         while (called.length > 0) {
-          for (const each of called.splice(-INSTANCES_PER_CLEANUP)) removeInstance(tables, each.key);
+          for (const each of called.splice(-INSTANCES_PER_CLEANUP)) {
+            inheritReferences(tables, key, each.key);
+            removeInstance(tables, each.key);
+          }
           yield 'removed';
         }
         yield* trimInstance(tables, [key, beforeMs, auditBeforeMs]);
+        if (this.retention.deletesDocuments === true) releaseTrimmedReferences(tables, key, beforeMs);
       }
     }
     this.#trimmedMs = trimmedMs;

@@ -134,7 +134,7 @@ CREATE TABLE IF NOT EXISTS flowsAfterGaps (
 -- in documentScans is no longer that of the partition, and the variables are scanned again.
 CREATE TABLE IF NOT EXISTS documentReferences (
   holder INTEGER NOT NULL, document TEXT NOT NULL, proof TEXT NOT NULL, tenantId TEXT NOT NULL, isMessage INTEGER NOT NULL,
-  releasedMs INTEGER, isErased INTEGER NOT NULL DEFAULT 0, PRIMARY KEY (holder, document, proof)
+  writtenMs INTEGER NOT NULL, releasedMs INTEGER, isErased INTEGER NOT NULL DEFAULT 0, PRIMARY KEY (holder, document, proof)
 ) WITHOUT ROWID;
 CREATE INDEX IF NOT EXISTS heldDocuments ON documentReferences (document) WHERE releasedMs IS NULL;
 CREATE INDEX IF NOT EXISTS documentsOfMessages ON documentReferences (holder) WHERE releasedMs IS NULL AND isMessage = 1;

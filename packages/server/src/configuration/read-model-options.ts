@@ -22,6 +22,7 @@ export function readModelOptions(configuration: Configuration): ReadModelSetting
       afterEndMs: configuration.value(SETTINGS['grevy.readModel.retention']) ?? null,
       ofProcess: Object.fromEntries(ofProcess),
       whileRunningMs: configuration.value(SETTINGS['grevy.readModel.retentionWhileRunning']) ?? null,
+      deletesDocuments: configuration.value(SETTINGS['grevy.documents.deleteWithHistory']),
       deletedResourcesMs:
         configuration.value(SETTINGS['grevy.readModel.retentionOfDeletedResources']) ?? null,
       auditMs: configuration.value(SETTINGS['grevy.audit.retention']) ?? null,

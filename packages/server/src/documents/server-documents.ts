@@ -12,7 +12,12 @@ import {
   removeExpiredDocuments,
 } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { ABANDONED_UPLOAD_MS, CASE_SWEEP_FAILURES_PER_WARNING, DOCUMENT_SWEEP_PERIOD_MS } from '../limits.js';
+import {
+  ABANDONED_UPLOAD_MS,
+  CASE_SWEEP_FAILURES_PER_WARNING,
+  CONTROLLED_DOCUMENT_SWEEP_PERIOD_MS,
+  DOCUMENT_SWEEP_PERIOD_MS,
+} from '../limits.js';
 import { CaseDocumentSweep, type CaseHistory } from './case-document-sweep.js';
 import { ClusterStorage } from './cluster-storage.js';
 import { BUILT_IN_STORES, type DocumentSettings, type DocumentStoreSettings } from './document-settings.js';
@@ -112,7 +117,9 @@ export class ServerDocuments {
           `The documents of removed cases cannot be deleted: ${String(error)}`,
         );
     }
-    if (!signal.aborted) this.#timer = this.#sweepAfter(DOCUMENT_SWEEP_PERIOD_MS);
+    const periodMs =
+      this.options.clock === SYSTEM_RUNTIME ? DOCUMENT_SWEEP_PERIOD_MS : CONTROLLED_DOCUMENT_SWEEP_PERIOD_MS;
+    if (!signal.aborted) this.#timer = this.#sweepAfter(periodMs);
   }
 
   /** Where nobody else writes, no upload from before the start is still running. */

@@ -1,11 +1,18 @@
 /** Notes the documents in variables and messages. A reference stays when its variable is overwritten, as the former value does. */
 import type { MessageValue } from '@grevy/protocol';
+import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
 import { referencesIn } from './references.js';
 
-export const INSERT_REFERENCE =
-  'INSERT OR IGNORE INTO documentReferences (holder, document, proof, tenantId, isMessage) VALUES (?, ?, ?, ?, ?)';
+export const INTO_REFERENCES =
+  'INTO documentReferences (holder, document, proof, tenantId, isMessage, writtenMs)';
+
+/** A running instance may get a reference back that a trim has released. */
+export const RENEW_REFERENCE =
+  'ON CONFLICT DO UPDATE SET writtenMs = max(writtenMs, excluded.writtenMs), releasedMs = NULL WHERE isErased = 0';
+
+export const INSERT_REFERENCE = `INSERT ${INTO_REFERENCES} VALUES (?, ?, ?, ?, ?, ?) ${RENEW_REFERENCE}`;
 
 /** Variables also come from imports and from the engine's state, so `applyVariable` notes their documents. */
 export function projectDocumentReferences(tables: Tables): Projector<never> {
@@ -18,17 +25,15 @@ export function projectDocumentReferences(tables: Tables): Projector<never> {
 
 export function noteDocumentsOfInstance(
   { statements }: Tables,
-  key: number,
-  tenantId: string,
-  json: string,
+  { value, timestamp }: ProjectedEvent<'VARIABLE'>,
 ): void {
-  for (const { document, proof } of referencesIn(json))
-    statements.add(INSERT_REFERENCE, key, document, proof, tenantId, 0);
+  for (const { document, proof } of referencesIn(value.value))
+    statements.add(INSERT_REFERENCE, value.processInstanceKey, document, proof, value.tenantId, 0, timestamp);
 }
 
 export function noteDocumentsOfMessage({ statements }: Tables, key: number, message: MessageValue): void {
   for (const { variables } of [message, ...message.inbound.variants]) {
     for (const { document, proof } of referencesIn(variables))
-      statements.add(INSERT_REFERENCE, key, document, proof, message.tenantId, 1);
+      statements.add(INSERT_REFERENCE, key, document, proof, message.tenantId, 1, 0);
   }
 }

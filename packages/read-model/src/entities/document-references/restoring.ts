@@ -68,14 +68,14 @@ export function advanceDocumentScan(
 function scanVariables(database: Database, firstKey: number, lastKey: number): readonly SqlValue[][] {
   const rows = [];
   for (const [table, key, value] of VALUE_COLUMNS) {
-    const select = database.prepare<{ instance: number; tenantId: string; json: string }>(
-      `SELECT v.instance, p.tenantId, t.${value} AS json FROM main.${table} t CROSS JOIN main.variables v ON v.key = t.${key}
+    const select = database.prepare<{ instance: number; tenantId: string; changedMs: number; json: string }>(
+      `SELECT v.instance, p.tenantId, v.changedMs, t.${value} AS json FROM main.${table} t CROSS JOIN main.variables v ON v.key = t.${key}
        CROSS JOIN main.processInstances i ON i.key = v.instance CROSS JOIN main.processes p ON p.id = i.process
        WHERE t.${key} BETWEEN ? AND ? AND instr(t.${value}, '${TYPE_FIELD}')`,
     );
-    for (const { instance, tenantId, json } of select.iterate(firstKey, lastKey))
+    for (const { instance, tenantId, changedMs, json } of select.iterate(firstKey, lastKey))
       for (const { document, proof } of referencesIn(json))
-        rows.push([instance, document, proof, tenantId, 0]);
+        rows.push([instance, document, proof, tenantId, 0, changedMs]);
   }
   return rows;
 }

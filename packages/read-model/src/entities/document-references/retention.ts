@@ -40,7 +40,7 @@ export function releaseErasedReferences(
 ): void {
   if (messageType === 'REJECTED_MESSAGE') return;
   if (resourceType === 'PROCESS_INSTANCE')
-    statements.add(INSERT_REFERENCE, resourceKey, UPLOADED_FOR_HOLDER, '', tenantId, 0);
+    statements.add(INSERT_REFERENCE, resourceKey, UPLOADED_FOR_HOLDER, '', tenantId, 0, 0);
   statements.add(
     `UPDATE documentReferences ${RELEASE}, isErased = 1 WHERE holder = ?2 AND isErased = 0`,
     erasedMs,

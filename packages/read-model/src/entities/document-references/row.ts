@@ -15,7 +15,9 @@ export interface DocumentReferenceRow {
   readonly proof: string;
   readonly tenantId: string;
   readonly isMessage: number;
-  /** When the holder was removed. Null while it exists, and 0 until the next cleanup notes the time. */
+  /** When a variable was last written with the reference; 0 for a message. */
+  readonly writtenMs: number;
+  /** When the holder was removed, or lost the reference in a trim. Null before that, and 0 until the next cleanup notes the time. */
   readonly releasedMs: number | null;
   readonly isErased: number;
 }

@@ -6,6 +6,8 @@ export const SEQUENCE_FLOW_RETENTION: TableRules<SequenceFlowTables> = {
   takenFlows: PART_OF_INSTANCE,
   flowsAfterGaps: {
     ...PART_OF_INSTANCE,
+    trimmed:
+      'instance = ?1 AND since < (SELECT max(until) FROM elementInstances WHERE instance = ?1 AND endedMs < ?2)',
     expired: 'NOT EXISTS (SELECT 1 FROM takenFlows f WHERE f.instance = flowsAfterGaps.instance)',
     retentionMs: 0,
   },

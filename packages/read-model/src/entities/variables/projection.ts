@@ -31,7 +31,7 @@ export function projectVariables(tables: Tables, { position }: ProjectionStart):
 }
 
 export function applyVariable(tables: Tables, event: VariableEvent, author = UNKNOWN_AUTHOR): void {
-  noteDocumentsOfInstance(tables, event.value.processInstanceKey, event.value.tenantId, event.value.value);
+  noteDocumentsOfInstance(tables, event);
   switch (event.intent) {
     case 'CREATED':
     case 'UPDATED':

@@ -13,7 +13,7 @@ import type { QueryDefinition } from '../query-definition.js';
 import type { KeysQuery } from './case-parts.js';
 import { internalQuery, LISTED } from './internal-query.js';
 
-export type DocumentReference = Omit<DocumentReferenceRow, 'isMessage'>;
+export type DocumentReference = Omit<DocumentReferenceRow, 'isMessage' | 'writtenMs'>;
 
 export interface ReleasedReferencesQuery {
   readonly partitionId: number;

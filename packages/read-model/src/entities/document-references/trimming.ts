@@ -1,0 +1,35 @@
+/** What becomes of the references in the history that a running instance loses (ADR 125). */
+import type { Tables } from '../../projection/tables.js';
+import { WHOLE_VALUE } from '../../search/variable-value.js';
+import { INTO_REFERENCES, RENEW_REFERENCE } from './projection.js';
+import { referencesIn } from './references.js';
+
+const INHERIT = `INSERT ${INTO_REFERENCES} SELECT ?1, document, proof, tenantId, 0, writtenMs FROM documentReferences
+  WHERE holder = ?2 AND releasedMs IS NULL ${RENEW_REFERENCE}`;
+
+/** A former value may be cut off, so it counts as having every reference that was written since it was set. */
+const IS_OLD = `holder = ?1 AND releasedMs IS NULL AND writtenMs < ?2 AND writtenMs < (
+  SELECT coalesce(min(former.changedMs), ?2) FROM variables v CROSS JOIN formerValues former ON former.variable = v.key
+  WHERE instance = ?1)`;
+
+/** The caller keeps the references of a called instance that is trimmed, so that an erasure of the case finds their documents. */
+export function inheritReferences({ statements }: Tables, caller: number, called: number): void {
+  statements.add(INHERIT, caller, called);
+}
+
+/** The old values of the instance must have left the file. */
+export function releaseTrimmedReferences({ statements }: Tables, instance: number, beforeMs: number): void {
+  if (!statements.prepared(`SELECT 1 FROM documentReferences WHERE ${IS_OLD}`).get(instance, beforeMs))
+    return;
+  const values = statements.prepared<{ json: string | null }>(
+    `SELECT ${WHOLE_VALUE} AS json FROM variables WHERE instance = ?`,
+  );
+  const current = new Set<string>();
+  for (const { json } of values.iterate(instance))
+    for (const { document } of referencesIn(json ?? '')) current.add(document);
+  statements
+    .prepared(
+      `UPDATE documentReferences SET releasedMs = 0 WHERE ${IS_OLD} AND document NOT IN (SELECT value FROM json_each(?3))`,
+    )
+    .run(instance, beforeMs, JSON.stringify([...current]));
+}
