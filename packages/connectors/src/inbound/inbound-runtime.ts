@@ -7,7 +7,7 @@ import type { LazyInboundConnector } from './built-in-inbound-connectors.js';
 import { groupElements } from './deduplication.js';
 import { DeployedElements } from './deployed-elements.js';
 import { Discovery } from './discovery.js';
-import type { InboundElement } from './inbound-element.js';
+import { type InboundElement, processOf } from './inbound-element.js';
 import type { EventCount, EventOutcome, InboundOptions, ListenerStatus } from './inbound-options.js';
 import type { InboundServices } from './listener-context.js';
 import { Listener } from './listener.js';
@@ -152,6 +152,9 @@ export class InboundRuntime {
       this.#running.add(listener.ended);
       void listener.ended.then(() => this.#running.delete(listener.ended));
     }
+    const processes = new Set(elements.map(({ definition }) => processOf(definition)));
+    for (const [key, count] of this.#eventCounts)
+      if (!processes.has(processOf(count))) this.#eventCounts.delete(key);
     this.#knowsElements = true;
     await this.#listenersStarted();
     this.#server?.routes.reviewAll();
