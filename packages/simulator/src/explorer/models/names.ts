@@ -30,6 +30,13 @@ export const DECISION_ID = 'rate';
 export const FORM_ID = 'details';
 export const SCRIPT_ID = 'robot';
 
+export const DOCUMENT_TEXT = 'An invoice';
+export const DOCUMENT_REFERENCE = {
+  'camunda.document.type': 'camunda',
+  documentId: 'invoice',
+  contentHash: '8097868b8350ef9ac3a95df806e23b3585779acabf22bb8ef938fcc9ad292f68',
+} as const;
+
 /** The usual values of each variable. Models correlate messages by `key`, and loop over `items`. The last two name cases. */
 const VARIABLE_VALUES: Readonly<Record<string, readonly Json[]>> = {
   key: CORRELATION_KEYS,
@@ -37,6 +44,7 @@ const VARIABLE_VALUES: Readonly<Record<string, readonly Json[]>> = {
   paid: [true, false],
   items: [['a', 'b'], ['a', 'b'], ['a'], [], [1, 2, 3]],
   item: ['a', 'b'],
+  scan: [DOCUMENT_REFERENCE, null, null],
   claimId: ['C-1', 17],
   taskContextDisplayName: ['Ana Souza – Taxi', 'Jörg MÜLLER'],
 };

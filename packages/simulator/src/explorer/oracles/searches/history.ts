@@ -7,7 +7,7 @@ export class History {
   readonly #byType: ReadonlyMap<ValueType, readonly AnyRecord[]>;
   readonly #computed = new Map<unknown, unknown>();
 
-  constructor(private readonly records: readonly AnyRecord[]) {
+  constructor(readonly records: readonly AnyRecord[]) {
     this.events = records.filter(({ recordType }) => recordType === 'EVENT');
     const groups = groupsOf(this.events, ({ valueType }) => valueType);
     this.#byType = new Map(groups.map((events) => [events[0].valueType, events]));

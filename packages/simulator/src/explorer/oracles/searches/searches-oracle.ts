@@ -3,11 +3,13 @@ import type { CreateOracle } from '../../oracle.js';
 import { checkSelection } from './batch-selection.js';
 import { CHECKS } from './checks.js';
 import { checkEngineState } from './engine-state.js';
+import { checkErasure } from './erasure.js';
 import { History } from './history.js';
 
 export const searchesOracle: CreateOracle = (product, random) => ({
   afterCall(exchange) {
     checkSelection(exchange, product);
+    checkErasure(exchange, product);
   },
   async inspect() {
     const inspection = { product, history: new History(product.records), random };

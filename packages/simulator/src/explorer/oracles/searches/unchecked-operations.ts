@@ -52,9 +52,6 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /grevy/process-instances/{processInstanceKey}/records',
     'POST /grevy/messages/search',
   ],
-  'The oracle has no rules for which messages and documents belong to a case.': [
-    'POST /grevy/process-instances/erasure-dry-run',
-  ],
   'The oracle has no rules for which commands belong to this list.': [
     'POST /user-tasks/{userTaskKey}/audit-logs/search',
     'GET /grevy/commands',

@@ -1,7 +1,13 @@
 /** What concerns no single instance: resources, decisions, global listeners, cluster variables and identities. */
 import { modelToXml } from '../../../model-language.js';
 import { drawProcess } from '../../models/draw-process.js';
-import { DECISION_ID, drawVariables, LISTENER_TYPES } from '../../models/names.js';
+import {
+  DECISION_ID,
+  DOCUMENT_REFERENCE,
+  DOCUMENT_TEXT,
+  drawVariables,
+  LISTENER_TYPES,
+} from '../../models/names.js';
 import { drawGrant } from '../identity-grants.js';
 import { USERNAMES } from '../identity-names.js';
 import type { Fields, Intention } from '../intention.js';
@@ -60,7 +66,12 @@ function globalListener({ dice }: Situation): Fields {
 }
 
 function document(): Fields {
-  return { storeId: undefined, contentHash: undefined, documentId: 'invoice' };
+  return {
+    storeId: undefined,
+    contentHash: undefined,
+    documentId: DOCUMENT_REFERENCE.documentId,
+    file: DOCUMENT_TEXT,
+  };
 }
 
 /** A caller's password is its username. */

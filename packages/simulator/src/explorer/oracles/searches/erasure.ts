@@ -1,0 +1,182 @@
+/** Which instances, messages and documents an erasure takes (docs/guides/erasure.md, "What belongs to a case"). */
+import { type AnyRecord, keyToText, makeKey } from '@grevy/protocol';
+import { DOCUMENT_REFERENCE } from '../../models/names.js';
+import type { Exchange } from '../../oracle.js';
+import { ADMINISTRATOR, type Json, type Product } from '../../product.js';
+import { CLUSTER_VARIABLES } from './entities/cluster-variables.js';
+import { CORRELATED_MESSAGE_SUBSCRIPTIONS, MESSAGE_SUBSCRIPTIONS } from './entities/message-subscriptions.js';
+import { ancestorsOf, scopesOf } from './entities/scopes.js';
+import { itemsOf } from './entity.js';
+import { History } from './history.js';
+import { type Check, expectFields, expectItems, read } from './inspection.js';
+import { groupsOf, itemIn, listIn, textIn } from './item.js';
+
+interface Message {
+  /** A rejected message is named by its position. */
+  readonly id: string;
+  readonly address: string;
+  readonly messageId: string;
+  readonly hasCorrelationKey: boolean;
+  readonly isWaiting: boolean;
+  readonly wasReceived: boolean;
+  /** The instances that have received the message, and still exist. */
+  readonly receivers: readonly string[];
+  readonly variables: string;
+}
+
+interface Parts {
+  readonly instances: readonly string[];
+  readonly erased: readonly Message[];
+  readonly remaining: readonly Message[];
+  readonly kept: { readonly sharedMessages: number; readonly waitingMessages: number };
+}
+
+/** Previews the erasure of some of the finished cases. */
+export const erasurePreview: Check = async (operation, inspection) => {
+  const { history, product, random } = inspection;
+  const share = 2 * random();
+  const cases = finishedCases(history).filter(() => random() < share);
+  if (cases.length === 0) return;
+  const includeWaitingMessages = random() < 0.5;
+  const parts = partsOf(history, product, cases.flat(), includeWaitingMessages);
+  const filter = { processInstanceKey: { $in: cases.flatMap((keys) => keys.slice(0, 1)) } };
+  const query = { operation, body: { filter, includeWaitingMessages } };
+  const { erased, kept } = itemIn(await read(query, inspection));
+  const [own, others] = valuesOf(history, parts);
+  const named = hasReference(own) && (await hasDocument(product)) ? 1 : 0;
+  // The records do not say which tenants the uploader had, so with tenants the document may also be kept.
+  const isForeign = product.installation.hasTenants && itemIn(erased)['documents'] === 0;
+  const documents = hasReference(others) || isForeign ? 0 : named;
+  const calledInstances = parts.instances.length - cases.length;
+  expectFields(query, itemIn(erased), {
+    cases: cases.length,
+    calledInstances,
+    messages: parts.erased.length,
+    documents,
+  });
+  expectFields(query, itemIn(kept), { ...parts.kept, documents: named - documents });
+};
+
+/** Compares what a request has erased with the parts that its cases had before. */
+export function checkErasure({ request, response, records }: Exchange, product: Product): void {
+  if (request.api !== 'rest' || !request.operation.endsWith('/erasure') || !response.isSuccess) return;
+  const written = new Set<AnyRecord>(records);
+  const before = new History(product.records.filter((record) => !written.has(record)));
+  const named = listIn(itemIn(response.body)['processInstanceKeys']);
+  const cases = finishedCases(before).filter((keys) => keys.some((key) => named.includes(key)));
+  const parts = partsOf(
+    before,
+    product,
+    cases.flat(),
+    itemIn(request.body)['includeWaitingMessages'] === true,
+  );
+  const expected = [...parts.instances.map((key) => `NONE ${key}`), ...parts.erased.map(({ id }) => id)];
+  const asItems = (ids: readonly string[]) => ids.map((id) => ({ id }));
+  expectItems(request, asItems(deletedIds(new History(records))), asItems(expected), ['id']);
+}
+
+/** The keys of the instances of each case, the callers first. */
+function finishedCases(history: History): readonly (readonly string[])[] {
+  const instances = scopesOf(history).filter(({ value }) => value.bpmnElementType === 'PROCESS');
+  return groupsOf(instances, ({ key }) => ancestorsOf(history, key).at(-1)?.key ?? key)
+    .filter((members) => members.every(({ state }) => state !== 'ACTIVE'))
+    .map((members) => members.map(({ key }) => keyToText(key)));
+}
+
+function partsOf(
+  history: History,
+  product: Product,
+  instances: readonly string[],
+  includesWaiting: boolean,
+): Parts {
+  const isOwn = (key: Json | undefined) => instances.includes(textIn(key));
+  const addresses = [MESSAGE_SUBSCRIPTIONS, CORRELATED_MESSAGE_SUBSCRIPTIONS]
+    .flatMap((entity) => itemsOf(entity, history))
+    .filter(({ processInstanceKey }) => isOwn(processInstanceKey))
+    .map(({ tenantId, messageName, correlationKey }) =>
+      JSON.stringify([tenantId, messageName, correlationKey]),
+    );
+  const all = messagesOf(history, product);
+  const received = all.filter(({ receivers }) => receivers.some(isOwn));
+  const repeatsReceived = (id: string) => id !== '' && received.some(({ messageId }) => messageId === id);
+  const missed = all.filter(
+    ({ wasReceived, address, hasCorrelationKey, messageId }) =>
+      !wasReceived && addresses.includes(address) && (hasCorrelationKey || repeatsReceived(messageId)),
+  );
+  const shared = received.filter(({ receivers }) => !receivers.every(isOwn));
+  const waiting = missed.filter(({ isWaiting }) => isWaiting && !includesWaiting);
+  const erased = [...received, ...missed].filter((each) => !shared.includes(each) && !waiting.includes(each));
+  const remaining = all.filter((each) => !erased.includes(each));
+  return {
+    instances,
+    erased,
+    remaining,
+    kept: { sharedMessages: shared.length, waitingMessages: waiting.length },
+  };
+}
+
+function messagesOf(history: History, { nowMs }: Product): readonly Message[] {
+  const deleted = deletedIds(history);
+  const correlations = [
+    ...history.eventsOf('PROCESS_MESSAGE_SUBSCRIPTION'),
+    ...history.eventsOf('MESSAGE_START_EVENT_SUBSCRIPTION'),
+  ]
+    .filter(({ intent }) => intent === 'CORRELATED')
+    .map(({ value }) => value);
+  return history.records.flatMap((record) => {
+    if (record.valueType !== 'MESSAGE' && record.valueType !== 'MESSAGE_CORRELATION') return [];
+    const isRejected = ['ALREADY_EXISTS', 'NOT_FOUND'].includes(record.rejectionType);
+    if (!isRejected && record.intent !== 'PUBLISHED') return [];
+    const id = isRejected
+      ? `REJECTED_MESSAGE ${keyToText(makeKey(record.partitionId, record.position))}`
+      : `MESSAGE ${keyToText(record.key)}`;
+    if (deleted.includes(id)) return [];
+    const { tenantId, name, correlationKey, variables } = record.value;
+    const { messageId = '', deadline = 0 } = record.valueType === 'MESSAGE' ? record.value : {};
+    const receivers = correlations
+      .filter(({ messageKey }) => !isRejected && messageKey === record.key)
+      .map(({ processInstanceKey }) => processInstanceKey);
+    return {
+      id,
+      address: JSON.stringify([tenantId, name, correlationKey]),
+      messageId,
+      hasCorrelationKey: correlationKey !== '',
+      isWaiting: !isRejected && receivers.length === 0 && deadline > nowMs,
+      wasReceived: receivers.length > 0,
+      receivers: receivers.filter((key) => !history.isDeleted(key)).map(keyToText),
+      variables: isRejected ? '' : variables,
+    };
+  });
+}
+
+function deletedIds(history: History): readonly string[] {
+  return history
+    .eventsOf('HISTORY_DELETION')
+    .map(({ value }) => `${value.messageType} ${keyToText(value.resourceKey)}`);
+}
+
+/** The values of the erased parts, and those of everything else that can keep a document. */
+function valuesOf(history: History, { instances, erased, remaining }: Parts): readonly [string[], string[]] {
+  const own = erased.map(({ variables }) => variables);
+  const others = [
+    ...remaining
+      .filter((each) => each.isWaiting || each.receivers.length > 0)
+      .map(({ variables }) => variables),
+    JSON.stringify(itemsOf(CLUSTER_VARIABLES, history)),
+  ];
+  for (const { value } of history.eventsOf('VARIABLE')) {
+    if (instances.includes(keyToText(value.processInstanceKey))) own.push(value.value);
+    else if (!history.isDeleted(value.processInstanceKey)) others.push(value.value);
+  }
+  return [own, others];
+}
+
+function hasReference(values: readonly string[]): boolean {
+  return values.some((json) => json.includes(DOCUMENT_REFERENCE.contentHash));
+}
+
+async function hasDocument(product: Product): Promise<boolean> {
+  const { documentId, contentHash } = DOCUMENT_REFERENCE;
+  const request = { operation: 'GET /documents/{documentId}', path: { documentId }, query: { contentHash } };
+  return (await product.call(ADMINISTRATOR, { api: 'rest', ...request })).isSuccess;
+}
