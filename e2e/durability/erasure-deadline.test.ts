@@ -1,11 +1,14 @@
 // Deleted and expired values leave all files and new backups. GREVY_RELEASE_TEST adds the cases that wait for minutes.
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { releasedServer } from '@grevy/test-support/clients/toolchains';
 import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
+import { CLAIM_FILES } from '@grevy/test-support/models/claim-case';
 import { taskProcess } from '@grevy/test-support/models/task-process';
+import { HAS_LOOP_DEVICE, LoopDisk } from '@grevy/test-support/processes/loop-disk';
 import { run } from '@grevy/test-support/processes/run-program';
 import { uploaded } from '@grevy/test-support/rest/document-calls';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
@@ -22,6 +25,7 @@ import { AcknowledgedWork, managementOf, WAIT } from './acknowledged-work.js';
 const IS_RELEASE = process.env['GREVY_RELEASE_TEST'] === 'true';
 /** `nats-server` deletes some files only at its next check, after up to three minutes. */
 const WAIT_FOR_FILES = { timeout: 300_000, interval: 3_000 };
+const WHOLE_CASE = { erased: { cases: 1, calledInstances: 1, messages: 1, documents: 1 } };
 
 function installation() {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-erasure-'));
@@ -80,6 +84,36 @@ async function storeAndDelete(servers: readonly RunningServer[], directory: stri
   return markers;
 }
 
+/** A finished case with a called instance, a buffered message and a document. */
+async function storeCase(server: RunningServer) {
+  const markers = { customer: newMarker(), payment: newMarker(), scan: newMarker() };
+  const { customer, payment } = markers;
+  const post = (path: string, body: object) => send(server, 'POST', path, { body });
+  for (const [name, xml] of Object.entries(CLAIM_FILES)) await deployed(server, xml, name);
+  const variables = { payment, scan: await uploaded(server, markers.scan) };
+  await post('/messages/publication', {
+    name: 'paid',
+    correlationKey: customer,
+    timeToLive: 1e11,
+    variables,
+  });
+  const claim = { processDefinitionId: 'claim', businessId: customer, variables: { customer, total: 1 } };
+  const { body } = await post('/process-instances', {
+    ...claim,
+    awaitCompletion: true,
+    requestTimeout: WAIT.timeout,
+  });
+  const erase = async () =>
+    (await post(`/grevy/process-instances/${body.processInstanceKey}/erasure`, {})).body;
+  return { markers, erase };
+}
+
+async function storeAndErase(server: RunningServer) {
+  const { markers, erase } = await storeCase(server);
+  expect(await erase()).toMatchObject(WHOLE_CASE);
+  return markers;
+}
+
 async function takeBackup(server: RunningServer): Promise<void> {
   expect(await managementOf(server).post('/actuator/backups', { backupId: 1 })).toMatchObject({
     status: 202,
@@ -102,7 +136,7 @@ test('an idle broker erases its files once its exporter has the records', { time
   let server = await started(args, env);
   const work = await workOn(server);
   await managementOf(server).post('/actuator/exporting/pause?soft=true');
-  const markers = await storeAndDelete([server], data);
+  const markers = { ...(await storeAndErase(server)), ...(await storeAndDelete([server], data)) };
 
   await passErasureDeadline(server);
   await expect.poll(() => overdueStores(server), WAIT).toEqual(['log', 'log', 'log']);
@@ -130,7 +164,10 @@ test.skipIf(NATS_SERVER === undefined)(
     const work = await workOn(servers[0]);
     let markers;
     for (let round = 0; round < (IS_RELEASE ? 2 : 1); round++) {
-      markers = await storeAndDelete(servers, cluster.directory);
+      markers = {
+        ...(await storeAndErase(servers[0])),
+        ...(await storeAndDelete(servers, cluster.directory)),
+      };
 
       await passErasureDeadline(servers[0]);
       for (const server of servers) await expect.poll(() => overdueStores(server), WAIT).toEqual([]);
@@ -160,6 +197,34 @@ test.skipIf(!IS_RELEASE)(
     const server = await started(['--data', data], { GREVY_DATA_ERASUREDEADLINE: '1m' });
 
     await expect.poll(() => findMarkers(data, markers), WAIT_FOR_FILES).toEqual([]);
+    await work.expectWhole(server);
+  },
+);
+
+test.skipIf(!IS_RELEASE || !HAS_LOOP_DEVICE)(
+  'a full disk rejects an erasure and holds up the passes, until there is space again',
+  { timeout: 900_000 },
+  async () => {
+    const disk = new LoopDisk();
+    onTestFinished(() => disk.remove());
+    const [data, ballast] = ['data', 'ballast'].map((name) => join(disk.path, name));
+    const server = await started(['--data', data], { GREVY_DATA_ERASUREDEADLINE: '1m' });
+    const work = await workOn(server);
+    const later = await storeCase(server);
+    const earlier = await storeAndErase(server);
+
+    // The command fails when it has taken all free blocks.
+    spawnSync('fallocate', ['--length', '7G', ballast]);
+    for (const store of ['log', 'checkpoint'])
+      await expect
+        .poll(() => server.output(), WAIT_FOR_FILES)
+        .toContain(`'${store}' of partition 1 is held up`);
+    expect(await later.erase()).toMatchObject({ status: 503, detail: expect.stringContaining('disk') });
+    rmSync(ballast);
+
+    await expect.poll(later.erase, WAIT).toMatchObject(WHOLE_CASE);
+    for (const markers of [earlier, later.markers])
+      await expect.poll(() => findMarkers(data, markers), WAIT_FOR_FILES).toEqual([]);
     await work.expectWhole(server);
   },
 );

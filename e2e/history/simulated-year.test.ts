@@ -1,17 +1,31 @@
 // A server works for a simulated year, and keeps no more at its end than in its middle (ADR 125). GREVY_WORKING_DAYS says on how
-// many of the days it works.
+// many of the days a single broker works, and GREVY_CLUSTER_WORKING_DAYS the same for a cluster.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
+import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
+import { HAS_DOVECOT } from '@grevy/test-support/connectors/imap-server';
+import { startTarget } from '@grevy/test-support/network/loopback-target';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import { startServer } from '@grevy/test-support/server/running-server';
+import { hasPostgres, startPostgres } from '@grevy/test-support/servers/postgres-server';
 import { expect, onTestFinished, test } from 'vitest';
-import { type Sizes, sizesOf } from './simulated-year/sizes.js';
+import { Api, EVENTUALLY } from './simulated-year/api.js';
+import { startConnectors } from './simulated-year/connectors.js';
+import { importEndlessInstance, importHistory } from './simulated-year/imports.js';
+import {
+  type MeasuredBroker,
+  settle,
+  type Sizes,
+  sizesOfBroker,
+  sizesOfProgram,
+} from './simulated-year/sizes.js';
 import { Office, PARTITIONS } from './simulated-year/working-day.js';
 
-const WORKING_DAYS = Number(process.env['GREVY_WORKING_DAYS'] ?? 12);
-const HALF = Math.floor(WORKING_DAYS / 2);
-const TIMEOUT_MS = 600_000 + WORKING_DAYS * 8_000;
+const WORKING_DAYS = Number(process.env['GREVY_WORKING_DAYS'] ?? 8);
+const CLUSTER_WORKING_DAYS = Number(process.env['GREVY_CLUSTER_WORKING_DAYS'] ?? 0);
+const HAS_TOOLS = HAS_DOVECOT && hasPostgres;
+const TIMEOUT = { timeout: 900_000 + WORKING_DAYS * 15_000 + CLUSTER_WORKING_DAYS * 60_000 };
 const DAY_MS = 86_400_000;
 
 /** The tables that may grow during a year, each with its reason. */
@@ -20,6 +34,8 @@ const GROWING = {
   usageAssignees: 'Usage is kept for two years.',
   'history-deletions':
     'A partition remembers its last 100,000 deletions, for a read model that has missed them.',
+  feedDeletions: 'Deletions are kept for a year, for a PostgreSQL database that is restored from a backup.',
+  'webhook-claims': 'Each webhook ID keeps its tenant, so that no other tenant can take over its callers.',
   'process-versions': 'Each process ID keeps its highest version, so that no number is used twice.',
 };
 
@@ -27,27 +43,30 @@ const GROWING = {
 const STEP_BYTES = { '.log': PARTITIONS * 2 ** 20, '.db-wal': 20 * 2 ** 20 };
 
 /** By kind, the growth that is noise. A leak of one row, file or series on each working day is twice as much. */
-const NOISE: Record<string, (size: number, name: string) => number> = {
-  rows: () => HALF / 2,
-  entities: () => HALF / 2,
-  files: () => HALF / 2,
-  series: () => HALF / 2,
-  'entity-bytes': (size) => size / 10 + 500,
-  bytes: (size, name) => STEP_BYTES[extname(name)] ?? size / 4 + 500_000,
+const NOISE: Record<string, (measure: { size: number; name: string; days: number }) => number> = {
+  rows: ({ days }) => days / 2,
+  entities: ({ days }) => days / 2,
+  files: ({ days }) => days / 2,
+  series: ({ days }) => days / 2,
+  'entity-bytes': ({ size }) => size / 10 + 500,
+  bytes: ({ size, name }) => STEP_BYTES[extname(name)] ?? size / 4 + 500_000,
   heap: () => 2_000_000,
 };
 
 const SETTINGS = {
   NODE_OPTIONS: `--import ${new URL('simulated-year/report-heap.mjs', import.meta.url)}`,
   ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: String(PARTITIONS),
+  ZEEBE_BROKER_GATEWAY_CLUSTER_REQUESTTIMEOUT: '2m',
   GREVY_BROKER_PARTITIONTHREADS: '2',
   ZEEBE_BROKER_DATA_LOGSEGMENTSIZE: '1MB',
   ZEEBE_BROKER_NETWORK_MAXMESSAGESIZE: '256KB',
   ZEEBE_BROKER_EXECUTIONMETRICSEXPORTERENABLED: 'true',
+  ZEEBE_CLOCK_CONTROLLED: 'true',
   MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true',
   GREVY_READMODEL_RETENTION: '3d',
   GREVY_READMODEL_RETENTIONWHILERUNNING: '3d',
   GREVY_READMODEL_RETENTIONOFDELETEDRESOURCES: '3d',
+  GREVY_DOCUMENTS_DELETEWITHHISTORY: 'true',
   GREVY_AUDIT_RETENTION: '3d',
   // The shortest retention decides how often the cleanup runs.
   GREVY_READMODEL_RETENTIONOFPROCESS_UNUSED: '1s',
@@ -57,50 +76,103 @@ const SETTINGS = {
   CAMUNDA_SECURITY_INITIALIZATION_DEFAULTROLES_ADMIN_USERS_0: 'demo',
 };
 
-test('every table, file, metric and heap reaches a plateau', { timeout: TIMEOUT_MS }, async () => {
+test.skipIf(!HAS_TOOLS)(
+  'every table, file, metric and heap of a broker reaches a plateau',
+  TIMEOUT,
+  async () => {
+    const { directory, env } = await startTargets();
+    const data = join(directory, 'data');
+    const server = await startServer(['--data', data], env);
+    onTestFinished(() => server.stop('SIGKILL'));
+
+    expect(await growthInYear([{ server, data }], WORKING_DAYS)).toEqual([]);
+  },
+);
+
+test.skipIf(!HAS_TOOLS || NATS_SERVER === undefined || CLUSTER_WORKING_DAYS === 0)(
+  'every table, file, metric and heap of a cluster reaches a plateau',
+  TIMEOUT,
+  async () => {
+    const { env } = await startTargets();
+    const cluster = await RunningCluster.start({ size: 3, partitionsCount: PARTITIONS, env });
+    onTestFinished(() => cluster.destroy());
+    const brokers = cluster.running.map((id) => ({
+      server: cluster.broker(id),
+      data: join(cluster.directory, String(id)),
+    }));
+
+    expect(await growthInYear(brokers, CLUSTER_WORKING_DAYS)).toEqual([]);
+  },
+);
+
+/** The targets of records, history, notifications and backups. */
+async function startTargets() {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-year-'));
-  const data = join(directory, 'data');
-  const server = await startServer(['--data', data, '--controlled-clock'], {
+  onTestFinished(() => rmSync(directory, { recursive: true, maxRetries: 3 }));
+  const receiver = await startTarget(() => ({}));
+  onTestFinished(() => receiver.close());
+  const database = await startPostgres('year', 'password', 'localhost');
+  onTestFinished(() => database.stop());
+  const env = {
     ...SETTINGS,
     ZEEBE_BROKER_EXPORTERS_FILE_CLASSNAME: 'io.grevy.exporter.JsonlExporter',
     ZEEBE_BROKER_EXPORTERS_FILE_ARGS_PATH: join(directory, 'records.jsonl'),
-  });
-  onTestFinished(async () => {
-    await server.stop();
-    rmSync(directory, { recursive: true });
-  });
-  const management = new ManagementCalls(server.managementAddress);
+    GREVY_POSTGRESQL_URL: `postgresql://year:password@127.0.0.1:${database.port}/postgres`,
+    GREVY_NOTIFICATIONS_WEBHOOK_URL: receiver.url,
+    GREVY_MONITOR_SIGNIN_SERVERADDRESS: receiver.url,
+    ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
+    ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(directory, 'backups'),
+  };
+  return { directory, env };
+}
+
+async function growthInYear(
+  brokers: readonly MeasuredBroker[],
+  workingDays: number,
+): Promise<readonly string[]> {
+  const half = Math.floor(workingDays / 2);
+  const api = new Api(brokers[0].server);
+  const management = new ManagementCalls(api.server.managementAddress);
   // The metrics keep a hundred idle job types, which the first half has to exceed.
-  const office = new Office(server, Math.ceil(150 / HALF));
-  await office.open();
-  const work = async (from: number, until: number) => {
+  const office = new Office(api, await importEndlessInstance(api), Math.ceil(150 / half));
+  const connectors = await startConnectors(api, { NODE_OPTIONS: SETTINGS.NODE_OPTIONS });
+  const sizesAfter = async (from: number, until: number) => {
     for (let day = from; day < until; day += 1) {
-      await management.post('/actuator/clock/add', { offsetMilli: Math.floor(365 / WORKING_DAYS) * DAY_MS });
-      await office.work(day);
-      if (day % 7 !== 0) continue;
-      await management.post('/actuator/partitions/takeSnapshot');
+      const offsetMilli = Math.floor(365 / workingDays) * DAY_MS;
+      const { body: clock } = await management.post('/actuator/clock/add', { offsetMilli });
+      await Promise.all([office.work(day), connectors.work(day), importHistory(api, day, clock.epochMilli)]);
+      if (day % 30 !== 0) continue;
+      await management.post('/actuator/backups', { backupId: day + 1 });
+      await expect
+        .poll(() => management.get(`/actuator/backups/${day + 1}`), EVENTUALLY)
+        .toMatchObject({ body: { state: 'COMPLETED' } });
       await management.get('/actuator/prometheus');
     }
+    await settle(brokers);
+    const sizes: Record<string, Sizes> = { connectors: await sizesOfProgram(connectors) };
+    for (const [id, broker] of brokers.entries()) sizes[`broker ${id}`] = await sizesOfBroker(broker);
+    return sizes;
   };
 
-  await work(0, HALF);
-  const middle = await sizesOf(server, data);
-  await work(HALF, WORKING_DAYS);
+  const middle = await sizesAfter(0, half);
+  const end = await sizesAfter(half, workingDays);
 
-  const end = await sizesOf(server, data);
-  const changed = Object.keys(end).filter((name) => end[name] !== middle[name]);
-  console.info(changed.map((name) => `${name}: ${middle[name]} to ${end[name]}`).join('\n'));
-  expect(growthOf(middle, end)).toEqual([]);
-  expect(new Set(Object.keys(middle).map((name) => name.split(' ')[0]))).toEqual(new Set(Object.keys(NOISE)));
-  expect(server.output()).not.toMatch(/Cannot write the read model/);
-});
+  const changes = Object.keys(end).flatMap((program) =>
+    changesOf(program, middle[program], end[program], half),
+  );
+  console.info(changes.map(({ text }) => text).join('\n'));
+  expect(new Set(Object.keys(middle['broker 0']).map((name) => name.split(' ')[0]))).toEqual(
+    new Set(Object.keys(NOISE)),
+  );
+  for (const { server } of brokers) expect(server.output()).not.toMatch(/Cannot write the read model/);
+  return changes.filter(({ isGrowth }) => isGrowth).map(({ text }) => text);
+}
 
-function growthOf(before: Sizes, after: Sizes): readonly string[] {
-  return Object.entries(after).flatMap(([measure, size]) => {
+function changesOf(program: string, before: Sizes, after: Sizes, days: number) {
+  return Object.entries(after).flatMap(([measure, later]) => {
     const [kind, name] = measure.split(' ');
-    const earlier = before[measure] ?? 0;
-    return name in GROWING || size <= earlier + NOISE[kind](earlier, name)
-      ? []
-      : `${measure}: ${earlier} to ${size}`;
+    const size = before[measure] ?? 0;
+    const isGrowth = !(name in GROWING) && later > size + NOISE[kind]({ size, name, days });
+    return later === size ? [] : { text: `${program}, ${measure}: ${size} to ${later}`, isGrowth };
   });
 }

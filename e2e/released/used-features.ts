@@ -7,9 +7,18 @@ import type { RunningServer } from '@grevy/test-support/server/running-server';
 
 const EVENTUALLY = { timeout: 60_000, interval: 250 };
 const INSTANCES = 3;
+const ERASURE_OUTCOMES = {
+  released: { status: 404 },
+  upgrading: { status: 409, body: { detail: expect.stringContaining('upgrade') } },
+  upgraded: { status: 200, body: { erased: { cases: 1 } } },
+};
 
-/** @param name tells what this call creates from what others have. @returns how many instances it has ended */
-export async function useFeatures(server: RunningServer, name: string): Promise<number> {
+/** @param name tells what this call creates from what others have. @returns how many instances it has ended and not erased */
+export async function useFeatures(
+  server: RunningServer,
+  name: string,
+  stage: keyof typeof ERASURE_OUTCOMES = 'upgraded',
+): Promise<number> {
   /** A partition may be without a leader for a moment, or not have a deployment yet. */
   const call = async (method: string, path: string, body?: object) => {
     let reply;
@@ -88,6 +97,11 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
     await call('POST', `/user-tasks/${userTaskKey}/completion`, { variables: { isApproved: true } });
   }
 
+  // The previous release has no erasure, and an unfinished upgrade rejects it.
+  const erase = () =>
+    send(server, 'POST', `/grevy/process-instances/${cancelled.processInstanceKey}/erasure`, { body: {} });
+  await expect.poll(erase, EVENTUALLY).toMatchObject(ERASURE_OUTCOMES[stage]);
+
   const listening = modelToXml(`process ${name}-listening
     start: startEvent
     review: userTask native=true taskListeners=creating:unanswered
@@ -153,5 +167,5 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   await call('POST', '/grevy/ready-roles', clerk);
   await call('DELETE', `/users/${user}`);
   await call('DELETE', `/global-task-listeners/${name}`);
-  return INSTANCES;
+  return stage === 'upgraded' ? INSTANCES - 1 : INSTANCES;
 }

@@ -20,6 +20,14 @@ const REASONS = [
     tests: { 'e2e/durability/erasure-deadline.test.ts': 'what the previous release has deleted' },
   },
   {
+    reason: 'It erases for minutes, so only `npm run test:release` switches it on.',
+    tests: {
+      'e2e/durability/erasure-deadline.test.ts': 'a full disk',
+      'e2e/history/huge-erasure.test.ts': 'many cases',
+      'e2e/history/simulated-year.test.ts': 'of a cluster',
+    },
+  },
+  {
     reason: 'Many containers may not create network namespaces, and no install can change that.',
     tests: { 'e2e/test-tools/camunda-process-test.test.ts': 'the default addresses of Java clients' },
   },

@@ -3,6 +3,7 @@ import { cpSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { CheckpointStore, DATA_FILE } from '@grevy/store';
+import { overdueStores } from '@grevy/test-support/server/file-search';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import type { RunningServer } from '@grevy/test-support/server/running-server';
 import { expect } from 'vitest';
@@ -11,43 +12,76 @@ import { connect } from '../../../packages/read-model/src/storage/sqlite.js';
 /** By kind and name, such as `rows jobs`. */
 export type Sizes = Record<string, number>;
 
-const EVENTUALLY = { timeout: 120_000, interval: 100 };
+export interface MeasuredBroker {
+  readonly server: RunningServer;
+  readonly data: string;
+}
 
-export async function sizesOf(server: RunningServer, data: string): Promise<Sizes> {
-  const management = new ManagementCalls(server.managementAddress);
-  // The retention of a deleted resource begins with the next sweep. After four idle days, the timing of that no longer shows.
-  await settledRows(data);
-  // Under a controlled clock, retention follows the newest record, and the record of a change still has the former time.
-  for (const offsetMilli of [4 * 86_400_000, 1])
-    await management.post('/actuator/clock/add', { offsetMilli });
-  const sizes = await settledRows(data);
+export type MeasuredProgram = Pick<RunningServer, 'process' | 'output' | 'managementAddress'>;
+
+const SLOWLY = { timeout: 300_000, interval: 250 };
+
+const pathsIn = (data: string) => readdirSync(data, { recursive: true, encoding: 'utf8' });
+const isReadModel = (path: string) => path.endsWith('read-model.db');
+
+/** Lets everything expire, and waits until the brokers have caught up, because they remove and erase in real time. */
+export async function settle(brokers: readonly MeasuredBroker[]): Promise<void> {
+  const management = new ManagementCalls(brokers[0].server.managementAddress);
+  const files = brokers.flatMap(({ data }) =>
+    pathsIn(data)
+      .filter(isReadModel)
+      .map((path) => join(data, path)),
+  );
+  // The retention of a deleted resource and of a released reference begins only when a sweep has noticed it.
+  for (let round = 0; round < 2; round += 1) {
+    // Under a controlled clock, retention follows the newest record, and the record of a change still has the former time.
+    for (const offsetMilli of [8 * 86_400_000, 1])
+      await management.post('/actuator/clock/add', { offsetMilli });
+    await Promise.all(files.map(settleRows));
+  }
+  const released = (file: string) =>
+    query(file, 'SELECT * FROM documentReferences WHERE releasedMs IS NOT NULL');
+  await expect.poll(() => files.flatMap(released), SLOWLY).toEqual([]);
+  for (const { server } of brokers) await expect.poll(() => overdueStores(server), SLOWLY).toEqual([]);
+}
+
+export async function sizesOfProgram(program: MeasuredProgram): Promise<Sizes> {
+  const sizes: Sizes = {};
   const add = (name: string, size: number) => (sizes[name] = (sizes[name] ?? 0) + size);
-  expect((await management.post('/actuator/partitions/takeSnapshot')).status).toBe(200);
-  const { text } = await management.get('/actuator/prometheus');
+  const { text } = await new ManagementCalls(program.managementAddress).get('/actuator/prometheus');
   // Requests reach the partitions by chance, so a series counts once for all partitions.
   for (const series of new Set(text.replace(/\bpartition="\d+"/g, '').match(/^\w+(\{.*\})?/gm)))
     add(`series ${series.split('{')[0]}`, 1);
 
-  const { length } = server.output();
-  const printed = () => server.output().slice(length);
+  const { length } = program.output();
+  const printed = () => program.output().slice(length);
   const threads = () =>
-    [...server.output().matchAll(/thread (\d+) began/g)]
+    [...program.output().matchAll(/thread (\d+) began/g)]
       .map(([, id]) => id)
-      .filter((id) => !server.output().includes(`thread ${id} ended`));
-  server.process.kill('SIGUSR2');
+      .filter((id) => !program.output().includes(`thread ${id} ended`));
+  program.process.kill('SIGUSR2');
   await expect
-    .poll(() => threads().every((id) => printed().includes(`heap of thread ${id}:`)), EVENTUALLY)
+    .poll(() => threads().every((id) => printed().includes(`heap of thread ${id}:`)), SLOWLY)
     .toBe(true);
   // Threads come and go, so the largest one of each script counts.
   for (const [, bytes, script] of printed().matchAll(/heap of thread \d+: (\d+) in (.*)/g))
     sizes[`heap ${script}`] = Math.max(sizes[`heap ${script}`] ?? 0, Number(bytes));
+  return sizes;
+}
 
-  for (const path of readdirSync(data, { recursive: true, encoding: 'utf8' })) {
+export async function sizesOfBroker({ server, data }: MeasuredBroker): Promise<Sizes> {
+  const management = new ManagementCalls(server.managementAddress);
+  expect((await management.post('/actuator/partitions/takeSnapshot')).status).toBe(200);
+  const sizes = await sizesOfProgram(server);
+  const add = (name: string, size: number) => (sizes[name] = (sizes[name] ?? 0) + size);
+  for (const path of pathsIn(data)) {
     const stat = statSync(join(data, path), { throwIfNoEntry: false });
     const kind = path.replace(/[\w-]*\d[\w-]*/g, '*');
     add(`files ${kind}`, 1);
     if (stat?.isFile()) add(`bytes ${kind}`, stat.size);
-    if (!path.endsWith(DATA_FILE)) continue;
+    if (isReadModel(path))
+      for (const [table, count] of rowCounts(join(data, path))) add(`rows ${table}`, count);
+    if (!path.endsWith(join('state', DATA_FILE))) continue;
     const copy = join(dirname(data), 'checkpoint');
     cpSync(join(data, path), join(copy, DATA_FILE));
     const store = CheckpointStore.open(copy);
@@ -63,23 +97,29 @@ export async function sizesOf(server: RunningServer, data: string): Promise<Size
   return sizes;
 }
 
-/** Retention works in real time. It has caught up with the simulated days when a whole sweep has changed nothing. */
-async function settledRows(data: string): Promise<Sizes> {
-  const database = connect(join(data, 'read-model', 'read-model.db'), false);
-  const count = (rows: string) => database.prepare(`SELECT count(*) AS n FROM ${rows}`).get().n;
+/** Retention has caught up when a whole sweep has changed nothing. */
+async function settleRows(file: string): Promise<void> {
+  for (let previous = []; ;) {
+    query(file, "INSERT INTO actors (kind, name) VALUES (0, 'unused') RETURNING id");
+    await expect.poll(() => query(file, "SELECT id FROM actors WHERE name = 'unused'"), SLOWLY).toEqual([]);
+    const counts = rowCounts(file);
+    if (isDeepStrictEqual(counts, previous)) return;
+    previous = counts;
+  }
+}
+
+function rowCounts(file: string): [table: string, count: number][] {
+  // The marks come and go with every sweep.
+  const tables = query(file, "SELECT name FROM sqlite_schema WHERE type = 'table' AND name <> 'sweepMarks'");
+  const counts = tables.map(({ name }) => `(SELECT count(*) FROM ${name}) AS ${name}`);
+  return Object.entries(query(file, `SELECT ${counts.join()}`)[0]);
+}
+
+function query(file: string, sql: string) {
+  const database = connect(file, false);
   try {
     database.exec('PRAGMA busy_timeout = 60000');
-    // The marks come and go with every sweep.
-    const tables = database
-      .prepare("SELECT name FROM sqlite_schema WHERE type = 'table' AND name <> 'sweepMarks'")
-      .all();
-    for (let previous = {}; ;) {
-      database.exec("INSERT INTO actors (kind, name) VALUES (0, 'unused')");
-      await expect.poll(() => count("actors WHERE name = 'unused'"), EVENTUALLY).toBe(0);
-      const rows = Object.fromEntries(tables.map(({ name }) => [`rows ${name}`, count(name)]));
-      if (isDeepStrictEqual(rows, previous)) return rows;
-      previous = rows;
-    }
+    return database.prepare(sql).all();
   } finally {
     database.close();
   }

@@ -2,11 +2,9 @@
 import { contactForm } from '@grevy/test-support/models/contact-form';
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { modelToXml } from '@grevy/test-support/models/model-language';
-import type { RunningServer } from '@grevy/test-support/server/running-server';
-import { vi } from 'vitest';
+import { type Api, formOf } from './api.js';
 
 export const PARTITIONS = 3;
-const EVENTUALLY = { timeout: 60_000, interval: 25 };
 
 const ENDLESS = `process endless
   start: startEvent
@@ -57,21 +55,20 @@ process trial-${day}
   bySignal: startEvent signal=shipped-${day}
   byTimer: startEvent timeCycle=R/P400D`;
 
-export class Office {
-  #endlessKey = '';
+/** @returns the key of an instance that loops for the whole year */
+export async function startEndlessInstance(api: Api): Promise<string> {
+  await api.deploy({ 'endless.bpmn': modelToXml(ENDLESS), 'lasting.dmn': discountDecision('lasting') });
+  const variables = { id: 'endless', total: 1, token: 'the-first-token', copy: 'of the-first-token' };
+  return (await api.post('/process-instances', { processDefinitionId: 'endless', variables }))
+    .processInstanceKey;
+}
 
+export class Office {
   constructor(
-    private readonly server: RunningServer,
+    private readonly api: Api,
+    private readonly endlessKey: string,
     private readonly jobTypesPerDay: number,
   ) {}
-
-  async open(): Promise<void> {
-    await this.#deploy({ 'endless.bpmn': modelToXml(ENDLESS), 'lasting.dmn': discountDecision('lasting') });
-    const variables = { id: 'endless', total: 1, token: 'the-first-token', copy: 'of the-first-token' };
-    this.#endlessKey = (
-      await this.#post('/process-instances', { processDefinitionId: 'endless', variables })
-    ).processInstanceKey;
-  }
 
   async work(number: number): Promise<void> {
     const day = `d${1000 + number}`;
@@ -79,22 +76,23 @@ export class Office {
   }
 
   async #loop(day: string): Promise<void> {
-    const processInstanceKey = this.#endlessKey;
-    await this.#complete('poll', day, { token: `${day}-token`, large: day.repeat(2_000) });
+    const processInstanceKey = this.endlessKey;
+    const scan = await this.api.upload(day);
+    await this.#complete('poll', day, { token: `${day}-token`, large: day.repeat(2_000), scan });
     await this.#complete('polled', day);
     await this.#completeTask(processInstanceKey, day);
-    await this.#post('/messages/correlation', { name: 'tick', correlationKey: 'endless' });
+    await this.api.post('/messages/correlation', { name: 'tick', correlationKey: 'endless' });
     const { jobKey } = await this.#activate('flaky', day);
-    await this.#post(`/jobs/${jobKey}/failure`, { retries: 0, errorMessage: `Failed on ${day}` });
-    await this.#call('PATCH', `/jobs/${jobKey}`, { changeset: { retries: 1 } });
+    await this.api.post(`/jobs/${jobKey}/failure`, { retries: 0, errorMessage: `Failed on ${day}` });
+    await this.api.call('PATCH', `/jobs/${jobKey}`, { changeset: { retries: 1 } });
     await this.#resolve(processInstanceKey);
-    await this.#post(`/jobs/${jobKey}/error`, { errorCode: day });
+    await this.api.post(`/jobs/${jobKey}/error`, { errorCode: day });
     await this.#resolve(processInstanceKey);
-    await this.#call('GET', `/grevy/process-instances/${processInstanceKey}/history`);
+    await this.api.call('GET', `/grevy/process-instances/${processInstanceKey}/history`);
   }
 
   async #orders(day: string): Promise<void> {
-    const deployed = await this.#deploy({
+    const deployed = await this.api.deploy({
       'order.bpmn': modelToXml(orderOf(day)),
       'discount.dmn': discountDecision('discount').replace('Discounts', day),
       'contact.form': contactForm('contact').replace('E-mail', day),
@@ -104,46 +102,46 @@ export class Office {
     const items = Array.from({ length: this.jobTypesPerDay }, (_, index) => `item-${day}-${index}`);
     const order = async (index: number) => {
       const id = `${day}-${index}`;
-      const variables = { id, items, total: 200, [day]: 1 };
-      const { processInstanceKey: key } = await this.#post('/process-instances', {
+      const variables = { id, items, total: 200, [day]: 1, scan: await this.api.upload(id) };
+      const { processInstanceKey: key } = await this.api.post('/process-instances', {
         processDefinitionKey,
         variables,
         tags: [day],
       });
-      await this.#post(`/process-instances/${key}/business-id-assignment`, { businessId: id });
+      await this.api.post(`/process-instances/${key}/business-id-assignment`, { businessId: id });
       await this.#complete(`pack-${day}`, day, { [`packed_${day}`]: true });
       await Promise.all([this.#completeTask(key, day), this.#complete(`listen-${day}`, day)]);
-      await this.#post('/messages/correlation', {
+      await this.api.post('/messages/correlation', {
         name: `paid-${day}`,
         correlationKey: id,
         variables: { isPaid: true },
       });
-      await this.#call('PUT', `/element-instances/${key}/variables`, { variables: { isCleared: true } });
+      await this.api.call('PUT', `/element-instances/${key}/variables`, { variables: { isCleared: true } });
       return key;
     };
     const [first, second] = await Promise.all(Array.from({ length: PARTITIONS }, (_, index) => order(index)));
-    await this.#post(`/grevy/process-instances/${first}/migration`, {
+    await this.api.post(`/grevy/process-instances/${first}/migration`, {
       targetProcessDefinitionKey: processDefinitionKey,
     });
-    await this.#post(`/process-instances/${first}/modification`, {
+    await this.api.post(`/process-instances/${first}/modification`, {
       activateInstructions: [{ elementId: 'late' }],
     });
     for (const change of ['suspension', 'resumption', 'cancellation', 'deletion'])
-      await this.#post(`/process-instances/${second}/${change}`, {});
-    await this.#post('/signals/broadcast', { signalName: `shipped-${day}` });
+      await this.api.post(`/process-instances/${second}/${change}`, {});
+    await this.api.post('/signals/broadcast', { signalName: `shipped-${day}` });
     for (const name of [`trial-${day}`, `unheard-${day}`])
-      await this.#post('/messages/publication', {
+      await this.api.post('/messages/publication', {
         name,
         correlationKey: day,
         messageId: day,
         businessId: day,
         timeToLive: 60_000,
       });
-    await this.#post('/decision-definitions/evaluation', {
+    await this.api.post('/decision-definitions/evaluation', {
       decisionDefinitionId: 'discount',
       variables: { total: 1 },
     });
-    await this.#post('/expression/evaluation', { expression: `=matches("a", "${day}")` });
+    await this.api.post('/expression/evaluation', { expression: `=matches("a", "${day}")` });
 
     // The order drains and keeps its history. The other process and the decisions are deleted with theirs.
     for (const each of deployed.filter(({ decisionDefinitionKey }) => !decisionDefinitionKey)) {
@@ -151,11 +149,13 @@ export class Office {
         each.processDefinitionKey ?? each.decisionRequirementsKey ?? each.formKey ?? each.resourceKey;
       const deleteHistory =
         each.processDefinitionId === `trial-${day}` || key === each.decisionRequirementsKey;
-      await this.#post(`/resources/${key}/deletion`, { deleteHistory });
+      await this.api.post(`/resources/${key}/deletion`, { deleteHistory });
     }
-    await this.#post('/process-instances/cancellation', { filter: { processDefinitionKey } });
-    await this.#first('/process-definitions/search', { filter: { processDefinitionKey, state: 'DELETED' } });
-    await this.#post(`/grevy/process-instances/${first}/erasure`, {});
+    await this.api.post('/process-instances/cancellation', { filter: { processDefinitionKey } });
+    await this.api.first('/process-definitions/search', {
+      filter: { processDefinitionKey, state: 'DELETED' },
+    });
+    await this.api.post(`/grevy/process-instances/${first}/erasure`, {});
   }
 
   async #administer(day: string, hasNewUser: boolean): Promise<void> {
@@ -167,28 +167,23 @@ export class Office {
       '/tenants': { tenantId: day },
       '/cluster-variables/global': { value: 1, metadata: { day } },
     };
-    for (const [path, body] of Object.entries(created)) await this.#post(path, { ...body, name: day });
+    for (const [path, body] of Object.entries(created)) await this.api.post(path, { ...body, name: day });
     for (const owner of ['groups', 'roles', 'tenants'])
-      await this.#call('PUT', `/${owner}/${day}/clients/${day}`);
-    await this.#post('/grevy/ready-roles', {
+      await this.api.call('PUT', `/${owner}/${day}/clients/${day}`);
+    await this.api.post('/grevy/ready-roles', {
       role: 'clerk',
       ownerType: 'GROUP',
       ownerId: day,
       processes: ['order'],
     });
-    await this.#post('/global-task-listeners', { id: day, type: day, eventTypes: ['updating'] });
-    await this.#post(`/documents?documentId=${day}`, formOf('file', { 'note.txt': day }));
+    await this.api.post('/global-task-listeners', { id: day, type: day, eventTypes: ['updating'] });
+    await this.api.post(`/documents?documentId=${day}`, formOf('file', { 'note.txt': day }));
     for (const path of [...Object.keys(created), '/global-task-listeners', '/documents'])
-      await this.#call('DELETE', `${path}/${day}`);
-  }
-
-  async #deploy(files: Record<string, string>) {
-    const { deployments } = await this.#post('/deployments', formOf('resources', files));
-    return deployments.flatMap(Object.values).filter(Boolean);
+      await this.api.call('DELETE', `${path}/${day}`);
   }
 
   #activate(type: string, worker: string, withLease = false) {
-    return this.#first('/jobs/activation', {
+    return this.api.first('/jobs/activation', {
       type,
       worker,
       withLease,
@@ -200,61 +195,22 @@ export class Office {
 
   async #complete(type: string, worker: string, variables?: object): Promise<void> {
     const { jobKey, jobLeaseToken } = await this.#activate(type, worker, true);
-    await this.#post(`/jobs/${jobKey}/completion`, { variables, jobLeaseToken });
+    await this.api.post(`/jobs/${jobKey}/completion`, { variables, jobLeaseToken });
   }
 
   async #completeTask(processInstanceKey: string, assignee: string): Promise<void> {
-    const { userTaskKey } = await this.#first('/user-tasks/search', {
+    const { userTaskKey } = await this.api.first('/user-tasks/search', {
       filter: { processInstanceKey, state: 'CREATED' },
     });
-    await this.#post(`/user-tasks/${userTaskKey}/assignment`, { assignee });
-    await this.#post(`/user-tasks/${userTaskKey}/completion`, { variables: { email: assignee } });
+    await this.api.post(`/user-tasks/${userTaskKey}/assignment`, { assignee });
+    await this.api.post(`/user-tasks/${userTaskKey}/completion`, { variables: { email: assignee } });
   }
 
   async #resolve(processInstanceKey: string): Promise<void> {
-    const { incidentKey } = await this.#first('/incidents/search', {
+    const { incidentKey } = await this.api.first('/incidents/search', {
       filter: { processInstanceKey, state: 'ACTIVE' },
     });
-    await this.#post(`/incidents/${incidentKey}/resolution`, {});
-    await this.#first('/incidents/search', { filter: { incidentKey, state: 'RESOLVED' } });
+    await this.api.post(`/incidents/${incidentKey}/resolution`, {});
+    await this.api.first('/incidents/search', { filter: { incidentKey, state: 'RESOLVED' } });
   }
-
-  #first(path: string, body: object) {
-    return vi.waitFor(async () => {
-      const { jobs, items = jobs } = await this.#post(path, body);
-      if (items.length === 0) throw new Error(`${path} finds nothing for ${JSON.stringify(body)}`);
-      return items[0];
-    }, EVENTUALLY);
-  }
-
-  #post(path: string, body: object) {
-    return this.#call('POST', path, body);
-  }
-
-  /** A request is repeated while a deployment or a subscription may be on its way to another partition. */
-  async #call(method: string, path: string, body?: object) {
-    const isForm = body instanceof FormData;
-    const headers = {
-      authorization: `Basic ${btoa('demo:demo')}`,
-      ...(!isForm && { 'content-type': 'application/json' }),
-    };
-    const { status, text } = await vi.waitFor(async () => {
-      const response = await fetch(`http://${this.server.restAddress}/v2${path}`, {
-        method,
-        headers,
-        body: isForm ? body : JSON.stringify(body),
-      });
-      const text = await response.text();
-      if ([404, 409, 503].includes(response.status)) throw new Error(`${path}: ${text}`);
-      return { status: response.status, text };
-    }, EVENTUALLY);
-    if (status >= 300) throw new Error(`${path}: ${text}`);
-    return JSON.parse(text || '{}');
-  }
-}
-
-function formOf(field: string, files: Record<string, string>): FormData {
-  const form = new FormData();
-  for (const [name, content] of Object.entries(files)) form.append(field, new Blob([content]), name);
-  return form;
 }

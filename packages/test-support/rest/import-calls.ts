@@ -1,7 +1,7 @@
 // Moves the state of one server to another through `/v2/grevy/import`, without a bundle.
 import { send } from './rest-calls.js';
 
-type Server = { readonly restAddress: string };
+type Server = { readonly restAddress: string; readonly headers?: Record<string, string> };
 
 /** Entries are as `JSON.parse` returns them. */
 export interface ExportedState {
@@ -16,12 +16,7 @@ export interface ExportedState {
 }
 
 /** @param step below `/grevy/import/` */
-export async function importCall(
-  server: Server,
-  step: string,
-  body?: object,
-  headers: Record<string, string> = {},
-) {
+export async function importCall(server: Server, step: string, body?: object, headers = server.headers) {
   const reply = await send(server, 'POST', `/grevy/import/${step}`, { body, headers });
   if (reply.status !== 200) throw new Error(`${step}: ${reply.status} ${JSON.stringify(reply.body)}`);
   return JSON.parse(JSON.stringify(reply.body));
