@@ -31,6 +31,7 @@ const BENCHMARKS = {
   'postgresql-views': 'postgresql/views.mjs',
   retention: 'read-model/retention.mjs',
   sweep: 'read-model/sweep.mjs',
+  erasure: 'erasure/cost.mjs',
   'unit-tests': 'testing/unit-tests.mjs',
   'side-by-side': 'side-by-side/side-by-side.mjs',
   'other-engines': 'side-by-side/other-engines.mjs',

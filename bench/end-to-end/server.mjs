@@ -16,9 +16,9 @@ export class BenchServer {
     this.readyMs = ready.readyMs;
   }
 
-  static async start(settings) {
+  static async start(settings, flags = []) {
     const child = fork(MAIN, [JSON.stringify(settings)], {
-      execArgv: FLAGS,
+      execArgv: [...FLAGS, ...flags],
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
     const [ready] = await Promise.race([
