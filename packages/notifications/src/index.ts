@@ -3,4 +3,4 @@ export { MAX_RECIPIENTS } from './limits.js';
 export type * from './settings.js';
 export type { OverdueEvent, TaskEvent } from './tasks/task-event.js';
 export type * from './tasks/task-source.js';
-export { serveTaskSource } from './tasks/task-source-link.js';
+export { serveSource } from './source-link.js';

@@ -42,7 +42,7 @@ export const TOKEN_EXPIRY_MARGIN_MS = 60_000;
 export const MAX_TOKEN_RESPONSE_BYTES = 1024 * 1024;
 
 /** Time for the server's main thread to respond to an exporter. */
-export const TASK_SOURCE_TIMEOUT_MS = 30_000;
+export const SOURCE_TIMEOUT_MS = 30_000;
 
 /** Time that a stopping exporter waits for the message in flight, which would otherwise be sent twice. */
 export const CLOSE_GRACE_MS = 2_000;

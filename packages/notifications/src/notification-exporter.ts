@@ -4,9 +4,10 @@ import { loadChannel } from './channels/load-channel.js';
 import { DeliveryReport } from './delivery/delivery-report.js';
 import { Notifier } from './delivery/notifier.js';
 import type { NotificationExporterArguments } from './settings.js';
+import { linkedSource } from './source-link.js';
 import { TASK_RECORDS, TaskEventReader } from './tasks/task-event-reader.js';
 import { taskNotice } from './tasks/task-notice.js';
-import { linkedTaskSource } from './tasks/task-source-link.js';
+import type { TaskSource } from './tasks/task-source.js';
 
 export default class NotificationExporter implements Exporter {
   readonly readsWholeLog = true;
@@ -29,7 +30,14 @@ export default class NotificationExporter implements Exporter {
       partitionId,
       channel: await loadChannel(settings.channel, runtime),
       noticeOf: (event, details) => taskNotice(event, details, settings),
-      openSource: (signal) => linkedTaskSource(settings.taskSourceName, runtime, signal),
+      openSource: (signal) => {
+        const linked = linkedSource<TaskSource>(settings.taskSourceName, runtime, signal);
+        return {
+          readPartition: linked('readPartition'),
+          dueTasks: linked('dueTasks'),
+          taskDetails: linked('taskDetails'),
+        };
+      },
       reportsOverdue: settings.events.includes('overdue'),
       controller,
       report: new DeliveryReport(settings.channel.kind, metrics, logger),

@@ -62,6 +62,6 @@ export interface MessageSettings {
 export interface NotificationExporterArguments extends MessageSettings {
   readonly events: readonly NotificationKind[];
   readonly channel: ChannelSettings;
-  /** The name that the server has passed to `serveTaskSource`. */
+  /** The name that the server has passed to `serveSource`. */
   readonly taskSourceName: string;
 }

@@ -26,3 +26,9 @@ export function oneLine(text: string): string {
   const isCut = characters.length > MAX_NAME_LENGTH;
   return characters.slice(0, MAX_NAME_LENGTH).join('') + (isCut ? '…' : '');
 }
+
+/** No line for a value that is missing. */
+export function labelled(label: string, value: string | null): readonly string[] {
+  const text = oneLine(value ?? '');
+  return text === '' ? [] : [`${label}: ${text}`];
+}

@@ -15,7 +15,7 @@ import { OverdueWatermark } from './overdue-watermark.js';
 import { encodeState, type History, type StoredState } from './stored-state.js';
 
 export class Backlog {
-  readonly outbox: Outbox;
+  readonly outbox: Outbox<TaskEvent>;
   readonly watermark: OverdueWatermark;
   readonly #history: History;
   /** The read model may be ahead of the queue, so a query may find an overdue task before the record of its due date is taken. */
@@ -28,7 +28,7 @@ export class Backlog {
   ) {
     this.#history = history;
     this.watermark = new OverdueWatermark(watermark);
-    this.outbox = new Outbox(outbox);
+    this.outbox = new Outbox(outbox, idOfEvent);
   }
 
   /** Moves the notifications of the oldest record that has any into the outbox. */
@@ -55,12 +55,12 @@ export class Backlog {
   }
 
   /** Removes an entry whose recipients have all been dealt with. */
-  finish(entry: OutboxEntry): void {
+  finish(entry: OutboxEntry<TaskEvent>): void {
     if (entry.event.kind === 'overdue') this.#reportedOverdue.set(idOfEvent(entry.event), true);
     this.discard(entry);
   }
 
-  discard(entry: OutboxEntry): void {
+  discard(entry: OutboxEntry<TaskEvent>): void {
     this.outbox.remove(entry);
     this.save();
   }

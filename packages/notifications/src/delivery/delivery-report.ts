@@ -1,9 +1,12 @@
 /** The metrics and log lines of one channel. The server limits how often it logs similar lines. */
 import type { ExporterLogger, ExporterMetrics } from '@grevy/exporter-api';
 import type { SendOutcome } from '../channels/channel.js';
+import { MAX_NOTIFICATION_AGE_MS } from '../limits.js';
 import type { ChannelSettings } from '../settings.js';
-import { idOfEvent, type TaskEvent } from '../tasks/task-event.js';
+import type { TaskEvent } from '../tasks/task-event.js';
 import type { Recipients } from '../tasks/task-source.js';
+
+export const TOO_OLD = `they could not be sent for ${MAX_NOTIFICATION_AGE_MS / 3_600_000} hours (MAX_NOTIFICATION_AGE_MS)`;
 
 const COUNTERS = {
   sent: 'Messages that the mail server or the webhook has accepted',
@@ -31,8 +34,8 @@ export class DeliveryReport {
     this.metrics.gauge(`${this.#prefix}_waiting`, 'Notifications that wait to be sent').set(count);
   }
 
-  attempted(event: TaskEvent, recipient: string, outcome: SendOutcome): void {
-    const subject = `The notification ${idOfEvent(event)} for ${recipient}`;
+  attempted(id: string, recipient: string, outcome: SendOutcome): void {
+    const subject = `The notification ${id} for ${recipient}`;
     switch (outcome.kind) {
       case 'sent':
         return this.#count('sent');
@@ -58,13 +61,13 @@ export class DeliveryReport {
     }
   }
 
-  gaveUp(events: readonly TaskEvent[], reason: string): void {
-    const [first] = events;
+  gaveUp(ids: readonly string[], reason: string): void {
+    const [first] = ids;
     if (first === undefined) return;
     this.logger.error(
-      `Notifications were given up and will never be sent, because ${reason}. Their number: ${events.length}; the first: ${idOfEvent(first)}`,
+      `Notifications were given up and will never be sent, because ${reason}. Their number: ${ids.length}; the first: ${first}`,
     );
-    this.#count('given_up', events.length);
+    this.#count('given_up', ids.length);
   }
 
   #count(name: keyof typeof COUNTERS, count = 1): void {

@@ -5,16 +5,10 @@
  *  1. A notification leaves the backlog only when it is sent, rejected for good, outdated, or given up with an error in the log.
  *  2. Each attempt reads the task again, so a task that has ended in the meantime is not reported.
  */
-import { backoffMs } from '@grevy/protocol/backoff';
-import type { ExporterController } from '@grevy/exporter-api';
-import { MIN_SKIPPED_POSITIONS, type Runtime } from '@grevy/protocol';
-import { messageOf } from '@grevy/protocol/message-of';
-import { requestedPauseMs } from '@grevy/runtime/outgoing';
+import { MIN_SKIPPED_POSITIONS } from '@grevy/protocol';
 import type { Channel } from '../channels/channel.js';
 import type { Notice } from '../channels/notice.js';
 import {
-  CLOSE_GRACE_MS,
-  FAILURE_BACKOFF,
   FAILURES_BEFORE_BLOCKED,
   MAX_LAG_RECORDS,
   MAX_NOTIFICATION_AGE_MS,
@@ -22,55 +16,46 @@ import {
   OVERDUE_CHECK_MS,
   OVERDUE_TASKS_PER_QUERY,
 } from '../limits.js';
-import type { TaskEvent } from '../tasks/task-event.js';
+import { idOfEvent, type TaskEvent } from '../tasks/task-event.js';
 import type { PartitionReading, TaskDetails, TaskSource } from '../tasks/task-source.js';
 import { Backlog } from './backlog.js';
-import type { DeliveryReport } from './delivery-report.js';
+import { DeliveryLoop, type DeliveryLoopOptions } from './delivery-loop.js';
+import { TOO_OLD } from './delivery-report.js';
 import { EventQueue } from './event-queue.js';
 import type { OutboxEntry } from './outbox.js';
 import { decodeState } from './stored-state.js';
 
-export interface NotifierOptions {
+export interface NotifierOptions extends DeliveryLoopOptions {
   readonly partitionId: number;
   readonly channel: Channel;
   readonly noticeOf: (event: TaskEvent, details: TaskDetails) => Notice;
   /** Opens the source. The signal aborts when the notifier has stopped. */
   readonly openSource: (signal: AbortSignal) => TaskSource;
   readonly reportsOverdue: boolean;
-  readonly controller: ExporterController;
-  readonly report: DeliveryReport;
-  readonly runtime: Runtime;
   /** By the system's clock. The first start with notifications reports nothing from before this time. */
   readonly brokerStartedAt: number;
 }
 
-const TOO_OLD = `they could not be sent for ${MAX_NOTIFICATION_AGE_MS / 3_600_000} hours (MAX_NOTIFICATION_AGE_MS)`;
 const TOO_FAR_BEHIND = `the log has kept ${MAX_LAG_RECORDS} records for them (MAX_LAG_RECORDS)`;
 
 export class Notifier {
   readonly #queue = new EventQueue();
-  readonly #abort = new AbortController();
+  readonly #loop: DeliveryLoop;
   readonly #source: TaskSource;
-  readonly #running: Promise<void>;
   /** Undefined until the partition has been read once. */
   #backlog: Backlog | undefined;
   #reading: PartitionReading = { nowMs: 0, position: -1 };
   /** Monotonic times. */
   #nextReadingMs = -Infinity;
   #nextQueryMs = -Infinity;
-  /** Consecutive failures of any kind, and those of the channel among them. */
-  #failures = 0;
-  #channelFailures = 0;
-  #lastFailure: string | undefined;
-  /** The attempts with the outcome `failed` since a message was last sent, while notifications have been waiting. */
-  #failedAttempts: { readonly count: number; readonly reason: string } | undefined;
-  #isStopping = false;
-  /** Ends the current sleep. */
-  #wake: () => void = () => undefined;
 
   constructor(private readonly options: NotifierOptions) {
-    this.#source = options.openSource(this.#abort.signal);
-    this.#running = this.#run();
+    this.#loop = new DeliveryLoop(options);
+    this.#source = options.openSource(this.#loop.signal);
+    this.#loop.start(
+      () => this.#step(),
+      () => this.#queue.length + (this.#backlog?.outbox.entries.length ?? 0),
+    );
   }
 
   /**
@@ -79,37 +64,23 @@ export class Notifier {
    */
   offer(position: number, events: () => readonly TaskEvent[]): void {
     if (this.#queue.isFull) {
-      const cause = this.#lastFailure === undefined ? '' : `: ${this.#lastFailure}`;
+      const cause = this.#loop.lastFailure === undefined ? '' : `: ${this.#loop.lastFailure}`;
       throw new Error(`${MAX_QUEUED_RECORDS} notifications wait to be sent (MAX_QUEUED_RECORDS)${cause}`);
     }
     const wasEmpty = this.#queue.length === 0;
     this.#queue.push(position, events());
     if (this.#queue.length === 0) this.options.controller.updateLastExportedRecordPosition(position);
-    else if (wasEmpty && this.#failures === 0) this.#wake();
+    else if (wasEmpty) this.#loop.wake();
   }
 
-  async stop(): Promise<void> {
-    this.#isStopping = true;
-    this.#wake();
-    const grace = this.options.runtime.after(CLOSE_GRACE_MS, () => this.#abort.abort());
-    await this.#running;
-    grace.cancel();
-    this.#abort.abort();
-  }
-
-  async #run(): Promise<void> {
-    while (!this.#isStopping) {
-      const delayMs = await this.#step().catch((error: unknown) =>
-        Math.max(this.#fail(messageOf(error)), requestedPauseMs(error)),
-      );
-      this.options.report.waiting(this.#queue.length + (this.#backlog?.outbox.entries.length ?? 0));
-      if (delayMs > 0) await this.#sleep(delayMs);
-    }
+  stop(): Promise<void> {
+    return this.#loop.stop();
   }
 
   /** Makes at most one attempt at a notification. Returns the delay before the next step. */
   async #step(): Promise<number> {
     const { runtime } = this.options;
+    if (this.#loop.lastFailure !== undefined) this.#nextReadingMs = -Infinity;
     const hasNewerRecord = (this.#queue.oldest?.position ?? -1) > this.#reading.position;
     if (hasNewerRecord || runtime.monotonicMs() >= this.#nextReadingMs) await this.#readPartition();
     const backlog = (this.#backlog ??= this.#openBacklog());
@@ -124,8 +95,7 @@ export class Notifier {
     if (isIdle()) backlog.takeFromQueue(this.#reading.nowMs);
     const entry = outbox.next(runtime.monotonicMs());
     if (entry !== undefined) await this.#attempt(entry, backlog);
-    if (outbox.entries.length === 0) this.#failedAttempts = undefined;
-    this.#recover();
+    this.#loop.recover(outbox.entries.length === 0);
     return entry === undefined ? OVERDUE_CHECK_MS : 0;
   }
 
@@ -154,12 +124,12 @@ export class Notifier {
     const { nowMs, position } = this.#reading;
     const isTooFarBehind = (event: TaskEvent) =>
       position - event.position > MAX_LAG_RECORDS && position - event.position <= MIN_SKIPPED_POSITIONS;
-    report.gaveUp(backlog.discardQueued(isTooFarBehind, nowMs), TOO_FAR_BEHIND);
-    if (this.#channelFailures < FAILURES_BEFORE_BLOCKED) return;
+    report.gaveUp(backlog.discardQueued(isTooFarBehind, nowMs).map(idOfEvent), TOO_FAR_BEHIND);
+    if (!this.#loop.isChannelDown) return;
     const entries = backlog.outbox.entries.filter(({ event }) => this.#isTooOld(event));
     for (const entry of entries) backlog.discard(entry);
     const queued = backlog.discardQueued((event) => this.#isTooOld(event), nowMs);
-    report.gaveUp([...entries.map(({ event }) => event), ...queued], TOO_OLD);
+    report.gaveUp([...entries.map(({ event }) => event), ...queued].map(idOfEvent), TOO_OLD);
   }
 
   #isTooOld({ atMs }: TaskEvent): boolean {
@@ -184,7 +154,7 @@ export class Notifier {
   }
 
   /** @throws when the task cannot be read, or the channel fails for all recipients */
-  async #attempt(entry: OutboxEntry, backlog: Backlog): Promise<void> {
+  async #attempt(entry: OutboxEntry<TaskEvent>, backlog: Backlog): Promise<void> {
     const { partitionId, channel, noticeOf, report, runtime } = this.options;
     const { event, remaining } = entry;
     const position = Math.max(this.#reading.position, event.position);
@@ -196,54 +166,16 @@ export class Notifier {
       .messagesOf(noticeOf(event, details), details.recipients)
       .filter(({ recipient }) => remaining?.includes(recipient) ?? true);
     entry.remaining = messages.map(({ recipient }) => recipient);
-    for (const { recipient, loggedAs = recipient, send } of messages) {
-      if (this.#isStopping) return;
-      const outcome = await send(this.#abort.signal).catch((error: unknown) => {
-        this.#channelFailures += 1;
-        throw error;
-      });
-      if (outcome.kind === 'sent') this.#failedAttempts = undefined;
-      if (outcome.kind === 'failed')
-        this.#failedAttempts = { count: (this.#failedAttempts?.count ?? 0) + 1, reason: outcome.reason };
-      this.#recover();
-      report.attempted(event, loggedAs, outcome);
-      if (outcome.kind === 'deferred' || outcome.kind === 'failed') continue;
-      entry.remaining = entry.remaining.filter((each) => each !== recipient);
+    for (const message of messages) {
+      if (this.#loop.isStopping) return;
+      if (!(await this.#loop.send(idOfEvent(event), message))) continue;
+      entry.remaining = entry.remaining.filter((each) => each !== message.recipient);
       backlog.save();
     }
     if (entry.remaining.length === 0) return backlog.finish(entry);
     const attempts = backlog.outbox.defer(entry, runtime.monotonicMs());
     if (attempts < FAILURES_BEFORE_BLOCKED || !this.#isTooOld(event)) return;
     backlog.discard(entry);
-    report.gaveUp([event], TOO_OLD);
-  }
-
-  /** Returns the delay before the next step. */
-  #fail(reason: string): number {
-    if (this.#isStopping) return 0;
-    this.#failures += 1;
-    this.#lastFailure = reason;
-    this.#nextReadingMs = -Infinity;
-    this.options.report.failed(reason);
-    if (this.#failures >= FAILURES_BEFORE_BLOCKED) this.options.controller.reportBlocked?.(reason);
-    return backoffMs(this.#failures - 1, FAILURE_BACKOFF.firstMs, FAILURE_BACKOFF.maxMs);
-  }
-
-  #recover(): void {
-    this.#failures = this.#channelFailures = 0;
-    this.#lastFailure = undefined;
-    const { count = 0, reason } = this.#failedAttempts ?? {};
-    this.options.controller.reportBlocked?.(count >= FAILURES_BEFORE_BLOCKED ? reason : undefined);
-  }
-
-  async #sleep(delayMs: number): Promise<void> {
-    if (this.#isStopping) return;
-    await new Promise<void>((resolve) => {
-      const timer = this.options.runtime.after(delayMs, resolve);
-      this.#wake = () => {
-        timer.cancel();
-        resolve();
-      };
-    });
+    report.gaveUp([idOfEvent(event)], TOO_OLD);
   }
 }

@@ -1,10 +1,9 @@
-/** The notifications that have left the log and have not reached all their recipients. It is stored in the exporter's metadata. */
+/** The notifications that have not yet reached all their recipients. It is stored in the exporter's metadata. */
 import { backoffMs } from '@grevy/protocol/backoff';
 import { DEFERRAL_BACKOFF, MAX_OUTBOX_LENGTH } from '../limits.js';
-import { idOfEvent, type TaskEvent } from '../tasks/task-event.js';
 
-export interface OutboxEntry {
-  readonly event: TaskEvent;
+export interface OutboxEntry<Event> {
+  readonly event: Event;
   /** The recipients who still wait for the notification. Undefined before the first attempt. */
   remaining?: readonly string[];
 }
@@ -15,16 +14,19 @@ interface Deferral {
   readonly untilMs: number;
 }
 
-export class Outbox {
-  #entries: OutboxEntry[];
+export class Outbox<Event> {
+  #entries: OutboxEntry<Event>[];
   /** They are not stored, so a new leader tries every entry at once. */
-  readonly #deferrals = new WeakMap<OutboxEntry, Deferral>();
+  readonly #deferrals = new WeakMap<OutboxEntry<Event>, Deferral>();
 
-  constructor(entries: readonly OutboxEntry[]) {
+  constructor(
+    entries: readonly OutboxEntry<Event>[],
+    private readonly idOf: (event: Event) => string,
+  ) {
     this.#entries = [...entries];
   }
 
-  get entries(): readonly OutboxEntry[] {
+  get entries(): readonly OutboxEntry<Event>[] {
     return this.#entries;
   }
 
@@ -33,25 +35,25 @@ export class Outbox {
   }
 
   /** Ignores an event that is in the outbox already. */
-  add(event: TaskEvent): void {
-    const id = idOfEvent(event);
-    if (!this.#entries.some((entry) => idOfEvent(entry.event) === id)) this.#entries.push({ event });
+  add(event: Event): void {
+    const id = this.idOf(event);
+    if (!this.#entries.some((entry) => this.idOf(entry.event) === id)) this.#entries.push({ event });
   }
 
   /** The oldest entry that is not deferred. */
-  next(monotonicMs: number): OutboxEntry | undefined {
+  next(monotonicMs: number): OutboxEntry<Event> | undefined {
     return this.#entries.find((entry) => (this.#deferrals.get(entry)?.untilMs ?? -Infinity) <= monotonicMs);
   }
 
   /** Returns how often the entry has been deferred. */
-  defer(entry: OutboxEntry, monotonicMs: number): number {
+  defer(entry: OutboxEntry<Event>, monotonicMs: number): number {
     const attempts = (this.#deferrals.get(entry)?.attempts ?? 0) + 1;
     const delayMs = backoffMs(attempts - 1, DEFERRAL_BACKOFF.firstMs, DEFERRAL_BACKOFF.maxMs);
     this.#deferrals.set(entry, { attempts, untilMs: monotonicMs + delayMs });
     return attempts;
   }
 
-  remove(entry: OutboxEntry): void {
+  remove(entry: OutboxEntry<Event>): void {
     this.#entries = this.#entries.filter((each) => each !== entry);
   }
 }

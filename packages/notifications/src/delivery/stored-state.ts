@@ -1,4 +1,5 @@
 /** What an exporter of notifications stores with its position, and the next leader of the partition continues from. */
+import type { TaskEvent } from '../tasks/task-event.js';
 import type { DuePlace } from '../tasks/task-source.js';
 import type { OutboxEntry } from './outbox.js';
 
@@ -11,7 +12,7 @@ export interface History {
 export interface StoredState {
   readonly history: History;
   readonly watermark: DuePlace;
-  readonly outbox: readonly OutboxEntry[];
+  readonly outbox: readonly OutboxEntry<TaskEvent>[];
 }
 
 export function encodeState(state: StoredState): Uint8Array {

@@ -1,5 +1,5 @@
 /** Puts an event of a task into words. Names come from models and variables, so each is made one line of plain text. */
-import { type Notice, oneLine } from '../channels/notice.js';
+import { labelled, type Notice, oneLine } from '../channels/notice.js';
 import type { MessageSettings } from '../settings.js';
 import { TEXTS } from '../texts.js';
 import { idOfEvent, type TaskEvent } from './task-event.js';
@@ -77,10 +77,4 @@ function processAndDueDate({ task }: TaskDetails, { language }: MessageSettings)
     ...labelled(labels.process, task.processName || task.processDefinitionId),
     ...labelled(labels.dueDate, dueDate),
   ];
-}
-
-/** No line for a value that is missing. */
-function labelled(label: string, value: string | null): readonly string[] {
-  const text = oneLine(value ?? '');
-  return text === '' ? [] : [`${label}: ${text}`];
 }

@@ -1,7 +1,7 @@
 /** The notifications of a server: an exporter for each channel, and the source of tasks that these exporters read (ADR 210). */
 import { randomUUID } from 'node:crypto';
 import type { ExporterSpec } from '@grevy/broker';
-import { type NotificationExporterArguments, serveTaskSource, type TaskSource } from '@grevy/notifications';
+import { type NotificationExporterArguments, serveSource, type TaskSource } from '@grevy/notifications';
 import { builtInExporter } from '../exporters/built-in-exporters.js';
 import { MAX_NOTIFICATION_EXPORTER_LAG } from '../limits.js';
 import type { NotificationSettings } from './notification-settings.js';
@@ -15,7 +15,7 @@ export class ServerNotifications {
 
   constructor(private readonly settings: NotificationSettings) {
     const source = new Promise<TaskSource>((resolve) => (this.#provide = resolve));
-    this.#stopServing = serveTaskSource(this.#taskSourceName, source);
+    this.#stopServing = serveSource(this.#taskSourceName, source);
   }
 
   /** The settings of other exporters do not apply: these must never stop commands, and they set no records aside. */

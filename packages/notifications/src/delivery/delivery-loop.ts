@@ -1,0 +1,124 @@
+/** Repeats the step of an exporter, sends its messages, backs off after failures, and reports when the exporter is blocked. */
+import type { ExporterController } from '@grevy/exporter-api';
+import type { Runtime } from '@grevy/protocol';
+import { backoffMs } from '@grevy/protocol/backoff';
+import { messageOf } from '@grevy/protocol/message-of';
+import { requestedPauseMs } from '@grevy/runtime/outgoing';
+import type { Message } from '../channels/channel.js';
+import { CLOSE_GRACE_MS, FAILURE_BACKOFF, FAILURES_BEFORE_BLOCKED } from '../limits.js';
+import type { DeliveryReport } from './delivery-report.js';
+
+export interface DeliveryLoopOptions {
+  readonly controller: ExporterController;
+  readonly report: DeliveryReport;
+  readonly runtime: Runtime;
+}
+
+export class DeliveryLoop {
+  readonly #abort = new AbortController();
+  #running: Promise<void> | undefined;
+  /** Consecutive failures of any kind, and those of the channel among them. */
+  #failures = 0;
+  #channelFailures = 0;
+  #lastFailure: string | undefined;
+  /** The attempts with the outcome `failed` since a message was last sent, while notifications have been waiting. */
+  #failedAttempts: { readonly count: number; readonly reason: string } | undefined;
+  #isStopping = false;
+  /** Ends the current sleep. */
+  #wake: () => void = () => undefined;
+
+  constructor(private readonly options: DeliveryLoopOptions) {}
+
+  /** Aborts when the loop has stopped. */
+  get signal(): AbortSignal {
+    return this.#abort.signal;
+  }
+
+  get isStopping(): boolean {
+    return this.#isStopping;
+  }
+
+  /** Undefined unless the last step has failed. */
+  get lastFailure(): string | undefined {
+    return this.#lastFailure;
+  }
+
+  get isChannelDown(): boolean {
+    return this.#channelFailures >= FAILURES_BEFORE_BLOCKED;
+  }
+
+  /** @param step returns the delay before the next step */
+  start(step: () => Promise<number>, countWaiting: () => number): void {
+    this.#running = this.#run(step, countWaiting);
+  }
+
+  /** Takes the next step now, unless the loop is backing off. */
+  wake(): void {
+    if (this.#failures === 0) this.#wake();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopping = true;
+    this.#wake();
+    const grace = this.options.runtime.after(CLOSE_GRACE_MS, () => this.#abort.abort());
+    await this.#running;
+    grace.cancel();
+    this.#abort.abort();
+  }
+
+  /**
+   * Returns whether the message was sent or rejected for good, and so needs no further attempt.
+   * @throws when the channel fails for all recipients
+   */
+  async send(notificationId: string, { recipient, loggedAs = recipient, send }: Message): Promise<boolean> {
+    const outcome = await send(this.signal).catch((error: unknown) => {
+      this.#channelFailures += 1;
+      throw error;
+    });
+    if (outcome.kind === 'failed')
+      this.#failedAttempts = { count: (this.#failedAttempts?.count ?? 0) + 1, reason: outcome.reason };
+    this.recover(outcome.kind === 'sent');
+    this.options.report.attempted(notificationId, loggedAs, outcome);
+    return outcome.kind === 'sent' || outcome.kind === 'rejected';
+  }
+
+  /** @param forgetsFailedAttempts true when a message was sent, or none waits any more */
+  recover(forgetsFailedAttempts: boolean): void {
+    if (forgetsFailedAttempts) this.#failedAttempts = undefined;
+    this.#failures = this.#channelFailures = 0;
+    this.#lastFailure = undefined;
+    const { count = 0, reason } = this.#failedAttempts ?? {};
+    this.options.controller.reportBlocked?.(count >= FAILURES_BEFORE_BLOCKED ? reason : undefined);
+  }
+
+  async #run(step: () => Promise<number>, countWaiting: () => number): Promise<void> {
+    while (!this.#isStopping) {
+      const delayMs = await step().catch((error: unknown) =>
+        Math.max(this.#fail(messageOf(error)), requestedPauseMs(error)),
+      );
+      this.options.report.waiting(countWaiting());
+      if (delayMs > 0) await this.#sleep(delayMs);
+    }
+  }
+
+  /** Returns the delay before the next step. */
+  #fail(reason: string): number {
+    if (this.#isStopping) return 0;
+    this.#failures += 1;
+    this.#lastFailure = reason;
+    this.options.report.failed(reason);
+    if (this.#failures >= FAILURES_BEFORE_BLOCKED) this.options.controller.reportBlocked?.(reason);
+    return backoffMs(this.#failures - 1, FAILURE_BACKOFF.firstMs, FAILURE_BACKOFF.maxMs);
+  }
+
+  async #sleep(delayMs: number): Promise<void> {
+    if (this.#isStopping) return;
+    await new Promise<void>((resolve) => {
+      const timer = this.options.runtime.after(delayMs, resolve);
+      this.#wake = () => {
+        timer.cancel();
+        resolve();
+      };
+    });
+  }
+}
