@@ -35,7 +35,8 @@ export const AREAS = {
     ...inPackage('cluster', 'bus', 'integrity', 'jetstream', 'replicas', 'roles', 'snapshots'),
     ...inPackage('gateway', 'routing'),
     ...inPackage('log', 'stream'),
-    ...inPackage('notifications', 'delivery'),
+    ...inPackage('notifications', 'alerts', 'delivery'),
+    ...inPackage('server', 'alerts'),
   ],
   gateway: [
     'packages/gateway',

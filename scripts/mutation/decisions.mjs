@@ -47,6 +47,7 @@ const TABLE = {
     ['runtime', 'http/other-sites', 'other-sites'],
   ],
   verdicts: [
+    ['notifications', 'alerts/firing-alerts', 'alerter'],
     ['feel', 'numbers/rounding', 'rounding'],
     ['testing', 'replay/replayer/compared-events', 'compared-events'],
     ['import', 'completeness/completeness-check completeness/model-needs', 'completeness'],

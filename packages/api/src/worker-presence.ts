@@ -2,7 +2,7 @@
 import type { JobType, Worker } from './grevy/jobs.js';
 
 /** A worker that has asked within this time counts as there: between two requests it works. */
-const WORKER_GONE_MS = 60_000;
+export const WORKER_GONE_MS = 60_000;
 
 export type UnservedJobs = JobType['unserved'][number];
 

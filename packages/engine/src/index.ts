@@ -32,6 +32,7 @@ export { scalingProgress } from './commands/scale/scale-up.js';
 export { runningPurge } from './commands/purge/purge.js';
 export { querySignOut } from './commands/sign-out.js';
 export { startImportDryRun, type DryRunTarget, type ImportDryRun } from './import/dry-run.js';
+export { isLoopIncident } from './chains/loop-incident.js';
 export { holdViolation } from './import/hold.js';
 export { queryImport } from './import/query.js';
 export { keyOfResource } from './import/validation/check-resource.js';

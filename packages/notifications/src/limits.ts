@@ -49,3 +49,12 @@ export const CLOSE_GRACE_MS = 2_000;
 
 /** Characters of a name in a subject or a text. A longer name is cut. */
 export const MAX_NAME_LENGTH = 200;
+
+/** The alerts of one tenant and kind that may fire in a period, and be firing at once. Further conditions share a summary. */
+export const ALERT_QUOTA = { periodMs: 3_600_000, perPeriod: 20, atOnce: 100 } as const;
+
+/** The stored alerts of all tenants, as JSON. Above the first size only summaries fire, and above the second nothing does. */
+export const MAX_FIRING_ALERTS_BYTES = { ofConditions: 160 * 1024, withSummaries: 224 * 1024 } as const;
+
+/** A condition whose names and IDs are larger as JSON is only counted in the summary. */
+export const MAX_ALERT_BYTES = 2 * 1024;

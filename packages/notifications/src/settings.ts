@@ -65,3 +65,33 @@ export interface NotificationExporterArguments extends MessageSettings {
   /** The name that the server has passed to `serveSource`. */
   readonly taskSourceName: string;
 }
+
+export type AlertKind = 'incidents' | 'unserved-jobs' | 'stopped-loops' | 'deadlines';
+
+export interface AlertTiming {
+  readonly checkIntervalMs: number;
+  readonly unservedAfterMs: number;
+  readonly clearAfterMs: number;
+}
+
+export interface AlertRecipient {
+  /** Undefined for a recipient of the alerts of all tenants. */
+  readonly tenantId: string | undefined;
+  readonly address: string;
+}
+
+export interface AlertSettings extends AlertTiming {
+  readonly kindsByChannel: Readonly<Record<ChannelSettings['kind'], readonly AlertKind[]>>;
+  readonly recipients: readonly AlertRecipient[];
+  /** The public URL of the monitor, without a slash at its end. */
+  readonly monitorUrl: string;
+}
+
+/** The arguments of the exporter of the alerts of one channel. */
+export interface AlertExporterArguments extends Omit<AlertSettings, 'kindsByChannel'> {
+  readonly kinds: readonly AlertKind[];
+  readonly channel: ChannelSettings;
+  readonly language: NotificationLanguage;
+  /** The name that the server has passed to `serveSource`. */
+  readonly sourceName: string;
+}

@@ -314,6 +314,9 @@ export const RELEASED_REFERENCE_RETENTION_MS = 7 * 86_400_000;
 /** Milliseconds to wait for the read model before a resource's history is selected, and until a batch operation is shown. */
 export const SELECTION_WAIT_MS = 10_000;
 
+/** Versions of processes whose deadline a query thread remembers, so that it need not parse their files for each check of alerts. */
+export const MAX_CACHED_DEADLINES = 100_000;
+
 /** Pause between two checks whether every partition shows a new or changed batch operation, in ms. */
 export const BATCH_OPERATION_POLL_MS = 20;
 

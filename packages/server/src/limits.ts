@@ -173,6 +173,12 @@ export const USER_TASK_SEARCH_CATCH_UP_MS = 5_000;
 /** How long a notification waits for the read model to show its task. It is retried after that. */
 export const NOTIFICATION_CATCH_UP_MS = 10_000;
 
+/** Groups of incidents, jobs or instances that a check of alerts reads from each shard. With so many, no alert of the kind clears. */
+export const MAX_ALERT_GROUPS = 20_000;
+
+/** Surveys for which a gateway's report of a worker counts. */
+export const KEPT_WORKER_SURVEYS = 3;
+
 /**
  * Records that the log keeps for an exporter of notifications before it is disabled. The exporter gives up its oldest
  * notifications long before, so this only applies to one that has stopped.

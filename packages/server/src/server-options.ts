@@ -59,7 +59,7 @@ export interface ServerOptions {
   readonly documents?: DocumentSettings | undefined;
   /** Where backups go; undefined for none. It needs a data directory. */
   readonly backups?: BackupSettings | undefined;
-  /** Notifications of user tasks; undefined for none. They need a read model. */
+  /** Notifications of user tasks, and alerts; undefined for none. They need a read model. */
   readonly notifications?: NotificationSettings | undefined;
   /** Whether a management endpoint answers; all do by default. */
   readonly isEndpointEnabled?: (id: string) => boolean;

@@ -119,3 +119,32 @@ test('OAuth needs TLS to both servers and a user without a password, and its sec
   expect(() => withOAuth('smtp://a:b@mail.example.com')).toThrow('a user and no password');
   expect(() => withOAuth('smtp://a@mail.example.com', 'http://login.example.com')).toThrow('https://');
 });
+
+test('alerts are off by default, and are switched on for each channel', () => {
+  expect(load({}).server.notifications.alerts).toBeUndefined();
+  const { notifications } = load({
+    GREVY_NOTIFICATIONS_EVENTS: 'none',
+    GREVY_NOTIFICATIONS_EMAIL_ALERTS: 'deadlines,deadlines',
+    GREVY_NOTIFICATIONS_EMAIL_ALERTRECIPIENTS: 'ops@example.com, <default> = ana@example.com',
+    GREVY_NOTIFICATIONS_WEBHOOK_URL: 'https://chat.example.com',
+  }).server;
+  expect(notifications).toMatchObject({
+    events: [],
+    alerts: {
+      kindsByChannel: { email: ['deadlines'], webhook: [] },
+      recipients: [
+        { tenantId: undefined, address: 'ops@example.com' },
+        { tenantId: '<default>', address: 'ana@example.com' },
+      ],
+    },
+  });
+});
+
+test.each([
+  ['WEBHOOK_ALERTS', 'all', 'it needs grevy.notifications.webhook.url'],
+  ['EMAIL_ALERTS', 'all', 'set both'],
+  ['EMAIL_ALERTRECIPIENTS', 'ops@example.com', 'set both'],
+  ['EMAIL_ALERTRECIPIENTS', '=ops@example.com', 'expected entries such as'],
+])('%s=%s could send no alert, and stops the start', (name, value, message) => {
+  expect(() => load({ [`GREVY_NOTIFICATIONS_${name}`]: value })).toThrow(message);
+});

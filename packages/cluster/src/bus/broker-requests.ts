@@ -5,6 +5,7 @@
  *     question.<broker>.<asker>.<number>     answered with the end of the answer, behind the number of its other pieces
  *     piece.<asker>.<number>                 the pieces before it, in order: an answer may be larger than a message
  *     news                                   to whoever listens
+ *     workers, workers.<asker>               a survey of the workers of all gateways, and its responses
  */
 import { partitionsInUse, type Runtime } from '@grevy/protocol';
 import type { ClusterChannel, ReceivedMessage } from '../cluster-channel.js';
@@ -33,6 +34,8 @@ export interface PartitionHolders {
 
 /** Errors are answers as well: what is thrown here is that there is none. */
 type Answering = (request: unknown) => Promise<unknown>;
+
+type NotificationSubject = 'news' | 'workers' | `workers.${string}`;
 
 interface Nobody {
   readonly kind: 'nobody';
@@ -142,12 +145,15 @@ export class BrokerRequests {
   }
 
   /** Does nothing when it is closed. */
-  publish(notification: unknown): void {
-    if (!this.#isClosed) this.#options.channel.publish('news', encode(notification));
+  publish(notification: unknown, subject: NotificationSubject = 'news'): void {
+    if (!this.#isClosed) this.#options.channel.publish(subject, encode(notification));
   }
 
-  onNotification(listener: (notification: unknown) => void): () => void {
-    return this.#options.channel.subscribe('news', ({ bytes }) => listener(decode(bytes)));
+  onNotification(
+    listener: (notification: unknown) => void,
+    subject: NotificationSubject = 'news',
+  ): () => void {
+    return this.#options.channel.subscribe(subject, ({ bytes }) => listener(decode(bytes)));
   }
 
   close(): void {

@@ -1,11 +1,13 @@
-/** Notifications of user tasks by e-mail and by webhook. Each channel is switched on by its URL. */
-import { choice, choices, list, optionalText } from '../values/setting-types.js';
+/** Notifications of user tasks and alerts, by e-mail and by webhook. Each channel is switched on by its URL. */
+import { choice, choices, duration, list, optionalText } from '../values/setting-types.js';
+
+const ALERT_KINDS = ['incidents', 'unserved-jobs', 'stopped-loops', 'deadlines'] as const;
 
 export const NOTIFICATION_SETTINGS = {
   'grevy.notifications.events': choices(['new', 'assigned', 'overdue'], {
     topic: 'notifications',
     field: 'notifications.events',
-    documentation: 'The user task events that people are notified of.',
+    documentation: 'The user task events that people are notified of, or `none`.',
   }),
   'grevy.notifications.language': choice(['en', 'de'], {
     topic: 'notifications',
@@ -72,5 +74,43 @@ export const NOTIFICATION_SETTINGS = {
   'grevy.notifications.webhook.authorization': optionalText({
     topic: 'notifications',
     documentation: 'Value of the `Authorization` header in the requests of the webhook.',
+  }),
+  'grevy.notifications.email.alerts': choices(ALERT_KINDS, {
+    topic: 'notifications',
+    isOffByDefault: true,
+    documentation:
+      'The alerts that are sent by e-mail: `all`, or some of `incidents`, `unserved-jobs`, `stopped-loops` and `deadlines`.',
+  }),
+  'grevy.notifications.email.alertRecipients': list({
+    topic: 'notifications',
+    documentation:
+      'Who gets the alerts: `address` for those of all tenants, `tenantId=address` for those of one.',
+  }),
+  'grevy.notifications.webhook.alerts': choices(ALERT_KINDS, {
+    topic: 'notifications',
+    isOffByDefault: true,
+    documentation:
+      'The alerts that are posted to the webhook, for all tenants. The values are those for e-mail.',
+  }),
+  'grevy.notifications.alerts.checkInterval': duration({
+    topic: 'notifications',
+    default: '15s',
+    min: 100,
+    max: 3_600_000,
+    documentation: 'The time between two checks of the conditions of alerts.',
+  }),
+  'grevy.notifications.alerts.unservedAfter': duration({
+    topic: 'notifications',
+    default: '3m',
+    min: 0,
+    documentation:
+      'How long jobs must be without a worker before an alert fires. Workers have this long to reconnect after a restart.',
+  }),
+  'grevy.notifications.alerts.clearAfter': duration({
+    topic: 'notifications',
+    default: '5m',
+    min: 0,
+    documentation:
+      'How long a condition must be gone before its alert clears. If it returns sooner, no message is sent.',
   }),
 };

@@ -59,7 +59,8 @@ export const TOPICS = {
   },
   notifications: {
     title: 'Notifications',
-    introduction: 'E-mails and webhooks about user tasks. See [Notifications](../guides/notifications.md).',
+    introduction:
+      'E-mails and webhooks about user tasks, and alerts. See [Notifications](../guides/notifications.md) and [Alerts](../guides/alerts.md).',
   },
   exporters: { title: 'Exporters', introduction: 'See [Exporters](../guides/exporters.md).' },
   monitoring: {

@@ -198,17 +198,28 @@ export function choice<Word extends string, Field extends string = never>(
   );
 }
 
-/** A list of one or more of several words, whatever their case; all of them by default. */
+/** Some of several words, or `all` or `none`, whatever their case. The default is all of them, unless `isOffByDefault`. */
 export function choices<Word extends string, Field extends string = never>(
   words: readonly [Word, ...Word[]],
-  entry: Entry<Field>,
+  { isOffByDefault = false, ...entry }: Entry<Field> & { readonly isOffByDefault?: boolean },
 ): Setting<readonly Word[], Field> {
   const { parse } = choice(words, { ...entry, default: words[0] });
-  return setting<readonly Word[], Field>(entry, 'list', words, words.join(', '), LIST_SCHEMA, (raw) => {
-    const items = itemsOf(raw);
-    if (items.length === 0) throw new ValueFailure(`expected at least one of ${words.join(', ')}`);
-    return items.map(parse);
-  });
+  const defaults = isOffByDefault ? [] : words;
+  return setting<readonly Word[], Field>(
+    entry,
+    'list',
+    defaults,
+    defaults.join(', ') || 'none',
+    LIST_SCHEMA,
+    (raw) => {
+      const items = itemsOf(raw);
+      if (items.join().toLowerCase() === 'all') return words;
+      if (items.join().toLowerCase() === 'none') return [];
+      if (items.length === 0 && !isOffByDefault)
+        throw new ValueFailure(`expected at least one of ${words.join(', ')}, or none`);
+      return items.map(parse);
+    },
+  );
 }
 
 /** A list; one text is split at commas. */

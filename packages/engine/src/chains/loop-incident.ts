@@ -32,6 +32,9 @@ export function loopFailure(errorMessage: string): Failure {
   return new Failure('UNKNOWN', errorMessage);
 }
 
-export function isLoopIncident({ errorType, errorMessage }: ValueOf<'INCIDENT'>): boolean {
+export function isLoopIncident({
+  errorType,
+  errorMessage,
+}: Pick<ValueOf<'INCIDENT'>, 'errorType' | 'errorMessage'>): boolean {
   return errorType === 'UNKNOWN' && errorMessage.startsWith(BEGINNING);
 }

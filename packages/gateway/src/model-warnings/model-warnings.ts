@@ -8,6 +8,7 @@ import { parseXml, type XmlDocument, type XmlElement } from '@grevy/xml';
 import { MAX_MODEL_WARNINGS } from '../limits.js';
 import { camunda7Uses } from './camunda-7.js';
 import { formWarnings, isFormFile } from './form-warnings.js';
+import { ignoredDeadlines } from './ignored-deadlines.js';
 import { ignoredDmnParts } from './ignored-dmn-parts.js';
 import { drawnElementOf, placeOf, shortened } from './model-place.js';
 
@@ -57,6 +58,7 @@ export function* warnedParts(resourceName: string, document: XmlDocument): Gener
     yield { element, text, kind: 'camunda-7' };
   }
   yield* resourceName.endsWith('.dmn') ? ignoredDmnParts(document) : ignoredBpmnParts(document);
+  yield* ignoredDeadlines(document);
 }
 
 function camunda7UsesByElement(document: XmlDocument): ReadonlyMap<XmlElement, ReadonlySet<string>> {

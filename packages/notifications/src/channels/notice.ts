@@ -28,7 +28,7 @@ export function oneLine(text: string): string {
 }
 
 /** No line for a value that is missing. */
-export function labelled(label: string, value: string | null): readonly string[] {
+export function labelled(label: string, value: string | null | undefined): readonly string[] {
   const text = oneLine(value ?? '');
   return text === '' ? [] : [`${label}: ${text}`];
 }

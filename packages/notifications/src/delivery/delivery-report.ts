@@ -23,8 +23,9 @@ export class DeliveryReport {
     channel: ChannelSettings['kind'],
     private readonly metrics: ExporterMetrics,
     private readonly logger: ExporterLogger,
+    family: 'notifications' | 'alerts' = 'notifications',
   ) {
-    this.#prefix = `grevy_notifications_${channel}`;
+    this.#prefix = `grevy_${family}_${channel}`;
     // Prometheus can show the first increase only of a counter that it has seen before.
     for (const [name, help] of Object.entries(COUNTERS))
       metrics.counter(`${this.#prefix}_${name}_total`, help);
@@ -32,6 +33,16 @@ export class DeliveryReport {
 
   waiting(count: number): void {
     this.metrics.gauge(`${this.#prefix}_waiting`, 'Notifications that wait to be sent').set(count);
+  }
+
+  /** @param problem why the check was incomplete */
+  checkedAlerts(firing: number, problem: string | undefined): void {
+    this.metrics.gauge(`${this.#prefix}_firing`, 'Alerts that are firing').set(firing);
+    this.metrics
+      .counter(`${this.#prefix}_checks_total`, 'Complete checks of the conditions of alerts')
+      .increment(problem === undefined ? 1 : 0);
+    if (problem !== undefined)
+      this.logger.warn(`Alerts may be late, because their check was incomplete: ${problem}`);
   }
 
   attempted(id: string, recipient: string, outcome: SendOutcome): void {

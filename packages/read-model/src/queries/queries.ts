@@ -21,6 +21,10 @@ import type {
   StartTimer,
 } from '@grevy/api';
 import type { Page } from '../query.js';
+import type { AlertGroupsQuery } from './alerts/alert-group.js';
+import type { IncidentCause } from './alerts/incident-causes.js';
+import type { JobQueue } from './alerts/job-queues.js';
+import type { MissedDeadline } from './alerts/missed-deadlines.js';
 import type { BusiestInstancesQuery } from './busiest-instances.js';
 import type { MessageOverviewQuery } from './messages/message-overview.js';
 import type { Candidates, CandidatesQuery } from './messages/near-miss-candidates.js';
@@ -136,6 +140,9 @@ export interface Queries {
   readonly 'case-messages': QueryType<AddressesQuery, readonly CaseMessage[]>;
   readonly 'existing-instances': QueryType<KeysQuery, readonly number[]>;
   readonly 'held-documents': QueryType<HeldDocumentsQuery, readonly number[]>;
+  readonly 'incident-causes': QueryType<AlertGroupsQuery, readonly IncidentCause[]>;
+  readonly 'job-queues': QueryType<AlertGroupsQuery, readonly JobQueue[]>;
+  readonly 'missed-deadlines': QueryType<AlertGroupsQuery, readonly MissedDeadline[]>;
   readonly 'references-of-holders': QueryType<KeysQuery, readonly DocumentReference[]>;
   readonly 'released-references': QueryType<ReleasedReferencesQuery, readonly DocumentReference[]>;
 }

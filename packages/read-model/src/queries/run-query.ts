@@ -1,5 +1,8 @@
 /** The definition of each query by its name. A query in `Queries` does not compile until it has one. */
 import type { Access } from '@grevy/protocol';
+import { INCIDENT_CAUSES } from './alerts/incident-causes.js';
+import { JOB_QUEUES } from './alerts/job-queues.js';
+import { MISSED_DEADLINES } from './alerts/missed-deadlines.js';
 import { BUSIEST_ROOT_INSTANCES } from './busiest-instances.js';
 import { MESSAGE_OVERVIEW } from './messages/message-overview.js';
 import { NEAR_MISS_CANDIDATES } from './messages/near-miss-candidates.js';
@@ -105,6 +108,9 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'case-messages': CASE_MESSAGES,
   'existing-instances': EXISTING_INSTANCES,
   'held-documents': HELD_DOCUMENTS,
+  'incident-causes': INCIDENT_CAUSES,
+  'job-queues': JOB_QUEUES,
+  'missed-deadlines': MISSED_DEADLINES,
   'references-of-holders': REFERENCES_OF_HOLDERS,
   'released-references': RELEASED_REFERENCES,
 };

@@ -2,7 +2,7 @@
 import { type Broker, type ExporterSpec, Scrubber } from '@grevy/broker';
 import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
 import { DEFAULT_RECORD_FORMAT, type RecordFormat } from '@grevy/protocol';
-import { DEFAULT_RETENTION } from '@grevy/read-model';
+import { DEFAULT_RETENTION, type LogEnds } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { ConnectorReports } from '@grevy/rest/connector-reports';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
@@ -13,6 +13,7 @@ import { refuseUnfinishedRestore } from '../backup/restore-progress.js';
 import { handleRequests } from '../cluster/handle-requests.js';
 import { operatedCluster } from '../cluster/operated-cluster.js';
 import { replicaProgram } from '../cluster/replica-program.js';
+import { respondToWorkerSurveys } from '../cluster/worker-survey.js';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
 import { sharesLogs } from '../configuration/cluster-options.js';
 import { brokerStorage } from '../documents/broker-storage.js';
@@ -132,8 +133,18 @@ export class BrokerBackend implements ServedBackend {
       registry: metrics.registry,
       observeGateways: (gateways) => {
         metrics.include(() => gateways.metrics());
-        if (history !== undefined)
-          this.#notifications?.start({ broker, history, gateway: gateways.services });
+        const [gateway, cluster] = [gateways.services, this.#cluster?.requests];
+        if (cluster !== undefined) respondToWorkerSurveys(cluster, gateway);
+        if (history === undefined) return;
+        const logEnds = () => this.#logEnds(broker);
+        this.#notifications?.start({
+          broker,
+          history,
+          readModel: history.readModel,
+          logEnds,
+          gateway,
+          cluster,
+        });
       },
     };
   }
@@ -219,12 +230,6 @@ export class BrokerBackend implements ServedBackend {
 
   #caseHistory(broker: Broker): CaseHistory | undefined {
     if (this.#history === undefined) return undefined;
-    const state = restServerState(
-      this.#reporting(broker),
-      this.#cluster?.requests,
-      undefined,
-      this.#connectors,
-    );
     return {
       readModel: this.#history.readModel,
       isResponsible: () =>
@@ -232,10 +237,20 @@ export class BrokerBackend implements ServedBackend {
           ({ partitionId, status }) =>
             partitionId === 1 && status.isFollower !== true && status.hold === undefined,
         ),
-      logEnds: async () => ({
-        partitions: await state.partitions(true),
-        partitionCount: broker.bus.topology()?.partitionsCount ?? 1,
-      }),
+      logEnds: () => this.#logEnds(broker),
+    };
+  }
+
+  async #logEnds(broker: Broker): Promise<LogEnds> {
+    const state = restServerState(
+      this.#reporting(broker),
+      this.#cluster?.requests,
+      undefined,
+      this.#connectors,
+    );
+    return {
+      partitions: await state.partitions(true),
+      partitionCount: broker.bus.topology()?.partitionsCount ?? 1,
     };
   }
 

@@ -1,4 +1,4 @@
-/** Whether the server notifies people of user tasks, and through which channels. No error repeats a URL: it may hold a secret. */
+/** Whether the server sends notifications and alerts, and through which channels. No error repeats a URL: it may hold a secret. */
 import {
   authenticationModeOf,
   checksTenants,
@@ -7,13 +7,21 @@ import {
   sectionsOf,
   SETTINGS,
 } from '@grevy/configuration';
-import type { ChannelSettings, Mailbox, MailOAuth, MailServer } from '@grevy/notifications';
+import type {
+  AlertRecipient,
+  AlertSettings,
+  ChannelSettings,
+  Mailbox,
+  MailOAuth,
+  MailServer,
+} from '@grevy/notifications';
 import { isLoopback } from '../loopback.js';
 import { isEmailAddress } from '../notifications/email-address.js';
 import type { ConfiguredAddresses, NotificationSettings } from '../notifications/notification-settings.js';
 import { publicAddressOptions } from './public-address-options.js';
 
 const SERVER_ADDRESS = 'grevy.monitor.signIn.serverAddress';
+const ALERT_RECIPIENTS = 'grevy.notifications.email.alertRecipients';
 const OAUTH = 'grevy.notifications.email.oauth';
 
 type OAuthClient = Omit<MailOAuth, 'username'>;
@@ -27,12 +35,14 @@ const DEFAULT_PORTS: Readonly<Record<string, number>> = { 'smtp:': 587, 'smtps:'
  */
 export function notificationOptions(configuration: Configuration): NotificationSettings | undefined {
   const channels = [...emailChannel(configuration), ...webhookChannel(configuration)];
+  const alerts = alertOptions(configuration, channels);
   if (channels.length === 0) return undefined;
   if (!configuration.value(SETTINGS['grevy.readModel.enabled']))
     throw new ConfigurationError([
       'Notifications need the read model, but grevy.readModel.enabled is false.',
     ]);
   if (
+    configuration.value(SETTINGS['grevy.notifications.events']).length > 0 &&
     checksTenants(configuration) &&
     authenticationModeOf(configuration) === 'identity' &&
     channels[0]?.kind === 'email'
@@ -44,6 +54,7 @@ export function notificationOptions(configuration: Configuration): NotificationS
   }
   return {
     channels,
+    alerts,
     ...sectionsOf(configuration).notifications,
     tasklistUrl: `${publicUrl(configuration)}/tasklist`,
     userAddresses: configuredAddresses(configuration, 'grevy.notifications.email.userAddresses'),
@@ -52,12 +63,47 @@ export function notificationOptions(configuration: Configuration): NotificationS
   };
 }
 
+/** Settings that could not lead to any alert are rejected, because silence would pass for good news. */
+function alertOptions(
+  configuration: Configuration,
+  channels: readonly ChannelSettings[],
+): AlertSettings | undefined {
+  const kindsOf = (channel: ChannelSettings['kind']) => {
+    const kinds = [...new Set(configuration.value(SETTINGS[`grevy.notifications.${channel}.alerts`]))];
+    if (kinds.length === 0 || channels.some(({ kind }) => kind === channel)) return kinds;
+    throw problem(`grevy.notifications.${channel}.alerts`, `it needs grevy.notifications.${channel}.url`);
+  };
+  const [email, webhook] = [kindsOf('email'), kindsOf('webhook')];
+  const recipients = configuration.value(SETTINGS[ALERT_RECIPIENTS]).map(alertRecipient);
+  if ((email.length === 0) !== (recipients.length === 0))
+    throw problem(ALERT_RECIPIENTS, 'set both this and grevy.notifications.email.alerts, or neither');
+  if (email.length + webhook.length === 0) return undefined;
+  return {
+    kindsByChannel: { email, webhook },
+    recipients,
+    monitorUrl: `${publicUrl(configuration)}/operate`,
+    checkIntervalMs: configuration.value(SETTINGS['grevy.notifications.alerts.checkInterval']),
+    unservedAfterMs: configuration.value(SETTINGS['grevy.notifications.alerts.unservedAfter']),
+    clearAfterMs: configuration.value(SETTINGS['grevy.notifications.alerts.clearAfter']),
+  };
+}
+
+/** An address may contain an equals sign, but a mistyped tenant must not turn into a recipient for all tenants. */
+function alertRecipient(entry: string): AlertRecipient {
+  const [, tenantId, address = ''] = /^(?:([\w.-]+|<default>)\s*=\s*)?([^=]*)$/.exec(entry) ?? [];
+  if (isEmailAddress(address)) return { tenantId, address };
+  throw problem(
+    ALERT_RECIPIENTS,
+    `expected entries such as ops@example.com or tenantId=ops@example.com, but found '${entry}'`,
+  );
+}
+
 function publicUrl(configuration: Configuration): string {
   const { serverAddress, contextPath = '' } = publicAddressOptions(configuration);
   const url = serverAddress === undefined ? undefined : new URL(serverAddress);
   if (url === undefined || ['0.0.0.0', '[::]'].includes(url.hostname)) {
     throw new ConfigurationError([
-      `Notifications have links to tasks. Set ${SERVER_ADDRESS} to the URL at which people reach this server, such as https://grevy.example.com.`,
+      `Notifications have links. Set ${SERVER_ADDRESS} to the URL at which people reach this server, such as https://grevy.example.com.`,
     ]);
   }
   return url.origin + (url.pathname.replace(/\/+$/, '') || contextPath);

@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 
 const BUILT_IN = {
+  alerts: './alert-exporter.js',
   jsonl: './jsonl-exporter.js',
   debug: './debug-exporter.js',
   elasticsearch: './elasticsearch-exporter.js',

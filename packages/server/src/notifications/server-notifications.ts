@@ -1,26 +1,69 @@
-/** The notifications of a server: an exporter for each channel, and the source of tasks that these exporters read (ADR 210). */
+/** The notifications of a server: for each channel an exporter of tasks and one of alerts, and the sources that they read (ADR 210). */
 import { randomUUID } from 'node:crypto';
 import type { ExporterSpec } from '@grevy/broker';
-import { type NotificationExporterArguments, serveSource, type TaskSource } from '@grevy/notifications';
+import type { BrokerRequests } from '@grevy/cluster';
+import type { GatewayServices } from '@grevy/gateway';
+import {
+  type AlertExporterArguments,
+  type AlertSource,
+  type NotificationExporterArguments,
+  serveSource,
+  type TaskSource,
+} from '@grevy/notifications';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import type { AlertSourceDependencies } from '../alerts/server-alert-source.js';
+import { WorkerSurvey } from '../cluster/worker-survey.js';
 import { builtInExporter } from '../exporters/built-in-exporters.js';
 import { MAX_NOTIFICATION_EXPORTER_LAG } from '../limits.js';
 import type { NotificationSettings } from './notification-settings.js';
 import { ServerTaskSource, type TaskSourceDependencies } from './server-task-source.js';
 
+interface Dependencies
+  extends TaskSourceDependencies, Pick<AlertSourceDependencies, 'readModel' | 'logEnds'> {
+  readonly gateway: GatewayServices;
+  readonly cluster: BrokerRequests | undefined;
+}
+
+/** The settings of other exporters do not apply: these must never stop commands, and they set no records aside. */
+const POLICIES = {
+  lag: { maxRecords: MAX_NOTIFICATION_EXPORTER_LAG, then: 'give-up-exporter' },
+  refusal: { then: 'wait', tries: 1 },
+  mayShareThread: true,
+} as const;
+
 export class ServerNotifications {
   /** One process may have several servers. */
   readonly #taskSourceName = `grevy-tasks/${randomUUID()}`;
-  readonly #stopServing: () => void;
-  #provide: (source: TaskSource) => void = () => undefined;
+  readonly #alertSourceName = `grevy-alerts/${randomUUID()}`;
+  readonly #stopServing: (() => void)[] = [];
+  #provide: (dependencies: Dependencies) => void = () => undefined;
 
   constructor(private readonly settings: NotificationSettings) {
-    const source = new Promise<TaskSource>((resolve) => (this.#provide = resolve));
-    this.#stopServing = serveSource(this.#taskSourceName, source);
+    const started = new Promise<Dependencies>((resolve) => (this.#provide = resolve));
+    const tasks = started.then((dependencies): TaskSource => new ServerTaskSource(dependencies, settings));
+    this.#stopServing.push(serveSource(this.#taskSourceName, tasks));
+    if (settings.alerts === undefined) return;
+    const alerts = started.then((dependencies) => this.#openAlertSource(dependencies));
+    this.#stopServing.push(serveSource(this.#alertSourceName, alerts));
   }
 
-  /** The settings of other exporters do not apply: these must never stop commands, and they set no records aside. */
   get exporters(): readonly ExporterSpec[] {
+    return [...this.#taskExporters, ...this.#alertExporters];
+  }
+
+  /** The exporters wait for this call. */
+  start(dependencies: Dependencies): void {
+    this.#provide(dependencies);
+  }
+
+  /** Close the partitions first. */
+  close(): void {
+    for (const stop of this.#stopServing) stop();
+  }
+
+  get #taskExporters(): readonly ExporterSpec[] {
     const { channels, events, language, tasklistUrl } = this.settings;
+    if (events.length === 0) return [];
     const taskSourceName = this.#taskSourceName;
     return channels.map((channel) => ({
       id: `notifications-${channel.kind}`,
@@ -32,19 +75,43 @@ export class ServerNotifications {
         tasklistUrl,
         taskSourceName,
       } satisfies NotificationExporterArguments,
-      lag: { maxRecords: MAX_NOTIFICATION_EXPORTER_LAG, then: 'give-up-exporter' },
-      refusal: { then: 'wait', tries: 1 },
-      mayShareThread: true,
+      ...POLICIES,
     }));
   }
 
-  /** The exporters wait for this call. */
-  start(dependencies: TaskSourceDependencies): void {
-    this.#provide(new ServerTaskSource(dependencies, this.settings));
+  get #alertExporters(): readonly ExporterSpec[] {
+    const { channels, language, alerts } = this.settings;
+    if (alerts === undefined) return [];
+    const { kindsByChannel, ...common } = alerts;
+    const sourceName = this.#alertSourceName;
+    return channels
+      .filter(({ kind }) => kindsByChannel[kind].length > 0)
+      .map((channel) => ({
+        id: `alerts-${channel.kind}`,
+        module: builtInExporter('alerts'),
+        args: {
+          ...common,
+          kinds: kindsByChannel[channel.kind],
+          channel,
+          language,
+          sourceName,
+        } satisfies AlertExporterArguments,
+        partitionId: 1,
+        ...POLICIES,
+      }));
   }
 
-  /** Close the partitions first. */
-  close(): void {
-    this.#stopServing();
+  async #openAlertSource({
+    readModel,
+    logEnds,
+    gateway,
+    cluster,
+    broker,
+  }: Dependencies): Promise<AlertSource> {
+    const survey = new WorkerSurvey(gateway, cluster);
+    const { ServerAlertSource } = await import('../alerts/server-alert-source.js');
+    const { maskedVariables } = this.settings;
+    const clock = broker.adjustableClock ?? SYSTEM_RUNTIME;
+    return new ServerAlertSource({ readModel, logEnds, survey, clock, maskedVariables });
   }
 }

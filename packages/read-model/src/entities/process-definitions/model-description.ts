@@ -55,6 +55,13 @@ export function hasNoneStartEvent(xml: string, processId: string): boolean {
   return elements.some((element) => isBpmn(element, 'startEvent') && !element.children.some(isDefinition));
 }
 
+/** The value of the process's first `zeebe:property` with this name. */
+export function propertyOfProcess(file: Uint8Array, processId: string, name: string): string | undefined {
+  const process = processIn(file, processId);
+  const properties = process && extension(process, 'properties');
+  return properties?.children.find((each) => each.attribute('name') === name)?.attribute('value');
+}
+
 function processIn(file: Uint8Array, processId: string): XmlElement | undefined {
   const parsed = parseXml(file);
   if (!parsed.ok) return undefined;

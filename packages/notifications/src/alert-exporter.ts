@@ -1,0 +1,44 @@
+/** The exporter of the alerts of one channel. It takes no records: it is an exporter to run on one leader, with replicated metadata. */
+import type { BatchExporterContext, Exporter, ExporterController } from '@grevy/exporter-api';
+import type { AlertSource } from './alerts/alert-source.js';
+import { Alerter } from './alerts/alerter.js';
+import { loadChannel } from './channels/load-channel.js';
+import { DeliveryReport } from './delivery/delivery-report.js';
+import type { AlertExporterArguments } from './settings.js';
+import { linkedSource } from './source-link.js';
+
+export default class AlertExporter implements Exporter {
+  #context: BatchExporterContext | undefined;
+  #alerter: Alerter | undefined;
+
+  configure(context: BatchExporterContext): void {
+    this.#context = context;
+    context.setFilter({ acceptType: () => false, acceptValue: () => false });
+  }
+
+  async open(controller: ExporterController): Promise<void> {
+    if (this.#context === undefined) throw new Error('The exporter was not configured.');
+    const { configuration, metrics, logger, runtime } = this.#context;
+    // Only the server starts this exporter, with settings that it has checked.
+    const settings = configuration.args as unknown as AlertExporterArguments;
+    this.#alerter = new Alerter({
+      settings,
+      channel: await loadChannel(settings.channel, runtime),
+      openSource: (signal) => {
+        const linked = linkedSource<AlertSource>(settings.sourceName, runtime, signal);
+        return { conditions: linked('conditions'), incidentMessage: linked('incidentMessage') };
+      },
+      controller,
+      report: new DeliveryReport(settings.channel.kind, metrics, logger, 'alerts'),
+      runtime,
+    });
+  }
+
+  export(): void {
+    // The filter accepts no record.
+  }
+
+  async close(): Promise<void> {
+    await this.#alerter?.stop();
+  }
+}

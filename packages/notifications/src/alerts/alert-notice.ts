@@ -1,0 +1,70 @@
+/** Puts the event of an alert into words. Names and error messages come from users, so each is made one line of plain text. */
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
+import { labelled, type Notice, oneLine } from '../channels/notice.js';
+import type { AlertExporterArguments } from '../settings.js';
+import type { AlertSubject, Condition, IncidentMessage } from './alert-source.js';
+import { ALERT_TEXTS } from './alert-texts.js';
+import { type AlertEvent, idOfAlertEvent } from './alert.js';
+
+export function alertNotice(
+  event: AlertEvent,
+  error: IncidentMessage | undefined,
+  { language, monitorUrl }: Pick<AlertExporterArguments, 'language' | 'monitorUrl'>,
+): Notice {
+  const {
+    state,
+    atMs,
+    alert: { id, kind, tenantId, condition, count },
+  } = event;
+  const { states, kinds, summary, labels, openMonitor } = ALERT_TEXTS[language];
+  const texts = condition ? kinds[kind] : summary;
+  const subject: Partial<AlertSubject> = condition?.subject ?? {};
+  const process = subject.processName || subject.processDefinitionId;
+  const element = subject.elementName || subject.elementId;
+  const names = condition ? [process ?? [], subject.jobType ?? element ?? []].flat() : [summary.title];
+  const isFiring = state === 'firing';
+  const facts = [
+    ...labelled(texts.counted, isFiring ? count.toLocaleString(language) : undefined),
+    ...labelled(labels.process, process),
+    ...labelled(labels.element, element),
+    ...labelled(labels.error, error?.text || subject.errorType),
+    ...labelled(labels.jobType, subject.jobType),
+    ...labelled(labels.missingPermission, isFiring ? subject.missingPermission : undefined),
+    ...labelled(labels.deadline, subject.deadline),
+    ...labelled(labels.tenant, tenantId === DEFAULT_TENANT_ID ? undefined : tenantId),
+  ];
+  const errorMessage = error && oneLine(error.text);
+  return {
+    id: idOfAlertEvent(event),
+    type: `grevy.alert.${state}`,
+    atMs,
+    headline: `${states[state]}: ${[kinds[kind].title, ...names.map(oneLine)].join(' – ')}`,
+    emailLines: [texts[state], '', ...facts],
+    chatLines: [texts[state], ...facts],
+    link: { label: openMonitor, url: monitorUrl + (condition ? pathOf(condition, error) : '') },
+    data: {
+      alert: {
+        id,
+        kind,
+        tenantId,
+        isSummary: condition === undefined,
+        count: isFiring ? count : 0,
+        ...subject,
+        errorMessage,
+      },
+    },
+  };
+}
+
+/** The ID of a cause is a hash of the error message, so it is withheld unless the message is known to have no masked value. */
+function pathOf(
+  { tenantId, subject, search, incident }: Condition,
+  error: IncidentMessage | undefined,
+): string {
+  const query = new URLSearchParams({
+    process: subject.processDefinitionId,
+    ...(tenantId !== DEFAULT_TENANT_ID && { tenant: tenantId }),
+    q: incident?.causeId && error?.isMasked === false ? `${search} cause:${incident.causeId}` : search,
+  });
+  return `/processes?${query.toString()}`;
+}

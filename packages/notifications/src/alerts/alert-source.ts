@@ -1,0 +1,53 @@
+/** The port through which the exporter of alerts reads the conditions that hold in the whole cluster. */
+import type { AlertKind } from '../settings.js';
+
+/** What an alert is about. It is stored, so it must not have error messages or other values of instances. */
+export interface AlertSubject {
+  readonly processDefinitionId: string;
+  readonly processName: string | null;
+  readonly elementId?: string;
+  readonly elementName?: string | null;
+  readonly errorType?: string;
+  readonly jobType?: string;
+  /** The permission that the workers of the job type lack on the process. */
+  readonly missingPermission?: string | null;
+  /** As the model has it. */
+  readonly deadline?: string;
+}
+
+export interface Condition {
+  /** Identifies the condition within its kind. It may be a hash of a masked value, so it is never sent. */
+  readonly key: string;
+  readonly tenantId: string;
+  readonly subject: AlertSubject;
+  /** Of incidents, jobs or instances. */
+  readonly count: number;
+  /** The creation time of the oldest of them. */
+  readonly oldestMs: number;
+  /** The monitor's search that lists the affected instances of the process. */
+  readonly search: string;
+  /** One of the incidents, whose message stands for all. */
+  readonly incident?: { readonly key: string; readonly causeId: string | null };
+  /** The condition may or may not hold, so it neither raises an alert nor lets one clear. */
+  readonly isUncertain?: boolean;
+}
+
+export interface ConditionReading {
+  readonly kind: AlertKind;
+  readonly conditions: readonly Condition[];
+  /** Why further conditions may hold; undefined if the list is complete. */
+  readonly problem?: string | undefined;
+}
+
+export interface IncidentMessage {
+  readonly text: string;
+  /** Whether the value of a masked variable was removed from the message. */
+  readonly isMasked: boolean;
+}
+
+export interface AlertSource {
+  /** One reading for each of the kinds. */
+  conditions(kinds: readonly AlertKind[]): Promise<readonly ConditionReading[]>;
+  /** Undefined if the incident has been deleted. */
+  incidentMessage(incidentKey: string): Promise<IncidentMessage | undefined>;
+}

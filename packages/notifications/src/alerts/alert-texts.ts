@@ -1,0 +1,109 @@
+/** The words of alerts in each language. */
+import type { AlertKind, NotificationLanguage } from '../settings.js';
+import type { AlertEvent } from './alert.js';
+
+/** The title, the label of the count, and the first sentence for each state. */
+type KindTexts = Readonly<Record<'title' | 'counted' | AlertEvent['state'], string>>;
+
+interface AlertTexts {
+  readonly states: Readonly<Record<AlertEvent['state'], string>>;
+  readonly kinds: Readonly<Record<AlertKind, KindTexts>>;
+  readonly summary: KindTexts;
+  readonly labels: Readonly<
+    Record<'process' | 'element' | 'error' | 'jobType' | 'missingPermission' | 'deadline' | 'tenant', string>
+  >;
+  readonly openMonitor: string;
+}
+
+export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
+  en: {
+    states: { firing: 'Alert', cleared: 'Cleared' },
+    kinds: {
+      incidents: {
+        title: 'Incidents',
+        counted: 'Incidents so far',
+        firing: 'There are incidents with a new cause.',
+        cleared: 'No incident with this cause is open any more.',
+      },
+      'unserved-jobs': {
+        title: 'Jobs without a worker',
+        counted: 'Waiting jobs',
+        firing: 'Jobs are waiting, and no worker that may take them asks for them.',
+        cleared: 'These jobs have a worker now, or no longer wait for one.',
+      },
+      'stopped-loops': {
+        title: 'Loop stopped',
+        counted: 'Incidents so far',
+        firing: 'A loop that ran without waiting was stopped with an incident.',
+        cleared: 'No loop of this process is stopped any more.',
+      },
+      deadlines: {
+        title: 'Deadline missed',
+        counted: 'Instances',
+        firing: 'Running instances are older than the deadline of their process.',
+        cleared: 'No running instance is past this deadline any more.',
+      },
+    },
+    summary: {
+      title: 'further causes',
+      counted: 'Further causes',
+      firing: 'There are too many causes to send an alert for each.',
+      cleared: 'Each of the further causes has ended, or has an alert of its own by now.',
+    },
+    labels: {
+      process: 'Process',
+      element: 'Element',
+      error: 'Error',
+      jobType: 'Job type',
+      missingPermission: 'Permission that the workers lack',
+      deadline: 'Deadline',
+      tenant: 'Tenant',
+    },
+    openMonitor: 'Open the monitor',
+  },
+  de: {
+    states: { firing: 'Alarm', cleared: 'Entwarnung' },
+    kinds: {
+      incidents: {
+        title: 'Incidents',
+        counted: 'Incidents bisher',
+        firing: 'Es gibt Incidents mit einer neuen Ursache.',
+        cleared: 'Kein Incident mit dieser Ursache ist mehr offen.',
+      },
+      'unserved-jobs': {
+        title: 'Jobs ohne Worker',
+        counted: 'Wartende Jobs',
+        firing: 'Jobs warten, und kein berechtigter Worker fragt nach ihnen.',
+        cleared: 'Diese Jobs haben jetzt einen Worker oder warten nicht mehr auf einen.',
+      },
+      'stopped-loops': {
+        title: 'Schleife angehalten',
+        counted: 'Incidents bisher',
+        firing: 'Eine Schleife ohne Wartezustand wurde mit einem Incident angehalten.',
+        cleared: 'Keine Schleife dieses Prozesses ist mehr angehalten.',
+      },
+      deadlines: {
+        title: 'Frist überschritten',
+        counted: 'Instanzen',
+        firing: 'Laufende Instanzen haben die Frist ihres Prozesses überschritten.',
+        cleared: 'Keine laufende Instanz überschreitet diese Frist mehr.',
+      },
+    },
+    summary: {
+      title: 'weitere Ursachen',
+      counted: 'Weitere Ursachen',
+      firing: 'Es gibt zu viele Ursachen, um für jede einen Alarm zu senden.',
+      cleared: 'Jede der weiteren Ursachen ist behoben oder hat inzwischen einen eigenen Alarm.',
+    },
+    labels: {
+      process: 'Prozess',
+      element: 'Element',
+      error: 'Fehler',
+      jobType: 'Job-Typ',
+      missingPermission: 'Fehlende Berechtigung der Worker',
+      deadline: 'Frist',
+      tenant: 'Mandant',
+    },
+    openMonitor: 'Monitor öffnen',
+  },
+};

@@ -1,0 +1,38 @@
+/** What the queries of alerts have in common. They run periodically, so they return counts and names, and no messages. */
+import type { Access } from '@grevy/protocol';
+import { processCondition, READ_INSTANCES } from '../../search/permissions.js';
+import { ofProcess } from '../../entities/shared-fields.js';
+import type { Condition } from '../../search/field.js';
+import type { Database } from '../../storage/sqlite.js';
+import { hasNoValues, type QueryDefinition } from '../query-definition.js';
+
+export interface AlertGroupsQuery {
+  /** The engine's time. */
+  readonly nowMs: number;
+  /** Of each shard. */
+  readonly limit: number;
+}
+
+/** Incidents, jobs or instances of one version of a process in one shard. The caller adds up the groups. */
+export interface AlertGroup {
+  readonly tenantId: string;
+  readonly processDefinitionId: string;
+  readonly processName: string | null;
+  readonly count: number;
+  readonly oldestMs: number;
+}
+
+/** For a statement that joins `definitions d` and `processes p`. */
+export const PROCESS_COLUMNS = 'p.tenantId, p.processId AS processDefinitionId, d.name AS processName';
+
+export function alertGroupsQuery<Group extends AlertGroup>(
+  run: (database: Database, query: AlertGroupsQuery, visible: Condition) => readonly Group[],
+): QueryDefinition<AlertGroupsQuery, readonly Group[]> {
+  return {
+    permission: READ_INSTANCES,
+    run: (database: Database, query: AlertGroupsQuery, access: Access) =>
+      run(database, query, processCondition(database, ofProcess, access)),
+    merge: async (query, shards) => (await shards.askAll(query)).flat(),
+    mask: hasNoValues,
+  };
+}

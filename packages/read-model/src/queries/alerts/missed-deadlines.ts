@@ -1,0 +1,60 @@
+/** Counts the running instances that are older than the deadline of their version. The deadline is read from the deployed file. */
+import { createHash } from 'node:crypto';
+import { inflateRawSync } from 'node:zlib';
+import { DEADLINE_PROPERTY, deadlineMsOf } from '@grevy/protocol/process-deadline';
+import { BoundedMap } from '@grevy/runtime';
+import { propertyOfProcess } from '../../entities/process-definitions/model-description.js';
+import type { ResourceRow } from '../../entities/resources/row.js';
+import { MAX_CACHED_DEADLINES } from '../../limits.js';
+import type { Database } from '../../storage/sqlite.js';
+import { type AlertGroup, alertGroupsQuery, PROCESS_COLUMNS } from './alert-group.js';
+
+/** The count is 0 if there are only instances whose start time is unknown, as after a gap in the history. */
+export interface MissedDeadline extends AlertGroup {
+  /** As the model has it. */
+  readonly deadline: string;
+  readonly deadlineMs: number;
+}
+
+const RUNNING = 'processInstances INDEXED BY runningInstancesByDefinition WHERE state = 0';
+
+export const MISSED_DEADLINES = alertGroupsQuery<MissedDeadline>((database, { nowMs, limit }, visible) =>
+  database
+    .prepare<Omit<AlertGroup, 'count' | 'oldestMs'> & { key: number }>(
+      `SELECT d.key, ${PROCESS_COLUMNS} FROM definitions d JOIN processes p ON p.id = d.process
+       WHERE ${visible.sql} AND EXISTS (SELECT 1 FROM ${RUNNING} AND definition = d.key)`,
+    )
+    .all(...visible.parameters)
+    .flatMap(({ key, ...process }) => {
+      const deadline = deadlineOf(database, key, process.processDefinitionId);
+      const deadlineMs = deadlineMsOf(deadline);
+      if (deadlineMs === undefined) return [];
+      return database
+        .prepare<Pick<AlertGroup, 'count' | 'oldestMs'>>(
+          `SELECT sum(startedMs > 0) AS count, min(startedMs) AS oldestMs
+           FROM ${RUNNING} AND definition = ? AND startedMs < ? GROUP BY definition`,
+        )
+        .all(key, nowMs - deadlineMs)
+        .map((late) => ({ ...process, ...late, deadline, deadlineMs }));
+    })
+    .slice(0, limit),
+);
+
+/** By a hash of the file, because the read models of one thread may use the same key for different files. */
+const cachedDeadlines = new BoundedMap<string, string>(MAX_CACHED_DEADLINES);
+
+/** Empty for a process without a valid deadline. */
+function deadlineOf(database: Database, key: number, processId: string): string {
+  const file = database
+    .prepare<Pick<ResourceRow, 'content'>>('SELECT content FROM resources WHERE key = ?')
+    .get(key);
+  if (file === undefined) return '';
+  const hash = createHash('sha256').update(file.content).update(processId).digest('base64');
+  const value =
+    cachedDeadlines.get(hash) ??
+    propertyOfProcess(inflateRawSync(file.content), processId, DEADLINE_PROPERTY) ??
+    '';
+  const deadline = deadlineMsOf(value) === undefined ? '' : value.trim();
+  cachedDeadlines.set(hash, deadline);
+  return deadline;
+}
