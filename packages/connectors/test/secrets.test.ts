@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
+import { caseInsensitiveSecrets } from '@grevy/test-support/mocks/case-insensitive-secrets';
 import { DeployedModel } from '../src/gateway/deployed-model.js';
 import { replaceSecrets } from '../src/secrets/replace-secrets.js';
 import { ErrorMask } from '../src/secrets/secret-mask.js';
@@ -141,3 +142,13 @@ it('masks long secrets, keys and numbers, and a short secret only as a whole', (
     '***': ['***', '***', 'only', expect.stringMatching(/^<\*+>$/)],
   });
 });
+
+it.each(['file', 'variable'])(
+  'a %s in another case is not found, even if the platform ignores case',
+  (name) => {
+    const secrets = new SecretStore({ secretsDirectory: caseInsensitiveSecrets() });
+    expect(secrets.valueOf(name, 'acme')).toBe(name);
+    expect(secrets.valueOf(name, 'ACME')).toBeUndefined();
+    expect(secrets.valueOf(name.toUpperCase(), 'acme')).toBeUndefined();
+  },
+);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { DEFAULT_TENANT_ID, makeKey, VALUE_TYPES } from '@grevy/protocol';
 import { VirtualRuntime } from '@grevy/runtime';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { caseInsensitiveSecrets } from '@grevy/test-support/mocks/case-insensitive-secrets';
 import { MAX_SECRET_BYTES, MAX_SECRET_READ_MS, MAX_SECRET_WAIT_MS } from '../src/limits.js';
 import { JobSecrets } from '../src/secrets/job-secrets.js';
 import { LocalSecrets } from '../src/secrets/local-secrets.js';
@@ -148,3 +149,13 @@ describe('the report of a worker', () => {
     );
   });
 });
+
+it.each(['file', 'variable'])(
+  'a %s in another case is not found, even if the platform ignores case',
+  async (name) => {
+    const secrets = new LocalSecrets({ directory: caseInsensitiveSecrets(), readsEnvironment: true });
+    expect(await secrets.read(name, 'acme')).toEqual({ kind: 'value', value: name });
+    expect(await secrets.read(name, 'ACME')).toMatchObject({ kind: 'NOT_FOUND' });
+    expect(await secrets.names('ACME')).toEqual([]);
+  },
+);

@@ -3,6 +3,9 @@
  *
  *   the default tenant   SECRET_NAME           <directory>/NAME
  *   the tenant `acme`    SECRET_acme__NAME     <directory>/acme/NAME
+ *
+ * Windows and macOS also find a name that is stored in another case, which would give the tenant `ACME` the secrets of `acme`.
+ * A secret therefore counts only if the list of the variables, or of each directory on its path, has its exact name.
  */
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { decodeText, UndecodableText } from './text-file.js';
@@ -11,6 +14,21 @@ const NO_SUCH_FILE: ReadonlySet<unknown> = new Set(['ENOENT', 'EISDIR', 'ENOTDIR
 
 export function secretVariableOf(name: string, tenantId: string): string {
   return tenantId === DEFAULT_TENANT_ID ? `SECRET_${name}` : `SECRET_${tenantId}__${name}`;
+}
+
+export function secretInEnvironment(
+  environment: Readonly<Record<string, string | undefined>>,
+  name: string,
+  tenantId: string,
+): string | undefined {
+  const variable = secretVariableOf(name, tenantId);
+  const value = maySpellOtherTenant(name) ? undefined : environment[variable];
+  return value !== undefined && Object.keys(environment).includes(variable) ? value : undefined;
+}
+
+/** On Linux, where names are exact anyway, a secret store may let its files be read without letting them be listed. */
+export function mayStayUnlisted(error: unknown): boolean {
+  return process.platform === 'linux' && error instanceof Error && 'code' in error && error.code === 'EACCES';
 }
 
 /** With two underscores in a row or one at its start, a name could spell the variable of another tenant. */

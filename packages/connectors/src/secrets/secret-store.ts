@@ -1,12 +1,13 @@
 /** The connectors' own secrets: variables of the environment and files, apart for each tenant (spec 34 §2.4). */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   decodeSecret,
   isNoSuchFile,
   maySpellOtherTenant,
+  mayStayUnlisted,
+  secretInEnvironment,
   secretPathOf,
-  secretVariableOf,
 } from '@grevy/runtime/secret-layout';
 import { UndecodableText } from '@grevy/runtime/text-file';
 import { ConnectorInputError } from '../errors.js';
@@ -43,11 +44,12 @@ export class SecretStore {
   valueOf(name: string, tenantId: string): string | undefined {
     if (maySpellOtherTenant(name)) return undefined;
     const { environment = process.env, secretsDirectory } = this.options;
-    const value = environment[secretVariableOf(name, tenantId)];
+    const value = secretInEnvironment(environment, name, tenantId);
     if (value !== undefined || secretsDirectory === undefined) return value;
     const path = secretPathOf(name, tenantId);
     if (path === undefined) return undefined;
     try {
+      if (!isStoredExactly(secretsDirectory, path)) return undefined;
       return decodeSecret(readFileSync(join(secretsDirectory, ...path)));
     } catch (error) {
       if (error instanceof UndecodableText)
@@ -61,4 +63,14 @@ export class SecretStore {
   hostsOf(name: string): readonly HostPattern[] | undefined {
     return this.#hosts.get(name);
   }
+}
+
+function isStoredExactly(directory: string, [name, ...below]: readonly string[]): boolean {
+  if (name === undefined) return true;
+  try {
+    if (!readdirSync(directory).includes(name)) return false;
+  } catch (error) {
+    if (!mayStayUnlisted(error)) throw error;
+  }
+  return isStoredExactly(join(directory, name), below);
 }

@@ -6,6 +6,8 @@ import {
   decodeSecret,
   isNoSuchFile,
   maySpellOtherTenant,
+  mayStayUnlisted,
+  secretInEnvironment,
   secretPathOf,
   secretVariableOf,
 } from '@grevy/runtime/secret-layout';
@@ -23,9 +25,7 @@ export class LocalSecrets implements SecretSource {
   }
 
   async read(name: string, tenantId: string): Promise<SecretOutcome> {
-    const value = maySpellOtherTenant(name)
-      ? undefined
-      : this.#environment?.[secretVariableOf(name, tenantId)];
+    const value = this.#environment && secretInEnvironment(this.#environment, name, tenantId);
     if (value !== undefined) return { kind: 'value', value };
     const path = secretPathOf(name, tenantId);
     const outcome =
@@ -52,6 +52,7 @@ export class LocalSecrets implements SecretSource {
       if (isNoSuchFile(error)) return [];
       throw error;
     });
+    if (entries.length === 0 || !(await isStoredExactly(this.#directory, ofTenant))) return [];
     // Kubernetes mounts each file as a symbolic link, which `stat` follows.
     const found = await Promise.all(
       entries.map((name) => stat(join(directory, name)).catch(() => undefined)),
@@ -82,6 +83,7 @@ async function readSecretFile(
     reason: `its file cannot be read: ${why}`,
   });
   try {
+    if (!(await isStoredExactly(directory, path))) return undefined;
     const [root, file] = await Promise.all([realpath(directory), realpath(join(directory, ...path))]);
     if (!file.startsWith(join(root, sep)))
       return unreadable('it is a link that leads out of the secret store');
@@ -96,4 +98,14 @@ async function readSecretFile(
     // The message of the platform would tell clients the path on the server.
     return unreadable(error instanceof Error && 'code' in error ? String(error.code) : 'an unknown error');
   }
+}
+
+async function isStoredExactly(directory: string, [name, ...below]: readonly string[]): Promise<boolean> {
+  if (name === undefined) return true;
+  try {
+    if (!(await readdir(directory)).includes(name)) return false;
+  } catch (error) {
+    if (!mayStayUnlisted(error)) throw error;
+  }
+  return isStoredExactly(join(directory, name), below);
 }
