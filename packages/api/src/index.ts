@@ -26,6 +26,7 @@ export * from './grevy/messages.js';
 export * from './grevy/migration.js';
 export * from './grevy/modification.js';
 export * from './grevy/requests.js';
+export * from './grevy/job-policies.js';
 export * from './grevy/timers.js';
 export * from './grevy/wait-states.js';
 export * from './limits.js';

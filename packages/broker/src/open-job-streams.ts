@@ -18,6 +18,7 @@ export interface JobStreamListener {
 export class OpenJobStreams implements JobStreamRegistry {
   readonly #streams = new StreamTurns<RegisteredStream>();
   readonly #listeners = new Set<JobStreamListener>();
+  readonly #changeListeners = new Set<() => void>();
   #lastId = 0;
   #pushed = 0;
   #notTaken = 0;
@@ -57,12 +58,23 @@ export class OpenJobStreams implements JobStreamRegistry {
     };
     this.#streams.add(stream);
     for (const listener of this.#listeners) listener.opened(stream);
+    for (const listener of this.#changeListeners) listener();
     return {
       close: () => {
         this.#streams.remove(stream.streamId);
         for (const listener of this.#listeners) listener.closed(stream.streamId);
+        for (const listener of this.#changeListeners) listener();
       },
     };
+  }
+
+  onChange(listener: () => void): () => void {
+    this.#changeListeners.add(listener);
+    return () => this.#changeListeners.delete(listener);
+  }
+
+  streamsOf(jobType: string, tenantId: string): readonly RegisteredStream[] {
+    return this.#streams.ofType(jobType).filter(({ tenantIds }) => tenantIds.includes(tenantId));
   }
 
   streamFor(

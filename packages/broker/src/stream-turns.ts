@@ -35,6 +35,10 @@ export class StreamTurns<S extends Stream> {
     else this.#byType.set(stream.jobType, rest);
   }
 
+  ofType(jobType: string): readonly S[] {
+    return this.#byType.get(jobType) ?? [];
+  }
+
   get(streamId: number): S | undefined {
     return this.#byId.get(streamId);
   }

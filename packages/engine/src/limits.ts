@@ -295,3 +295,19 @@ export const DEFAULT_CACHED_DECISION_MODELS = 1000;
 
 /** The engine reports its progress after so many reads of the state. */
 export const READS_PER_PROGRESS_REPORT = 2_000;
+
+/** Job policies of one tenant, and of one of its job types. An activation compares each job with all policies of its type. */
+export const MAX_JOB_POLICIES_PER_TENANT = 5_000;
+export const MAX_JOB_POLICIES_PER_TYPE = 250;
+
+/** Jobs that one command examines while it fills a new job queue. */
+export const JOB_QUEUE_PAGE_KEYS = 500;
+
+/** Unused permits of one policy that a partition holds, and so the most jobs that one poll gets from it under a limit. */
+export const MAX_UNUSED_PERMITS = 256;
+
+/** Once a rate remembers so many reports, it merges those within this fraction of its period. Their permits return with the last. */
+export const RATE_BUCKETS = 32;
+
+/** How long a poll counts as a worker that waits for permits. A gateway repeats a long poll every 10 s. */
+export const POLL_MEMORY_MS = 20_000;

@@ -2,7 +2,7 @@
  * The error catalogue of the gateway: every error that it produces itself, with code and text (spec 01 §2.2, §4, §7).
  * Texts are part of the protocol: clients and their tests match on them.
  */
-import { isHoldRejection, rejectionMessage } from '@grevy/protocol';
+import { isHoldRejection, rejectionMessage, UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol';
 import type { CommandOutcome } from '@grevy/protocol';
 import { isoDuration } from '@grevy/protocol/iso-duration';
 import { GrpcError, StatusCode, type StatusDetail } from './grpc/status.js';
@@ -280,7 +280,7 @@ export function tooManyJobStreams(): GrpcError {
 }
 
 /** Text of an activation whose client went away; also the reason with which its jobs are yielded. */
-export const CLIENT_GONE = 'Failed to send activated jobs to client';
+export const CLIENT_GONE = UNDELIVERED_JOB_MESSAGES.clientGone;
 
 export function clientGone(): GrpcError {
   return new GrpcError(StatusCode.CANCELLED, CLIENT_GONE);

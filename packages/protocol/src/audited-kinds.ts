@@ -17,6 +17,7 @@ export const AUDITED_KINDS = [
   'Job activation',
   'Job error',
   'Job failure',
+  'Job policy',
   'Message',
   'Password',
   'Ready role',

@@ -180,6 +180,17 @@ export {
 export type * from './values/history-deletion.js';
 export type * from './values/incident.js';
 export type * from './values/job-batch.js';
+export {
+  EMPTY_PERMIT_LEDGER,
+  type JobPermitValue,
+  permitBalance,
+  type PermitBalance,
+  permitLedger,
+  type PermitLedger,
+} from './values/job-permit.js';
+export { JOB_POLICY_PARTITION_ID, type JobPolicyValue } from './values/job-policy.js';
+export type { JobQueueValue } from './values/job-queue.js';
+export * from './job-policies.js';
 export type * from './values/job.js';
 export { listenerResult, NO_JOB_RESULT } from './values/job.js';
 export { NO_SECRET_PLACES, secretPlace, type SecretPlace } from './values/secret-place.js';

@@ -67,3 +67,8 @@ export const IMPORT_KEY_GAP = 2 ** 36;
  * distance between two positions is therefore not a number of records.
  */
 export const MIN_SKIPPED_POSITIONS = 2_000_000_000;
+
+/** The largest values in a job policy: of a backoff or a rate's period, of the backoff's factor, and of any count. */
+export const MAX_JOB_POLICY_DURATION_MS = 366 * 24 * 3_600_000;
+export const MAX_JOB_BACKOFF_FACTOR = 100;
+export const MAX_JOB_POLICY_COUNT = 1_000_000_000;

@@ -83,6 +83,9 @@ import { importIntents, importQuery, importQueryIntents, importValue } from './v
 import { incident, incidentIntents } from './values/incident.js';
 import { job, jobIntents } from './values/job.js';
 import { jobBatch, jobBatchIntents } from './values/job-batch.js';
+import { jobPermit, jobPermitIntents } from './values/job-permit.js';
+import { jobPolicy, jobPolicyIntents } from './values/job-policy.js';
+import { jobQueue, jobQueueIntents } from './values/job-queue.js';
 import { lowestKey, lowestKeyIntents } from './values/lowest-key.js';
 import { compactionPoint, compactionPointIntents } from './values/compaction-point.js';
 import { messageQueue, messageQueueIntents } from './values/message-queue.js';
@@ -758,6 +761,30 @@ export const VALUE_TYPES = {
     id: 229,
     value: businessIdClaim,
     intents: businessIdClaimIntents,
+    since: STORED_ONLY_SINCE_1_1,
+    owner: 'none',
+    consumers: [],
+  },
+  JOB_POLICY: {
+    id: 211,
+    value: jobPolicy,
+    intents: jobPolicyIntents,
+    since: STORED_ONLY_SINCE_1_1,
+    owner: 'none',
+    consumers: [],
+  },
+  JOB_QUEUE: {
+    id: 212,
+    value: jobQueue,
+    intents: jobQueueIntents,
+    since: STORED_ONLY_SINCE_1_1,
+    owner: 'none',
+    consumers: [],
+  },
+  JOB_PERMIT: {
+    id: 213,
+    value: jobPermit,
+    intents: jobPermitIntents,
     since: STORED_ONLY_SINCE_1_1,
     owner: 'none',
     consumers: [],

@@ -12,6 +12,7 @@ export type { WaitingTimer } from './process/waiting-timer.js';
 export type { WaitingToken } from './process/waiting-token.js';
 export type { TestResource } from './resources.js';
 export { CommandRefused, type LogCommand } from './partition/log-command.js';
+export type { TestJobPolicy } from './partition/job-policy-command.js';
 export type { PartitionNetwork } from './partition/partition-network.js';
 export { TestEngine } from './test-engine.js';
 export type { ServerSettings, TestEngineOptions } from './test-engine-options.js';

@@ -1,8 +1,11 @@
 /** The options of a test engine, and what they mean for its parts. */
 import type { EngineLimits } from '@grevy/engine';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import type { TestJobPolicy } from './partition/job-policy-command.js';
 
 export interface TestEngineOptions {
+  /** As if each were set with `setJobPolicy`. */
+  readonly jobPolicies?: readonly TestJobPolicy[];
   /** Where the clock stands at first; the real time by default. */
   readonly now?: Date | string | number;
   /** IANA zone of `now()` and of timers; that of this machine by default. */

@@ -8,6 +8,7 @@
  */
 import { OpenJobStreams } from '@grevy/broker/core';
 import { GrevyClient, inProcess, type Variables } from '@grevy/client';
+import { PermitBudget } from '@grevy/engine';
 import { openGateway, type GatewayCore } from '@grevy/gateway';
 import {
   DEFAULT_TENANT_ID,
@@ -33,6 +34,7 @@ import {
   REQUEST_TIMEOUT_MS,
 } from './limits.js';
 import { clusterVariableCommand } from './partition/cluster-variable-command.js';
+import { jobPolicyCommand, type TestJobPolicy } from './partition/job-policy-command.js';
 import { CommandRefused, isRejectionOf, requestOfCommand, type LogCommand } from './partition/log-command.js';
 import { activationRequest, type AdHocActivations } from './partition/ad-hoc-requests.js';
 import { MemoryPartitions } from './partition/memory-partitions.js';
@@ -72,7 +74,9 @@ export class TestEngine {
    * await engine.deploy('order.bpmn');
    */
   static start(options: TestEngineOptions = {}): Promise<TestEngine> {
-    return Promise.resolve(new TestEngine(options));
+    const commands = (options.jobPolicies ?? []).map(jobPolicyCommand);
+    const engine = new TestEngine(options);
+    return Promise.all(commands.map((command) => engine.write(command))).then(() => engine);
   }
 
   private constructor(options: TestEngineOptions) {
@@ -212,6 +216,11 @@ export class TestEngine {
   ): Promise<void> {
     const command = clusterVariableCommand(this.#partitions.states, name, value, tenantId, kind);
     if (command !== undefined) await this.write(command);
+  }
+
+  /** Creates or replaces a job policy, as `PUT /v2/grevy/job-policies` does. A policy that sets nothing is deleted. */
+  async setJobPolicy(policy: TestJobPolicy): Promise<void> {
+    await this.write(jobPolicyCommand(policy));
   }
 
   /** The jobs of a type, for a stand-in: `engine.jobs('charge').complete({ paid: true })`. */
@@ -428,9 +437,13 @@ export class TestEngine {
   /** Types of the jobs that workers have, or are about to get. */
   get #unfinishedTypes(): readonly string[] {
     const waiting = [...this.#work.wantedTypes].filter((type) =>
-      this.#partitions.states.some(
-        (state) => state.activatableJobs.keysFor(type, this.#tenantIds, true).next().done !== true,
-      ),
+      this.#partitions.states.some((state) => {
+        const budget = new PermitBudget(state.jobPolicies);
+        return (
+          state.activatableJobs.keysFor(type, this.#tenantIds, true, (job) => budget.admits(job)).next()
+            .done !== true
+        );
+      }),
     );
     return [...new Set([...this.#work.runningTypes, ...waiting])];
   }

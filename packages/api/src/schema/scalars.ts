@@ -85,6 +85,10 @@ export const int64: Schema<bigint> = scalar({ type: 'integer', format: 'int64' }
   return number !== undefined && BigInt.asIntN(64, number) === number ? number : undefined;
 });
 
+export const decimal: Schema<number> = scalar({ type: 'number' }, (value) =>
+  NUMBER.test(value) && Number.isFinite(Number(value)) ? Number(value) : undefined,
+);
+
 export const flag: Schema<boolean> = scalar({ type: 'boolean' }, (value) =>
   value === 'true' ? true : value === 'false' ? false : undefined,
 );

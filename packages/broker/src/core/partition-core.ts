@@ -228,6 +228,11 @@ export class PartitionCore {
     }
   }
 
+  /** A job stream has opened or closed. */
+  jobStreamsChanged(): void {
+    this.#checks.jobQueues.checkAll();
+  }
+
   /** Drops the commands of a process instance from now on. */
   ban(processInstanceKey: Key): void {
     this.#bans.push(processInstanceKey);

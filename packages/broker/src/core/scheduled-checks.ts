@@ -5,7 +5,7 @@
  *  1. Of each kind of check at most COMMANDS_PER_CHECK due things are on the log and not yet processed, so that other
  *     commands pass between them however many are due at once.
  *  2. While nothing will be due, no check runs: a partition at rest costs nothing.
- *  3. While the partition is on hold, nothing is due: it only repeats what is unanswered (spec 37 §4).
+ *  3. While the partition is on hold, nothing is due: it only repeats what is unanswered, and reports its active jobs (spec 37 §4).
  *  4. No wake-up is lost: due work has a command on the log, is found by a check that is planned, or rests (resting-work.ts).
  */
 import {
@@ -17,12 +17,18 @@ import {
   type EngineState,
 } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
-import { COMMANDS_PER_CHECK, DISTRIBUTION_CHECK_MS, DUE_DATE_RESOLUTION_MS } from '../limits.js';
+import {
+  COMMANDS_PER_CHECK,
+  DISTRIBUTION_CHECK_MS,
+  DUE_DATE_RESOLUTION_MS,
+  JOB_QUEUE_PUSHES,
+} from '../limits.js';
 import { BatchOperationScheduler } from './batch-operation-scheduler.js';
 import type { CheckOutlet } from './check-outlet.js';
 import { DEFAULT_CHECKS, type CheckSettings } from './check-settings.js';
 import type { DeliveryBarrier } from './command-exchange.js';
 import { DrainingCheck } from './draining-check.js';
+import { JobQueueCheck } from './job-queue-check.js';
 import type { Moment } from './moment.js';
 import { Period } from './period.js';
 import { RestingWork } from './resting-work.js';
@@ -55,6 +61,7 @@ export class ScheduledChecks {
   readonly #repeater: SubscriptionRepeater;
   readonly #batchOperations: BatchOperationScheduler;
   readonly #draining: DrainingCheck;
+  readonly jobQueues: JobQueueCheck;
   /** The earliest date at which a timer or a backoff ends, and the pause before it is checked. */
   #next: { readonly dueDate: number; readonly pause: Period } | undefined;
   #resting: RestingWork;
@@ -78,6 +85,8 @@ export class ScheduledChecks {
     this.#repeater = new SubscriptionRepeater(state, outlet, at);
     this.#batchOperations = new BatchOperationScheduler(state, outlet, at);
     this.#draining = new DrainingCheck(state, outlet, at);
+    const pagePauseMs = Math.min(JOB_QUEUE_PUSHES.pauseMs, settings.dueDateResolutionMs ?? Infinity);
+    this.jobQueues = new JobQueueCheck(engine, outlet, pagePauseMs);
     this.dueAt(earlier(state.jobBackoffs.earliest, state.timers.dueDates.earliest), at);
   }
 
@@ -103,6 +112,7 @@ export class ScheduledChecks {
       isDistributing ? this.#distributions.restMs(at) : Infinity,
       this.#termCommands.restMs(at),
       this.#repeater.restMs(at),
+      this.jobQueues.restMs(at),
     );
     return restMs === Infinity ? undefined : restMs;
   }
@@ -124,6 +134,7 @@ export class ScheduledChecks {
   /** Writes and sends what is due, as far as it is time to check it. */
   check(at: Moment): void {
     this.#termCommands.check(at);
+    this.jobQueues.check(at);
     if (this.#state.imports.isOnHold) {
       if (this.#distributions.isOver(at)) this.#repeatDistributions();
       return this.#repeater.check(at);
@@ -142,6 +153,7 @@ export class ScheduledChecks {
 
   /** No command is behind a ban by an operator, which may take the last instance from a draining definition. */
   instanceBanned(): void {
+    this.jobQueues.checkAll();
     this.#draining.stateChanged();
   }
 
@@ -159,6 +171,7 @@ export class ScheduledChecks {
 
   /** To be called before the next command is processed, because the state has to show what this one has achieved. */
   batchWritten(command: AnyRecord, records: readonly AnyRecord[], at: Moment): void {
+    this.jobQueues.batchWritten(command, records, at);
     if (this.#resting.noteChanges(records)) this.dueAt(at.nowMs, at);
     if (command.sourceRecordPosition !== -1 || !isCheck(command.intent)) return;
     const name = command.intent;

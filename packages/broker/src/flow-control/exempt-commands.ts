@@ -9,6 +9,9 @@ const EXEMPT: ReadonlySet<string> = new Set([
   'DEPLOYMENT#DISTRIBUTE',
   'DEPLOYMENT_DISTRIBUTION#COMPLETE',
   'COMMAND_DISTRIBUTION#ACKNOWLEDGE',
+  // An operator pauses or limits jobs because the load is high.
+  'JOB_POLICY#PAUSE',
+  'JOB_POLICY#SET',
   // A session must end under load too.
   'SIGN_OUT#CREATE',
   // A test may have left a process that never rests.

@@ -71,6 +71,7 @@ export class Partition {
   readonly #requests = new WaitingRequests();
   readonly #pipeline: CommitPipeline;
   readonly #checkpoints: CheckpointSchedule | undefined;
+  readonly #stopWatchingStreams: (() => void) | undefined;
   #definitionScan: OutdatedDefinitionScan | undefined;
   #isDead = false;
   #isTurnScheduled = false;
@@ -119,6 +120,10 @@ export class Partition {
     { writer, checkpoint, checkpointTaken }: Recovered,
   ) {
     const { runtime, checkpoints } = options;
+    this.#stopWatchingStreams = options.environment.jobStreams.onChange?.(() => {
+      core.jobStreamsChanged();
+      this.#wake();
+    });
     this.#pipeline = new CommitPipeline(writer, core.lastPosition, APPENDS_IN_FLIGHT, runtime, {
       confirmed: (position, commitMs) => {
         this.#release(position, commitMs);
@@ -435,6 +440,7 @@ export class Partition {
   /** @param lastPosition of the last record that is on the log, or may be */
   #end(lastPosition: number): void {
     this.#isDead = true;
+    this.#stopWatchingStreams?.();
     this.#definitionScan?.stop();
     this.#alarm?.timer.cancel();
     this.#checkpoints?.stop();

@@ -15,6 +15,8 @@ import { businessIdOfJob } from './business-ids.js';
 import { isSuspended } from '../state/suspended-elements.js';
 import { resolveJobIncident } from './incidents.js';
 import type { EngineState } from '../state/engine-state.js';
+import { restrictsActivation } from '../state/job-policies.js';
+import { PermitBudget } from '../job-policies/permit-budget.js';
 import { visibleVariables } from '../state/variable-scopes.js';
 import type { Processing } from '../kernel/processing.js';
 import { newLeaseToken } from './job-leases.js';
@@ -33,8 +35,18 @@ export function cancelJobOf(context: ElementContext): void {
  * Hands an activatable job out: to an open job stream at once, else to workers that poll (spec 13 §2.3).
  */
 export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
-  const { state, environment } = processing;
+  const { state } = processing;
   if (isSuspended(state, job) || state.isBanned(job.processInstanceKey)) return;
+  const policies = state.jobPolicies.governing(job);
+  if (!policies.some(restrictsActivation)) pushOrNotify(processing, jobKey, job);
+  // Streams get the job from its queue, so that it does not overtake the waiting ones.
+  else if (new PermitBudget(state.jobPolicies).available(policies) > 0)
+    notifyJobsAvailable(processing, job.type);
+}
+
+/** For a job that nothing holds back. */
+export function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
+  const { state, environment } = processing;
   const stream = environment.jobStreams.streamFor(
     job.type,
     job.tenantId,

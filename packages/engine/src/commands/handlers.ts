@@ -65,6 +65,9 @@ import { raiseLowestKey } from './lowest-key/raise.js';
 import { markCompactionPoint } from './compaction-point.js';
 import { resolveIncident } from './incident/resolve.js';
 import { activateJobs } from './job-batch/activate.js';
+import { grantPermits, reportPermits } from './job-permit/exchange.js';
+import { changeJobPolicy } from './job-policy/change.js';
+import { dispatchJobQueue } from './job-queue/dispatch.js';
 import { cancelJob } from './job/cancel.js';
 import { completeJob } from './job/complete.js';
 import { failJob } from './job/fail.js';
@@ -154,6 +157,14 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     UPDATE: changeClusterVariable('UPDATE'),
     DELETE: changeClusterVariable('DELETE'),
   },
+  JOB_POLICY: {
+    SET: changeJobPolicy('SET'),
+    PAUSE: changeJobPolicy('PAUSE'),
+    RESUME: changeJobPolicy('RESUME'),
+    DELETE: changeJobPolicy('DELETE'),
+  },
+  JOB_QUEUE: { DISPATCH: dispatchJobQueue },
+  JOB_PERMIT: { REPORT: reportPermits, GRANT: grantPermits },
   CLOCK: {
     PIN: changeClock('PIN'),
     RESET: changeClock('RESET'),

@@ -85,8 +85,18 @@ import {
   jobErrorThrown,
   jobFailed,
   jobRemoved,
+  jobTimedOut,
   jobUpdated,
 } from './job.js';
+import {
+  jobPolicyDeleted,
+  jobPolicySet,
+  jobQueueClosed,
+  jobQueueFilled,
+  permitsAllocated,
+  permitsGranted,
+  permitsReported,
+} from './job-policy.js';
 import { messageCorrelating, messageCorrelationEnded } from './message-correlation.js';
 import {
   messageStartEventSubscriptionCorrelated,
@@ -181,7 +191,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
   JOB: {
     CREATED: [jobCreated],
     COMPLETED: [jobRemoved],
-    TIMED_OUT: [jobActivatable],
+    TIMED_OUT: [jobTimedOut],
     FAILED: [jobFailed],
     RETRIES_UPDATED: [jobUpdated],
     UPDATED: [noChange],
@@ -198,6 +208,9 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     UPDATED: [clusterVariableSet],
     DELETED: [clusterVariableDeleted],
   },
+  JOB_POLICY: { CREATED: [jobPolicySet], UPDATED: [jobPolicySet], DELETED: [jobPolicyDeleted] },
+  JOB_QUEUE: { FILLED: [jobQueueFilled], CLOSED: [jobQueueClosed] },
+  JOB_PERMIT: { REPORTED: [permitsReported], GRANTED: [permitsGranted], ALLOCATED: [permitsAllocated] },
   AD_HOC_SUB_PROCESS_INSTRUCTION: { ACTIVATED: [noChange], COMPLETED: [adHocCompletionDecided] },
   MULTI_INSTANCE: { INPUT_COLLECTION_EVALUATED: [inputCollectionEvaluated] },
   JOB_BATCH: { ACTIVATED: [jobBatchActivated] },

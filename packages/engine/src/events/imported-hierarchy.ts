@@ -30,6 +30,7 @@ import { conditionalSubscriptionSet } from './conditional-subscription.js';
 import { processMessageSubscriptionCreated } from './process-message-subscription.js';
 import { signalSubscriptionCreated } from './signal-subscription.js';
 import { timerCreated } from './timer.js';
+import { nextPolicyState } from './job-policy.js';
 import { variableSet } from './variable.js';
 
 interface Target {
@@ -153,6 +154,7 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
       state: given === 'ACTIVATABLE' ? waitingState : given,
       backingOff: given === 'FAILED' && !hasIncident,
       value: VALUE_TYPES.JOB.value.with(value, { variables: EMPTY_DOCUMENT }),
+      policyState: nextPolicyState(state, key, value),
     });
     if (hasTaskAttributes) state.userTasks.jobAttributes.put(key, taskAttributes);
     change(state, value.elementInstanceKey, (instance) => (instance.jobKey = key));

@@ -4,6 +4,7 @@ import { withoutElementPaths } from '../state/element-paths.js';
 import type { EngineState } from '../state/engine-state.js';
 import { waitingStateOf } from '../state/suspended-elements.js';
 import type { Applier } from './applier.js';
+import { nextPolicyState } from './job-policy.js';
 import { restartTaskListeners } from './user-task.js';
 
 export const incidentCreated: Applier<'INCIDENT'> = (state, key, logged, createdMs) => {
@@ -28,6 +29,7 @@ export const incidentResolved: Applier<'INCIDENT'> = (state, key, value) => {
     state: waitingStateOf(state, jobValue),
     backingOff: false,
     value: jobValue,
+    policyState: nextPolicyState(state, value.jobKey, jobValue, 'resolution'),
   });
 };
 

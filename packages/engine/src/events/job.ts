@@ -13,10 +13,12 @@ import type { EngineState } from '../state/engine-state.js';
 import type { Job } from '../state/job.js';
 import { waitingStateOf } from '../state/suspended-elements.js';
 import type { Applier } from './applier.js';
+import { nextPolicyState, usePermits } from './job-policy.js';
 import { countTaskListener } from './user-task.js';
 
 export const jobCreated: Applier<'JOB'> = (state, key, value) => {
-  state.jobs.insert(key, { state: waitingStateOf(state, value), backingOff: false, value });
+  const policyState = nextPolicyState(state, key, value);
+  state.jobs.insert(key, { state: waitingStateOf(state, value), backingOff: false, value, policyState });
   if (value.jobKind === 'TASK_LISTENER') countTaskListener(state, value.elementInstanceKey);
   const instance = state.elementInstances.get(value.elementInstanceKey);
   if (instance === undefined) return;
@@ -31,6 +33,7 @@ export const jobBatchActivated: Applier<'JOB_BATCH'> = (state, _key, { jobKeys, 
     const value = jobs[index];
     if (value === undefined) throw new InvariantError(`Expected the job batch to hold job ${key}`);
     put(state, key, { state: 'ACTIVATED', backingOff: false, value });
+    usePermits(state, value);
   });
 };
 
@@ -45,7 +48,11 @@ export const jobRemoved: Applier<'JOB'> = (state, key, value) => {
   state.elementInstances.put(instance.key, changed);
 };
 
-/** TIMED_OUT, YIELDED and RECURRED_AFTER_BACKOFF: the job can be handed out again. */
+export const jobTimedOut: Applier<'JOB'> = (state, key, value) => {
+  put(state, key, { state: waitingStateOf(state, value), backingOff: false, value }, 'timeout');
+};
+
+/** YIELDED and RECURRED_AFTER_BACKOFF: the job can be handed out again. */
 export const jobActivatable: Applier<'JOB'> = (state, key, value) => {
   put(state, key, { state: waitingStateOf(state, value), backingOff: false, value });
 };
@@ -53,7 +60,8 @@ export const jobActivatable: Applier<'JOB'> = (state, key, value) => {
 export const jobFailed: Applier<'JOB'> = (state, key, value) => {
   const backingOff = value.retries > 0 && value.retryBackoff > 0;
   const activatable = value.retries > 0 && !backingOff;
-  put(state, key, { state: activatable ? waitingStateOf(state, value) : 'FAILED', backingOff, value });
+  const jobState = activatable ? waitingStateOf(state, value) : 'FAILED';
+  put(state, key, { state: jobState, backingOff, value }, backingOff ? 'failure' : undefined);
 };
 
 /** RETRIES_UPDATED, TIMEOUT_UPDATED, PRIORITY_UPDATED and MIGRATED: the job stays in its state. */
@@ -71,10 +79,16 @@ export const jobErrorThrown: Applier<'JOB'> = (state, key, value, timestampMs) =
 };
 
 /** A job's variables travel in records only; they are collected anew whenever it is handed out. */
-function put(state: EngineState, key: Key, job: Job): void {
+function put(
+  state: EngineState,
+  key: Key,
+  job: Omit<Job, 'policyState'>,
+  change?: 'failure' | 'timeout',
+): void {
   const value =
     job.value.variables === EMPTY_DOCUMENT
       ? job.value
       : VALUE_TYPES.JOB.value.with(job.value, { variables: EMPTY_DOCUMENT, secretPlaces: NO_SECRET_PLACES });
-  state.jobs.put(key, { state: job.state, backingOff: job.backingOff, value });
+  const policyState = nextPolicyState(state, key, value, change);
+  state.jobs.put(key, { state: job.state, backingOff: job.backingOff, value, policyState });
 }

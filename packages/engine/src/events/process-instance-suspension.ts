@@ -3,6 +3,7 @@ import type { Key } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import { elementsWithin } from '../state/suspended-elements.js';
 import type { Applier } from './applier.js';
+import { nextPolicyState } from './job-policy.js';
 
 type SuspensionApplier = Applier<'PROCESS_INSTANCE_SUSPENSION'>;
 
@@ -38,7 +39,8 @@ export const conditionsDeferred: SuspensionApplier = ({ suspensions }, key, { su
 };
 
 export const jobReleased: SuspensionApplier = (state, key) => {
-  state.jobs.put(key, { ...state.jobs.getOrThrow(key), state: 'ACTIVATABLE' });
+  const job = state.jobs.getOrThrow(key);
+  state.jobs.put(key, { ...job, state: 'ACTIVATABLE', policyState: nextPolicyState(state, key, job.value) });
 };
 
 function markTimers({ timers }: EngineState, elementInstanceKey: Key, isSuspended: boolean): void {

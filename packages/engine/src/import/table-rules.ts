@@ -74,6 +74,13 @@ export const IMPORT_RULES = {
   'identity-entries': 'untouched',
   'identity-summary': 'untouched',
 
+  // The policies of the target apply to the imported jobs.
+  'job-permit-accounts': 'untouched',
+  'job-permit-ledgers': 'untouched',
+  'job-policies': 'untouched',
+  'job-policies-last-change': 'untouched',
+  'job-queues': 'untouched',
+
   'batch-operation-chunks': 'untouched',
   'batch-operations': 'untouched',
   clock: 'untouched',

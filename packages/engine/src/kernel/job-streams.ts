@@ -1,4 +1,5 @@
 /** The open job streams, as the engine sees them: it asks for one when a job becomes available (spec 13 §5). */
+import type { WorkerScope } from '../state/recent-polls.js';
 
 export interface OpenJobStream {
   readonly streamId: number;
@@ -20,6 +21,10 @@ export interface JobStreamRegistry {
     processId: string,
     isLeased: boolean,
   ): OpenJobStream | undefined;
+  /** All streams of this type and tenant, without using up a turn. Job queues push only to a registry that has this method. */
+  streamsOf?(jobType: string, tenantId: string): readonly WorkerScope[];
+  /** Calls the listener when a stream opens or closes, until the returned function is called. */
+  onChange?(listener: () => void): () => void;
 }
 
 export const NO_JOB_STREAMS: JobStreamRegistry = { streamFor: () => undefined };

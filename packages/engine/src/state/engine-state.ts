@@ -40,6 +40,7 @@ import { Inbox } from './inbox.js';
 import { incident, type Incident } from './incident.js';
 import { InitialEntries } from './initial-entries.js';
 import { bytesOfInputCollection, inputCollection } from './input-collection.js';
+import { JobPolicies } from './job-policies.js';
 import { job, type Job } from './job.js';
 import { KeyGenerator } from './key-generator.js';
 import { LowestKey } from './lowest-key.js';
@@ -105,7 +106,8 @@ export class EngineState {
   );
   readonly #variablesByName = new UniqueIndex<Variable>((variable) => variable);
   readonly activatableJobs: ActivatableJobs = new ActivatableJobs(
-    (key) => this.jobs.getOrThrow(key).value.priority,
+    (key) => this.jobs.getOrThrow(key),
+    (queueId) => this.jobPolicies.changedQueueIds.add(queueId),
   );
   readonly #suspendedJobs = new GroupIndex<Job, number>(({ state, value }) =>
     state === 'SUSPENDED' ? value.processInstanceKey : undefined,
@@ -131,6 +133,7 @@ export class EngineState {
   readonly clusterVariables: ClusterVariables;
   readonly inputCollections;
   readonly jobs;
+  readonly jobPolicies: JobPolicies;
   readonly userTasks: UserTasks;
   readonly taskCompletions;
   readonly globalListeners: GlobalListeners;
@@ -271,6 +274,7 @@ export class EngineState {
     this.purges = new Purges(tables);
     this.imports = new Imports(tables);
     this.scaling = new Scaling(tables);
+    this.jobPolicies = new JobPolicies(tables);
     this.taskCompletions = tables.table('task-completions', entityCodec(taskCompletions));
     this.processModels = new ProcessModels((key) => this.processDefinitions.get(key)?.value);
     this.decisionModels = new DecisionModels(

@@ -1,16 +1,28 @@
 /** A job and its state (spec 13 §2.1). Variables are never stored with a job. */
 import { VALUE_TYPES } from '@grevy/protocol';
-import { object, type Infer } from '@grevy/protocol/schema';
+import { object, STORED_ONLY_SINCE_1_1, type Infer } from '@grevy/protocol/schema';
 
 /** A SUSPENDED job would be activatable if its process instance were not suspended (ADR 221). */
 const JOB_STATES = ['ACTIVATABLE', 'ACTIVATED', 'FAILED', 'ERROR_THROWN', 'SUSPENDED'] as const;
 export type JobState = (typeof JOB_STATES)[number];
+
+const jobPolicyState = object((field) => ({
+  /** Whether the job is in the queue of its type (spec 38 §3). */
+  isQueued: field.boolean(false),
+  /** Each is counted while a policy needs it, and starts again when an incident is resolved. */
+  failures: field.int(0),
+  timeouts: field.int(0),
+}));
+export type JobPolicyState = Infer<typeof jobPolicyState>;
+
+export const NO_POLICY_STATE: JobPolicyState = jobPolicyState.create({});
 
 export const job = object((field) => ({
   state: field.enumeration(JOB_STATES),
   /** Failed with retries left: it becomes activatable again at `value.recurringTime`. */
   backingOff: field.boolean(false),
   value: field.object(VALUE_TYPES.JOB.value),
+  policyState: field.object(jobPolicyState, NO_POLICY_STATE, STORED_ONLY_SINCE_1_1),
 }));
 export type Job = Infer<typeof job>;
 

@@ -19,6 +19,7 @@ export const TABLE_SCOPES = {
   resources: 'copied',
   'cluster-variables': 'copied',
   'group-names': 'copied',
+  'job-policies': 'copied',
 
   // The numbers of deleted versions are not derived. Only the first partition needs them, because it takes all deployments.
   'process-versions': 'derived',
@@ -28,6 +29,7 @@ export const TABLE_SCOPES = {
   'resource-versions': 'derived',
   'tagged-versions': 'derived',
   'cluster-variables-last-change': 'derived',
+  'job-policies-last-change': 'derived',
 
   clock: 'announced',
   'feature-level': 'announced',
@@ -71,6 +73,10 @@ export const TABLE_SCOPES = {
   inbox: 'local',
   incidents: 'local',
   'input-collections': 'local',
+  // A copied policy opens the partition's own queue and account.
+  'job-permit-accounts': 'local',
+  'job-permit-ledgers': 'local',
+  'job-queues': 'local',
   jobs: 'local',
   'message-correlations': 'local',
   'message-start-locks': 'local',

@@ -12,6 +12,7 @@ import {
   upgradeNotFinishedMessage,
   VALUE_TYPES,
   type ValueOf,
+  UNDELIVERED_JOB_MESSAGES,
 } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { CLIENT_GONE, rejected, UpgradeNotFinishedError } from '../errors.js';
@@ -153,10 +154,7 @@ export class ActivationRounds {
     }
     const maxBytes = this.settings.maxMessageSizeBytes;
     const { fitting, tooMany } = fitIntoMessage(items, maxBytes);
-    this.undelivered.yieldJobs(
-      tooMany,
-      `the response is bigger than the maximum allowed message size ${maxBytes}`,
-    );
+    this.undelivered.yieldJobs(tooMany, `${UNDELIVERED_JOB_MESSAGES.tooLarge} ${maxBytes}`);
     if (fitting.length === 0) return 'nothing-fits';
     try {
       client.send(fitting);

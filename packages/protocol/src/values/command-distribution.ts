@@ -13,6 +13,8 @@ import { deployment } from './deployment.js';
 import { globalListener } from './global-listener.js';
 import { groupNames } from './group-names.js';
 import { importValue } from './import.js';
+import { jobPermit } from './job-permit.js';
+import { jobPolicy } from './job-policy.js';
 import { messageQueue } from './message-queue.js';
 import { message } from './message.js';
 import { messageSubscription } from './message-subscription.js';
@@ -46,6 +48,8 @@ export const EXCHANGED_VALUES = {
   MESSAGE_QUEUE: messageQueue,
   CATCH_UP: catchUp,
   BUSINESS_ID_CLAIM: businessIdClaim,
+  JOB_POLICY: jobPolicy,
+  JOB_PERMIT: jobPermit,
 } as const;
 
 export type DistributedValueType = 'NULL_VAL' | keyof typeof EXCHANGED_VALUES;

@@ -11,6 +11,7 @@ import { decision } from './decision.js';
 import { form } from './form.js';
 import { globalListener } from './global-listener.js';
 import { groupNames } from './group-names.js';
+import { jobPolicy } from './job-policy.js';
 import { messageStartEventSubscription } from './message-start-event-subscription.js';
 import { process } from './process.js';
 import { resource } from './resource.js';
@@ -32,6 +33,7 @@ const COPIED_VALUES = {
   SIGNAL_SUBSCRIPTION: signalSubscription,
   CONDITIONAL_SUBSCRIPTION: conditionalSubscription,
   GROUP_NAMES: groupNames,
+  JOB_POLICY: jobPolicy,
 };
 export type CopiedValue = VariantOf<typeof COPIED_VALUES>;
 

@@ -10,6 +10,7 @@ import {
   NO_KEY,
   type JsonDocument,
   userTaskOfHeaders,
+  UNDELIVERED_JOB_MESSAGES,
 } from '@grevy/protocol';
 import { DeliveredResponse } from '../response.js';
 import { backgroundCaller } from '../background-caller.js';
@@ -126,7 +127,7 @@ function userTaskOf(headers: JsonDocument): object {
 function yieldJobs(jobs: readonly PolledJob[], call: Call): void {
   const { gateway } = call.services;
   for (const { key, job } of jobs) {
-    const errorMessage = 'Failed to send activated jobs to client';
+    const errorMessage = UNDELIVERED_JOB_MESSAGES.clientGone;
     const failure = {
       jobKey: key,
       leaseToken: job.leaseToken,

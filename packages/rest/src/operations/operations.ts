@@ -32,6 +32,7 @@ import { BATCH_COUNT_OPERATIONS } from './grevy/batch-counts.js';
 import { ERASURE_OPERATIONS } from './grevy/erasure.js';
 import { AUDIT_GROUP_OPERATIONS } from './grevy/audit-groups.js';
 import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
+import { JOB_POLICY_CHANGE_OPERATIONS } from './grevy/job-policy-changes.js';
 import { REQUEST_OPERATIONS } from './grevy/requests.js';
 import { TIMER_OPERATIONS } from './grevy/timers.js';
 import { AUTHORIZATION_OPERATIONS } from './identity/authorizations.js';
@@ -98,6 +99,7 @@ const SINGLE: readonly Operation[] = [
   ...MIGRATION_OPERATIONS,
   ...REQUEST_OPERATIONS,
   ...TIMER_OPERATIONS,
+  ...JOB_POLICY_CHANGE_OPERATIONS,
   MESSAGE_OVERVIEW_OPERATION,
   ...DEFINITION_OPERATIONS,
   ...PERFORMANCE_OPERATIONS,

@@ -4,8 +4,10 @@ import { businessIdOfJob } from '../../behaviours/business-ids.js';
 import { raiseJobIncident } from '../../behaviours/incidents.js';
 import { newLeaseToken } from '../../behaviours/job-leases.js';
 import { secretPlacesOfJob, variablesOfJob } from '../../behaviours/jobs.js';
+import { PermitBudget } from '../../job-policies/permit-budget.js';
 import type { Processing } from '../../kernel/processing.js';
 import { MAX_COUNTED_SKIPPED_JOBS } from '../../limits.js';
+import { activatableGroup, type Job } from '../../state/job.js';
 import type { CommandHandler } from '../handler.js';
 import { JobBatchSize, largestFormBytes } from './job-batch-size.js';
 
@@ -90,7 +92,19 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
   const processIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
   if (processIds?.length === 0) return { keys, jobs, businessIds, tooLarge: undefined };
   const size = new JobBatchSize(request, batch.freeBytes, environment.limits.maxBatchBytes);
-  for (const key of state.activatableJobs.keysFor(request.type, tenantsOf(request), request.withLease)) {
+  const budget = state.jobPolicies.isInUse ? pollQueues(processing, request, processIds) : undefined;
+  // The queued jobs of a subgroup belong to one process, so a missing permission skips them all.
+  const admits =
+    budget &&
+    ((job: Job) =>
+      budget.admits(job) &&
+      !(job.policyState.isQueued && processIds?.includes(job.value.bpmnProcessId) === false));
+  for (const key of state.activatableJobs.keysFor(
+    request.type,
+    tenantsOf(request),
+    request.withLease,
+    admits,
+  )) {
     if (jobs.length >= request.maxJobsToActivate) return { keys, jobs, businessIds, tooLarge: undefined };
     const job = isKey(key) ? state.jobs.get(key) : undefined;
     if (job === undefined || !isKey(key) || state.isBanned(job.value.processInstanceKey)) continue;
@@ -105,11 +119,28 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
     };
     const businessId = request.fetchesBusinessIds ? businessIdOfJob(state, key, value) : undefined;
     if (!size.take(value, businessId)) return { keys, jobs, businessIds, tooLarge: { key, job: value } };
+    budget?.take(budget.governing(value));
     keys.push(key);
     jobs.push(value);
     if (businessId !== undefined) businessIds.push(businessId);
   }
   return { keys, jobs, businessIds, tooLarge: undefined };
+}
+
+/** Notes the poll at its job queues, and returns the permits that it may use; undefined if it meets no queue. */
+function pollQueues(
+  { state: { jobPolicies }, now }: Processing,
+  request: JobBatch,
+  processIds: readonly string[] | undefined,
+): PermitBudget | undefined {
+  const queueIds = tenantsOf(request)
+    .map((tenantId) => activatableGroup(request.type, tenantId))
+    .filter((id) => jobPolicies.queues.has(id));
+  for (const id of queueIds) {
+    jobPolicies.recentPolls.add(id, { processIds, withLease: request.withLease }, now);
+    jobPolicies.changedQueueIds.add(id);
+  }
+  return queueIds.length === 0 ? undefined : new PermitBudget(jobPolicies);
 }
 
 function raiseTooLargeIncident(processing: Processing, { key, job }: LargeJob): void {

@@ -4,6 +4,7 @@ import { raiseJobIncident } from '../../behaviours/incidents.js';
 import { checkLease } from '../../behaviours/job-leases.js';
 import { publishWork } from '../../behaviours/jobs.js';
 import { mergeLocal } from '../../behaviours/variables.js';
+import { backoffOfFailure } from '../../job-policies/backoff.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import { limitedErrorMessage } from './error-message.js';
 import { checkState, findJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
@@ -15,7 +16,8 @@ export const failJob = guarded<'JOB', KeyedJob>({
     if (!checkState(processing, job, 'fail', REPORTABLE_STATES)) return;
     if (!checkLease(processing, job, 'fail', value)) return;
     const { key } = job;
-    const { retries, retryBackoff, variables } = value;
+    const { retries, variables } = value;
+    const retryBackoff = backoffOfFailure(processing.state, key, value);
     const backsOff = retries > 0 && retryBackoff > 0;
     const failed = {
       ...job.value,

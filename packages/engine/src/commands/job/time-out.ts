@@ -1,5 +1,6 @@
 /** JOB TIME_OUT: a worker did not report in time (spec 13 §3.6). */
-import { keyToText } from '@grevy/protocol';
+import { jobPolicyName, keyToText, NO_RETRIES_ERROR_TYPES } from '@grevy/protocol';
+import { raiseJobIncident } from '../../behaviours/incidents.js';
 import { publishWork } from '../../behaviours/jobs.js';
 import type { Job } from '../../state/job.js';
 import type { CommandHandler } from '../handler.js';
@@ -15,7 +16,18 @@ export const timeOutJob: CommandHandler<'JOB'> = {
       return;
     }
     processing.event('JOB', 'TIMED_OUT', key, job.value);
-    publishWork(processing, key, job.value);
+    const policy = processing.state.jobPolicies
+      .governing(job.value)
+      .find(({ maxTimeouts }) => maxTimeouts > 0);
+    if (policy === undefined || job.policyState.timeouts + 1 < policy.maxTimeouts)
+      return publishWork(processing, key, job.value);
+    // A failure without retries is the incident that every tool can resolve (spec 38 §2).
+    const errorMessage =
+      `The job has timed out as often as the job policy '${jobPolicyName(policy)}' allows (maxTimeouts: ${policy.maxTimeouts}). ` +
+      `Check whether its worker crashes or needs a longer timeout.`;
+    const failed = { ...job.value, retries: 0, retryBackoff: 0, errorMessage };
+    processing.event('JOB', 'FAILED', key, failed);
+    raiseJobIncident(processing, key, failed, NO_RETRIES_ERROR_TYPES[failed.jobKind], errorMessage);
   },
 };
 

@@ -76,6 +76,7 @@ function definitionTables(state: EngineState): Record<TableWithScope<'copied'>, 
     forms: copied(state.forms, ({ value }) => ({ type: 'FORM', value })),
     resources: copied(state.resources, ({ value }) => ({ type: 'RESOURCE', value })),
     'cluster-variables': copied(clusterVariables.table, (value) => ({ type: 'CLUSTER_VARIABLE', value })),
+    'job-policies': copied(state.jobPolicies.table, (value) => ({ type: 'JOB_POLICY', value })),
     'group-names': copied(state.groupNames.table, (group, key) => ({
       type: 'GROUP_NAMES',
       value: VALUE_TYPES.GROUP_NAMES.value.create({ groups: [{ ...group, key, isDeleted: false }] }),

@@ -40,10 +40,12 @@ export class DueIndex<V extends Entity> implements TableIndex<V> {
   /**
    * The keys whose first order number is at most `bound`, in due order, one at a time. The table may change
    * between two steps: what is added further on is visited, what was removed is not.
+   * @param after where to continue, in an index whose order is one number
    */
-  *dueKeys(bound: number): Generator<number, void, undefined> {
+  *dueKeys(bound: number, after?: readonly [order: number, key: number]): Generator<number, void, undefined> {
     const members = this.#members;
-    let position: TuplePosition = members.first();
+    let position: TuplePosition =
+      after === undefined ? members.first() : members.seek(after[0], 0, 0, after[1] + 1);
     while (position !== NO_TUPLE && members.at(position, 0) <= bound) {
       const first = members.at(position, 0);
       const second = members.at(position, 1);

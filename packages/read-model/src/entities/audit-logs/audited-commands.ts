@@ -130,6 +130,12 @@ export const AUDIT_RULES: {
     operations: CHANGES,
     isAudited: ({ key }) => key === NO_KEY,
   },
+  JOB_POLICY: {
+    entityType: 'RESOURCE',
+    kind: 'Job policy',
+    operations: { SET: 'UPDATE', PAUSE: 'SUSPEND', RESUME: 'RESUME', DELETE: 'DELETE' },
+    isAudited: ({ key }) => key === NO_KEY,
+  },
   GLOBAL_LISTENER: {
     entityType: 'RESOURCE',
     kind: 'Global task listener',
@@ -175,6 +181,8 @@ export const AUDIT_RULES: {
   IDENTITY_QUERY: INTERNAL,
   IDENTITY_SETUP: INTERNAL,
   IMPORT_QUERY: INTERNAL,
+  JOB_PERMIT: INTERNAL,
+  JOB_QUEUE: INTERNAL,
   LOWEST_KEY: INTERNAL,
   COMPACTION_POINT: INTERNAL,
   USER_TASK_ACTOR: INTERNAL,

@@ -8,6 +8,7 @@ import {
   formatAuditDescription,
   formatInstructions,
   GROUP_ASSIGNMENT_ACTION,
+  jobPolicyName,
   type Key,
   tenantForAudit,
   type UserTaskValue,
@@ -80,6 +81,8 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
     }
     case 'CLUSTER_VARIABLE':
       return named('Cluster variable', value.name, value.tenantId || DEFAULT_TENANT_ID);
+    case 'JOB_POLICY':
+      return named('Job policy', jobPolicyName(value), value.tenantId);
     case 'GLOBAL_LISTENER':
       return named('Global task listener', value.id, DEFAULT_TENANT_ID);
     case 'HISTORY':

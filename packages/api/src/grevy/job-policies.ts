@@ -1,0 +1,57 @@
+/** Job policies in requests and responses (spec 38). A policy from a response is a valid request. */
+import type { JobPolicyValue } from '@grevy/protocol';
+import { object } from '../schema/composites.js';
+import type { Result } from '../schema/result.js';
+import { decimal, flag, integer, text } from '../schema/scalars.js';
+import { nullable, optional } from '../schema/schema.js';
+
+export const jobPolicyScope = object({
+  tenantId: optional(text, ''),
+  jobType: text,
+  processDefinitionId: optional(text),
+  elementId: optional(text),
+});
+
+const rate = object({ activations: integer, periodMs: decimal });
+
+export const jobPolicyRequest = object({
+  ...jobPolicyScope.fields,
+  backoff: optional(
+    object({ initialDelayMs: decimal, factor: optional(decimal), maxDelayMs: optional(decimal) }),
+  ),
+  maxTimeouts: optional(integer),
+  /** If it is left out, a paused policy stays paused. */
+  paused: optional(flag),
+  maxActive: optional(integer),
+  rate: optional(rate),
+});
+
+export const jobPolicy = object({
+  tenantId: text,
+  jobType: text,
+  processDefinitionId: nullable(text),
+  elementId: nullable(text),
+  backoff: nullable(object({ initialDelayMs: decimal, factor: decimal, maxDelayMs: decimal })),
+  maxTimeouts: nullable(integer),
+  paused: flag,
+  maxActive: nullable(integer),
+  rate: nullable(rate),
+});
+
+export type JobPolicy = Result<typeof jobPolicy>;
+
+export function jobPolicyResult(value: Omit<JobPolicyValue, 'keepsPause' | 'limitKey'>): JobPolicy {
+  const { initialBackoffMs: initialDelayMs, maxBackoffMs: maxDelayMs, rateActivations: activations } = value;
+  return {
+    tenantId: value.tenantId,
+    jobType: value.jobType,
+    processDefinitionId: value.bpmnProcessId || null,
+    elementId: value.elementId || null,
+    backoff:
+      initialDelayMs === 0 ? null : { initialDelayMs, factor: value.backoffFactorPercent / 100, maxDelayMs },
+    maxTimeouts: value.maxTimeouts || null,
+    paused: value.paused,
+    maxActive: value.maxActive || null,
+    rate: activations === 0 ? null : { activations, periodMs: value.ratePeriodMs },
+  };
+}

@@ -1,0 +1,95 @@
+/** JOB_POLICY SET, PAUSE, RESUME and DELETE (spec 38 §1). The first partition distributes the resulting policy, as SET or DELETE. */
+import {
+  jobPolicyName,
+  NO_KEY,
+  VALUE_TYPES,
+  type CommandIntentOf,
+  type JobPolicyValue,
+  type Key,
+} from '@grevy/protocol';
+import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/command-distribution.js';
+import { notifyJobsAvailable } from '../../behaviours/jobs.js';
+import { currentPartitionCount } from '../../behaviours/partitions.js';
+import type { Processing } from '../../kernel/processing.js';
+import { MAX_JOB_POLICIES_PER_TENANT, MAX_JOB_POLICIES_PER_TYPE } from '../../limits.js';
+import { hasLimit, queueIdOf, restrictsActivation } from '../../state/job-policies.js';
+import type { CommandHandler } from '../handler.js';
+
+type Change = CommandIntentOf<'JOB_POLICY'>;
+
+export function changeJobPolicy(change: Change): CommandHandler<'JOB_POLICY'> {
+  return {
+    process(processing, command) {
+      const { key, value } = command;
+      if (isDistributed(processing, command)) {
+        if (processing.state.jobPolicies.hasApplied(key))
+          processing.reject('ALREADY_EXISTS', 'This change of a job policy has been applied before');
+        else writeChange(processing, change, key, value);
+        acknowledgeDistribution(processing, command);
+      } else if (isAccepted(processing, change, value)) {
+        changeEverywhere(processing, change, value);
+      }
+    },
+  };
+}
+
+function changeEverywhere(processing: Processing, change: Change, given: JobPolicyValue): void {
+  const key = processing.newKey();
+  const { tenantId, jobType, bpmnProcessId, elementId } = given;
+  const stored =
+    processing.state.jobPolicies.find(given) ??
+    VALUE_TYPES.JOB_POLICY.value.create({ tenantId, jobType, bpmnProcessId, elementId });
+  const value = changed(stored, change, given, key);
+  const isEmpty = !restrictsActivation(value) && value.initialBackoffMs === 0 && value.maxTimeouts === 0;
+  const intent = change === 'DELETE' || isEmpty ? 'DELETE' : 'SET';
+  const event = writeChange(processing, intent, key, value);
+  distribute(processing, key, {
+    valueType: 'JOB_POLICY',
+    intent,
+    commandValue: { type: 'JOB_POLICY', value },
+  });
+  // Once a pause is confirmed, no partition may activate another job.
+  if (currentPartitionCount(processing) > 1)
+    processing.respondWhenDistributed('JOB_POLICY', event, key, value);
+  else processing.respond('JOB_POLICY', event, key, value);
+}
+
+function changed(stored: JobPolicyValue, change: Change, given: JobPolicyValue, key: Key): JobPolicyValue {
+  if (change === 'DELETE') return stored;
+  if (change !== 'SET') return { ...stored, paused: change === 'PAUSE' };
+  const limitKey = hasLimit(stored) ? stored.limitKey : key;
+  const { paused } = given.keepsPause ? stored : given;
+  return { ...given, paused, keepsPause: false, limitKey: hasLimit(given) ? limitKey : NO_KEY };
+}
+
+function writeChange(processing: Processing, change: Change, key: Key, value: JobPolicyValue) {
+  const isNew = processing.state.jobPolicies.find(value) === undefined;
+  const event = change === 'DELETE' ? 'DELETED' : isNew ? 'CREATED' : 'UPDATED';
+  processing.event('JOB_POLICY', event, key, value);
+  notifyJobsAvailable(processing, value.jobType);
+  return event;
+}
+
+/** Rejects the command if it is not. */
+function isAccepted(processing: Processing, change: Change, value: JobPolicyValue): boolean {
+  const { jobPolicies } = processing.state;
+  const expected = `Expected to ${change.toLowerCase()} the job policy '${jobPolicyName(value)}'`;
+  const isOwnTenant = processing.isAuthorizedFor(value.tenantId);
+  if (isOwnTenant && jobPolicies.find(value) !== undefined) return true;
+  if (!isOwnTenant || change === 'RESUME' || change === 'DELETE') {
+    processing.rejectAndRespond('NOT_FOUND', `${expected}, but no such policy was found`);
+    return false;
+  }
+  // The operator of one process must not use up the place of the policy for the whole type.
+  const isTypeFull =
+    value.bpmnProcessId !== '' && jobPolicies.ofType(queueIdOf(value)).length >= MAX_JOB_POLICIES_PER_TYPE;
+  if (!isTypeFull && jobPolicies.countOfTenant(value.tenantId) < MAX_JOB_POLICIES_PER_TENANT) return true;
+  const limit = isTypeFull
+    ? `job type has ${MAX_JOB_POLICIES_PER_TYPE}`
+    : `tenant has ${MAX_JOB_POLICIES_PER_TENANT}`;
+  processing.rejectAndRespond(
+    'INVALID_STATE',
+    `${expected}, but its ${limit} policies already. Delete one first`,
+  );
+  return false;
+}

@@ -1,0 +1,82 @@
+/**
+ * How the coordinator shares out the permits of a policy (spec 38 §4).
+ *
+ * A granted permit counts against both limits until a report says what became of it. So a late report can only make the
+ * coordinator grant too little.
+ */
+import type { JobPolicyValue, PermitBalance, PermitLedger } from '@grevy/protocol';
+import { RATE_BUCKETS } from '../limits.js';
+import { unusedPermits, withHigherTotals } from '../state/job-policies.js';
+
+export function balanceOf({ balances }: PermitLedger, partitionId: number): PermitBalance | undefined {
+  return balances.find((each) => each.partitionId === partitionId);
+}
+
+/** Activations count from their report on, so only the coordinator's clock matters. */
+export function withReport(
+  ledger: PermitLedger,
+  policy: JobPolicyValue,
+  report: PermitBalance,
+  nowMs: number,
+): PermitLedger {
+  const known = balanceOf(ledger, report.partitionId);
+  const balances =
+    known === undefined
+      ? [...ledger.balances, report]
+      : ledger.balances.map((each) => (each === known ? withHigherTotals(report, known) : each));
+  let count = report.used - (known?.used ?? 0);
+  if (count <= 0 || policy.rateActivations === 0) return { ...ledger, balances };
+  const activations = [...ledger.activations];
+  const bucketOf = (timeMs: number) => Math.floor((timeMs * RATE_BUCKETS) / policy.ratePeriodMs);
+  if (activations.length >= RATE_BUCKETS && bucketOf(activations.at(-1)?.reportedMs ?? 0) === bucketOf(nowMs))
+    count += activations.pop()?.count ?? 0;
+  return { ...ledger, balances, activations: [...activations, { reportedMs: nowMs, count }] };
+}
+
+/** Grants the free permits round-robin to the partitions with demand. */
+export function allocated(ledger: PermitLedger, policy: JobPolicyValue, nowMs: number): PermitLedger {
+  const activations = ledger.activations
+    .filter(({ reportedMs }) => reportedMs + policy.ratePeriodMs > nowMs)
+    .map(({ reportedMs, count }) => ({ reportedMs: Math.min(reportedMs, nowMs), count }));
+  const balances = [...ledger.balances];
+  const free = Math.min(freeSlots(ledger, policy), freeActivations({ ...ledger, activations }, policy));
+  for (let left = mayGrant(ledger, policy) ? free : 0; left > 0; left -= 1) {
+    const next = balances.find(lacksPermits);
+    if (next === undefined) break;
+    balances.splice(balances.indexOf(next), 1);
+    balances.push({ ...next, granted: next.granted + 1 });
+  }
+  return { ...ledger, balances, activations };
+}
+
+/** When `allocated` has something to do without another report; infinite if never. */
+export function nextAllocationMs(ledger: PermitLedger, policy: JobPolicyValue, nowMs: number): number {
+  if (!mayGrant(ledger, policy) || !ledger.balances.some(lacksPermits) || freeSlots(ledger, policy) <= 0)
+    return Infinity;
+  const wasClockSetBack = ledger.activations.some(({ reportedMs }) => reportedMs > nowMs);
+  if (wasClockSetBack || freeActivations(ledger, policy) > 0) return nowMs;
+  return (ledger.activations[0]?.reportedMs ?? Infinity) + policy.ratePeriodMs;
+}
+
+/** Negative if the limit was lowered, or if a migration has brought activated jobs under the policy. */
+export function freeSlots({ balances }: PermitLedger, { maxActive }: JobPolicyValue): number {
+  if (maxActive === 0) return Infinity;
+  return balances.reduce((free, each) => free - each.activeJobs - unusedPermits(each), maxActive);
+}
+
+function freeActivations(
+  { balances, activations }: PermitLedger,
+  { rateActivations }: JobPolicyValue,
+): number {
+  if (rateActivations === 0) return Infinity;
+  const notUsed = activations.reduce((free, { count }) => free - count, rateActivations);
+  return balances.reduce((free, each) => free - unusedPermits(each), notUsed);
+}
+
+function mayGrant({ isComplete }: PermitLedger, { paused }: JobPolicyValue): boolean {
+  return isComplete && !paused;
+}
+
+function lacksPermits(balance: PermitBalance): boolean {
+  return unusedPermits(balance) < balance.demand;
+}

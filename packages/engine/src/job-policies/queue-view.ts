@@ -1,0 +1,157 @@
+/**
+ * A job queue at one moment: which jobs streams can get, and what the coordinator has to be told (spec 38 §3, §4). All of it follows
+ * from the jobs as they are, so no command that ends, suspends or migrates a job has to return a permit.
+ */
+import { isKey, type JobPolicyValue, type JobValue, type Key, type PermitBalance } from '@grevy/protocol';
+import type { Processing } from '../kernel/processing.js';
+import { MAX_UNUSED_PERMITS } from '../limits.js';
+import type { EngineState } from '../state/engine-state.js';
+import { hasLimit, queueIdOf, unusedPermits, type JobQueue } from '../state/job-policies.js';
+import type { Job } from '../state/job.js';
+import { activatedGroup } from '../state/ranked-jobs.js';
+import type { WorkerScope } from '../state/recent-polls.js';
+import { PermitBudget } from './permit-budget.js';
+
+/** Jobs that have the same policies, narrowest first. */
+interface JobCount {
+  readonly policies: readonly JobPolicyValue[];
+  readonly count: number;
+}
+
+export class QueueView {
+  /** Narrowest first; none until the queue has all active jobs. */
+  readonly limits: readonly JobPolicyValue[];
+  readonly #state: EngineState;
+  readonly #id: string;
+  readonly #streams: readonly WorkerScope[];
+  #counts: { readonly waiting: readonly JobCount[]; readonly active: readonly JobCount[] } | undefined;
+
+  constructor(
+    { state, environment }: Pick<Processing, 'state' | 'environment'>,
+    private readonly queue: JobQueue,
+    private readonly nowMs: number,
+  ) {
+    this.#state = state;
+    this.#id = queueIdOf(queue);
+    this.#streams = environment.jobStreams.streamsOf?.(queue.jobType, queue.tenantId) ?? [];
+    this.limits = queue.isFilled ? state.jobPolicies.ofType(this.#id).filter(hasLimit) : [];
+  }
+
+  /** An activated job keeps the queue open, because its stream may still yield it. */
+  get canClose(): boolean {
+    const groups = [this.#id, activatedGroup(this.#id)];
+    return (
+      this.queue.isFilled &&
+      !this.queue.isRestricted &&
+      groups.every((each) => this.#heads(each).length === 0)
+    );
+  }
+
+  /** The next jobs for which there are permits and a stream, in the order of a poll. */
+  pushableKeys(maxCount: number): readonly Key[] {
+    const state = this.#state;
+    if (maxCount === 0 || this.#streams.length === 0 || state.imports.isOnHold) return [];
+    const budget = new PermitBudget(state.jobPolicies);
+    const admits = (job: Job) =>
+      job.policyState.isQueued && canTake(this.#streams, job.value) && budget.admits(job);
+    const keys: Key[] = [];
+    for (const key of state.activatableJobs.keysFor(
+      this.queue.jobType,
+      [this.queue.tenantId],
+      true,
+      admits,
+    )) {
+      const { value } = state.jobs.getOrThrow(key);
+      if (!isKey(key) || state.isBanned(value.processInstanceKey)) continue;
+      budget.take(budget.governing(value));
+      if (keys.push(key) === maxCount) break;
+    }
+    return keys;
+  }
+
+  /** Undefined if the coordinator knows it all. The report returns the permits that exceed the demand. */
+  reportOf(policy: JobPolicyValue, isForced = false): PermitBalance | undefined {
+    const { balance, owesReport } = this.#state.jobPolicies.accounts.getOrThrow(policy.limitKey);
+    const { waiting, active } = (this.#counts ??= {
+      waiting: this.#countWaiting(),
+      active: this.#countActive(),
+    });
+    const activeJobs = active.reduce(
+      (sum, each) => sum + (each.policies.includes(policy) ? each.count : 0),
+      0,
+    );
+    const demand = Math.min(
+      this.#demandFor(policy, waiting),
+      Math.max((policy.maxActive || Infinity) - activeJobs, 0),
+      policy.rateActivations || Infinity,
+      MAX_UNUSED_PERMITS,
+    );
+    const returned = Math.max(unusedPermits(balance) - demand, 0);
+    const hasChanged = returned > 0 || activeJobs !== balance.activeJobs || demand !== balance.demand;
+    if (!hasChanged && !owesReport && !isForced) return undefined;
+    return { ...balance, settled: balance.settled + returned, activeJobs, demand };
+  }
+
+  /** A job gets the permits of its narrower policies first. In this fixed order, two partitions cannot deadlock. */
+  #demandFor(policy: JobPolicyValue, waiting: readonly JobCount[]): number {
+    const budget = new PermitBudget(this.#state.jobPolicies);
+    let demand = 0;
+    for (const { policies, count } of waiting) {
+      if (!policies.includes(policy) || policies.some(({ paused }) => paused)) continue;
+      const narrower = policies.slice(0, policies.indexOf(policy));
+      const ready = Math.min(count, budget.available(narrower));
+      budget.take(narrower, ready);
+      demand += ready;
+    }
+    return demand;
+  }
+
+  /** Leaves out the jobs that no known worker can take. While no worker is known, permits are kept ready for the first poll. */
+  #countWaiting(): readonly JobCount[] {
+    if (this.#state.imports.isOnHold) return [];
+    const workers = [...this.#streams, ...this.#state.jobPolicies.recentPolls.of(this.#id, this.nowMs)];
+    const heads = this.#heads(this.#id).filter(
+      ({ value }) => workers.length === 0 || canTake(workers, value),
+    );
+    return this.#counted(heads.filter((head) => !this.#areAllBanned(head)));
+  }
+
+  #countActive(): readonly JobCount[] {
+    const state = this.#state;
+    const counts = this.#counted(this.#heads(activatedGroup(this.#id)));
+    // The job of a banned instance never times out, so it stops counting at its deadline.
+    for (const key of state.bannedInstances.size === 0 ? [] : state.jobDeadlines.dueKeys(this.nowMs - 1)) {
+      const { value } = state.jobs.getOrThrow(key);
+      if (state.isBanned(value.processInstanceKey))
+        counts.push({ policies: state.jobPolicies.governing(value), count: -1 });
+    }
+    return counts;
+  }
+
+  #counted(heads: readonly Job[]): JobCount[] {
+    const { activatableJobs, jobPolicies } = this.#state;
+    const budget = new PermitBudget(jobPolicies);
+    return heads.map((head) => ({
+      policies: budget.governing(head.value),
+      count: activatableJobs.ranked.sizeOfSubgroup(head),
+    }));
+  }
+
+  #heads(group: string): readonly Job[] {
+    return this.#state.activatableJobs.headsOf(group).filter(({ policyState }) => policyState.isQueued);
+  }
+
+  #areAllBanned(head: Job): boolean {
+    const state = this.#state;
+    for (const key of state.activatableJobs.ranked.subgroupOf(head))
+      if (!state.isBanned(state.jobs.getOrThrow(key).value.processInstanceKey)) return false;
+    return true;
+  }
+}
+
+function canTake(workers: readonly WorkerScope[], { bpmnProcessId, leaseToken }: JobValue): boolean {
+  return workers.some(
+    ({ processIds, withLease }) =>
+      processIds?.includes(bpmnProcessId) !== false && (leaseToken === '' || withLease === true),
+  );
+}

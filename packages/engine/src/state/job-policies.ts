@@ -1,0 +1,167 @@
+/** The job policies, which every partition has, and this partition's queues and permits (spec 38). */
+import {
+  governingJobPolicies,
+  isKey,
+  narrowestPolicyFirst,
+  NO_KEY,
+  permitBalance,
+  permitLedger,
+  VALUE_TYPES,
+  type JobPolicyScope,
+  type JobPolicyValue,
+  type JobValue,
+  type Key,
+  type PermitBalance,
+  type PermitLedger,
+} from '@grevy/protocol';
+import { object, type Infer } from '@grevy/protocol/schema';
+import { entityCodec } from './entity-codec.js';
+import { activatableGroup } from './job.js';
+import { RecentPolls } from './recent-polls.js';
+import { GroupIndex } from './table/group-index.js';
+import type { StringTable } from './table/string-table.js';
+import type { TableSet } from './table/table-set.js';
+import type { Table } from './table/table.js';
+
+export const jobQueue = object((field) => ({
+  tenantId: field.identifier(),
+  jobType: field.identifier(),
+  /** Whether a policy pauses or limits jobs of the type. Afterwards the queue stays until streams or polls have emptied it. */
+  isRestricted: field.boolean(true),
+  /** As in the last JOB_QUEUE FILLED. */
+  lastDeadline: field.long(-1),
+  lastJobKey: field.key(NO_KEY),
+  isFilled: field.boolean(false),
+}));
+export type JobQueue = Infer<typeof jobQueue>;
+
+const permitAccount = object((field) => ({
+  /** Its `activeJobs` and `demand` are those of the last report. */
+  balance: field.object(permitBalance),
+  owesReport: field.boolean(),
+}));
+
+const lastChange = object((field) => ({ key: field.key() }));
+
+const ONLY_ROW = 'partition';
+const NO_POLICIES: readonly JobPolicyValue[] = [];
+
+export function hasLimit({ maxActive, rateActivations }: JobPolicyValue): boolean {
+  return maxActive > 0 || rateActivations > 0;
+}
+
+export function restrictsActivation(policy: JobPolicyValue): boolean {
+  return policy.paused || hasLimit(policy);
+}
+
+export function unusedPermits({ granted, settled }: PermitBalance): number {
+  return granted - settled;
+}
+
+/** The balance, with each total that is higher in the other one. */
+export function withHigherTotals(balance: PermitBalance, other: PermitBalance): PermitBalance {
+  return {
+    ...balance,
+    granted: Math.max(balance.granted, other.granted),
+    settled: Math.max(balance.settled, other.settled),
+    used: Math.max(balance.used, other.used),
+  };
+}
+
+export function queueIdOf({ jobType, tenantId }: Pick<JobQueue, 'jobType' | 'tenantId'>): string {
+  return activatableGroup(jobType, tenantId);
+}
+
+export function scopeOfJob({ tenantId, type, bpmnProcessId, elementId }: JobValue): JobPolicyScope {
+  return { tenantId, jobType: type, bpmnProcessId, elementId };
+}
+
+export class JobPolicies {
+  readonly #byType = new GroupIndex<JobPolicyValue, string>(queueIdOf);
+  readonly #byTenant = new GroupIndex<JobPolicyValue, string>(({ tenantId }) => tenantId);
+  readonly #byLimitKey = new GroupIndex<JobPolicyValue, number>((policy) =>
+    hasLimit(policy) ? policy.limitKey : undefined,
+  );
+  /** By the key of their last change. */
+  readonly table: Table<JobPolicyValue>;
+  readonly #lastChange: StringTable<Infer<typeof lastChange>>;
+  /** By `queueIdOf`. */
+  readonly queues: StringTable<JobQueue>;
+  /** By the `limitKey` of their policy. Only the coordinator has ledgers. */
+  readonly accounts: Table<Infer<typeof permitAccount>>;
+  readonly ledgers: Table<PermitLedger>;
+  /** Not stored: the queues that the leader has to check. A new leader checks all. */
+  readonly changedQueueIds = new Set<string>();
+  readonly recentPolls = new RecentPolls();
+
+  constructor(tables: TableSet) {
+    this.table = tables.table('job-policies', entityCodec(VALUE_TYPES.JOB_POLICY.value), [
+      this.#byType,
+      this.#byTenant,
+      this.#byLimitKey,
+    ]);
+    this.#lastChange = tables.stringTable('job-policies-last-change', entityCodec(lastChange));
+    this.queues = tables.stringTable('job-queues', entityCodec(jobQueue));
+    this.accounts = tables.table('job-permit-accounts', entityCodec(permitAccount));
+    this.ledgers = tables.table('job-permit-ledgers', entityCodec(permitLedger));
+  }
+
+  get isInUse(): boolean {
+    return this.table.size > 0 || this.queues.size > 0;
+  }
+
+  *all(): Generator<{ readonly key: Key; readonly value: JobPolicyValue }> {
+    for (const [key, value] of this.table.entries()) if (isKey(key)) yield { key, value };
+  }
+
+  find(scope: JobPolicyScope): JobPolicyValue | undefined {
+    const key = this.#keyOf(scope);
+    return key === undefined ? undefined : this.table.get(key);
+  }
+
+  withLimitKey(limitKey: Key): JobPolicyValue | undefined {
+    const key = this.#byLimitKey.first(limitKey);
+    return key === undefined ? undefined : this.table.get(key);
+  }
+
+  /** Narrowest first. */
+  ofType(queueId: string): readonly JobPolicyValue[] {
+    return Array.from(this.#byType.keysOf(queueId), (key) => this.table.getOrThrow(key)).sort(
+      narrowestPolicyFirst,
+    );
+  }
+
+  countOfTenant(tenantId: string): number {
+    return [...this.#byTenant.keysOf(tenantId)].length;
+  }
+
+  /** Narrowest first. */
+  governing(job: JobValue): readonly JobPolicyValue[] {
+    if (this.table.size === 0) return NO_POLICIES;
+    return governingJobPolicies(this.ofType(activatableGroup(job.type, job.tenantId)), scopeOfJob(job));
+  }
+
+  queueOf({ type, tenantId }: JobValue): JobQueue | undefined {
+    return this.queues.size === 0 ? undefined : this.queues.get(activatableGroup(type, tenantId));
+  }
+
+  /** One partition makes all changes, so their keys ascend. */
+  hasApplied(changeKey: Key): boolean {
+    return changeKey <= (this.#lastChange.get(ONLY_ROW)?.key ?? 0);
+  }
+
+  /** Returns the policy that had this scope. */
+  delete(changeKey: Key, scope: JobPolicyScope): JobPolicyValue | undefined {
+    // A partition that is being added gets copies of old policies between the new changes.
+    if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });
+    const key = this.#keyOf(scope);
+    return key === undefined ? undefined : this.table.delete(key);
+  }
+
+  #keyOf(scope: JobPolicyScope): number | undefined {
+    return [...this.#byType.keysOf(queueIdOf(scope))].find((key) => {
+      const { bpmnProcessId, elementId } = this.table.getOrThrow(key);
+      return bpmnProcessId === scope.bpmnProcessId && elementId === scope.elementId;
+    });
+  }
+}

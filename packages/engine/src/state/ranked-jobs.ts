@@ -1,0 +1,77 @@
+/**
+ * The index of the jobs that have a priority or a lease, or are in a job queue (spec 36 §3, spec 38 §3). A queue has a subgroup for
+ * each element, so a poll skips all jobs that a policy holds back there in one step. It also indexes its activated jobs.
+ */
+import { activatableGroup, type Job } from './job.js';
+import { GroupHeadsIndex, type GroupPlace } from './table/group-heads-index.js';
+
+export function isRanked({ value, policyState }: Job): boolean {
+  return value.priority !== 0 || value.leaseToken !== '' || policyState.isQueued;
+}
+
+/** No tenant ID begins with this character, so no poll can name the group. */
+export function activatedGroup(queueId: string): string {
+  return `\u0001${queueId}`;
+}
+
+function placeOf({ state, value, policyState }: Job): GroupPlace {
+  const group = activatableGroup(value.type, value.tenantId);
+  const lease = value.leaseToken === '' ? 'unleased' : 'leased';
+  return {
+    group: state === 'ACTIVATED' ? activatedGroup(group) : group,
+    subgroup: policyState.isQueued ? `${lease}\u0000${value.bpmnProcessId}\u0000${value.elementId}` : lease,
+    order: 0 - value.priority,
+  };
+}
+
+function isIndexed(job: Job): boolean {
+  return job.state === 'ACTIVATABLE' ? isRanked(job) : job.state === 'ACTIVATED' && job.policyState.isQueued;
+}
+
+function subgroupIdOf(job: Job): string {
+  const { group, subgroup } = placeOf(job);
+  return `${subgroup}\u0000${group}`;
+}
+
+export class RankedJobs extends GroupHeadsIndex<Job> {
+  /** A subgroup of a queue is counted once, and its size then follows every change. */
+  readonly #sizes = new Map<string, number>();
+  readonly #queueChanged: (queueId: string) => void;
+
+  constructor(queueChanged: (queueId: string) => void) {
+    super((job) => (isIndexed(job) ? placeOf(job) : undefined));
+    this.#queueChanged = queueChanged;
+  }
+
+  /** The keys of the subgroup that the job is in. */
+  subgroupOf(job: Job): Generator<number, void, undefined> {
+    const { group, subgroup } = placeOf(job);
+    return this.keysOf(group, subgroup);
+  }
+
+  sizeOfSubgroup(queuedJob: Job): number {
+    const id = subgroupIdOf(queuedJob);
+    const size = this.#sizes.get(id) ?? [...this.subgroupOf(queuedJob)].length;
+    this.#sizes.set(id, size);
+    return size;
+  }
+
+  override added(key: number, job: Job): void {
+    super.added(key, job);
+    if (job.policyState.isQueued) this.#count(job, 1);
+  }
+
+  override removed(key: number, job: Job): void {
+    super.removed(key, job);
+    if (job.policyState.isQueued) this.#count(job, -1);
+  }
+
+  #count(job: Job, change: number): void {
+    if (!isIndexed(job)) return;
+    this.#queueChanged(activatableGroup(job.value.type, job.value.tenantId));
+    const id = subgroupIdOf(job);
+    const size = this.#sizes.get(id);
+    if (size === undefined || size + change === 0) this.#sizes.delete(id);
+    else this.#sizes.set(id, size + change);
+  }
+}

@@ -1,0 +1,119 @@
+/** Job policies as users write them, and which of them govern a job (spec 38 §1). */
+import { MAX_JOB_BACKOFF_FACTOR, MAX_JOB_POLICY_COUNT, MAX_JOB_POLICY_DURATION_MS } from './limits.js';
+import { jobPolicy, type JobPolicyValue } from './values/job-policy.js';
+
+/** Identifies a policy. For a job, all four are given. */
+export type JobPolicyScope = Pick<JobPolicyValue, 'tenantId' | 'jobType' | 'bpmnProcessId' | 'elementId'>;
+
+export interface JobPolicyDefinition {
+  readonly jobType: string;
+  /** Narrows the policy to all versions of one process. */
+  readonly processDefinitionId?: string | undefined;
+  /** Narrows the policy to one element of that process. */
+  readonly elementId?: string | undefined;
+  /** For failures that name no backoff. By default it doubles, up to one hour or the initial delay, whichever is longer. */
+  readonly backoff?:
+    | {
+        readonly initialDelayMs: number;
+        readonly factor?: number | undefined;
+        readonly maxDelayMs?: number | undefined;
+      }
+    | undefined;
+  /** The timeout with this number raises an incident. */
+  readonly maxTimeouts?: number | undefined;
+  /** If it is left out, a paused policy stays paused. */
+  readonly paused?: boolean | undefined;
+  /** Activated jobs in the whole cluster. */
+  readonly maxActive?: number | undefined;
+  /** Activations in any period of this length, in the whole cluster. */
+  readonly rate?: { readonly activations: number; readonly periodMs: number } | undefined;
+}
+
+const DEFAULT_BACKOFF_FACTOR = 2;
+const DEFAULT_MAX_BACKOFF_MS = 3_600_000;
+
+/** How the error messages begin with which a gateway fails the jobs that no worker has received. A policy adds no backoff to those. */
+export const UNDELIVERED_JOB_MESSAGES = {
+  clientGone: 'Failed to send activated jobs to client',
+  tooLarge: 'the response is bigger than the maximum allowed message size',
+} as const;
+
+/**
+ * The policies that govern a job, narrowest first. The first one with a backoff decides the backoff, and likewise for
+ * `maxTimeouts`. The pauses and limits of all of them apply.
+ */
+export function governingJobPolicies<Policy extends JobPolicyScope>(
+  policies: readonly Policy[],
+  job: JobPolicyScope,
+): readonly Policy[] {
+  return policies
+    .filter(
+      ({ tenantId, jobType, bpmnProcessId, elementId }) =>
+        (elementId === '' || elementId === job.elementId) &&
+        (bpmnProcessId === '' || bpmnProcessId === job.bpmnProcessId) &&
+        jobType === job.jobType &&
+        tenantId === job.tenantId,
+    )
+    .sort(narrowestPolicyFirst);
+}
+
+export function narrowestPolicyFirst(one: JobPolicyScope, other: JobPolicyScope): number {
+  const widthOf = ({ bpmnProcessId, elementId }: JobPolicyScope) =>
+    Number(bpmnProcessId === '') + Number(elementId === '');
+  return widthOf(one) - widthOf(other);
+}
+
+/** `charge`, `charge in order` or `charge in order/pay`. */
+export function jobPolicyName({ jobType, bpmnProcessId, elementId }: JobPolicyScope): string {
+  if (bpmnProcessId === '') return jobType;
+  return `${jobType} in ${bpmnProcessId}${elementId === '' ? '' : `/${elementId}`}`;
+}
+
+/** Why the definition is invalid; undefined if it is valid. */
+export function jobPolicyViolation(definition: JobPolicyDefinition): string | undefined {
+  const { processDefinitionId, elementId, backoff, rate } = definition;
+  // An empty ID must not widen the policy to the whole type.
+  const blank = (['jobType', 'processDefinitionId', 'elementId'] as const).find(
+    (name) => definition[name]?.trim() === '',
+  );
+  if (blank !== undefined) return `Expected the ${blank} of a job policy not to be blank`;
+  if (elementId !== undefined && processDefinitionId === undefined)
+    return 'Expected a job policy with an elementId to have a processDefinitionId';
+  const factor = backoff?.factor ?? DEFAULT_BACKOFF_FACTOR;
+  if (!(factor >= 1 && factor <= MAX_JOB_BACKOFF_FACTOR))
+    return `Expected backoff.factor of a job policy to be from 1 to ${MAX_JOB_BACKOFF_FACTOR}, but it is ${factor}`;
+  const ranges = [
+    ['backoff.initialDelayMs', backoff?.initialDelayMs, 1, MAX_JOB_POLICY_DURATION_MS],
+    ['backoff.maxDelayMs', backoff?.maxDelayMs, backoff?.initialDelayMs ?? 1, MAX_JOB_POLICY_DURATION_MS],
+    ['maxTimeouts', definition.maxTimeouts, 1, MAX_JOB_POLICY_COUNT],
+    ['maxActive', definition.maxActive, 1, MAX_JOB_POLICY_COUNT],
+    ['rate.activations', rate?.activations, 1, MAX_JOB_POLICY_COUNT],
+    ['rate.periodMs', rate?.periodMs, 1, MAX_JOB_POLICY_DURATION_MS],
+  ] as const;
+  for (const [name, given, min, max] of ranges) {
+    if (given !== undefined && !(Number.isInteger(given) && given >= min && given <= max))
+      return `Expected ${name} of a job policy to be an integer from ${min} to ${max}, but it is ${given}`;
+  }
+  return undefined;
+}
+
+/** The value of a command, for a valid definition. */
+export function jobPolicyValue(definition: JobPolicyDefinition, tenantId: string): JobPolicyValue {
+  const { jobType, processDefinitionId = '', elementId = '', backoff, paused, rate } = definition;
+  return jobPolicy.create({
+    tenantId,
+    jobType,
+    bpmnProcessId: processDefinitionId,
+    elementId,
+    ...(backoff && {
+      initialBackoffMs: backoff.initialDelayMs,
+      backoffFactorPercent: Math.round((backoff.factor ?? DEFAULT_BACKOFF_FACTOR) * 100),
+      maxBackoffMs: backoff.maxDelayMs ?? Math.max(DEFAULT_MAX_BACKOFF_MS, backoff.initialDelayMs),
+    }),
+    maxTimeouts: definition.maxTimeouts ?? 0,
+    paused: paused ?? false,
+    keepsPause: paused === undefined,
+    maxActive: definition.maxActive ?? 0,
+    ...(rate && { rateActivations: rate.activations, ratePeriodMs: rate.periodMs }),
+  });
+}

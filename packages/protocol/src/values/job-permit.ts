@@ -1,0 +1,53 @@
+/** JOB_PERMIT (spec 38 §4): under a policy with `maxActive` or a rate, each activation takes a permit from the coordinator. */
+import type { Infer } from '../schema/description.js';
+import { command, event } from '../schema/intents.js';
+import { object } from '../schema/object.js';
+
+/** The permits of one partition. The three totals only grow, so a repeated report or grant changes nothing. */
+export const permitBalance = object((field) => ({
+  partitionId: field.int(0),
+  granted: field.long(0),
+  /** Permits that were used or returned. */
+  settled: field.long(0),
+  used: field.long(0),
+  activeJobs: field.int(0),
+  /** How many unused permits the partition wants to have. */
+  demand: field.int(0),
+}));
+export type PermitBalance = Infer<typeof permitBalance>;
+
+const reportedActivations = object((field) => ({ reportedMs: field.long(), count: field.int() }));
+
+/** What the coordinator knows of the permits of one policy. */
+export const permitLedger = object((field) => ({
+  /** In the order in which the partitions get their next permit. */
+  balances: field.listOf(permitBalance),
+  /** Whether every partition has reported its active jobs. A partition that is added afterwards starts without jobs. */
+  isComplete: field.boolean(false),
+  /** The activations that still count for the rate, oldest first. */
+  activations: field.listOf(reportedActivations),
+}));
+export type PermitLedger = Infer<typeof permitLedger>;
+
+export const EMPTY_PERMIT_LEDGER: PermitLedger = permitLedger.create({});
+const EMPTY_BALANCE = permitBalance.create({});
+
+export const jobPermit = object((field) => ({
+  limitKey: field.key(),
+  balance: field.object(permitBalance, EMPTY_BALANCE),
+  /** A new leader asks for the other side's totals, in case that the end of a log was lost. */
+  requestsReply: field.boolean(false),
+  /** Only in ALLOCATED. */
+  ledger: field.object(permitLedger, EMPTY_PERMIT_LEDGER),
+}));
+export type JobPermitValue = Infer<typeof jobPermit>;
+
+export const jobPermitIntents = {
+  // On every partition
+  REPORTED: event(0),
+  GRANT: command(1),
+  GRANTED: event(2),
+  // On the coordinator
+  REPORT: command(3),
+  ALLOCATED: event(4),
+} as const;

@@ -1,0 +1,44 @@
+/** JOB_POLICY (spec 38): how the jobs of one type are retried and activated. The value type is Grevy's own. */
+import { DEFAULT_TENANT_ID } from '../enums.js';
+import { NO_KEY } from '../key.js';
+import type { Infer } from '../schema/description.js';
+import { command, event } from '../schema/intents.js';
+import { object } from '../schema/object.js';
+
+/** This partition makes all changes of policies and grants all permits, so the others get both in one order. */
+export const JOB_POLICY_PARTITION_ID = 1;
+
+/** A number is 0 if the policy does not set it. */
+export const jobPolicy = object((field) => ({
+  tenantId: field.identifier(DEFAULT_TENANT_ID),
+  jobType: field.identifier(),
+  /** Empty for all processes. */
+  bpmnProcessId: field.identifier(''),
+  /** Empty for all elements. */
+  elementId: field.identifier(''),
+  initialBackoffMs: field.long(0),
+  /** 200 doubles the backoff with each failure. */
+  backoffFactorPercent: field.int(0),
+  maxBackoffMs: field.long(0),
+  maxTimeouts: field.int(0),
+  paused: field.boolean(false),
+  maxActive: field.int(0),
+  rateActivations: field.int(0),
+  ratePeriodMs: field.long(0),
+  /** In SET: the stored value of `paused` stays. */
+  keepsPause: field.boolean(false),
+  /** The key of the change since which the policy has had `maxActive` or a rate. It identifies the policy's permits. */
+  limitKey: field.key(NO_KEY),
+}));
+export type JobPolicyValue = Infer<typeof jobPolicy>;
+
+/** Every partition writes each event, with the whole policy and the key of the change. */
+export const jobPolicyIntents = {
+  SET: command(0),
+  PAUSE: command(1),
+  RESUME: command(2),
+  DELETE: command(3),
+  CREATED: event(4),
+  UPDATED: event(5),
+  DELETED: event(6),
+} as const;

@@ -1,0 +1,27 @@
+/** JOB_QUEUE (spec 38 §3): the jobs of one tenant and type on one partition, while a policy pauses or limits any of them. */
+import { NO_KEY } from '../key.js';
+import type { Infer } from '../schema/description.js';
+import { command, event } from '../schema/intents.js';
+import { object } from '../schema/object.js';
+
+export const jobQueue = object((field) => ({
+  tenantId: field.identifier(),
+  jobType: field.identifier(),
+  /** In DISPATCH: how many jobs may be pushed to streams. */
+  maxPushes: field.int(0),
+  /** In DISPATCH: the first one of a new leader. */
+  isFirstOfLeader: field.boolean(false),
+  /** In FILLED: jobs from before the policy that join the queue. */
+  jobKeys: field.keys(),
+  /** In FILLED: the last activated job that was examined, and whether all jobs have been. */
+  lastDeadline: field.long(-1),
+  lastJobKey: field.key(NO_KEY),
+  isFilled: field.boolean(false),
+}));
+export type JobQueueValue = Infer<typeof jobQueue>;
+
+export const jobQueueIntents = {
+  DISPATCH: command(0),
+  FILLED: event(1),
+  CLOSED: event(2),
+} as const;

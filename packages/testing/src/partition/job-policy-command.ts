@@ -1,0 +1,23 @@
+/** The command that sets a job policy. */
+import {
+  DEFAULT_TENANT_ID,
+  jobPolicyValue,
+  jobPolicyViolation,
+  type JobPolicyDefinition,
+} from '@grevy/protocol';
+import type { LogCommand } from './log-command.js';
+
+export interface TestJobPolicy extends JobPolicyDefinition {
+  readonly tenantId?: string | undefined;
+}
+
+/** @throws RangeError for an invalid policy */
+export function jobPolicyCommand(policy: TestJobPolicy): LogCommand<'JOB_POLICY'> {
+  const violation = jobPolicyViolation(policy);
+  if (violation !== undefined) throw new RangeError(violation);
+  return {
+    valueType: 'JOB_POLICY',
+    intent: 'SET',
+    value: jobPolicyValue(policy, policy.tenantId ?? DEFAULT_TENANT_ID),
+  };
+}
