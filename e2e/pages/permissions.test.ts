@@ -89,7 +89,14 @@ describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', { ti
   it('names the missing permission on a phone, before anything is confirmed', async () => {
     const grants = [['PROCESS_DEFINITION', 'claim', ...READ, 'UPDATE_PROCESS_INSTANCE']];
     const page = await signInWith('Ana', grants, '/processes?process=claim', NARROW);
-    expect(await entriesOf(page)).toEqual(['Home', 'Instances', 'Messages', 'Operations', 'Connectors']);
+    expect(await entriesOf(page)).toEqual([
+      'Home',
+      'Instances',
+      'Jobs',
+      'Messages',
+      'Operations',
+      'Connectors',
+    ]);
     expect(await markedOf(page)).toBe('Instances');
 
     expect(await button(page, 'Migrate…').isDisabled()).toBe(true);
@@ -180,6 +187,7 @@ process payout
     expect(await entriesOf(page)).toEqual([
       'Home',
       'Instances',
+      'Jobs',
       'Messages',
       'Operations',
       'Connectors',

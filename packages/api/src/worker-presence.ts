@@ -3,6 +3,7 @@ import type { JobType, Worker } from './grevy/jobs.js';
 
 /** A worker that has asked within this time counts as there: between two requests it works. */
 const WORKER_GONE_MS = 60_000;
+const MAX_NAMED_WORKERS = 3;
 
 export type UnservedJobs = JobType['unserved'][number];
 
@@ -10,6 +11,20 @@ export type ProcessOfJob = Pick<UnservedJobs, 'processDefinitionId' | 'tenantId'
 
 export function isThere({ waitsUntilDate, lastAskedDate }: Worker, now: number): boolean {
   return Math.max(Date.parse(waitsUntilDate), Date.parse(lastAskedDate) + WORKER_GONE_MS) > now;
+}
+
+/**
+ * Whether policies explain the waiting jobs of a type. They do not while a job could be activated and no permitted worker is there.
+ * A stream counts as a worker here, because it also gets the jobs that a policy has held back.
+ */
+export function isHeldByPolicies(
+  { backlog = [], workers = [], streams = 0, unserved = [] }: Partial<JobType>,
+  now: number,
+): boolean {
+  if (backlog.every(({ policy }) => policy === null)) return false;
+  if (backlog.every(({ reason }) => reason !== 'WORKER')) return true;
+  if (streams > 0) return unserved.every(({ missingPermission }) => missingPermission === null);
+  return unserved.length === 0 && workers.some((worker) => isThere(worker, now));
 }
 
 /** @param status a server of 1.0.0 sends no `unserved` */
@@ -26,4 +41,15 @@ export function formatUnserved({ missingPermission, processDefinitionId, tenantI
   return missingPermission === null
     ? `No worker is polling for the tenant ${tenantId}.`
     : `The worker needs the permission ${missingPermission} on PROCESS_DEFINITION ${processDefinitionId}.`;
+}
+
+/** `billing, 2 streams`; empty if no worker is there. */
+export function formatWorkers({ workers = [], streams = 0 }: Partial<JobType>, now: number): string {
+  const names = new Set(
+    workers.filter((worker) => isThere(worker, now)).map(({ name }) => name || 'unnamed'),
+  );
+  return [
+    ...(names.size > MAX_NAMED_WORKERS ? [`${names.size} polling`] : [...names].sort()),
+    ...(streams === 0 ? [] : [`${streams} stream${streams === 1 ? '' : 's'}`]),
+  ].join(', ');
 }

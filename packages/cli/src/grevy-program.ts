@@ -23,6 +23,7 @@ import { addCompleteCommand, addCompletionCommand } from './completion/completio
 import type { CancelOptions } from './commands/cancel.js';
 import { addMonitoringCommands, onRest } from './commands/monitoring-commands.js';
 import { addServerCommands } from './commands/server-commands.js';
+import { addJobPolicyCommands } from './commands/job-policy-commands.js';
 import { addTimerCommands } from './commands/timer-commands.js';
 import { TEMPLATE_NAMES, type TemplateName } from './init/templates.js';
 import type { CoverageOptions } from './commands/coverage.js';
@@ -71,6 +72,7 @@ function buildProgram(isJson: boolean, commandName: string | undefined): Command
   if (commandName === 'start') return program;
   addGatewayCommands(program.commandsGroup('Processes:'));
   addMonitoringCommands(program.commandsGroup('Inspect and repair:'));
+  addJobPolicyCommands(program);
   addTimerCommands(program);
   addIdentityCommands(program.commandsGroup('Users and permissions:'));
   addImportCommands(program.commandsGroup('Moving to Grevy:'));

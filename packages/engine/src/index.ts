@@ -12,6 +12,7 @@ export { isElementCommand, isRemedy } from './chains/command-kinds.js';
 export { dueKeysOf, type DueCheck, type DueCommand, type DueCommands } from './checks/due-command.js';
 export { batchOperationSteps, failAbandonedSelection } from './checks/batch-operations.js';
 export { dueListenerConfiguration } from './checks/global-listeners.js';
+export { editedPolicies } from './job-policies/configured-policies.js';
 export { dueGroupNames } from './checks/group-names.js';
 export { dueLowestKey } from './checks/lowest-key.js';
 export { dueReadyRoleUpgrade } from './checks/ready-roles.js';

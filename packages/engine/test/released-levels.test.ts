@@ -26,6 +26,7 @@ const UNRELEASED: readonly string[] = [
   'job-permit-accounts',
   'job-permit-ledgers',
   'job-policies',
+  'job-policies-configured',
   'job-policies-last-change',
   'job-queues',
   'missed-events',

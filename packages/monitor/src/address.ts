@@ -110,6 +110,7 @@ export const toDecisions = () => to('/decisions');
 export const toDecisionDefinition = (id: string) => to('/decisions', { name: id });
 export const toDecision = (key: string) => to(`/decisions/${encodeURIComponent(key)}`);
 export const toMessages = (query: { name?: string; key?: string } = {}) => to('/messages', query);
+export const toJobTypes = (type?: string) => to('/jobs', { type });
 export const toOperations = () => to('/operations');
 export const toOperation = (key: string) => to(`/operations/${encodeURIComponent(key)}`);
 export const toConnectors = () => to('/connectors');

@@ -14,6 +14,7 @@ import { TopBar } from './frame/top-bar.js';
 import { Home } from './home/home.js';
 import { InstancePage } from './instance/instance.js';
 import { Instances } from './instances/instances.js';
+import { JobTypes } from './job-types/job-types.js';
 import { Messages } from './messages/messages.js';
 import { OperationPage } from './operations/operation.js';
 import { Operations } from './operations/operations.js';
@@ -90,6 +91,7 @@ function Screen({ screen, id, query }: { screen: string; id: string | undefined;
   if (screen === 'processes') return <Instances query={query} />;
   if (screen === 'decisions')
     return id === undefined ? <Decisions query={query} /> : <DecisionPage key={id} evaluationKey={id} />;
+  if (screen === 'jobs') return <JobTypes query={query} />;
   if (screen === 'messages') return <Messages query={query} />;
   if (screen === 'performance') return <PerformancePage query={query} />;
   if (screen === 'operations')

@@ -63,6 +63,11 @@ export function narrowestPolicyFirst(one: JobPolicyScope, other: JobPolicyScope)
   return widthOf(one) - widthOf(other);
 }
 
+/** The same for two policies exactly if they have the same scope. */
+export function jobPolicyId({ tenantId, jobType, bpmnProcessId, elementId }: JobPolicyScope): string {
+  return JSON.stringify([tenantId, jobType, bpmnProcessId, elementId]);
+}
+
 /** `charge`, `charge in order` or `charge in order/pay`. */
 export function jobPolicyName({ jobType, bpmnProcessId, elementId }: JobPolicyScope): string {
   if (bpmnProcessId === '') return jobType;

@@ -771,7 +771,7 @@ export const VALUE_TYPES = {
     intents: jobPolicyIntents,
     since: STORED_ONLY_SINCE_1_1,
     owner: 'none',
-    consumers: [],
+    consumers: ['read model'],
   },
   JOB_QUEUE: {
     id: 212,
@@ -787,7 +787,7 @@ export const VALUE_TYPES = {
     intents: jobPermitIntents,
     since: STORED_ONLY_SINCE_1_1,
     owner: 'none',
-    consumers: [],
+    consumers: ['read model'],
   },
   USER_TASK_ACTOR: {
     id: 243,

@@ -113,3 +113,4 @@ export { HIDDEN, HIDDEN_TEXT } from './masking/masked-names.js';
 export { variablesOfPath } from './search/business-value.js';
 export { maskedDocument } from './masking/masked-document.js';
 export { canReach } from './merging/change-groups.js';
+export { type JobsWithBacklog, jobTypesWithBacklog } from './job-backlog.js';

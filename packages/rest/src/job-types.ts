@@ -3,10 +3,9 @@ import type { JobType } from '@grevy/api';
 import { isThere } from '@grevy/api/worker-presence';
 import type { SeenWorker } from '@grevy/gateway';
 import { hasAccessToTenant } from '@grevy/protocol';
-import type { WaitingJobs } from '@grevy/read-model';
+import { jobTypesWithBacklog, type WaitingJobs } from '@grevy/read-model';
 import { distance } from 'fastest-levenshtein';
 import type { Call } from './call.js';
-import { queryItems } from './operations/grevy/query-items.js';
 
 /** More letters make another word. */
 const MAX_TYPO_LETTERS = 2;
@@ -24,7 +23,8 @@ export async function jobTypesWithWorkers(call: Call): Promise<readonly JobType[
   const restrictedTypes = [...polls, ...streams]
     .filter(({ processIds }) => processIds !== undefined || gateway.settings.multiTenancyEnabled)
     .map(({ jobType }) => jobType);
-  const { items } = await queryItems('job-types', { typesByProcess: [...new Set(restrictedTypes)] }, call);
+  const query = { typesByProcess: [...new Set(restrictedTypes)] };
+  const items = await jobTypesWithBacklog(await call.readModel(), query, call.access, runtime.now());
   const workersOf = (type: string) => seen.filter(({ jobType }) => jobType === type).map(workerOf);
   const asked = [...new Set(seen.map(({ jobType }) => jobType))];
   return items.map(({ byProcess = [], ...item }) => {
@@ -33,6 +33,7 @@ export async function jobTypesWithWorkers(call: Call): Promise<readonly JobType[
     return {
       ...item,
       workers: workersOf(item.type),
+      streams: streams.filter(hasType).length,
       similarType,
       similarWorkers: similarType === null ? 0 : workersOf(similarType).length,
       unserved: unservedAmong(byProcess, polls.filter(hasType), streams.filter(hasType)),

@@ -161,6 +161,12 @@ export const MAX_BACKUP_RETRY_MS = 60 * 60_000;
 /** How long a scrape waits for NATS or the backup store. Prometheus gives up after 10 s by default. */
 export const MAX_SCRAPE_WAIT_MS = 3_000;
 
+/** The job types that have their own series of waiting and active jobs. The others are summed up. */
+export const MAX_MEASURED_JOB_TYPES = 1_000;
+
+/** Job policies in the settings. A new leader writes the commands for all edited ones at once. */
+export const MAX_CONFIGURED_JOB_POLICIES = 1_000;
+
 /** So often a single broker tries to copy its data into a new cluster, before its start fails. */
 export const CONVERSION_ATTEMPTS = 3;
 

@@ -1,8 +1,9 @@
 /** Open jobs by type, their workers, and the failures of a job. */
 import { listOf, object } from '../schema/composites.js';
-import type { Result } from '../schema/result.js';
+import { type Result, typedAs } from '../schema/result.js';
 import { date, int64, integer, text } from '../schema/scalars.js';
-import { nullable } from '../schema/schema.js';
+import { nullable, optional } from '../schema/schema.js';
+import { jobPolicy } from './job-policies.js';
 
 export const jobTypeStatus = object({
   type: text,
@@ -20,12 +21,30 @@ export const jobTypeStatus = object({
   processDefinitionName: nullable(text),
   elementId: text,
   elementName: text,
+  /** Of that job. A broker of 1.0.0 does not send it. */
+  tenantId: optional(text),
 });
 
 export type JobTypeStatus = Result<typeof jobTypeStatus>;
 
+export const jobBacklog = object({
+  /** WORKER means that a worker could activate the jobs now, and LIMIT stands for `maxActive`. */
+  reason: typedAs<'WORKER' | 'BACKOFF' | 'PAUSE' | 'LIMIT' | 'RATE'>(text),
+  /** The policy with the pause, the limit or the rate. */
+  policy: nullable(jobPolicy),
+  count: int64,
+  /** Null for a backoff, and for jobs at the head of a queue whose age is caused by a policy. */
+  oldestDate: nullable(date),
+});
+
+export type JobBacklog = Result<typeof jobBacklog>;
+
 export const jobType = object({
   ...jobTypeStatus.fields,
+  /** The waiting jobs by the reason for which they wait. */
+  backlog: listOf(jobBacklog),
+  /** Open job streams, which `workers` does not list. */
+  streams: integer,
   /** A type with a similar name that workers ask for, while none asks for this one. */
   similarType: nullable(text),
   /** How many workers ask for that type. */

@@ -4,6 +4,7 @@ import { object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
 import { date, document, int64, key, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
+import type { JobPolicy } from './job-policies.js';
 
 export const waitState = object({
   /** Null for tokens that wait in front of a gateway: they have no element instance. */
@@ -53,6 +54,8 @@ interface OpenJob {
   readonly priority?: number;
   /** Present once the job has been activated with a lease: from then on, only a worker with leases gets it. */
   readonly isLeased?: true;
+  /** The policies that govern the job, narrowest first. Absent if there is none. */
+  readonly policies?: readonly JobPolicy[];
   readonly jobKey: string;
   readonly jobType: string;
   readonly jobKind: JobKind;

@@ -8,9 +8,10 @@ import {
   dueListenerConfiguration,
   dueLowestKey,
   dueReadyRoleUpgrade,
+  editedPolicies,
   type Engine,
 } from '@grevy/engine';
-import { FEATURE_LEVELS } from '@grevy/protocol';
+import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
 import { FEATURE_LEVEL_CHECK_MS } from '../limits.js';
 import type { CheckOutlet } from './check-outlet.js';
 import type { Moment } from './moment.js';
@@ -19,7 +20,7 @@ import { Period } from './period.js';
 interface TermCommand {
   readonly featureLevel: number;
   /** Undefined if the partition does not need it. */
-  readonly find: (engine: Engine) => DueCommand | undefined;
+  readonly find: (engine: Engine) => DueCommand | readonly DueCommand[] | undefined;
 }
 
 const TERM_COMMANDS: readonly TermCommand[] = [
@@ -33,6 +34,14 @@ const TERM_COMMANDS: readonly TermCommand[] = [
   },
   { featureLevel: FEATURE_LEVELS.HARDENING, find: ({ state }) => dueGroupNames(state) },
   { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10, find: ({ state }) => dueReadyRoleUpgrade(state) },
+  {
+    featureLevel: FEATURE_LEVELS.GREVY_1_1,
+    find: ({ state, environment }) => {
+      const policies = editedPolicies(state, environment.jobPolicies);
+      if (policies.length === 0) return undefined;
+      return policies.map((value) => ({ valueType: 'JOB_POLICY', intent: 'CONFIGURE', key: NO_KEY, value }));
+    },
+  },
 ];
 
 export class TermCommands {
@@ -62,7 +71,7 @@ export class TermCommands {
     this.#unsettled = this.#unsettled.filter(({ featureLevel, find }) => {
       if (featureLevel > writableLevel) return true;
       const command = find(engine);
-      if (command !== undefined) outlet.write([command]);
+      if (command !== undefined) outlet.write([command].flat());
       // Commands that are processed below the level may still make this one necessary.
       return command === undefined && featureLevel > engine.state.featureLevel.current;
     });

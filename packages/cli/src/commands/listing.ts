@@ -1,5 +1,5 @@
 /** What all listings share: one search, a table that fits the terminal, and a word about what is not shown. */
-import type { SearchPage } from '@grevy/api';
+import type { Items, SearchPage } from '@grevy/api';
 import type { Filter } from '@grevy/api/search';
 import type { RestClient } from '../rest/rest-client.js';
 import { DEFAULT_LISTED_ROWS, MAX_LISTED_ROWS } from '../limits.js';
@@ -50,6 +50,17 @@ export function printRows<Row>(
   else if (isCut(found)) {
     process.stderr.write(`${items.length} of ${formatTotal(found)} ${plural}; --limit shows more.\n`);
   }
+}
+
+/** For a list that the server returns whole. */
+export function printItems<Row>(
+  found: Items<Row>,
+  plural: string,
+  columns: readonly Column<Row>[],
+  options: OutputOptions,
+): void {
+  if (options.json !== true && found.items.length === 0) process.stderr.write(`No ${plural}.\n`);
+  else printResult(options, tableText(columns, found.items, lineWidth()), found);
 }
 
 function isCut({ items, page }: SearchPage<unknown>): boolean {

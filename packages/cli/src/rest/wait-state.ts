@@ -2,6 +2,7 @@
 import type { JobType, WaitingReason, WaitState } from '@grevy/api';
 import { connectorAdvice } from '@grevy/api/connector-types';
 import { summaryOf } from '@grevy/api/error-messages';
+import { citeBackoffPolicy, citeHoldingPolicy } from '@grevy/api/job-policy-words';
 import { formatListenerEvent, incidentInPlainWords } from '@grevy/api/plain-words';
 import { formatDate } from '../terminal/format-date.js';
 import { formatUnserved, type ProcessOfJob, unservedIn } from '@grevy/api/worker-presence';
@@ -29,12 +30,19 @@ export function formatReason(
       return `its resumption: suspended${reason.suspendedBy === null ? '' : ` by ${reason.suspendedBy}`} at ${formatDate(reason.suspendedDate)}`;
     case 'INCIDENT':
       return `incident ${reason.incidentKey}: ${formatError(reason)}`;
-    case 'JOB':
+    case 'JOB': {
+      const status = jobTypes.find(({ type }) => type === reason.jobType);
+      const policy = citeHoldingPolicy(reason.policies, status, Date.now());
+      if (policy !== undefined) return `the ${policy} to release its job${listenerOf(reason)}`;
       return `a worker${reason.isLeased === true ? ' with leases' : ''} for jobs of type "${reason.jobType}"${listenerOf(reason)}; ${workersAsking(reason.jobType, jobTypes, process)}`;
+    }
     case 'JOB_ACTIVATED':
       return `worker "${reason.worker}", which has the job of type "${reason.jobType}"${listenerOf(reason)} until ${formatDate(reason.deadline)}`;
-    case 'JOB_BACKOFF':
-      return `the next retry at ${formatDate(reason.retryDate)}, ${reason.retries} left; failed with: ${summaryOf(reason.errorMessage)}`;
+    case 'JOB_BACKOFF': {
+      const policy =
+        citeHoldingPolicy(reason.policies, undefined, Date.now()) ?? citeBackoffPolicy(reason.policies);
+      return `the next retry at ${formatDate(reason.retryDate)}, ${reason.retries} left${policy === undefined ? '' : `, under the ${policy}`}; failed with: ${summaryOf(reason.errorMessage)}`;
+    }
     case 'USER_TASK':
       return `${people(reason)} to complete the user task ${reason.jobKey}`;
     case 'TIMER':

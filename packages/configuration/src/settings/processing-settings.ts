@@ -313,6 +313,11 @@ export const PROCESSING_SETTINGS = {
     documentation:
       'A list of task listeners for all native user tasks, each with `id`, `type`, `event-types`, and optionally `retries`, `after-non-global` and `priority`. Give all brokers the same list.',
   }),
+  'grevy.jobs.policies': tree({
+    topic: 'engine',
+    documentation:
+      'A list of job policies, each with `jobType`, and optionally `tenantId`, `processDefinitionId`, `elementId`, `backoff` (`initialDelay`, `factor`, `maxDelay`), `maxTimeouts`, `paused`, `maxActive` and `rate` (`activations`, `period`). A start applies only the fields that were edited here, so changes at run time survive it. Give all brokers the same list.',
+  }),
   'grevy.userTasks.runAsJobs': toggle({
     topic: 'engine',
     field: 'partitions.engine.runsUserTasksAsJobs',

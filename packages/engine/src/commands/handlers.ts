@@ -67,6 +67,7 @@ import { resolveIncident } from './incident/resolve.js';
 import { activateJobs } from './job-batch/activate.js';
 import { grantPermits, reportPermits } from './job-permit/exchange.js';
 import { changeJobPolicy } from './job-policy/change.js';
+import { configureJobPolicy } from './job-policy/configure.js';
 import { dispatchJobQueue } from './job-queue/dispatch.js';
 import { cancelJob } from './job/cancel.js';
 import { completeJob } from './job/complete.js';
@@ -162,6 +163,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     PAUSE: changeJobPolicy('PAUSE'),
     RESUME: changeJobPolicy('RESUME'),
     DELETE: changeJobPolicy('DELETE'),
+    CONFIGURE: configureJobPolicy,
   },
   JOB_QUEUE: { DISPATCH: dispatchJobQueue },
   JOB_PERMIT: { REPORT: reportPermits, GRANT: grantPermits },

@@ -89,6 +89,7 @@ import {
   jobUpdated,
 } from './job.js';
 import {
+  jobPolicyConfigured,
   jobPolicyDeleted,
   jobPolicySet,
   jobQueueClosed,
@@ -208,7 +209,12 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     UPDATED: [clusterVariableSet],
     DELETED: [clusterVariableDeleted],
   },
-  JOB_POLICY: { CREATED: [jobPolicySet], UPDATED: [jobPolicySet], DELETED: [jobPolicyDeleted] },
+  JOB_POLICY: {
+    CREATED: [jobPolicySet],
+    UPDATED: [jobPolicySet],
+    DELETED: [jobPolicyDeleted],
+    CONFIGURED: [jobPolicyConfigured],
+  },
   JOB_QUEUE: { FILLED: [jobQueueFilled], CLOSED: [jobQueueClosed] },
   JOB_PERMIT: { REPORTED: [permitsReported], GRANTED: [permitsGranted], ALLOCATED: [permitsAllocated] },
   AD_HOC_SUB_PROCESS_INSTRUCTION: { ACTIVATED: [noChange], COMPLETED: [adHocCompletionDecided] },

@@ -1,8 +1,9 @@
 /** JOB_POLICY, JOB_QUEUE and JOB_PERMIT events, and what the events of a job change for its policies (spec 38). */
-import { permitBalance, type JobPolicyValue, type JobValue, type Key } from '@grevy/protocol';
+import { jobPolicyId, permitBalance, type JobPolicyValue, type JobValue, type Key } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import {
   hasLimit,
+  isEmptyPolicy,
   jobQueue,
   queueIdOf,
   restrictsActivation,
@@ -31,6 +32,11 @@ export const jobPolicySet: Applier<'JOB_POLICY'> = ({ jobPolicies, partitionId }
 export const jobPolicyDeleted: Applier<'JOB_POLICY'> = ({ jobPolicies }, key, policy) => {
   deletePermits(jobPolicies, jobPolicies.delete(key, policy));
   updateQueue(jobPolicies, policy);
+};
+
+export const jobPolicyConfigured: Applier<'JOB_POLICY'> = ({ jobPolicies: { configured } }, _key, policy) => {
+  if (isEmptyPolicy(policy)) configured.delete(jobPolicyId(policy));
+  else configured.put(jobPolicyId(policy), policy);
 };
 
 function deletePermits({ accounts, ledgers }: JobPolicies, policy: JobPolicyValue | undefined): void {

@@ -78,6 +78,7 @@ export const IMPORT_RULES = {
   'job-permit-accounts': 'untouched',
   'job-permit-ledgers': 'untouched',
   'job-policies': 'untouched',
+  'job-policies-configured': 'untouched',
   'job-policies-last-change': 'untouched',
   'job-queues': 'untouched',
 

@@ -22,6 +22,8 @@ export interface EngineSettings {
   readonly lowestKeyCounter?: number | undefined;
   /** The global task listeners of the configuration (spec 31 §6). */
   readonly globalListeners?: readonly InputOf<'GLOBAL_LISTENER'>[];
+  /** The job policies of the configuration (spec 38 §1). */
+  readonly jobPolicies?: readonly InputOf<'JOB_POLICY'>[];
 }
 
 export interface EngineEnvironment extends EngineSettings {

@@ -54,6 +54,14 @@ export function restrictsActivation(policy: JobPolicyValue): boolean {
   return policy.paused || hasLimit(policy);
 }
 
+export function emptyPolicy({ tenantId, jobType, bpmnProcessId, elementId }: JobPolicyScope): JobPolicyValue {
+  return VALUE_TYPES.JOB_POLICY.value.create({ tenantId, jobType, bpmnProcessId, elementId });
+}
+
+export function isEmptyPolicy(policy: JobPolicyValue): boolean {
+  return !restrictsActivation(policy) && policy.initialBackoffMs === 0 && policy.maxTimeouts === 0;
+}
+
 export function unusedPermits({ granted, settled }: PermitBalance): number {
   return granted - settled;
 }
@@ -84,6 +92,8 @@ export class JobPolicies {
   );
   /** By the key of their last change. */
   readonly table: Table<JobPolicyValue>;
+  /** On the first partition: the policies of the settings as they were last applied, by `jobPolicyId`. */
+  readonly configured: StringTable<JobPolicyValue>;
   readonly #lastChange: StringTable<Infer<typeof lastChange>>;
   /** By `queueIdOf`. */
   readonly queues: StringTable<JobQueue>;
@@ -100,6 +110,10 @@ export class JobPolicies {
       this.#byTenant,
       this.#byLimitKey,
     ]);
+    this.configured = tables.stringTable(
+      'job-policies-configured',
+      entityCodec(VALUE_TYPES.JOB_POLICY.value),
+    );
     this.#lastChange = tables.stringTable('job-policies-last-change', entityCodec(lastChange));
     this.queues = tables.stringTable('job-queues', entityCodec(jobQueue));
     this.accounts = tables.table('job-permit-accounts', entityCodec(permitAccount));

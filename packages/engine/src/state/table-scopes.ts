@@ -77,6 +77,7 @@ export const TABLE_SCOPES = {
   'job-permit-accounts': 'local',
   'job-permit-ledgers': 'local',
   'job-queues': 'local',
+  'job-policies-configured': 'local',
   jobs: 'local',
   'message-correlations': 'local',
   'message-start-locks': 'local',

@@ -16,7 +16,7 @@ import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
 
 /** Only SET reads more than the scope. */
 export interface ChangeJobPolicy extends JobPolicyDefinition {
-  readonly intent: CommandIntentOf<'JOB_POLICY'>;
+  readonly intent: Exclude<CommandIntentOf<'JOB_POLICY'>, 'CONFIGURE'>;
   readonly tenantId: string;
 }
 

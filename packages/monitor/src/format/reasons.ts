@@ -2,8 +2,15 @@
 import type { JobType, WaitingReason, WaitState, Worker } from '@grevy/api';
 import { CONNECTOR_NAMES, connectorAdvice, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import { summaryOf } from '@grevy/api/error-messages';
+import { citeBackoffPolicy, citeHoldingPolicy } from '@grevy/api/job-policy-words';
 import { formatListenerEvent, incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
-import { formatUnserved, isThere, type ProcessOfJob, unservedIn } from '@grevy/api/worker-presence';
+import {
+  formatUnserved,
+  isHeldByPolicies,
+  isThere,
+  type ProcessOfJob,
+  unservedIn,
+} from '@grevy/api/worker-presence';
 import type { StateName } from '../parts/icon.js';
 import type { Names } from '../people/names.js';
 import { counted, numberText } from './numbers.js';
@@ -102,7 +109,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
         state: 'active',
         title: `${elementName} will be retried ${dueIn(reason.retryDate, around.now)}`,
         short: `Next retry ${dueIn(reason.retryDate, around.now)}`,
-        detail: triesText(reason),
+        detail: backoffText(reason, around.now),
         ...lastErrorOf(reason),
         actions: [],
       };
@@ -276,6 +283,18 @@ function job(
     ...(reason.priority === undefined ? [] : [`Its priority is ${reason.priority}.`]),
     ...(failures === 0 ? [] : [triesText(reason)]),
   ];
+  const status = jobTypes?.find((each) => each.type === type);
+  const policy = citeHoldingPolicy(reason.policies, status, now);
+  if (policy !== undefined) {
+    return {
+      state: 'wait',
+      title: `${elementName} is held by the ${policy}`,
+      short: `Held by the ${policy}`,
+      detail: notes.join(' '),
+      ...lastErrorOf(reason),
+      actions,
+    };
+  }
   if (reason.isLeased === true) {
     return {
       state: 'active',
@@ -300,7 +319,6 @@ function job(
       actions,
     };
   }
-  const status = jobTypes.find((each) => each.type === type);
   const unserved = unservedIn(status, process);
   if (unserved !== undefined) {
     const title = `No worker can activate ‘${type}’`;
@@ -342,6 +360,7 @@ function job(
 export function idleJobsOf(status: JobType, now: number): readonly JobType[] {
   const { type, waiting, workers, unserved } = status;
   if (waiting === 0 || type === USER_TASK) return [];
+  if (isHeldByPolicies(status, now)) return [];
   if (unserved.length > 0) return unserved.map((jobs) => ({ ...status, ...jobs, unserved: [jobs] }));
   return workers.some((worker) => isThere(worker, now)) ? [] : [status];
 }
@@ -380,6 +399,16 @@ function assignmentText(reason: UserTaskReason, names: Names): string {
   if (reason.assignee !== null) return `Assigned to ${names.user(reason.assignee)}.`;
   const candidates = candidatesText(reason, names);
   return candidates === '' ? 'Unassigned.' : `Unassigned. Candidates: ${candidates}.`;
+}
+
+function backoffText(reason: Extract<WaitingReason, { kind: 'JOB_BACKOFF' }>, now: number): string {
+  const backoff = citeBackoffPolicy(reason.policies);
+  const pause = citeHoldingPolicy(reason.policies, undefined, now);
+  return [
+    triesText(reason),
+    ...(backoff === undefined ? [] : [`The ${backoff} sets the delay, unless the worker has named one.`]),
+    ...(pause === undefined ? [] : [`The retry also waits for the ${pause}.`]),
+  ].join(' ');
 }
 
 /** `Failed once, 2 retries left.` */

@@ -5,6 +5,7 @@ import {
   toConnectors,
   toDecisions,
   toInstances,
+  toJobTypes,
   toMessages,
   toOperations,
 } from '../address.js';
@@ -22,6 +23,7 @@ export interface Screen {
 export const SCREENS = {
   home: { name: 'Home', to: HOME, needs: NEEDS.readInstances(undefined) },
   processes: { name: 'Instances', to: toInstances(), needs: NEEDS.readInstances(undefined) },
+  jobs: { name: 'Jobs', to: toJobTypes(), needs: NEEDS.readInstances(undefined) },
   messages: { name: 'Messages', to: toMessages(), needs: NEEDS.openMessages() },
   decisions: { name: 'Decisions', to: toDecisions(), needs: NEEDS.openDecisions() },
   operations: { name: 'Operations', to: toOperations(), needs: NEEDS.openOperations() },

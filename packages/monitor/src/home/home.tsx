@@ -10,6 +10,7 @@ import { State } from '../parts/icon.js';
 import { get, post } from '../server/request.js';
 import { useQuery, useNewDefinitions } from '../server/use-query.js';
 import { counted, numberText } from '../format/numbers.js';
+import { PausedJobs } from '../job-types/paused-jobs.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { useMissingPermission } from '../sign-in/permissions.js';
 import { BusiestInstances } from './busiest-instances.js';
@@ -81,6 +82,7 @@ export function Home() {
               </a>
             </p>
           )}
+          <PausedJobs />
           {suspended > 0 && (
             <p class="lead">
               <a class="link" href={toInstances(SUSPENDED_FILTER)}>

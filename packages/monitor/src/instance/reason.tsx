@@ -1,7 +1,7 @@
 /** Why an instance waits, and the buttons that move it. */
 import type { IncidentGroup, WaitState } from '@grevy/api';
 import { causeOf } from '@grevy/api/error-messages';
-import { setQuery, toInstance, toMessages } from '../address.js';
+import { setQuery, toInstance, toMessages, toJobTypes } from '../address.js';
 import type { Model } from '../diagram/model.js';
 import { ActivateElement } from '../dialogs/activate-element.js';
 import { openTask } from '../dialogs/complete-task.js';
@@ -116,6 +116,11 @@ export function Reason({
               {LABELS[action]}
             </WriteButton>
           ))}
+          {'policies' in reason && (
+            <a class="button" href={toJobTypes(reason.jobType)}>
+              View policy
+            </a>
+          )}
           {reason.kind === 'CALLED_PROCESS' && reason.incident !== undefined && (
             <a
               class="button"

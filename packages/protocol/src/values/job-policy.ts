@@ -41,4 +41,7 @@ export const jobPolicyIntents = {
   CREATED: event(4),
   UPDATED: event(5),
   DELETED: event(6),
+  /** Only on the first partition: the policy as the settings have it. It has no fields if they no longer list it. */
+  CONFIGURE: command(7),
+  CONFIGURED: event(8),
 } as const;

@@ -23,6 +23,7 @@ import { GLOBAL_TASK_LISTENERS } from './global-task-listeners/entity.js';
 import { IMPORTED_HISTORY } from './imported-history/entity.js';
 import { IMPORTS } from './imports/entity.js';
 import { INCIDENTS } from './incidents/entity.js';
+import { JOB_POLICIES } from './job-policies/entity.js';
 import { JOBS } from './jobs/entity.js';
 import { MESSAGE_SUBSCRIPTIONS } from './message-subscriptions/entity.js';
 import { MESSAGES } from './messages/entity.js';
@@ -60,6 +61,7 @@ const OTHER_ENTITIES = [
   EVENT_SUBSCRIPTIONS,
   MESSAGES,
   DOCUMENT_REFERENCES,
+  JOB_POLICIES,
   COMMANDS,
   USAGE,
   IMPORTS,

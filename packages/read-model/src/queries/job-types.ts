@@ -1,6 +1,6 @@
 /** Lists the job types with the number of their waiting, activated and failed jobs. */
 import type { JobType, JobTypeStatus } from '@grevy/api';
-import type { Access } from '@grevy/protocol';
+import type { Access, JobPolicyScope } from '@grevy/protocol';
 import { SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
 import { ofInstance, ofProcess } from '../entities/shared-fields.js';
 import { added, combined, compareTexts } from '../merging/combined-rows.js';
@@ -17,7 +17,19 @@ export interface JobTypesQuery {
 
 export type WaitingJobs = Omit<JobType['unserved'][number], 'missingPermission'>;
 
+/** The jobs of one element, in one version of its process and in one read model. */
+export interface JobsOfElement extends Omit<JobPolicyScope, 'jobType'> {
+  /** Without the jobs that back off. */
+  readonly waiting: number;
+  readonly activated: number;
+  readonly oldestMs: number | null;
+}
+
 export interface OpenJobs extends JobTypeStatus {
+  /** The part of `waiting` that backs off. A broker of 1.0.0 does not send it. */
+  readonly backingOff?: number;
+  /** Only for a type that a policy restricts, because this count reads each job. */
+  readonly byElement?: readonly JobsOfElement[];
   readonly byProcess?: readonly WaitingJobs[];
 }
 
@@ -36,10 +48,13 @@ interface JobTypeRow {
   readonly waiting: number;
   readonly activated: number;
   readonly failed: number;
+  readonly backingOff: number;
+  readonly isRestricted: number;
   readonly oldestMs: number | null;
   readonly elementId: string;
   readonly elementName: string | null;
   readonly processId: string;
+  readonly tenantId: string;
   readonly processName: string | null;
 }
 
@@ -67,13 +82,24 @@ export function jobTypes(
          GROUP BY p.id`,
       )
       .all(type, ...visible.parameters);
+  const byElement = (type: string) =>
+    database
+      .prepare<JobsOfElement>(
+        `SELECT tenantId, processId AS bpmnProcessId, elementId, waiting, activated, oldestMs
+         FROM (
+           SELECT element, sum(phase = 0) AS waiting, sum(phase = 1) AS activated, min(CASE WHEN phase = 0 THEN createdMs END) AS oldestMs
+           FROM jobs WHERE type = (SELECT id FROM names WHERE name = ?) AND phase < 4 AND phase IN (0, 1) AND ${visible.sql} GROUP BY +element) t
+         JOIN elements e ON e.id = t.element JOIN definitions d ON d.key = e.definition JOIN processes p ON p.id = d.process`,
+      )
+      .all(type, ...visible.parameters);
   return database
     .prepare<JobTypeRow>(
       // The counts come from an index, and only one job of each type is read.
-      `SELECT n.name, t.*, elementId, e.name AS elementName, processId, d.name AS processName
+      `SELECT n.name, t.*, elementId, e.name AS elementName, processId, tenantId, d.name AS processName,
+         EXISTS (SELECT 1 FROM jobPolicies WHERE jobType = n.name AND isRestricting) AS isRestricted
        FROM (
          SELECT type, sum(phase IN (0, 2)) AS waiting, sum(phase = 1) AS activated, sum(phase = 3) AS failed,
-           min(CASE WHEN phase = 0 THEN createdMs END) AS oldestMs
+           sum(phase = 2) AS backingOff, min(CASE WHEN phase = 0 THEN createdMs END) AS oldestMs
          FROM jobs WHERE phase < 4 AND ${visible.sql} GROUP BY type) t
        JOIN jobs shown ON shown.key = (
          SELECT key FROM jobs WHERE type = t.type AND phase < 4 AND ${visible.sql}
@@ -88,12 +114,15 @@ export function jobTypes(
       waiting: row.waiting,
       activated: row.activated,
       failed: row.failed,
+      backingOff: row.backingOff,
+      ...(row.isRestricted === 1 && { byElement: byElement(row.name) }),
       oldestWaitingDate: dateOf(row.oldestMs),
       lastActivationDate: lastActivationDate(database, row.name, access),
       processDefinitionId: row.processId,
       processDefinitionName: row.processName,
       elementId: row.elementId,
       elementName: row.elementName ?? row.elementId,
+      tenantId: row.tenantId,
       ...(typesByProcess.includes(row.name) && { byProcess: byProcess(row.name) }),
     }));
 }
@@ -119,8 +148,11 @@ function joinJobTypes(one: OpenJobs, other: OpenJobs): OpenJobs {
   const activations = [one.lastActivationDate, other.lastActivationDate].filter((date) => date !== null);
   const processOf = (jobs: WaitingJobs) => JSON.stringify([jobs.processDefinitionId, jobs.tenantId]);
   const byProcess = combined([one.byProcess ?? [], other.byProcess ?? []], processOf, added('waiting'));
+  const byElement = [...(one.byElement ?? []), ...(other.byElement ?? [])];
   return {
     ...first,
+    ...(byElement.length > 0 && { byElement }),
+    backingOff: (first.backingOff ?? 0) + (second.backingOff ?? 0),
     ...(byProcess.length > 0 && { byProcess }),
     waiting: first.waiting + second.waiting,
     activated: first.activated + second.activated,

@@ -56,6 +56,7 @@ import type { InstanceRecords, InstanceRecordsQuery } from './instance-records.j
 import type { InstanceStepsQuery } from './instance-steps.js';
 import type { JobFailuresQuery } from './job-failures.js';
 import type { JobEventCount, JobStatisticsQuery } from './job-statistics.js';
+import type { JobPoliciesQuery, ListedJobPolicy } from './job-policies.js';
 import type { JobTypesQuery, OpenJobs } from './job-types.js';
 import type { LookUpQuery } from './look-up.js';
 import type { ElementTimes, ElementTimesQuery } from './performance/element-times.js';
@@ -107,6 +108,7 @@ export interface Queries {
   readonly 'job-failures': QueryType<JobFailuresQuery, readonly JobFailure[]>;
   readonly 'job-statistics': QueryType<JobStatisticsQuery, readonly JobEventCount[]>;
   readonly 'task-workload': QueryType<TaskWorkloadQuery, WorkloadCounts>;
+  readonly 'job-policies': QueryType<JobPoliciesQuery, readonly ListedJobPolicy[]>;
   readonly 'job-types': QueryType<JobTypesQuery, readonly OpenJobs[]>;
   readonly 'look-up': QueryType<LookUpQuery, FoundEntity | undefined>;
   readonly 'message-overview': QueryType<MessageOverviewQuery, MessageOverview>;

@@ -27,6 +27,7 @@ import { INSTANCE_HISTORY } from './instance-history.js';
 import { INSTANCE_RECORDS } from './instance-records.js';
 import { INSTANCE_STEPS } from './instance-steps.js';
 import { JOB_FAILURES } from './job-failures.js';
+import { JOB_POLICY_LIST } from './job-policies.js';
 import { JOB_STATISTICS } from './job-statistics.js';
 import { TASK_WORKLOAD } from './task-workload.js';
 import { JOB_TYPES } from './job-types.js';
@@ -79,6 +80,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'instance-records': INSTANCE_RECORDS,
   'instance-steps': INSTANCE_STEPS,
   'job-failures': JOB_FAILURES,
+  'job-policies': JOB_POLICY_LIST,
   'job-statistics': JOB_STATISTICS,
   'task-workload': TASK_WORKLOAD,
   'job-types': JOB_TYPES,

@@ -21,6 +21,7 @@ import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import { calledIncident, failedInstanceOf } from './called-incident.js';
+import { policiesOfJob } from './job-policies.js';
 import { askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
 import { type TaskColumns, userTaskReason } from './user-task-reason.js';
@@ -174,11 +175,13 @@ interface JobColumns extends Pick<
   readonly failures: number;
   readonly priority: number;
   readonly isLeased: number;
+  readonly hasTypePolicies: number;
 }
 
 const OF_JOB = `j.key AS job, n.name AS jobType, j.kind, j.listenerEventType, phase, retries, worker, deadlineMs, retryMs,
   errorMessage, ${failuresOf('j.key')} AS failures, ${priorityOfJob('j.key')} AS priority,
-  EXISTS (SELECT 1 FROM leasedJobs WHERE job = j.key) AS isLeased`;
+  EXISTS (SELECT 1 FROM leasedJobs WHERE job = j.key) AS isLeased,
+  EXISTS (SELECT 1 FROM jobPolicies p WHERE p.jobType = n.name) AS hasTypePolicies`;
 /** The job of a user task is a reason of its own only while it backs off. */
 const OPEN_JOB = `j.instance = ?1 AND phase < ${JobPhase.BLOCKED}
   AND (phase = ${JobPhase.BACKING_OFF} OR NOT EXISTS (SELECT 1 FROM userTasks t WHERE t.key = j.key))`;
@@ -334,9 +337,10 @@ const REASONS: readonly WaitStateFinder[] = [
   joins,
 ];
 
-function jobReason(row: JobColumns): WaitingReason {
+function jobReason(row: JobColumns, database: Database): WaitingReason {
   const jobKey = keyTextOf(row.job);
   const { jobType } = row;
+  const policies = row.hasTypePolicies === 1 ? policiesOfJob(database, row.job, jobType) : [];
   const job = {
     jobKey,
     jobType,
@@ -347,6 +351,7 @@ function jobReason(row: JobColumns): WaitingReason {
     errorMessage: row.errorMessage ?? '',
     ...(row.priority !== 0 && { priority: row.priority }),
     ...(row.isLeased === 1 && { isLeased: true as const }),
+    ...(policies.length > 0 && { policies }),
   };
   if (row.phase === JobPhase.BACKING_OFF) {
     return { kind: 'JOB_BACKOFF', ...job, retryDate: dateOf(row.retryMs) ?? '' };

@@ -62,6 +62,8 @@ export interface RunningState {
   >;
   /** The native user tasks. */
   readonly userTasks: Iterable<RunningUserTask>;
+  readonly jobPolicies: Iterable<{ readonly value: ValueOf<'JOB_POLICY'> }>;
+  readonly permitLedgers: Iterable<Pick<ValueOf<'JOB_PERMIT'>, 'limitKey' | 'ledger'>>;
   readonly globalListeners: readonly ValueOf<'GLOBAL_LISTENER'>[];
   readonly incidents: Iterable<StateEntry<'INCIDENT'> & { readonly createdMs: number }>;
   readonly variables: Iterable<StateEntry<'VARIABLE'>>;

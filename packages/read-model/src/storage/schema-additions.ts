@@ -24,6 +24,13 @@ CREATE TABLE IF NOT EXISTS listenerResults (job INTEGER PRIMARY KEY, isDenied IN
 CREATE TABLE IF NOT EXISTS jobPriorities (job INTEGER PRIMARY KEY, priority INTEGER NOT NULL);
 CREATE TABLE IF NOT EXISTS leasedJobs (job INTEGER PRIMARY KEY);
 
+-- Job policies and the use of their rates. Records have them only from feature level 6 on, after which no older release writes the file.
+CREATE TABLE IF NOT EXISTS jobPolicies (
+  jobType TEXT, partition INTEGER, tenantId TEXT, bpmnProcessId TEXT, elementId TEXT, limitKey INTEGER NOT NULL,
+  isRestricting INTEGER NOT NULL, policy TEXT NOT NULL, PRIMARY KEY (jobType, partition, tenantId, bpmnProcessId, elementId)
+) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS rateWindows (limitKey INTEGER PRIMARY KEY, activations TEXT NOT NULL);
+
 -- Each error that a worker has thrown and nothing has caught. The job stays open then, so its own row later loses the error. The
 -- errors that an older release has projected are missing. Retention removes the rows whose jobs an older release has removed.
 CREATE TABLE IF NOT EXISTS uncaughtErrors (

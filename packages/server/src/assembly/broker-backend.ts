@@ -27,6 +27,7 @@ import { ServerRefusedRecords } from '../exporters/server-refused-records.js';
 import { registerBackupMetrics } from '../metrics/backup-metrics.js';
 import { storageMetrics } from '../metrics/storage-metrics.js';
 import { registerClusterMetrics } from '../metrics/cluster-metrics.js';
+import { registerJobMetrics } from '../metrics/job-metrics.js';
 import { registerMissingHistoryMetrics } from '../metrics/missing-history-metrics.js';
 import { registerQuarantineMetrics } from '../metrics/quarantine-metrics.js';
 import { registerReadModelMetrics } from '../metrics/read-model-metrics.js';
@@ -105,6 +106,14 @@ export class BrokerBackend implements ServedBackend {
     if (history !== undefined) {
       registerReadModelMetrics(broker, history, () => SYSTEM_RUNTIME.now());
       registerMissingHistoryMetrics(broker, history);
+      registerJobMetrics(metrics.registry, {
+        readModel: history.readModel,
+        isReporting: () =>
+          broker.partitions.some(
+            ({ partitionId, status }) => partitionId === 1 && status.isFollower !== true,
+          ),
+        clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
+      });
     }
     const { dataDirectory, logger } = this.options;
     if (dataDirectory !== undefined) {

@@ -3,6 +3,7 @@ import type { CommonPartitionSettings, DiskWatermarks, FlowControlSettings } fro
 import { sectionsOf, SETTINGS, type Configuration, type Sections } from '@grevy/configuration';
 import { diskWatermarks } from './disk-options.js';
 import { configuredGlobalListeners } from './global-listeners.js';
+import { configuredJobPolicies } from './job-policies.js';
 
 /** Spelled out, because picking from `BrokerOptions` would make all of the broker's types public. */
 export interface ConfiguredBroker {
@@ -20,6 +21,7 @@ export function brokerOptions(configuration: Configuration): ConfiguredBroker {
   const algorithm = configuration.value(SETTINGS['zeebe.broker.backpressure.algorithm']);
   const isLimited = configuration.value(SETTINGS['zeebe.broker.backpressure.enabled']);
   const { listeners } = configuredGlobalListeners(configuration);
+  const jobPolicies = configuredJobPolicies(configuration);
   return {
     ...broker,
     diskWatermarks: diskWatermarks(configuration),
@@ -29,6 +31,7 @@ export function brokerOptions(configuration: Configuration): ConfiguredBroker {
         ...partitions.engine,
         allowsStraightThroughLoops: !refusesLoops,
         ...(listeners.length > 0 && { globalListeners: listeners }),
+        ...(jobPolicies.length > 0 && { jobPolicies }),
       },
       processing: {
         ...partitions.processing,

@@ -31,6 +31,8 @@ export function runningState(state: EngineState, position: number): RunningState
       return { key, value, suspendedMs };
     }),
     userTasks: each(state.userTasks.native, (key, task) => ({ key, value: task.value, state: task.state })),
+    jobPolicies: state.jobPolicies.all(),
+    permitLedgers: each(state.jobPolicies.ledgers, (limitKey, ledger) => ({ limitKey, ledger })),
     globalListeners: state.globalListeners.all,
     incidents: each(state.incidents, (key, { value, createdMs }) => ({ key, value, createdMs })),
     variables: variablesOf(state),

@@ -1,21 +1,14 @@
 /** JOB_POLICY SET, PAUSE, RESUME and DELETE (spec 38 §1). The first partition distributes the resulting policy, as SET or DELETE. */
-import {
-  jobPolicyName,
-  NO_KEY,
-  VALUE_TYPES,
-  type CommandIntentOf,
-  type JobPolicyValue,
-  type Key,
-} from '@grevy/protocol';
+import { jobPolicyName, NO_KEY, type CommandIntentOf, type JobPolicyValue, type Key } from '@grevy/protocol';
 import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/command-distribution.js';
 import { notifyJobsAvailable } from '../../behaviours/jobs.js';
 import { currentPartitionCount } from '../../behaviours/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { MAX_JOB_POLICIES_PER_TENANT, MAX_JOB_POLICIES_PER_TYPE } from '../../limits.js';
-import { hasLimit, queueIdOf, restrictsActivation } from '../../state/job-policies.js';
+import { emptyPolicy, hasLimit, isEmptyPolicy, queueIdOf } from '../../state/job-policies.js';
 import type { CommandHandler } from '../handler.js';
 
-type Change = CommandIntentOf<'JOB_POLICY'>;
+type Change = Exclude<CommandIntentOf<'JOB_POLICY'>, 'CONFIGURE'>;
 
 export function changeJobPolicy(change: Change): CommandHandler<'JOB_POLICY'> {
   return {
@@ -27,31 +20,29 @@ export function changeJobPolicy(change: Change): CommandHandler<'JOB_POLICY'> {
         else writeChange(processing, change, key, value);
         acknowledgeDistribution(processing, command);
       } else if (isAccepted(processing, change, value)) {
-        changeEverywhere(processing, change, value);
+        const response = changeEverywhere(processing, change, value);
+        // Once a pause is confirmed, no partition may activate another job.
+        if (currentPartitionCount(processing) > 1)
+          processing.respondWhenDistributed('JOB_POLICY', ...response);
+        else processing.respond('JOB_POLICY', ...response);
       }
     },
   };
 }
 
-function changeEverywhere(processing: Processing, change: Change, given: JobPolicyValue): void {
+/** @returns the intent, key and value of the event */
+export function changeEverywhere(processing: Processing, change: Change, given: JobPolicyValue) {
   const key = processing.newKey();
-  const { tenantId, jobType, bpmnProcessId, elementId } = given;
-  const stored =
-    processing.state.jobPolicies.find(given) ??
-    VALUE_TYPES.JOB_POLICY.value.create({ tenantId, jobType, bpmnProcessId, elementId });
+  const stored = processing.state.jobPolicies.find(given) ?? emptyPolicy(given);
   const value = changed(stored, change, given, key);
-  const isEmpty = !restrictsActivation(value) && value.initialBackoffMs === 0 && value.maxTimeouts === 0;
-  const intent = change === 'DELETE' || isEmpty ? 'DELETE' : 'SET';
+  const intent = change === 'DELETE' || isEmptyPolicy(value) ? 'DELETE' : 'SET';
   const event = writeChange(processing, intent, key, value);
   distribute(processing, key, {
     valueType: 'JOB_POLICY',
     intent,
     commandValue: { type: 'JOB_POLICY', value },
   });
-  // Once a pause is confirmed, no partition may activate another job.
-  if (currentPartitionCount(processing) > 1)
-    processing.respondWhenDistributed('JOB_POLICY', event, key, value);
-  else processing.respond('JOB_POLICY', event, key, value);
+  return [event, key, value] as const;
 }
 
 function changed(stored: JobPolicyValue, change: Change, given: JobPolicyValue, key: Key): JobPolicyValue {

@@ -76,6 +76,7 @@ export const MIGRATION_RULES = {
   'job-permit-accounts': 'no instance',
   'job-permit-ledgers': 'no instance',
   'job-policies': 'no instance',
+  'job-policies-configured': 'no instance',
   'job-policies-last-change': 'no instance',
   'job-queues': 'no instance',
   'lowest-key': 'no instance',

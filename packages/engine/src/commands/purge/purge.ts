@@ -9,6 +9,8 @@
  */
 import {
   NO_KEY,
+  FEATURE_LEVELS,
+  NO_KEY,
   PURGE_PARTITION_ID,
   VALUE_TYPES,
   type CommandIntentOf,
@@ -24,6 +26,7 @@ import {
 import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions.js';
 import { dueListenerConfiguration } from '../../checks/global-listeners.js';
 import { OUTLASTING_COMMANDS } from '../../events/purge.js';
+import { editedPolicies } from '../../job-policies/configured-policies.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { CommandHandler } from '../handler.js';
@@ -149,6 +152,11 @@ export function purgePartition(processing: Processing, key: Key, changeId: numbe
 function completePurge(processing: Processing, key: Key, changeId: number): PurgeValue {
   const value = purgeValue.create({ changeId });
   processing.event('PURGE', 'COMPLETED', key, value);
+  const { state, environment } = processing;
+  if (state.featureLevel.has(FEATURE_LEVELS.GREVY_1_1)) {
+    for (const policy of editedPolicies(state, environment.jobPolicies))
+      processing.followUp('JOB_POLICY', 'CONFIGURE', NO_KEY, policy);
+  }
   return value;
 }
 

@@ -133,7 +133,7 @@ export const AUDIT_RULES: {
   JOB_POLICY: {
     entityType: 'RESOURCE',
     kind: 'Job policy',
-    operations: { SET: 'UPDATE', PAUSE: 'SUSPEND', RESUME: 'RESUME', DELETE: 'DELETE' },
+    operations: { SET: 'UPDATE', CONFIGURE: 'UPDATE', PAUSE: 'SUSPEND', RESUME: 'RESUME', DELETE: 'DELETE' },
     isAudited: ({ key }) => key === NO_KEY,
   },
   GLOBAL_LISTENER: {

@@ -5,6 +5,7 @@ import {
   incidentGroup,
   incidentTrendEntry,
   jobFailure,
+  jobPolicy,
   jobType,
   key,
   listOf,
@@ -13,6 +14,7 @@ import {
   pageLimit,
   text,
 } from '@grevy/api';
+import { FEATURE_LEVELS } from '@grevy/protocol';
 import { jobTypesWithWorkers } from '../../job-types.js';
 import { ok } from '../../response.js';
 import { operation } from '../../operation.js';
@@ -57,6 +59,21 @@ export const INCIDENT_JOB_AND_COMMAND_OPERATIONS = [
     isShared: true,
     response: ok(object({ items: listOf(jobType) })),
     handle: async (_request, call) => ({ items: await jobTypesWithWorkers(call) }),
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/job-policies',
+    summary: 'The job policies, sorted by job type',
+    writes: false,
+    permission: READS_INSTANCES,
+    response: ok(object({ items: listOf(jobPolicy) })),
+    handle: async (_request, call) => {
+      // A broker of 1.0.0 does not know the query, and no policy exists until the last one is upgraded.
+      const level = call.services.gateway.bus.topology()?.lowerFeatureLevel;
+      if (level === FEATURE_LEVELS.ENGINE_OF_8_10) return { items: [] };
+      const { items } = await queryItems('job-policies', {}, call);
+      return { items: items.map(({ policy }) => policy) };
+    },
   }),
   operation({
     method: 'GET',

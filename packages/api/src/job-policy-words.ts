@@ -1,0 +1,94 @@
+/** Describes job policies and their effect on a waiting job, in the same way for the monitor and the command line. */
+import type { JobPolicy } from './grevy/job-policies.js';
+import type { JobType } from './grevy/jobs.js';
+import { isHeldByPolicies } from './worker-presence.js';
+
+export type PolicyScope = Pick<JobPolicy, 'tenantId' | 'jobType' | 'processDefinitionId' | 'elementId'>;
+
+const UNITS = [
+  ['h', 3_600_000],
+  ['m', 60_000],
+  ['s', 1_000],
+] as const;
+
+export function hasSameScope(one: PolicyScope, other: PolicyScope): boolean {
+  return (['tenantId', 'jobType', 'processDefinitionId', 'elementId'] as const).every(
+    (name) => one[name] === other[name],
+  );
+}
+
+/** `charge`, `charge in order` or `charge in order/pay`, as in the audit log. */
+export function formatPolicyName({ jobType, processDefinitionId, elementId }: PolicyScope): string {
+  if (processDefinitionId === null) return jobType;
+  return `${jobType} in ${processDefinitionId}${elementId === null ? '' : `/${elementId}`}`;
+}
+
+/** An exact duration, as the command line and the settings take it. */
+export function formatPolicyDuration(ms: number): string {
+  const [unit, unitMs] = UNITS.find(([, each]) => ms % each === 0) ?? ['ms', 1];
+  return `${ms / unitMs}${unit}`;
+}
+
+/** `paused, at most 5 active`; empty if none of the fields is set. */
+export function formatPolicy({ paused, maxActive, rate, backoff, maxTimeouts }: Partial<JobPolicy>): string {
+  const time = formatPolicyDuration;
+  return [
+    paused && 'paused',
+    maxActive && `at most ${maxActive} active`,
+    rate && `at most ${rate.activations} per ${time(rate.periodMs)}`,
+    backoff &&
+      `backoff ${time(backoff.initialDelayMs)} × ${backoff.factor} up to ${time(backoff.maxDelayMs)}`,
+    maxTimeouts && `incident after ${maxTimeouts} timeout${maxTimeouts === 1 ? '' : 's'}`,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** `job policy ‘charge’ (at most 5 active)` */
+function citePolicy(policy: JobPolicy, fields: Partial<JobPolicy>): string {
+  return `job policy ‘${formatPolicyName(policy)}’ (${formatPolicy(fields)})`;
+}
+
+/** Cites the policy whose backoff applies unless the worker has named one. */
+export function citeBackoffPolicy(governing: readonly JobPolicy[] | undefined): string | undefined {
+  const policy = governing?.find(({ backoff }) => backoff !== null);
+  return policy && citePolicy(policy, { backoff: policy.backoff });
+}
+
+/**
+ * Cites the pause, limit or rate for which an activatable job waits. Undefined if the job waits for a worker.
+ * @param governing the policies of the job
+ */
+export function citeHoldingPolicy(
+  governing: readonly JobPolicy[] | undefined,
+  status: JobType | undefined,
+  now: number,
+): string | undefined {
+  if (governing === undefined) return undefined;
+  const paused = governing.find((policy) => policy.paused);
+  if (paused !== undefined) return citePolicy(paused, { paused: true });
+  if (status === undefined || !isHeldByPolicies(status, now)) return undefined;
+  for (const { reason, policy } of status.backlog) {
+    if (policy === null || reason === 'PAUSE' || !governing.some((each) => hasSameScope(each, policy)))
+      continue;
+    return citePolicy(policy, reason === 'RATE' ? { rate: policy.rate } : { maxActive: policy.maxActive });
+  }
+  return undefined;
+}
+
+const REASON_WORDS = {
+  PAUSE: 'paused',
+  LIMIT: 'held by a limit',
+  RATE: 'held by a rate',
+  BACKOFF: 'backing off',
+} as const;
+
+/** `95 held by a limit, 2 backing off`; empty if all jobs wait for a worker. */
+export function formatBacklog({ backlog = [] }: Partial<JobType>): string {
+  return Object.entries(REASON_WORDS)
+    .flatMap(([reason, words]) => {
+      const count = backlog.reduce((sum, jobs) => sum + (jobs.reason === reason ? jobs.count : 0), 0);
+      return count === 0 ? [] : [`${count.toLocaleString('en')} ${words}`];
+    })
+    .join(', ');
+}

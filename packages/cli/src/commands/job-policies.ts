@@ -1,0 +1,144 @@
+/** `grevy job-policy`: lists, sets, pauses, resumes and deletes job policies. */
+import type { Items, JobPolicy, SearchPage } from '@grevy/api';
+import { formatPolicy, formatPolicyName, hasSameScope, type PolicyScope } from '@grevy/api/job-policy-words';
+import { DEFAULT_TENANT_ID, type JobPolicyDefinition } from '@grevy/protocol';
+import type { RestClient } from '../rest/rest-client.js';
+import { parseDuration } from '../terminal/duration.js';
+import { UsageFailure } from '../terminal/failure.js';
+import { type OutputOptions, printResult } from '../terminal/output.js';
+import type { Column } from '../terminal/table.js';
+import { printItems } from './listing.js';
+
+const PATH = '/grevy/job-policies';
+
+const CHANGES = {
+  pause: { pathEnd: 'pause', done: 'Paused' },
+  resume: { pathEnd: 'resumption', done: 'Resumed' },
+  delete: { pathEnd: 'deletion', done: 'Deleted the policy of' },
+} as const;
+
+const COLUMNS: readonly Column<JobPolicy>[] = [
+  { title: 'TYPE', cell: (row) => row.jobType },
+  { title: 'TENANT', cell: (row) => (row.tenantId === DEFAULT_TENANT_ID ? '' : row.tenantId) },
+  { title: 'PROCESS', cell: (row) => row.processDefinitionId ?? '' },
+  { title: 'ELEMENT', cell: (row) => row.elementId ?? '' },
+  { title: 'POLICY', cell: formatPolicy },
+];
+
+export interface ScopeOptions extends OutputOptions {
+  readonly process?: string;
+  readonly element?: string;
+  readonly tenant?: string;
+}
+
+const FIELD_FLAGS = ['backoff', 'backoffFactor', 'maxBackoff', 'maxTimeouts', 'maxActive', 'rate'] as const;
+
+export type PolicyOptions = ScopeOptions & Readonly<Partial<Record<(typeof FIELD_FLAGS)[number], string>>>;
+
+export async function listPolicies(rest: RestClient, options: OutputOptions): Promise<void> {
+  printItems(await rest.send<Items<JobPolicy>>('GET', PATH), 'job policies', COLUMNS, options);
+}
+
+/** The request leaves `paused` out, so it cannot undo a pause that begins in the meantime. */
+export async function setPolicy(type: string, rest: RestClient, options: PolicyOptions): Promise<void> {
+  if (FIELD_FLAGS.every((flag) => options[flag] === undefined))
+    throw new UsageFailure('Name a field to change, such as --max-active 5; --help lists them');
+  const scope = scopeOf(type, options);
+  const { items } = await rest.send<Items<JobPolicy>>('GET', PATH);
+  const stored = items.find((each) => hasSameScope(each, scope));
+  const policy = await rest.send<JobPolicy>('PUT', PATH, {
+    ...scope,
+    backoff: backoffOf(options, stored),
+    maxTimeouts: edited(stored?.maxTimeouts, options.maxTimeouts, numberOf),
+    maxActive: edited(stored?.maxActive, options.maxActive, numberOf),
+    rate: edited(stored?.rate, options.rate, rateOf),
+  });
+  printResult(options, `${formatPolicyName(policy)}: ${formatPolicy(policy) || 'no policy'}`, policy);
+  if (options.json !== true) await warnOfTypo(scope, rest);
+}
+
+export async function changePolicy(
+  change: keyof typeof CHANGES,
+  type: string,
+  rest: RestClient,
+  options: ScopeOptions,
+): Promise<void> {
+  const { pathEnd, done } = CHANGES[change];
+  const scope = scopeOf(type, options);
+  const policy = await rest.send<JobPolicy>('POST', `${PATH}/${pathEnd}`, scope);
+  printResult(options, `${done} ${formatPolicyName(policy)}`, policy);
+  if (options.json !== true) await (change === 'pause' ? warnOfTypo : warnOfOtherPauses)(scope, rest);
+}
+
+/** The change has succeeded, so a failure of this search is no failure of the command. */
+async function warnOfTypo({ jobType: type, ...place }: PolicyScope, rest: RestClient): Promise<void> {
+  const search = { filter: { type, ...place }, page: { limit: 1 } };
+  const found = await rest.send<SearchPage<unknown>>('POST', '/jobs/search', search).catch(() => undefined);
+  if (found?.items.length === 0) process.stderr.write('No job matches this policy so far.\n');
+}
+
+async function warnOfOtherPauses({ jobType, tenantId }: PolicyScope, rest: RestClient): Promise<void> {
+  const found = await rest.send<Items<JobPolicy>>('GET', PATH).catch(() => undefined);
+  if (found?.items.some((each) => each.paused && each.jobType === jobType && each.tenantId === tenantId))
+    process.stderr.write('Another policy still pauses jobs of this type; see "grevy job-policy list".\n');
+}
+
+function scopeOf(jobType: string, { tenant, process, element }: ScopeOptions): PolicyScope {
+  if (element !== undefined && process === undefined) throw new UsageFailure('--element needs --process');
+  if (tenant === '') throw new UsageFailure('--tenant needs the ID of a tenant');
+  return {
+    tenantId: tenant ?? DEFAULT_TENANT_ID,
+    jobType,
+    processDefinitionId: process ?? null,
+    elementId: element ?? null,
+  };
+}
+
+function edited<Value>(
+  stored: Value | null | undefined,
+  flag: string | undefined,
+  parse: (text: string) => Value,
+): Value | undefined {
+  if (flag === undefined) return stored ?? undefined;
+  return flag === 'none' ? undefined : parse(flag);
+}
+
+function backoffOf(
+  { backoff, backoffFactor, maxBackoff }: PolicyOptions,
+  stored: JobPolicy | undefined,
+): JobPolicyDefinition['backoff'] {
+  const initialDelayMs = edited(stored?.backoff?.initialDelayMs, backoff, durationOf);
+  if (initialDelayMs === undefined) {
+    if ((backoffFactor ?? maxBackoff) === undefined) return undefined;
+    throw new UsageFailure('--backoff-factor and --max-backoff need a --backoff');
+  }
+  return {
+    initialDelayMs,
+    factor: edited(stored?.backoff?.factor, backoffFactor, numberOf),
+    maxDelayMs: edited(stored?.backoff?.maxDelayMs, maxBackoff, durationOf),
+  };
+}
+
+function numberOf(text: string): number {
+  if (/^\d{1,15}(\.\d+)?$/.test(text)) return Number(text);
+  throw new UsageFailure(`Expected a number or "none", but got "${text}"`);
+}
+
+function durationOf(text: string): number {
+  try {
+    return parseDuration(text);
+  } catch {
+    throw new UsageFailure(`Expected a duration such as 500ms, 10s, 5m or 24h, but got "${text}"`);
+  }
+}
+
+/** `100/1m`, or shorter `100/m`. */
+function rateOf(text: string): NonNullable<JobPolicy['rate']> {
+  const [, activations, period] = /^(\d+)\/(.+)$/.exec(text) ?? [];
+  if (activations === undefined || period === undefined)
+    throw new UsageFailure(`Expected a rate such as 100/1m, but got "${text}"`);
+  return {
+    activations: numberOf(activations),
+    periodMs: durationOf(/^[a-z]+$/.test(period) ? `1${period}` : period),
+  };
+}

@@ -1,0 +1,46 @@
+/**
+ * Compares the job policies of the settings with the settings that were applied last, and not with the policies in force.
+ * Thus a restart or a failover leaves the changes of operators alone (spec 38 §1).
+ */
+import {
+  type InputOf,
+  JOB_POLICY_PARTITION_ID,
+  jobPolicyId,
+  type JobPolicyValue,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import type { EngineState } from '../state/engine-state.js';
+import { emptyPolicy } from '../state/job-policies.js';
+
+/** The parts of a backoff or a rate are only valid together. */
+const FIELDS: readonly (readonly (keyof JobPolicyValue)[])[] = [
+  ['initialBackoffMs', 'backoffFactorPercent', 'maxBackoffMs'],
+  ['maxTimeouts'],
+  ['paused'],
+  ['maxActive'],
+  ['rateActivations', 'ratePeriodMs'],
+];
+
+/** The values of the CONFIGURE commands that are due. Removals come last, so that jobs which move to another policy stay limited. */
+export function editedPolicies(
+  state: EngineState,
+  settings: readonly InputOf<'JOB_POLICY'>[] = [],
+): readonly JobPolicyValue[] {
+  if (state.partitionId !== JOB_POLICY_PARTITION_ID) return [];
+  const listed = settings.map((policy) => VALUE_TYPES.JOB_POLICY.value.create(policy));
+  const ids = new Set(listed.map(jobPolicyId));
+  const removed = [...state.jobPolicies.configured.entries()].flatMap(([id, policy]) =>
+    ids.has(id) ? [] : [emptyPolicy(policy)],
+  );
+  return [...listed.filter((policy) => editedFields(state, policy) !== undefined), ...removed];
+}
+
+/** Undefined if these settings were applied last. */
+export function editedFields(
+  { jobPolicies }: EngineState,
+  policy: JobPolicyValue,
+): Partial<JobPolicyValue> | undefined {
+  const applied = jobPolicies.configured.get(jobPolicyId(policy)) ?? emptyPolicy(policy);
+  const names = FIELDS.filter((parts) => parts.some((name) => policy[name] !== applied[name])).flat();
+  return names.length === 0 ? undefined : Object.fromEntries(names.map((name) => [name, policy[name]]));
+}

@@ -1,0 +1,160 @@
+/** The dialogs that edit, pause, resume and delete a job policy. */
+import type { JobPolicy } from '@grevy/api';
+import { formatPolicy, formatPolicyName, hasSameScope, type PolicyScope } from '@grevy/api/job-policy-words';
+import { useState } from 'preact/hooks';
+import { ActionFoot } from '../dialogs/action-foot.js';
+import { callText } from '../format/commands.js';
+import { SameAs } from '../parts/copy.js';
+import { Dialog } from '../parts/dialog.js';
+import { Field } from '../parts/field.js';
+import { openDialog } from '../parts/stage.js';
+import { jsonOf } from '../server/json-text.js';
+import { post, send } from '../server/request.js';
+import { fieldsOf, formOf, LABELS, type PolicyForm, problemOf } from './policy-form.js';
+import { needsToChange, POLICIES_PATH, policyCommand, scopeOf } from './policy-requests.js';
+
+const CHANGES = {
+  pause: {
+    action: 'Pause jobs',
+    done: 'Paused',
+    pathEnd: 'pause',
+    effect: 'Workers get none of these jobs until you resume them. Active jobs can still finish.',
+  },
+  resume: {
+    action: 'Resume jobs',
+    done: 'Resumed',
+    pathEnd: 'resumption',
+    effect: 'Workers get the jobs again, unless another policy pauses them.',
+  },
+  delete: {
+    action: 'Delete policy',
+    done: 'Deleted the policy of',
+    pathEnd: 'deletion',
+    effect: 'Its pause and its limits end at once.',
+  },
+} as const;
+
+interface ScopeProps {
+  readonly scope: PolicyScope;
+  /** Whether the scope is only a proposal, which the person can change. */
+  readonly isNew: boolean;
+}
+
+export function ChangePolicy({ change, isNew, ...props }: ScopeProps & { change: keyof typeof CHANGES }) {
+  const { action, done, pathEnd, effect } = CHANGES[change];
+  const [scope, setScope] = useState(scopeOf(props.scope));
+  const path = `${POLICIES_PATH}/${pathEnd}`;
+  const apply = async () => {
+    await post(path, scope);
+    return { text: `${done} ${formatPolicyName(scope)}.` };
+  };
+  return (
+    <Dialog
+      title={action}
+      foot={
+        <ActionFoot
+          effect={effect}
+          action={action}
+          isDangerous={change === 'delete'}
+          needs={needsToChange(scope)}
+          send={apply}
+        />
+      }
+    >
+      <Scope scope={scope} isNew={isNew} onChange={setScope} />
+      <SameAs command={policyCommand(change, scope)} call={callText('POST', path, jsonOf(scope))} />
+    </Dialog>
+  );
+}
+
+/** The request leaves `paused` out, so that saving never ends a pause. */
+export function EditPolicy({ policies, isNew, ...props }: ScopeProps & { policies: readonly JobPolicy[] }) {
+  const [scope, setScope] = useState(scopeOf(props.scope));
+  const [edits, setEdits] = useState<Partial<PolicyForm>>({});
+  const stored = policies.find((each) => hasSameScope(each, scope));
+  const form = { ...formOf(stored), ...edits };
+  const problem = problemOf(form);
+  const body = { ...scope, ...fieldsOf(form) };
+  const field = (name: keyof PolicyForm, hint?: string) => (
+    <Field
+      label={LABELS[name]}
+      hint={hint}
+      value={form[name]}
+      onChange={(text) => setEdits((others) => ({ ...others, [name]: text }))}
+    />
+  );
+  const save = async () => {
+    const policy = (await send('PUT', POLICIES_PATH, body)) as JobPolicy;
+    return { text: `${formatPolicyName(policy)}: ${formatPolicy(policy) || 'no policy'}.` };
+  };
+  return (
+    <Dialog
+      title={stored === undefined ? 'New job policy' : 'Edit job policy'}
+      foot={
+        <ActionFoot
+          effect={problem ?? 'The policy also applies to the jobs that wait now.'}
+          action="Save"
+          isReady={problem === undefined && scope.jobType !== ''}
+          needs={needsToChange(scope)}
+          send={save}
+        />
+      }
+    >
+      <Scope scope={scope} isNew={isNew} onChange={setScope} />
+      <fieldset class="policy-fields">
+        <legend>Limits in the whole cluster</legend>
+        {field('activations')}
+        {field('period')}
+        {field('maxActive')}
+      </fieldset>
+      <fieldset class="policy-fields">
+        <legend>Failures and timeouts</legend>
+        {field('initialDelay')}
+        {field('factor', 'Default: 2')}
+        {field('maxDelay', 'Default: 3600')}
+        {field('maxTimeouts', 'The last one raises an incident')}
+      </fieldset>
+      {stored !== undefined && (
+        <button
+          type="button"
+          class="link"
+          onClick={() => openDialog(<ChangePolicy change="delete" scope={scope} isNew={false} />)}
+        >
+          Delete policy…
+        </button>
+      )}
+      {problem === undefined && (
+        <SameAs command={undefined} call={callText('PUT', POLICIES_PATH, jsonOf(body, 2))} />
+      )}
+    </Dialog>
+  );
+}
+
+function Scope({ scope, isNew, onChange }: ScopeProps & { onChange: (scope: PolicyScope) => void }) {
+  if (!isNew)
+    return (
+      <p class="policy-scope">
+        <b>{formatPolicyName(scope)}</b>, tenant {scope.tenantId}
+      </p>
+    );
+  const optional = (name: 'processDefinitionId' | 'elementId', label: string) => (
+    <Field
+      label={label}
+      hint="Empty for all"
+      value={scope[name] ?? ''}
+      onChange={(id) => onChange({ ...scope, [name]: id.trim() || null })}
+    />
+  );
+  return (
+    <div class="policy-fields">
+      <Field label="Job type" value={scope.jobType} onChange={(jobType) => onChange({ ...scope, jobType })} />
+      <Field
+        label="Tenant"
+        value={scope.tenantId}
+        onChange={(tenantId) => onChange({ ...scope, tenantId })}
+      />
+      {optional('processDefinitionId', 'Process ID')}
+      {optional('elementId', 'Element ID')}
+    </div>
+  );
+}

@@ -1,0 +1,23 @@
+/** The rows of job policies. Each partition has its own copy, so that a query about its jobs needs no other broker. */
+import type { JobPolicyScope } from '@grevy/protocol';
+
+export interface JobPolicyTables {
+  readonly jobPolicies: JobPolicyRow;
+  readonly rateWindows: RateWindowRow;
+}
+
+export interface JobPolicyRow extends JobPolicyScope {
+  readonly partition: number;
+  readonly limitKey: number;
+  /** 1 if the policy has a pause, `maxActive` or a rate. */
+  readonly isRestricting: number;
+  /** A `JobPolicy` as JSON. */
+  readonly policy: string;
+}
+
+/** The activations that count against the rate of a policy. Only the first partition knows them. */
+export interface RateWindowRow {
+  readonly limitKey: number;
+  /** The `activations` of a `PermitLedger` as JSON. */
+  readonly activations: string;
+}
