@@ -30,7 +30,15 @@ test.each([
     [UNSERVED],
   ],
 ])('the jobs of two partitions with %s', (_, workers, held, expected) => {
-  expect(unservedConditions([JOBS, JOBS, ...held], workers)).toMatchObject(expected);
+  expect(unservedConditions([JOBS, JOBS, ...held], workers, [])).toMatchObject(expected);
+});
+
+test('a stream serves the waiting jobs that a policy limits, and no others', () => {
+  const limited = { ...JOBS, isLimited: 1 };
+  expect(unservedConditions([JOBS, limited, { ...limited, tenantId: 'south' }], [], [SILENT])).toMatchObject([
+    { tenantId: 'north', count: 2 },
+    { tenantId: 'south' },
+  ]);
 });
 
 const ROW = { ...JOBS, causeId: 'c', deadlineMs: 1 };
@@ -51,6 +59,7 @@ test.each([
     readModel: { reached: async () => true, ask: async () => [ROW], ...readModel },
     logEnds: async () => ({ partitionCount, partitions: [{ partitionId: 1, position: 9 }] }),
     survey: { workers: () => [] },
+    streams: [],
     clock: { now: () => 5 },
   });
   const readings = await source.conditions(['incidents', 'unserved-jobs', 'deadlines']);

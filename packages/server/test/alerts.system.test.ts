@@ -165,6 +165,18 @@ test('jobs are unserved until a worker of their tenant asks, unless their instan
   await expectAlerts('ship', ...both, ...both);
 });
 
+test('only the jobs that a policy pauses need no worker', async () => {
+  const scope = { tenantId, jobType: 'print', processDefinitionId: 'print', elementId: 'step' };
+  const policy = (action: string, others = {}) =>
+    api.call('POST', `/grevy/job-policies/${action}`, { ...scope, ...others });
+  for (const others of [{}, { tenantId: 'south' }, { processDefinitionId: 'other' }, { elementId: 'other' }])
+    await policy('pause', others);
+  await start('print', STEPS.job);
+  await expectAlerts('print');
+  await policy('resumption');
+  await expectAlerts('print', 'unserved-jobs firing');
+});
+
 test('a stopped loop is not also reported as a cause of incidents', async () => {
   const keys = await start('spin', STEPS.loop);
   const [post] = await expectAlerts('spin', 'stopped-loops firing');

@@ -37,8 +37,10 @@ export function deadlineConditions(missed: readonly MissedDeadline[], nowMs: num
 export function unservedConditions(
   queues: readonly JobQueue[],
   workers: readonly SurveyedWorker[],
+  streams: readonly SurveyedWorker[],
 ): readonly Condition[] {
-  const workersByType = groupBy(workers, ({ jobType }) => jobType);
+  const streamsByType = groupBy(streams, ({ jobType }) => jobType);
+  const workersByType = groupBy([...workers, ...streams], ({ jobType }) => jobType);
   return [...groupBy(queues, ({ jobType }) => jobType)].flatMap(([jobType, ofType]) => {
     const known = workersByType.get(jobType) ?? [];
     const byName = groupBy<SurveyedWorker, string | null>(known, ({ worker }) => worker);
@@ -51,7 +53,10 @@ export function unservedConditions(
     // A gateway that has restarted does not know the tenants and permissions of a worker that has been full since.
     const isUncertain = holders.some((candidates) => candidates.length === 0);
     const busyProcesses = new Set(held.map(processOf));
-    const waiting = ofType.filter((jobs) => !busyProcesses.has(processOf(jobs)));
+    // A stream gets a job that waits already only if a policy has held the job back.
+    const isStreamed = (jobs: JobQueue) =>
+      jobs.isLimited === 1 && (streamsByType.get(jobType) ?? []).some((stream) => mayTake(stream, jobs));
+    const waiting = ofType.filter((jobs) => !busyProcesses.has(processOf(jobs)) && !isStreamed(jobs));
     return summed(waiting, () => [jobType]).flatMap((jobs) => {
       if (present.some((worker) => mayTake(worker, jobs))) return [];
       const isDenied = present.some(({ tenantIds }) => tenantIds.includes(jobs.tenantId));

@@ -8,7 +8,7 @@ import type {
   ConditionReading,
   IncidentMessage,
 } from '@grevy/notifications';
-import { FULL_ACCESS, type Runtime } from '@grevy/protocol';
+import { FULL_ACCESS, type JobStreamSpec, type Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { catchUp, HIDDEN_TEXT, type IncidentCause, type LogEnds, type ReadModel } from '@grevy/read-model';
 import type { WorkerSurvey } from '../cluster/worker-survey.js';
@@ -19,6 +19,8 @@ export interface AlertSourceDependencies {
   readonly readModel: ReadModel;
   readonly logEnds: () => Promise<LogEnds>;
   readonly survey: Pick<WorkerSurvey, 'workers'>;
+  /** Every gateway opens its streams at every broker. */
+  readonly streams: Iterable<JobStreamSpec>;
   /** The engine's clock, which may be controlled. */
   readonly clock: Pick<Runtime, 'now'>;
   readonly maskedVariables: readonly string[];
@@ -30,7 +32,7 @@ export class ServerAlertSource implements AlertSource {
   constructor(private readonly dependencies: AlertSourceDependencies) {}
 
   async conditions(kinds: readonly AlertKind[]): Promise<readonly ConditionReading[]> {
-    const { readModel, logEnds, survey, clock } = this.dependencies;
+    const { readModel, logEnds, survey, streams, clock } = this.dependencies;
     const query = { nowMs: clock.now(), limit: MAX_ALERT_GROUPS };
     const lag = await catchUp(readModel, await logEnds()).then(() => undefined, messageOf);
     const found = <Group>(groups: readonly Group[], conditions: readonly Condition[]): Findings => ({
@@ -60,7 +62,7 @@ export class ServerAlertSource implements AlertSource {
           const waitingTypes = new Set(
             queues.filter(({ holder }) => holder === null).map(({ jobType }) => jobType),
           );
-          return found(queues, unservedConditions(queues, survey.workers([...waitingTypes])));
+          return found(queues, unservedConditions(queues, survey.workers([...waitingTypes]), [...streams]));
         }
       }
     };

@@ -11,7 +11,7 @@ import { KEPT_WORKER_SURVEYS } from '../limits.js';
 
 export interface SurveyedWorker extends Pick<SeenWorker, 'jobType' | 'worker' | 'tenantIds' | 'processIds'> {
   /** By the clock of its gateway. A worker that is full does not poll. */
-  readonly isPolling: boolean;
+  readonly isPolling?: boolean;
 }
 
 type Gateway = Pick<GatewayServices, 'longPolling'>;

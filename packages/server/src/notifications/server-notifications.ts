@@ -1,6 +1,6 @@
 /** The notifications of a server: for each channel an exporter of tasks and one of alerts, and the sources that they read (ADR 210). */
 import { randomUUID } from 'node:crypto';
-import type { ExporterSpec } from '@grevy/broker';
+import type { Broker, ExporterSpec } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
 import type { GatewayServices } from '@grevy/gateway';
 import {
@@ -20,6 +20,7 @@ import { ServerTaskSource, type TaskSourceDependencies } from './server-task-sou
 
 interface Dependencies
   extends TaskSourceDependencies, Pick<AlertSourceDependencies, 'readModel' | 'logEnds'> {
+  readonly broker: Broker;
   readonly gateway: GatewayServices;
   readonly cluster: BrokerRequests | undefined;
 }
@@ -112,6 +113,13 @@ export class ServerNotifications {
     const { ServerAlertSource } = await import('../alerts/server-alert-source.js');
     const { maskedVariables } = this.settings;
     const clock = broker.adjustableClock ?? SYSTEM_RUNTIME;
-    return new ServerAlertSource({ readModel, logEnds, survey, clock, maskedVariables });
+    return new ServerAlertSource({
+      readModel,
+      logEnds,
+      survey,
+      streams: broker.jobStreams,
+      clock,
+      maskedVariables,
+    });
   }
 }
