@@ -10,6 +10,7 @@ const BENCHMARKS = {
   elements: 'engine/elements.mjs',
   'multi-instance': 'engine/multi-instance.mjs',
   dimensions: 'engine/dimensions.mjs',
+  'job-policies': 'engine/job-policies.mjs',
   'job-priorities': 'engine/job-priorities.mjs',
   'server-dimensions': 'end-to-end/server-dimensions.mjs',
   codec: 'protocol/record-codec.mjs',

@@ -127,6 +127,14 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   const store = () => send(server, 'POST', '/cluster-variables/global', { body: credential });
   await expect.poll(async () => (await store()).status, EVENTUALLY).toBeOneOf([200, 400, 409]);
 
+  // An older gateway lacks the route, and a newer one rejects the policy until every broker is upgraded.
+  const policy = { jobType: `${name}-urgent`, maxActive: 1 };
+  const limit = async () => {
+    const { status, body } = await send(server, 'PUT', '/grevy/job-policies', { body: policy });
+    return status === 409 ? body.detail.slice(0, body.detail.indexOf(' while')) : status;
+  };
+  await expect.poll(limit, EVENTUALLY).toBeOneOf([200, 404, 'A job policy cannot be used']);
+
   const message = { name: 'unused', correlationKey: name, timeToLive: 60_000, businessId: name };
   await call('POST', '/messages/publication', message);
   const tidying = modelToXml(`process ${name}-tidying listeners=cancel:unanswered\n  start: startEvent`);

@@ -1,6 +1,7 @@
 // The strength of the random tests before a release. Every other command runs them with the lower counts that they have by default.
 export const LONG_RUNS = {
   'e2e/clients/java-client-8.5.test.ts': { GREVY_CLIENT_KILLS: 5 },
+  'e2e/clients/java-worker-outage.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/clients/other-runtimes.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/durability/durability.test.ts': { GREVY_KILLS: 50 },
   'e2e/durability/damaged-replica.test.ts': { GREVY_DAMAGES: 100 },
@@ -22,6 +23,7 @@ export const LONG_RUNS = {
   'e2e/simulation/replicated-log.test.ts': { GREVY_RANDOM_RUNS: 1000 },
   'e2e/simulation/whole-cluster.test.ts': { GREVY_RANDOM_RUNS: 36 },
   'packages/broker/test/core/failover.test.ts': { GREVY_RANDOM_RUNS: 100 },
+  'packages/broker/test/core/job-policies.test.ts': { GREVY_RANDOM_RUNS: 100 },
   'packages/engine/test/random-commands.test.ts': { GREVY_RANDOM_RUNS: 300 },
   'packages/engine/test/random-migrations.system.test.ts': { GREVY_RANDOM_RUNS: 200 },
   'packages/engine/test/random-modifications.system.test.ts': { GREVY_RANDOM_RUNS: 500 },

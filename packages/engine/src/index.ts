@@ -17,7 +17,7 @@ export { dueLowestKey } from './checks/lowest-key.js';
 export { dueReadyRoleUpgrade } from './checks/ready-roles.js';
 export { drainedDefinitions } from './checks/drained-definitions.js';
 export { dueJobBackoffs } from './checks/job-backoffs.js';
-export { jobQueueDueDate } from './checks/job-queues.js';
+export { jobQueueWork } from './checks/job-queues.js';
 export { PermitBudget } from './job-policies/permit-budget.js';
 export { queueIdOf } from './state/job-policies.js';
 export { dueJobTimeouts } from './checks/job-timeouts.js';

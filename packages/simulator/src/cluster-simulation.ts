@@ -6,7 +6,7 @@
  * confirmed was completed, and once; no key is created twice; every message, signal, deployment and deletion takes effect
  * exactly once; every batch operation ends, and executes each item at most once and only while it runs; replicas have the same
  * state at the same position, and in the end they are all at the same one, with the same history. Under a lasting
- * fault, readiness is true and the rest works steadily (lasting-faults.ts).
+ * fault, readiness is true and the rest works steadily (lasting-faults.ts). Every third seed also has a job policy (limited-jobs.ts).
  */
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import { BatchOperationEvents } from './batch-operation-events.js';
@@ -65,7 +65,7 @@ export interface ClusterSimulationResult {
 /** @throws {Error} what did not hold; the same seed gives the same run */
 export async function simulateCluster(seed: number): Promise<ClusterSimulationResult> {
   const cluster = new SimulatedCluster(new VirtualRuntime({ seed, startMs: START_MS }));
-  await cluster.run();
+  await cluster.run(seed % 3 === 1);
   return cluster.result;
 }
 
@@ -115,13 +115,15 @@ class SimulatedCluster {
     };
   }
 
-  async run(): Promise<void> {
+  async run(hasJobPolicy: boolean): Promise<void> {
     const [first] = this.#clients;
     await this.#drive(first?.deploy() ?? Promise.resolve());
     await this.#until(() =>
       this.#events.deliveries.count === 0 ? 'Nothing was deployed.' : this.#problem(),
     );
     await this.#drive(Promise.all(this.#clients.map(({ broadcaster }) => broadcaster.startListeners())));
+    const limited =
+      hasJobPolicy && first ? await this.#drive(first.startLimitedJobs(this.#events)) : undefined;
     const endMs = this.runtime.monotonicMs() + FAULTY_MS;
     this.#compareAgainAndAgain();
     const ordering = Promise.all(
@@ -131,9 +133,12 @@ class SimulatedCluster {
         clients.operator.workUntil(endMs),
       ]),
     );
+    const limiting = limited?.workWhile(() => this.runtime.monotonicMs() < endMs);
     await this.#drive(this.#disturb(endMs));
     this.#calmDown();
-    await this.#drive(Promise.all([ordering, this.#pause(LAST_FAULT_MS)]));
+    await this.#drive(Promise.all([ordering, limiting, this.#pause(LAST_FAULT_MS)]));
+    // Before further failovers, because a new leader would recover a lost permit.
+    if (limited !== undefined) await this.#drive(limited.conclude());
     for (let nodeId = 0; nodeId < SIZE.brokers; nodeId++) await this.#leadAlone(nodeId);
     await this.#drive(this.#endureLastingFault());
     await this.#until(() => this.#problem() ?? this.#brokers.difference());

@@ -1,9 +1,10 @@
 /** A gateway with a client and a worker in one process. They remember what they were told. */
 import { GrevyClient, inProcess } from '@grevy/client';
 import { clusteredGateway, type ClusteredGateway } from '@grevy/cluster';
-import { openGateway } from '@grevy/gateway';
+import { openGateway, type GatewayServices } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import type { ConfirmedEvents } from './confirmed-events.js';
+import { LimitedJobs } from './limited-jobs.js';
 import { LISTENER, SimulatedBroadcaster } from './simulated-broadcaster.js';
 import type { SimulatedNetwork } from './simulated-channel.js';
 import { PARKED, SimulatedOperator } from './simulated-operator.js';
@@ -66,6 +67,7 @@ export class SimulatedClients {
   readonly broadcaster: SimulatedBroadcaster;
   readonly operator: SimulatedOperator;
   readonly #client: GrevyClient;
+  readonly #services: GatewayServices;
   #orders = 0;
   #wrongJob: string | undefined;
 
@@ -87,6 +89,7 @@ export class SimulatedClients {
       runtime: process,
       environment: {},
     }));
+    this.#services = gateway.services;
     this.broadcaster = new SimulatedBroadcaster(name, client, process);
     this.operator = new SimulatedOperator(client, gateway.services, process);
     client.openWorker({
@@ -115,6 +118,12 @@ export class SimulatedClients {
 
   async deploy(): Promise<void> {
     await this.#untilDone(() => this.#client.deployResource({ resources: RESOURCES }));
+  }
+
+  async startLimitedJobs({ records }: ConfirmedEvents): Promise<LimitedJobs> {
+    const jobs = new LimitedJobs(this.#client, this.#services, this.process, records);
+    await jobs.start();
+    return jobs;
   }
 
   /** Creates instances, some at once and then none for a while. */

@@ -69,6 +69,8 @@ export type Outcome =
   | { readonly complete: Variables }
   | { readonly fail: { readonly retries: number; readonly errorMessage: string } }
   | { readonly throwError: { readonly errorCode: string; readonly errorMessage: string } }
+  /** Only for Java: gets the URL and completes the job, or throws. */
+  | { readonly call: string }
   | { readonly exception: string };
 
 export interface WorkerSettings {

@@ -5,26 +5,33 @@ import type { Result } from '../schema/result.js';
 import { decimal, flag, integer, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
 
-export const jobPolicyScope = object({
-  tenantId: optional(text, ''),
-  jobType: text,
-  processDefinitionId: optional(text),
-  elementId: optional(text),
-});
+// A misspelled field is refused even if it is empty, because leaving a field out widens or lifts the policy.
+export const jobPolicyScope = object(
+  {
+    tenantId: optional(text, ''),
+    jobType: text,
+    processDefinitionId: optional(text),
+    elementId: optional(text),
+  },
+  'refused',
+);
 
 const rate = object({ activations: integer, periodMs: decimal });
 
-export const jobPolicyRequest = object({
-  ...jobPolicyScope.fields,
-  backoff: optional(
-    object({ initialDelayMs: decimal, factor: optional(decimal), maxDelayMs: optional(decimal) }),
-  ),
-  maxTimeouts: optional(integer),
-  /** If it is left out, a paused policy stays paused. */
-  paused: optional(flag),
-  maxActive: optional(integer),
-  rate: optional(rate),
-});
+export const jobPolicyRequest = object(
+  {
+    ...jobPolicyScope.fields,
+    backoff: optional(
+      object({ initialDelayMs: decimal, factor: optional(decimal), maxDelayMs: optional(decimal) }),
+    ),
+    maxTimeouts: optional(integer),
+    /** If it is left out, a paused policy stays paused. */
+    paused: optional(flag),
+    maxActive: optional(integer),
+    rate: optional(rate),
+  },
+  'refused',
+);
 
 export const jobPolicy = object({
   tenantId: text,

@@ -4,7 +4,7 @@
  *
  * A backlog goes to streams in pages. The page grows while the streams take all jobs, and starts again at one job after a yield.
  */
-import { jobQueueDueDate, queueIdOf, type Engine } from '@grevy/engine';
+import { jobQueueWork, queueIdOf, type Engine } from '@grevy/engine';
 import { NO_KEY, VALUE_TYPES, type AnyRecord } from '@grevy/protocol';
 import { JOB_QUEUE_PUSHES, JOB_QUEUE_RETRY_MS } from '../limits.js';
 import type { CheckOutlet } from './check-outlet.js';
@@ -16,8 +16,12 @@ interface Schedule {
   isFirstOfLeader: boolean;
   dueDate: number;
   pageSize: number;
+  /** The pause after a yield begins with the next permit. Otherwise a blocked stream would use up a rate before any poll. */
+  hasYielded: boolean;
   pause: { readonly of: 'pushes' | 'commands'; readonly period: Period } | undefined;
 }
+
+const NO_WORK = { dueDate: Infinity, canPush: false };
 
 export class JobQueueCheck {
   readonly #schedules = new Map<string, Schedule>();
@@ -77,7 +81,7 @@ export class JobQueueCheck {
       );
       if (schedule === undefined) return;
       schedule.pageSize = 1;
-      schedule.pause = { of: 'pushes', period: new Period(JOB_QUEUE_RETRY_MS, at) };
+      schedule.hasYielded = true;
     } else if (
       records.some(affectsAllQueues) ||
       (command.intent === 'TIME_OUT' && first?.recordType !== 'EVENT')
@@ -98,14 +102,17 @@ export class JobQueueCheck {
     const schedule = this.#scheduleOf(id);
     if (schedule.isDispatching) return;
     if (schedule.pause?.period.restMs(at) === 0) schedule.pause = undefined;
-    const { pause, isFirstOfLeader, pageSize } = schedule;
-    schedule.dueDate =
-      pause?.of === 'commands'
-        ? Infinity
-        : jobQueueDueDate(this.engine, queue, pause === undefined, at.nowMs);
-    if (isFirstOfLeader || schedule.dueDate <= at.nowMs) {
+    const isResting = schedule.pause?.of === 'commands';
+    const { dueDate, canPush } = isResting ? NO_WORK : jobQueueWork(this.engine, queue, at.nowMs);
+    if (canPush && schedule.hasYielded) {
+      schedule.hasYielded = false;
+      schedule.pause = { of: 'pushes', period: new Period(JOB_QUEUE_RETRY_MS, at) };
+    }
+    const { pause, hasYielded, isFirstOfLeader, pageSize } = schedule;
+    const maxPushes = pause === undefined && !hasYielded ? pageSize : 0;
+    schedule.dueDate = dueDate;
+    if (isFirstOfLeader || dueDate <= at.nowMs || (canPush && maxPushes > 0)) {
       const { tenantId, jobType } = queue;
-      const maxPushes = pause === undefined ? pageSize : 0;
       const value = VALUE_TYPES.JOB_QUEUE.value.create({ tenantId, jobType, maxPushes, isFirstOfLeader });
       this.outlet.write([{ valueType: 'JOB_QUEUE', intent: 'DISPATCH', key: NO_KEY, value }]);
       schedule.isDispatching = true;
@@ -121,6 +128,7 @@ export class JobQueueCheck {
       isFirstOfLeader: false,
       dueDate: Infinity,
       pageSize: JOB_QUEUE_PUSHES.firstPage,
+      hasYielded: false,
       pause: undefined,
     };
     this.#schedules.set(id, schedule);

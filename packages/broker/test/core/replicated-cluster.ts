@@ -87,6 +87,15 @@ export class ReplicatedCluster implements ClientCluster {
     for (let passedMs = 0; passedMs < milliseconds; passedMs += STEP_MS) this.advance(STEP_MS);
   }
 
+  /** Returns the function that restores all logs as they are now. A backup has no commands that are on their way. */
+  backUp(): () => void {
+    const batchCounts = this.partitions.map(({ batchCount }) => batchCount);
+    return () => {
+      this.#sent.length = 0;
+      this.partitions.forEach((partition, index) => partition.loseLogFrom(batchCounts[index]));
+    };
+  }
+
   /** What is on its way is still late. */
   heal(): void {
     this.delaysOf = AT_ONCE;

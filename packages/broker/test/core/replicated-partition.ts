@@ -151,6 +151,10 @@ export class ReplicatedPartition implements ClientPartition {
     this.#leader.receive([command as never], this.options.now());
   }
 
+  ban(processInstanceKey: Key): void {
+    this.#leader.ban(processInstanceKey);
+  }
+
   pause(): void {
     this.#leader.pause();
   }

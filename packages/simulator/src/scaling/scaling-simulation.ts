@@ -121,7 +121,9 @@ class SimulatedChange {
   async #change(): Promise<number> {
     const { request, lostBrokerId, after } = this.scenario;
     await this.#clients.deploy();
-    const ordering = this.#keepOrdering();
+    const limited =
+      request.partitionCount === undefined ? undefined : await this.#clients.startLimitedJobs(this.#events);
+    const ordering = Promise.all([this.#keepOrdering(), limited?.workWhile(() => this.#isOrdering)]);
     if (lostBrokerId !== undefined) this.#brokers.processes[lostBrokerId]?.kill();
     const plan = await this.#plan(request);
     const crashed = this.#crashAt(crashOf(this.seed, plan.plannedChanges), plan.plannedChanges);
@@ -137,6 +139,7 @@ class SimulatedChange {
     await this.#until(() => this.#idlePartition());
     this.#isOrdering = false;
     await ordering;
+    await limited?.conclude();
     await this.#until(() => this.#clients.lossIn(this.#events) ?? this.#brokers.difference());
     return plan.plannedChanges.length;
   }

@@ -2,6 +2,7 @@
 import type { AnyRecord, JobValue, Key, RecordOf } from '@grevy/protocol';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
+import { governs, LoggedPolicies } from './job-policies.js';
 
 export function jobActivationsOracle(product: Product): Oracle {
   return {
@@ -37,6 +38,7 @@ class ActivationCheck {
   readonly #commands = new Map<number, RecordOf<'JOB'>>();
   /** Process instances that have been suspended at some time. */
   readonly #unjudged = new Set<Key>();
+  readonly #policies = new LoggedPolicies();
 
   read(record: AnyRecord): void {
     if (record.recordType === 'COMMAND' && record.valueType === 'JOB')
@@ -46,6 +48,7 @@ class ActivationCheck {
       this.#unjudged.add(record.value.processInstanceKey);
     if (record.valueType === 'JOB') this.#readJob(record);
     else if (record.valueType === 'JOB_BATCH') this.#readBatch(record);
+    else if (record.valueType === 'JOB_POLICY') this.#policies.read(record);
     else if (record.valueType === 'INCIDENT') this.#waiting.delete(record.value.jobKey);
     else if (record.valueType === 'PURGE' || record.valueType === 'ERROR') this.#waiting.clear();
   }
@@ -96,6 +99,8 @@ class ActivationCheck {
         other.tenantId === value.tenantId &&
         other.bpmnProcessId === value.bpmnProcessId &&
         !this.#unjudged.has(other.processInstanceKey) &&
+        // A policy of its own element may hold the other job back.
+        this.#policies.restricting(other).every((policy) => governs(policy, value)) &&
         (withLease || !this.#tokens.has(otherKey)) &&
         (other.priority === value.priority ? otherKey < key : other.priority > value.priority),
     );

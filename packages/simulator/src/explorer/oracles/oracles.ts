@@ -5,6 +5,7 @@ import { actorsOracle } from './actors.js';
 import { deadEndsOracle } from './dead-ends.js';
 import { errorsOracle } from './errors.js';
 import { jobActivationsOracle } from './job-activations.js';
+import { jobPoliciesOracle } from './job-policies.js';
 import { replayOracle } from './replay.js';
 import { searchesOracle } from './searches/searches-oracle.js';
 import { secretsOracle } from './secrets.js';
@@ -20,6 +21,7 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   accessOracle,
   actorsOracle,
   jobActivationsOracle,
+  jobPoliciesOracle,
   secretsOracle,
   suspensionOracle,
   deadEndsOracle,

@@ -1,6 +1,6 @@
 /** Whether a partition has anything left to do at the present time of the wall clock. */
 import type { Partition } from '@grevy/broker';
-import { drainedDefinitions, pendingSubscriptions, SCHEDULED_KINDS } from '@grevy/engine';
+import { drainedDefinitions, jobQueueWork, pendingSubscriptions, SCHEDULED_KINDS } from '@grevy/engine';
 import { isKey } from '@grevy/protocol';
 
 export interface PartitionView {
@@ -31,6 +31,8 @@ export function pendingWork(view: PartitionView): string | undefined {
   if (pendingSubscriptions(state).next().done !== true) return 'a message subscription is pending';
   if (state.batchOperations.hasAny('execute')) return 'a batch operation is running';
   if (drainedDefinitions(state).length > 0) return 'a definition has drained';
+  for (const [, queue] of state.jobPolicies.queues.entries())
+    if (jobQueueWork(leader.engine, queue, nowMs).dueDate <= nowMs) return 'a job queue has work';
   for (const [intent, { findDue, workOf }] of Object.entries(SCHEDULED_KINDS)) {
     // Work that rests although it could take effect counts as pending, so a lost wake-up is a finding.
     const mayRest = (key: number) =>

@@ -200,6 +200,11 @@ export const CHANGE_RULES: Rules = {
 
   ...management('/cluster-variables/global', 'CLUSTER_VARIABLE', 'name'),
   ...management('/cluster-variables/tenants/{tenantId}', 'CLUSTER_VARIABLE', 'name'),
+  ...each(
+    needs('PROCESS_DEFINITION', 'SUSPEND_PROCESS_INSTANCE', 'processDefinitionId'),
+    'PUT /grevy/job-policies',
+    ...['pause', 'resumption', 'deletion'].map((name) => `POST /grevy/job-policies/${name}`),
+  ),
   'POST /global-task-listeners': needs('GLOBAL_LISTENER', 'CREATE_TASK_LISTENER'),
   'PUT /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'UPDATE_TASK_LISTENER'),
   'DELETE /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'DELETE_TASK_LISTENER'),

@@ -145,6 +145,11 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
         rights.has('CLUSTER_VARIABLE', permission, value.name) &&
         rights.hasTenant(value.scope === 'GLOBAL' ? '<default>' : value.tenantId),
   ),
+  JOB_POLICY: management(
+    () =>
+      ({ value }, { rights }) =>
+        rights.has('PROCESS_DEFINITION', 'SUSPEND_PROCESS_INSTANCE', value.bpmnProcessId || '*'),
+  ),
   GLOBAL_LISTENER: management(
     (permission) =>
       (_event, { rights }) =>

@@ -19,10 +19,18 @@ export function partitionsOracle(product: Product): Oracle {
 /** The cases that docs/concepts/architecture.md names as depending on the partitions. */
 export function hadChoice(outcome: Outcome): boolean {
   return outcome.records.some(({ valueType, intent, value, rejectionType }) => {
-    if (valueType === 'JOB_BATCH') return value.jobs.length >= value.maxJobsToActivate;
+    if (valueType === 'JOB_BATCH')
+      return value.jobs.length >= value.maxJobsToActivate || isLimited(outcome, value.type);
     if (valueType === 'RESOURCE_DELETION') return rejectionType === 'INVALID_STATE';
     return valueType === 'MESSAGE_SUBSCRIPTION' && intent === 'CORRELATING' && hasRival(outcome, value);
   });
+}
+
+/** Under a limit, the partitions take turns. */
+function isLimited({ product }: Outcome, jobType: string): boolean {
+  return [...product.stateOf(1).jobPolicies.all()].some(
+    ({ value }) => value.jobType === jobType && value.maxActive + value.rateActivations > 0,
+  );
 }
 
 /** Whether another instance of the process has waited for the same message. */

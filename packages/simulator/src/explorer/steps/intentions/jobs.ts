@@ -32,6 +32,8 @@ export const JOB_INTENTIONS: readonly Intention[] = [
     isEssential: true,
     draw: onJob(update, /FAILED|ACTIVATED/),
   },
+  { operations: /^PUT \/grevy\/job-policies$|\/job-policies\/pause$/, weight: 3, draw: onJob(setPolicy) },
+  { operations: /\/job-policies\/(resumption|deletion)$/, weight: 1, draw: liftPolicy },
 ];
 
 function onJob(draw: (situation: Situation, job: Job) => Fields, states = /ACTIVAT/): Intention['draw'] {
@@ -116,4 +118,32 @@ function update({ dice }: Situation): Fields {
 
 function updateMany(situation: Situation, { type }: Job): Fields {
   return { ...update(situation), filter: { type } };
+}
+
+function setPolicy({ dice }: Situation, { type, tenantId, bpmnProcessId, elementId }: Job): Fields {
+  const depth = dice.integer(0, 2);
+  return {
+    tenantId,
+    jobType: type,
+    processDefinitionId: depth > 0 ? bpmnProcessId : undefined,
+    elementId: depth > 1 ? elementId : undefined,
+    // A constant backoff has no jitter, which would differ with the keys of a twin.
+    backoff: dice.chance(0.5) ? { initialDelayMs: 5000, factor: 2, maxDelayMs: 5000 } : undefined,
+    maxTimeouts: dice.chance(0.5) ? 1 : undefined,
+    paused: dice.chance(0.1),
+    maxActive: dice.chance(0.6) ? dice.integer(1, 2) : undefined,
+    rate: dice.chance(0.4) ? { activations: 1, periodMs: 10_000 } : undefined,
+  };
+}
+
+function liftPolicy({ dice, product }: Situation): Fields | undefined {
+  const policy = dice.anyOf([...product.stateOf(1).jobPolicies.all()])?.value;
+  if (policy === undefined) return undefined;
+  const { tenantId, jobType, bpmnProcessId, elementId } = policy;
+  return {
+    tenantId,
+    jobType,
+    processDefinitionId: bpmnProcessId || undefined,
+    elementId: elementId || undefined,
+  };
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.worker.JobHandler;
 import io.camunda.zeebe.client.api.worker.JobWorker;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,6 +52,13 @@ final class Workers {
     if (outcome.has("complete")) {
       final String variables = outcome.get("complete").toString();
       return (jobs, job) -> jobs.newCompleteCommand(job).variables(variables).send();
+    }
+    if (outcome.has("call")) {
+      final URI target = URI.create(outcome.get("call").textValue());
+      return (jobs, job) -> {
+        target.toURL().openStream().close();
+        jobs.newCompleteCommand(job).send();
+      };
     }
     if (outcome.has("fail")) {
       final JsonNode failure = outcome.get("fail");

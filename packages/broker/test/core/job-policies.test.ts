@@ -1,0 +1,321 @@
+// Pauses and limits across partitions (spec 38). GREVY_RANDOM_RUNS sets how many seeds are tried.
+import { NO_KEY, partitionOfKey } from '@grevy/protocol';
+import { seededRandom } from '@grevy/runtime';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { expect, it } from 'vitest';
+import { ReplicatedCluster } from './replicated-cluster.js';
+
+const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 1);
+const MODELS = ['a', 'b'].map((id) => ({
+  resourceName: `${id}.bpmn`,
+  resource: Buffer.from(
+    modelToXml(`process ${id}
+      start: startEvent
+      call: serviceTask type=work jobPriority="=priority"
+      f1: start -> call`),
+  ),
+}));
+
+function sceneOf(partitionCount, seed = 1, settings = {}) {
+  const random = seededRandom(seed);
+  const roll = (below) => Math.floor(random() * below);
+  const cluster = new ReplicatedCluster(partitionCount, roll, undefined, undefined, settings);
+  const send = (id, ...command) => {
+    const response = cluster.partition(id).send(...command);
+    cluster.deliver();
+    return response;
+  };
+  send(1, 'DEPLOYMENT', 'CREATE', NO_KEY, { resources: MODELS });
+  const ids = () => cluster.partitions.map((_, index) => index + 1);
+  const jobs = () =>
+    cluster.partitions.flatMap(({ state }) =>
+      [...state.jobs.entries()].map(([key, job]) => ({ key, ...job })),
+    );
+  const byKey = (valueType, intent, key, value = {}) =>
+    send(partitionOfKey(key), valueType, intent, key, value);
+  const instanceOf = (jobKey) => jobs().find(({ key }) => key === jobKey).value.processInstanceKey;
+  const onInstance = (valueType, intent, jobKey, value = {}) =>
+    byKey(valueType, intent, instanceOf(jobKey), { processInstanceKey: instanceOf(jobKey), ...value });
+  return {
+    cluster,
+    roll,
+    send,
+    ids,
+    jobs,
+    byKey,
+    instanceOf,
+    onInstance,
+    active: () =>
+      jobs()
+        .filter(({ state }) => state === 'ACTIVATED')
+        .map(({ key }) => key),
+    set: (policy, intent = 'SET') => send(1, 'JOB_POLICY', intent, NO_KEY, { jobType: 'work', ...policy }),
+    /** Returns the key of the job. */
+    create(id, bpmnProcessId = 'a', priority = 0) {
+      send(id, 'PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, {
+        bpmnProcessId,
+        variables: `{"priority":${priority}}`,
+      });
+      return [...cluster.partition(id).state.jobs.keys()].at(-1);
+    },
+    poll(fields = {}) {
+      const request = { type: 'work', timeout: 600_000, maxJobsToActivate: 100, ...fields };
+      return ids().flatMap(
+        (id) => send(id, 'JOB_BATCH', 'ACTIVATE', NO_KEY, request)?.record.value.jobKeys ?? [],
+      );
+    },
+    complete: (key) => byKey('JOB', 'COMPLETE', key),
+    migrateToB: (jobKey) =>
+      onInstance('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', jobKey, {
+        targetProcessDefinitionKey: cluster.partition(1).state.latestProcess('b', '<default>').value
+          .processDefinitionKey,
+        mapsEqualIds: true,
+      }),
+  };
+}
+
+it('passes one slot round five partitions, and writes nothing while the rest waits', () => {
+  const { cluster, set, create, poll, complete, ids } = sceneOf(5);
+  set({ maxActive: 1 });
+  for (const id of [...ids(), ...ids(), ...ids()]) create(id);
+  const turns = Array.from({ length: 10 }, () => poll().filter(complete).map(partitionOfKey));
+  expect(turns).toEqual([1, 2, 3, 4, 5, 1, 2, 3, 4, 5].map((id) => [id]));
+
+  const batchCounts = () => cluster.partitions.map(({ batchCount }) => batchCount);
+  const before = batchCounts();
+  cluster.pass(60_000);
+  expect(batchCounts()).toEqual(before);
+});
+
+it('counts the jobs that were active before the limit, and grants nothing before every partition has reported', () => {
+  const { cluster, set, create, poll, complete } = sceneOf(3);
+  const early = [create(3), create(3)];
+  poll();
+  const late = create(1);
+  cluster.delaysOf = ({ partitionId }) => [partitionId === 3 ? 5000 : 0];
+  set({ maxActive: 2 });
+  expect(cluster.partition(1).lastAnswer).toBeUndefined();
+  expect(poll()).toEqual([]);
+  cluster.heal();
+  cluster.pass(5000);
+  expect(poll()).toEqual([]);
+  complete(early[0]);
+  expect(poll()).toEqual([late]);
+});
+
+it('takes unused permits back when a limit is lowered', () => {
+  const { set, create, poll, ids } = sceneOf(3);
+  set({ maxActive: 3 });
+  for (const id of ids()) create(id);
+  set({ maxActive: 1 });
+  expect(poll()).toHaveLength(1);
+});
+
+it('takes an unused permit back when an active job is migrated under the limit', () => {
+  const { set, create, poll, migrateToB, complete } = sceneOf(3);
+  set({ bpmnProcessId: 'b', maxActive: 1 });
+  const migrated = create(2);
+  poll();
+  const waiting = create(3, 'b');
+  migrateToB(migrated);
+  expect(poll()).toEqual([]);
+  complete(migrated);
+  expect(poll()).toEqual([waiting]);
+});
+
+it('returns the permit of a rate one period after its use, and saves none up, also not by a pause', () => {
+  const { cluster, set, create, poll, ids } = sceneOf(3);
+  set({ rateActivations: 2, ratePeriodMs: 1000 });
+  for (const id of [...ids(), ...ids()]) create(id);
+  cluster.pass(10_000);
+  expect(poll()).toHaveLength(2);
+  set({}, 'PAUSE');
+  set({}, 'RESUME');
+  cluster.advance(999);
+  expect(poll()).toHaveLength(0);
+  cluster.advance(1);
+  expect(poll()).toHaveLength(2);
+});
+
+it('applies the pauses and limits of all policies of a job, in the order of priorities', () => {
+  const { set, create, poll, complete } = sceneOf(2);
+  set({ maxActive: 2, paused: true });
+  set({ bpmnProcessId: 'a', maxActive: 50 });
+  set({ bpmnProcessId: 'b', elementId: 'call', maxActive: 1 });
+  const [low, middle, high, alsoHigh] = [create(2), create(2, 'a', 1), create(2, 'b', 5), create(2, 'b', 5)];
+  expect(poll()).toEqual([]);
+  set({}, 'RESUME');
+  expect(poll()).toEqual([high, middle]);
+  complete(middle);
+  expect(poll()).toEqual([low]);
+  complete(high);
+  expect(poll()).toEqual([alsoHigh]);
+});
+
+it.each([
+  ['canceled', ({ onInstance }, key) => onInstance('PROCESS_INSTANCE', 'CANCEL', key)],
+  ['suspended', ({ onInstance }, key) => onInstance('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND', key)],
+  ['banned', ({ cluster, instanceOf }, key) => cluster.partition(2).ban(instanceOf(key))],
+  ['paused by a narrower policy', ({ set }) => set({ bpmnProcessId: 'b' }, 'PAUSE')],
+  [
+    'active, banned and past its deadline',
+    ({ cluster, instanceOf, poll }, key) => {
+      poll({ timeout: 25_000 });
+      cluster.partition(2).ban(instanceOf(key));
+    },
+  ],
+  [
+    'leased, and its worker has gone',
+    ({ poll, byKey }, key) => {
+      poll({ withLease: true });
+      byKey('JOB', 'FAIL', key, { retries: 1, ignoresLease: true });
+    },
+  ],
+])('moves the permit of a job that is %s', (_, disturb) => {
+  const scene = sceneOf(3);
+  scene.set({ maxActive: 1 });
+  disturb(scene, scene.create(2, 'b'));
+  const other = scene.create(3);
+  scene.cluster.pass(60_000);
+  expect(scene.poll()).toEqual([other]);
+});
+
+it('pushes only what a stream may take, and pushes a yielded job again after a pause', () => {
+  const stream = { streamId: 1, worker: 'w', timeoutMs: 60_000, fetchVariables: [], processIds: ['a'] };
+  const jobStreams = { streamFor: () => stream, streamsOf: () => [stream] };
+  const { cluster, set, create, active, byKey } = sceneOf(3, 1, { jobStreams });
+  set({ maxActive: 1 });
+  create(2, 'b');
+  const [first] = [create(3), create(3)];
+  expect(active()).toEqual([first]);
+  byKey('JOB', 'YIELD', first);
+  expect(active()).toEqual([]);
+  cluster.pass(1000);
+  expect(active()).toEqual([first]);
+});
+
+it('lets a poll have the next permit of a rate after a stream has yielded', () => {
+  const stream = { streamId: 1, worker: 'w', timeoutMs: 60_000, fetchVariables: [] };
+  const jobStreams = { streamFor: () => stream, streamsOf: () => [stream] };
+  const { cluster, set, create, poll, byKey } = sceneOf(1, 1, { jobStreams });
+  set({ rateActivations: 1, ratePeriodMs: 5000 });
+  const key = create(1);
+  byKey('JOB', 'YIELD', key);
+  cluster.pass(5000);
+  expect(poll()).toEqual([key]);
+});
+
+it.each([1, 2])('loses no slot when partition %i loses the end of its log', (id) => {
+  const { cluster, set, create, poll, complete, active } = sceneOf(2);
+  set({ maxActive: 1 });
+  for (let count = 0; count < 5; count++) create(2);
+  poll();
+  const { batchCount } = cluster.partition(id);
+  active().forEach(complete);
+  poll().forEach(complete);
+  cluster.advance(1000);
+  cluster.partition(id).loseLogFrom(batchCount);
+  cluster.pass(60_000);
+  for (let round = 0; round < 2; round++) {
+    poll();
+    expect(active()).toHaveLength(1);
+    active().forEach(complete);
+  }
+});
+
+it('keeps nothing but the last change once the policy is deleted and its jobs have ended', () => {
+  const { cluster, set, create, poll, complete } = sceneOf(2);
+  set({ maxActive: 1 });
+  const keys = [create(1), create(2)];
+  set({}, 'DELETE');
+  expect(poll().filter(complete)).toEqual(keys);
+  for (const { state } of cluster.partitions) {
+    const used = [...state.tables.dump()].filter(([name, rows]) => name.startsWith('job') && rows.size > 0);
+    expect(used.map(([name]) => name)).toEqual(['job-policies-last-change']);
+  }
+});
+
+it('forgets policies in a purge', () => {
+  const { set, create, poll, send } = sceneOf(2);
+  set({ maxActive: 1 });
+  create(2);
+  send(1, 'PURGE', 'PURGE', NO_KEY, {});
+  send(1, 'DEPLOYMENT', 'CREATE', NO_KEY, { resources: MODELS });
+  const keys = [create(1), create(2)];
+  expect(poll()).toEqual(keys);
+});
+
+it.each(Array.from({ length: RUNS }, (_, index) => index + 1))(
+  'keeps the limit and every slot through bad links, failovers, added partitions and a restore (seed %i)',
+  (seed) => {
+    const {
+      cluster,
+      roll,
+      set,
+      send,
+      create,
+      poll,
+      complete,
+      jobs,
+      active,
+      ids,
+      byKey,
+      onInstance,
+      migrateToB,
+    } = sceneOf(3, seed);
+    const maxActive = 1 + (seed % 2);
+    set({ maxActive, rateActivations: 3, ratePeriodMs: 1000 });
+    set({ bpmnProcessId: 'b', maxActive: 1 });
+    const anyId = () => 1 + roll(Math.max(3, cluster.partition(1).state.scaling.status.readyPartitionCount));
+    const onAnyJob = (change) => () => jobs().length > 0 && change(jobs()[roll(jobs().length)].key);
+    const steps = [
+      () => create(anyId(), 'a', roll(2)),
+      () => create(anyId(), 'b'),
+      () => active().forEach(complete),
+      () => cluster.restart(anyId()),
+      () => set({}, roll(4) === 0 ? 'PAUSE' : 'RESUME'),
+      onAnyJob((key) => byKey('JOB', 'FAIL', key, { retries: 1, retryBackoff: roll(2) * 500 })),
+      onAnyJob((key) => onInstance('PROCESS_INSTANCE', 'CANCEL', key)),
+      onAnyJob((key) => onInstance('PROCESS_INSTANCE_SUSPENSION', roll(2) === 0 ? 'SUSPEND' : 'RESUME', key)),
+      onAnyJob(migrateToB),
+    ];
+    const pollWithinLimit = () => {
+      poll({ timeout: 5000 });
+      expect(active().length).toBeLessThanOrEqual(maxActive);
+    };
+    const run = () => {
+      for (let count = 0; count < 20; count++) {
+        steps[roll(steps.length)]();
+        cluster.advance(roll(1000));
+        pollWithinLimit();
+      }
+    };
+    for (const id of [...ids(), ...ids()]) create(id);
+    cluster.delaysOf = () => [[0], [0], [roll(1500)], [0, roll(3000)], []][roll(5)];
+    run();
+    cluster.openPartitionsUpTo(5);
+    send(1, 'SCALE', 'SCALE_UP', NO_KEY, { partitionCount: 5 });
+    run();
+    const restore = cluster.backUp();
+    run();
+    restore();
+    run();
+
+    cluster.heal();
+    for (const partition of cluster.partitions) partition.loseLeaderAfter(Infinity);
+    cluster.pass(60_000);
+    set({}, 'RESUME');
+    for (const id of ids()) create(id, 'b');
+    for (const { key } of jobs()) onInstance('PROCESS_INSTANCE_SUSPENSION', 'RESUME', key);
+    for (let left = jobs().length; left > 0; left--) {
+      pollWithinLimit();
+      active().forEach(complete);
+      cluster.advance(1000);
+    }
+    expect(jobs()).toEqual([]);
+    for (const id of ids()) create(id);
+    expect(poll()).toHaveLength(maxActive);
+    expect(cluster.partitions.flatMap(({ differences }) => differences)).toEqual([]);
+  },
+  60_000,
+);

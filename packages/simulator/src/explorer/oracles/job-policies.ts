@@ -1,0 +1,82 @@
+/** No job is activated against a pause, `maxActive` or a rate (spec 38). */
+import type { JobPolicyValue, JobValue, Key, RecordOf } from '@grevy/protocol';
+import { type Oracle, Violation } from '../oracle.js';
+import type { Product } from '../product.js';
+
+const DEACTIVATIONS = ['COMPLETED', 'CANCELED', 'FAILED', 'ERROR_THROWN', 'TIMED_OUT', 'YIELDED'];
+
+export function governs(policy: JobPolicyValue, job: JobValue): boolean {
+  return (
+    policy.tenantId === job.tenantId &&
+    policy.jobType === job.type &&
+    ['', job.bpmnProcessId].includes(policy.bpmnProcessId) &&
+    ['', job.elementId].includes(policy.elementId)
+  );
+}
+
+/** The policies as their events have left them. */
+export class LoggedPolicies {
+  readonly #byScope = new Map<string, JobPolicyValue>();
+
+  read({ intent, value }: RecordOf<'JOB_POLICY'>): void {
+    const scope = JSON.stringify([value.tenantId, value.jobType, value.bpmnProcessId, value.elementId]);
+    if (intent === 'DELETED') this.#byScope.delete(scope);
+    else this.#byScope.set(scope, value);
+  }
+
+  restricting(job: JobValue): readonly JobPolicyValue[] {
+    return [...this.#byScope.values()].filter(
+      (each) => governs(each, job) && (each.paused || each.maxActive + each.rateActivations > 0),
+    );
+  }
+}
+
+export function jobPoliciesOracle(product: Product): Oracle {
+  return {
+    inspect() {
+      const check = new LimitCheck();
+      for (const record of product.records) {
+        if (record.recordType !== 'EVENT') continue;
+        if (record.valueType === 'JOB_POLICY') check.policies.read(record);
+        else if (record.valueType === 'JOB') check.readJob(record);
+        else if (record.valueType === 'JOB_BATCH') check.readBatch(record);
+      }
+    },
+  };
+}
+
+class LimitCheck {
+  readonly policies = new LoggedPolicies();
+  readonly #active = new Map<Key, JobValue>();
+  /** Since the last change of the policy. */
+  readonly #activationsMs = new Map<JobPolicyValue, readonly number[]>();
+
+  readJob({ key, intent, value }: RecordOf<'JOB'>): void {
+    if (DEACTIVATIONS.includes(intent)) this.#active.delete(key);
+    else if (this.#active.has(key)) this.#active.set(key, value);
+  }
+
+  readBatch({ value, timestamp, position }: RecordOf<'JOB_BATCH'>): void {
+    for (const [index, key] of value.jobKeys.entries()) {
+      const job = value.jobs[index];
+      if (job === undefined) continue;
+      this.#active.set(key, job);
+      for (const policy of this.policies.restricting(job)) {
+        const field = this.#brokenField(policy, timestamp);
+        if (field !== undefined)
+          throw new Violation(`jobs: an activation respects ${field}`, `the record at ${position}`);
+      }
+    }
+  }
+
+  #brokenField(policy: JobPolicyValue, nowMs: number): string | undefined {
+    const recent = (this.#activationsMs.get(policy) ?? []).filter(
+      (each) => each <= nowMs && each > nowMs - policy.ratePeriodMs,
+    );
+    this.#activationsMs.set(policy, [...recent, nowMs]);
+    if (policy.paused) return 'a pause';
+    if (recent.length >= (policy.rateActivations || Infinity)) return 'a rate';
+    const active = [...this.#active.values()].filter((job) => governs(policy, job));
+    return active.length > (policy.maxActive || Infinity) ? 'maxActive' : undefined;
+  }
+}
