@@ -180,6 +180,17 @@ it.each([
   expect(scene.poll()).toEqual([other]);
 });
 
+it('does not count the timeout of a job whose instance is suspended', () => {
+  const { cluster, set, create, poll, onInstance } = sceneOf(1);
+  set({ maxTimeouts: 1 });
+  const key = create(1);
+  poll({ timeout: 1000 });
+  onInstance('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND', key);
+  cluster.pass(60_000);
+  onInstance('PROCESS_INSTANCE_SUSPENSION', 'RESUME', key);
+  expect(poll()).toEqual([key]);
+});
+
 it('pushes only what a stream may take, and pushes a yielded job again after a pause', () => {
   const stream = { streamId: 1, worker: 'w', timeoutMs: 60_000, fetchVariables: [], processIds: ['a'] };
   const jobStreams = { streamFor: () => stream, streamsOf: () => [stream] };

@@ -49,7 +49,14 @@ export const jobRemoved: Applier<'JOB'> = (state, key, value) => {
 };
 
 export const jobTimedOut: Applier<'JOB'> = (state, key, value) => {
-  put(state, key, { state: waitingStateOf(state, value), backingOff: false, value }, 'timeout');
+  const jobState = waitingStateOf(state, value);
+  // A worker cannot report while the instance is suspended, so that timeout does not count.
+  put(
+    state,
+    key,
+    { state: jobState, backingOff: false, value },
+    jobState === 'SUSPENDED' ? undefined : 'timeout',
+  );
 };
 
 /** YIELDED and RECURRED_AFTER_BACKOFF: the job can be handed out again. */

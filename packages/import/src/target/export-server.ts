@@ -7,6 +7,7 @@ import { readImportState } from './import-status.js';
 import { lacksReadModel, type ServerConnection } from './server-connection.js';
 import { readHierarchies, readMessages, readResources } from './server-state.js';
 import { isBuiltIn } from './shared-data/identity-plan.js';
+import { findingsOfJobPolicies } from './shared-data/job-policies.js';
 import {
   readCaller,
   readClusterVariables,
@@ -25,7 +26,7 @@ export async function* exportServer(server: ServerConnection): SourceReading {
       yield { kind: 'hierarchy', hierarchy };
     for await (const entry of readMessages(server, partitionId)) yield { kind: 'message', entry };
   }
-  const findings = yield* sharedDataOfServer(server);
+  const findings = [...(yield* sharedDataOfServer(server)), ...(await findingsOfJobPolicies(server))];
   if ((await server.json<Hold>('GET', IMPORT_PATHS.hold)).since !== since)
     throw new ImportError(
       'The hold was lifted during the export, so the state may have changed. Export again.',
@@ -78,7 +79,7 @@ async function* sharedDataOfServer(server: ServerConnection): AsyncGenerator<Bun
     for (const value of await readGlobalListeners(server)) yield { kind: 'global-listener', value };
   } catch (error) {
     if (!lacksReadModel(error)) throw error;
-    const reason = `Cluster variables and global listeners could not be read: ${error.message}`;
+    const reason = `Cluster variables, global listeners and job policies could not be read: ${error.message}`;
     return [
       {
         kind: 'unread-settings',

@@ -19,7 +19,8 @@ export const timeOutJob: CommandHandler<'JOB'> = {
     const policy = processing.state.jobPolicies
       .governing(job.value)
       .find(({ maxTimeouts }) => maxTimeouts > 0);
-    if (policy === undefined || job.policyState.timeouts + 1 < policy.maxTimeouts)
+    const { state, policyState } = processing.state.jobs.getOrThrow(key);
+    if (policy === undefined || state === 'SUSPENDED' || policyState.timeouts < policy.maxTimeouts)
       return publishWork(processing, key, job.value);
     // A failure without retries is the incident that every tool can resolve (spec 38 §2).
     const errorMessage =
