@@ -91,7 +91,8 @@ test.skipIf(NATS_SERVER === undefined)(
     await worker.call('POST', `/jobs/${jobs[0].jobKey}/completion`, {});
     await start('ship', 'remote');
 
-    const orders = await Promise.all(Array.from({ length: INSTANCES }, () => start('order')));
+    const orders = [];
+    while (orders.length < INSTANCES) orders.push(await start('order'));
     const unserved = await start('ship', 'nobody');
     await expect
       .poll(() => api.call('GET', '/grevy/incidents/groups'), { ...EVENTUALLY, interval: 500 })
