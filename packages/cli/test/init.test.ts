@@ -56,6 +56,7 @@ it('keeps a README that is there', async () => {
   expect(written).toEqual([
     '.gitattributes',
     '.gitignore',
+    'config/application.yaml',
     'models/order.bpmn',
     'package.json',
     'src/main.ts',

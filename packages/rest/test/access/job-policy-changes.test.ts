@@ -55,6 +55,19 @@ it('lets an operator change the policies of their process only, and a worker non
   ]);
 });
 
+it('lists the policies that can govern the processes which a caller may read or suspend', async () => {
+  for (const processDefinitionId of [undefined, 'order', 'other'])
+    await post('pause', { jobType: 'pack', processDefinitionId });
+  const listed = async (permission: string) => {
+    const headers = caller(permission, { [`PROCESS_DEFINITION.${permission}_PROCESS_INSTANCE`]: ['order'] });
+    const { items } = (await send(server, 'GET', '/grevy/job-policies', { headers })).body;
+    return items.filter(({ jobType }) => jobType === 'pack').map((policy) => policy.processDefinitionId);
+  };
+  expect(await listed('READ')).toEqual([null, 'order']);
+  expect(await listed('SUSPEND')).toEqual([null, 'order']);
+  expect(await listed('UPDATE')).toEqual([]);
+});
+
 it.each([
   [{ maxActive: 0 }, 'maxActive'],
   [{ maxActiv: 0 }, 'maxActiv'],

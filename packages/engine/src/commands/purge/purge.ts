@@ -9,8 +9,6 @@
  */
 import {
   NO_KEY,
-  FEATURE_LEVELS,
-  NO_KEY,
   PURGE_PARTITION_ID,
   VALUE_TYPES,
   type CommandIntentOf,
@@ -153,7 +151,7 @@ function completePurge(processing: Processing, key: Key, changeId: number): Purg
   const value = purgeValue.create({ changeId });
   processing.event('PURGE', 'COMPLETED', key, value);
   const { state, environment } = processing;
-  if (state.featureLevel.has(FEATURE_LEVELS.GREVY_1_1)) {
+  if (state.featureLevel.has('GREVY_1_1')) {
     for (const policy of editedPolicies(state, environment.jobPolicies))
       processing.followUp('JOB_POLICY', 'CONFIGURE', NO_KEY, policy);
   }

@@ -79,6 +79,7 @@ export const READ_RULES: Rules = {
     ...below('POST /grevy', '/process-instances/search', '/inbox/search', '/messages/search'),
     'GET /grevy/waiting-reasons',
     'GET /grevy/connectors',
+    'GET /grevy/job-policies',
     'GET /grevy/workload',
     'GET /grevy/startable-processes',
     'GET /grevy/audit-groups',

@@ -36,6 +36,7 @@ const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
     'processInstanceKey',
   ].map((field) => [field, readsPartOfInstance(field)] as const),
   ['resourceName', readsDefinition],
+  ['paused', readsJobPolicy],
   ['processDefinitionId', byId('PROCESS_DEFINITION', READ, 'processDefinitionId')],
   ['scope', byId('CLUSTER_VARIABLE', 'READ', 'name')],
   ['afterNonGlobal', (_item, rights) => rights.has('GLOBAL_LISTENER', 'READ_TASK_LISTENER')],
@@ -75,6 +76,15 @@ function readsCommand(item: JsonObject, rights: Rights, entities: Entities): boo
 function readsDefinition(item: JsonObject, rights: Rights): boolean {
   if (item['resourceId'] !== undefined) return rights.has('RESOURCE', 'READ', textOf(item['resourceId']));
   return rights.onProcess('READ_PROCESS_DEFINITION', textOf(item['processDefinitionId']));
+}
+
+function readsJobPolicy(item: JsonObject, rights: Rights): boolean {
+  const processId = textOf(item['processDefinitionId']);
+  return [READ, 'SUSPEND_PROCESS_INSTANCE'].some((permission) =>
+    processId === ''
+      ? rights.hasAnywhere('PROCESS_DEFINITION', permission)
+      : rights.onProcess(permission, processId),
+  );
 }
 
 function readsBatch(item: JsonObject, rights: Rights, entities: Entities): boolean {

@@ -1,5 +1,6 @@
 /** The statistics of the jobs that were created in a period (docs/reference/rest.md, "Statistics"). */
-import { keyToText } from '@grevy/protocol';
+import { jobPolicyResult } from '@grevy/api';
+import { jobPolicyId, keyToText } from '@grevy/protocol';
 import { JOBS, jobLifeCycles } from '../entities/jobs.js';
 import { PROCESS_INSTANCES } from '../entities/process-instances.js';
 import { itemsOf } from '../entity.js';
@@ -127,4 +128,23 @@ export const openJobsByType: Check = async (operation, inspection) => {
   });
   const actual = await readItems({ operation }, inspection);
   expectCounts({ operation }, actual, expected, ['type'], ['waiting', 'activated', 'failed']);
+};
+
+export const jobPolicies: Check = async (operation, inspection) => {
+  const policies = new Map<string, Item>();
+  for (const event of inspection.history.events) {
+    if (event.valueType !== 'JOB_POLICY' || event.partitionId !== 1) continue;
+    if (event.intent === 'DELETED') policies.delete(jobPolicyId(event.value));
+    else if (event.intent !== 'CONFIGURED')
+      policies.set(jobPolicyId(event.value), { ...jobPolicyResult(event.value) });
+  }
+  const scope = ['tenantId', 'jobType', 'processDefinitionId', 'elementId'];
+  const actual = await readItems({ operation }, inspection);
+  expectCounts({ operation }, actual, [...policies.values()], scope, [
+    'paused',
+    'maxActive',
+    'maxTimeouts',
+    'rate',
+    'backoff',
+  ]);
 };
