@@ -93,10 +93,10 @@ test.skipIf(NATS_SERVER === undefined)(
 
     const orders = [];
     while (orders.length < INSTANCES) orders.push(await start('order'));
-    const unserved = await start('ship', 'nobody');
-    await expect
-      .poll(() => api.call('GET', '/grevy/incidents/groups'), { ...EVENTUALLY, interval: 500 })
-      .toMatchObject({ items: [{ activeIncidents: INCIDENTS }] });
+    await start('ship', 'nobody');
+    // A start that has timed out is repeated, which may add an instance.
+    const incidents = async () => (await api.call('GET', '/grevy/incidents/groups')).items[0].activeIncidents;
+    await expect.poll(incidents, { ...EVENTUALLY, interval: 500 }).toBeGreaterThanOrEqual(INCIDENTS);
     expect(new Set(orders.map((key) => BigInt(key) >> 51n)).size).toBe(3);
     await expect.poll(() => mailServer.about(''), EVENTUALLY).toEqual(mails('Alert'));
 
@@ -104,7 +104,7 @@ test.skipIf(NATS_SERVER === undefined)(
     await passChecks();
     expect(mailServer.about('')).toEqual(mails('Alert'));
 
-    for (const key of [...orders, unserved]) await api.call('POST', `/process-instances/${key}/cancellation`);
+    await api.call('POST', '/process-instances/cancellation', { filter: { state: 'ACTIVE' } });
     await expect
       .poll(() => mailServer.about(''), EVENTUALLY)
       .toEqual([...mails('Alert'), ...mails('Cleared')]);
