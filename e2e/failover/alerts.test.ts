@@ -12,7 +12,7 @@ import { Approvals, EVENTUALLY } from '@grevy/test-support/server/notified-peopl
 import { startServer } from '@grevy/test-support/server/running-server';
 import { MailServer } from '@grevy/test-support/servers/mail-server';
 
-const INCIDENTS = Number(process.env['GREVY_INCIDENTS'] ?? 100);
+const INCIDENTS = 10_000;
 const INSTANCES = 10;
 const FAILING_STEPS = STEPS.incident.replace(
   '</serviceTask>',
@@ -21,7 +21,7 @@ const FAILING_STEPS = STEPS.incident.replace(
   </extensionElements></multiInstanceLoopCharacteristics>$&`,
 );
 
-test.skipIf(NATS_SERVER === undefined)(
+test.skipIf(NATS_SERVER === undefined || process.env['GREVY_RELEASE_TEST'] !== 'true')(
   'each alert fires once and clears once, although its leader is lost in between',
   async () => {
     const mailServer = await MailServer.start();

@@ -12,6 +12,10 @@ const REASONS = [
     tests: { 'e2e/install/kubernetes.test.ts': 'in Kubernetes' },
   },
   {
+    reason: 'It raises 10,000 incidents in a cluster, so only `npm run test:release` switches it on.',
+    tests: { 'e2e/failover/alerts.test.ts': '' },
+  },
+  {
     reason: 'It restarts a cluster dozens of times, so only `npm run test:release` switches it on.',
     tests: { 'e2e/failover/damaged-files.test.ts': 'damaged files of NATS' },
   },

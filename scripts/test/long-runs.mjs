@@ -10,7 +10,7 @@ export const LONG_RUNS = {
   'e2e/engine/random-processes-on-threads.test.ts': { GREVY_RANDOM_RUNS: 30 },
   'e2e/exporters/killed-export.test.ts': { GREVY_KILLS: 50 },
   'e2e/exporters/postgresql-faults.test.ts': { GREVY_RANDOM_RUNS: 30 },
-  'e2e/failover/alerts.test.ts': { GREVY_INCIDENTS: 10_000 },
+  'e2e/failover/alerts.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/failover/chaos.test.ts': { GREVY_CHAOS_MINUTES: 60, GREVY_CHAOS_ORDERS: 20 },
   'e2e/failover/progress.test.ts': { GREVY_ALL_FAULTS: 'true' },
   'e2e/failover/damaged-files.test.ts': { GREVY_RELEASE_TEST: 'true' },

@@ -1,7 +1,9 @@
 // Which jobs count as unserved, and what the source of alerts reports when it cannot know.
+import { EventEmitter } from 'node:events';
 import { expect, test } from 'vitest';
 import { unservedConditions } from '../src/alerts/conditions.js';
 import { ServerAlertSource } from '../src/alerts/server-alert-source.js';
+import { respondToWorkerSurveys, WorkerSurvey } from '../src/cluster/worker-survey.js';
 import { MAX_ALERT_GROUPS } from '../src/limits.js';
 
 const GROUP = { tenantId: 'north', processDefinitionId: 'claim', elementId: 'pay', count: 2, oldestMs: 1 };
@@ -39,6 +41,24 @@ test('a stream serves the waiting jobs that a policy limits, and no others', () 
     { tenantId: 'north', count: 2 },
     { tenantId: 'south' },
   ]);
+});
+
+test('the workers of another gateway count until it has missed several surveys', () => {
+  const subjects = new EventEmitter();
+  const memberOf = (member: string) => ({
+    member,
+    publish: (message, subject) => subjects.emit(subject, message),
+    onNotification: (listener, subject) => subjects.on(subject, listener),
+  });
+  const gatewayOf = (waitsUntilMs: number) => ({
+    longPolling: { workers: { of: () => [{ ...SILENT, lastAskedMs: 0, waitsUntilMs }] } },
+  });
+  respondToWorkerSurveys(memberOf('other'), gatewayOf(Infinity));
+  const survey = new WorkerSurvey(gatewayOf(0), memberOf('own'));
+  expect(survey.workers(['ship'])).toEqual([]);
+  expect(survey.workers(['pay'])).toEqual([SILENT, POLLING]);
+  subjects.removeAllListeners('workers');
+  expect(Array.from({ length: 4 }, () => survey.workers(['pay']).length)).toEqual([2, 2, 2, 1]);
 });
 
 const ROW = { ...JOBS, causeId: 'c', deadlineMs: 1 };
