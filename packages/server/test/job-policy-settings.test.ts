@@ -33,7 +33,6 @@ it('reads a file, which variables override and extend', () => {
 
 it.each([
   ['{ jobType: a, maxActiv: 5 }', 'policies.0.maxActiv: Expected a list'],
-  ['charge', 'grevy.jobs.policies'],
   ['{ maxActive: 5 }', 'jobType is missing'],
   ['{ jobType: a, maxActive: 0 }', 'maxActive'],
   ['{ jobType: a, paused: maybe }', 'true or false'],

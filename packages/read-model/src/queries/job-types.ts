@@ -28,7 +28,7 @@ export interface JobsOfElement extends Omit<JobPolicyScope, 'jobType'> {
 export interface OpenJobs extends JobTypeStatus {
   /** The part of `waiting` that backs off. A broker of 1.0.0 does not send it. */
   readonly backingOff?: number;
-  /** Only for a type that a policy restricts, because this count reads each job. */
+  /** Only for a type that a policy restricts. */
   readonly byElement?: readonly JobsOfElement[];
   readonly byProcess?: readonly WaitingJobs[];
 }
@@ -49,7 +49,8 @@ interface JobTypeRow {
   readonly activated: number;
   readonly failed: number;
   readonly backingOff: number;
-  readonly isRestricted: number;
+  /** Null if no policy restricts the type, and 0 if the same policies govern all of its jobs. */
+  readonly policiesDiffer: number | null;
   readonly oldestMs: number | null;
   readonly elementId: string;
   readonly elementName: string | null;
@@ -96,7 +97,8 @@ export function jobTypes(
     .prepare<JobTypeRow>(
       // The counts come from an index, and only one job of each type is read.
       `SELECT n.name, t.*, elementId, e.name AS elementName, processId, tenantId, d.name AS processName,
-         EXISTS (SELECT 1 FROM jobPolicies WHERE jobType = n.name AND isRestricting) AS isRestricted
+         (SELECT max(bpmnProcessId <> '' OR (SELECT min(tenantId) <> max(tenantId) FROM processes))
+           FROM jobPolicies WHERE jobType = n.name AND isRestricting) AS policiesDiffer
        FROM (
          SELECT type, sum(phase IN (0, 2)) AS waiting, sum(phase = 1) AS activated, sum(phase = 3) AS failed,
            sum(phase = 2) AS backingOff, min(CASE WHEN phase = 0 THEN createdMs END) AS oldestMs
@@ -115,7 +117,7 @@ export function jobTypes(
       activated: row.activated,
       failed: row.failed,
       backingOff: row.backingOff,
-      ...(row.isRestricted === 1 && { byElement: byElement(row.name) }),
+      ...(row.policiesDiffer !== null && { byElement: row.policiesDiffer === 1 ? byElement(row.name) : [asOneElement(row)] }),
       oldestWaitingDate: dateOf(row.oldestMs),
       lastActivationDate: lastActivationDate(database, row.name, access),
       processDefinitionId: row.processId,
@@ -125,6 +127,12 @@ export function jobTypes(
       tenantId: row.tenantId,
       ...(typesByProcess.includes(row.name) && { byProcess: byProcess(row.name) }),
     }));
+}
+
+/** Counting by element reads each job. Where the same policies govern all jobs, one element can stand for the others. */
+function asOneElement(row: JobTypeRow): JobsOfElement {
+  const { tenantId, processId: bpmnProcessId, elementId, activated, oldestMs } = row;
+  return { tenantId, bpmnProcessId, elementId, waiting: row.waiting - row.backingOff, activated, oldestMs };
 }
 
 function lastActivationDate(database: Database, type: string, access: Access): string | null {
