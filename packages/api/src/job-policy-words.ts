@@ -1,7 +1,6 @@
 /** Describes job policies and their effect on a waiting job, in the same way for the monitor and the command line. */
 import type { JobPolicy } from './grevy/job-policies.js';
 import type { JobType } from './grevy/jobs.js';
-import { isHeldByPolicies } from './worker-presence.js';
 
 export type PolicyScope = Pick<JobPolicy, 'tenantId' | 'jobType' | 'processDefinitionId' | 'elementId'>;
 
@@ -49,6 +48,13 @@ function citePolicy(policy: JobPolicy, fields: Partial<JobPolicy>): string {
   return `job policy ‘${formatPolicyName(policy)}’ (${formatPolicy(fields)})`;
 }
 
+/** Cites the limits and rates that govern a job, whether they are reached or not. */
+export function citeLimits(governing: readonly JobPolicy[] = []): readonly string[] {
+  return governing
+    .filter(({ maxActive, rate }) => maxActive !== null || rate !== null)
+    .map((policy) => citePolicy(policy, { maxActive: policy.maxActive, rate: policy.rate }));
+}
+
 /** Cites the policy whose backoff applies unless the worker has named one. */
 export function citeBackoffPolicy(governing: readonly JobPolicy[] | undefined): string | undefined {
   const policy = governing?.find(({ backoff }) => backoff !== null);
@@ -62,14 +68,17 @@ export function citeBackoffPolicy(governing: readonly JobPolicy[] | undefined): 
 export function citeHoldingPolicy(
   governing: readonly JobPolicy[] | undefined,
   status: JobType | undefined,
-  now: number,
 ): string | undefined {
   if (governing === undefined) return undefined;
   const paused = governing.find((policy) => policy.paused);
   if (paused !== undefined) return citePolicy(paused, { paused: true });
-  if (status === undefined || !isHeldByPolicies(status, now)) return undefined;
-  for (const { reason, policy } of status.backlog) {
-    if (policy === null || reason === 'PAUSE' || !governing.some((each) => hasSameScope(each, policy)))
+  for (const { reason, policy, isExhausted } of status?.backlog ?? []) {
+    if (
+      policy === null ||
+      !isExhausted ||
+      reason === 'PAUSE' ||
+      !governing.some((each) => hasSameScope(each, policy))
+    )
       continue;
     return citePolicy(policy, reason === 'RATE' ? { rate: policy.rate } : { maxActive: policy.maxActive });
   }

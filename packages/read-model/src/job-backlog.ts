@@ -69,23 +69,32 @@ function restrictedBacklog(
     .sort((one, other) => (one.oldestMs ?? 0) - (other.oldestMs ?? 0));
   for (const { governing, activated } of groups)
     for (const allowance of governing) if (allowance.reason === 'LIMIT') allowance.free -= activated;
-  const exhausted = new Set<Allowance>();
+  const exhausted = new Set(allowances.filter(({ free }) => free <= 0));
+  const holders = new Set<Allowance>();
   const shares = groups.map((group) => {
     const free = Math.min(...group.governing.map((each) => each.free));
     const ready = Math.max(0, Math.min(group.waiting, free));
     const holder = ready < group.waiting ? group.governing.find((each) => each.free === free) : undefined;
-    if (holder !== undefined) exhausted.add(holder);
+    if (holder !== undefined) holders.add(holder);
     for (const allowance of group.governing) allowance.free -= ready;
     return { ...group, ready, holder };
   });
   const parts = shares.map(({ governing, waiting, oldestMs, ready, holder }): readonly JobBacklog[] => {
     const oldestDate = dateOf(oldestMs);
     // The head of a queue is old because of the policy, so its age must not call for more workers.
-    const isQueued = governing.some((each) => exhausted.has(each));
+    const isQueued = governing.some((each) => holders.has(each));
     return [
       { reason: 'WORKER', policy: null, count: ready, oldestDate: isQueued ? null : oldestDate },
       ...(holder
-        ? [{ reason: holder.reason, policy: holder.policy, count: waiting - ready, oldestDate }]
+        ? [
+            {
+              reason: holder.reason,
+              policy: holder.policy,
+              isExhausted: exhausted.has(holder),
+              count: waiting - ready,
+              oldestDate,
+            },
+          ]
         : []),
     ];
   });

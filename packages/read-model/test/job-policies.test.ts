@@ -30,7 +30,7 @@ it('applies a limit once to the jobs of all read models, and a narrow pause to i
   const [{ backlog }] = await jobTypesWithBacklog({ ask: async (name) => results[name] }, {}, FULL_ACCESS, 0);
   expect(backlog).toMatchObject([
     { reason: 'WORKER', count: 1, oldestDate: null },
-    { reason: 'LIMIT', count: 7, oldestDate: shard[0].oldestWaitingDate },
+    { reason: 'LIMIT', count: 7, isExhausted: false, oldestDate: shard[0].oldestWaitingDate },
     { reason: 'PAUSE', count: 10, policy: { processDefinitionId: 'refund' } },
   ]);
 });

@@ -1,7 +1,7 @@
 /** Open jobs by type, their workers, and the failures of a job. */
 import { listOf, object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
-import { date, int64, integer, text } from '../schema/scalars.js';
+import { date, flag, int64, integer, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
 import { jobPolicy } from './job-policies.js';
 
@@ -32,6 +32,8 @@ export const jobBacklog = object({
   reason: typedAs<'WORKER' | 'BACKOFF' | 'PAUSE' | 'LIMIT' | 'RATE'>(text),
   /** The policy with the pause, the limit or the rate. */
   policy: nullable(jobPolicy),
+  /** With a policy: whether it allows no activation now. If it does allow some, these jobs come after those. */
+  isExhausted: optional(flag),
   count: int64,
   /** Null for a backoff, and for jobs at the head of a queue whose age is caused by a policy. */
   oldestDate: nullable(date),

@@ -2,10 +2,10 @@
 import type { JobType, WaitingReason, WaitState } from '@grevy/api';
 import { connectorAdvice } from '@grevy/api/connector-types';
 import { summaryOf } from '@grevy/api/error-messages';
-import { citeBackoffPolicy, citeHoldingPolicy } from '@grevy/api/job-policy-words';
+import { citeBackoffPolicy, citeHoldingPolicy, citeLimits } from '@grevy/api/job-policy-words';
 import { formatListenerEvent, incidentInPlainWords } from '@grevy/api/plain-words';
 import { formatDate } from '../terminal/format-date.js';
-import { formatUnserved, type ProcessOfJob, unservedIn } from '@grevy/api/worker-presence';
+import { formatUnserved, isHeldByPolicies, type ProcessOfJob, unservedIn } from '@grevy/api/worker-presence';
 
 /** What is wrong, in one line and without a stack trace. */
 export function formatError({
@@ -32,15 +32,15 @@ export function formatReason(
       return `incident ${reason.incidentKey}: ${formatError(reason)}`;
     case 'JOB': {
       const status = jobTypes.find(({ type }) => type === reason.jobType);
-      const policy = citeHoldingPolicy(reason.policies, status, Date.now());
+      const policy = citeHoldingPolicy(reason.policies, status);
       if (policy !== undefined) return `the ${policy} to release its job${listenerOf(reason)}`;
-      return `a worker${reason.isLeased === true ? ' with leases' : ''} for jobs of type "${reason.jobType}"${listenerOf(reason)}; ${workersAsking(reason.jobType, jobTypes, process)}`;
+      const limits = citeLimits(reason.policies).map((limit) => `, under the ${limit}`);
+      return `a worker${reason.isLeased === true ? ' with leases' : ''} for jobs of type "${reason.jobType}"${listenerOf(reason)}${limits.join('')}; ${workersAsking(reason.jobType, jobTypes, process)}`;
     }
     case 'JOB_ACTIVATED':
       return `worker "${reason.worker}", which has the job of type "${reason.jobType}"${listenerOf(reason)} until ${formatDate(reason.deadline)}`;
     case 'JOB_BACKOFF': {
-      const policy =
-        citeHoldingPolicy(reason.policies, undefined, Date.now()) ?? citeBackoffPolicy(reason.policies);
+      const policy = citeHoldingPolicy(reason.policies, undefined) ?? citeBackoffPolicy(reason.policies);
       return `the next retry at ${formatDate(reason.retryDate)}, ${reason.retries} left${policy === undefined ? '' : `, under the ${policy}`}; failed with: ${summaryOf(reason.errorMessage)}`;
     }
     case 'USER_TASK':
@@ -82,6 +82,8 @@ function listenerOf({ listenerEventType: type }: { readonly listenerEventType: s
 
 function workersAsking(type: string, jobTypes: readonly JobType[], process: ProcessOfJob): string {
   const status = jobTypes.find((each) => each.type === type);
+  if (status !== undefined && status.streams > 0 && isHeldByPolicies(status, Date.now()))
+    return 'a job stream is open';
   const unserved = unservedIn(status, process);
   if (unserved !== undefined) return `no worker can activate them. ${formatUnserved(unserved)}`;
   const workers = status?.workers ?? [];

@@ -2,7 +2,7 @@
 import type { JobType, WaitingReason, WaitState, Worker } from '@grevy/api';
 import { CONNECTOR_NAMES, connectorAdvice, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import { summaryOf } from '@grevy/api/error-messages';
-import { citeBackoffPolicy, citeHoldingPolicy } from '@grevy/api/job-policy-words';
+import { citeBackoffPolicy, citeHoldingPolicy, citeLimits } from '@grevy/api/job-policy-words';
 import { formatListenerEvent, incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
 import {
   formatUnserved,
@@ -109,7 +109,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
         state: 'active',
         title: `${elementName} will be retried ${dueIn(reason.retryDate, around.now)}`,
         short: `Next retry ${dueIn(reason.retryDate, around.now)}`,
-        detail: backoffText(reason, around.now),
+        detail: backoffText(reason),
         ...lastErrorOf(reason),
         actions: [],
       };
@@ -284,7 +284,7 @@ function job(
     ...(failures === 0 ? [] : [triesText(reason)]),
   ];
   const status = jobTypes?.find((each) => each.type === type);
-  const policy = citeHoldingPolicy(reason.policies, status, now);
+  const policy = citeHoldingPolicy(reason.policies, status);
   if (policy !== undefined) {
     return {
       state: 'wait',
@@ -295,6 +295,7 @@ function job(
       actions,
     };
   }
+  notes.push(...citeLimits(reason.policies).map((limit) => `The ${limit} applies.`));
   if (reason.isLeased === true) {
     return {
       state: 'active',
@@ -308,8 +309,8 @@ function job(
       actions,
     };
   }
-  if (jobTypes === undefined) {
-    // Whether anybody asks for it is not known yet.
+  if (jobTypes === undefined || (status !== undefined && isHeldByPolicies(status, now))) {
+    // The workers are not known yet, or they are there and a policy paces them.
     return {
       state: 'active',
       title: `${elementName} is waiting for a worker`,
@@ -401,9 +402,9 @@ function assignmentText(reason: UserTaskReason, names: Names): string {
   return candidates === '' ? 'Unassigned.' : `Unassigned. Candidates: ${candidates}.`;
 }
 
-function backoffText(reason: Extract<WaitingReason, { kind: 'JOB_BACKOFF' }>, now: number): string {
+function backoffText(reason: Extract<WaitingReason, { kind: 'JOB_BACKOFF' }>): string {
   const backoff = citeBackoffPolicy(reason.policies);
-  const pause = citeHoldingPolicy(reason.policies, undefined, now);
+  const pause = citeHoldingPolicy(reason.policies, undefined);
   return [
     triesText(reason),
     ...(backoff === undefined ? [] : [`The ${backoff} sets the delay, unless the worker has named one.`]),

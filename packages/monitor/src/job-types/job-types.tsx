@@ -38,7 +38,6 @@ export function JobTypes({ query }: { query: URLSearchParams }) {
           <h1>Job types</h1>
           <input
             class="small"
-            type="search"
             aria-label="Filter job types"
             placeholder="Filter"
             value={filter}
