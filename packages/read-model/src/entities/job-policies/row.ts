@@ -1,13 +1,18 @@
 /** The rows of job policies. Each partition has its own copy, so that a query about its jobs needs no other broker. */
-import type { JobPolicyScope } from '@grevy/protocol';
 
 export interface JobPolicyTables {
   readonly jobPolicies: JobPolicyRow;
   readonly rateWindows: RateWindowRow;
 }
 
-export interface JobPolicyRow extends JobPolicyScope {
+export interface JobPolicyRow {
+  readonly jobType: string;
   readonly partition: number;
+  readonly tenantId: string;
+  /** Empty for all processes. */
+  readonly bpmnProcessId: string;
+  /** Empty for all elements. */
+  readonly elementId: string;
   readonly limitKey: number;
   /** 1 if the policy has a pause, `maxActive` or a rate. */
   readonly isRestricting: number;
