@@ -68,12 +68,16 @@ function alertOptions(
   configuration: Configuration,
   channels: readonly ChannelSettings[],
 ): AlertSettings | undefined {
-  const kindsOf = (channel: ChannelSettings['kind']) => {
-    const kinds = [...new Set(configuration.value(SETTINGS[`grevy.notifications.${channel}.alerts`]))];
+  const kindsOf = (
+    channel: ChannelSettings['kind'],
+    setting: `grevy.notifications.${typeof channel}.alerts`,
+  ) => {
+    const kinds = [...new Set(configuration.value(SETTINGS[setting]))];
     if (kinds.length === 0 || channels.some(({ kind }) => kind === channel)) return kinds;
-    throw problem(`grevy.notifications.${channel}.alerts`, `it needs grevy.notifications.${channel}.url`);
+    throw problem(setting, `it needs grevy.notifications.${channel}.url`);
   };
-  const [email, webhook] = [kindsOf('email'), kindsOf('webhook')];
+  const email = kindsOf('email', 'grevy.notifications.email.alerts');
+  const webhook = kindsOf('webhook', 'grevy.notifications.webhook.alerts');
   const recipients = configuration.value(SETTINGS[ALERT_RECIPIENTS]).map(alertRecipient);
   if ((email.length === 0) !== (recipients.length === 0))
     throw problem(ALERT_RECIPIENTS, 'set both this and grevy.notifications.email.alerts, or neither');
