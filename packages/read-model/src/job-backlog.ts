@@ -9,6 +9,8 @@ import type { ReadModel } from './read-model.js';
 
 export type JobsWithBacklog = Omit<OpenJobs, 'backingOff' | 'byElement'> & Pick<JobType, 'backlog'>;
 
+const NO_POLICY = { policy: null, isExhausted: false };
+
 /** How many more activations one field of a policy allows now. */
 interface Allowance extends ListedJobPolicy {
   readonly reason: JobBacklog['reason'];
@@ -33,13 +35,13 @@ export async function jobTypesWithBacklog(
         ? [
             {
               reason: 'WORKER',
-              policy: null,
+              ...NO_POLICY,
               count: jobs.waiting - backingOff,
               oldestDate: jobs.oldestWaitingDate,
             },
           ]
         : restrictedBacklog(jobs.type, byElement, allowances.get(jobs.type) ?? []);
-    const backoff: JobBacklog = { reason: 'BACKOFF', policy: null, count: backingOff, oldestDate: null };
+    const backoff: JobBacklog = { reason: 'BACKOFF', ...NO_POLICY, count: backingOff, oldestDate: null };
     return { ...jobs, backlog: [...activatable, backoff].filter(({ count }) => count > 0) };
   });
 }
@@ -84,7 +86,7 @@ function restrictedBacklog(
     // The head of a queue is old because of the policy, so its age must not call for more workers.
     const isQueued = governing.some((each) => holders.has(each));
     return [
-      { reason: 'WORKER', policy: null, count: ready, oldestDate: isQueued ? null : oldestDate },
+      { reason: 'WORKER', ...NO_POLICY, count: ready, oldestDate: isQueued ? null : oldestDate },
       ...(holder
         ? [
             {

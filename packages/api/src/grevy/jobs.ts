@@ -32,8 +32,8 @@ export const jobBacklog = object({
   reason: typedAs<'WORKER' | 'BACKOFF' | 'PAUSE' | 'LIMIT' | 'RATE'>(text),
   /** The policy with the pause, the limit or the rate. */
   policy: nullable(jobPolicy),
-  /** With a policy: whether it allows no activation now. If it does allow some, these jobs come after those. */
-  isExhausted: optional(flag),
+  /** Whether the policy allows no activation now. If it does allow some, these jobs come after those. */
+  isExhausted: flag,
   count: int64,
   /** Null for a backoff, and for jobs at the head of a queue whose age is caused by a policy. */
   oldestDate: nullable(date),
