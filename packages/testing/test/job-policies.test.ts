@@ -1,4 +1,4 @@
-// Job policies as the test of a process meets them (spec 38).
+// Job policies as the test of a process meets them (spec 38 §1).
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { expect, it, onTestFinished } from 'vitest';
 import { TestEngine } from '../src/index.js';

@@ -1,4 +1,4 @@
-/** Job policies in requests and responses (spec 38). A policy from a response is a valid request. */
+/** Job policies in requests and responses (spec 38 §1). A policy from a response is a valid request. */
 import type { JobPolicyValue } from '@grevy/protocol';
 import { object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';

@@ -1,4 +1,4 @@
-// Pauses and limits across partitions (spec 38). GREVY_RANDOM_RUNS sets how many seeds are tried.
+// Pauses and limits across partitions (spec 38 §4). GREVY_RANDOM_RUNS sets how many seeds are tried.
 import { NO_KEY, partitionOfKey } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { modelToXml } from '@grevy/test-support/models/model-language';

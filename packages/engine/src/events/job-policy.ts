@@ -1,4 +1,4 @@
-/** JOB_POLICY, JOB_QUEUE and JOB_PERMIT events, and what the events of a job change for its policies (spec 38). */
+/** JOB_POLICY, JOB_QUEUE and JOB_PERMIT events, and what the events of a job change for its policies (spec 38 §1). */
 import { permitBalance, type JobPolicyValue, type JobValue, type Key } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import {

@@ -1,4 +1,4 @@
-/** The job policies, which every partition has, and this partition's queues and permits (spec 38). */
+/** The job policies, which every partition has, and this partition's queues and permits (spec 38 §1). */
 import {
   governingJobPolicies,
   isKey,

@@ -1,4 +1,4 @@
-/** JOB_POLICY (spec 38): how the jobs of one type are retried and activated. The value type is Grevy's own. */
+/** JOB_POLICY (spec 38 §1): how the jobs of one type are retried and activated. The value type is Grevy's own. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';

@@ -1,4 +1,4 @@
-/** Setting, pausing, resuming and deleting a job policy (spec 38). The body names the policy, because its scope has four parts. */
+/** Setting, pausing, resuming and deleting a job policy (spec 38 §1). The body names the policy, because its scope has four parts. */
 import { jobPolicy, jobPolicyRequest, jobPolicyResult, jobPolicyScope } from '@grevy/api';
 import { changeJobPolicy, type ChangeJobPolicy } from '@grevy/gateway/commands/change-job-policy';
 import { jsonBody } from '../../http/request-body.js';

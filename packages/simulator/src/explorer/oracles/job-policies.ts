@@ -1,4 +1,4 @@
-/** No job is activated against a pause, `maxActive` or a rate (spec 38). */
+/** No job is activated against a pause, `maxActive` or a rate (spec 38 §1). */
 import type { JobPolicyValue, JobValue, Key, RecordOf } from '@grevy/protocol';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
