@@ -164,6 +164,12 @@ export const MAX_BACKUP_RETRY_MS = 60 * 60_000;
 /** How long a scrape waits for NATS or the backup store. Prometheus gives up after 10 s by default. */
 export const MAX_SCRAPE_WAIT_MS = 3_000;
 
+/** The job types that have their own series of waiting and active jobs. The others are summed up. */
+export const MAX_MEASURED_JOB_TYPES = 1_000;
+
+/** Job policies in the settings. A new leader writes the commands for all edited ones at once. */
+export const MAX_CONFIGURED_JOB_POLICIES = 1_000;
+
 /** So often a single broker tries to copy its data into a new cluster, before its start fails. */
 export const CONVERSION_ATTEMPTS = 3;
 
@@ -175,6 +181,12 @@ export const USER_TASK_SEARCH_CATCH_UP_MS = 5_000;
 
 /** How long a notification waits for the read model to show its task. It is retried after that. */
 export const NOTIFICATION_CATCH_UP_MS = 10_000;
+
+/** Groups of incidents, jobs or instances that a check of alerts reads from each shard. With so many, no alert of the kind clears. */
+export const MAX_ALERT_GROUPS = 20_000;
+
+/** Surveys for which a gateway's report of a worker counts. */
+export const KEPT_WORKER_SURVEYS = 3;
 
 /**
  * Records that the log keeps for an exporter of notifications before it is disabled. The exporter gives up its oldest

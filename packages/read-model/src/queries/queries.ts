@@ -21,6 +21,10 @@ import type {
   StartTimer,
 } from '@grevy/api';
 import type { Page } from '../query.js';
+import type { AlertGroupsQuery } from './alerts/alert-group.js';
+import type { IncidentCause } from './alerts/incident-causes.js';
+import type { JobQueue } from './alerts/job-queues.js';
+import type { MissedDeadline } from './alerts/missed-deadlines.js';
 import type { BusiestInstancesQuery } from './busiest-instances.js';
 import type { MessageOverviewQuery } from './messages/message-overview.js';
 import type { Candidates, CandidatesQuery } from './messages/near-miss-candidates.js';
@@ -56,6 +60,7 @@ import type { InstanceRecords, InstanceRecordsQuery } from './instance-records.j
 import type { InstanceStepsQuery } from './instance-steps.js';
 import type { JobFailuresQuery } from './job-failures.js';
 import type { JobEventCount, JobStatisticsQuery } from './job-statistics.js';
+import type { JobPoliciesQuery, ListedJobPolicy } from './job-policies.js';
 import type { JobTypesQuery, OpenJobs } from './job-types.js';
 import type { LookUpQuery } from './look-up.js';
 import type { ElementTimes, ElementTimesQuery } from './performance/element-times.js';
@@ -107,6 +112,7 @@ export interface Queries {
   readonly 'job-failures': QueryType<JobFailuresQuery, readonly JobFailure[]>;
   readonly 'job-statistics': QueryType<JobStatisticsQuery, readonly JobEventCount[]>;
   readonly 'task-workload': QueryType<TaskWorkloadQuery, WorkloadCounts>;
+  readonly 'job-policies': QueryType<JobPoliciesQuery, readonly ListedJobPolicy[]>;
   readonly 'job-types': QueryType<JobTypesQuery, readonly OpenJobs[]>;
   readonly 'look-up': QueryType<LookUpQuery, FoundEntity | undefined>;
   readonly 'message-overview': QueryType<MessageOverviewQuery, MessageOverview>;
@@ -136,6 +142,9 @@ export interface Queries {
   readonly 'case-messages': QueryType<AddressesQuery, readonly CaseMessage[]>;
   readonly 'existing-instances': QueryType<KeysQuery, readonly number[]>;
   readonly 'held-documents': QueryType<HeldDocumentsQuery, readonly number[]>;
+  readonly 'incident-causes': QueryType<AlertGroupsQuery, readonly IncidentCause[]>;
+  readonly 'job-queues': QueryType<AlertGroupsQuery, readonly JobQueue[]>;
+  readonly 'missed-deadlines': QueryType<AlertGroupsQuery, readonly MissedDeadline[]>;
   readonly 'references-of-holders': QueryType<KeysQuery, readonly DocumentReference[]>;
   readonly 'released-references': QueryType<ReleasedReferencesQuery, readonly DocumentReference[]>;
 }

@@ -1,5 +1,8 @@
 /** The definition of each query by its name. A query in `Queries` does not compile until it has one. */
 import type { Access } from '@grevy/protocol';
+import { INCIDENT_CAUSES } from './alerts/incident-causes.js';
+import { JOB_QUEUES } from './alerts/job-queues.js';
+import { MISSED_DEADLINES } from './alerts/missed-deadlines.js';
 import { BUSIEST_ROOT_INSTANCES } from './busiest-instances.js';
 import { MESSAGE_OVERVIEW } from './messages/message-overview.js';
 import { NEAR_MISS_CANDIDATES } from './messages/near-miss-candidates.js';
@@ -27,6 +30,7 @@ import { INSTANCE_HISTORY } from './instance-history.js';
 import { INSTANCE_RECORDS } from './instance-records.js';
 import { INSTANCE_STEPS } from './instance-steps.js';
 import { JOB_FAILURES } from './job-failures.js';
+import { JOB_POLICY_LIST } from './job-policies.js';
 import { JOB_STATISTICS } from './job-statistics.js';
 import { TASK_WORKLOAD } from './task-workload.js';
 import { JOB_TYPES } from './job-types.js';
@@ -79,6 +83,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'instance-records': INSTANCE_RECORDS,
   'instance-steps': INSTANCE_STEPS,
   'job-failures': JOB_FAILURES,
+  'job-policies': JOB_POLICY_LIST,
   'job-statistics': JOB_STATISTICS,
   'task-workload': TASK_WORKLOAD,
   'job-types': JOB_TYPES,
@@ -105,6 +110,9 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'case-messages': CASE_MESSAGES,
   'existing-instances': EXISTING_INSTANCES,
   'held-documents': HELD_DOCUMENTS,
+  'incident-causes': INCIDENT_CAUSES,
+  'job-queues': JOB_QUEUES,
+  'missed-deadlines': MISSED_DEADLINES,
   'references-of-holders': REFERENCES_OF_HOLDERS,
   'released-references': RELEASED_REFERENCES,
 };
