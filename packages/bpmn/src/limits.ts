@@ -26,11 +26,16 @@ export const BPMN_LIMITS = {
   evaluationSurcharge: 100,
   /** Characters of a cron expression for which each day that is searched counts as one evaluation step. */
   cronCharactersPerStep: 16,
+  /** Most elements with an id in a file whose diagram is completed. */
+  maxLayoutElements: 10_000,
+  /** Comparisons of a route with an obstacle, for all edges of a diagram. A huge diagram gets worse routes instead of taking long. */
+  maxLayoutComparisons: 50_000_000,
 } as const;
 
 export const BPMN_LIMIT_MESSAGES = {
   mappingLength: `The variable mappings of an element are longer than ${BPMN_LIMITS.maxMappingLength} characters in all.`,
   targetDepth: `Expected a target of at most ${BPMN_LIMITS.maxTargetDepth} nested names, but it has more.`,
+  layoutElements: `The file has more than ${BPMN_LIMITS.maxLayoutElements} elements, which is too many to lay out.`,
   cronLength: `Cron expression is longer than ${BPMN_LIMITS.maxCronLength} characters`,
 } as const;
 

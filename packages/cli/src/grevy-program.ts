@@ -26,6 +26,7 @@ import { addServerCommands } from './commands/server-commands.js';
 import { addTimerCommands } from './commands/timer-commands.js';
 import { TEMPLATE_NAMES, type TemplateName } from './init/templates.js';
 import type { CoverageOptions } from './commands/coverage.js';
+import type { LayoutOptions } from './commands/layout.js';
 import type { PreviewOptions } from './commands/preview.js';
 import { addReplayCommand } from './commands/replay-command.js';
 import type { SimulateOptions } from './commands/simulate.js';
@@ -206,6 +207,19 @@ function addGatewayCommands(program: Command): void {
     .action(async (files: readonly string[], options: CheckOptions) => {
       const { check } = await import('./commands/check.js');
       await check(files, options);
+    });
+  program
+    .command('layout')
+    .summary('Complete the diagrams of BPMN files')
+    .description(
+      'Draw the elements that the diagram of a BPMN file lacks, route rewired flows again, remove the shapes of deleted elements, and save the file. What is drawn stays in place, unless a pool, a lane or a sub-process has to grow.',
+    )
+    .argument('<files...>', 'files, or folders with such files')
+    .option('--check', 'change nothing, and exit with 1 if a diagram is incomplete')
+    .option('--json', 'print JSON')
+    .action(async (files: readonly string[], options: LayoutOptions) => {
+      const { layout } = await import('./commands/layout.js');
+      await layout(files, options);
     });
   program
     .command('preview')

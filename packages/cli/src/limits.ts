@@ -1,5 +1,8 @@
 /** Every bound of the command line, in one place. */
 
+/** `grevy layout` counts the changed elements of a file instead of naming more than these. */
+export const MAX_LISTED_LAYOUT_IDS = 10;
+
 /** Largest argument that is read from a file or from standard input, in bytes: more than any gateway takes. */
 export const MAX_ARGUMENT_BYTES = 64 * 1024 * 1024;
 

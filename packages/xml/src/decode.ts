@@ -50,12 +50,17 @@ const ALIASES = new Map([
 ]);
 
 export function decode(bytes: Uint8Array): Decoded {
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return decodeUtf16(bytes.subarray(2), 'utf-16be');
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return decodeUtf16(bytes.subarray(2), 'utf-16le');
-  if (UTF_16_BE_START.every((byte, index) => bytes[index] === byte)) return decodeUtf16(bytes, 'utf-16be');
-  if (UTF_16_LE_START.every((byte, index) => bytes[index] === byte)) return decodeUtf16(bytes, 'utf-16le');
+  const utf16 = utf16Of(bytes);
+  if (utf16 !== undefined) return decodeUtf16((bytes[0] ?? 0) >= 0xfe ? bytes.subarray(2) : bytes, utf16);
   const text = hasUtf8Mark(bytes) ? bytes.subarray(UTF_8_MARK.length) : bytes;
   return decodeBytes(text, declaredEncoding(decodeLatin1(text.subarray(0, 200))) ?? 'UTF-8');
+}
+
+/** Undefined for the encodings in which an ASCII character is one byte. */
+export function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+  const startsWith = (start: readonly number[]) => start.every((byte, index) => bytes[index] === byte);
+  if (startsWith([0xfe, 0xff]) || startsWith(UTF_16_BE_START)) return 'utf-16be';
+  return startsWith([0xff, 0xfe]) || startsWith(UTF_16_LE_START) ? 'utf-16le' : undefined;
 }
 
 /**
@@ -102,7 +107,7 @@ function undecodable(message: string, readable = ''): Decoded {
 }
 
 /** The encoding of the XML declaration with which a text begins. */
-function declaredEncoding(text: string): string | undefined {
+export function declaredEncoding(text: string): string | undefined {
   return ENCODING_DECLARATION.exec(text)?.[2];
 }
 
@@ -114,7 +119,7 @@ function decodeAscii(bytes: Uint8Array): Decoded {
 }
 
 /** Every byte is the code of its character. */
-function decodeLatin1(bytes: Uint8Array): string {
+export function decodeLatin1(bytes: Uint8Array): string {
   let text = '';
   for (const byte of bytes) text += String.fromCharCode(byte);
   return text;
@@ -162,7 +167,7 @@ function decodeUtf16(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): Deco
   );
 }
 
-function decodeUnits(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): string {
+export function decodeUnits(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): string {
   const [high, low] = encoding === 'utf-16be' ? [0, 1] : [1, 0];
   let text = '';
   for (let i = 0; i + 1 < bytes.length; i += 2) {

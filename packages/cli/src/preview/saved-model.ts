@@ -114,7 +114,7 @@ function readForm(path: string, bytes: Uint8Array, findings: readonly PreviewFin
   };
 }
 
-/** A diagram leaves out a flow that leads nowhere, but the automatic layout fails at one. */
+/** A diagram leaves out a flow that leads nowhere, but without a diagram such a flow would rearrange the automatic layout. */
 function isDrawable(root: XmlElement): boolean {
   if (root.namespace !== BPMN) return false;
   const elements = [...descendantsOf(root)];

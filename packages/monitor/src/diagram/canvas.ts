@@ -3,6 +3,7 @@ import NavigatedViewer from 'bpmn-js/lib/NavigatedViewer';
 import { type Badge, badgeElement, badgePosition, badgesByElement } from './badges.js';
 import { fit } from './fit.js';
 import { keepWordsWhole, type TextRendererService, textStyles } from './labels.js';
+import { withCompleteDiagram } from './layout.js';
 import type { CanvasService, EventBusService, OverlaysService, RegistryService } from './services.js';
 
 /** Style classes by element or flow. */
@@ -60,7 +61,7 @@ export class Canvas {
     canvas.#focus = focus;
     canvas.#isWhole = isWhole;
     try {
-      await canvas.#viewer.importXML(xml);
+      await canvas.#viewer.importXML(withCompleteDiagram(xml));
     } catch (error) {
       canvas.close();
       throw error;

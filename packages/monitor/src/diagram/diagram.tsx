@@ -29,8 +29,6 @@ interface DiagramProps {
 
 const loadCanvas = () => import('./canvas.js');
 
-const HAS_PICTURE = /<(?:[\w.-]+:)?BPMNShape\b/;
-
 type Drawing = 'drawing' | 'drawn' | 'impossible';
 
 export function Diagram({
@@ -143,10 +141,5 @@ async function draw(
   onPick: (elementId: string | undefined) => void,
 ): Promise<Canvas> {
   const { Canvas } = await loadCanvas();
-  return Canvas.draw(box, HAS_PICTURE.test(xml) ? xml : await withPicture(xml), opening, onPick);
-}
-
-async function withPicture(xml: string): Promise<string> {
-  const { laidOut } = await import('./layout.js');
-  return laidOut(xml);
+  return Canvas.draw(box, xml, opening, onPick);
 }

@@ -1,31 +1,14 @@
-/** A picture for models that were deployed without one. The deployed file stays as it is. */
-import { layoutProcess } from 'bpmn-auto-layout';
+/** Draws the elements that the diagram of a model lacks. The deployed file stays as it is. */
+import { completeDiagram } from '@grevy/bpmn/layout';
 
-const BPMN = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
-
-/** @throws Error when the model cannot be laid out */
-export async function laidOut(xml: string): Promise<string> {
-  const document = new DOMParser().parseFromString(xml, 'text/xml');
-  for (const flow of document.getElementsByTagNameNS(BPMN, 'sequenceFlow')) {
-    refer(document, flow.getAttribute('targetRef'), 'incoming', flow.getAttribute('id'));
-    refer(document, flow.getAttribute('sourceRef'), 'outgoing', flow.getAttribute('id'));
+/** A model that cannot be laid out is shown with the diagram that it has. */
+export function withCompleteDiagram(xml: string): string {
+  try {
+    // The text is decoded already, whichever encoding its declaration names.
+    const result = completeDiagram(new TextEncoder().encode(xml.replace(/^\uFEFF?<\?xml\s[^>]*>/, '')));
+    return result.ok && result.bytes !== undefined ? new TextDecoder().decode(result.bytes) : xml;
+  } catch (error) {
+    reportError(error);
+    return xml;
   }
-  return layoutProcess(new XMLSerializer().serializeToString(document));
-}
-
-/** Without these references, which are optional in BPMN, the layout draws no lines. */
-function refer(document: Document, nodeId: string | null, name: string, flowId: string | null): void {
-  const node = [...document.getElementsByTagNameNS(BPMN, '*')].find(
-    (each) => each.getAttribute('id') === nodeId,
-  );
-  const isThere = [...(node?.children ?? [])].some(
-    (child) => child.localName === name && child.textContent?.trim() === flowId,
-  );
-  if (node === undefined || isThere) return;
-  const reference = document.createElementNS(BPMN, node.prefix === null ? name : `${node.prefix}:${name}`);
-  reference.textContent = flowId;
-  const first = [...node.children].find(
-    ({ localName }) => !['documentation', 'extensionElements', 'incoming', 'outgoing'].includes(localName),
-  );
-  node.insertBefore(reference, first ?? null);
 }

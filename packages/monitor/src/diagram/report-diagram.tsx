@@ -2,9 +2,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Badge } from './badges.js';
 import { Canvas, type Marks } from './canvas.js';
-import { laidOut } from './layout.js';
-
-const HAS_PICTURE = /<(?:[\w.-]+:)?BPMNShape\b/;
 
 export interface ReportDiagramProps {
   readonly xml: string;
@@ -22,9 +19,9 @@ export function ReportDiagram({ xml, name, focus, marks, badges }: ReportDiagram
   useEffect(() => {
     const place = box.current;
     if (place === null) return undefined;
-    const drawing = (HAS_PICTURE.test(xml) ? Promise.resolve(xml) : laidOut(xml))
-      .then((text) => Canvas.draw(place, text, { focus, isWhole: false }, () => undefined))
-      .catch(() => undefined);
+    const drawing = Canvas.draw(place, xml, { focus, isWhole: false }, () => undefined).catch(
+      () => undefined,
+    );
     void drawing.then((canvas) => {
       canvas?.show(marks, badges);
       setDrawn(canvas !== undefined);

@@ -1,0 +1,61 @@
+/** Finds a place for new shapes that covers nothing, and enlarges the container if that has none. */
+import { type Box, cheapest, contains, endOf, overlaps, padded } from './geometry.js';
+import { makeSpace } from './make-space.js';
+import { isInside } from './model-graph.js';
+import { isObstacle, type Plane, type Shape } from './plane.js';
+
+const MARGIN = { x: 18, y: 20 };
+/** Between two rows there is space for labels and for a flow. */
+const ROW_GAP = 60;
+const PADDING = { x: 50, y: 40 };
+
+/** The nearest free box above or below the wanted one. */
+export function claimSpace(plane: Plane, container: Shape | undefined, wanted: Box): Box {
+  const fits = (box: Box) =>
+    container === undefined ||
+    (box.y - MARGIN.y >= container.box.y && endOf(box, 'y') + MARGIN.y <= endOf(container.box, 'y'));
+  const start = container && {
+    ...wanted,
+    x: Math.max(wanted.x, container.box.x + PADDING.x),
+    y: fits(wanted) ? wanted.y : Math.max(wanted.y, container.box.y + PADDING.y),
+  };
+  const box = nearestFreeBox(start ?? wanted, obstaclesIn(plane, container), fits);
+  if (container === undefined) return box;
+  for (const axis of ['x', 'y'] as const) {
+    const spare = endOf(container.box, axis) - endOf(box, axis);
+    if (spare < MARGIN[axis] || container.isNew) makeSpace(plane, container, axis, PADDING[axis] - spare);
+  }
+  return box;
+}
+
+function nearestFreeBox(wanted: Box, obstacles: readonly Box[], fits: (box: Box) => boolean): Box {
+  const { x, width } = padded(wanted, MARGIN.x);
+  const column = obstacles.filter((box) => box.x < x + width && x < box.x + box.width);
+  const gapAt = (box: Box) => (box.height < MARGIN.y || box.width === 0 ? MARGIN.y : ROW_GAP);
+  let [below, above] = [wanted, wanted];
+  for (const box of column.sort((a, b) => a.y - b.y))
+    if (overlaps(padded(below, MARGIN.x, MARGIN.y), box))
+      below = { ...wanted, y: endOf(box, 'y') + gapAt(box) };
+  for (const box of column.sort((a, b) => endOf(b, 'y') - endOf(a, 'y')))
+    if (overlaps(padded(above, MARGIN.x, MARGIN.y), box))
+      above = { ...wanted, y: box.y - gapAt(box) - wanted.height };
+  // Branches are read from the top down, so a place above has to be much nearer.
+  const costOf = ({ y }: Box) => (y < wanted.y ? 3 * (wanted.y - y) : y - wanted.y);
+  return cheapest((above.y > 0 ? [below, above] : [below]).filter(fits), costOf) ?? below;
+}
+
+/** Shapes outside the container are no obstacles, because they give way when it grows. */
+function obstaclesIn(plane: Plane, container: Shape | undefined): readonly Box[] {
+  const isAround = ({ element, box }: Shape) =>
+    container !== undefined &&
+    (contains(box, container.box) ||
+      isInside(container.element, element) ||
+      plane.graph.hosts.get(element) === container.element);
+  const shapes = [...plane.shapes.values()].filter((shape) => isObstacle(shape) && !isAround(shape));
+  const boxes = shapes.map(({ box }) => box).concat(plane.linesAndLabels());
+  if (container === undefined) return boxes;
+  const bottom = endOf(container.box, 'y');
+  return boxes
+    .filter((box) => overlaps(box, container.box))
+    .map((box) => (endOf(box, 'y') > bottom ? { ...box, height: bottom - box.y } : box));
+}

@@ -1,0 +1,85 @@
+/** Enlarges a container, as the space tool of a modeller does. This is the only step that moves shapes which were drawn. */
+import type { XmlElement } from '@grevy/xml';
+import {
+  type Axis,
+  type Box,
+  centreOf,
+  contains,
+  endOf,
+  EXTENT,
+  overlaps,
+  padded,
+  type Point,
+  segmentsOf,
+  shifted,
+} from './geometry.js';
+import { moveShape, type Plane, type Shape } from './plane.js';
+
+/** The borders of a pool and of its lanes often differ by rounding. */
+const TOLERANCE = 2;
+const CLEARANCE = 20;
+
+/**
+ * Moves the right or the lower border of a container.
+ * @param fixed lanes that end at this border, and are to keep their size
+ */
+export function makeSpace(
+  plane: Plane,
+  container: Shape,
+  axis: Axis,
+  distance: number,
+  fixed: readonly XmlElement[] = [],
+): void {
+  if (distance <= 0) return;
+  const line = endOf(container.box, axis) - TOLERANCE;
+  const region = affectedRegion(plane, container, axis, distance);
+  const isBeyond = (point: Point) => point[axis] > line;
+  const effectOn = ({ element, box, isContainer }: Shape): 'moves' | 'grows' | undefined => {
+    const host = plane.shapeOf(plane.graph.hosts.get(element));
+    if (host !== undefined) {
+      const effect = effectOn(host);
+      if (effect !== 'grows') return effect;
+      return endOf(box, axis) > line ? 'moves' : undefined;
+    }
+    if (fixed.includes(element) || (region !== undefined && !contains(region, box))) return undefined;
+    if (isBeyond(isContainer ? box : centreOf(box))) return 'moves';
+    return isContainer && endOf(box, axis) > line ? 'grows' : undefined;
+  };
+  const effects = new Map([...plane.shapes.values()].map((shape) => [shape.element, effectOn(shape)]));
+  for (const shape of plane.shapes.values()) {
+    const effect = effects.get(shape.element);
+    if (effect === 'moves') moveShape(shape, axis, distance);
+    if (effect === 'grows') shape.box = { ...shape.box, [EXTENT[axis]]: shape.box[EXTENT[axis]] + distance };
+  }
+  for (const edge of plane.edges.values()) {
+    const { source, target } = plane.graph.connections.get(edge.element) ?? {};
+    const ends = [source, target].map((end) => end && effects.get(end));
+    if (ends.every((effect) => effect === undefined)) continue;
+    const staysDocked = [edge.points[0], edge.points.at(-1)].every(
+      (point, end) => ends[end] === 'grows' || (point && isBeyond(point)) === (ends[end] === 'moves'),
+    );
+    if (!staysDocked) plane.edges.delete(edge.element);
+    edge.points = edge.points.map((point) => (isBeyond(point) ? shifted(point, axis, distance) : point));
+    if (edge.label && isBeyond(centreOf(edge.label))) edge.label = shifted(edge.label, axis, distance);
+  }
+}
+
+/** The innermost sub-process or pool that can grow without touching a neighbour; undefined for the whole plane. */
+function affectedRegion(plane: Plane, container: Shape, axis: Axis, distance: number): Box | undefined {
+  const shapes = [...plane.shapes.values()];
+  const parallelLines = [...plane.edges.values()]
+    .flatMap(({ points }) => segmentsOf(points))
+    .filter((segment) => segment[EXTENT[axis]] === 0);
+  for (let scope: XmlElement | undefined = container.element; scope !== undefined; scope = scope.parent) {
+    const outer = plane.containerOf(scope)?.box;
+    if (outer === undefined || scope.localName === 'lane') continue;
+    const strip = { ...outer, [axis]: endOf(outer, axis) + TOLERANCE, [EXTENT[axis]]: distance + CLEARANCE };
+    const isInTheWay = ({ element, box }: Shape) =>
+      overlaps(box, strip) &&
+      !(contains(box, strip) && contains(box, outer)) &&
+      plane.graph.hosts.get(element) !== scope;
+    if (!shapes.some(isInTheWay) && !parallelLines.some((segment) => overlaps(segment, strip)))
+      return padded(outer, CLEARANCE);
+  }
+  return undefined;
+}

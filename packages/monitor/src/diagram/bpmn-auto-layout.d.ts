@@ -1,4 +1,0 @@
-/** The package comes without types. */
-declare module 'bpmn-auto-layout' {
-  export function layoutProcess(xml: string): Promise<string>;
-}
