@@ -4,7 +4,7 @@ import { copyFileSync, cpSync, existsSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { deadLinks } from './dead-links.mjs';
-import { PAGES, SITE, stagePages } from './pages.mjs';
+import { PAGES, SITE, stagePages, writeLlmsText } from './pages.mjs';
 
 const OUTPUT = join(SITE, 'dist');
 
@@ -17,6 +17,7 @@ try {
   const { build } = await import('vitepress');
   await build(SITE, { base, outDir: OUTPUT });
   cpSync(join(PAGES, 'files'), join(OUTPUT, 'files'), { recursive: true });
+  writeLlmsText(OUTPUT, base);
   // Mermaid comes bundled already, and bundling it again would take longer than all the rest.
   copyFileSync(join(SITE, 'node_modules/mermaid/dist/mermaid.min.js'), join(OUTPUT, 'assets/mermaid.js'));
   const dead = deadLinks(OUTPUT, base);

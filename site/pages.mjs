@@ -86,6 +86,17 @@ export function sidebar() {
     .filter(({ items }) => items.length > 0);
 }
 
+/** Writes `llms.txt`, an index for coding assistants, and the Markdown of the staged pages, to which it links. */
+export function writeLlmsText(output, base) {
+  for (const page of readdirSync(PAGES, { recursive: true }).filter((file) => file.endsWith('.md'))) {
+    mkdirSync(dirname(join(output, page)), { recursive: true });
+    writeFileSync(join(output, page), readFileSync(join(PAGES, page), 'utf8').replace(/^---\n.*\n---\n/, ''));
+  }
+  const index = readFileSync(join(output, placeOf(INDEX)), 'utf8');
+  // The format has the summary as a block quote below the title.
+  writeFileSync(join(output, 'llms.txt'), index.replace('\n\n', '\n\n> ').replaceAll('](./', `](${base}`));
+}
+
 export function routeOf(page) {
   return `/${placeOf(page).replace(/(index)?\.md$/, '')}`;
 }

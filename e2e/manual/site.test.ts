@@ -43,6 +43,16 @@ describe.skipIf(CHROMIUM === undefined)('the built site', { timeout: 120_000 }, 
     server.close();
   });
 
+  it('has an llms.txt that links to the Markdown of the pages', async () => {
+    const built = (path: string) => readFile(join(ROOT, 'site/dist', path), 'utf8');
+    const index = await built('llms.txt');
+
+    expect(index).toMatch(/^# Grevy manual\n\n> Grevy is/);
+    expect(index).toContain(`](${BASE}reference/bpmn-xml.md)`);
+    for (const [, page] of index.matchAll(/\]\(\/manual\/([^)#]+\.md)/g))
+      expect(await built(page)).toMatch(/^# /m);
+  });
+
   it('has every page of the manual once in its navigation', async () => {
     const page = await browser.openAddress(BASE);
 

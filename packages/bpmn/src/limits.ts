@@ -28,8 +28,8 @@ export const BPMN_LIMITS = {
   cronCharactersPerStep: 16,
   /** Most elements with an id in a file whose diagram is completed. */
   maxLayoutElements: 10_000,
-  /** Comparisons of a route with an obstacle, for all edges of a diagram. A huge diagram gets worse routes instead of taking long. */
-  maxLayoutComparisons: 50_000_000,
+  /** Comparisons of a route with an obstacle, for all edges of a diagram. Beyond them, edges ignore obstacles. */
+  maxLayoutComparisons: 10_000_000,
 } as const;
 
 export const BPMN_LIMIT_MESSAGES = {

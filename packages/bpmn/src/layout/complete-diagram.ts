@@ -13,7 +13,7 @@ import { BPMN_LIMIT_MESSAGES, BPMN_LIMITS } from '../limits.js';
 import { drawScopes } from './draw-scopes.js';
 import { ModelGraph } from './model-graph.js';
 import { placeLabels } from './place-labels.js';
-import { eraseDetachedEdges, readPlanes } from './read-planes.js';
+import { eraseOutdatedEdges, readPlanes } from './read-planes.js';
 import { routeEdges } from './route-edges.js';
 import { type DiagramChanges, writePlanes } from './write-planes.js';
 
@@ -40,7 +40,7 @@ export function completeDiagram(bytes: Uint8Array): CompletedDiagram {
   const drawing = readPlanes(graph);
   const { planes } = drawing;
   drawScopes(graph, planes);
-  planes.forEach(eraseDetachedEdges);
+  planes.forEach(eraseOutdatedEdges);
   const drawn = new Set(planes.flatMap(({ edges }) => [...edges.keys()]));
   const connections = [...graph.connections.values()];
   for (const plane of planes) {

@@ -1,5 +1,5 @@
 /** Finds a place for new shapes that covers nothing, and enlarges the container if that has none. */
-import { type Box, cheapest, contains, endOf, overlaps, padded } from './geometry.js';
+import { type Box, contains, endOf, overlaps, padded } from './geometry.js';
 import { makeSpace } from './make-space.js';
 import { isInside } from './model-graph.js';
 import { isObstacle, type Plane, type Shape } from './plane.js';
@@ -19,7 +19,10 @@ export function claimSpace(plane: Plane, container: Shape | undefined, wanted: B
     x: Math.max(wanted.x, container.box.x + PADDING.x),
     y: fits(wanted) ? wanted.y : Math.max(wanted.y, container.box.y + PADDING.y),
   };
-  const box = nearestFreeBox(start ?? wanted, obstaclesIn(plane, container), fits);
+  const [below, above] = freeBoxes(start ?? wanted, obstaclesIn(plane, container));
+  // Branches are read from the top down, so only an addition to a drawn diagram goes above, if that is much nearer.
+  const isAboveBetter = !fits(below) || 1.5 * (wanted.y - above.y) < below.y - wanted.y;
+  const box = plane.stored.size > 0 && fits(above) && isAboveBetter ? above : below;
   if (container === undefined) return box;
   for (const axis of ['x', 'y'] as const) {
     const spare = endOf(container.box, axis) - endOf(box, axis);
@@ -28,7 +31,7 @@ export function claimSpace(plane: Plane, container: Shape | undefined, wanted: B
   return box;
 }
 
-function nearestFreeBox(wanted: Box, obstacles: readonly Box[], fits: (box: Box) => boolean): Box {
+function freeBoxes(wanted: Box, obstacles: readonly Box[]): readonly [below: Box, above: Box] {
   const { x, width } = padded(wanted, MARGIN.x);
   const column = obstacles.filter((box) => box.x < x + width && x < box.x + box.width);
   const gapAt = (box: Box) => (box.height < MARGIN.y || box.width === 0 ? MARGIN.y : ROW_GAP);
@@ -39,12 +42,10 @@ function nearestFreeBox(wanted: Box, obstacles: readonly Box[], fits: (box: Box)
   for (const box of column.sort((a, b) => endOf(b, 'y') - endOf(a, 'y')))
     if (overlaps(padded(above, MARGIN.x, MARGIN.y), box))
       above = { ...wanted, y: box.y - gapAt(box) - wanted.height };
-  // Branches are read from the top down, so a place above has to be much nearer.
-  const costOf = ({ y }: Box) => (y < wanted.y ? 3 * (wanted.y - y) : y - wanted.y);
-  return cheapest((above.y > 0 ? [below, above] : [below]).filter(fits), costOf) ?? below;
+  return [below, above];
 }
 
-/** Shapes outside the container are no obstacles, because they give way when it grows. */
+/** Shapes outside the container are no obstacles, because they give way when it grows. Nor are the lines that leave it. */
 function obstaclesIn(plane: Plane, container: Shape | undefined): readonly Box[] {
   const isAround = ({ element, box }: Shape) =>
     container !== undefined &&
@@ -52,10 +53,6 @@ function obstaclesIn(plane: Plane, container: Shape | undefined): readonly Box[]
       isInside(container.element, element) ||
       plane.graph.hosts.get(element) === container.element);
   const shapes = [...plane.shapes.values()].filter((shape) => isObstacle(shape) && !isAround(shape));
-  const boxes = shapes.map(({ box }) => box).concat(plane.linesAndLabels());
-  if (container === undefined) return boxes;
-  const bottom = endOf(container.box, 'y');
-  return boxes
-    .filter((box) => overlaps(box, container.box))
-    .map((box) => (endOf(box, 'y') > bottom ? { ...box, height: bottom - box.y } : box));
+  const boxes = shapes.map(({ box }) => box).filter((box) => !container || overlaps(box, container.box));
+  return boxes.concat(plane.linesAndLabels().filter((box) => !container || contains(container.box, box)));
 }

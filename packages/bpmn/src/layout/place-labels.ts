@@ -14,7 +14,7 @@ import type { Plane } from './plane.js';
 
 /** Modellers wrap a label at this width. */
 const MAX_WIDTH = 90;
-const CHARACTER: Size = { width: 7, height: 14 };
+const CHARACTER: Size = { width: 8, height: 14 };
 const DISTANCE = 5;
 const WITH_EXTERNAL_LABEL = /(Event|Gateway|Reference|Flow)$/;
 

@@ -1,6 +1,6 @@
 /** Reads the diagrams of a file, without the shapes and edges that contradict the model. */
 import type { XmlElement } from '@grevy/xml';
-import { type Box, boxAt, contains, overlaps, padded, type Point } from './geometry.js';
+import { type Box, boxAt, contains, overlaps, padded, type Point, segmentsOf } from './geometry.js';
 import { childrenNamed, isFlowNode, isInside, isSubProcess, type ModelGraph } from './model-graph.js';
 import { isObstacle, Plane, type Shape } from './plane.js';
 
@@ -39,7 +39,7 @@ export function readPlanes(graph: ModelGraph): Drawing {
     const subProcesses = [...plane.shapes.values()].filter((each) => each.isContainer && isObstacle(each));
     for (const shape of plane.shapes.values())
       if (isMisplaced(plane, shape, subProcesses, roots)) plane.erase(shape.element);
-    eraseDetachedEdges(plane);
+    eraseOutdatedEdges(plane);
   }
   return { planes, obsolete };
 }
@@ -51,6 +51,8 @@ function rootOf(
   taken: ReadonlySet<XmlElement | undefined>,
 ): XmlElement | undefined {
   const named = graph.referenced(plane, 'bpmnElement');
+  // A collapsed sub-process has become a task.
+  if (named !== undefined && /task$/i.test(named.localName)) return undefined;
   const shown = plane.children.flatMap((child) => graph.referenced(child, 'bpmnElement') ?? []);
   const scopes = new Set(shown.filter(isFlowNode).map(({ parent }) => parent));
   const root = named ?? [...scopes].find((scope) => !scopes.has(scope?.parent));
@@ -118,8 +120,9 @@ function isMisplaced(
   );
 }
 
-/** An edge that does not reach its source or its target was rewired. */
-export function eraseDetachedEdges(plane: Plane): void {
+/** An edge that does not reach its source or its target was rewired. One that runs through a new shape needs another route too. */
+export function eraseOutdatedEdges(plane: Plane): void {
+  const added = [...plane.shapes.values()].filter(({ isNew, isContainer }) => isNew && !isContainer);
   for (const { element, points } of plane.edges.values()) {
     const connection = plane.graph.connections.get(element);
     if (connection === undefined) continue;
@@ -128,7 +131,8 @@ export function eraseDetachedEdges(plane: Plane): void {
       if (box === undefined) return element.localName === 'sequenceFlow';
       return point === undefined || !contains(padded(box, DOCKING_TOLERANCE), boxAt(point));
     };
-    if (misses(connection.source, points[0]) || misses(connection.target, points.at(-1)))
+    const isCovered = segmentsOf(points).some((segment) => added.some(({ box }) => overlaps(box, segment)));
+    if (isCovered || misses(connection.source, points[0]) || misses(connection.target, points.at(-1)))
       plane.edges.delete(element);
   }
 }

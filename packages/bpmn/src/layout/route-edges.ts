@@ -19,11 +19,21 @@ import type { Connection } from './model-graph.js';
 import { isObstacle, type Plane } from './plane.js';
 
 /** In pixels of length. */
-const COSTS = { bend: 40, unusualSide: 30, crossing: 80, label: 120, sharedLine: 500, shape: 5_000 };
+const COSTS = {
+  bend: 40,
+  unusualSide: 30,
+  offCentre: 70,
+  crossing: 80,
+  label: 120,
+  sharedLine: 500,
+  shape: 5_000,
+};
 /** The distance that a route keeps from shapes. */
 const CLEARANCE = 16;
 const CHANNELS_PER_AXIS = 12;
 const SEARCH_RADIUS = 300;
+/** Listing the detours of an edge takes about as long as this many comparisons. */
+const COMPARISONS_PER_DETOUR = 30_000;
 
 interface Port {
   readonly point: Point;
@@ -43,12 +53,15 @@ export function routeEdges(plane: Plane, connections: readonly Connection[]): vo
   const lines: Line[] = [...plane.edges.values()].flatMap(({ element, points }) =>
     segmentsOf(points).map((box) => ({ box, connection: plane.graph.connections.get(element) })),
   );
-  for (const connection of inRoutingOrder(plane, connections)) {
+  let comparisons = 0;
+  const route = (connection: Connection, from: Box, to: Box): readonly Point[] => {
     const { element, source, target } = connection;
-    const [from, to] = [endBox(plane, source), endBox(plane, target)];
-    if (from === undefined || to === undefined) continue;
+    const [starts, ends] = [portsOf(connection, 'source', from, to), portsOf(connection, 'target', to, from)];
+    const centred = (ports: readonly Port[]) => ports.filter(({ cost }) => cost < COSTS.offCentre);
+    if (comparisons > BPMN_LIMITS.maxLayoutComparisons)
+      return bestRoute(centred(starts), centred(ends), [], () => 0).points;
     const area = padded(union(from, to), SEARCH_RADIUS);
-    const isAround = (box: Box) => [from, to].some((end) => end !== box && contains(box, end));
+    const isAround = (box: Box) => (box !== from && contains(box, from)) || (box !== to && contains(box, to));
     const boxes = shapes.filter(({ box }) => overlaps(box, area) && !isAround(box)).map(({ box }) => box);
     // The flows that leave a fork or enter a join may share a line.
     const isBundled = (other?: Connection) =>
@@ -59,6 +72,7 @@ export function routeEdges(plane: Plane, connections: readonly Connection[]): vo
     const scope = element.localName === 'sequenceFlow' ? element.parent : undefined;
     const limits = (scope && plane.containerOf(scope)?.box) ?? area;
     const penaltyOf = (segment: Box): number => {
+      comparisons += boxes.length + nearLines.length;
       const thick = padded(segment, 4);
       let penalty = contains(limits, thick) && contains(area, segment) ? 0 : COSTS.shape / 2;
       for (const box of boxes)
@@ -69,14 +83,17 @@ export function routeEdges(plane: Plane, connections: readonly Connection[]): vo
           penalty += (box.width === 0) === (segment.width === 0) ? COSTS.sharedLine : COSTS.crossing;
       return penalty;
     };
-    const [starts, ends] = [portsOf(connection, 'source', from, to), portsOf(connection, 'target', to, from)];
-    const maxRoutes =
-      BPMN_LIMITS.maxLayoutComparisons / connections.length / (1 + boxes.length + nearLines.length);
-    const direct = bestRoute(starts, ends, [], penaltyOf, maxRoutes);
-    const { points } =
-      direct.penalty === 0
-        ? direct
-        : bestRoute(starts, ends, channelsAround(from, to, boxes), penaltyOf, maxRoutes);
+    const direct = bestRoute(centred(starts), centred(ends), [], penaltyOf);
+    comparisons += shapes.length + lines.length + (direct.penalty === 0 ? 0 : COMPARISONS_PER_DETOUR);
+    return (
+      direct.penalty === 0 ? direct : bestRoute(starts, ends, channelsAround(from, to, boxes), penaltyOf)
+    ).points;
+  };
+  for (const connection of inRoutingOrder(plane, connections)) {
+    const { element, source, target } = connection;
+    const [from, to] = [endBox(plane, source), endBox(plane, target)];
+    if (from === undefined || to === undefined) continue;
+    const points = route(connection, from, to);
     plane.edges.set(element, { element, points, isNew: true });
     for (const box of segmentsOf(points)) lines.push({ box, connection });
   }
@@ -102,20 +119,20 @@ function portsOf(connection: Connection, end: 'source' | 'target', box: Box, oth
   const port = (point: Point, axis: Axis, direction: number, isUsual: boolean): Port => ({
     point,
     stub: shifted(point, axis, direction * CLEARANCE),
-    cost: isUsual ? 0 : COSTS.unusualSide,
+    cost: (isUsual ? 0 : COSTS.unusualSide) + (axis === 'y' && point.x !== middle ? COSTS.offCentre : 0),
   });
   const { x, y } = centreOf(box);
   const opposite = centreOf(other).x;
   const middle = localName === 'participant' && box.x < opposite && opposite < endOf(box, 'x') ? opposite : x;
   const isVerticalUsual = !isSequenceFlow || /Gateway|boundaryEvent/.test(localName);
-  // Two message flows between the same shapes need a port each.
-  const offsets = !isSequenceFlow && box.width >= 80 ? [0, 20] : [0];
+  // An activity has further ports, for when another flow has taken the middle of a side.
+  const offsets = box.width >= 80 ? [0, 14] : [0];
   return [
     port({ x: endOf(box, 'x'), y }, 'x', 1, isSequenceFlow && end === 'source'),
     port({ x: box.x, y }, 'x', -1, isSequenceFlow && end === 'target'),
     ...offsets.flatMap((offset) => [
-      port({ x: middle + offset, y: endOf(box, 'y') }, 'y', 1, isVerticalUsual && offset === 0),
-      port({ x: middle + offset, y: box.y }, 'y', -1, isVerticalUsual && offset === 0),
+      port({ x: middle + offset, y: endOf(box, 'y') }, 'y', 1, isVerticalUsual),
+      port({ x: middle + offset, y: box.y }, 'y', -1, isVerticalUsual),
     ]),
   ];
 }
@@ -144,11 +161,10 @@ function bestRoute(
   ends: readonly Port[],
   channels: readonly Channel[],
   penaltyOf: (segment: Box) => number,
-  maxRoutes: number,
 ): { readonly points: readonly Point[]; readonly penalty: number } {
   const routes = starts.flatMap((start) => ends.flatMap((end) => routesBetween(start, end, channels)));
   let best = { points: routes[0]?.points ?? [], penalty: Infinity, cost: Infinity };
-  for (const { points, cost } of routes.sort((a, b) => a.cost - b.cost).slice(0, Math.ceil(maxRoutes))) {
+  for (const { points, cost } of routes.sort((a, b) => a.cost - b.cost)) {
     if (cost >= best.cost) break;
     const penalty = segmentsOf(points).reduce((sum, segment) => sum + penaltyOf(segment), 0);
     if (cost + penalty < best.cost) best = { points, penalty, cost: cost + penalty };

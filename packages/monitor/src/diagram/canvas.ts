@@ -4,7 +4,13 @@ import { type Badge, badgeElement, badgePosition, badgesByElement } from './badg
 import { fit } from './fit.js';
 import { keepWordsWhole, type TextRendererService, textStyles } from './labels.js';
 import { withCompleteDiagram } from './layout.js';
-import type { CanvasService, EventBusService, OverlaysService, RegistryService } from './services.js';
+import type {
+  CanvasService,
+  Definitions,
+  EventBusService,
+  OverlaysService,
+  RegistryService,
+} from './services.js';
 
 /** Style classes by element or flow. */
 export type Marks = Readonly<Record<string, readonly string[]>>;
@@ -13,6 +19,8 @@ export type Marks = Readonly<Record<string, readonly string[]>>;
 export interface Opening {
   readonly focus: string | undefined;
   readonly isWhole: boolean;
+  /** A file may have one diagram for each of its processes. */
+  readonly processId?: string | undefined;
 }
 
 const COLOURS = {
@@ -54,7 +62,7 @@ export class Canvas {
   static async draw(
     box: HTMLElement,
     xml: string,
-    { focus, isWhole }: Opening,
+    { focus, isWhole, processId }: Opening,
     onPick: (elementId: string | undefined) => void,
   ): Promise<Canvas> {
     const canvas = new Canvas(box, onPick);
@@ -62,6 +70,12 @@ export class Canvas {
     canvas.#isWhole = isWhole;
     try {
       await canvas.#viewer.importXML(withCompleteDiagram(xml));
+      const { diagrams = [] } = canvas.#viewer.getDefinitions() as Definitions;
+      const own = diagrams.find(({ plane }) => {
+        const { id, participants = [] } = plane?.bpmnElement ?? {};
+        return id === processId || participants.some(({ processRef }) => processRef?.id === processId);
+      });
+      if (processId !== undefined && own !== undefined && own !== diagrams[0]) await canvas.#viewer.open(own);
     } catch (error) {
       canvas.close();
       throw error;

@@ -9,6 +9,8 @@ import type { Model } from './model.js';
 
 interface DiagramProps {
   readonly model: Model | undefined;
+  /** Chooses among the diagrams of a file with several processes. */
+  readonly processId?: string | undefined;
   /** Whether the model is missing because this person may not read it. */
   readonly isForbidden?: boolean;
   /** Style classes of the whole picture. */
@@ -33,6 +35,7 @@ type Drawing = 'drawing' | 'drawn' | 'impossible';
 
 export function Diagram({
   model,
+  processId,
   isForbidden,
   look,
   marks,
@@ -60,7 +63,9 @@ export function Diagram({
     if (model === undefined || place === null) return undefined;
     let isGone = false;
     setDrawing('drawing');
-    draw(model.xml, place, { focus, isWhole: opensWhole }, (elementId) => pick.current(elementId)).then(
+    draw(model.xml, place, { focus, isWhole: opensWhole, processId }, (elementId) =>
+      pick.current(elementId),
+    ).then(
       (drawn) => {
         if (isGone) {
           drawn.close();

@@ -51,3 +51,12 @@ export interface OverlaysService {
 export interface EventBusService {
   on(event: string, listener: (event: { readonly element: Shape }) => void): void;
 }
+
+export interface Definitions {
+  readonly diagrams?: readonly { readonly plane?: { readonly bpmnElement?: DiagramRoot } }[];
+}
+
+interface DiagramRoot {
+  readonly id: string;
+  readonly participants?: readonly { readonly processRef?: DiagramRoot }[];
+}

@@ -1,0 +1,66 @@
+// `grevy layout` on files, and what `grevy check` says before and after it.
+import { chmod, lstat, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import { ORDER_PROCESS } from '../src/example/order-process.js';
+
+const EXTENDED = ORDER_PROCESS.replace(
+  /<\/(\w+:)?process>/,
+  '<$1task id="pack"/><$1sequenceFlow id="to-pack" sourceRef="charge" targetRef="pack"/>$&',
+);
+
+let folder: string;
+let file: string;
+
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'grevy-layout-'));
+  file = join(folder, 'order.bpmn');
+  await writeFile(file, EXTENDED);
+});
+afterEach(() => rm(folder, { recursive: true }));
+
+const grevy = (...words: string[]) => run('grevy', words);
+
+it('names undrawn elements without failing a strict check, and draws them once', async () => {
+  const advice = /not show 'pack', 'to-pack'.*grevy layout/;
+  expect(await grevy('check', '--strict', folder)).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(advice),
+  });
+  expect(await grevy('layout', '--check', folder)).toMatchObject({ code: 1 });
+  expect(await readFile(file, 'utf8')).toBe(EXTENDED);
+
+  expect(await grevy('layout', folder)).toMatchObject({ code: 0, stdout: `${file}: added pack, to-pack\n` });
+
+  expect(await grevy('layout', '--check', folder)).toMatchObject({
+    code: 0,
+    stdout: `${file}: the diagram is complete\n`,
+  });
+  expect((await grevy('check', folder)).stdout).not.toContain('grevy layout');
+});
+
+it('goes on after a broken file, and leaves that and forms alone', async () => {
+  await writeFile(join(folder, 'broken.bpmn'), '<definitions');
+  await writeFile(join(folder, 'claim.form'), '{}');
+
+  const { code, stdout } = await grevy('layout', '--json', folder);
+
+  expect(code).toBe(1);
+  expect(JSON.parse(stdout).files).toMatchObject([{ status: 'failed' }, { file, status: 'saved' }]);
+  expect(await readdir(folder)).toEqual(['broken.bpmn', 'claim.form', 'order.bpmn']);
+});
+
+it('keeps a link, and the permissions of its target', async () => {
+  const link = join(folder, 'link.bpmn');
+  await symlink(file, link);
+  await chmod(file, 0o660);
+  const { mode } = await lstat(file);
+
+  await grevy('layout', link);
+
+  expect((await lstat(link)).isSymbolicLink()).toBe(true);
+  expect((await lstat(file)).mode).toBe(mode);
+  expect(await readFile(file, 'utf8')).toContain('bpmnElement="pack"');
+});
