@@ -1,5 +1,5 @@
 /** Compares the open jobs with the workers that ask for them. A worker counts only for the jobs that it may activate. */
-import type { JobType } from '@grevy/api';
+import type { JobType, JobTypeStatus } from '@grevy/api';
 import { isThere } from '@grevy/api/worker-presence';
 import type { SeenWorker } from '@grevy/gateway';
 import { hasAccessToTenant } from '@grevy/protocol';
@@ -26,9 +26,8 @@ export async function jobTypesWithWorkers(call: Call): Promise<readonly JobType[
     .map(({ jobType }) => jobType);
   const { items } = await queryItems('job-types', { typesByProcess: [...new Set(restrictedTypes)] }, call);
   const workersOf = (type: string) => seen.filter(({ jobType }) => jobType === type).map(workerOf);
-  const asked = [...new Set(seen.map(({ jobType }) => jobType))];
   return items.map(({ byProcess = [], ...item }) => {
-    const similarType = asked.includes(item.type) ? null : (similarTo(item.type, asked) ?? null);
+    const similarType = similarTo(item.type, askedInsteadOf(item, seen)) ?? null;
     const hasType = ({ jobType }: Pick<SeenWorker, 'jobType'>) => jobType === item.type;
     return {
       ...item,
@@ -61,6 +60,18 @@ function workerOf({ worker, lastAskedMs, waitsUntilMs }: SeenWorker): JobType['w
     lastAskedDate: new Date(lastAskedMs).toISOString(),
     waitsUntilDate: new Date(waitsUntilMs).toISOString(),
   };
+}
+
+/** None while a worker serves the type. A worker that has not asked since the oldest job came may have been restarted with a typo. */
+function askedInsteadOf(
+  { type, activated, oldestWaitingDate }: JobTypeStatus,
+  seen: readonly SeenWorker[],
+): readonly string[] {
+  const lastMs = seen.findLast(({ jobType }) => jobType === type)?.lastAskedMs;
+  const isLeftWaiting = activated === 0 && Date.parse(oldestWaitingDate ?? '') > (lastMs ?? 0);
+  if (lastMs !== undefined && !isLeftWaiting) return [];
+  const later = seen.filter(({ jobType, lastAskedMs }) => jobType !== type && lastAskedMs >= (lastMs ?? 0));
+  return [...new Set(later.map(({ jobType }) => jobType))];
 }
 
 /** The type that may have been meant, by one or two letters. */
