@@ -1,5 +1,5 @@
-/** What a migration says about an event that goes on waiting as before, for the monitor and the command line. */
-import type { ChangedEvent } from './grevy/migration.js';
+/** What a migration says about an event or a job that stays as it was, for the monitor and the command line. */
+import type { ChangedEvent, ChangedJob } from './grevy/migration.js';
 
 const PROPERTY_NAMES: Readonly<Record<ChangedEvent['property'], string>> = {
   MESSAGE_NAME: 'message',
@@ -14,6 +14,13 @@ export const CORRELATION_KEY_ADVICE =
 
 export function formatChangedEvent({ elementId, property, kept, target }: ChangedEvent): string {
   return `'${elementId}' keeps the ${PROPERTY_NAMES[property]} '${kept}'; the target has '${target}'.`;
+}
+
+export const RECREATED_JOB_WARNING =
+  'The old job is canceled, even if a worker is working on it. Input mappings are not evaluated again.';
+
+export function formatChangedJob({ elementId, kept, target }: ChangedJob): string {
+  return `'${elementId}' keeps the job type '${kept}'; the target has '${target}'.`;
 }
 
 /** The engine cannot resubscribe an event of which only the correlation key has changed. */

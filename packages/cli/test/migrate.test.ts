@@ -185,6 +185,40 @@ it('names a message that the target has changed, and offers the new one, also af
   await arePaid();
 });
 
+it('names a job that keeps its type, and creates it anew for one instance or in a batch', async () => {
+  const mailing = (type: string) =>
+    modelToXml(`process mail\n start: startEvent\n send: serviceTask type=${type}\n f: start -> send`);
+  const filter = { processDefinitionId: 'mail' };
+  await deployed(server, mailing('emial'));
+  const keys: string[] = [];
+  for (let count = 0; count < 3; count++)
+    keys.push((await post('/process-instances', filter)).processInstanceKey);
+  await deployed(server, mailing('email'));
+  const openTypes = async () =>
+    (await post('/jobs/search', { filter: { ...filter, endTime: { $exists: false } } })).items
+      .map(({ type }) => type)
+      .sort();
+  const expectTypes = (...types: string[]) => expect.poll(openTypes, { timeout: 30_000 }).toEqual(types);
+  await expectTypes('emial', 'emial', 'emial');
+  const notice = /'send' keeps the job type 'emial'; the target has 'email'.\n.* --recreate-job send\n/;
+
+  expect((await migrate('mail', '--dry-run')).stdout).toMatch(notice);
+  expect((await migrate(keys[0])).stdout).toMatch(notice);
+  expect((await migrate(keys[0], '--recreate-job', 'send')).stdout).toBe(
+    'Migrated 1 process instance to version 2 of mail.\n',
+  );
+  await expectTypes('email', 'emial', 'emial');
+
+  const plan = {
+    targetProcessDefinitionKey: (await get(`/process-instances/${keys[0]}`)).processDefinitionKey,
+  };
+  expect(
+    (await send(server, 'POST', `/grevy/process-instances/${keys[1]}/migration`, { body: plan })).status,
+  ).toBe(204);
+  await post('/grevy/process-instances/migration', { ...plan, filter, recreateJobElementIds: ['send'] });
+  await expectTypes('email', 'email', 'email');
+});
+
 it('has a batch operation that names changed events, and resubscribes them', async () => {
   const { targetProcessDefinitionKey, arePaid } = await misspeltScene('deposit');
   const request = { filter: { processDefinitionId: 'deposit' }, targetProcessDefinitionKey };

@@ -17,6 +17,8 @@ const planFields = {
   ),
   /** Catch events of the target that are to wait for what the target says, although they are mapped. */
   resubscribeElementIds: optional(listOf(text), []),
+  /** Elements of the target whose jobs are created anew if their type has changed. */
+  recreateJobElementIds: optional(listOf(text)),
 };
 
 export const automaticMigration = object(planFields);
@@ -45,12 +47,17 @@ const changedEvent = object({
   ...instanceFields,
 });
 
-export const migrationResult = object({ changedEvents: listOf(changedEvent) });
+/** The instances in which a job keeps another type than the target gives it. */
+const changedJob = object({ elementId: text, kept: text, target: text, ...instanceFields });
 
-/** The changed events are those of a dry run of the first instances. */
+const reportFields = { changedEvents: listOf(changedEvent), changedJobs: listOf(changedJob) };
+
+export const migrationResult = object(reportFields);
+
+/** The changed events and jobs are those of a dry run of the first instances. */
 export const batchMigrationResult = object({
   ...batchOperationCreatedFields,
-  changedEvents: listOf(changedEvent),
+  ...reportFields,
 });
 
 export const migrationDryRun = object({
@@ -58,13 +65,14 @@ export const migrationDryRun = object({
   migratable: integer,
   /** The most frequent first. */
   rejections: listOf(migrationRejection),
-  changedEvents: listOf(changedEvent),
+  ...reportFields,
   /** The filter matches more instances than one request checks. */
   isIncomplete: flag,
 });
 
 export type MigrationRejection = Result<typeof migrationRejection>;
 export type ChangedEvent = Result<typeof changedEvent>;
+export type ChangedJob = Result<typeof changedJob>;
 export type MigrationResult = Result<typeof migrationResult>;
 export type MigrationDryRun = Result<typeof migrationDryRun>;
 
@@ -75,14 +83,18 @@ export function groupedByReason(rejections: readonly MigrationRejection[]): read
   return grouped(rejections, ({ reason }) => reason);
 }
 
-/** One entry for each change, the most frequent first. */
-export function groupedByChange(events: readonly ChangedEvent[]): readonly ChangedEvent[] {
-  return grouped(events, ({ elementId, property, kept, target }) =>
-    JSON.stringify([elementId, property, kept, target]),
-  );
+/** One entry for each change, the most frequent first. The results of an older server lack some lists. */
+export function groupedByChange(results: readonly Partial<MigrationResult>[]): MigrationResult {
+  const events = results.flatMap(({ changedEvents = [] }) => changedEvents);
+  const jobs = results.flatMap(({ changedJobs = [] }) => changedJobs);
+  const likenessOf = ({ elementId, kept, target }: ChangedJob) => JSON.stringify([elementId, kept, target]);
+  return {
+    changedEvents: grouped(events, (event) => event.property + likenessOf(event)),
+    changedJobs: grouped(jobs, likenessOf),
+  };
 }
 
-function grouped<Entry extends MigrationRejection | ChangedEvent>(
+function grouped<Entry extends MigrationRejection | ChangedEvent | ChangedJob>(
   entries: readonly Entry[],
   likenessOf: (entry: Entry) => string,
 ): readonly Entry[] {

@@ -3,6 +3,7 @@ import {
   groupedByChange,
   groupedByReason,
   type ChangedEvent,
+  type ChangedJob,
   type MigrationDryRun,
   type MigrationRejection,
   type MigrationResult,
@@ -13,9 +14,12 @@ import {
 import {
   CORRELATION_KEY_ADVICE,
   formatChangedEvent,
+  formatChangedJob,
+  RECREATED_JOB_WARNING,
   resubscribableIds,
 } from '@grevy/api/changed-event-words';
 import { both, type Filter, INSTANCE_TERMS, RUNNING_INSTANCES, selectionOf } from '@grevy/api/search';
+import { messageOf } from '@grevy/protocol/message-of';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../limits.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
@@ -33,6 +37,8 @@ export interface MigrateOptions extends BatchOptions {
   readonly map?: readonly string[];
   /** Ids of catch events in the target, also with commas between them. */
   readonly resubscribe?: readonly string[];
+  /** Ids of elements in the target, also with commas between them. */
+  readonly recreateJob?: readonly string[];
 }
 
 interface Plan {
@@ -42,14 +48,15 @@ interface Plan {
     readonly targetElementId: string;
   }[];
   readonly resubscribeElementIds?: readonly string[];
+  readonly recreateJobElementIds?: readonly string[];
 }
 
 const SEARCH = '/process-instances/search';
 const NOUN = 'process instance';
 
 /**
- * Instances that run the target version already are left alone, so the command can be repeated. With `--resubscribe` they are
- * included, because an earlier migration may have kept their subscriptions.
+ * Instances that run the target version already are left alone, so the command can be repeated. With `--resubscribe` or
+ * `--recreate-job` they are included, because an earlier migration may have kept their subscriptions and jobs.
  */
 export async function migrate(
   words: readonly string[],
@@ -59,17 +66,17 @@ export async function migrate(
   const mappingInstructions = (options.map ?? []).flatMap((each) => each.split(',')).map(instructionOf);
   const running = both(selectionOf(words, INSTANCE_TERMS), RUNNING_INSTANCES);
   const target = await targetOf(await sourceOf(running, rest), options.to, rest);
-  const resubscribeElementIds = options.resubscribe
-    ?.flatMap((each) => each.split(','))
-    .map((id) => id.trim());
+  const resubscribeElementIds = idsOf(options.resubscribe);
+  const recreateJobElementIds = idsOf(options.recreateJob);
   const plan: Plan = {
     targetProcessDefinitionKey: target.processDefinitionKey,
     mappingInstructions,
-    // An older server does not know the field.
+    // An older server does not know these fields.
     ...(resubscribeElementIds !== undefined && { resubscribeElementIds }),
+    ...(recreateJobElementIds !== undefined && { recreateJobElementIds }),
   };
   const outdated = both(running, { processDefinitionKey: { $neq: target.processDefinitionKey } });
-  const changedEvents: ChangedEvent[] = [];
+  const results: MigrationResult[] = [];
   const check = (rows: readonly ProcessInstance[]) =>
     dryRun(rows, plan, rest, new ProgressLine(options.json !== true));
   const destination = `to version ${target.version} of ${target.processDefinitionId}`;
@@ -77,7 +84,7 @@ export async function migrate(
     rest,
     {
       path: SEARCH,
-      filter: resubscribeElementIds === undefined ? outdated : running,
+      filter: (resubscribeElementIds ?? recreateJobElementIds) === undefined ? outdated : running,
       keyField: 'processInstanceKey',
       columns: INSTANCE_COLUMNS,
       verb: 'Migrate',
@@ -86,16 +93,15 @@ export async function migrate(
       destination,
       isCertain: words.length === 1 && words.every(isInt64),
       apply: async ({ processInstanceKey }) => {
-        const path = `/grevy/process-instances/${processInstanceKey}/migration`;
-        const result = await rest.send<MigrationResult | undefined>('POST', path, plan);
-        changedEvents.push(...(result?.changedEvents ?? []));
+        const result = await migrateInstance(processInstanceKey, plan, rest);
+        if (result !== undefined) results.push(result);
       },
-      warnings: async (rows) => formatChangedEvents((await check(rows)).changedEvents),
+      warnings: async (rows) => formatChanges(await check(rows)),
       report: () => {
-        const grouped = groupedByChange(changedEvents);
+        const grouped = groupedByChange(results);
         return {
-          lines: formatChangedEvents(grouped),
-          fields: grouped.length === 0 ? {} : { changedEvents: grouped },
+          lines: formatChanges(grouped),
+          fields: Object.fromEntries(Object.entries(grouped).filter(([, changes]) => changes.length > 0)),
         };
       },
       preview: async (rows) => {
@@ -105,6 +111,25 @@ export async function migrate(
     },
     options,
   );
+}
+
+/** The server reports changed jobs only to a request that has `recreateJobElementIds`, which an older server rejects. */
+async function migrateInstance(
+  key: string,
+  plan: Plan,
+  rest: RestClient,
+): Promise<MigrationResult | undefined> {
+  const path = `/grevy/process-instances/${key}/migration`;
+  try {
+    return await rest.send('POST', path, { recreateJobElementIds: [], ...plan });
+  } catch (error) {
+    if (!messageOf(error).includes('recreateJobElementIds')) throw error;
+    return rest.send('POST', path, plan);
+  }
+}
+
+function idsOf(flags: readonly string[] | undefined): readonly string[] | undefined {
+  return flags?.flatMap((each) => each.split(',')).map((id) => id.trim());
 }
 
 function instructionOf(mapping: string): Plan['mappingInstructions'][number] {
@@ -171,7 +196,7 @@ async function dryRun(
   progress: ProgressLine,
 ): Promise<DryRun> {
   const rejections: MigrationRejection[] = [];
-  const changedEvents: ChangedEvent[] = [];
+  const results: MigrationResult[] = [];
   let checked = 0;
   let migratable = 0;
   try {
@@ -180,8 +205,7 @@ async function dryRun(
         .slice(first, first + DRY_RUN_INSTANCES_PER_REQUEST)
         .map((row) => row.processInstanceKey);
       const request = { ...plan, filter: { processInstanceKey: { $in: keys } } };
-      // An older server reports no changed events.
-      const part = await rest.send<Omit<MigrationDryRun, 'changedEvents'> & Partial<MigrationResult>>(
+      const part = await rest.send<MigrationDryRun>(
         'POST',
         '/grevy/process-instances/migration-dry-run',
         request,
@@ -189,7 +213,7 @@ async function dryRun(
       checked += part.checked;
       migratable += part.migratable;
       rejections.push(...part.rejections);
-      changedEvents.push(...(part.changedEvents ?? []));
+      results.push(part);
       progress.show(`${checked} of ${rows.length} checked`);
     }
   } finally {
@@ -199,20 +223,32 @@ async function dryRun(
     checked,
     migratable,
     rejections: groupedByReason(rejections),
-    changedEvents: groupedByChange(changedEvents),
+    ...groupedByChange(results),
   };
 }
 
-function formatDryRun(
-  { checked, migratable, rejections, changedEvents }: DryRun,
-  destination: string,
-): string {
+function formatDryRun({ checked, migratable, rejections, ...changes }: DryRun, destination: string): string {
   return [
     `This would migrate ${migratable.toLocaleString('en')} of ${counted(checked, NOUN)} ${destination}.`,
     ...(rejections.length === 0 ? [] : [`${counted(checked - migratable, NOUN)} would not move:`]),
     ...rejections.map((rejection) => groupLine(rejection, rejection.reason)),
-    ...formatChangedEvents(changedEvents),
+    ...formatChanges(changes),
   ].join('\n');
+}
+
+function formatChanges({ changedEvents, changedJobs }: MigrationResult): readonly string[] {
+  return [...formatChangedEvents(changedEvents), ...formatChangedJobs(changedJobs)];
+}
+
+function formatChangedJobs(jobs: readonly ChangedJob[]): readonly string[] {
+  if (jobs.length === 0) return [];
+  const ids = [...new Set(jobs.map(({ elementId }) => elementId))];
+  return [
+    'Some jobs still need a worker for their old type:',
+    ...jobs.map((job) => groupLine(job, formatChangedJob(job))),
+    `To create them anew with the type of the target, run the command with --recreate-job ${ids.join(',')}`,
+    RECREATED_JOB_WARNING,
+  ];
 }
 
 function formatChangedEvents(events: readonly ChangedEvent[]): readonly string[] {
@@ -232,6 +268,9 @@ function formatChangedEvents(events: readonly ChangedEvent[]): readonly string[]
   return lines;
 }
 
-function groupLine({ count, processInstanceKeys }: MigrationRejection | ChangedEvent, text: string): string {
+function groupLine(
+  { count, processInstanceKeys }: MigrationRejection | ChangedEvent | ChangedJob,
+  text: string,
+): string {
   return `  ${count.toLocaleString('en')}, such as ${processInstanceKeys[0] ?? ''}: ${text}`;
 }

@@ -144,8 +144,13 @@ export function addMonitoringCommands(program: Command): void {
       (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
     )
     .option(
+      '--recreate-job <id>',
+      'if the target gives the job of this element another type, cancel the job and create it anew; repeat it for several',
+      (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
+    )
+    .option(
       '--dry-run',
-      'only say how many instances would move, why the others would not, and which events have changed',
+      'only say how many instances would move, why the others would not, and which events and job types have changed',
     )
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')

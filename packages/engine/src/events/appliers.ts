@@ -105,7 +105,11 @@ import {
 import { messageExpired, messagePublished } from './message.js';
 import { triggered, triggering } from './process-event.js';
 import { processInstanceCreated } from './process-instance-creation.js';
-import { referencesMigrated, startLockMigrated } from './process-instance-migration.js';
+import {
+  executionListenerReset,
+  referencesMigrated,
+  startLockMigrated,
+} from './process-instance-migration.js';
 import { processInstanceModified } from './process-instance-modification.js';
 import {
   elementActivated,
@@ -156,6 +160,7 @@ import { lowestKeyRaised, lowestKeySkipped } from './lowest-key.js';
 import { inputCollectionEvaluated } from './multi-instance.js';
 import { businessIdAssigned } from './process-instance-business-id.js';
 import {
+  taskListenerReset,
   changingTaskMigrated,
   userTaskChanged,
   userTaskChangeDenied,
@@ -286,6 +291,8 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     CHECKED: [noChange],
     REFERENCES_MIGRATED: [referencesMigrated],
     START_LOCK_MIGRATED: [startLockMigrated],
+    EXECUTION_LISTENER_RESET: [executionListenerReset],
+    TASK_LISTENER_RESET: [taskListenerReset],
   },
   PROCESS_INSTANCE_MODIFICATION: { MODIFIED: [processInstanceModified] },
   RUNTIME_INSTRUCTION: { INTERRUPTED: [instanceInterrupted] },

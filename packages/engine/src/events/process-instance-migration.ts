@@ -47,3 +47,8 @@ export const startLockMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, 
     state.messages.copyMarks(address, lock.bpmnProcessId, bpmnProcessId);
   }
 };
+
+export const executionListenerReset: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key) => {
+  const instance = state.instanceOf(key);
+  state.elementInstances.put(key, { ...instance, startedListeners: instance.startedListeners - 1 });
+};

@@ -88,6 +88,9 @@ export function countTaskListener(state: EngineState, elementInstanceKey: Key): 
   }));
 }
 
+export const taskListenerReset: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key) =>
+  amendChangeOfElement(state, key, (change) => ({ startedListeners: change.startedListeners - 1 }));
+
 /** After an incident of the element all listeners of the change run again (spec 31 §5). */
 export function restartTaskListeners(state: EngineState, elementInstanceKey: Key): void {
   if (state.userTasks.ofElement(elementInstanceKey)?.state === 'CREATED') return;

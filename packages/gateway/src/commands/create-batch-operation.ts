@@ -30,6 +30,7 @@ export type BatchOperationPlan = Pick<
   | 'mapsEqualIds'
   | 'jobChanges'
   | 'resubscribedIds'
+  | 'recreatedJobIds'
   | 'moveInstructions'
   | 'includesCalledInstances'
   | 'skipsListeners'

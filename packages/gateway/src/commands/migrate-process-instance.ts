@@ -1,5 +1,5 @@
 /** Moves a running process instance to another process definition, or finds out whether the engine would. */
-import { type ChangedEventValue, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
+import { type MigrationReport, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
 import { UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
@@ -16,10 +16,12 @@ export interface MigrateProcessInstance extends Referenced {
   readonly mapsEqualIds?: boolean;
   /** Catch events of the target that are to wait for what the target says, although they are mapped. */
   readonly resubscribedIds?: readonly string[];
+  /** Elements of the target whose jobs are created anew if their type has changed. */
+  readonly recreatedJobIds?: readonly string[];
 }
 
-/** Where the engine maps equal ids, the result has the events that go on waiting for what the old model said (ADR 135). */
-type MigrationCommand = UnaryCommand<MigrateProcessInstance, readonly ChangedEventValue[]>;
+/** Where the engine maps equal ids, the result has the events and jobs that keep what the old model said (ADR 135). */
+type MigrationCommand = UnaryCommand<MigrateProcessInstance, MigrationReport>;
 
 export const migrateProcessInstance: MigrationCommand = migrationCommand('MIGRATE');
 
@@ -33,7 +35,7 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
       const keys = new PlaceholderKeys();
       const targetProcessDefinitionKey = keys.keyOf(request.targetProcessDefinitionKey);
       const { mappingInstructions, mapsEqualIds = false, resubscribedIds = [], operationReference } = request;
-      const send = (reportsChangedEvents: boolean) =>
+      const send = (reportsChangedEvents: boolean, reportsChangedJobs: boolean) =>
         commands.sendByKey(
           {
             valueType: 'PROCESS_INSTANCE_MIGRATION',
@@ -48,6 +50,8 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
                 mapsEqualIds,
                 resubscribedIds,
                 reportsChangedEvents,
+                recreatedJobIds: request.recreatedJobIds ?? [],
+                reportsChangedJobs,
               }),
             unknownKey: (key) => ({
               rejectionType: 'NOT_FOUND',
@@ -57,13 +61,17 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
           request.processInstanceKey,
           caller,
         );
+      // Until every broker is upgraded, the instance is migrated without the reports that some cannot read.
+      const sendWithoutJobs = (reportsChangedEvents: boolean) => (error: unknown) => {
+        if (mapsEqualIds && error instanceof UpgradeNotFinishedError)
+          return send(reportsChangedEvents, false);
+        throw error;
+      };
       try {
-        const { value } = await send(mapsEqualIds).catch((error: unknown) => {
-          // Until every broker is upgraded, the instance is migrated without that report.
-          if (mapsEqualIds && error instanceof UpgradeNotFinishedError) return send(false);
-          throw error;
-        });
-        return value.changedEvents;
+        const { value } = await send(mapsEqualIds, mapsEqualIds)
+          .catch(sendWithoutJobs(true))
+          .catch(sendWithoutJobs(false));
+        return value;
       } catch (error) {
         throw keys.named(error);
       }

@@ -1,6 +1,6 @@
 /** Migrates one instance or many, and shows before which of them the engine would move. */
 import type { MigrationDryRun, MigrationResult, ProcessDefinition } from '@grevy/api';
-import { formatChangedEvent } from '@grevy/api/changed-event-words';
+import { formatChangedEvent, formatChangedJob } from '@grevy/api/changed-event-words';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { modelOf } from '../diagram/model.js';
@@ -18,6 +18,7 @@ import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { ChangedEvents } from './changed-events.js';
+import { ChangedJobs } from './changed-jobs.js';
 import { DefinitionChoice, definitionName, definitionsOf, type ProcessScope } from './definitions.js';
 import { DryRun } from './dry-run.js';
 import { type Mapping, MappingTable, SideBySide } from './mapping-editor.js';
@@ -43,6 +44,8 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
   const [selectedId, setSelectedId] = useState<string>();
   const [resubscribed, setResubscribed] = useState({ pair, ids: NO_IDS });
   const resubscribedIds = resubscribed.pair === pair ? resubscribed.ids : NO_IDS;
+  const [recreated, setRecreated] = useState({ pair, ids: NO_IDS });
+  const recreatedIds = recreated.pair === pair ? recreated.ids : NO_IDS;
 
   const isSingle = processInstanceKey !== undefined;
   const needs = (isSingle ? NEEDS.migrateInstance : NEEDS.batchMigrate)(ownId, target?.processDefinitionId);
@@ -61,6 +64,7 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
       targetElementId,
     })),
     ...(resubscribedIds.length > 0 && { resubscribeElementIds: resubscribedIds }),
+    ...(recreatedIds.length > 0 && { recreateJobElementIds: recreatedIds }),
   };
   const dryRun = useQuery(
     models && jsonOf({ filter, ...plan }),
@@ -71,13 +75,25 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
 
   const path = `/grevy/process-instances/${isSingle ? `${processInstanceKey}/` : ''}migration`;
   const body = isSingle ? plan : { filter, ...plan };
-  const { migratable = 0, checked = 0, isIncomplete = true, changedEvents = [] } = dryRun.value ?? {};
+  const {
+    migratable = 0,
+    checked = 0,
+    isIncomplete = true,
+    changedEvents = [],
+    changedJobs = [],
+  } = dryRun.value ?? {};
   const some = migratable > 0 && migratable < checked ? `${numberText(migratable)} of ` : '';
   const what = isIncomplete || migratable === 0 ? 'instances' : some + counted(checked, 'instance');
   const migrateOne = async () => {
     const result = await post<MigrationResult | ''>(path, body);
     const kept = result === '' ? [] : result.changedEvents.map(formatChangedEvent);
-    return { text: [`Migrated to version ${String(target?.version)}.`, ...kept].join(' ') };
+    return {
+      text: [
+        `Migrated to version ${String(target?.version)}.`,
+        ...kept,
+        ...changedJobs.map(formatChangedJob),
+      ].join(' '),
+    };
   };
   const editor = models && { ...models, mapping, tokens, selectedId, onSelect: setSelectedId, onMap };
   return (
@@ -118,12 +134,18 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
                 resubscribedIds={resubscribedIds}
                 onChange={(ids) => setResubscribed({ pair, ids })}
               />
+              <ChangedJobs
+                jobs={changedJobs}
+                recreatedIds={recreatedIds}
+                onChange={(ids) => setRecreated({ pair, ids })}
+              />
               <SameAs
                 command={commandOf(
                   source,
                   target,
                   instructions,
                   resubscribedIds,
+                  recreatedIds,
                   processInstanceKey,
                   selection,
                 )}
@@ -214,6 +236,7 @@ function commandOf(
   target: ProcessDefinition,
   instructions: readonly (readonly [string, string])[],
   resubscribedIds: readonly string[],
+  recreatedIds: readonly string[],
   processInstanceKey: string | undefined,
   selection: Selection | undefined,
 ): string {
@@ -231,6 +254,7 @@ function commandOf(
     ...['--to', `${process}${target.version}`],
     ...instructions.flatMap(([sourceId, targetId]) => ['--map', `${sourceId}=${targetId}`]),
     ...resubscribedIds.flatMap((id) => ['--resubscribe', id]),
+    ...recreatedIds.flatMap((id) => ['--recreate-job', id]),
   ];
   return [searchCommand('migrate', terms), ...options.map(quoted)].join(' ');
 }

@@ -60,6 +60,8 @@ export const batchOperationCreation = object((field) => ({
   skipsListeners: field.boolean(false, STORED_ONLY_SINCE_1_1),
   /** Of a deletion of process instances (ADR 125). */
   isErasure: field.boolean(false, STORED_ONLY_SINCE_1_1),
+  /** Of a migration. */
+  recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
 }));
 export type BatchOperationCreationValue = Infer<typeof batchOperationCreation>;
 

@@ -3,7 +3,12 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9, STORED_ONLY_SINCE_8_9, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
+import {
+  SINCE_8_9,
+  STORED_ONLY_SINCE_1_1,
+  STORED_ONLY_SINCE_8_9,
+  STORED_ONLY_SINCE_HARDENING,
+} from '../schema/since.js';
 
 /** The element of the new definition that takes the place of one of the old definition. */
 export const mappingInstruction = object((field) => ({
@@ -31,6 +36,14 @@ export const changedEvent = object((field) => ({
 }));
 export type ChangedEventValue = Infer<typeof changedEvent>;
 
+/** A job keeps another type than the new definition gives it. The fields are those of a changed event. */
+export const changedJob = object((field) => ({
+  elementId: field.identifier(''),
+  kept: field.string(''),
+  target: field.string(''),
+}));
+export type ChangedJobValue = Infer<typeof changedJob>;
+
 export const processInstanceMigration = object((field) => ({
   processInstanceKey: field.key(),
   targetProcessDefinitionKey: field.key(NO_KEY),
@@ -43,8 +56,13 @@ export const processInstanceMigration = object((field) => ({
   reportsChangedEvents: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
   /** Of MIGRATED and CHECKED. */
   changedEvents: field.listOf(changedEvent, STORED_ONLY_SINCE_HARDENING),
+  /** Our own: elements of the new definition whose jobs are created anew if their type has changed. */
+  recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
+  reportsChangedJobs: field.boolean(false, STORED_ONLY_SINCE_1_1),
+  changedJobs: field.listOf(changedJob, STORED_ONLY_SINCE_1_1),
 }));
 export type ProcessInstanceMigrationValue = Infer<typeof processInstanceMigration>;
+export type MigrationReport = Pick<ProcessInstanceMigrationValue, 'changedEvents' | 'changedJobs'>;
 
 export const processInstanceMigrationIntents = {
   MIGRATE: banningCommand(0),
@@ -56,4 +74,7 @@ export const processInstanceMigrationIntents = {
   REFERENCES_MIGRATED: event(102, STORED_ONLY_SINCE_8_9),
   /** Our own: the process instance holds the correlation key of its start message in the target process now (ADR 135). */
   START_LOCK_MIGRATED: event(103, STORED_ONLY_SINCE_HARDENING),
+  /** Our own: the listener whose job was canceled no longer counts as started, because its job is created anew. */
+  EXECUTION_LISTENER_RESET: event(104, STORED_ONLY_SINCE_1_1),
+  TASK_LISTENER_RESET: event(105, STORED_ONLY_SINCE_1_1),
 } as const;

@@ -4,8 +4,8 @@ import {
   groupedByReason,
   type automaticBatchMigration,
   type automaticMigration,
-  type ChangedEvent,
   type MigrationDryRun,
+  type MigrationResult,
   type Read,
 } from '@grevy/api';
 import { givenKey, RejectionError } from '@grevy/gateway';
@@ -13,7 +13,7 @@ import {
   checkMigration,
   type MigrateProcessInstance,
 } from '@grevy/gateway/commands/migrate-process-instance';
-import { type ChangedEventValue, keyToText } from '@grevy/protocol';
+import { keyToText, type MigrationReport } from '@grevy/protocol';
 import { selectItems } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import { MIGRATION_CHECKS_IN_FLIGHT } from '../limits.js';
@@ -21,8 +21,8 @@ import { checkSelection } from '../permissions.js';
 
 type Request = Read<typeof automaticBatchMigration>;
 
-/** Of one instance: a rejection, or any number of changed events. */
-type Outcome = Pick<MigrationDryRun, 'rejections' | 'changedEvents'>;
+/** Of one instance: a rejection, or any number of changed events and jobs. */
+type Outcome = Pick<MigrationDryRun, 'rejections'> & Partial<MigrationResult>;
 
 /** @param limit how many instances are checked at the most */
 export async function dryRunMigration(request: Request, limit: number, call: Call): Promise<MigrationDryRun> {
@@ -40,7 +40,7 @@ export async function dryRunMigration(request: Request, limit: number, call: Cal
     checked: keys.length,
     migratable: keys.length - rejections.length,
     rejections: groupedByReason(rejections),
-    changedEvents: groupedByChange(outcomes.flatMap((each) => each.changedEvents)),
+    ...groupedByChange(outcomes),
     isIncomplete: selected.length > keys.length,
   };
 }
@@ -55,11 +55,13 @@ export function migrationRequestOf(
     mappingInstructions: plan.mappingInstructions,
     mapsEqualIds: true,
     resubscribedIds: plan.resubscribeElementIds,
+    recreatedJobIds: plan.recreateJobElementIds ?? [],
   };
 }
 
-export function changedEventsOf(key: string, changes: readonly ChangedEventValue[]): readonly ChangedEvent[] {
-  return changes.map((change) => ({ ...change, count: 1, processInstanceKeys: [key] }));
+export function migrationResultOf(key: string, report: MigrationReport): MigrationResult {
+  const counted = <Change>(change: Change) => ({ ...change, count: 1, processInstanceKeys: [key] });
+  return { changedEvents: report.changedEvents.map(counted), changedJobs: report.changedJobs.map(counted) };
 }
 
 /** More than the limit if the filter matches more. */
@@ -77,11 +79,11 @@ async function selectedKeys({ filter }: Request, limit: number, call: Call): Pro
 async function check(key: string, request: Request, call: Call): Promise<Outcome> {
   try {
     const changes = await call.send(checkMigration, migrationRequestOf(key, request));
-    return { rejections: [], changedEvents: changedEventsOf(key, changes) };
+    return { rejections: [], ...migrationResultOf(key, changes) };
   } catch (error) {
     if (!(error instanceof RejectionError)) throw error;
     const rejection = { reason: withoutInstance(error.reason, key), count: 1, processInstanceKeys: [key] };
-    return { rejections: [rejection], changedEvents: [] };
+    return { rejections: [rejection] };
   }
 }
 

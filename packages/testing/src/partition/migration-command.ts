@@ -12,13 +12,15 @@ export interface MigrationOptions {
   readonly mapping?: Readonly<Record<string, string | null>>;
   /** Catch events of the target that are to wait for its message, signal, timer or condition instead of the old one. */
   readonly resubscribe?: readonly string[];
+  /** Elements of the target whose jobs are created anew if their type has changed. */
+  readonly recreateJobs?: readonly string[];
 }
 
 /** @throws Error if the instance has ended, or there is no such version */
 export function migrationCommand(
   states: readonly EngineState[],
   instanceKey: string,
-  { processId, version, mapping = {}, resubscribe = [] }: MigrationOptions,
+  { processId, version, mapping = {}, resubscribe = [], recreateJobs = [] }: MigrationOptions,
 ): LogCommand<'PROCESS_INSTANCE_MIGRATION'> {
   const key = keyFromText(instanceKey) ?? NO_KEY;
   const state = states.find(({ elementInstances }) => elementInstances.has(key));
@@ -43,6 +45,7 @@ export function migrationCommand(
     })),
     mapsEqualIds: true,
     resubscribedIds: resubscribe,
+    recreatedJobIds: recreateJobs,
   };
   return { valueType: 'PROCESS_INSTANCE_MIGRATION', intent: 'MIGRATE', key, value };
 }

@@ -92,7 +92,15 @@ export function commandLine(command: Draft, context: LineContext): string {
         (each) => [each.sourceElementId, each.targetElementId || null] as const,
       );
       const mapping = pairs.length === 0 ? undefined : Object.fromEntries(pairs);
-      return call('engine.migrate', new Code(instanceOf(key)), { processId, mapping });
+      const [resubscribe, recreateJobs] = [command.value.resubscribedIds, command.value.recreatedJobIds].map(
+        (ids) => (ids.length === 0 ? undefined : [...ids]),
+      );
+      return call('engine.migrate', new Code(instanceOf(key)), {
+        processId,
+        mapping,
+        resubscribe,
+        recreateJobs,
+      });
     }
     case 'PROCESS_INSTANCE_SUSPENSION':
       return ofInstance(command.intent === 'SUSPEND' ? 'suspendProcessInstance' : 'resumeProcessInstance');

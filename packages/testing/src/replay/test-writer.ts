@@ -304,6 +304,8 @@ export class TestWriter implements ReplayEngine {
         .processDefinitionKey,
       mappingInstructions: [...value.mappingInstructions, ...excluded],
       mapsEqualIds: true,
+      resubscribedIds: value.resubscribedIds,
+      recreatedJobIds: value.recreatedJobIds,
     });
   }
 

@@ -87,6 +87,7 @@ function migration(
     mappingInstructions,
     mapsEqualIds,
     resubscribedIds,
+    recreatedJobIds,
   }: BatchOperationCreationValue,
 ): ItemCommand {
   const value = VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
@@ -95,6 +96,7 @@ function migration(
     mappingInstructions,
     mapsEqualIds,
     resubscribedIds,
+    recreatedJobIds,
   });
   return {
     command: { valueType: 'PROCESS_INSTANCE_MIGRATION', intent: 'MIGRATE', key, value },

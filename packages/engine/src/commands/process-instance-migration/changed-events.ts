@@ -80,7 +80,7 @@ function differing(property: EventChange['property'], kept: string, target: stri
   return kept === target ? [] : [{ property, kept, target }];
 }
 
-function textOf(expression: Expression | undefined): string {
+export function textOf(expression: Expression | undefined): string {
   return expression?.kind === 'feel' ? `=${expression.text}` : (expression?.text ?? '');
 }
 

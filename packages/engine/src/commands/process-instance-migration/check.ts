@@ -4,7 +4,7 @@
  *
  * The key of the command names the instance, and its value does not.
  */
-import type { ChangedEventValue, RecordOf } from '@grevy/protocol';
+import type { MigrationReport, RecordOf } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import { guarded } from '../../permissions/guarded.js';
 import { checkLargeMigration, migrateOrReject } from './migrate.js';
@@ -14,7 +14,7 @@ import { findMigrationSubject, type MigrationSubject, toMigrate } from './migrat
 class DryRunSucceeded extends Error {
   override readonly name = 'DryRunSucceeded';
 
-  constructor(readonly changedEvents: readonly ChangedEventValue[]) {
+  constructor(readonly report: MigrationReport) {
     super();
   }
 }
@@ -26,17 +26,17 @@ export const checkMigration = guarded<'PROCESS_INSTANCE_MIGRATION', MigrationSub
   process(processing, subject, { value }) {
     const migration = { ...value, processInstanceKey: subject.instance.key };
     const migrated = migrateOrReject(processing, subject, migration);
-    if (migrated !== undefined) throw new DryRunSucceeded(migrated.changedEvents);
+    if (migrated !== undefined) throw new DryRunSucceeded(migrated);
   },
 
   onError(processing, command, error) {
-    if (error instanceof DryRunSucceeded) writeChecked(processing, command, error.changedEvents);
+    if (error instanceof DryRunSucceeded) writeChecked(processing, command, error.report);
     return error instanceof DryRunSucceeded;
   },
 
   onTooLarge(processing, command) {
     const migrated = checkLargeMigration(processing, { ...command.value, processInstanceKey: command.key });
-    if (migrated !== undefined) writeChecked(processing, command, migrated.changedEvents);
+    if (migrated !== undefined) writeChecked(processing, command, migrated);
     return true;
   },
 });
@@ -44,9 +44,9 @@ export const checkMigration = guarded<'PROCESS_INSTANCE_MIGRATION', MigrationSub
 function writeChecked(
   processing: Processing,
   { key, value }: RecordOf<'PROCESS_INSTANCE_MIGRATION'>,
-  changedEvents: readonly ChangedEventValue[],
+  { changedEvents, changedJobs }: MigrationReport,
 ): void {
-  const checked = { ...value, changedEvents };
+  const checked = { ...value, changedEvents, changedJobs };
   processing.event('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, checked);
   processing.respond('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, checked);
 }

@@ -8,6 +8,7 @@ import { mapCatchEvents } from './catch-event-mapping.js';
 import { planCompensations, type CompensationChange } from './compensation-plan.js';
 import { planJobHeaders } from './form-plan.js';
 import { planInputCollection } from './input-collection-plan.js';
+import { planJob, type JobPlan } from './job-plan.js';
 import {
   definitionFields,
   isViolation,
@@ -32,6 +33,7 @@ export interface ElementPlan extends MappedInstance {
   readonly startLock: MessageStartLock | undefined;
   readonly userTask: UserTaskPlan | undefined;
   readonly jobHeaders: { readonly customHeaders: JsonDocument } | undefined;
+  readonly job: JobPlan;
 }
 
 export function planElement(migration: Migration, mapped: MappedInstance): ElementPlan | Violation {
@@ -54,6 +56,8 @@ export function planElement(migration: Migration, mapped: MappedInstance): Eleme
   if (isViolation(userTask)) return userTask;
   const jobHeaders = planJobHeaders(mapped, context);
   if (isViolation(jobHeaders)) return jobHeaders;
+  const job = planJob(migration, mapped, context);
+  if (isViolation(job)) return job;
   return {
     ...mapped,
     context,
@@ -65,6 +69,7 @@ export function planElement(migration: Migration, mapped: MappedInstance): Eleme
     startLock,
     userTask,
     jobHeaders,
+    job,
   };
 }
 

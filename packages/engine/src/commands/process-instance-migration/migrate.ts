@@ -2,7 +2,7 @@
  * PROCESS_INSTANCE_MIGRATION MIGRATE: a client moves a running process instance to another process definition
  * (spec 11 §11.21, spec 30 §8). Everything is checked before the first record is written.
  */
-import { keyToText, type ChangedEventValue, type ValueOf } from '@grevy/protocol';
+import { keyToText, type ValueOf } from '@grevy/protocol';
 import { resolveElementIncident } from '../../behaviours/incidents.js';
 import { fireInclusiveJoins } from '../../behaviours/inclusive-join.js';
 import { startByBufferedMessageWithId } from '../../behaviours/message-start-events.js';
@@ -14,6 +14,7 @@ import type { ElementInstance } from '../../state/element-instance.js';
 import { countTokens } from '../../state/taken-sequence-flows.js';
 import { canRepairInParts, startRepair } from '../process-instance-repair/repair.js';
 import { migrateElement } from './element-records.js';
+import { recreateJob } from './job-plan.js';
 import {
   findMigrationSubject,
   type MigrationPlan,
@@ -60,21 +61,30 @@ export function migrateOrReject(
   for (const element of plan.elements) migrateElement(plan.migration, element);
   // A variable may trigger a conditional event of any element, so all must have been migrated.
   for (const element of plan.elements) migrateModelVariables(element.context, element);
+  // A new job may be pushed to a worker at once, with the variables that its element has by then.
+  for (const { context, job } of plan.elements) recreateJob(context, job);
   // In the target process, a join may have nothing left to wait for.
   for (const { instance, tokens } of plan.elements)
     if (tokens.length > 0) fireInclusiveJoins(processing, instance.key);
   // For the process that the instance has left, its business id is free.
   startByBufferedMessageWithId(processing, subject.instance.value);
   const { key } = subject.instance;
-  const migrated = { ...value, changedEvents: value.reportsChangedEvents ? changedEventsOf(plan) : [] };
+  const migrated = withReport(value, plan);
   processing.event('PROCESS_INSTANCE_MIGRATION', 'MIGRATED', key, migrated);
   processing.respond('PROCESS_INSTANCE_MIGRATION', 'MIGRATED', key, migrated);
   return migrated;
 }
 
+function withReport(value: MigrationValue, { elements }: MigrationPlan): MigrationValue {
+  const events = value.reportsChangedEvents
+    ? elements.flatMap((each) => each.subscriptions.changedEvents)
+    : [];
+  const jobs = value.reportsChangedJobs ? elements.flatMap((each) => each.job.change ?? []) : [];
+  return { ...value, changedEvents: distinct(events), changedJobs: distinct(jobs) };
+}
+
 /** Each change once, however many instances of its element are active. */
-function changedEventsOf({ elements }: MigrationPlan): readonly ChangedEventValue[] {
-  const changes = elements.flatMap(({ subscriptions }) => subscriptions.changedEvents);
+function distinct<Change>(changes: readonly Change[]): readonly Change[] {
   return [...new Map(changes.map((change) => [JSON.stringify(change), change])).values()];
 }
 
@@ -85,8 +95,7 @@ export function checkLargeMigration(
 ): MigrationValue | undefined {
   const subject = findMigrationSubject(processing, value);
   const plan = subject instanceof Rejection ? subject : planMigration(processing, subject, value);
-  if (!(plan instanceof Rejection) && canBeSplit(processing, plan))
-    return { ...value, changedEvents: value.reportsChangedEvents ? changedEventsOf(plan) : [] };
+  if (!(plan instanceof Rejection) && canBeSplit(processing, plan)) return withReport(value, plan);
   const reason =
     `Unable to migrate process instance with key '${keyToText(value.processInstanceKey)}' ` +
     `as the size exceeds the maximum batch size.`;

@@ -8,7 +8,12 @@ import { CONCURRENT_COMMAND, deferredStep, hasCommandInFlight } from './concurre
 import { planElement, type ElementPlan } from './element-plan.js';
 import { mapInstance } from './element-rules.js';
 import { isViolation, type Migration, type Violation } from './migration.js';
-import { duplicateSources, unknownCatchEvent, unknownElements } from './migration-rules.js';
+import {
+  duplicateSources,
+  unknownCatchEvent,
+  unknownElements,
+  unknownJobElement,
+} from './migration-rules.js';
 import { partThatNeedsUpgrade } from './upgrade-rules.js';
 
 export interface MigrationPlan {
@@ -64,7 +69,12 @@ export function planMigration(
   if (state.suspensions.repairs.has(instance.key))
     return violated(instance, 'an earlier migration or modification has not finished.');
   const migration = migrationOf(processing, instance.value.processDefinitionKey, value);
-  return unknownElements(migration) ?? unknownCatchEvent(migration) ?? planInstance(migration, instance);
+  return (
+    unknownElements(migration) ??
+    unknownCatchEvent(migration) ??
+    unknownJobElement(migration) ??
+    planInstance(migration, instance)
+  );
 }
 
 export function migrationOf(
@@ -86,6 +96,7 @@ export function migrationOf(
     ),
     mapsEqualIds,
     resubscribedIds: new Set(resubscribedIds),
+    recreatedJobIds: new Set(value.recreatedJobIds),
     isUpgraded: state.featureLevel.has('ENGINE_OF_8_9'),
   };
 }

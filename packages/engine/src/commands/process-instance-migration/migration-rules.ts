@@ -49,6 +49,20 @@ export function unknownCatchEvent({
   );
 }
 
+export function unknownJobElement({
+  processInstanceKey,
+  target,
+  recreatedJobIds,
+}: Migration): Rejection | undefined {
+  const unknown = [...recreatedJobIds].find((id) => elementById(target, id) === undefined);
+  if (unknown === undefined) return undefined;
+  return new Rejection(
+    'INVALID_ARGUMENT',
+    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the job of '${unknown}' ` +
+      `cannot be created anew. The target process definition has no element with this id.`,
+  );
+}
+
 function unknownElement(
   { processInstanceKey }: Migration,
   side: 'source' | 'target',

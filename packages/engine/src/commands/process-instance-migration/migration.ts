@@ -17,6 +17,8 @@ export interface Migration {
   readonly mapsEqualIds: boolean;
   /** Catch events of the target whose subscriptions are opened anew if they wait for something else (spec 30 §8.6). */
   readonly resubscribedIds: ReadonlySet<string>;
+  /** Elements of the target whose jobs are created anew if their type has changed (spec 30 §8.7). */
+  readonly recreatedJobIds: ReadonlySet<string>;
   /** False while some broker can only replay the migrations of spec 11 §11.21 (upgrade-rules.ts). */
   readonly isUpgraded: boolean;
 }

@@ -51,6 +51,8 @@ export function foldVariable(
 
 export function foldJob({ instances }: FoldedState, { key, intent, value, timestamp }: EventOf<'JOB'>): void {
   const isCaught = intent === 'ERROR_THROWN' && value.elementId !== NO_CATCH_EVENT_FOUND;
+  // A migration may create the job of a listener anew, which must not count twice.
+  if (intent === 'CANCELED') countListener(instances.element(value.elementInstanceKey), value, -1);
   if (intent === 'COMPLETED' || intent === 'CANCELED' || isCaught)
     return deleteEntry(instances.element(value.elementInstanceKey), 'JOB', key);
   const element = instances.ensureElement(value.elementInstanceKey, value.processInstanceKey);
@@ -59,7 +61,7 @@ export function foldJob({ instances }: FoldedState, { key, intent, value, timest
       type: 'JOB',
       value: INSTANCE_ENTRIES.JOB.create({ key, createdMs: timestamp, value }),
     });
-    return countListener(element, value);
+    return countListener(element, value, 1);
   }
   if (getEntry(element, 'JOB', key) === undefined) {
     return instances.reportGap(value, `the creation of the job ${keyToText(key)}`);
@@ -102,11 +104,11 @@ function changeJob(element: RunningElement | undefined, key: Key, changes: Parti
     putEntry(element, { type: 'JOB', value: { ...job, ...changes } });
 }
 
-function countListener(element: RunningElement, { jobKind }: JobValue): void {
-  if (jobKind === 'EXECUTION_LISTENER')
-    changeElement(element, { startedListeners: (element.instance?.startedListeners ?? 0) + 1 });
-  if (jobKind === 'TASK_LISTENER')
-    changeTask(element, (task) => ({ startedListeners: task.startedListeners + 1 }));
+function countListener(element: RunningElement | undefined, { jobKind }: JobValue, step: 1 | -1): void {
+  if (element === undefined) return;
+  const counted = (before = 0) => ({ startedListeners: Math.max(0, before + step) });
+  if (jobKind === 'EXECUTION_LISTENER') changeElement(element, counted(element.instance?.startedListeners));
+  if (jobKind === 'TASK_LISTENER') changeTask(element, (task) => counted(task.startedListeners));
 }
 
 export function foldIncident(

@@ -14,9 +14,9 @@ import { jsonBody } from '../../http/request-body.js';
 import { MAX_DRY_RUN_INSTANCES, SAMPLED_INSTANCES_OF_MIGRATION } from '../../limits.js';
 import { operation } from '../../operation.js';
 import {
-  changedEventsOf,
   dryRunMigration,
   migrationRequestOf,
+  migrationResultOf,
 } from '../../process-instances/migration-dry-run.js';
 import { ok } from '../../response.js';
 import { migrationOf } from '../process-instance-batches.js';
@@ -26,7 +26,7 @@ export const MIGRATION_OPERATIONS = [
     method: 'POST',
     path: '/grevy/process-instances/{processInstanceKey}/migration',
     summary:
-      'Migrate a running process instance, and map the elements with equal ids; 204 unless an event keeps what the target has changed',
+      'Migrate a running process instance, and map the elements with equal ids; 204 unless an event, or with recreateJobElementIds a job, keeps what the target has changed',
     writes: true,
     permission: migrateProcessInstance.permission,
     body: jsonBody(automaticMigration),
@@ -36,9 +36,11 @@ export const MIGRATION_OPERATIONS = [
         migrateProcessInstance,
         migrationRequestOf(path.processInstanceKey, body),
       );
-      return changes.length === 0
-        ? undefined
-        : { changedEvents: changedEventsOf(path.processInstanceKey, changes) };
+      // A client that does not know of changed jobs may rely on the 204.
+      const hasJobs = body.recreateJobElementIds !== undefined && changes.changedJobs.length > 0;
+      return hasJobs || changes.changedEvents.length > 0
+        ? migrationResultOf(path.processInstanceKey, changes)
+        : undefined;
     },
   }),
   operation({
@@ -50,9 +52,18 @@ export const MIGRATION_OPERATIONS = [
     body: jsonBody(automaticBatchMigration),
     response: ok(batchMigrationResult),
     handle: async ({ body }, call) => {
-      const plan = { ...migrationOf(body), mapsEqualIds: true, resubscribedIds: body.resubscribeElementIds };
-      const { changedEvents } = await dryRunMigration(body, SAMPLED_INSTANCES_OF_MIGRATION, call);
-      return { ...(await startBatchOperation(call, plan, body)), changedEvents };
+      const plan = {
+        ...migrationOf(body),
+        mapsEqualIds: true,
+        resubscribedIds: body.resubscribeElementIds,
+        recreatedJobIds: body.recreateJobElementIds ?? [],
+      };
+      const { changedEvents, changedJobs } = await dryRunMigration(
+        body,
+        SAMPLED_INSTANCES_OF_MIGRATION,
+        call,
+      );
+      return { ...(await startBatchOperation(call, plan, body)), changedEvents, changedJobs };
     },
   }),
   operation({
