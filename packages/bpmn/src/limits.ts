@@ -36,3 +36,19 @@ export const BPMN_LIMIT_MESSAGES = {
 
 /** Characters of a business id; a model or a command with a longer one is rejected (spec 30 §7.2). */
 export const MAX_BUSINESS_ID_CHARACTERS = 256;
+
+/** Limits of the data-flow analysis. Beyond them, a type is unknown and no mistake is reported. */
+export const DATA_FLOW_LIMITS = {
+  /** For all files together. A step is about one node of an expression, or one field of a type. */
+  maxSteps: 5_000_000,
+  /** Nested expressions, counted through the variables that are computed from each other. */
+  maxInferenceDepth: 300,
+  /** Fields and strings of one type, and its levels. */
+  maxShapeSize: 10_000,
+  maxShapeDepth: 20,
+  /** Characters of a name for which similar names are searched, and the names under one key of their index. */
+  maxComparedNameLength: 64,
+  maxNamesPerKey: 8,
+  /** Combinations of values that are tried to prove that a flow is never taken. */
+  maxProofCases: 20_000,
+} as const;

@@ -62,9 +62,6 @@ export const MAX_MISSED_MESSAGES = 5;
 /** Instants at which a replay compares the offsets of time zones, to try only one of those that are alike. */
 export const MAX_COMPARED_ZONE_INSTANTS = 20;
 
-/** Combinations of values that a simulation tries to prove that a flow is never taken; with more, it proves nothing. */
-export const MAX_PROOF_CASES = 20_000;
-
 /** Models that the shadow run keeps parsed. */
 export const MAX_SHADOW_MODELS = 500;
 

@@ -50,6 +50,14 @@ export function propertiesOf(value: unknown): FormProperties | undefined {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : undefined;
 }
 
+/** The scalar values among the static options of a field. */
+export function optionsOf(field: FormField): readonly (string | number | boolean)[] {
+  const options = propertyOf(field, 'values');
+  return (Array.isArray(options) ? options : [])
+    .map((option: unknown) => propertiesOf(option)?.['value'])
+    .filter((value) => typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean');
+}
+
 function childrenOf({ components }: FormProperties, parent: FormField | undefined): FormField[] {
   if (!Array.isArray(components)) return [];
   return components.map((component: unknown) => {

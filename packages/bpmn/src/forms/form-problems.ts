@@ -1,6 +1,7 @@
 /** Finds what keeps a task list from showing a form. The engine stores a form without reading its fields. */
 import { actorCalls, readExpression, readUnaryTests } from '@grevy/feel/syntax';
 import { BPMN_LIMITS } from '../limits.js';
+import { CONDITIONS, FEEL_PROPERTIES, feelIn } from './form-expressions.js';
 import { fieldsOfForm, FORM_FIELD_TYPES, parseForm, propertyOf, type FormField } from './form-fields.js';
 
 export interface FormProblem {
@@ -8,21 +9,6 @@ export interface FormProblem {
   readonly field: FormField | undefined;
   readonly text: string;
 }
-
-/** A value of these is FEEL if it begins with `=`. Otherwise it may have FEEL between `{{` and `}}`. */
-const TEMPLATES = [
-  ...['label', 'description', 'text', 'content', 'title', 'alt', 'source', 'url', 'dateLabel', 'timeLabel'],
-  ...['appearance.prefixAdorner', 'appearance.suffixAdorner'],
-];
-/** form-js reads these as unary tests. */
-const CONDITIONS = ['conditional.hide', 'readonly'];
-const EXPRESSIONS = [
-  ...['expression', 'valuesExpression', 'dataSource', 'columnsExpression', 'multiple', 'accept'],
-  ...['validate.min', 'validate.max', 'validate.minLength', 'validate.maxLength'],
-];
-
-/** A tag with braces inside is skipped: only the parser of templates knows where it ends. */
-const TEMPLATE_TAG = /\{\{(?:#if\b|#loop\b|=)?([^{}]*)\}\}/g;
 
 export function* formProblems(json: string): Generator<FormProblem> {
   const form = parseForm(json);
@@ -62,8 +48,8 @@ class FieldChecker {
     if (id !== undefined) this.#ids.add(id);
     if (!this.#bind(field))
       yield `binds '${field.binding.join('.')}', which another field binds too, ${notShown}`;
-    for (const name of [...TEMPLATES, ...CONDITIONS, ...EXPRESSIONS]) {
-      for (const expression of expressionsIn(name, propertyOf(field, name))) {
+    for (const name of FEEL_PROPERTIES) {
+      for (const { expression } of feelIn(name, propertyOf(field, name))) {
         this.#charactersLeft -= expression.length;
         if (this.isExhausted) return;
         const error = syntaxErrorOf(name, expression);
@@ -91,13 +77,6 @@ class FieldChecker {
     this.#paths.set(field, path);
     return isFree;
   }
-}
-
-function expressionsIn(name: string, value: unknown): readonly string[] {
-  if (typeof value !== 'string') return [];
-  if (value.startsWith('=')) return [value.slice(1)];
-  const tags = TEMPLATES.includes(name) ? [...value.matchAll(TEMPLATE_TAG)] : [];
-  return tags.map(([, expression = '']) => expression).filter((expression) => !expression.startsWith('/'));
 }
 
 function syntaxErrorOf(name: string, expression: string): string | undefined {

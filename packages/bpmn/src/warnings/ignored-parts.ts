@@ -23,7 +23,7 @@ export interface IgnoredPart {
 }
 
 const UNKNOWN = 'this server does not know it';
-const EXPRESSION_ELEMENTS: Readonly<Record<string, ExpectedResult>> = {
+export const EXPRESSION_ELEMENTS: Readonly<Record<string, ExpectedResult>> = {
   conditionExpression: 'boolean',
   condition: 'boolean',
   completionCondition: 'boolean',
@@ -32,7 +32,7 @@ const EXPRESSION_ELEMENTS: Readonly<Record<string, ExpectedResult>> = {
   timeCycle: 'timer-cycle',
 };
 /** By the name of the BPMN element. */
-const EXPRESSION_ATTRIBUTES: Readonly<Record<string, string>> = {
+export const EXPRESSION_ATTRIBUTES: Readonly<Record<string, string>> = {
   message: 'name',
   signal: 'name',
   error: 'errorCode',
@@ -170,6 +170,6 @@ function withoutEffect(element: XmlElement, part: string, consequence: string): 
 }
 
 /** Names come from the file, so they may be those of `Object.prototype`. */
-function entryOf<T>(table: Readonly<Record<string, T>>, name: string): T | undefined {
+export function entryOf<T>(table: Readonly<Record<string, T>>, name: string): T | undefined {
   return Object.hasOwn(table, name) ? table[name] : undefined;
 }

@@ -1,26 +1,36 @@
-/** Reads from deployed files which variables a process needs, which values they may have, and who sets them. */
-import type {
-  AdHocSubProcess,
-  ExecutableProcess,
-  Expression,
-  FlowNode,
-  MessagePublication,
-  ProcessElement,
-  VariableMapping,
-} from '@grevy/bpmn';
+/** Chooses values for the variables that the data-flow analysis finds in the models. */
+import type { ElementData, ModelData, ModelText } from '@grevy/bpmn/data-flow';
 import type { JsonObject } from '@grevy/client';
 import { readExpression } from '@grevy/feel/syntax';
-import type { XmlElement } from '@grevy/xml';
+import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { dynamicCallTargets } from './called-processes.js';
 import { readDecisionTable } from './values/decision-table.js';
 import { Domain, type Random, type ValueType } from './values/domain.js';
 import { ExpressionReader } from './values/expression-reader.js';
 import { declareFormTypes } from './values/form-types.js';
 
-/** Where Camunda Modeler keeps the example data of an element: a JSON object. */
-const EXAMPLE_PROPERTY = 'camundaModeler:exampleOutputJson';
-/** Set by the engine in multi-instance activities. */
-const OF_THE_ENGINE = ['loopCounter'];
+/** Set by the engine in multi-instance activities and ad-hoc sub-processes. */
+const OF_THE_ENGINE = ['loopCounter', 'adHocSubProcessElements'];
+
+const VALUE_TYPES: Readonly<Record<ModelText['expected'], ValueType | 'list' | undefined>> = {
+  any: undefined,
+  boolean: 'boolean',
+  string: 'string',
+  identifier: 'string',
+  assignee: 'string',
+  'business-id': 'string',
+  'job-type': 'string',
+  list: 'list',
+  strings: 'list',
+  retries: 'number',
+  priority: 'number',
+  'job-priority': 'number',
+  'task-date': 'date and time',
+  'timer-date': 'date and time',
+  'time-to-live': 'duration',
+  'timer-duration': 'duration',
+  'timer-cycle': 'cycle',
+};
 
 export class ModelValues {
   readonly #variables = new Domain();
@@ -33,23 +43,18 @@ export class ModelValues {
   /** An expression that gives the version tag of a decision is tried with these. */
   readonly #decisionTags: readonly string[];
 
-  constructor(
-    processes: readonly ExecutableProcess[],
-    files: readonly XmlElement[],
-    forms: readonly string[],
-  ) {
-    declareFormTypes(this.#variables, files, forms);
+  constructor({ processes, elements }: ModelData, files: readonly XmlElement[]) {
+    const startEvents = elements.filter(({ element }) => element.elementType === 'START_EVENT');
+    for (const form of new Set([...startEvents, ...elements].flatMap((data) => data.form ?? [])))
+      declareFormTypes(this.#variables, form.fields);
     this.#decisionTags = files
       .flatMap((root) => [...descendants(root, 'decision')])
       .flatMap((decision) => [...descendants(decision, 'versionTag')])
       .flatMap((tag) => tag.attribute('value') ?? []);
     const processIds = dynamicCallTargets(processes);
-    for (const { elements } of processes)
-      for (const element of elements) this.#readElement(element, processIds);
-    for (const root of files) {
-      for (const table of descendants(root, 'decisionTable')) readDecisionTable(this.#reader, table);
-      for (const property of descendants(root, 'property')) this.#readExample(property);
-    }
+    for (const data of elements) this.#readElement(data, processIds);
+    for (const table of files.flatMap((root) => descendants(root, 'decisionTable')))
+      readDecisionTable(this.#reader, table);
     this.#reader.finish();
   }
 
@@ -95,139 +100,32 @@ export class ModelValues {
     return [...this.#examples.values()].some((example) => name in example);
   }
 
-  #readElement(element: ProcessElement, processIds: readonly string[]): void {
-    if (element.elementType === 'SEQUENCE_FLOW') return this.#read(element.condition, 'boolean');
-    const { start, end, cancel } = element.listeners;
-    for (const job of [...start, ...end, ...cancel, ...('job' in element ? [element.job] : [])]) {
-      this.#read(job.type, 'string');
-      this.#read(job.retries, 'number');
+  #readElement({ element, texts, assignments, example }: ElementData, processIds: readonly string[]): void {
+    if (example !== undefined) this.#examples.set(element.id, example as JsonObject);
+    for (const { name, feel, expected } of texts) {
+      if (feel === undefined) continue;
+      this.#reader.read(
+        feel,
+        name === 'processId' || name === 'versionTag' ? undefined : VALUE_TYPES[expected],
+      );
+      if (name === 'processId') this.#reader.place(feel)?.add(...processIds);
+      if (name === 'versionTag') this.#reader.place(feel)?.add(...this.#decisionTags);
+      if (name === 'activeElementsCollection' && 'activatableElements' in element)
+        this.#reader.place(feel)?.item.add(...element.activatableElements.keys());
     }
-    if (element.elementType === 'PROCESS') return;
-    this.#readMapping(element.inputMappings);
-    this.#readMapping(element.outputMappings);
-    this.#readEvent(element);
-    if ('script' in element) {
-      this.#reader.read(element.script.expression.text);
-      this.#written.add(element.script.resultVariable);
-      const script = readExpression(element.script.expression.text);
-      if (script.ok) this.#reader.define(element.script.resultVariable, script.node);
+    for (const { kind, variable, path, source } of assignments) {
+      this.#written.add(variable);
+      if (source.feel === undefined || kind === 'decision' || kind === 'collection') continue;
+      const value = readExpression(source.feel);
+      if (kind === 'item') this.#reader.place(source.feel)?.shareItem(this.#variables.field(variable));
+      else if (value.ok && path.length === 0) this.#reader.define(variable, value.node);
     }
-    if ('calledDecision' in element) {
-      this.#read(element.calledDecision.decisionId, 'string');
-      const { binding } = element.calledDecision;
-      if (binding.type === 'evaluatedVersionTag')
-        this.#reader.place(binding.versionTag.text)?.add(...this.#decisionTags);
-      this.#written.add(element.calledDecision.resultVariable);
-    }
-    if ('businessId' in element) this.#read(element.businessId, 'string');
-    if ('processId' in element && element.processId.kind === 'feel') {
-      this.#reader.place(element.processId.text)?.add(...processIds);
-    }
-    if (element.elementType === 'AD_HOC_SUB_PROCESS') this.#readAdHocSubProcess(element);
-    if ('loop' in element) {
-      const { inputCollection, inputElement, output, completionCondition } = element.loop;
-      this.#read(inputCollection, 'list');
-      const collection =
-        inputCollection.kind === 'feel' ? this.#reader.place(inputCollection.text) : undefined;
-      if (inputElement !== undefined) {
-        this.#written.add(inputElement);
-        collection?.shareItem(this.#variables.field(inputElement));
-      }
-      if (output !== undefined) this.#written.add(output.collection);
-      this.#read(completionCondition, 'boolean');
-    }
-  }
-
-  #readAdHocSubProcess(element: AdHocSubProcess): void {
-    this.#written.add('adHocSubProcessElements');
-    if (element.output !== undefined) this.#written.add(element.output.collection);
-    if (element.implementation === 'job') return;
-    this.#read(element.completionCondition, 'boolean');
-    const active = element.activeElementsCollection;
-    this.#read(active, 'list');
-    if (active !== undefined)
-      this.#reader.place(active.text)?.item.add(...element.activatableElements.keys());
-  }
-
-  #readEvent(element: FlowNode): void {
-    const message =
-      'message' in element
-        ? element.message
-        : 'event' in element && element.event.type === 'MESSAGE' && 'message' in element.event
-          ? element.event.message
-          : undefined;
-    if (message !== undefined) {
-      this.#read(message.name, 'string');
-      this.#read(message.correlationKey, 'string');
-      if (message.correlationKey?.kind === 'feel') {
-        for (const name of message.correlationKey.compiled.freeNames) this.#constant.add(name);
-      }
-    }
-    if ('publication' in element) this.#readPublication(element.publication);
-    if (!('event' in element)) return;
-    const { event } = element;
-    if ('publication' in event) this.#readPublication(event.publication);
-    if (event.type === 'CONDITIONAL') this.#read(event.condition, 'boolean');
-    if (event.type === 'TIMER') {
-      const { kind, expression } = event.timer;
-      this.#read(expression, kind === 'date' ? 'date and time' : kind);
-    }
-    if (event.type === 'SIGNAL') this.#read(event.name, 'string');
-    if (event.type === 'ERROR' && typeof event.errorCode !== 'string') this.#read(event.errorCode, 'string');
-  }
-
-  #readPublication(publication: MessagePublication | undefined): void {
-    this.#read(publication?.name, 'string');
-    this.#read(publication?.correlationKey, 'string');
-    this.#read(publication?.messageId, 'string');
-    this.#read(publication?.timeToLive, 'duration');
-  }
-
-  #read(expression: Expression | undefined, expected: ValueType | 'list'): void {
-    if (expression?.kind === 'feel') this.#reader.read(expression.text, expected);
-  }
-
-  /** All mappings of an element are one context, whose entries are the variables that they write. */
-  #readMapping(mapping: VariableMapping | undefined): void {
-    if (mapping === undefined) return;
-    this.#reader.read(mapping.text);
-    const tree = readExpression(mapping.text);
-    if (!tree.ok || tree.node.kind !== 'context') return;
-    for (const { key, value } of tree.node.entries) {
-      this.#written.add(key);
-      this.#reader.define(key, value);
-    }
-  }
-
-  #readExample(property: XmlElement): void {
-    if (property.attribute('name') !== EXAMPLE_PROPERTY) return;
-    let owner = property.parent;
-    while (owner !== undefined && owner.attribute('id') === undefined) owner = owner.parent;
-    const example = jsonObject(property.attribute('value') ?? '');
-    if (owner !== undefined && example !== undefined)
-      this.#examples.set(owner.attribute('id') ?? '', example);
+    const catcher = 'event' in element ? element.event : element;
+    const key = 'message' in catcher ? catcher.message.correlationKey : undefined;
+    if (key?.kind === 'feel') for (const name of key.compiled.freeNames) this.#constant.add(name);
   }
 }
 
-/** Texts of people: what is no JSON object gives no example. */
-function jsonObject(text: string): JsonObject | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? (value as JsonObject)
-      : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-/** Elements of a name at any depth, in document order. */
-export function descendants(root: XmlElement, localName: string): readonly XmlElement[] {
-  const found: XmlElement[] = [];
-  const waiting = [root];
-  for (let element = waiting.pop(); element !== undefined; element = waiting.pop()) {
-    if (element.localName === localName) found.push(element);
-    for (const child of [...element.children].reverse()) waiting.push(child);
-  }
-  return found;
+function descendants(root: XmlElement, name: string): readonly XmlElement[] {
+  return [...descendantsOf(root)].filter(({ localName }) => localName === name);
 }

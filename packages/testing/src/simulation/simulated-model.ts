@@ -1,5 +1,6 @@
 /** The files of a simulation, read once for all its paths. */
 import { readBpmn, type ExecutableProcess, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
+import { followers, readModelData, type ModelSource } from '@grevy/bpmn/data-flow';
 import { resourceNameOf } from '@grevy/protocol/resource-name';
 import { parseXml } from '@grevy/xml';
 import { readsActors } from '../actor.js';
@@ -10,7 +11,6 @@ import {
   type ScenarioResource,
 } from '../scenario/scenario-engine.js';
 import { calledProcesses } from './called-processes.js';
-import { followers } from './followers.js';
 import { ModelValues } from './model-values.js';
 import { startEventVariables } from './start-event-variables.js';
 import { ThrownErrors } from './thrown-errors.js';
@@ -35,13 +35,15 @@ export class SimulatedModel {
   constructor(resources: readonly ScenarioResource[]) {
     const files = resources.flatMap(({ name, content }) => {
       const xml = parseXml(content);
-      return xml.ok ? [{ name, content, root: xml.document.root }] : [];
+      return xml.ok ? [{ name, content, xml: xml.document, root: xml.document.root }] : [];
     });
     const runtime = { nowMs: 0, zone: 'UTC', random: () => 0 };
-    this.processes = files.flatMap(({ name, content }) => {
+    const sources = files.map(({ name, content, xml }): ModelSource => {
+      if (resourceNameOf(name).endsWith('.dmn')) return { kind: 'dmn', file: name, xml };
       const read = readBpmn({ name, bytes: content }, { runtime });
-      return read.ok ? read.processes : [];
+      return { kind: 'bpmn', file: name, xml, processes: read.ok ? read.processes : [] };
     });
+    this.processes = sources.flatMap((source) => (source.kind === 'bpmn' ? source.processes : []));
     this.clusterVariables = startEventVariables(this.processes);
     for (const variable of this.clusterVariables) this.#engine.setClusterVariable(variable);
     this.#engine.deploy(resources);
@@ -51,8 +53,12 @@ export class SimulatedModel {
     const trees = files.map(({ root }) => root);
     const forms = resources
       .filter(({ name }) => resourceNameOf(name).endsWith('.form'))
-      .map(({ content }) => new TextDecoder().decode(content));
-    this.values = new ModelValues(this.processes, trees, forms);
+      .map(({ name, content }): ModelSource => ({
+        kind: 'form',
+        file: name,
+        json: new TextDecoder().decode(content),
+      }));
+    this.values = new ModelValues(readModelData([...sources, ...forms]), trees);
     this.readsActors = readsActors(files);
     this.errors = new ThrownErrors(this.processes, trees);
   }

@@ -3,16 +3,9 @@
  * the errors that some task of its type catches, those that something around the task catches, and those that are declared
  * and that nothing throws or catches.
  */
-import type {
-  Activity,
-  EventSubProcess,
-  ExecutableProcess,
-  FlowNode,
-  FlowScope,
-  ProcessElement,
-} from '@grevy/bpmn';
+import type { Activity, ExecutableProcess, FlowNode, ProcessElement } from '@grevy/bpmn';
+import { callersByProcessId, caughtErrorCodes } from '@grevy/bpmn/data-flow';
 import type { XmlElement } from '@grevy/xml';
-import { descendants } from './model-values.js';
 
 /** Thrown where every error is caught. */
 const ANY_ERROR = 'ANY_ERROR';
@@ -21,12 +14,11 @@ const SHARED_TYPES = 'io.camunda';
 
 export class ThrownErrors {
   readonly #byType = new Map<string, Set<string>>();
+  readonly #callers: ReturnType<typeof callersByProcessId>;
   readonly #declaredAlone: readonly string[];
 
-  constructor(
-    private readonly processes: readonly ExecutableProcess[],
-    files: readonly XmlElement[],
-  ) {
+  constructor(processes: readonly ExecutableProcess[], files: readonly XmlElement[]) {
+    this.#callers = callersByProcessId(processes);
     const elements = processes.flatMap((process) => process.elements);
     for (const element of elements) {
       const type = jobTypeOf(element);
@@ -44,7 +36,8 @@ export class ThrownErrors {
     }
     const used = new Set(elements.flatMap(errorCodeOf));
     this.#declaredAlone = files
-      .flatMap((root) => descendants(root, 'error').map((error) => error.attribute('errorCode') ?? ''))
+      .flatMap((root) => root.children.filter(({ localName }) => localName === 'error'))
+      .map((error) => error.attribute('errorCode') ?? '')
       .filter((code) => code !== '' && !code.startsWith('=') && !used.has(code));
   }
 
@@ -55,36 +48,13 @@ export class ThrownErrors {
     const codes = [
       ...own,
       ...(this.#byType.get(type) ?? []),
-      ...this.#caughtAround(element.flowScope, new Set()),
+      ...caughtErrorCodes([element.flowScope], (id) => this.#callers.get(id) ?? []).map(
+        (code) => code || ANY_ERROR,
+      ),
       ...this.#declaredAlone,
     ];
     return [...new Set(codes)];
   }
-
-  #caughtAround(scope: FlowScope, seen: Set<FlowScope>): readonly string[] {
-    if (seen.has(scope)) return [];
-    seen.add(scope);
-    const inside = 'eventSubProcesses' in scope ? scope.eventSubProcesses.flatMap(caughtBy) : [];
-    if (scope.elementType === 'PROCESS') {
-      const callers = this.processes.flatMap(({ elements }) =>
-        elements.filter((element) => element.elementType === 'CALL_ACTIVITY' && calls(element, scope.id)),
-      );
-      const around = callers.flatMap((caller) =>
-        'flowScope' in caller && 'boundaryEvents' in caller
-          ? [...caughtAt(caller), ...this.#caughtAround(caller.flowScope, seen)]
-          : [],
-      );
-      return [...inside, ...around];
-    }
-    const own = 'boundaryEvents' in scope ? caughtAt(scope) : [];
-    return [...inside, ...own, ...this.#caughtAround(scope.flowScope, seen)];
-  }
-}
-
-function calls(element: ProcessElement, processId: string): boolean {
-  return (
-    'processId' in element && element.processId.kind === 'static' && element.processId.text === processId
-  );
 }
 
 function jobTypeOf(element: ProcessElement): string | undefined {
@@ -97,11 +67,6 @@ function caughtAt({ boundaryEvents, flowScope }: Activity): readonly string[] {
   );
   // The events of a multi-instance activity are at its body.
   return flowScope.elementType === 'MULTI_INSTANCE_BODY' ? [...codes, ...caughtAt(flowScope)] : codes;
-}
-
-function caughtBy({ startEvent: { event } }: EventSubProcess): readonly string[] {
-  if (event.type !== 'ERROR') return [];
-  return [event.errorCode === '' ? ANY_ERROR : event.errorCode];
 }
 
 function errorCodeOf(element: ProcessElement): readonly string[] {

@@ -1,8 +1,8 @@
 /** Reads expressions for the values that decide how they come out, and keeps them in the domains of their variables. */
+import { literalOf } from '@grevy/bpmn/data-flow';
 import { readExpression, readUnaryTests, type IteratorNode, type Node } from '@grevy/feel/syntax';
 import type { JsonValue } from '@grevy/client';
 import { Domain, type ValueType } from './domain.js';
-import { literalOf } from './literals.js';
 
 /** Functions of a list that tell of its length. */
 const COUNTING: ReadonlySet<string> = new Set(['count']);

@@ -1,10 +1,9 @@
 /** Sample variables for a form: valid values for its fields, and values for all that its texts and expressions read. */
-import { fieldsOfForm, parseForm, propertiesOf, propertyOf, type FormField } from '@grevy/bpmn';
+import { fieldsOfForm, optionsOf, parseForm, propertiesOf, propertyOf, type FormField } from '@grevy/bpmn';
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { compile, fromJson, type FeelRuntime } from '@grevy/feel';
 import { Domain } from './domain.js';
 import { ExpressionReader } from './expression-reader.js';
-import { optionsOf } from './form-types.js';
 import { sampleOf, sampleText } from './sample.js';
 
 /** form-js gives these names a meaning of its own. */

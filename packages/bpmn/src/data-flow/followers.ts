@@ -1,5 +1,5 @@
 /** Where a token can go from an element, by the drawing alone. */
-import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
+import type { FlowNode, SequenceFlow } from '../model/elements.js';
 
 /** Everything that a token can come to from these elements, over the flows that may be taken. */
 export function followers(

@@ -2,15 +2,16 @@
  * Proves that a sequence flow is never taken. That succeeds only for conditions that compare variables with literals: they give
  * the same result for all values between two literals, so a few values stand for all.
  */
-import type { CompiledExpression, SequenceFlow } from '@grevy/bpmn';
-import type { JsonValue } from '@grevy/client';
 import { fromJson } from '@grevy/feel';
 import { readExpression, type Node } from '@grevy/feel/syntax';
-import { MAX_PROOF_CASES } from '../limits.js';
-import { literalOf } from './values/literals.js';
+import { DATA_FLOW_LIMITS } from '../limits.js';
+import type { SequenceFlow } from '../model/elements.js';
+import type { CompiledExpression } from '../model/expression.js';
+import type { Budget } from './budget.js';
+import { literalOf, type JsonValue } from './literals.js';
 
 /** For each variable, or entry such as `order.total`, the literals that it is compared with. */
-type Literals = Map<string, readonly JsonValue[]>;
+type Literals = Map<string, JsonValue[]>;
 
 type Case = readonly (readonly [path: string, value: JsonValue])[];
 
@@ -18,11 +19,14 @@ const RUNTIME = { nowMs: 0, zone: 'UTC', random: () => 0 };
 /** Doubles are exact enough for the values between literals of this length. */
 const MAX_NUMBER_LENGTH = 12;
 
-export function isNeverTaken(flow: SequenceFlow): boolean {
+export function isNeverTaken(flow: SequenceFlow, budget: Budget): boolean {
   const { source, isDefault } = flow;
   const isExclusive = source.elementType === 'EXCLUSIVE_GATEWAY';
   if (!isExclusive && source.elementType !== 'INCLUSIVE_GATEWAY') return false;
   if (isDefault ? source.outgoing.length === 1 : flow.condition === undefined) return false;
+  if (budget.isExhausted) return false;
+  const characters = source.outgoing.reduce((sum, { condition }) => sum + (condition?.text.length ?? 1), 0);
+  if (!budget.spend(characters)) return false;
   const earlier = isExclusive ? source.outgoing.slice(0, source.outgoing.indexOf(flow)) : [];
   // Leaving out a condition that is not understood can only make the flow seem possible.
   const rivals = (isDefault ? source.outgoing : earlier).flatMap(simpleConditionOf);
@@ -32,7 +36,8 @@ export function isNeverTaken(flow: SequenceFlow): boolean {
   const isTaken = (values: Case): boolean =>
     own.every((condition) => resultOf(condition, values) === true) &&
     rivals.every((condition) => resultOf(condition, values) === false);
-  return casesOf(literals)?.some(isTaken) === false;
+  const cases = casesOf(literals, budget);
+  return cases?.some((values) => !budget.spend(characters / 2) || isTaken(values)) === false;
 }
 
 function simpleConditionOf({ condition, isDefault }: SequenceFlow): readonly CompiledExpression[] {
@@ -52,7 +57,8 @@ function collect(node: Node, literals: Literals): boolean {
       isPlainLiteral(other, isOrdered) ? [literalOf(other) ?? null] : [],
     );
     if (path === undefined || values.length < others.length) return false;
-    literals.set(path, [...(literals.get(path) ?? []), ...values]);
+    if (literals.has(path)) literals.get(path)?.push(...values);
+    else literals.set(path, values);
     return true;
   };
   switch (node.kind) {
@@ -105,13 +111,15 @@ function pathOf(node: Node): string | undefined {
 }
 
 /** Every combination of values that can make a difference; undefined if there are too many, or if one variable is part of another. */
-function casesOf(literals: Literals): readonly Case[] | undefined {
+function casesOf(literals: Literals, budget: Budget): readonly Case[] | undefined {
   const paths = [...literals.keys()];
+  if (!budget.spend(paths.length ** 2)) return undefined;
   if (paths.some((path) => paths.some((other) => other.startsWith(`${path}.`)))) return undefined;
   let cases: readonly Case[] = [[]];
   for (const [path, compared] of literals) {
     const values = representativesOf(compared);
-    if (cases.length * values.length > MAX_PROOF_CASES) return undefined;
+    if (cases.length * values.length > DATA_FLOW_LIMITS.maxProofCases) return undefined;
+    if (!budget.spend(cases.length * values.length)) return undefined;
     cases = cases.flatMap((each) => values.map((value): Case => [...each, [path, value]]));
   }
   return cases;

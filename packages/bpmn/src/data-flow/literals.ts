@@ -1,7 +1,8 @@
 /** The literals of expressions, as variables would hold them. */
-import type { JsonValue } from '@grevy/client';
 import { isNumber, toDouble, toJson, type FeelValue } from '@grevy/feel';
 import type { Node } from '@grevy/feel/syntax';
+
+export type JsonValue = null | boolean | number | string | JsonValue[] | { [name: string]: JsonValue };
 
 /** Undefined for what is no literal. */
 export function literalOf(node: Node): JsonValue | undefined {

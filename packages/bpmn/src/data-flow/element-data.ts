@@ -1,0 +1,181 @@
+/** Lists the expressions of each element of a process, and the variables that the element writes. */
+import { readExpression } from '@grevy/feel/syntax';
+import type { XmlElement } from '@grevy/xml';
+import {
+  childOf,
+  childrenOf,
+  eventDefinitionsOf,
+  extensionOf,
+  textOf,
+  type BpmnDocument,
+} from '../document/bpmn-document.js';
+import { ZEEBE_NAMESPACE } from '../document/namespaces.js';
+import { isFeel } from '../expression/expression-compiler.js';
+import { parseForm, type FormProperties } from '../forms/form-fields.js';
+import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
+import type { JobDefinition } from '../model/job-definition.js';
+import { EXECUTED_EXTENSIONS, type ExecutedExtension } from '../warnings/executed-extensions.js';
+import type { ExpectedResult } from '../warnings/failing-constants.js';
+import { entryOf, EXPRESSION_ATTRIBUTES, EXPRESSION_ELEMENTS } from '../warnings/ignored-parts.js';
+import type { FormVariables } from './form-variables.js';
+
+/** Where Camunda Modeler keeps the example data of an element: a JSON object. */
+const EXAMPLE_PROPERTY = 'camundaModeler:exampleOutputJson';
+
+/** An attribute, or the content of an XML element, that is FEEL if it begins with `=`. */
+export interface ModelText {
+  readonly xml: XmlElement;
+  /** The name of the attribute or of the XML element. */
+  readonly name: string;
+  readonly text: string;
+  /** Without the `=`; undefined for a static text. */
+  readonly feel: string | undefined;
+  readonly expected: ExpectedResult;
+}
+
+export interface Assignment {
+  /** An `item` is the input element of a multi-instance activity, and a `collection` is an output collection. */
+  readonly kind: 'item' | 'input' | 'script' | 'decision' | 'output' | 'collection';
+  readonly variable: string;
+  /** The fields behind the variable in the target of a mapping. */
+  readonly path: readonly string[];
+  readonly source: ModelText;
+}
+
+export interface ElementData {
+  readonly file: string;
+  readonly xml: XmlElement;
+  readonly process: ExecutableProcess;
+  /** For a multi-instance activity, the inner activity. */
+  readonly element: ProcessElement;
+  readonly texts: readonly ModelText[];
+  readonly assignments: readonly Assignment[];
+  /** Undefined also if the form is not among the files. */
+  readonly form: FormVariables | undefined;
+  /** The job that does the element's work. */
+  readonly job: JobDefinition | undefined;
+  readonly listeners: readonly JobDefinition[];
+  readonly example: FormProperties | undefined;
+  /** The variables that the example data or a connector's settings announce. */
+  readonly announced: readonly string[];
+}
+
+export interface BpmnFile {
+  readonly file: string;
+  readonly document: BpmnDocument;
+  /** Finds a form by its ID or its form key. */
+  readonly formOf: (reference: string) => FormVariables | undefined;
+}
+
+/** The process itself comes first. */
+export function elementDataOf(
+  process: ExecutableProcess,
+  { file, document, formOf }: BpmnFile,
+): readonly ElementData[] {
+  return process.elements.flatMap((element) => {
+    const xml = document.element(element.id);
+    if (xml === undefined || element.elementType === 'MULTI_INSTANCE_BODY') return [];
+    const texts = [...textsOf(xml, document)];
+    const form = extensionOf(xml, 'formDefinition');
+    const example = parseForm(settingOf(xml, EXAMPLE_PROPERTY) ?? 'null');
+    const worker = 'event' in element ? element.event : element;
+    return {
+      file,
+      xml,
+      process,
+      element,
+      texts,
+      assignments: texts.flatMap(assignmentsOf),
+      form: form && formOf(form.attribute('formId') ?? form.attribute('formKey') ?? ''),
+      job: 'job' in worker ? worker.job : undefined,
+      listeners: listenersOf(element),
+      example,
+      announced: [...Object.keys(example ?? {}), ...connectorResultsOf(xml)],
+    };
+  });
+}
+
+function* textsOf(xml: XmlElement, document: BpmnDocument): Generator<ModelText> {
+  for (const extension of childOf(xml, 'extensionElements')?.children ?? [])
+    yield* textsOfExtension(extension, EXECUTED_EXTENSIONS, xml, document);
+  for (const child of xml.children) {
+    const expected = entryOf(EXPRESSION_ELEMENTS, child.localName);
+    if (expected !== undefined) yield modelText(child, child.localName, textOf(child), expected);
+  }
+  for (const [type, name] of Object.entries(EXPRESSION_ATTRIBUTES)) {
+    const target = document.reference(xml, `${type}Ref`, type);
+    if (target === undefined) continue;
+    yield modelText(target, name, target.attribute(name) ?? '', 'string');
+    yield* textsOf(target, document);
+  }
+  for (const part of [...eventDefinitionsOf(xml), ...childrenOf(xml, 'multiInstanceLoopCharacteristics')])
+    yield* textsOf(part, document);
+}
+
+function* textsOfExtension(
+  extension: XmlElement,
+  table: Readonly<Record<string, ExecutedExtension>>,
+  owner: XmlElement,
+  document: BpmnDocument,
+): Generator<ModelText> {
+  const executed = extension.namespace === ZEEBE_NAMESPACE ? entryOf(table, extension.localName) : undefined;
+  if (executed === undefined || executed.appliesTo?.(owner, document) === false) return;
+  for (const [name, expected] of Object.entries(executed.expressions ?? {})) {
+    const text = extension.attribute(name) ?? (name === 'source' ? '=null' : undefined);
+    if (text !== undefined) yield modelText(extension, name, text, expected);
+  }
+  for (const child of extension.children)
+    yield* textsOfExtension(child, executed.children ?? {}, owner, document);
+}
+
+function modelText(xml: XmlElement, name: string, text: string, expected: ExpectedResult): ModelText {
+  return { xml, name, text, feel: isFeel(text) ? text.slice(1) : undefined, expected };
+}
+
+/** For the attribute that gives a value, the attribute that names its variable. */
+const TARGETS: Readonly<Record<string, readonly [kind: Assignment['kind'], attribute: string]>> = {
+  inputCollection: ['item', 'inputElement'],
+  expression: ['script', 'resultVariable'],
+  decisionId: ['decision', 'resultVariable'],
+  outputElement: ['collection', 'outputCollection'],
+};
+
+function assignmentsOf(source: ModelText): readonly Assignment[] {
+  const { xml, name } = source;
+  if (xml.localName === 'input' || xml.localName === 'output') {
+    const [variable = '', ...path] = (xml.attribute('target') ?? '').split('.');
+    return [{ kind: xml.localName, variable, path, source }];
+  }
+  const [kind, attribute = ''] = entryOf(TARGETS, name) ?? [];
+  const variable = xml.attribute(attribute);
+  return kind === undefined || variable === undefined ? [] : [{ kind, variable, path: [], source }];
+}
+
+function listenersOf(element: ProcessElement): readonly JobDefinition[] {
+  if (element.elementType === 'SEQUENCE_FLOW') return [];
+  const { start, end, cancel } = element.listeners;
+  const body = 'flowScope' in element && 'loop' in element.flowScope ? element.flowScope.listeners.start : [];
+  return [
+    ...body,
+    ...start,
+    ...end,
+    ...cancel,
+    ...('task' in element ? Object.values(element.task.listeners).flat() : []),
+  ];
+}
+
+function connectorResultsOf(xml: XmlElement): readonly string[] {
+  const [variable, expression] = [settingOf(xml, 'resultVariable'), settingOf(xml, 'resultExpression')];
+  const tree = expression === undefined ? undefined : readExpression(expression.replace(/^\s*=/, ''));
+  const keys =
+    tree?.ok === true && tree.node.kind === 'context' ? tree.node.entries.map(({ key }) => key) : [];
+  return variable === undefined ? keys : [variable, ...keys];
+}
+
+/** A task header or a property. */
+function settingOf(xml: XmlElement, name: string): string | undefined {
+  return ['taskHeaders', 'properties']
+    .flatMap((list) => extensionOf(xml, list)?.children ?? [])
+    .find((entry) => (entry.attribute('key') ?? entry.attribute('name')) === name)
+    ?.attribute('value');
+}

@@ -1,0 +1,184 @@
+/** The variables that a form submits, and those that its fields, expressions and templates read. */
+import { FEEL_PROPERTIES, feelIn } from '../forms/form-expressions.js';
+import {
+  fieldsOfForm,
+  FORM_FIELD_TYPES,
+  optionsOf,
+  parseForm,
+  propertyOf,
+  type FormField,
+  type FormProperties,
+} from '../forms/form-fields.js';
+import { DATA_FLOW_LIMITS } from '../limits.js';
+import type { Budget } from './budget.js';
+import { Inference } from './inference.js';
+import { EMPTY_SCOPE, withFieldsOf, withNames, type OnRead, type Place, type Scope } from './scope.js';
+import {
+  BOOLEAN,
+  fieldsOf,
+  itemOf,
+  listOf,
+  NUMBER,
+  objectOf,
+  orElse,
+  STRING,
+  stringLiteral,
+  union,
+  UNKNOWN,
+  type Fields,
+  type PathEntry,
+  type Shape,
+} from './shape.js';
+
+/** A field, with what it inherits from the groups around it up to its row. */
+interface Position {
+  /** The dynamic list that the field is in. */
+  readonly list: FormField | undefined;
+  readonly path: readonly string[];
+  readonly isReadOnly: boolean;
+  readonly isConditional: boolean;
+}
+
+const TOP: Position = { list: undefined, path: [], isReadOnly: false, isConditional: false };
+
+export class FormVariables {
+  readonly properties: FormProperties;
+  /** At any depth, in document order. */
+  readonly fields: readonly FormField[];
+  readonly #positions = new Map<FormField, Position>();
+  readonly #submitted: { whole?: Fields; partial?: Fields } = {};
+
+  constructor(
+    json: string,
+    readonly place: Place,
+    private readonly budget: Budget,
+  ) {
+    this.properties = parseForm(json) ?? {};
+    this.fields = [...fieldsOfForm(this.properties)];
+    for (const field of this.fields) {
+      const { parent, binding, properties } = field;
+      const around = (parent && this.#positions.get(parent)) ?? TOP;
+      const outer =
+        parent && isList(parent) ? { ...TOP, list: parent, isReadOnly: around.isReadOnly } : around;
+      const switches = [
+        properties['readonly'],
+        properties['disabled'],
+        propertyOf(field, 'conditional.hide'),
+      ];
+      this.#positions.set(field, {
+        list: outer.list,
+        path: [...outer.path, ...binding].slice(0, DATA_FLOW_LIMITS.maxShapeDepth + 2),
+        isReadOnly: outer.isReadOnly || switches.includes(true),
+        isConditional: outer.isConditional || switches.some(Boolean),
+      });
+    }
+  }
+
+  /** @param extent a start form creates whole objects, whereas the form of a task may edit a part of an object */
+  submitted(extent: 'whole' | 'partial'): Fields {
+    return (this.#submitted[extent] ??= this.#readSubmitted(extent));
+  }
+
+  #readSubmitted(extent: 'whole' | 'partial'): Fields {
+    const rows = new Map<FormField | undefined, PathEntry[]>();
+    // In reverse order, the fields of a list come before the list.
+    for (const [field, position] of [...this.#positions].reverse()) {
+      if (!hasValue(field) || onlyShows(field, position)) continue;
+      const isRequired = propertyOf(field, 'validate.required') === true;
+      const shape = isList(field)
+        ? listOf(objectOf(fieldsOf(rows.get(field) ?? [], extent), extent))
+        : shapeOf(field, isRequired, this.budget);
+      const row = rows.get(position.list) ?? [];
+      rows.set(position.list, row);
+      row.push([position.path, { shape, isOptional: !isRequired || position.isConditional }]);
+    }
+    return fieldsOf(rows.get(undefined) ?? [], extent);
+  }
+
+  /** @param variables the scope of the task, with the variables that the form submits */
+  read(variables: Scope, onRead: OnRead): void {
+    const { budget } = this;
+    const top = withContextNames(variables, UNKNOWN);
+    const rows = new Map<FormField | undefined, Scope>();
+    for (const [field, position] of this.#positions) {
+      if (!budget.spend(FEEL_PROPERTIES.length / 4)) return;
+      const inference = new Inference(budget, (read) => onRead(read, { ...this.place, field }));
+      const scope = rows.get(position.list) ?? top;
+      if (isList(field) || (hasValue(field) && onlyShows(field, position))) {
+        const item = itemOf(
+          inference.path(position.list ? ['this', ...position.path] : position.path, scope),
+        );
+        if (isList(field)) rows.set(field, withContextNames(withFieldsOf(scope, item), item));
+      }
+      const { valuesKey } = field.properties;
+      if (typeof valuesKey === 'string' && valuesKey !== '') inference.path([valuesKey], scope);
+      for (const name of FEEL_PROPERTIES) {
+        const value = propertyOf(field, name);
+        if (typeof value !== 'string' || !budget.spend(value.length / 64)) continue;
+        const loops: Scope[] = [];
+        for (const { tag, expression } of feelIn(name, value)) {
+          const current = loops.at(-1) ?? scope;
+          const item = itemOf(inference.expression(expression, current).shape);
+          if (tag === '#loop') loops.push(withContextNames(withFieldsOf(current, item), item));
+          if (tag === '/loop') loops.pop();
+        }
+      }
+    }
+  }
+}
+
+/** form-js gives these names a meaning of its own. */
+function withContextNames(scope: Scope, item: Shape): Scope {
+  return withNames(withNames(scope, ['parent', '_parent_', 'i', '_i_'], UNKNOWN), ['this', '_this_'], item);
+}
+
+function isList({ type, binding, properties }: FormField): boolean {
+  return type === 'dynamiclist' && binding.length > 0 && properties['isRepeating'] !== false;
+}
+
+function hasValue(field: FormField): boolean {
+  return isList(field) || (FORM_FIELD_TYPES.get(field.type) === 'key' && field.binding.length > 0);
+}
+
+function onlyShows({ type, properties }: FormField, { isReadOnly }: Position): boolean {
+  return isReadOnly && type !== 'expression' && properties['defaultValue'] === undefined;
+}
+
+function shapeOf(field: FormField, isRequired: boolean, budget: Budget): Shape {
+  const orEmpty = (shape: Shape): Shape => (isRequired ? shape : orElse(shape, 'null'));
+  switch (field.type) {
+    case 'textfield':
+    case 'textarea':
+      return STRING;
+    case 'checkbox':
+      return BOOLEAN;
+    case 'number':
+      return orEmpty(field.properties['serializeToString'] === true ? STRING : NUMBER);
+    case 'datetime':
+      return orEmpty(STRING);
+    case 'select':
+    case 'radio':
+      return orEmpty(optionShapeOf(field));
+    case 'checklist':
+    case 'taglist':
+      return listOf(optionShapeOf(field));
+    case 'filepicker':
+      return orEmpty(listOf(UNKNOWN));
+    default: {
+      const [feel] = feelIn('expression', field.properties['expression']);
+      return orEmpty(new Inference(budget).expression(feel?.expression ?? '', EMPTY_SCOPE).shape);
+    }
+  }
+}
+
+function optionShapeOf(field: FormField): Shape {
+  const { values, valuesKey, valuesExpression } = field.properties;
+  const options = optionsOf(field);
+  if (valuesKey || valuesExpression || !Array.isArray(values) || options.length < values.length)
+    return UNKNOWN;
+  return union(
+    options.map((value) =>
+      typeof value === 'string' ? stringLiteral(value) : typeof value === 'number' ? NUMBER : BOOLEAN,
+    ),
+  );
+}

@@ -1,0 +1,12 @@
+/** `@grevy/bpmn/data-flow`: the analysis of processes, forms and decisions behind `grevy check`, `types` and `simulate`. */
+export { inputColumnsOf, textIn } from './decision-variables.js';
+export type { ElementData, ModelText } from './element-data.js';
+export { followers } from './followers.js';
+export { literalOf } from './literals.js';
+export { readModelData, type ModelData, type ModelSource } from './model-data.js';
+export { conditionsBefore, isFirstBehind, reachabilityOf } from './reachability.js';
+export type { Place } from './scope.js';
+export { isUnknown, type Fields, type ObjectShape, type Shape } from './shape.js';
+export { callersByProcessId, caughtErrorCodes } from './caught-errors.js';
+export { modelTypesOf, type ByName, type ModelTypes } from './model-types.js';
+export type { VariableSet } from './typed-variables.js';

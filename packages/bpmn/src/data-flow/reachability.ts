@@ -1,0 +1,72 @@
+/** Finds the elements that no token can reach from a start event. */
+import type { ExecutableProcess, FlowNode, FlowScope, SequenceFlow } from '../model/elements.js';
+import { Budget } from './budget.js';
+import { isNeverTaken } from './dead-flows.js';
+import { followers } from './followers.js';
+
+export interface Reachability {
+  readonly reachable: readonly FlowNode[];
+  /** Only the first element of each unreachable part. */
+  readonly unreachable: readonly { readonly node: FlowNode; readonly reason: string }[];
+}
+
+/** @param budget for the proofs that flows are never taken; a flow without a proof counts as taken */
+export function reachabilityOf(process: ExecutableProcess, budget = new Budget()): Reachability {
+  const reachable = reachableNodes(process, (flow) => !isNeverTaken(flow, budget));
+  const nodes = [...process.elementsById.values()]
+    .filter((element) => element.elementType !== 'SEQUENCE_FLOW')
+    .filter(({ elementType }) => elementType !== 'AD_HOC_SUB_PROCESS_INNER_INSTANCE');
+  const others = nodes.filter((node) => !reachable.has(node));
+  const first = others.filter((node) => isFirstBehind(node, (other) => reachable.has(other)));
+  const unreachable = first.map((node) => ({ node, reason: whyUnreachable(node) }));
+  const explained = new Set([...first, ...followers(first, undefined, startedWithoutFlow)]);
+  // In a loop that is cut off, every element has an incoming flow.
+  for (const node of others) {
+    if (explained.has(node) || node.incoming.length === 0 || node.outgoing.length === 0) continue;
+    unreachable.push({ node, reason: 'no start event leads to it' });
+    const isNew = (target: FlowNode): boolean => !explained.has(target);
+    for (const next of followers([node], ({ target }) => isNew(target), startedWithoutFlow))
+      explained.add(next);
+  }
+  return { reachable: nodes.filter((node) => reachable.has(node)), unreachable };
+}
+
+export function reachableNodes(
+  process: ExecutableProcess,
+  mayBeTaken?: (flow: SequenceFlow) => boolean,
+): ReadonlySet<FlowNode> {
+  const roots = [...process.startEvents, ...process.eventSubProcesses];
+  return new Set([...roots, ...followers(roots, mayBeTaken, startedWithoutFlow)]);
+}
+
+/** Whether a token would come to the node directly from the elements for which `isBefore` is true, or from none at all. */
+export function isFirstBehind(node: FlowNode, isBefore: (other: FlowNode) => boolean): boolean {
+  const holder = 'attachedTo' in node ? node.attachedTo : drawnScopeOf(node);
+  if (holder.elementType !== 'PROCESS' && !isBefore(holder)) return false;
+  return node.incoming.length === 0 || node.incoming.some(({ source }) => isBefore(source));
+}
+
+export function startedWithoutFlow(node: FlowNode): readonly FlowNode[] {
+  const compensations = 'boundaryEvents' in node ? node.compensations : [];
+  return [
+    ...('eventSubProcesses' in node ? node.eventSubProcesses : []),
+    ...('activatableElements' in node ? node.activatableElements.values() : []),
+    ...compensations.flatMap(({ boundaryEvent, handler }) => [boundaryEvent, handler]),
+  ];
+}
+
+export function drawnScopeOf({ flowScope }: FlowNode): FlowScope {
+  return flowScope.elementType === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE' ? flowScope.flowScope : flowScope;
+}
+
+function whyUnreachable(node: FlowNode): string {
+  if (node.incoming.length === 0) return 'nothing leads to it';
+  const conditions = conditionsBefore(node);
+  return conditions.length === 0
+    ? 'the other flows of its gateway leave no case for it'
+    : `no values make its gateway choose ${conditions.join('; ')}`;
+}
+
+export function conditionsBefore({ incoming }: FlowNode): readonly string[] {
+  return incoming.flatMap(({ condition }) => condition?.text.trim() ?? []);
+}

@@ -1,0 +1,64 @@
+/** The names that an expression sees, and what the analysis records when an expression reads them. */
+import type { Node } from '@grevy/feel/syntax';
+import type { XmlElement } from '@grevy/xml';
+import type { FormField } from '../forms/form-fields.js';
+import { isUnknown, type Field, type Fields, type Shape } from './shape.js';
+
+export interface Scope {
+  readonly parent: Scope | undefined;
+  readonly fields: Fields;
+  /** The scope has unknown names too, as in a filter on a list from a worker. */
+  readonly isOpen?: boolean;
+}
+
+export const EMPTY_SCOPE: Scope = { parent: undefined, fields: new Map() };
+
+/** The scope and those around it, from the inside out. */
+export function* chainOf(scope: Scope | undefined): Generator<Scope> {
+  for (let current = scope; current !== undefined; current = current.parent) yield current;
+}
+
+export function lookUp(scope: Scope, name: string): Field | undefined {
+  for (const { fields } of chainOf(scope)) if (fields.has(name)) return fields.get(name);
+  return undefined;
+}
+
+export function withNames(parent: Scope, names: readonly string[], shape: Shape): Scope {
+  return { parent, fields: new Map(names.map((name) => [name, { shape }])) };
+}
+
+/** In a filter and in the loop of a template, the fields of the item are names of their own. */
+export function withFieldsOf(parent: Scope, item: Shape): Scope {
+  const isOpen = isUnknown(item) || item.object?.extent === 'partial';
+  return { parent, fields: item.object?.fields ?? EMPTY_SCOPE.fields, isOpen };
+}
+
+export interface Place {
+  readonly file: string;
+  /** Absent in a form file. */
+  readonly xml?: XmlElement | undefined;
+  readonly field?: FormField | undefined;
+}
+
+export type Read =
+  | {
+      readonly kind: 'variable';
+      readonly name: string;
+      readonly scope: Scope;
+      readonly found: Field | undefined;
+      /** The name may be an unknown field of an item instead. */
+      readonly mayBeField: boolean;
+    }
+  /** The shape of the owner has no field of this name. */
+  | { readonly kind: 'missing-field'; readonly name: string; readonly owner: Operand }
+  /** `other` is a literal, or a name that no scope has. */
+  | { readonly kind: 'comparison'; readonly operand: Operand; readonly other: Node };
+
+export interface Operand {
+  readonly shape: Shape;
+  /** The last name of its path; undefined if it is computed. */
+  readonly name: string | undefined;
+  readonly isVariable?: boolean;
+}
+
+export type OnRead = (read: Read, place: Place) => void;

@@ -1,0 +1,162 @@
+/** The inferred type of a value: a union of scalar types, an object and a list. */
+import { DATA_FLOW_LIMITS } from '../limits.js';
+import { groupBy } from './group-by.js';
+
+/** A variable stores a `temporal` value as a string. With `unknown`, the value may also be anything else. */
+export type ScalarType = 'string' | 'number' | 'boolean' | 'temporal' | 'null' | 'unknown';
+
+export interface Shape {
+  readonly scalars: ReadonlySet<ScalarType>;
+  /** The strings that the models name. Without the scalar type `string`, the value is no other string. */
+  readonly strings: ReadonlySet<string>;
+  readonly object?: ObjectShape;
+  readonly item?: Shape;
+  /** The number of fields and strings at all levels. */
+  readonly size: number;
+  readonly depth: number;
+}
+
+export interface ObjectShape {
+  readonly fields: Fields;
+  /** A `partial` object has other fields too. A worker may add fields to a `whole` one, but not to the result of a `decision`. */
+  readonly extent: 'partial' | 'whole' | 'decision';
+}
+
+export type Fields = ReadonlyMap<string, Field>;
+
+export interface Field {
+  readonly shape: Shape;
+  readonly isOptional?: boolean;
+}
+
+export function scalar(...types: readonly ScalarType[]): Shape {
+  return { scalars: new Set(types), strings: new Set(), size: 1, depth: 0 };
+}
+
+export const NEVER = scalar();
+export const UNKNOWN = scalar('unknown');
+export const NULL = scalar('null');
+export const STRING = scalar('string');
+export const NUMBER = scalar('number');
+export const BOOLEAN = scalar('boolean');
+
+export function stringLiteral(text: string): Shape {
+  return { ...NEVER, strings: new Set([text]) };
+}
+
+export function listOf(item: Shape): Shape {
+  return measured({ ...NEVER, item });
+}
+
+export function objectOf(fields: Fields, extent: ObjectShape['extent']): Shape {
+  return measured({ ...NEVER, object: { fields, extent } });
+}
+
+export type PathEntry = readonly [path: readonly string[], field: Field];
+
+/** Builds the objects around values that have paths such as `order.customer.name`. */
+export function fieldsOf(entries: readonly PathEntry[], extent: 'whole' | 'partial'): Fields {
+  const fields = new Map<string, Field>();
+  const objects = new Map<string, PathEntry[]>();
+  for (const [[name = '', ...rest], field] of entries) {
+    if (rest.length === 0) fields.set(name, field);
+    else if (objects.has(name)) objects.get(name)?.push([rest, field]);
+    else objects.set(name, [[rest, field]]);
+  }
+  for (const [name, inner] of objects) {
+    // The key of a form field may lead into a list, as `lines.0.text` does.
+    const isIndexed = inner.some(([[first = '']]) => /^\d+$/.test(first));
+    const shape = isIndexed ? UNKNOWN : objectOf(fieldsOf(inner, extent), extent);
+    fields.set(name, { shape, isOptional: inner.every(([, { isOptional }]) => isOptional) });
+  }
+  return fields;
+}
+
+export function union(alternatives: readonly Shape[]): Shape {
+  const shapes = [...new Set(alternatives)];
+  if (shapes.length <= 1) return shapes[0] ?? NEVER;
+  const objects = shapes.flatMap(({ object }) => object ?? []);
+  const items = shapes.flatMap(({ item }) => item ?? []);
+  return measured({
+    scalars: new Set(shapes.flatMap(({ scalars }) => [...scalars])),
+    strings: new Set(shapes.flatMap(({ strings }) => [...strings])),
+    ...(objects.length > 0 && { object: unionOfObjects(objects) }),
+    ...(items.length > 0 && { item: union(items) }),
+  });
+}
+
+/** A partial object is merged into the existing value, so a field that it lacks does not become optional. */
+function unionOfObjects(objects: readonly ObjectShape[]): ObjectShape {
+  const wholeCount = objects.filter(({ extent }) => extent !== 'partial').length;
+  const byName = new Map<string, { readonly shapes: Shape[]; required: number }>();
+  for (const { fields, extent } of objects) {
+    for (const [name, { shape, isOptional }] of fields) {
+      const entry = byName.get(name) ?? { shapes: [], required: 0 };
+      byName.set(name, entry);
+      entry.shapes.push(shape);
+      if (isOptional !== true && (wholeCount === 0 || extent !== 'partial')) entry.required++;
+    }
+  }
+  const fields = new Map<string, Field>();
+  for (const [name, { shapes, required }] of byName)
+    fields.set(name, { shape: union(shapes), isOptional: required < (wholeCount || objects.length) });
+  if (objects.every(({ extent }) => extent === 'decision')) return { fields, extent: 'decision' };
+  return { fields, extent: wholeCount === 0 ? 'partial' : 'whole' };
+}
+
+/** Merges the variables of unrelated places. A variable that one of them lacks is optional, and one that is unknown there stays so. */
+export function mergeFields(lists: readonly Fields[]): Fields {
+  const merged = new Map<string, Field>();
+  for (const [name, entries] of groupBy(
+    lists.flatMap((fields) => [...fields]),
+    ([key]) => key,
+  )) {
+    merged.set(name, {
+      shape: union(entries.map(([, { shape }]) => (isUnknown(shape) ? UNKNOWN : shape))),
+      isOptional: entries.length < lists.length || entries.some(([, { isOptional }]) => isOptional),
+    });
+  }
+  return merged;
+}
+
+export type Kind = Exclude<ScalarType, 'null'> | 'object' | 'list';
+
+/** The kind of all values of a shape other than null; `unknown` if they are of several kinds. */
+export function kindOf(shape: Shape): Kind {
+  const [kind = 'unknown', other] = kindsOf(shape);
+  return other === undefined ? kind : 'unknown';
+}
+
+/** A value that the models only set to null is a placeholder for a value from elsewhere. */
+export function isUnknown(shape: Shape): boolean {
+  return shape.scalars.has('unknown') || kindsOf(shape).size === 0;
+}
+
+function kindsOf({ scalars, strings, object, item }: Shape): ReadonlySet<Kind> {
+  const kinds = new Set<Kind>([...scalars].filter((type) => type !== 'null'));
+  if (strings.size > 0) kinds.add('string');
+  if (object !== undefined) kinds.add('object');
+  if (item !== undefined) kinds.add('list');
+  return kinds;
+}
+
+/** The items of a value that is used as a list. */
+export function itemOf(shape: Shape): Shape {
+  const { item = UNKNOWN } = shape;
+  return kindOf(shape) === 'list' && !isUnknown(item) ? item : orElse(item, 'unknown');
+}
+
+export function orElse(shape: Shape, type: ScalarType): Shape {
+  return shape.scalars.has(type) ? shape : { ...shape, scalars: new Set([...shape.scalars, type]) };
+}
+
+/** A chain of mappings such as `{a: x, b: x}` doubles a shape with each step, so shapes have limits. */
+function measured(shape: Omit<Shape, 'size' | 'depth'>): Shape {
+  const parts = [...(shape.object?.fields.values() ?? [])].map((field) => field.shape);
+  if (shape.item !== undefined) parts.push(shape.item);
+  const size = parts.reduce((sum, part) => sum + part.size, 1 + shape.strings.size);
+  const depth = parts.reduce((deepest, part) => Math.max(deepest, part.depth + 1), 0);
+  return size > DATA_FLOW_LIMITS.maxShapeSize || depth > DATA_FLOW_LIMITS.maxShapeDepth
+    ? UNKNOWN
+    : { ...shape, size, depth };
+}

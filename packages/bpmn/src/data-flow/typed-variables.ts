@@ -1,0 +1,146 @@
+/** The variables that a program can exchange with a process or with its elements, and their shapes. */
+import type { ExecutableProcess } from '../model/elements.js';
+import { referencesOfElement } from '../model/references.js';
+import { Budget } from './budget.js';
+import type { DataFlow } from './data-flow.js';
+import { DefiniteAssignment } from './definite-assignment.js';
+import type { ElementData } from './element-data.js';
+import { groupBy } from './group-by.js';
+import { chainOf, type Scope } from './scope.js';
+import { mergeFields, UNKNOWN, type Field, type Fields, type ObjectShape } from './shape.js';
+
+export interface VariableSet {
+  /** The variables of the processes, all optional. Sets of the same processes have the same object. */
+  readonly shared: ObjectShape;
+  /** Further variables, and those of `shared` that are required or have another shape here. */
+  readonly own: Fields;
+}
+
+export class TypedVariables {
+  /** The variables of each root scope. */
+  readonly #ofRoot = new Map<
+    Scope,
+    { fields: Map<string, Field>; extent: 'whole' | 'partial'; index: number }
+  >();
+  readonly #shared = new Map<string, ObjectShape>();
+  readonly #assignments = new Map<ExecutableProcess, DefiniteAssignment>();
+
+  constructor(private readonly flow: DataFlow) {
+    const { elements, decisions, processes } = flow.models;
+    const processIds = new Set(processes.map(({ id }) => id));
+    const reads = groupBy(flow.reads, ({ by }) => by && flow.scopesOf(by).root);
+    for (const [root, members] of groupBy(elements, (data) => flow.scopesOf(data).root)) {
+      const references = members.flatMap(({ element }) => [...referencesOfElement(element)]);
+      const called = new Set(
+        references
+          .filter(({ kind }) => kind === 'decision')
+          .map(({ targetId = '' }) => decisions.get(targetId)),
+      );
+      const inputs = mergeFields([...called].flatMap((decision) => decision?.inputs() ?? []));
+      const fields = new Map<string, Field>();
+      for (const { read, place } of reads.get(root) ?? []) {
+        if (read.kind !== 'variable' || read.found !== undefined || read.name === 'camunda') continue;
+        const isColumn = place.xml?.localName === 'inputExpression';
+        const shape = (isColumn ? inputs : fields).get(read.name)?.shape ?? UNKNOWN;
+        fields.set(read.name, { shape, isOptional: true });
+      }
+      for (const [name, { shape }] of root.fields) fields.set(name, { shape, isOptional: true });
+      // A process, decision or form that is not among the files may have any variables.
+      const isOpen =
+        called.has(undefined) ||
+        references.some(({ kind, targetId = '' }) => kind === 'process' && !processIds.has(targetId)) ||
+        members.some(({ form, texts }) => form === undefined && texts.some(({ name }) => name === 'formId'));
+      this.#ofRoot.set(root, { fields, extent: isOpen ? 'partial' : 'whole', index: this.#ofRoot.size });
+    }
+    const budget = new Budget();
+    for (const [process, members] of groupBy(elements, (data) => data.process)) {
+      const written = new Map(members.map((data) => [data.element.id, flow.alwaysWritten.get(data)]));
+      this.#assignments.set(process, new DefiniteAssignment(process, (id) => written.get(id) ?? [], budget));
+    }
+  }
+
+  /** @param members all elements of the process */
+  ofProcess(process: ExecutableProcess, members: readonly ElementData[]): VariableSet {
+    const shared = this.#sharedBy(members);
+    const scopes = members.map((data) => this.flow.scopesOf(data));
+    const locals = new Set(
+      scopes.flatMap(({ root, loop, local, result }) =>
+        [loop, local, result].filter((each) => each !== root),
+      ),
+    );
+    const own = new Map<string, Field>();
+    for (const [name, { shape }] of mergeFields([...locals].map(({ fields }) => fields)))
+      if (!shared.fields.has(name)) own.set(name, { shape, isOptional: true });
+    for (const name of this.#assignments.get(process)?.atEnd() ?? [])
+      own.set(name, { shape: shared.fields.get(name)?.shape ?? UNKNOWN });
+    return { shared, own };
+  }
+
+  /** @param isBeforeLoop whether the job of an element runs before the element's local variables exist */
+  seenBy(elements: readonly ElementData[], isBeforeLoop: (data: ElementData) => boolean): VariableSet {
+    return this.#merge(elements, (data) => this.#certainAt(data, isBeforeLoop(data) ? 'outer' : 'local'));
+  }
+
+  /** @param hasForm whether the elements are completed with their forms */
+  sentTo(elements: readonly ElementData[], hasForm = false): VariableSet {
+    return this.#merge(elements, (data) => {
+      const own = new Map<string, Field>();
+      for (const [name, { shape }] of this.#localsOf(data, 'result'))
+        own.set(name, { shape, isOptional: true });
+      if (!hasForm || data.form === undefined) return own;
+      const existing = this.#certainAt(data, 'local');
+      for (const [name, { shape, isOptional }] of data.form.submitted('partial')) {
+        // A required field that the form opens with need not be sent again.
+        const isFilled = existing.get(name)?.shape.scalars.has('null') === false;
+        own.set(name, { shape, isOptional: isOptional === true || isFilled });
+      }
+      return own;
+    });
+  }
+
+  #certainAt(data: ElementData, scope: 'outer' | 'local'): Fields {
+    const { root } = this.flow.scopesOf(data);
+    const names = this.#assignments.get(data.process)?.before(data.element) ?? [];
+    const assigned = names.map((name) => [name, root.local(name)] as const);
+    return new Map<string, Field>([...assigned, ...this.#localsOf(data, scope)]);
+  }
+
+  #localsOf(data: ElementData, scope: 'outer' | 'local' | 'result'): Fields {
+    const scopes = [...chainOf(this.flow.scopesOf(data)[scope])].slice(0, -1).reverse();
+    return new Map(scopes.flatMap(({ fields }) => [...fields]));
+  }
+
+  /** A variable is required if all elements require it. An element that lacks a local variable has that of the process. */
+  #merge(elements: readonly ElementData[], ownOf: (data: ElementData) => Fields): VariableSet {
+    const { budget } = this.flow.models;
+    const shared = this.#sharedBy(elements);
+    const lists = elements.map((data) => {
+      const fields = budget.isExhausted ? new Map<string, Field>() : ownOf(data);
+      budget.spend(fields.size * 4);
+      return fields;
+    });
+    const own = new Map(mergeFields(lists));
+    for (const [name, { shape }] of own) {
+      const outer = shared.fields.get(name)?.shape;
+      if (outer !== undefined && !lists.every((fields) => fields.has(name)))
+        own.set(name, { shape: budget.union([shape, outer]), isOptional: true });
+    }
+    return { shared, own };
+  }
+
+  #sharedBy(elements: readonly ElementData[]): ObjectShape {
+    const roots = [
+      ...new Set(elements.flatMap((data) => this.#ofRoot.get(this.flow.scopesOf(data).root) ?? [])),
+    ];
+    const key = roots
+      .map(({ index }) => index)
+      .sort()
+      .join();
+    const shared = this.#shared.get(key) ?? {
+      fields: mergeFields(roots.map(({ fields }) => fields)),
+      extent: roots.some(({ extent }) => extent === 'partial') ? 'partial' : 'whole',
+    };
+    this.#shared.set(key, shared);
+    return shared;
+  }
+}
