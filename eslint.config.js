@@ -128,6 +128,7 @@ const ALLOWED_IMPORTS = {
     'xml',
     'feel',
     'dmn',
+    'bpmn',
     'configuration',
     'gateway',
     'client',

@@ -15,6 +15,7 @@ import {
 } from './terminal/gateway-options.js';
 import { addGatewayFlags, addServerFlags, formatHelp } from './terminal/help-layout.js';
 import { printFailure, type OutputOptions } from './terminal/output.js';
+import type { TypesOptions } from './commands/types.js';
 import type { CheckOptions } from './commands/check.js';
 import type { CreateOptions } from './commands/create.js';
 import type { DmnOptions } from './commands/dmn.js';
@@ -193,6 +194,20 @@ function addGatewayCommands(program: Command): void {
     .action(async (options: OutputOptions, self: Command) => {
       const command = await import('./commands/status.js');
       await command.status(gatewayOf(self), options);
+    });
+  program
+    .command('types')
+    .summary('Generate TypeScript types from the models')
+    .description(
+      'Write the process IDs, job types, messages, error codes, element IDs and variables of the models to a declaration file. With that file in a project, a wrong name or shape is a compile error in the client, in workers and in tests.',
+    )
+    .argument('[files...]', 'files, or folders with such files (default: models, or else the current folder)')
+    .option('--out <file>', 'the file to write', 'grevy-types.d.ts')
+    .option('--check', 'write nothing, and exit with 1 if the file is out of date')
+    .option('--json', 'print JSON')
+    .action(async (files: readonly string[], options: TypesOptions) => {
+      const { types } = await import('./commands/types.js');
+      await types(files, options);
     });
   program
     .command('check')

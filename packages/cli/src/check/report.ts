@@ -25,7 +25,7 @@ export function formatReport({ findings, summary }: CheckReport): string {
 }
 
 /** `file:line: severity:` is what editors and the logs of CI turn into links. */
-function formatFinding({ file, line, severity, elementId, label, message }: ReportedFinding): string {
+export function formatFinding({ file, line, severity, elementId, label, message }: ReportedFinding): string {
   const element =
     label === undefined ? elementId : `"${label}"${elementId === undefined ? '' : ` (${elementId})`}`;
   const place = line === undefined ? file : `${file}:${line}`;

@@ -1,6 +1,6 @@
 /** `grevy preview [FILE|FOLDER…]`: shows forms, processes and decisions in the browser whenever they are saved (ADR 139). */
 import { readPreviewPage } from '@grevy/server/preview-page';
-import { stat } from 'node:fs/promises';
+import { isFolder, orDefaultFolder } from '../check/default-folder.js';
 import { MODEL_POLL_MS, MODEL_SETTLE_MS } from '../limits.js';
 import { PreviewFiles } from '../preview/preview-files.js';
 import { kindOf } from '../preview/preview-paths.js';
@@ -15,7 +15,6 @@ export interface PreviewOptions extends OutputOptions {
   readonly formOrigins?: string;
 }
 
-const DEFAULT_FOLDER = 'models';
 /** With a fixed port, an open page reconnects after a restart. */
 const DEFAULT_PORT = 8070;
 
@@ -23,7 +22,7 @@ export async function preview(given: readonly string[], options: PreviewOptions)
   const port = portArgument('--port', options.port);
   const formOrigins = (options.formOrigins?.split(',') ?? []).map(originOf);
   for (const path of given) await requireModelOrFolder(path);
-  const paths = given.length > 0 ? given : [(await isFolder(DEFAULT_FOLDER)) ? DEFAULT_FOLDER : '.'];
+  const paths = await orDefaultFolder(given);
   const files = new PreviewFiles(paths);
   const server = new PreviewServer(files, await readPreviewPage(formOrigins));
   const isRunningAfter = pauseUntilStopped();
@@ -43,10 +42,6 @@ export async function preview(given: readonly string[], options: PreviewOptions)
   } finally {
     server.close();
   }
-}
-
-async function isFolder(path: string): Promise<boolean | undefined> {
-  return (await stat(path).catch(() => undefined))?.isDirectory();
 }
 
 async function requireModelOrFolder(path: string): Promise<void> {

@@ -1,5 +1,6 @@
 /** Reads files as one deployment of them all would, and keeps what can be learnt of those that it rejects. */
 import type { ModelProblem } from '@grevy/bpmn';
+import { readModelData, type ModelData, type ModelSource } from '@grevy/bpmn/data-flow';
 import {
   readEachResource,
   ResourceOverBudget,
@@ -7,6 +8,7 @@ import {
   type ReadFile,
 } from '@grevy/engine/deployment';
 import type { FeelRuntime } from '@grevy/feel';
+import { parseXml } from '@grevy/xml';
 
 export interface LocalFile {
   /** As the user has named it. */
@@ -41,4 +43,16 @@ export function readModels(files: readonly LocalFile[], runtime: FeelRuntime): r
     const alone = isOverBudget ? undefined : read([file])[0]?.resource;
     return { ...file, resource: alone, problems: rejection?.problems ?? [], isOverBudget };
   });
+}
+
+/** Files that cannot be read alone are left out. */
+export function modelDataOf(models: readonly ReadModel[]): ModelData {
+  return readModelData(models.flatMap((model) => sourceOf(model) ?? []));
+}
+
+function sourceOf({ path: file, content, resource }: ReadModel): ModelSource | undefined {
+  if (resource?.kind === 'form') return { file, kind: 'form', json: new TextDecoder().decode(content) };
+  if (resource?.kind !== 'bpmn' && resource?.kind !== 'dmn') return undefined;
+  const parsed = parseXml(content);
+  return parsed.ok ? { ...resource, file, xml: parsed.document } : undefined;
 }
