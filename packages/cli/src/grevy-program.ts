@@ -213,7 +213,7 @@ function addGatewayCommands(program: Command): void {
     .command('check')
     .summary('Check files without a server')
     .description(
-      'Check processes, decisions, forms and RPA scripts as one deployment of them all, without a server. Report by file, line and label what would be rejected or ignored, what needs a connector or a worker, and which references and FEEL functions do not exist. The exit code is 1 if there is an error.',
+      'Check processes, decisions, forms and RPA scripts as one deployment of them all, without a server. Report by file, line and label what would be rejected or ignored, what needs a connector or a worker, which references and FEEL functions do not exist, and probable mistakes such as a misspelt variable. The exit code is 1 if there is an error.',
     )
     .argument('<files...>', 'files, or folders with such files')
     .option('--strict', 'exit with 1 for a warning, too')

@@ -20,6 +20,7 @@ function bpmn(id, elements, { roots = '', platform = 'Camunda Cloud' } = {}) {
 }
 
 const START = '<startEvent id="start"/>';
+const flowTo = (id) => `<sequenceFlow id="to-${id}" sourceRef="start" targetRef="${id}"/>`;
 const element = (type, id, extensions, attributes = '') =>
   `<${type} id="${id}" ${attributes}><extensionElements>${extensions}</extensionElements></${type}>`;
 const dmn = (id, expression) =>
@@ -74,6 +75,38 @@ describe('grevy check', () => {
     });
   });
 
+  it('shows a suspected mistake without failing, and fails with --strict for a certain one', async () => {
+    const form = (rule) =>
+      JSON.stringify(
+        { id: 'hire', components: [{ type: 'number', key: 'salary', validate: { [rule]: true } }] },
+        null,
+        2,
+      );
+    const files = {
+      'a.bpmn': bpmn('hire', [
+        element('startEvent', 'start', '<zeebe:formDefinition formId="hire"/>') + flowTo('decide'),
+        element('businessRuleTask', 'decide', '<zeebe:calledDecision decisionId="d" resultVariable="r"/>'),
+      ]),
+      'a.dmn': dmn('d', 'salry > 80000'),
+    };
+    expect(await check({ ...files, 'a.form': form('required') }, '--strict')).toEqual({
+      exitCode: 0,
+      stdout: [
+        `a.dmn:2: note: "Discount" (d): The variable 'salry' is read, but no model writes it. Did you mean 'salary'?`,
+        '',
+        'Probable mistakes: 1. They are the last notes above, and do not fail the check.',
+        'Checked 3 files: 0 errors, 0 warnings. Nothing would be rejected.',
+        '',
+      ].join('\n'),
+    });
+    expect(await check({ ...files, 'a.form': form('requierd') }, '--strict')).toEqual({
+      exitCode: 1,
+      stdout: expect.stringContaining(
+        "a.form:6: warning: salary: The property 'validate.requierd' is unknown",
+      ),
+    });
+  });
+
   it('tells connectors from workers, and includes listeners and user tasks', async () => {
     const listener =
       '<zeebe:executionListeners><zeebe:executionListener eventType="end" type="audit"/></zeebe:executionListeners>';
@@ -107,7 +140,7 @@ describe('grevy check', () => {
   it('says how to start a connector, or that Grevy does not have it', async () => {
     const task = (id, type) => element('serviceTask', id, `<zeebe:taskDefinition type="${type}"/>`);
     const order = bpmn('order', [
-      START,
+      START + flowTo('rest') + flowTo('queue'),
       task('rest', 'io.camunda:http-json:1'),
       task('queue', 'io.camunda:connector-rabbitmq:1'),
     ]);
@@ -270,7 +303,7 @@ describe('grevy check', () => {
       '<zeebe:input source="a" target="b" modelerConfigurationTemplate="t" modelerConfigurationName="n"/>';
     const extensions = `<zeebe:userTask/><zeebe:formDefinition externalReference="x"/><zeebe:ioMapping>${input}</zeebe:ioMapping>`;
     const found = await findings({
-      'a.bpmn': bpmn('order', [START, element('userTask', 'approve', extensions)]),
+      'a.bpmn': bpmn('order', [START + flowTo('approve'), element('userTask', 'approve', extensions)]),
     });
     expect(found.map(({ message }) => message)).toEqual([]);
   });
@@ -278,7 +311,7 @@ describe('grevy check', () => {
   it('takes a linked resource without a binding type for the latest version', async () => {
     const link = '<zeebe:linkedResource resourceId="bot" resourceType="RPA" linkName="RPAScript"/>';
     const extensions = `<zeebe:taskDefinition type="rpa"/><zeebe:linkedResources>${link}</zeebe:linkedResources>`;
-    const order = bpmn('order', [START, element('serviceTask', 'run', extensions)]);
+    const order = bpmn('order', [START + flowTo('run'), element('serviceTask', 'run', extensions)]);
     expect(await findings({ 'a.bpmn': order })).toMatchObject([
       { kind: 'worker' },
       { kind: 'missing-reference' },

@@ -129,7 +129,8 @@ export class DataFlow {
       this.#mappingScopes.set(source, earlier[kind]);
       if (path.length === 0) earlier[kind] = { parent: earlier[kind], fields: new Map([[name, variable]]) };
     }
-    for (const name of by.announced) resultOf(name).writes.push({ by });
+    for (const name of Object.keys(by.example ?? {})) resultOf(name).writes.push({ by });
+    for (const name of by.connectorResults) resultOf(name).writes.push({ by, infer: () => UNKNOWN });
     for (const [name, { shape, isOptional }] of by.form?.submitted(isStart ? 'whole' : 'partial') ?? []) {
       if (!this.models.budget.spend(4)) return;
       // An output mapping reads a field that was not submitted as null.

@@ -56,8 +56,8 @@ export interface ElementData {
   readonly job: JobDefinition | undefined;
   readonly listeners: readonly JobDefinition[];
   readonly example: FormProperties | undefined;
-  /** The variables that the example data or a connector's settings announce. */
-  readonly announced: readonly string[];
+  /** The variables that a connector's `resultVariable` and `resultExpression` write. */
+  readonly connectorResults: readonly string[];
 }
 
 export interface BpmnFile {
@@ -90,7 +90,7 @@ export function elementDataOf(
       job: 'job' in worker ? worker.job : undefined,
       listeners: listenersOf(element),
       example,
-      announced: [...Object.keys(example ?? {}), ...connectorResultsOf(xml)],
+      connectorResults: connectorResultsOf(xml),
     };
   });
 }

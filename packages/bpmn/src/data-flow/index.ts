@@ -10,3 +10,4 @@ export { isUnknown, type Fields, type ObjectShape, type Shape } from './shape.js
 export { callersByProcessId, caughtErrorCodes } from './caught-errors.js';
 export { modelTypesOf, type ByName, type ModelTypes } from './model-types.js';
 export type { VariableSet } from './typed-variables.js';
+export { findMistakes } from './mistakes/find-mistakes.js';

@@ -184,7 +184,16 @@ export class Inference {
         continue;
       }
       const item = itemOf(owner.shape);
-      const filter = kindOf(this.#infer(step.filter, withNames(withFieldsOf(scope, item), ['item'], item)));
+      const filter = kindOf(
+        this.#infer(
+          step.filter,
+          withNames(
+            withFieldsOf(scope, item),
+            ['item'],
+            item.object?.fields.has('item') === true ? UNKNOWN : item,
+          ),
+        ),
+      );
       const shape =
         filter === 'number' ? orElse(item, 'null') : filter === 'boolean' ? listOf(item) : UNKNOWN;
       owner = { ...owner, shape };

@@ -6,9 +6,12 @@ import { formatText } from '../terminal/format-text.js';
 /** Notes come first and errors last, where a terminal still shows them. */
 export function formatReport({ findings, summary }: CheckReport): string {
   const { files, rejectedFiles, errors, warnings, jobTypes, connectorTypes } = summary;
-  const groups = (['note', 'warning', 'error'] as const).map((wanted) =>
-    findings.filter(({ severity }) => severity === wanted).map(formatFinding),
+  const groups = (['note', 'suspected', 'warning', 'error'] as const).map((wanted) =>
+    findings
+      .filter(({ severity, suspected }) => (suspected ? 'suspected' : severity) === wanted)
+      .map(formatFinding),
   );
+  const suspicions = findings.filter(({ suspected }) => suspected).length;
   const verdict =
     rejectedFiles === 0
       ? 'Nothing would be rejected.'
@@ -16,6 +19,9 @@ export function formatReport({ findings, summary }: CheckReport): string {
   const totals = [
     ...(jobTypes.length === 0 ? [] : [`Job types that need a worker: ${jobTypes.join(', ')}`]),
     ...(connectorTypes.length === 0 ? [] : [`Connectors: ${connectorTypes.join(', ')}`]),
+    ...(suspicions === 0
+      ? []
+      : [`Probable mistakes: ${suspicions}. They are the last notes above, and do not fail the check.`]),
     `Checked ${counted(files, 'file')}: ${counted(errors, 'error')}, ${counted(warnings, 'warning')}. ${verdict}`,
   ];
   return [...groups, totals]

@@ -37,12 +37,12 @@ export function readSavedModel(
   bytes: Uint8Array | undefined,
   reported: readonly ReportedFinding[],
 ): SavedModel {
-  const findings = reported.flatMap(({ severity, file, message, line, elementId, label }) =>
-    severity === 'note'
+  const findings = reported.flatMap(({ severity, suspected, file, message, line, elementId, label }) =>
+    severity === 'note' && !suspected
       ? []
       : [
           {
-            severity,
+            severity: severity === 'note' ? 'warning' : severity,
             file,
             message: message.charAt(0).toUpperCase() + message.slice(1),
             line,

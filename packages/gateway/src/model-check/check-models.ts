@@ -7,6 +7,7 @@ import { ModelPlaces, placeOf } from '../model-warnings/model-place.js';
 import { problemInPlainWords } from '@grevy/api/plain-words';
 import { CONNECTOR_NAMES, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import { parseXml, type XmlDocument } from '@grevy/xml';
+import { dataFlowFindings } from './data-flow-findings.js';
 import type { CheckedFile, Finding } from './finding.js';
 import { lackingInputFindings } from './lacking-inputs.js';
 import { readModels, type LocalFile, type ReadModel } from './read-models.js';
@@ -19,9 +20,12 @@ const CAMUNDA_7_PLATFORM = 'Camunda Platform';
 export function checkModels(files: readonly LocalFile[], runtime: FeelRuntime): readonly CheckedFile[] {
   const models = readModels(files, runtime);
   const targets = new ReferenceTargets(models);
+  const mistakes = dataFlowFindings(models);
   return models.map((model) => ({
     file: model.path,
-    findings: distinct([...findingsOf(model, targets)]).sort((a, b) => (a.line ?? 0) - (b.line ?? 0)),
+    findings: distinct([...findingsOf(model, targets), ...(mistakes.get(model.path) ?? [])]).sort(
+      (a, b) => (a.line ?? 0) - (b.line ?? 0),
+    ),
   }));
 }
 

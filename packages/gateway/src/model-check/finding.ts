@@ -18,6 +18,14 @@ const SEVERITIES = {
   connector: 'warning',
   'connector-input': 'warning',
   worker: 'note',
+  'missing-equals-sign': 'warning',
+  'form-property': 'warning',
+  'unknown-variable': 'note',
+  'unused-variable': 'note',
+  'impossible-comparison': 'note',
+  'uncaught-event': 'note',
+  unreachable: 'note',
+  incomplete: 'note',
 } as const satisfies Record<string, Severity>;
 
 export type FindingKind = keyof typeof SEVERITIES;
@@ -27,10 +35,13 @@ export interface Finding extends ModelPlace {
   readonly message: string;
   /** Of a worker or a connector: the job type, or the type of an inbound connector. */
   readonly type?: string;
+  /** The model is probably wrong, but may be meant so. Such a finding is a note, and does not fail a strict check. */
+  readonly suspected?: true;
 }
 
 /** A connector that Grevy has only needs to be started, as a worker does. */
-export function severityOf({ kind, type = '' }: Finding): Severity {
+export function severityOf({ kind, type = '', suspected }: Finding): Severity {
+  if (suspected) return 'note';
   return kind === 'connector' && CONNECTOR_NAMES.has(type) ? 'note' : SEVERITIES[kind];
 }
 

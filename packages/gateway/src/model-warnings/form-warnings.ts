@@ -24,14 +24,18 @@ export function* formWarnings(content: Uint8Array): Generator<FormWarning> {
   }
 }
 
-/** `JSON.parse` gives no positions, so the line is that on which the id of the field is written. */
-function placeOfField(
-  { properties: { label } }: FormField,
+/** `JSON.parse` gives no positions, so the line is that on which the id of the field, or else its key, is written. */
+export function placeOfField(
+  { id: ownId, properties: { label } }: FormField,
   id: string,
   json: string,
 ): Omit<FormWarning, 'text'> {
   const written = JSON.stringify(id);
-  const offset = Math.max(json.indexOf(`"id": ${written}`), json.indexOf(`"id":${written}`));
+  const property = ownId === undefined ? 'key' : 'id';
+  const offset = Math.max(
+    json.indexOf(`"${property}": ${written}`),
+    json.indexOf(`"${property}":${written}`),
+  );
   return {
     ...(offset < 0 ? {} : { line: json.slice(0, offset).split('\n').length }),
     elementId: shortened(id),

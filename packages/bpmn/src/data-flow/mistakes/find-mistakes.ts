@@ -1,0 +1,44 @@
+/** All that `grevy check` learns from the data-flow analysis. */
+import { Budget } from '../budget.js';
+import { DataFlow } from '../data-flow.js';
+import { groupBy } from '../group-by.js';
+import type { ModelData } from '../model-data.js';
+import { reachabilityOf } from '../reachability.js';
+import { formPropertyMistakes } from './form-properties.js';
+import { impossibleComparisons } from './impossible-comparisons.js';
+import { missingEqualsSigns } from './missing-equals-signs.js';
+import { misspeltVariables } from './misspelt-variables.js';
+import type { Mistake } from './mistake.js';
+import { uncaughtEvents } from './uncaught-events.js';
+
+/** Mistakes are missing if the budget of the models is exhausted afterwards. */
+export function* findMistakes(models: ModelData): Generator<Mistake> {
+  for (const form of models.forms) yield* formPropertyMistakes(form);
+  yield* unreachableElements(models);
+  yield* uncaughtEvents(models.elements);
+  const flow = new DataFlow(models);
+  for (const find of [missingEqualsSigns, misspeltVariables, impossibleComparisons]) {
+    for (const mistake of find(flow)) {
+      // Without all writes and reads, correct variables would look misspelt.
+      if (mistake.isCertain === true || !models.budget.isExhausted) yield mistake;
+    }
+  }
+}
+
+function* unreachableElements({ elements }: ModelData): Generator<Mistake> {
+  const proofs = new Budget();
+  for (const [process, members] of groupBy(elements, (data) => data.process)) {
+    const reasons = new Map(
+      reachabilityOf(process, proofs).unreachable.map(({ node, reason }) => [node.id, reason]),
+    );
+    for (const { element, file, xml } of members) {
+      const reason = reasons.get(element.id);
+      if (reason !== undefined)
+        yield {
+          kind: 'unreachable',
+          place: { file, xml },
+          message: `This element cannot be reached: ${reason}.`,
+        };
+    }
+  }
+}

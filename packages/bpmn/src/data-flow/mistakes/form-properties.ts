@@ -1,0 +1,118 @@
+/** Finds properties of a form that are misspelt, misplaced or lack their `=`. form-js ignores them without a word. */
+import { CONDITIONS } from '../../forms/form-expressions.js';
+import { FORM_FIELD_TYPES, propertiesOf, propertyOf, type FormField } from '../../forms/form-fields.js';
+import type { FormVariables } from '../form-variables.js';
+import type { Mistake } from './mistake.js';
+import { similarNames } from './similar-names.js';
+
+type Problem = Omit<Mistake, 'place'>;
+
+const OF_FORM = names(
+  'id type components schemaVersion versionTag exporter executionPlatform executionPlatformVersion',
+);
+const OF_FIELD = names(`
+  id type key path label description defaultValue readonly disabled validate conditional layout appearance properties components
+  values valuesKey valuesExpression searchable decimalDigits increment serializeToString expression computeOn accept multiple
+  subtype dateLabel timeLabel use24h timeSerializingFormat timeInterval disallowPassedDates text content source alt url title
+  height maxHeight security action dataSource columns columnsExpression rowCount showOutline verticalAlignment isRepeating
+  allowAddRemove defaultRepetitions disableCollapse nonCollapsedItems`);
+const OF_VALIDATE = names('required min max minLength maxLength pattern patternErrorMessage validationType');
+/** By the property of a field that is an object, or a list of objects. */
+const OF_PARTS = Object.entries({
+  validate: OF_VALIDATE,
+  conditional: names('hide'),
+  layout: names('row columns'),
+  appearance: names('prefixAdorner suffixAdorner'),
+  values: names('label value'),
+  columns: names('label key'),
+});
+/** A form may have properties for its own task list, and these are one letter away from ordinary words. */
+const AMBIGUOUS = names('id content text path source action alt url');
+/** The names that other form libraries have. */
+const SYNONYMS = new Map(
+  Object.entries({
+    validation: 'validate',
+    options: 'values',
+    default: 'defaultValue',
+    condition: 'conditional',
+    fields: 'components',
+    minimum: 'min',
+    maximum: 'max',
+    regex: 'pattern',
+  }),
+);
+const ENUMERATIONS = Object.entries({
+  'validate.validationType': names('email phone custom'),
+  subtype: names('date time datetime'),
+  timeSerializingFormat: names('utc_offset utc_normalized no_timezone'),
+  computeOn: names('change presubmit'),
+  action: names('submit reset'),
+});
+const ONLY_EXPRESSIONS = [...CONDITIONS, 'expression', 'valuesExpression', 'columnsExpression', 'dataSource'];
+const LIMITS = ['validate.min', 'validate.max', 'validate.minLength', 'validate.maxLength'];
+
+export function* formPropertyMistakes({ properties, fields, place }: FormVariables): Generator<Mistake> {
+  for (const problem of unknownProperties(properties, OF_FORM, '')) yield { ...problem, place };
+  for (const field of fields) {
+    if (!FORM_FIELD_TYPES.has(field.type)) continue;
+    for (const problem of problemsOf(field)) yield { ...problem, place: { ...place, field } };
+  }
+}
+
+function* problemsOf(field: FormField): Generator<Problem> {
+  const { properties } = field;
+  yield* unknownProperties(properties, OF_FIELD, '');
+  for (const [part, known] of OF_PARTS)
+    for (const each of [properties[part]].flat()) yield* unknownProperties(each, known, `${part}.`);
+  for (const [name, part] of [
+    ...[...OF_VALIDATE].map((rule) => [rule, 'validate'] as const),
+    ['hide', 'conditional'] as const,
+  ]) {
+    if (!properties[name] || propertyOf(field, `${part}.${name}`) !== undefined) continue;
+    yield {
+      kind: 'form-property',
+      message: `The property '${name}' has no effect here. Move it into '${part}'.`,
+      isCertain: true,
+    };
+  }
+  for (const [name, values] of ENUMERATIONS) {
+    const value = propertyOf(field, name);
+    if (typeof value !== 'string' || value === '' || values.has(value)) continue;
+    const message = `The property '${name}' is '${value}', but must be one of: ${[...values].join(', ')}.`;
+    yield {
+      kind: 'form-property',
+      message,
+      isCertain: similarNames(value, values).some(({ isTypo }) => isTypo),
+    };
+  }
+  for (const name of [...ONLY_EXPRESSIONS, ...LIMITS]) {
+    const value = propertyOf(field, name);
+    if (typeof value !== 'string' || /^=|^(?:true|false)$/.test(value) || !Number.isNaN(Number(value)))
+      continue;
+    const message = `${name} '${value}' does not begin with '=', so it is not evaluated. Did you mean '=${value.replace(/^\s*=/, '')}'?`;
+    yield { kind: 'missing-equals-sign', message, isCertain: name !== 'dataSource' };
+  }
+}
+
+function* unknownProperties(value: unknown, known: ReadonlySet<string>, prefix: string): Generator<Problem> {
+  const properties = propertiesOf(value) ?? {};
+  for (const name of Object.keys(properties)) {
+    if (known.has(name) || /^[_$]/.test(name)) continue;
+    const [similar] = similarNames(name, known);
+    const meant = SYNONYMS.get(name) ?? similar?.name ?? '';
+    const ignored = `The property '${prefix}${name}' is unknown and has no effect.`;
+    const isRule = prefix === 'validate.' || prefix === 'conditional.';
+    if (known.has(meant) && !Object.hasOwn(properties, meant)) {
+      const isCertain = isRule || (similar?.isTypo === true && !AMBIGUOUS.has(meant));
+      yield {
+        kind: 'form-property',
+        message: `${ignored} Did you mean '${meant}'?`,
+        isCertain: isCertain && properties[name] !== false,
+      };
+    } else if (isRule) yield { kind: 'form-property', message: ignored };
+  }
+}
+
+function names(list: string): ReadonlySet<string> {
+  return new Set(list.trim().split(/\s+/));
+}

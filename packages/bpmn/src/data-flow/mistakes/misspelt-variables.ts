@@ -1,0 +1,171 @@
+/** Finds variables and fields that are read but never written, or the reverse, and that resemble others. */
+import type { ProcessElement } from '../../model/elements.js';
+import type { DataFlow, PlacedRead } from '../data-flow.js';
+import type { ElementData } from '../element-data.js';
+import { groupBy } from '../group-by.js';
+import { chainOf, type Operand, type Scope } from '../scope.js';
+import { kindOf, type Field } from '../shape.js';
+import { Variable, type Write } from '../variable.js';
+import type { Mistake } from './mistake.js';
+import { similarNames } from './similar-names.js';
+import { behindUnknownWriters, isMappingOfUnknownResult } from './unknown-writers.js';
+
+/** A variable that is local to an element. */
+interface Local {
+  readonly name: string;
+  readonly variable: Variable;
+  /** The element whose output mappings alone see the variable. */
+  readonly resultOf: ElementData | undefined;
+}
+
+export function* misspeltVariables(flow: DataFlow): Generator<Mistake> {
+  const rootOf = (data: ElementData | undefined): Scope | undefined => data && flow.scopesOf(data).root;
+  const members = groupBy(flow.models.elements, rootOf);
+  for (const [root, reads] of groupBy(flow.reads, ({ by }) => rootOf(by))) {
+    const finder = new Finder(flow, members.get(root) ?? [], reads);
+    for (const read of reads) {
+      const message = finder.problemOf(read);
+      if (message !== undefined) yield { kind: 'unknown-variable', place: read.place, message };
+    }
+    if (root !== undefined) yield* finder.unusedIn(root);
+  }
+}
+
+/** Judges processes that share their variables. */
+class Finder {
+  readonly #readNames = new Set<string>();
+  readonly #readVariables = new Set<Field | undefined>();
+  /** Without the reads of forms and decisions. */
+  readonly #readByElements = new Set<Field | undefined>();
+  readonly #namesByText = new Map<Write['source'], Set<string>>();
+  readonly #locals: ReadonlyMap<string, readonly Local[]>;
+  readonly #behindUnknownWriters: ReadonlySet<ProcessElement>;
+
+  constructor(
+    private readonly flow: DataFlow,
+    members: readonly ElementData[],
+    reads: readonly PlacedRead[],
+  ) {
+    for (const { read, text } of reads) {
+      if (read.kind !== 'variable') continue;
+      this.#readNames.add(read.name);
+      this.#readVariables.add(read.found);
+      if (text === undefined) continue;
+      this.#readByElements.add(read.found);
+      this.#namesByText.set(text, (this.#namesByText.get(text) ?? new Set<string>()).add(read.name));
+    }
+    const locals = members.flatMap((data) => {
+      const { outer, loop, local, result } = flow.scopesOf(data);
+      return [...new Set([outer, loop, local, result])].slice(1).flatMap((scope) =>
+        [...scope.fields].map(([name, variable]) => ({
+          name,
+          variable,
+          resultOf: scope.parent === local ? data : undefined,
+        })),
+      );
+    });
+    const written = locals.filter(({ name, variable }) => !this.#isComputedFrom(variable, name));
+    this.#locals = groupBy(written, ({ name }) => name);
+    this.#behindUnknownWriters = behindUnknownWriters(members);
+  }
+
+  problemOf(placed: PlacedRead): string | undefined {
+    const { read } = placed;
+    if (read.kind === 'missing-field') return this.#missingField(read.name, read.owner, placed);
+    if (read.kind !== 'variable' || read.mayBeField) return undefined;
+    const { name, scope, found } = read;
+    if (found !== undefined && !this.#isComputedFrom(found, name)) return undefined;
+    const [local, other] = this.#locals.get(name) ?? [];
+    if (local === undefined) return this.#unknownVariable(name, scope, placed);
+    const owner = local.resultOf;
+    if (
+      owner === undefined ||
+      owner === placed.by ||
+      other !== undefined ||
+      this.#readByElements.has(local.variable)
+    )
+      return undefined;
+    // The field of a form may only show a variable that a client or a worker has written.
+    if (owner.form !== undefined && this.#behindUnknownWriters.has(owner.element)) return undefined;
+    return `The variable '${name}' is not visible here: '${owner.element.id}' writes it, but has output mappings, and none of them passes it on.`;
+  }
+
+  /** A variable that no model reads may be for a worker, so it is reported only beside a similar one that is in use. */
+  *unusedIn(root: Scope): Generator<Mistake> {
+    for (const [name, variable] of root.fields) {
+      if (!(variable instanceof Variable) || this.#readNames.has(name) || variable.writes.length !== 1)
+        continue;
+      const [write] = variable.writes;
+      const meant = similarNames(name, root.fields).find(({ name: other, isTypo }) => {
+        const used = root.fields.get(other);
+        const isBeside = used instanceof Variable && used.writes.some(({ by }) => by === write?.by);
+        return isTypo && this.#readVariables.has(used) && !isBeside && !this.#isComputedFrom(variable, other);
+      });
+      if (write === undefined || meant === undefined) continue;
+      yield {
+        kind: 'unused-variable',
+        place: { file: write.by.file, xml: write.source?.xml ?? write.by.xml },
+        message: `This element writes the variable '${name}', which no model reads. Did you mean '${meant.name}'?`,
+      };
+    }
+  }
+
+  #unknownVariable(name: string, scope: Scope, placed: PlacedRead): string | undefined {
+    for (const { fields } of chainOf(scope)) {
+      if (!this.flow.models.budget.spend(name.length)) return undefined;
+      const meant = similarNames(name, fields).find(({ name: other, isTypo }) => {
+        const variable = fields.get(other);
+        if (this.#isComputedFrom(variable, name) || renamesResult(placed, other)) return false;
+        const differsInEnding = other.startsWith(name) || name.startsWith(other);
+        return isTypo || this.#knowsAllWriters(placed) || (differsInEnding && this.#isOrphan(other, placed));
+      });
+      if (meant !== undefined)
+        return `The variable '${name}' is read, but no model writes it. Did you mean '${meant.name}'?`;
+    }
+    return undefined;
+  }
+
+  #missingField(name: string, { shape, name: ownerName }: Operand, placed: PlacedRead): string | undefined {
+    if (isMappingOfUnknownResult(placed) || !this.flow.models.budget.spend(name.length)) return undefined;
+    const owner = ownerName === undefined ? 'The value' : `'${ownerName}'`;
+    const kind = kindOf(shape);
+    if (kind === 'string' || kind === 'number' || kind === 'boolean')
+      return `${owner} is a ${kind}, so it has no field '${name}'.`;
+    if (shape.object === undefined) return undefined;
+    const { fields, extent } = shape.object;
+    const isComplete =
+      kind === 'object' && (extent === 'decision' || (extent === 'whole' && this.#knowsAllWriters(placed)));
+    const meant = similarNames(name, fields).find(({ isTypo }) => isTypo || isComplete);
+    if (meant !== undefined)
+      return `${owner} has no field '${name}' in any model. Did you mean '${meant.name}'?`;
+    const [first, second] = fields.keys();
+    if (!isComplete || extent !== 'decision' || second === undefined) return undefined;
+    return `${owner} has no field '${name}'. The decision gives fields such as '${first}' and '${second}'.`;
+  }
+
+  /**
+   * A variable that nothing reads lacks its reader, as `approved` does beside a condition on `approve`. A list does not count,
+   * because `results` and `result` usually both exist.
+   */
+  #isOrphan(name: string, placed: PlacedRead): boolean {
+    const variable = placed.by && this.flow.scopesOf(placed.by).root.fields.get(name);
+    if (variable === undefined || this.#readNames.has(name) || isMappingOfUnknownResult(placed)) return false;
+    return !['list', 'unknown'].includes(kindOf(variable.shape));
+  }
+
+  /** Whether all writes of a variable read this name. The mapping `orderId` = `order_id` renames a variable on purpose. */
+  #isComputedFrom(variable: Field | undefined, name: string): boolean {
+    const reads = ({ source }: Write): boolean =>
+      this.flow.models.budget.spend(1 / 8) && this.#namesByText.get(source)?.has(name) === true;
+    return variable instanceof Variable && variable.writes.every(reads);
+  }
+
+  #knowsAllWriters(placed: PlacedRead): boolean {
+    if (placed.by === undefined) return false;
+    return !this.#behindUnknownWriters.has(placed.by.element) && !isMappingOfUnknownResult(placed);
+  }
+}
+
+function renamesResult(placed: PlacedRead, target: string): boolean {
+  return isMappingOfUnknownResult(placed) && placed.text?.xml.attribute('target') === target;
+}

@@ -1,0 +1,78 @@
+/** Finds the names that a misspelt one may stand for, in constant time: similar names are equal once a letter is deleted. */
+import { DATA_FLOW_LIMITS } from '../../limits.js';
+
+export interface SimilarName {
+  readonly name: string;
+  /** False for names that are often both meant, such as `item` and `items`, or `approved` and `approver`. */
+  readonly isTypo: boolean;
+}
+
+/** A set of names, or a map by name. It must not change after the first search. */
+interface Names {
+  keys(): Iterable<string>;
+}
+
+/** The letters by which English words of one stem end differently. */
+const ENDINGS = /^[sdr]$|^[sdre]{2}$/;
+
+const indexes = new WeakMap<Names, ReadonlyMap<string, readonly string[]>>();
+
+/** Typing errors come first. Names with different digits, such as `line1` and `line2`, are not similar. */
+export function similarNames(name: string, known: Names): readonly SimilarName[] {
+  const index = indexes.get(known) ?? indexOf(known);
+  indexes.set(known, index);
+  if (index.size === 0) return [];
+  return [...new Set(keysOf(name).flatMap((key) => index.get(key) ?? []))]
+    .filter((other) => other !== name)
+    .map((other) => ({ name: other, isTypo: differByTypo(name, other) }))
+    .filter((other) => other.isTypo || Math.max(name.length, other.name.length) >= 5)
+    .sort((a, b) => Number(b.isTypo) - Number(a.isTypo));
+}
+
+function indexOf(names: Names): ReadonlyMap<string, readonly string[]> {
+  const index = new Map<string, readonly string[]>();
+  for (const name of names.keys()) {
+    for (const key of keysOf(name)) {
+      const others = index.get(key) ?? [];
+      if (others.length < DATA_FLOW_LIMITS.maxNamesPerKey) index.set(key, others.concat(name));
+    }
+  }
+  return index;
+}
+
+function keysOf(name: string): readonly string[] {
+  if (name.length < 2 || name.length > DATA_FLOW_LIMITS.maxComparedNameLength) return [];
+  const digits = name.replace(/\D/g, '');
+  const letters = lettersOf(name).toLowerCase();
+  const shorter = Array.from(letters, (_, at) => letters.slice(0, at) + letters.slice(at + 1));
+  return [...new Set([letters, withSingleLetters(letters), ...shorter])].map((key) => key + digits);
+}
+
+/** One added, missing, replaced or swapped letter. In a short name or at the edge of a word, that often gives another word. */
+function differByTypo(one: string, other: string): boolean {
+  const [written = '', shortWritten = ''] = [one, other].map(lettersOf).sort((a, b) => b.length - a.length);
+  const [long, short] = [written.toLowerCase(), shortWritten.toLowerCase()];
+  if (long === short) return long !== '';
+  if (long.length >= 4 && withSingleLetters(long) === withSingleLetters(short)) return true;
+  let at = 0;
+  while (long[at] === short[at]) at++;
+  const isSwapped = long[at] === short[at + 1] && long[at + 1] === short[at];
+  if (isSwapped && long.slice(at + 2) === short.slice(at + 2)) return long.length >= 3;
+  const isLast = at === long.length - 1;
+  const beginsWord = at === 0 || /^\p{Ll}\p{Lu}/u.test(written.slice(at - 1));
+  const endsWord = isLast || /^\p{Ll}\p{Lu}/u.test(written.slice(at));
+  const isReplaced = long.length === short.length;
+  if (endsWord && ENDINGS.test(long.charAt(at) + (isReplaced ? short.charAt(at) : ''))) return false;
+  if (long.slice(at + 1) !== short.slice(isReplaced ? at + 1 : at)) return false;
+  if (beginsWord) return !isReplaced && !isLast && long.length >= 6;
+  return long.length >= (isReplaced ? 6 : 4);
+}
+
+/** `order_id` gives `orderId`. */
+function lettersOf(name: string): string {
+  return name.replace(/\d/g, '').replace(/[\s_-]+(.?)/g, (_, letter: string) => letter.toUpperCase());
+}
+
+function withSingleLetters(text: string): string {
+  return text.replace(/(.)\1+/g, '$1');
+}

@@ -1,0 +1,29 @@
+/** Finds errors, escalations, messages and signals that are thrown, while the models catch only one of a similar name. */
+import { THROW_EVENTS } from '../../document/element-kinds.js';
+import type { ElementData } from '../element-data.js';
+import type { Mistake } from './mistake.js';
+import { similarNames } from './similar-names.js';
+
+export function* uncaughtEvents(elements: readonly ElementData[]): Generator<Mistake> {
+  for (const type of ['error', 'escalation', 'message', 'signal']) {
+    const uses = elements.flatMap(({ file, xml, texts }) =>
+      texts
+        .filter((text) => text.xml.localName === type && text.feel === undefined)
+        .map(({ text: name }) => ({
+          name,
+          place: { file, xml },
+          throws: THROW_EVENTS.has(xml.localName) || xml.localName === 'sendTask',
+        })),
+    );
+    const caught = new Set(uses.flatMap(({ name, throws }) => (throws ? [] : name)));
+    for (const { name, place } of uses) {
+      const meant = caught.has(name) ? undefined : similarNames(name, caught).find(({ isTypo }) => isTypo);
+      if (meant === undefined) continue;
+      yield {
+        kind: 'uncaught-event',
+        place,
+        message: `No model catches the ${type} '${name}' by name. Did you mean '${meant.name}'?`,
+      };
+    }
+  }
+}

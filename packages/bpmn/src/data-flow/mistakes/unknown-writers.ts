@@ -1,0 +1,40 @@
+/** Finds the places at which a process may have variables that no model names. */
+import type { FlowNode, ProcessElement } from '../../model/elements.js';
+import type { PlacedRead } from '../data-flow.js';
+import type { ElementData } from '../element-data.js';
+import { followers } from '../followers.js';
+import { startedWithoutFlow } from '../reachability.js';
+
+const EVENTS_WITH_VARIABLES = ['MESSAGE', 'SIGNAL', 'ERROR', 'CONDITIONAL'];
+
+/** Whether a worker, a client or another process gives the element its variables. A sub-process may contain such an element. */
+function writesUnknownVariables({ element, process, form, job, listeners }: ElementData): boolean {
+  if (listeners.length > 0) return true;
+  if (element.elementType === 'USER_TASK' || element === process.noneStartEvent) return form === undefined;
+  if (job !== undefined || 'message' in element || 'processId' in element) return true;
+  return (
+    element !== process &&
+    ('eventSubProcesses' in element || EVENTS_WITH_VARIABLES.includes(element.eventType))
+  );
+}
+
+/** The elements and flows that can run after such an element. */
+export function behindUnknownWriters(elements: readonly ElementData[]): ReadonlySet<ProcessElement> {
+  const writers = elements.filter(writesUnknownVariables).flatMap(({ element }): readonly FlowNode[] => {
+    if (element.elementType === 'SEQUENCE_FLOW') return [];
+    if (element.elementType === 'PROCESS') return element.startEvents;
+    return ['loop' in element.flowScope ? element.flowScope : element];
+  });
+  const nodes = [...followers(writers, undefined, startedWithoutFlow)];
+  const listening = elements.flatMap(({ element, listeners }) => (listeners.length > 0 ? element : []));
+  return new Set([...nodes, ...listening, ...[...writers, ...nodes].flatMap(({ outgoing }) => outgoing)]);
+}
+
+/** The output mapping of a job reads the worker's result, which may have the name of another variable. */
+export function isMappingOfUnknownResult({ by, text }: PlacedRead): boolean {
+  const isAfterwards =
+    text?.xml.localName === 'output' ||
+    text?.name === 'outputElement' ||
+    text?.name === 'completionCondition';
+  return isAfterwards && by !== undefined && writesUnknownVariables(by);
+}
