@@ -2,6 +2,7 @@
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SimilarLines } from '@grevy/runtime/log-rate';
+import { errorText } from './error-text.js';
 import { GatewayError } from './gateway-error.js';
 import { REPEATED_ERROR_INTERVAL_MS } from './limits.js';
 
@@ -18,7 +19,7 @@ export function errorOutput(
   let last = '';
   let lastMs = -Infinity;
   return (error, job) => {
-    const message = messageOf(error);
+    const message = error instanceof Error ? String(messageOf(error)) : errorText(error);
     const nowMs = runtime.monotonicMs();
     if (job === undefined) {
       if (message === last && nowMs - lastMs < REPEATED_ERROR_INTERVAL_MS) return;
@@ -30,7 +31,7 @@ export function errorOutput(
     const place = [context, job === undefined ? undefined : `job ${job.key}`].filter(
       (part) => part !== undefined,
     );
-    const line = [`@grevy/client`, ...place, isOfHandler ? (error.stack ?? message) : message].join(': ');
+    const line = [`@grevy/client`, ...place, isOfHandler ? errorText(error) : message].join(': ');
     lines.offer(message, (note) => console.error(line + note));
   };
 }

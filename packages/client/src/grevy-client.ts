@@ -14,6 +14,7 @@ import {
   variablesText,
   type JsonMapper,
   type JsonObject,
+  type JsonValue,
   type Variables,
 } from './json-mapper.js';
 import { WAITING_CALL_GRACE_MS } from './limits.js';
@@ -23,14 +24,23 @@ import { forcedCancellationAttempt } from './rest/cancellation.js';
 import { suspensionAttempt, type SuspensionRequest } from './rest/suspension.js';
 import { UserTaskClient } from './rest/user-task-client.js';
 import type { Transport } from './transport.js';
+import type { DecisionOutput, JobTypes, ProcessTypes } from './typed/model-types.js';
+import type {
+  DecisionId,
+  IfTyped,
+  JobType,
+  MessageName,
+  ProcessId,
+  SignalName,
+  Unchecked,
+} from './typed/names.js';
+import type * as typed from './typed/requests.js';
+import { withResult, type ProcessResult, type WithResult } from './typed/result.js';
+import type { Literal } from './typed/variables.js';
 import type { JobGateway, JobResultInput } from './worker/job-gateway.js';
-import type { JobWorkerOptions } from './worker/job-worker-options.js';
+import type { JobWorkerOptions, PlainUnlessCalled } from './worker/job-worker-options.js';
 import { JobWorker, type CloseOptions } from './worker/job-worker.js';
-
-/** A request whose variables may be an object. */
-export type WithVariables<R extends { readonly variables?: string }> = Omit<R, 'variables'> & {
-  readonly variables?: Variables;
-};
+import { noteIfReport } from './worker/unreported-jobs.js';
 
 type Answer<N extends keyof messages.UnaryCalls> = Promise<
   messages.UnaryCalls[N]['response'] &
@@ -89,6 +99,7 @@ export class GrevyClient implements JobGateway {
     request: messages.UnaryCalls[N]['request'],
     options?: CallOptions,
   ): Answer<N> {
+    noteIfReport(name, request);
     // The transports add the warnings, and all their fields are optional.
     return this.#channel.unary(name, request, options) as Answer<N>;
   }
@@ -102,30 +113,34 @@ export class GrevyClient implements JobGateway {
     return this.call('DeployResource', { ...this.#tenant(), ...request }, options);
   }
 
-  async createProcessInstance(
-    request: WithVariables<messages.CreateProcessInstanceRequest>,
+  async createProcessInstance<P extends ProcessId = Unchecked>(
+    request: typed.Creation<P>,
     options?: CallOptions,
   ): Answer<'CreateProcessInstance'> {
     return this.call('CreateProcessInstance', this.#creation(request), options);
   }
 
   /**
-   * Answers when the process instance is completed.
+   * Answers when the process instance is completed. `result` has its variables as an object.
    * @param request `requestTimeout`: how long the gateway waits, in ms
    */
-  async createProcessInstanceWithResult(
-    request: WithVariables<messages.CreateProcessInstanceRequest> & {
+  async createProcessInstanceWithResult<
+    P extends ProcessId = Unchecked,
+    Fetched extends ProcessTypes<P>['variableName'] = never,
+  >(
+    request: typed.Creation<P> & {
       readonly requestTimeout?: number;
-      readonly fetchVariables?: readonly string[];
+      readonly fetchVariables?: readonly IfTyped<Fetched, string>[];
     },
     options?: CallOptions,
-  ): Answer<'CreateProcessInstanceWithResult'> {
+  ): Promise<messages.CreateProcessInstanceWithResultResponse & WithResult<ProcessResult<P, Fetched>>> {
     const { requestTimeout = this.settings.requestTimeoutMs, fetchVariables = [], ...creation } = request;
-    return this.call(
+    const response = await this.call(
       'CreateProcessInstanceWithResult',
       { request: this.#creation(creation), requestTimeout, fetchVariables },
       { timeoutMs: requestTimeout + WAITING_CALL_GRACE_MS, ...options },
     );
+    return withResult(response, () => this.parseVariables(response.variables));
   }
 
   /** Only for a root instance without one, and only while business ids need not be unique. */
@@ -163,23 +178,17 @@ export class GrevyClient implements JobGateway {
     return this.#changeSuspension('ResumeProcessInstance', request, options);
   }
 
-  modifyProcessInstance(
-    request: messages.ModifyProcessInstanceRequest,
-    options?: CallOptions,
-  ): Answer<'ModifyProcessInstance'> {
+  modifyProcessInstance(request: typed.Modification, options?: CallOptions): Answer<'ModifyProcessInstance'> {
     return this.call('ModifyProcessInstance', request, options);
   }
 
-  migrateProcessInstance(
-    request: messages.MigrateProcessInstanceRequest,
-    options?: CallOptions,
-  ): Answer<'MigrateProcessInstance'> {
+  migrateProcessInstance(request: typed.Migration, options?: CallOptions): Answer<'MigrateProcessInstance'> {
     return this.call('MigrateProcessInstance', request, options);
   }
 
   /** Each answer holds the jobs of one partition; there is none if no job came in time. */
   activateJobs(
-    request: messages.ActivateJobsRequest & { readonly requestTimeout?: number },
+    request: typed.Activation<messages.ActivateJobsRequest> & { readonly requestTimeout?: number },
     options?: CallOptions,
   ): AsyncGenerator<messages.ActivateJobsResponse, void, undefined> {
     const { requestTimeout = this.settings.requestTimeoutMs } = request;
@@ -192,7 +201,7 @@ export class GrevyClient implements JobGateway {
 
   /** Jobs as they come, until the loop is left. */
   streamActivatedJobs(
-    request: messages.StreamActivatedJobsRequest,
+    request: typed.Activation<messages.StreamActivatedJobsRequest>,
     options?: CallOptions,
   ): AsyncGenerator<messages.ActivatedJob, void, undefined> {
     return this.#channel.stream('StreamActivatedJobs', { ...this.#tenants(), ...request }, options);
@@ -202,7 +211,9 @@ export class GrevyClient implements JobGateway {
     {
       result,
       ...request
-    }: WithVariables<Omit<messages.CompleteJobRequest, 'result'>> & { readonly result?: JobResultInput },
+    }: typed.WithAnyVariables<Omit<messages.CompleteJobRequest, 'result'>> & {
+      readonly result?: JobResultInput;
+    },
     options?: CallOptions,
   ): Answer<'CompleteJob'> {
     if (result === undefined) return this.call('CompleteJob', this.#withText(request), options);
@@ -214,14 +225,14 @@ export class GrevyClient implements JobGateway {
     );
   }
 
-  async failJob(request: WithVariables<messages.FailJobRequest>, options?: CallOptions): Answer<'FailJob'> {
+  async failJob(
+    request: typed.WithAnyVariables<messages.FailJobRequest>,
+    options?: CallOptions,
+  ): Answer<'FailJob'> {
     return this.call('FailJob', this.#withText(request), options);
   }
 
-  async throwError(
-    request: WithVariables<messages.ThrowErrorRequest>,
-    options?: CallOptions,
-  ): Answer<'ThrowError'> {
+  async throwError(request: typed.ThrownError, options?: CallOptions): Answer<'ThrowError'> {
     return this.call('ThrowError', this.#withText(request), options);
   }
 
@@ -247,7 +258,7 @@ export class GrevyClient implements JobGateway {
   }
 
   async setVariables(
-    request: WithVariables<messages.SetVariablesRequest>,
+    request: typed.WithAnyVariables<messages.SetVariablesRequest>,
     options?: CallOptions,
   ): Answer<'SetVariables'> {
     return this.call('SetVariables', this.#withText(request), options);
@@ -260,8 +271,8 @@ export class GrevyClient implements JobGateway {
     return this.call('ResolveIncident', request, options);
   }
 
-  async publishMessage(
-    request: WithVariables<messages.PublishMessageRequest>,
+  async publishMessage<M extends MessageName>(
+    request: typed.Publication<M>,
     options?: CallOptions,
   ): Answer<'PublishMessage'> {
     const timeToLive: messages.Int64Input = request.timeToLive ?? this.settings.messageTimeToLiveMs;
@@ -272,8 +283,8 @@ export class GrevyClient implements JobGateway {
     );
   }
 
-  async broadcastSignal(
-    request: WithVariables<messages.BroadcastSignalRequest>,
+  async broadcastSignal<S extends SignalName>(
+    request: typed.Broadcast<S>,
     options?: CallOptions,
   ): Answer<'BroadcastSignal'> {
     return this.call('BroadcastSignal', { ...this.#tenant(), ...this.#withText(request) }, options);
@@ -281,17 +292,26 @@ export class GrevyClient implements JobGateway {
 
   /** Starts a process instance at each conditional start event whose condition the variables meet. */
   async evaluateConditional(
-    request: WithVariables<messages.EvaluateConditionalRequest>,
+    request: typed.WithAnyVariables<messages.EvaluateConditionalRequest>,
     options?: CallOptions,
   ): Answer<'EvaluateConditional'> {
     return this.call('EvaluateConditional', { ...this.#tenant(), ...this.#withText(request) }, options);
   }
 
-  async evaluateDecision(
-    request: WithVariables<messages.EvaluateDecisionRequest>,
+  /** `result` is the value of the decision. Reading it throws the `failureMessage` of a failed evaluation. */
+  async evaluateDecision<D extends DecisionId = Unchecked>(
+    request: typed.Evaluation<D>,
     options?: CallOptions,
-  ): Answer<'EvaluateDecision'> {
-    return this.call('EvaluateDecision', { ...this.#tenant(), ...this.#withText(request) }, options);
+  ): Promise<messages.EvaluateDecisionResponse & WithResult<DecisionOutput<D>>> {
+    const response = await this.call(
+      'EvaluateDecision',
+      { ...this.#tenant(), ...this.#withText(request) },
+      options,
+    );
+    return withResult(response, () => {
+      if (response.failureMessage !== '') throw new Error(response.failureMessage);
+      return this.jsonMapper.parse(response.decisionOutput) as JsonValue;
+    });
   }
 
   deleteResource(request: messages.DeleteResourceRequest, options?: CallOptions): Answer<'DeleteResource'> {
@@ -302,10 +322,19 @@ export class GrevyClient implements JobGateway {
    * Starts a worker; it runs until it or the client is closed.
    * @throws RangeError for a number that makes no sense, Error once the client is closed
    */
-  openWorker(options: JobWorkerOptions): JobWorker {
+  openWorker<
+    T extends JobType,
+    Input = JobTypes<T>['input'],
+    Output = JobTypes<T>['output'],
+    Result extends Literal = Literal,
+    Use extends string = 'call',
+  >(options: JobWorkerOptions<T, Input, Output, Result> & PlainUnlessCalled<Use>): JobWorker {
     if (this.#isClosing) throw new Error('Expected the client to be open, but it is closed');
     const defaults = Object.entries(this.settings.workerDefaults).filter(([, value]) => value !== undefined);
-    const worker = new JobWorker(this, { ...Object.fromEntries(defaults), ...options });
+    const worker = new JobWorker<T, Input, Output, Result>(this, {
+      ...Object.fromEntries(defaults),
+      ...options,
+    });
     this.#workers.add(worker);
     void worker.closed.then(() => this.#workers.delete(worker));
     return worker;
@@ -323,9 +352,7 @@ export class GrevyClient implements JobGateway {
     return unfinished.flat();
   }
 
-  #creation(
-    request: WithVariables<messages.CreateProcessInstanceRequest>,
-  ): messages.CreateProcessInstanceRequest {
+  #creation(request: typed.Creation<string>): messages.CreateProcessInstanceRequest {
     return { version: -1, ...this.#tenant(), ...this.#withText(request) };
   }
 

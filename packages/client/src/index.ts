@@ -13,7 +13,7 @@ export type { BasicAuthOptions } from './basic-credentials.js';
 export type { CredentialsProvider } from './credentials-provider.js';
 export type { CallOptions } from './gateway-channel.js';
 export { GatewayError, type StatusDetail, type StatusName } from './gateway-error.js';
-export { GrevyClient, type WithVariables } from './grevy-client.js';
+export { GrevyClient } from './grevy-client.js';
 export type {
   CallEnd,
   CallInfo,
@@ -47,6 +47,23 @@ export type { UserTaskClient } from './rest/user-task-client.js';
 export type * from './rest/user-task-messages.js';
 export { DEFAULT_RETRY_POLICY, NO_RETRIES, type RetryPolicy } from './retry-policy.js';
 export type { Attempt, Transport } from './transport.js';
+export type * from './typed/model-types.js';
+export type * from './typed/models.js';
+export {
+  unchecked,
+  type DecisionId,
+  type ElementId,
+  type ErrorCode,
+  type IfTyped,
+  type JobType,
+  type MessageName,
+  type ProcessId,
+  type SignalName,
+  type Unchecked,
+  type UserTaskId,
+} from './typed/names.js';
+export type { WithVariables } from './typed/requests.js';
+export type { AnyVariables, ExpectedResult, Literal } from './typed/variables.js';
 export type {
   AdHocResult,
   BusinessIdResult,
@@ -57,6 +74,7 @@ export type {
 } from './worker/job-context.js';
 export type { JobGateway, JobResultInput } from './worker/job-gateway.js';
 export type { JobHandler, JobWorkerOptions } from './worker/job-worker-options.js';
+export type { StandardSchema } from './worker/standard-schema.js';
 export type { WorkerJob } from './worker/worker-job.js';
 export { JobWorker, type CloseOptions } from './worker/job-worker.js';
 export { traceContextOf } from './worker/trace-context.js';

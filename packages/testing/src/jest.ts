@@ -5,8 +5,8 @@ declare global {
   // Where @types/jest has its matchers.
   // eslint-disable-next-line @typescript-eslint/no-namespace
   namespace jest {
-    // eslint-disable-next-line @typescript-eslint/no-empty-object-type, @typescript-eslint/no-unused-vars
-    interface Matchers<R, T = {}> extends ProcessMatchers<R> {}
+    // eslint-disable-next-line @typescript-eslint/no-empty-object-type
+    interface Matchers<R, T = {}> extends ProcessMatchers<R, T> {}
   }
 }
 

@@ -1,5 +1,16 @@
 /** What an application does in a test engine: for one tenant, whose application sees nothing of the others. */
-import { GrevyClient, type ClientOptions, type Variables } from '@grevy/client';
+import {
+  GrevyClient,
+  type AnyVariables,
+  type ClientOptions,
+  type IfTyped,
+  type MessageName,
+  type MessageVariables,
+  type ProcessId,
+  type ProcessTypes,
+  type SignalName,
+  type SignalVariables,
+} from '@grevy/client';
 import type { Sender } from '@grevy/protocol';
 import { senderOf, type ActorOption } from './actor.js';
 import { readResources, type ReadResource, type TestResource } from './resources.js';
@@ -11,9 +22,9 @@ export type Connection = Pick<
   'transport' | 'tracing' | 'environment' | 'requestTimeoutMs' | 'tenantId'
 >;
 
-export interface PublishedMessage {
+export interface PublishedMessage<M extends string = string> {
   readonly correlationKey?: string;
-  readonly variables?: Variables;
+  readonly variables?: MessageVariables<M>;
   /** How long it waits for somebody who wants it, in ms; an hour by default. */
   readonly timeToLive?: number;
   readonly messageId?: string;
@@ -21,16 +32,22 @@ export interface PublishedMessage {
   readonly businessId?: string;
 }
 
-export interface StartOptions extends ActorOption {
+export interface StartOptions<P extends string = string> extends ActorOption {
   /** Elements to begin at, instead of the start event, to test only what follows. */
-  readonly at?: readonly string[];
+  readonly at?: readonly ProcessTypes<P>['elementId'][];
   /** The instance is terminated when one of these elements has ended, to test only what comes before. */
-  readonly until?: readonly string[];
+  readonly until?: readonly ProcessTypes<P>['elementId'][];
   /** Every job of the instance has them. */
   readonly tags?: readonly string[];
   /** Called instances inherit it. */
   readonly businessId?: string;
 }
+
+/** The variables are required if one of them is. */
+export type StartArguments<P extends string> =
+  Record<string, never> extends ProcessTypes<P>['start']
+    ? [variables?: ProcessTypes<P>['start'] | undefined, options?: StartOptions<P> | undefined]
+    : [variables: ProcessTypes<P>['start'], options?: StartOptions<P> | undefined];
 
 /** The engine behind a tenant. */
 export interface TenantEngine {
@@ -75,11 +92,11 @@ export class Tenant {
    * Starts the newest version of a process.
    * @throws GatewayError when there is none
    */
-  async start(
-    processId: string,
-    variables?: Variables,
-    { at = [], until = [], tags = [], businessId, as }: StartOptions = {},
-  ): Promise<ProcessInstance> {
+  async start<P extends ProcessId>(
+    processId: IfTyped<P, string>,
+    ...[variables, options]: StartArguments<P>
+  ): Promise<ProcessInstance<P>> {
+    const { at = [], until = [], tags = [], businessId, as } = options ?? {};
     const sender = senderOf({ as });
     const client = sender === undefined ? this.client : this.engine.clientOf(sender);
     const { processInstanceKey } = await client.createProcessInstance({
@@ -94,18 +111,24 @@ export class Tenant {
     return this.engine.instanceOf(processInstanceKey, processId);
   }
 
-  async publish(name: string, { correlationKey = '', ...message }: PublishedMessage = {}): Promise<void> {
+  async publish<M extends MessageName>(
+    name: IfTyped<M, string>,
+    { correlationKey = '', ...message }: PublishedMessage<M> = {},
+  ): Promise<void> {
     await this.client.publishMessage({ name, correlationKey, ...message });
     await this.engine.idle();
   }
 
-  async broadcast(signalName: string, variables?: Variables): Promise<void> {
+  async broadcast<S extends SignalName>(
+    signalName: IfTyped<S, string>,
+    variables?: SignalVariables<S>,
+  ): Promise<void> {
     await this.client.broadcastSignal({ signalName, ...(variables === undefined ? {} : { variables }) });
     await this.engine.idle();
   }
 
   /** Starts an instance at each conditional start event whose condition the variables meet. */
-  async evaluateConditional(variables: Variables = {}): Promise<void> {
+  async evaluateConditional(variables: AnyVariables = {}): Promise<void> {
     await this.client.evaluateConditional({ variables });
     await this.engine.idle();
   }

@@ -7,7 +7,18 @@
  *  2. No port, file or thread, unless a test asks for a port, or `grevy coverage` for what was passed.
  */
 import { OpenJobStreams } from '@grevy/broker/core';
-import { GrevyClient, inProcess, type Variables } from '@grevy/client';
+import {
+  GrevyClient,
+  inProcess,
+  type AnyVariables,
+  type ElementId,
+  type IfTyped,
+  type JobType,
+  type MessageName,
+  type ProcessId,
+  type SignalName,
+  type SignalVariables,
+} from '@grevy/client';
 import { openGateway, type GatewayCore } from '@grevy/gateway';
 import {
   DEFAULT_TENANT_ID,
@@ -32,6 +43,7 @@ import {
   MAX_RECORDS_WITHOUT_REST,
   REQUEST_TIMEOUT_MS,
 } from './limits.js';
+import type { JobTypeAt, OutputAt } from './model-types.js';
 import { clusterVariableCommand } from './partition/cluster-variable-command.js';
 import { CommandRefused, isRejectionOf, requestOfCommand, type LogCommand } from './partition/log-command.js';
 import { activationRequest, type AdHocActivations } from './partition/ad-hoc-requests.js';
@@ -45,7 +57,7 @@ import { incidentsAt } from './process/incident-at.js';
 import { ProcessInstance } from './process/process-instance.js';
 import { waitingTimer, type WaitingTimer } from './process/waiting-timer.js';
 import type { ReadResource, TestResource } from './resources.js';
-import { Tenant, type Connection, type PublishedMessage, type StartOptions } from './tenant.js';
+import { Tenant, type Connection, type PublishedMessage, type StartArguments } from './tenant.js';
 import { engineLimits, epochMsOf, type TestEngineOptions } from './test-engine-options.js';
 import { testSecrets } from './test-secrets.js';
 import { searchUserTasks } from './user-tasks/search-user-tasks.js';
@@ -183,20 +195,26 @@ export class TestEngine {
    * Starts the newest version of a process.
    * @throws GatewayError when there is none
    */
-  start(processId: string, variables?: Variables, options?: StartOptions): Promise<ProcessInstance> {
+  start<P extends ProcessId>(
+    processId: IfTyped<P, string>,
+    ...[variables, options]: StartArguments<P>
+  ): Promise<ProcessInstance<P>> {
     return this.#everybody.start(processId, variables, options);
   }
 
-  publish(name: string, message?: PublishedMessage): Promise<void> {
+  publish<M extends MessageName>(name: IfTyped<M, string>, message?: PublishedMessage<M>): Promise<void> {
     return this.#everybody.publish(name, message);
   }
 
-  broadcast(signalName: string, variables?: Variables): Promise<void> {
+  broadcast<S extends SignalName>(
+    signalName: IfTyped<S, string>,
+    variables?: SignalVariables<S>,
+  ): Promise<void> {
     return this.#everybody.broadcast(signalName, variables);
   }
 
   /** Starts an instance at each conditional start event whose condition the variables meet. */
-  evaluateConditional(variables?: Variables): Promise<void> {
+  evaluateConditional(variables?: AnyVariables): Promise<void> {
     return this.#everybody.evaluateConditional(variables);
   }
 
@@ -215,7 +233,7 @@ export class TestEngine {
   }
 
   /** The jobs of a type, for a stand-in: `engine.jobs('charge').complete({ paid: true })`. */
-  jobs(type: string): JobsOfType {
+  jobs<T extends JobType>(type: IfTyped<T, string>): JobsOfType<T> {
     return new JobsOfType(type, this.#standIns);
   }
 
@@ -225,7 +243,10 @@ export class TestEngine {
    * @param number which one if several wait there, in the order of their creation, from 1
    * @throws Error when none waits there
    */
-  jobAt(elementId: string, number = 1): WaitingJob {
+  jobAt<E extends ElementId>(
+    elementId: IfTyped<E, string>,
+    number = 1,
+  ): WaitingJob<JobTypeAt<E>, OutputAt<E>> {
     const { states } = this.#partitions;
     const job = states.flatMap((state) => jobsAt(state, elementId))[number - 1];
     if (job === undefined) {
@@ -246,7 +267,7 @@ export class TestEngine {
   }
 
   /** The timer of an event, to fire or reschedule it. `number` is as in `jobAt`. @throws Error when none waits there */
-  timerAt(elementId: string, number = 1): WaitingTimer {
+  timerAt(elementId: ElementId, number = 1): WaitingTimer {
     return waitingTimer(this.#partitions.states, elementId, number, (command) => this.write(command));
   }
 
@@ -256,7 +277,7 @@ export class TestEngine {
    * @throws Error when it is not active, or an element cannot be activated
    */
   async activateElements(
-    subProcessId: string,
+    subProcessId: ElementId,
     elements: AdHocActivations,
     { cancelRemainingInstances = false, number = 1 } = {},
   ): Promise<void> {
@@ -273,7 +294,7 @@ export class TestEngine {
    * @param number which incident if there are several, in the order of their creation, from 1
    * @throws Error when there is no incident, or its job has no retries
    */
-  async resolveIncidentAt(elementId: string, number = 1): Promise<void> {
+  async resolveIncidentAt(elementId: ElementId, number = 1): Promise<void> {
     const key = this.#partitions.states.flatMap((state) => incidentsAt(state, elementId))[number - 1];
     if (key === undefined) throw new Error(`There is no incident at '${elementId}'.`);
     await this.write({ valueType: 'INCIDENT', intent: 'RESOLVE', key });
@@ -289,7 +310,7 @@ export class TestEngine {
   }
 
   /** All instances of a process, however they were started, in order. */
-  instances(processId: string): readonly ProcessInstance[] {
+  instances<P extends ProcessId>(processId: IfTyped<P, string>): readonly ProcessInstance<P>[] {
     return this.records.flatMap((record) =>
       record.valueType === 'PROCESS_INSTANCE' &&
       record.intent === 'ELEMENT_ACTIVATING' &&

@@ -93,6 +93,8 @@ export const createWorker: ZbctlCommand = {
         pollIntervalMs,
         pollThreshold: flags.number('pollThreshold'),
         requestTimeoutMs,
+        // Jobs beyond `maxJobsHandle` are left to time out, as zbctl does.
+        warnIfUnreported: false,
         backoff: () => pollIntervalMs,
         metrics: { jobsActive: (count) => statistics.active(count) },
         onError: (error) => log(`Failed to activate jobs for worker '${name}': ${rpcErrorText(error)}`),

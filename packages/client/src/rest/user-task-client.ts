@@ -5,6 +5,9 @@ import type { CallOptions, GatewayChannel } from '../gateway-channel.js';
 import { int64Halves, int64Text } from '../int64.js';
 import { variablesText } from '../json-mapper.js';
 import type { Attempt, Transport } from '../transport.js';
+import type { UserTaskOutput } from '../typed/model-types.js';
+import type { UserTaskId } from '../typed/names.js';
+import type { Checked } from '../typed/requests.js';
 import { errorOfResponse, parsedObject } from './rest-errors.js';
 import { type RestRequest, RestTransport } from './rest-transport.js';
 import type * as messages from './user-task-messages.js';
@@ -67,7 +70,11 @@ export class UserTaskClient {
     await this.#send('UpdateUserTask', { ...keyOf(request), body }, options);
   }
 
-  async complete(request: messages.CompleteUserTaskRequest, options?: CallOptions): Promise<void> {
+  /** With generated types, the variables must fit some user task, or the one in `complete<'approve'>(…)`. */
+  async complete<U extends UserTaskId = keyof Grevy.UserTasks>(
+    request: Checked<messages.CompleteUserTaskRequest, { variables?: UserTaskOutput<U> }>,
+    options?: CallOptions,
+  ): Promise<void> {
     const variables = variablesText(request.variables, this.settings.jsonMapper) || '{}';
     const body = `{"variables":${variables},"action":${JSON.stringify(request.action ?? null)}}`;
     await this.#send('CompleteUserTask', { ...keyOf(request), body }, options);

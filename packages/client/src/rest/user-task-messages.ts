@@ -1,6 +1,7 @@
 /** Requests and responses about user tasks, with the field names of the REST API (spec 31 §4, §8). */
 import type { Int64Input } from '@grevy/protocol/gateway-messages/client';
 import type { Variables } from '../json-mapper.js';
+import type { ProcessId, UserTaskId } from '../typed/names.js';
 
 /** A state that ends in `ING` means that a task listener runs. */
 export type UserTaskState =
@@ -67,11 +68,11 @@ export interface UserTaskFilter {
   readonly followUpDate?: FilterCondition<string>;
   readonly tenantId?: FilterCondition<string>;
   readonly userTaskKey?: string;
-  readonly elementId?: string;
+  readonly elementId?: UserTaskId;
   readonly elementInstanceKey?: string;
   readonly processInstanceKey?: string;
   readonly processDefinitionKey?: string;
-  readonly processDefinitionId?: string;
+  readonly processDefinitionId?: ProcessId;
   readonly processInstanceVariables?: readonly VariableCondition[];
   readonly localVariables?: readonly VariableCondition[];
   readonly tags?: readonly string[];

@@ -1,4 +1,5 @@
 /** What a handler gets beside its job: variables as values, and the ways to end the job. */
+import { errorText } from '../error-text.js';
 import type { JobOutcome } from '../instrumentation.js';
 import { parsedObject, type JsonMapper, type JsonObject, type Variables } from '../json-mapper.js';
 import type { CallOptions } from '../gateway-channel.js';
@@ -6,30 +7,35 @@ import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { MAX_ERROR_MESSAGE_LENGTH } from '../limits.js';
 import type { RetryPolicy } from '../retry-policy.js';
+import type { JobTypes } from '../typed/model-types.js';
 import { type JobGateway, type JobResultInput, referenceTo } from './job-gateway.js';
 import type { LazyAbort } from './lazy-abort.js';
 import { isRejectedReport } from './rejected-report.js';
+import { InvalidVariables, validated, type StandardSchema } from './standard-schema.js';
 
-export interface JobFailure {
+export interface JobFailure<T extends string = string> {
   readonly errorMessage: string;
   /** One less than the job has, by default. */
   readonly retries?: number;
   /** Pause before the job can be activated again, in ms. */
   readonly retryBackOffMs?: number;
-  readonly variables?: Variables;
+  readonly variables?: JobTypes<T>['otherVariables'];
 }
 
-export interface JobError {
+export interface JobError<T extends string = string> {
   /** The code that an error event of the process catches. */
-  readonly errorCode: string;
+  readonly errorCode: JobTypes<T>['errorCode'];
   readonly errorMessage?: string;
-  readonly variables?: Variables;
+  readonly variables?: JobTypes<T>['otherVariables'];
 }
 
 /** What the worker of an ad-hoc sub-process decides. It either activates elements or fulfills the completion condition. */
-export interface AdHocResult {
+export interface AdHocResult<T extends string = string> {
   /** The variables of each are local to that activation. */
-  readonly activateElements?: readonly { readonly elementId: string; readonly variables?: Variables }[];
+  readonly activateElements?: readonly {
+    readonly elementId: JobTypes<T>['activatedId'];
+    readonly variables?: JobTypes<T>['otherVariables'];
+  }[];
   readonly isCompletionConditionFulfilled?: boolean;
   /** Terminates what is running in the sub-process first. */
   readonly isCancelRemainingInstances?: boolean;
@@ -59,7 +65,11 @@ export interface BusinessIdResult {
 }
 
 /** A job is ended once: a second report is refused with an Error, unless the first one was rejected for its content. */
-export class JobContext {
+export class JobContext<
+  T extends string = string,
+  Input = JobTypes<T>['input'],
+  Output = JobTypes<T>['output'],
+> {
   #outcome: Exclude<JobOutcome, 'unreported'> | undefined;
   #variables: JsonObject | undefined;
 
@@ -71,7 +81,18 @@ export class JobContext {
     private readonly useless: LazyAbort,
     /** Gets the failure that is to replace a report which was rejected for its content. */
     private readonly onRejected?: (failure: JobFailure) => Promise<void>,
-  ) {}
+    private readonly validation?: {
+      /** The variables as the worker's `input` schema has returned them. */
+      readonly input?: Input;
+      readonly outputSchema: StandardSchema | undefined;
+    },
+  ) {
+    // Handlers destructure their context.
+    this.variablesAs = this.variablesAs.bind(this);
+    this.complete = this.complete.bind(this);
+    this.fail = this.fail.bind(this);
+    this.throwError = this.throwError.bind(this);
+  }
 
   /** Aborted when the result is of no use any more: the lease is lost, or the worker closed by its deadline. */
   get signal(): AbortSignal {
@@ -82,7 +103,11 @@ export class JobContext {
    * The variables of the job. Integers beyond 2^53 are bigints, unless the client has another JSON mapper.
    * @throws SyntaxError if they cannot be read
    */
-  get variables(): JsonObject {
+  get variables(): Input {
+    return this.validation?.input ?? (this.#jobVariables as Input);
+  }
+
+  get #jobVariables(): JsonObject {
     return (this.#variables ??= parsedObject(this.job.variables, this.mapper));
   }
 
@@ -90,12 +115,12 @@ export class JobContext {
    * The variables in the form that a schema gives them.
    * @param schema checks and converts, such as `OrderSchema.parse` of a validation library; what it throws fails the job
    */
-  variablesAs<T>(schema: (variables: JsonObject) => T): T {
-    return schema(this.variables);
+  variablesAs<Parsed>(schema: (variables: JsonObject) => Parsed): Parsed {
+    return schema(this.#jobVariables);
   }
 
   /** The headers that the model gives the task. */
-  get customHeaders(): Readonly<Record<string, string>> {
+  get customHeaders(): JobTypes<T>['headers'] {
     const entries = Object.entries(parsedObject(this.job.customHeaders, this.mapper));
     return Object.fromEntries(entries.map(([name, value]) => [name, String(value)]));
   }
@@ -110,25 +135,30 @@ export class JobContext {
    * @throws GatewayError if the gateway does not accept it
    */
   async complete(
-    variables?: Variables,
-    result?: AdHocResult & TaskListenerResult & BusinessIdResult,
+    variables?: Output,
+    result?: AdHocResult<T> & TaskListenerResult & BusinessIdResult,
   ): Promise<void> {
     const { businessId, ...decision } = result ?? {};
-    await this.#report('completed', () =>
+    const send = (output: unknown): Promise<unknown> =>
       this.gateway.completeJob(
         {
           ...referenceTo(this.job),
-          ...(variables === undefined ? {} : { variables }),
+          ...(output === undefined ? {} : { variables: output as Variables }),
           ...(result === undefined ? {} : { result: resultOf(this.job, decision) }),
           ...(businessId === undefined ? {} : { businessId }),
         },
         this.#reportOptions,
-      ),
-    );
+      );
+    await this.#report('completed', () => {
+      const schema = this.validation?.outputSchema;
+      if (schema === undefined) return send(variables);
+      const given = typeof variables === 'string' ? parsedObject(variables, this.mapper) : (variables ?? {});
+      return validated(schema, given, 'output').then(send);
+    });
   }
 
   /** @throws GatewayError if the gateway does not accept it */
-  async fail({ errorMessage, retries, retryBackOffMs, variables }: JobFailure): Promise<void> {
+  async fail({ errorMessage, retries, retryBackOffMs, variables }: JobFailure<T>): Promise<void> {
     await this.#report(
       'failed',
       () =>
@@ -154,7 +184,7 @@ export class JobContext {
    * Throws a BPMN error, which the process may catch.
    * @throws GatewayError if the gateway does not accept it
    */
-  async throwError({ errorCode, errorMessage = '', variables }: JobError): Promise<void> {
+  async throwError({ errorCode, errorMessage = '', variables }: JobError<T>): Promise<void> {
     await this.#report('errorThrown', () =>
       this.gateway.throwError(
         {
@@ -186,21 +216,30 @@ export class JobContext {
     } catch (error) {
       if (this.useless.aborted || !isRejectedReport(error, this.job)) throw error;
       this.#outcome = undefined;
-      await this.onRejected?.({
-        ...ifRejected,
-        errorMessage: `The result of the job handler was rejected: ${messageOf(error)}`,
-      });
+      await this.onRejected?.(
+        error instanceof InvalidVariables
+          ? failureOf(error)
+          : {
+              ...ifRejected,
+              errorMessage: `The result of the job handler was rejected: ${error instanceof Error ? messageOf(error) : errorText(error)}`,
+            },
+      );
       throw error;
     }
     this.#outcome = outcome;
   }
 }
 
-/** A caller without types may leave the message out. */
-function shortened(errorMessage = ''): string {
-  return errorMessage.length > MAX_ERROR_MESSAGE_LENGTH
-    ? errorMessage.slice(0, MAX_ERROR_MESSAGE_LENGTH)
-    : errorMessage;
+/** How a job fails for an error of its handler or of a schema. */
+export function failureOf(error: unknown): JobFailure {
+  return error instanceof InvalidVariables
+    ? { errorMessage: error.message, retries: 0 }
+    : { errorMessage: errorText(error) };
+}
+
+/** A caller without types may leave the message out, or pass the error itself. */
+function shortened(errorMessage: unknown = ''): string {
+  return errorText(errorMessage).slice(0, MAX_ERROR_MESSAGE_LENGTH);
 }
 
 function resultOf(

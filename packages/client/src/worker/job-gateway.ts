@@ -2,7 +2,9 @@
 import type { Runtime } from '@grevy/protocol';
 import type { CallOptions } from '../gateway-channel.js';
 import type { Tracing } from '../instrumentation.js';
-import type { JsonMapper, Variables } from '../json-mapper.js';
+import type { JsonMapper } from '../json-mapper.js';
+import type { ElementId } from '../typed/names.js';
+import type { AnyVariables } from '../typed/variables.js';
 import type {
   ActivateJobsRequest,
   ActivateJobsResponse,
@@ -15,7 +17,10 @@ import type {
 
 /** A job result in which the variables of the elements may be objects. */
 export type JobResultInput = Omit<JobResult, 'activateElements'> & {
-  readonly activateElements?: readonly { readonly elementId?: string; readonly variables?: Variables }[];
+  readonly activateElements?: readonly {
+    readonly elementId?: ElementId;
+    readonly variables?: AnyVariables;
+  }[];
 };
 
 /** How a request names a job and, if it has a lease, its activation. */
@@ -40,18 +45,18 @@ export interface JobGateway {
   streamActivatedJobs(request: StreamActivatedJobsRequest, options: CallOptions): AsyncIterable<ActivatedJob>;
   completeJob(
     request: JobReference & {
-      readonly variables?: Variables;
+      readonly variables?: AnyVariables;
       readonly result?: JobResultInput;
       readonly businessId?: string;
     },
     options: CallOptions,
   ): Promise<unknown>;
   failJob(
-    request: Omit<FailJobRequest, 'variables'> & { readonly variables?: Variables },
+    request: Omit<FailJobRequest, 'variables'> & { readonly variables?: AnyVariables },
     options: CallOptions,
   ): Promise<unknown>;
   throwError(
-    request: Omit<ThrowErrorRequest, 'variables'> & { readonly variables?: Variables },
+    request: Omit<ThrowErrorRequest, 'variables'> & { readonly variables?: AnyVariables },
     options: CallOptions,
   ): Promise<unknown>;
   updateJobTimeout(

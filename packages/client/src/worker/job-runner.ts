@@ -6,15 +6,17 @@
  */
 import { GatewayError } from '../gateway-error.js';
 import type { JobOutcome, JobSource } from '../instrumentation.js';
-import type { Variables } from '../json-mapper.js';
+import type { JsonObject, Variables } from '../json-mapper.js';
 import { YIELD_TIMEOUT_MS } from '../limits.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { DEFAULT_RETRY_POLICY, type RetryPolicy } from '../retry-policy.js';
-import { JobContext, type JobFailure } from './job-context.js';
+import { failureOf, JobContext, type JobFailure } from './job-context.js';
 import { type JobGateway, referenceTo } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 import { LazyAbort } from './lazy-abort.js';
 import { renewLease } from './lease-renewal.js';
+import { validated, type StandardSchema } from './standard-schema.js';
+import { unreportedJobKeys, unreportedWarning } from './unreported-jobs.js';
 import type { WorkerCapacity } from './worker-capacity.js';
 import { workerJob } from './worker-job.js';
 
@@ -29,6 +31,8 @@ interface HeldJob {
   readonly useless: LazyAbort;
   /** The failure that replaces the first rejected report, unless the handler makes another report. */
   rejection?: JobFailure;
+  /** Shared with the job's context. */
+  readonly validation: { input?: JsonObject; readonly outputSchema: StandardSchema | undefined };
 }
 
 export class JobRunner {
@@ -39,12 +43,15 @@ export class JobRunner {
   #abandonedFor: Error | undefined;
   /** Reports are tried for as long as the lease may last. */
   readonly #reportRetry: RetryPolicy;
+  /** False after the first warning. */
+  #warnsIfUnreported: boolean;
 
   constructor(
     private readonly gateway: JobGateway,
     private readonly settings: JobWorkerSettings,
     private readonly capacity: WorkerCapacity,
   ) {
+    this.#warnsIfUnreported = settings.warnIfUnreported && !settings.autoComplete;
     this.#reportRetry = {
       ...DEFAULT_RETRY_POLICY,
       maxAttempts: Number.POSITIVE_INFINITY,
@@ -56,7 +63,13 @@ export class JobRunner {
   accept(jobs: readonly ActivatedJob[], source: JobSource): void {
     this.settings.metrics.jobsActivated?.(jobs.length, source);
     for (const job of jobs) {
-      const held: HeldJob = { place: -1, job, done: new LazyAbort(), useless: new LazyAbort() };
+      const held: HeldJob = {
+        place: -1,
+        job,
+        done: new LazyAbort(),
+        useless: new LazyAbort(),
+        validation: { outputSchema: this.settings.output },
+      };
       if (this.#abandonedFor !== undefined) {
         void this.#yieldJob(held, this.#abandonedFor);
         continue;
@@ -107,15 +120,25 @@ export class JobRunner {
   async #handle(held: HeldJob): Promise<void> {
     const { runtime } = this.settings;
     const startedMs = runtime.monotonicMs();
+    if (this.#warnsIfUnreported) unreportedJobKeys.add(held.job.key);
     try {
       const outcome = await this.#outcomeOf(held);
+      if (outcome === 'unreported') this.#warnOfUnreported(held);
       this.settings.metrics.jobsHandled?.(1, outcome, runtime.monotonicMs() - startedMs);
     } finally {
+      unreportedJobKeys.delete(held.job.key);
       held.done.abort();
       this.#ended(held);
       this.capacity.release();
       this.#startHandlers();
     }
+  }
+
+  /** This is no case for `onError`, because an application may leave its jobs open on purpose. */
+  #warnOfUnreported({ job, useless }: HeldJob): void {
+    if (!this.#warnsIfUnreported || useless.aborted || !unreportedJobKeys.has(job.key)) return;
+    this.#warnsIfUnreported = false;
+    console.warn(unreportedWarning(job, this.settings.timeoutMs));
   }
 
   async #outcomeOf(held: HeldJob): Promise<JobOutcome> {
@@ -136,6 +159,7 @@ export class JobRunner {
       this.#reportRetry,
       useless,
       onRejected,
+      held.validation,
     );
     const { aroundJob } = this.gateway.tracing;
     const run = async (): Promise<void> => {
@@ -171,12 +195,14 @@ export class JobRunner {
     const hasReported = (): boolean => context.outcome !== 'unreported' || held.rejection !== undefined;
     let result: unknown;
     try {
+      const { input } = this.settings;
+      if (input !== undefined) held.validation.input = await validated(input, context.variables, 'input');
       result = await this.settings.handler(workerJob(job), context);
     } catch (error) {
       // A handler that throws after its report, or for nobody's good, has nothing to say about the job.
       if (hasReported() || useless.aborted) throw error;
       this.settings.onError(error, job);
-      await context.fail({ errorMessage: errorText(error) });
+      await context.fail(failureOf(error));
       return;
     }
     if (!this.settings.autoComplete || hasReported()) return;
@@ -201,8 +227,4 @@ export class JobRunner {
 
 function isVariables(result: unknown): result is Variables {
   return typeof result === 'string' || (typeof result === 'object' && result !== null);
-}
-
-function errorText(error: unknown): string {
-  return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }

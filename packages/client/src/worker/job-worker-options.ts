@@ -11,7 +11,12 @@ import {
   DEFAULT_STREAM_LIFETIME_MS,
 } from '../limits.js';
 import type { ActivatedJob, TenantFilter } from '@grevy/protocol/gateway-messages/client';
+import type { JsonObject, Variables } from '../json-mapper.js';
+import type { JobTypes } from '../typed/model-types.js';
+import type { IfTyped, JobType } from '../typed/names.js';
+import type { ExpectedResult, Extensible, Literal, Nothing, NotInferred } from '../typed/variables.js';
 import type { JobContext } from './job-context.js';
+import { checkedSchema, type StandardSchema } from './standard-schema.js';
 import type { WorkerJob } from './worker-job.js';
 
 /**
@@ -19,12 +24,51 @@ import type { WorkerJob } from './worker-job.js';
  * what the promise resolves to, an object or the JSON text of one, as its variables. A rejection fails the job with one
  * retry less.
  */
-export type JobHandler = (job: WorkerJob, context: JobContext) => Promise<unknown>;
+export type JobHandler<
+  T extends string = string,
+  Input = JobTypes<T>['input'],
+  Output = JobTypes<T>['output'],
+> = (job: WorkerJob, context: JobContext<T, Input, Output>) => Promise<HandlerResult<Output>>;
 
-export interface JobWorkerOptions {
-  readonly type: string;
-  readonly handler: JobHandler;
+type HandlerResult<Output> = Variables extends Output ? unknown : Output | Nothing;
+
+/** The type that a schema gives, or else that of the model. */
+type Inferred<OfSchema, OfModel> = unknown extends OfSchema ? OfModel : NotInferred<OfSchema>;
+
+type Resolving<Expected> = unknown extends Expected ? unknown : (...args: never) => Promise<Expected>;
+
+/**
+ * Adds nothing to a call, where `Use` has its default. An override, a mock or `Parameters<…>` of `openWorker` sees only that `Use`
+ * is a string, and so gets options that are plain `JobWorkerOptions`, as in the versions without type parameters.
+ */
+export type PlainUnlessCalled<Use extends string> = (Record<string, JobWorkerOptions> & {
+  call: unknown;
+})[Use];
+
+export interface JobWorkerOptions<
+  T extends string = JobType,
+  Input = JobTypes<T>['input'],
+  Output = JobTypes<T>['output'],
+  Result = HandlerResult<Output>,
+> {
+  readonly type: IfTyped<T, string>;
+  readonly handler: ((
+    job: WorkerJob,
+    context: JobContext<
+      NotInferred<T>,
+      Inferred<Input, JobTypes<T>['input']>,
+      Inferred<Output, JobTypes<T>['output']>
+    >,
+  ) => Promise<Result> | (Variables extends Output ? Promise<Literal> : never)) &
+    NotInferred<Resolving<ExpectedResult<Result, Output, JobTypes<T>['input']>>>;
+  /** Validates and converts the variables before the handler runs. Invalid ones raise an incident without retries. */
+  readonly input?: StandardSchema<unknown, Input>;
+  /** The same for the variables that a job is completed with. The schema may add names to those of the model. */
+  readonly output?: StandardSchema<Output, unknown> &
+    StandardSchema<unknown, IfTyped<Extensible<JobTypes<T>['output']>, unknown>>;
   readonly autoComplete?: boolean;
+  /** Whether the first handler that returns without ending its job prints a warning; true by default. */
+  readonly warnIfUnreported?: boolean;
   /** Name by which jobs and records show the worker. */
   readonly name?: string;
   /** How long a job is locked, in ms. */
@@ -53,7 +97,10 @@ export interface JobWorkerOptions {
   readonly pollThreshold?: number;
   /** How long a poll waits at the gateway, in ms. With a stream it does not wait. */
   readonly requestTimeoutMs?: number;
-  readonly fetchVariables?: readonly string[];
+  readonly fetchVariables?: readonly IfTyped<
+    JobTypes<T>['variableName'] | (keyof NotInferred<Input> & string),
+    string
+  >[];
   readonly tenantIds?: readonly string[];
   /** `ASSIGNED` takes the jobs of all tenants of the client's token, whatever `tenantIds` says. */
   readonly tenantFilter?: TenantFilter;
@@ -73,7 +120,10 @@ export interface JobWorkerOptions {
 export interface JobWorkerSettings {
   readonly type: string;
   readonly handler: JobHandler;
+  readonly input: StandardSchema<unknown, JsonObject> | undefined;
+  readonly output: StandardSchema | undefined;
   readonly autoComplete: boolean;
+  readonly warnIfUnreported: boolean;
   readonly name: string;
   readonly timeoutMs: number;
   readonly renewLeaseForMs: number;
@@ -102,7 +152,10 @@ export function workerSettings(options: JobWorkerOptions, runtime: Runtime): Job
   return {
     type: options.type,
     handler: options.handler,
+    input: checkedSchema('input', options.input),
+    output: checkedSchema('output', options.output),
     autoComplete: options.autoComplete ?? false,
+    warnIfUnreported: options.warnIfUnreported ?? true,
     name: options.name ?? 'default',
     timeoutMs: atLeastOne('timeoutMs', options.timeoutMs ?? DEFAULT_JOB_TIMEOUT_MS),
     renewLeaseForMs: options.renewLeaseForMs ?? 0,

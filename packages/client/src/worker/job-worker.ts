@@ -7,6 +7,9 @@
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { pause, sharedSignal, unlessAborted } from '../pause.js';
 import { PLATFORM_RUNTIME } from '../platform-runtime.js';
+import type { JobTypes } from '../typed/model-types.js';
+import type { JobType } from '../typed/names.js';
+import type { Literal } from '../typed/variables.js';
 import type { JobGateway } from './job-gateway.js';
 import { JobPoller } from './job-poller.js';
 import { JobRunner } from './job-runner.js';
@@ -19,7 +22,13 @@ export interface CloseOptions {
   readonly deadlineMs?: number;
 }
 
-export class JobWorker {
+/** The type parameters only check the options. */
+export class JobWorker<
+  T extends JobType = JobType,
+  Input = JobTypes<T>['input'],
+  Output = JobTypes<T>['output'],
+  Result extends Literal = Literal,
+> {
   readonly #settings: JobWorkerSettings;
   readonly #stopped = new AbortController();
   readonly #capacity: WorkerCapacity;
@@ -31,8 +40,11 @@ export class JobWorker {
   readonly closed: Promise<void>;
 
   /** Starts at once. */
-  constructor(gateway: JobGateway, options: JobWorkerOptions) {
-    this.#settings = workerSettings(options, gateway.runtime ?? PLATFORM_RUNTIME);
+  constructor(gateway: JobGateway, options: JobWorkerOptions<T, Input, Output, Result>) {
+    this.#settings = workerSettings(
+      options as unknown as JobWorkerOptions,
+      gateway.runtime ?? PLATFORM_RUNTIME,
+    );
     const { metrics, maxJobsActive } = this.#settings;
     this.#capacity = new WorkerCapacity(maxJobsActive, (active) => metrics.jobsActive?.(active));
     this.#runner = new JobRunner(gateway, this.#settings, this.#capacity);

@@ -1,4 +1,5 @@
 // A sample of the file that `grevy types` generates. It imports nothing, so it fits whichever package is installed.
+/* eslint-disable @typescript-eslint/no-empty-object-type */
 export {};
 
 declare global {
@@ -34,7 +35,7 @@ declare global {
       };
       'charge-card': {
         input: { total?: unknown };
-        output: { paid?: boolean };
+        output: { paid?: boolean; ways?: readonly ('card' | 'cash')[] };
         headers: {};
         errorCode: never;
         elementId: 'charge';

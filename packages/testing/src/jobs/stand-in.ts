@@ -2,22 +2,37 @@
 import type {
   AdHocResult,
   BusinessIdResult,
+  ExpectedResult,
+  IfTyped,
   JobError,
   JobFailure,
+  JobTypes,
+  Literal,
   TaskListenerResult,
   Variables,
 } from '@grevy/client';
 import type { JobEnd, TestJob } from './test-job.js';
 
 /** A value, or what makes it of a job. */
-export type PerJob<T> = T | ((job: TestJob) => T);
+export type PerJob<Value, T extends string = string> = Value | ((job: TestJob<T>) => Value);
+
+type Returning<Expected> = unknown extends Expected ? unknown : (job: never) => Expected;
+
+/** The variables with which a mock worker completes jobs, or a function that returns them as `Result`. */
+export type MockOutput<T extends string, Result> = IfTyped<
+  | JobTypes<T>['output']
+  | undefined
+  | (((job: TestJob<T>) => Result) &
+      Returning<ExpectedResult<Result, JobTypes<T>['output'], JobTypes<T>['input']>>),
+  PerJob<Variables | undefined>
+>;
 
 /**
  * Ways to end jobs, one job after the other; the last way holds for all further ones.
  * @example
  * engine.jobs('charge').fail({ errorMessage: 'no network' }).complete({ paid: true });
  */
-export class StandIn {
+export class StandIn<T extends string = string> {
   readonly #ends: ((job: TestJob) => JobEnd)[] = [];
   #next = 0;
 
@@ -25,9 +40,9 @@ export class StandIn {
    * Completes the job with these variables.
    * @param result a business id to assign, or the decision for the job of an ad-hoc sub-process
    */
-  complete(
-    variables?: PerJob<Variables | undefined>,
-    result?: PerJob<AdHocResult & TaskListenerResult & BusinessIdResult>,
+  complete<Result extends Literal>(
+    variables?: MockOutput<T, Result>,
+    result?: PerJob<AdHocResult<T> & TaskListenerResult & BusinessIdResult, T>,
   ): this {
     return this.#then((job) => ({
       kind: 'complete',
@@ -37,12 +52,12 @@ export class StandIn {
   }
 
   /** Fails the job: one retry less, unless `retries` says otherwise. */
-  fail(failure: PerJob<Partial<JobFailure>> = {}): this {
+  fail(failure: PerJob<Partial<JobFailure<T>>, T> = {}): this {
     return this.#then((job) => ({ kind: 'fail', ...valueFor(failure, job) }));
   }
 
   /** Throws a BPMN error, which an error event of the process may catch. */
-  throwError(error: PerJob<JobError | string>): this {
+  throwError(error: PerJob<JobError<T> | JobTypes<T>['errorCode'], T>): this {
     return this.#then((job) => {
       const given = valueFor(error, job);
       return { kind: 'throwError', ...(typeof given === 'string' ? { errorCode: given } : given) };

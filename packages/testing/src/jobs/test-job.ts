@@ -3,8 +3,10 @@ import {
   EXACT_JSON,
   type AdHocResult,
   type BusinessIdResult,
+  type IfTyped,
   type JobError,
   type JobFailure,
+  type JobTypes,
   type JsonObject,
   type TaskListenerResult,
   type Variables,
@@ -12,7 +14,7 @@ import {
 import { keyToText, type JobKind, type JobListenerEventType, type Key, type ValueOf } from '@grevy/protocol';
 import type { ActorOption } from '../actor.js';
 
-export interface TestJob {
+export interface TestJob<T extends string = string> {
   readonly key: string;
   readonly type: string;
   /** Id of the task in the model. */
@@ -32,8 +34,8 @@ export interface TestJob {
   readonly tags: readonly string[];
   /** That of the process instance when the job was created; empty for none. */
   readonly businessId: string;
-  readonly headers: JsonObject;
-  readonly variables: JsonObject;
+  readonly headers: IfTyped<JobTypes<T>['headers'], JsonObject>;
+  readonly variables: JobTypes<T>['input'];
 }
 
 export type JobEnd =

@@ -4,6 +4,7 @@ import type {
   BusinessIdResult,
   JobError,
   JobFailure,
+  JobTypes,
   TaskListenerResult,
   Variables,
 } from '@grevy/client';
@@ -13,7 +14,7 @@ import type { ActorOption } from '../actor.js';
 import { userTasksAsJobs } from '../user-tasks/user-tasks-as-jobs.js';
 import type { JobEnd } from './test-job.js';
 
-export class WaitingJob {
+export class WaitingJob<T extends string = string, Output = Variables> {
   /**
    * @param end ends the job, and resolves when the process is at rest again
    * @internal
@@ -25,24 +26,24 @@ export class WaitingJob {
 
   /** @param result a business id to assign, or the decision for the job of an ad-hoc sub-process or of a task listener; for a user task, who completes it */
   complete(
-    variables?: Variables,
-    { as, ...result }: AdHocResult & TaskListenerResult & BusinessIdResult & ActorOption = {},
+    variables?: Output,
+    { as, ...result }: AdHocResult<T> & TaskListenerResult & BusinessIdResult & ActorOption = {},
   ): Promise<void> {
     return this.end({
       kind: 'complete',
-      variables,
+      variables: variables as Variables | undefined,
       result: Object.keys(result).length > 0 ? result : undefined,
       as,
     });
   }
 
   /** One retry less, unless `retries` says otherwise. */
-  fail(failure: Partial<JobFailure> = {}): Promise<void> {
+  fail(failure: Partial<JobFailure<T>> = {}): Promise<void> {
     return this.end({ kind: 'fail', ...failure });
   }
 
   /** Throws a BPMN error, which an error event of the process may catch. */
-  throwError(error: JobError | string): Promise<void> {
+  throwError(error: JobError<T> | JobTypes<T>['errorCode']): Promise<void> {
     return this.end({ kind: 'throwError', ...(typeof error === 'string' ? { errorCode: error } : error) });
   }
 

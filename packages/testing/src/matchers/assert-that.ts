@@ -1,5 +1,7 @@
 /** The checks as assertions that need no test runner, for node:test and all others. */
 import { AssertionError } from 'node:assert';
+import type { ProcessId, ProcessTypes } from '@grevy/client';
+import type { ElementIdIn, VariableValue } from '../model-types.js';
 import type { ProcessInstance } from '../process/process-instance.js';
 import type { TestUserTask } from '../user-tasks/test-user-task.js';
 import { CHECKS, DEEP_EQUALS, failureMessage, type CheckResult, type ExpectedIncident } from './checks.js';
@@ -8,12 +10,12 @@ import { CHECKS, DEEP_EQUALS, failureMessage, type CheckResult, type ExpectedInc
  * @example
  * assertThat(order).hasPassed('charge', 'ship').hasVariable('paid', true).hasCompleted();
  */
-export function assertThat(instance: ProcessInstance): ProcessAssertions {
+export function assertThat<P extends string>(instance: ProcessInstance<P>): ProcessAssertions<P> {
   return new ProcessAssertions(instance);
 }
 
 /** Each throws an AssertionError that tells what has happened instead. */
-export class ProcessAssertions {
+export class ProcessAssertions<P extends string = string> {
   constructor(private readonly instance: ProcessInstance) {}
 
   isActive(): this {
@@ -33,24 +35,27 @@ export class ProcessAssertions {
   }
 
   /** Elements or sequence flows by their ids, in this order; others may lie between them. */
-  hasPassed(...elementIds: readonly string[]): this {
+  hasPassed(...elementIds: readonly ElementIdIn<P>[]): this {
     return this.#assert(CHECKS.havePassed(this.instance, ...elementIds));
   }
 
-  hasPassedTimes(elementId: string, times: number): this {
+  hasPassedTimes(elementId: ElementIdIn<P>, times: number): this {
     return this.#assert(CHECKS.havePassedTimes(this.instance, elementId, times));
   }
 
-  waitsAt(...elementIds: readonly string[]): this {
+  waitsAt(...elementIds: readonly ElementIdIn<P>[]): this {
     return this.#assert(CHECKS.waitAt(this.instance, ...elementIds));
   }
 
   /** An open user task at this element, with these values. */
-  hasUserTask(elementId: string, expected?: Partial<TestUserTask>): this {
+  hasUserTask(elementId: ElementIdIn<P>, expected?: Partial<TestUserTask>): this {
     return this.#assert(CHECKS.haveUserTask(this.instance, elementId, expected));
   }
 
-  hasVariable(name: string, ...value: readonly [] | readonly [unknown]): this {
+  hasVariable<Name extends ProcessTypes<P>['variableName']>(
+    name: Name,
+    ...value: readonly [] | readonly [VariableValue<P, Name>]
+  ): this {
     return this.#assert(CHECKS.haveVariable(this.instance, DEEP_EQUALS, name, ...value));
   }
 
@@ -64,7 +69,7 @@ export class ProcessAssertions {
     return this.#assert({ ...check, isTrue: !check.isTrue, expectation: 'have no incident' });
   }
 
-  hasCalled(processId: string): this {
+  hasCalled(processId: ProcessId): this {
     return this.#assert(CHECKS.haveCalled(this.instance, processId));
   }
 

@@ -3,7 +3,7 @@
  * make them usable.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { JsonValue } from '@grevy/client';
+import type { ElementId, JsonValue } from '@grevy/client';
 import type { ProcessIncident } from '../process/open-incidents.js';
 import type { ProcessInstance } from '../process/process-instance.js';
 import type { TestUserTask } from '../user-tasks/test-user-task.js';
@@ -22,7 +22,7 @@ export interface ExpectedIncident {
   /** A part of the message, or a pattern. */
   readonly errorMessage?: string | RegExp;
   /** The element that has the incident, or a call activity that leads to it. */
-  readonly elementId?: string;
+  readonly elementId?: ElementId;
 }
 
 export type Equals = (actual: unknown, expected: unknown) => boolean;

@@ -1,4 +1,6 @@
 /** The checks as matchers of `expect`, in Vitest and Jest alike. */
+import type { ProcessId, ProcessTypes } from '@grevy/client';
+import type { ElementIdIn, VariableValue } from '../model-types.js';
 import { ProcessInstance } from '../process/process-instance.js';
 import type { TestUserTask } from '../user-tasks/test-user-task.js';
 import {
@@ -10,22 +12,31 @@ import {
   type ExpectedIncident,
 } from './checks.js';
 
-/** What `expect(instance)` offers; `R` is what a matcher returns there. */
-export interface ProcessMatchers<R = void> {
+type ProcessOf<Received> = [Awaited<Received>] extends [
+  { readonly processId: infer P extends string } | undefined,
+]
+  ? P
+  : string;
+
+/** What `expect(instance)` offers; `R` is what a matcher returns there, and `Received` is the type of the instance. */
+export interface ProcessMatchers<R = void, Received = unknown, P extends string = ProcessOf<Received>> {
   toBeActive(): R;
   toBeSuspended(): R;
   toHaveCompleted(): R;
   toHaveTerminated(): R;
   /** Elements or sequence flows by their ids, in this order; others may lie between them. */
-  toHavePassed(...elementIds: readonly string[]): R;
-  toHavePassedTimes(elementId: string, times: number): R;
-  toWaitAt(...elementIds: readonly string[]): R;
+  toHavePassed(...elementIds: readonly ElementIdIn<P>[]): R;
+  toHavePassedTimes(elementId: ElementIdIn<P>, times: number): R;
+  toWaitAt(...elementIds: readonly ElementIdIn<P>[]): R;
   /** An open user task at this element, with these values. */
-  toHaveUserTask(elementId: string, expected?: Partial<TestUserTask>): R;
-  toHaveVariable(name: string, ...value: readonly [] | readonly [unknown]): R;
+  toHaveUserTask(elementId: ElementIdIn<P>, expected?: Partial<TestUserTask>): R;
+  toHaveVariable<Name extends ProcessTypes<P>['variableName']>(
+    name: Name,
+    ...value: readonly [] | readonly [VariableValue<P, Name>]
+  ): R;
   /** An incident that is not resolved, in the instance or in one that it has called. */
   toHaveIncident(expected?: ExpectedIncident): R;
-  toHaveCalled(processId: string): R;
+  toHaveCalled(processId: ProcessId): R;
 }
 
 interface MatcherResult {

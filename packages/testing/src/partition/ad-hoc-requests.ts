@@ -1,5 +1,5 @@
 /** What a test tells an ad-hoc sub-process, as the values of commands. */
-import type { AdHocResult, TaskListenerResult } from '@grevy/client';
+import type { AdHocResult, AnyVariables, ElementId, TaskListenerResult } from '@grevy/client';
 import {
   listenerResult,
   NO_JOB_RESULT,
@@ -11,7 +11,10 @@ import {
 } from '@grevy/protocol';
 import { documentOf, requestOf } from './command-requests.js';
 
-export type AdHocActivations = NonNullable<AdHocResult['activateElements']>;
+export type AdHocActivations = readonly {
+  readonly elementId: ElementId;
+  readonly variables?: AnyVariables;
+}[];
 
 export function jobResultOf(result: (AdHocResult & TaskListenerResult) | undefined): JobResultValue {
   if (result === undefined) return NO_JOB_RESULT;

@@ -1,17 +1,18 @@
 /** The command that migrates a process instance, with the engine's mapping of equal ids. */
+import type { ElementId, ProcessId } from '@grevy/client';
 import type { EngineState } from '@grevy/engine';
 import { keyFromText, NO_KEY } from '@grevy/protocol';
 import type { LogCommand } from './log-command.js';
 
 export interface MigrationOptions {
   /** That of the instance by default. */
-  readonly processId?: string;
+  readonly processId?: ProcessId;
   /** The latest one by default. */
   readonly version?: number;
   /** The ids that have changed, as `{ source: 'target' }`. `null` leaves an element unmapped although its id is equal. */
-  readonly mapping?: Readonly<Record<string, string | null>>;
+  readonly mapping?: Readonly<Record<string, ElementId | null>>;
   /** Catch events of the target that are to wait for its message, signal, timer or condition instead of the old one. */
-  readonly resubscribe?: readonly string[];
+  readonly resubscribe?: readonly ElementId[];
 }
 
 /** @throws Error if the instance has ended, or there is no such version */

@@ -1,6 +1,6 @@
 /** A process instance as a test asks about it. Everything is read from the records and the state of the engine. */
 import { readDeployedBpmn, type ExecutableProcess } from '@grevy/bpmn';
-import { EXACT_JSON, type JsonObject, type JsonValue } from '@grevy/client';
+import { EXACT_JSON, type IfTyped, type JsonObject, type JsonValue, type ProcessTypes } from '@grevy/client';
 import { keyToText, NO_KEY, type AnyRecord, type Key, type RecordOf } from '@grevy/protocol';
 import type { MemoryPartition } from '../partition/memory-partition.js';
 import { openUserTasks, type TestUserTask } from '../user-tasks/test-user-task.js';
@@ -18,8 +18,8 @@ export interface PassedElement {
   readonly elementType: string;
 }
 
-export class ProcessInstance {
-  readonly processId: string;
+export class ProcessInstance<P extends string = string> {
+  readonly processId: IfTyped<P, string>;
   readonly #definitions = new Map<Key, ExecutableProcess>();
 
   /** @internal */
@@ -102,19 +102,19 @@ export class ProcessInstance {
    * @param number which one if several are active, in the order of their activation, from 1
    * @throws Error when it is not active
    */
-  keyOf(elementId: string, number = 1): string {
+  keyOf(elementId: ProcessTypes<P>['elementId'], number = 1): string {
     const key = activeElements(this.partition.state, this.instanceKey, elementId)[number - 1];
     if (key === undefined) throw new Error(`'${elementId}' is not active.`);
     return keyToText(key);
   }
 
   /** The variables of the process instance, as they are now or were at its end; local ones of elements are left out. */
-  get variables(): JsonObject {
+  get variables(): ProcessTypes<P>['variables'] {
     return this.#variables((scopeKey) => scopeKey === this.instanceKey);
   }
 
   /** All variables, local ones too: of one name, the value that was written last. */
-  get allVariables(): JsonObject {
+  get allVariables(): ProcessTypes<P>['variables'] {
     return this.#variables(() => true);
   }
 

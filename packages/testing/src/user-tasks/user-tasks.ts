@@ -1,5 +1,5 @@
 /** What people do with user tasks, for a test: `engine.userTasks`. */
-import type { TaskListenerResult, Variables } from '@grevy/client';
+import type { AnyVariables, IfTyped, TaskListenerResult, UserTaskId, UserTaskOutput } from '@grevy/client';
 import type { EngineState } from '@grevy/engine';
 import {
   givenAttributes,
@@ -41,7 +41,7 @@ export class UserTasks {
   }
 
   /** @throws Error when no task is open at the element */
-  at(elementId: string): TestUserTask {
+  at(elementId: UserTaskId): TestUserTask {
     const { open } = this;
     const task = open.find((each) => each.elementId === elementId);
     if (task !== undefined) return task;
@@ -52,21 +52,21 @@ export class UserTasks {
   }
 
   /** It is rejected if somebody else has the task. */
-  claim(task: string | TestUserTask, assignee: string, options: UserTaskOptions = {}): Promise<void> {
+  claim(task: UserTaskId | TestUserTask, assignee: string, options: UserTaskOptions = {}): Promise<void> {
     return this.#send('CLAIM', task, { assignee }, options);
   }
 
-  assign(task: string | TestUserTask, assignee: string, options: UserTaskOptions = {}): Promise<void> {
+  assign(task: UserTaskId | TestUserTask, assignee: string, options: UserTaskOptions = {}): Promise<void> {
     return this.#send('ASSIGN', task, { assignee }, options);
   }
 
-  unassign(task: string | TestUserTask, options: UserTaskOptions = {}): Promise<void> {
+  unassign(task: UserTaskId | TestUserTask, options: UserTaskOptions = {}): Promise<void> {
     return this.#send('ASSIGN', task, {}, options);
   }
 
   /** @param options a string is the action */
   update(
-    task: string | TestUserTask,
+    task: UserTaskId | TestUserTask,
     changes: UserTaskChanges,
     options: string | UserTaskOptions = {},
   ): Promise<void> {
@@ -75,9 +75,9 @@ export class UserTasks {
   }
 
   /** @param options a string is the action */
-  complete(
-    task: string | TestUserTask,
-    variables?: Variables,
+  complete<U extends UserTaskId = keyof Grevy.UserTasks>(
+    task: IfTyped<U, string> | TestUserTask,
+    variables?: UserTaskOutput<U>,
     options: string | UserTaskOptions = {},
   ): Promise<void> {
     return this.#send('COMPLETE', task, { variables: documentOf(variables) }, options);
@@ -85,8 +85,8 @@ export class UserTasks {
 
   /** Unlike `client.setVariables`, this resolves while the job of an `updating` listener still waits. */
   async setVariables(
-    task: string | TestUserTask,
-    variables: Variables,
+    task: UserTaskId | TestUserTask,
+    variables: AnyVariables,
     { local = false } = {},
   ): Promise<void> {
     const key = this.#keyOf(task);
@@ -101,13 +101,13 @@ export class UserTasks {
     await this.write({ ...requestOf('VARIABLE_DOCUMENT', 'UPDATE', key, value), key: NO_KEY });
   }
 
-  #keyOf(task: string | TestUserTask): Key {
+  #keyOf(task: UserTaskId | TestUserTask): Key {
     return keyFromText((typeof task === 'string' ? this.at(task) : task).key) ?? NO_KEY;
   }
 
   async #send(
     intent: 'ASSIGN' | 'CLAIM' | 'UPDATE' | 'COMPLETE',
-    task: string | TestUserTask,
+    task: UserTaskId | TestUserTask,
     value: InputOf<'USER_TASK'>,
     options: string | UserTaskOptions,
   ): Promise<void> {

@@ -1,0 +1,69 @@
+/**
+ * The types that belong to a name, as in `ProcessTypes<'order'>['variables']`. An unchecked name, or `string`, has the types
+ * of a program without generated types.
+ */
+import type { JsonObject, JsonValue, Variables } from '../json-mapper.js';
+import type { ElementId, Field, IfTyped, Name } from './names.js';
+import type { AnyVariables, Received, Sent, VariableName } from './variables.js';
+
+/** An indexed access is covariant, unlike a conditional type. So a `JobContext<'charge'>` is also a `JobContext`. */
+type Lookup<Table, Key extends string, Untyped> = IfTyped<(Table & Record<string, Untyped>)[Key], Untyped>;
+
+interface ProcessRow<Start, All, Id> {
+  start: Sent<Start & Partial<Omit<All, keyof Start>>>;
+  variables: Received<All>;
+  variableName: VariableName<All>;
+  elementId: Name<Id>;
+}
+
+export type ProcessTypes<P extends string> = Lookup<
+  {
+    [K in keyof Grevy.Processes]: ProcessRow<
+      Field<Grevy.Processes[K], 'start'>,
+      Field<Grevy.Processes[K], 'variables'>,
+      Field<Grevy.Processes[K], 'elementId'>
+    >;
+  },
+  P,
+  { start: Variables; variables: JsonObject; variableName: string; elementId: string }
+>;
+
+interface JobRow<Model> {
+  input: Received<Field<Model, 'input'>>;
+  output: Sent<Field<Model, 'output'>>;
+  /** The variables of a failure or an error, which are not the job's result. */
+  otherVariables: AnyVariables;
+  variableName: VariableName<Field<Model, 'input'>>;
+  headers: Readonly<Field<Model, 'headers'>>;
+  errorCode: Name<Field<Model, 'errorCode'>>;
+  /** An element that the job of an ad-hoc sub-process may activate. */
+  activatedId: ElementId;
+}
+
+interface UntypedJob {
+  input: JsonObject;
+  output: Variables;
+  otherVariables: Variables;
+  variableName: string;
+  headers: Readonly<Record<string, string>>;
+  errorCode: string;
+  activatedId: string;
+}
+
+export type JobTypes<T extends string> = Lookup<
+  { [K in keyof Grevy.JobTypes]: JobRow<Grevy.JobTypes[K]> },
+  T,
+  UntypedJob
+>;
+
+type SentField<Models, Key extends string> = { [K in keyof Models]: Sent<Field<Models[K], Key>> };
+
+export type MessageVariables<M extends string> = Lookup<SentField<Grevy.Messages, 'variables'>, M, Variables>;
+export type SignalVariables<S extends string> = Lookup<SentField<Grevy.Signals, 'variables'>, S, Variables>;
+export type UserTaskOutput<U extends string> = Lookup<SentField<Grevy.UserTasks, 'output'>, U, Variables>;
+export type DecisionInput<D extends string> = Lookup<SentField<Grevy.Decisions, 'input'>, D, Variables>;
+export type DecisionOutput<D extends string> = Lookup<
+  { [K in keyof Grevy.Decisions]: Field<Grevy.Decisions[K], 'output'> },
+  D,
+  JsonValue
+>;

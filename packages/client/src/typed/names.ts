@@ -1,0 +1,36 @@
+/** The names that the models have. Without generated types, each is any string. */
+import type { Variables } from '../json-mapper.js';
+
+/** The compiler resolves this where it is declared, so a program without generated types sees only `Untyped`. */
+export type IfTyped<Typed, Untyped> = [keyof Grevy.Processes | keyof Grevy.Decisions] extends [never]
+  ? Untyped
+  : Typed;
+
+/** The result of `unchecked`. It is only meant to be passed to a call. */
+export type Unchecked = string & { readonly unchecked: true };
+
+/**
+ * Exempts a name or variables from the generated types, and returns them unchanged.
+ * @example
+ * await client.publishMessage({ name: unchecked('of-another-team'), variables: { any: 1 } });
+ */
+export function unchecked(nameOrVariables: Variables): Unchecked {
+  return nameOrVariables as Unchecked;
+}
+
+export type Name<Known> = IfTyped<(Known & string) | Unchecked, string>;
+
+/** A field of a model; for a union of models, the union of their fields. */
+export type Field<Model, Key extends string> =
+  Model extends Readonly<Record<Key, infer Value>> ? Value : never;
+
+export type ProcessId = Name<keyof Grevy.Processes>;
+export type JobType = Name<keyof Grevy.JobTypes>;
+export type MessageName = Name<keyof Grevy.Messages>;
+export type SignalName = Name<keyof Grevy.Signals>;
+export type DecisionId = Name<keyof Grevy.Decisions>;
+export type UserTaskId = Name<keyof Grevy.UserTasks>;
+/** An element of any process. */
+export type ElementId = Name<Field<Grevy.Processes[keyof Grevy.Processes], 'elementId'>>;
+/** An error code of any job type. */
+export type ErrorCode = Name<Field<Grevy.JobTypes[keyof Grevy.JobTypes], 'errorCode'>>;

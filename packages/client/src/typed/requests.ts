@@ -1,0 +1,94 @@
+/** The client's requests with the names and variables of the models. Without generated types, they are the protocol's. */
+import type * as messages from '@grevy/protocol/gateway-messages/client';
+import type { Variables } from '../json-mapper.js';
+import type {
+  DecisionInput,
+  JobTypes,
+  MessageVariables,
+  ProcessTypes,
+  SignalVariables,
+} from './model-types.js';
+import type { ElementId, ErrorCode, IfTyped, JobType } from './names.js';
+import type { AnyVariables } from './variables.js';
+
+/** A request whose variables may be an object. */
+export type WithVariables<R extends { readonly variables?: string }> = Omit<R, 'variables'> & {
+  readonly variables?: Variables;
+};
+
+/** With generated types, `Fields` replace the request's fields of the same names. */
+export type Checked<Request, Fields> = IfTyped<Omit<Request, keyof Fields> & Readonly<Fields>, Request>;
+
+/** The field `variables` is required if one of the variables is. */
+type Sending<Request extends { readonly variables?: string }, V, Fields = unknown> = IfTyped<
+  Checked<Omit<Request, 'variables'>, Fields> &
+    (Record<string, never> extends V ? { readonly variables?: V } : { readonly variables: V }),
+  WithVariables<Request>
+>;
+
+export type WithAnyVariables<R extends { readonly variables?: string }> = Sending<R, AnyVariables>;
+
+export type Creation<P extends string> = Sending<
+  messages.CreateProcessInstanceRequest,
+  ProcessTypes<P>['start'],
+  {
+    bpmnProcessId?: P;
+    startInstructions?: readonly { readonly elementId?: ProcessTypes<P>['elementId'] }[];
+    runtimeInstructions?: readonly {
+      readonly terminate?: { readonly afterElementId?: ProcessTypes<P>['elementId'] };
+    }[];
+  }
+>;
+
+export type Publication<M extends string> = Sending<
+  messages.PublishMessageRequest,
+  MessageVariables<M>,
+  { name?: M }
+>;
+
+export type Broadcast<S extends string> = Sending<
+  messages.BroadcastSignalRequest,
+  SignalVariables<S>,
+  { signalName?: S }
+>;
+
+export type Evaluation<D extends string> = Sending<
+  messages.EvaluateDecisionRequest,
+  DecisionInput<D>,
+  { decisionId?: D }
+>;
+
+export type Activation<Request> = Checked<
+  Request,
+  { type?: JobType; fetchVariable?: readonly JobTypes<keyof Grevy.JobTypes>['variableName'][] }
+>;
+
+export type ThrownError = Sending<messages.ThrowErrorRequest, AnyVariables, { errorCode?: ErrorCode }>;
+
+export type Modification = Checked<
+  messages.ModifyProcessInstanceRequest,
+  {
+    activateInstructions?: readonly Checked<messages.ActivateInstruction, { elementId?: ElementId }>[];
+    terminateInstructions?: readonly Checked<messages.TerminateInstruction, { elementId?: ElementId }>[];
+    moveInstructions?: readonly Checked<
+      messages.MoveInstruction,
+      { sourceElementId?: ElementId; targetElementId?: ElementId }
+    >[];
+  }
+>;
+
+/** The source of a mapping is not checked, because it is an element of an older version. */
+export type Migration = Checked<
+  messages.MigrateProcessInstanceRequest,
+  {
+    migrationPlan?: Checked<
+      messages.MigrationPlan,
+      {
+        mappingInstructions?: readonly Checked<
+          messages.MappingInstruction,
+          { targetElementId?: ElementId }
+        >[];
+      }
+    >;
+  }
+>;

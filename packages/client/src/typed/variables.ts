@@ -1,0 +1,90 @@
+/** Combines the variables of a model with those that the application declares in `Grevy.Variables`. */
+import type { JsonValue, Variables } from '../json-mapper.js';
+import type { Field, IfTyped, Name, Unchecked } from './names.js';
+
+/** Makes the compiler's messages show the properties instead of the names of these helper types. */
+type Expanded<T> = { [K in keyof T]: T[K] } & {};
+
+/** The compiler's message shows this text as the expected type. */
+type UndeclaredVariable =
+  'No model has this variable here. Correct its name, or declare it in Grevy.Variables.';
+
+type KeysOf<Union> = Union extends object ? keyof Union : never;
+
+type WithDeclaredTypes<V> = { [K in keyof V]: K extends keyof Grevy.Variables ? Grevy.Variables[K] : V[K] };
+
+type UnknownAsJson<T> = unknown extends T ? JsonValue : { readonly [K in keyof T]: UnknownAsJson<T[K]> };
+
+/** Variables as a program reads them. */
+export type Received<V> = Expanded<UnknownAsJson<Omit<V, keyof Grevy.Variables>> & Readonly<Grevy.Variables>>;
+
+/** Variables as a program sends them. The type `{}` would accept every name, so it is replaced. */
+export type Sent<V> =
+  | ([keyof V | keyof Grevy.Variables] extends [never]
+      ? Readonly<Record<string, UndeclaredVariable>>
+      : Expanded<WithDeclaredTypes<V> & Partial<Omit<Grevy.Variables, keyof V>>>)
+  | Unchecked;
+
+export type VariableName<V> = Name<keyof V | keyof Grevy.Variables>;
+
+type ValueIn<Union, K> = Union extends unknown ? Union[K & keyof Union] : never;
+
+/** Every variable that a member of the union has, as optional. */
+type AnyOf<Union> = { [K in KeysOf<Union>]?: ValueIn<Union, K> };
+
+/** The variables of a call that names its target by a key, which tells the compiler nothing. */
+export type AnyVariables = IfTyped<
+  Sent<
+    AnyOf<
+      | Field<Grevy.Processes[keyof Grevy.Processes], 'variables'>
+      | Field<Grevy.JobTypes[keyof Grevy.JobTypes], 'output'>
+    >
+  >,
+  Variables
+>;
+
+/** Any value. As a constraint, it keeps the compiler from widening a returned `'sales'` to `string`. */
+export type Literal =
+  | ''
+  | 0
+  | boolean
+  | readonly Literal[]
+  | { readonly [name: string]: Literal }
+  | NonNullable<unknown>
+  | null
+  | undefined
+  | Nothing;
+
+// eslint-disable-next-line @typescript-eslint/no-invalid-void-type -- the result of a callback that returns nothing
+export type Nothing = void;
+
+type NamesOf<V> = KeysOf<Exclude<V, string>>;
+
+/**
+ * The compiler does not check the return value of a callback for excess properties. So the callback's `Result` is inferred, and
+ * this is the type that it should have been, or `unknown` if it is right. A callback may pass on the variables of its `Input`.
+ */
+export type ExpectedResult<
+  Result,
+  Output,
+  Input,
+  Excess extends PropertyKey = Exclude<NamesOf<Result>, NamesOf<Output | Input>>,
+> = Variables extends Output
+  ? unknown
+  : Literal extends Result
+    ? unknown
+    : [Excess] extends [never]
+      ? [Result] extends [Output | Nothing]
+        ? unknown
+        : Output | Nothing
+      : { readonly [K in Excess]: UndeclaredVariable };
+
+/** Sent variables, and any further ones. */
+export type Extensible<V> = V extends string
+  ? never
+  : string extends keyof V
+    ? object
+    : object & { [K in keyof V]: V[K] | undefined };
+
+/** `NoInfer`, which TypeScript has only since 5.4. */
+export type NotInferred<T> = [T][T extends unknown ? 0 : never];

@@ -1,0 +1,40 @@
+/** Validates the variables of a job with any library that implements Standard Schema (standardschema.dev), such as Zod. */
+import { issuesText, type SchemaIssue } from '../error-text.js';
+
+type Validation<Output> =
+  { readonly value: Output; readonly issues?: undefined } | { readonly issues: readonly SchemaIssue[] };
+
+/** The part of version 1 of the standard that a worker uses. */
+export interface StandardSchema<Input = unknown, Output = Input> {
+  readonly '~standard': {
+    readonly validate: (value: unknown) => Validation<Output> | Promise<Validation<Output>>;
+    readonly types?: { readonly input: Input; readonly output: Output } | undefined;
+  };
+}
+
+/** A retry would get the same input, or repeat the handler's side effects, so this error raises an incident at once. */
+export class InvalidVariables extends Error {
+  override readonly name = 'InvalidVariables';
+}
+
+/** @throws InvalidVariables, or the error of a validator that fails itself */
+export async function validated<Output>(
+  schema: StandardSchema<unknown, Output>,
+  variables: unknown,
+  side: 'input' | 'output',
+): Promise<Output> {
+  const result = await schema['~standard'].validate(variables);
+  if (!result.issues) return result.value;
+  throw new InvalidVariables(`The ${side} of the job is invalid: ${issuesText(result.issues)}`);
+}
+
+/** @throws TypeError if the option is set to something else than a schema, such as its method `parse` */
+export function checkedSchema<Schema extends Partial<StandardSchema>>(
+  option: string,
+  schema: Schema | undefined,
+): Schema | undefined {
+  if (schema === undefined || typeof schema['~standard']?.validate === 'function') return schema;
+  throw new TypeError(
+    `Expected ${option} to be a Standard Schema, such as z.object({…}) of Zod 3.24 or later`,
+  );
+}

@@ -1,0 +1,27 @@
+// Declares variables and a message beside the generated ones. The client and the test engine come from different packages.
+import { GrevyClient } from '@grevy/client';
+import { assertThat, TestEngine } from '@grevy/testing';
+
+declare global {
+  // eslint-disable-next-line @typescript-eslint/no-namespace
+  namespace Grevy {
+    interface Variables {
+      total: number;
+      receipt?: { id: string };
+    }
+    interface Messages {
+      'of-another-team': { variables: { id: string } };
+    }
+  }
+}
+
+const client = new GrevyClient();
+client.openWorker({
+  type: 'charge-card',
+  handler: async (_job, { variables }) => ({ receipt: { id: variables.total.toFixed() } }),
+});
+await client.publishMessage({ name: 'of-another-team', variables: { id: '1' } });
+await client.createProcessInstance({ bpmnProcessId: 'order', variables: { total: '1' } }); // error: 'number'
+const engine = await TestEngine.start();
+assertThat(await engine.start('order')).hasVariable('receipt', { id: '1' });
+await engine.start('order', { reciept: { id: '1' } }); // error: write 'receipt'

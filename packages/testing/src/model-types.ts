@@ -1,0 +1,48 @@
+/** The types that tests derive from the generated ones, in addition to those of the client. */
+import type {
+  ElementId,
+  IfTyped,
+  JobTypes,
+  JsonValue,
+  ProcessTypes,
+  UserTaskOutput,
+  Variables,
+} from '@grevy/client';
+
+/** An element of the process, or of any process if the compiler does not know which one it is. */
+export type ElementIdIn<P extends string> = IfTyped<
+  string extends P ? ElementId : ProcessTypes<P>['elementId'],
+  string
+>;
+
+/** The value that a test may expect of a variable. */
+export type VariableValue<P extends string, Name, All = ProcessTypes<P>['variables']> = IfTyped<
+  string extends keyof All
+    ? unknown
+    : Name extends keyof All
+      ? JsonValue extends All[Name]
+        ? unknown
+        : All[Name]
+      : unknown,
+  unknown
+>;
+
+type KnownJobTypeAt<E> = {
+  [T in keyof Grevy.JobTypes]: Grevy.JobTypes[T] extends { elementId: infer Id }
+    ? E extends Id
+      ? T
+      : never
+    : never;
+}[keyof Grevy.JobTypes];
+
+/** The job types of an element and its listeners; `string` if the models do not determine any. */
+export type JobTypeAt<E> = IfTyped<
+  [KnownJobTypeAt<E>] extends [never] ? string : KnownJobTypeAt<E> & string,
+  string
+>;
+
+/** The variables that complete the job or the user task at an element. */
+export type OutputAt<E extends string> = IfTyped<
+  E extends keyof Grevy.UserTasks ? UserTaskOutput<E> : JobTypes<JobTypeAt<E>>['output'],
+  Variables
+>;
