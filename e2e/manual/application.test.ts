@@ -217,5 +217,26 @@ describe.skipIf(CHROMIUM === undefined)(
       await followUntil('npm run check');
       expect(examples).toEqual([]);
     });
+
+    it('goes on after a broken model, renews the types, and names a job without a worker', async () => {
+      const printed = (text: RegExp) =>
+        expect.poll(() => terminal.outputOf('npm run dev'), { timeout: 120_000 }).toMatch(text);
+      const file = join(folder, 'models/expense-claim.bpmn');
+      const model = await readFile(file, 'utf8');
+
+      await writeFile(file, model.slice(0, -30));
+      await printed(/were not deployed[^]*waiting for jobs/);
+      await writeFile(file, model.replace('"pay-claim"', '"pay-claims"'));
+      await printed(/were not deployed[^]*are deployed/);
+      await terminal.run(
+        `. .dev/passwords.env; CAMUNDA_BASIC_AUTH_USERNAME=admin CAMUNDA_BASIC_AUTH_PASSWORD=$ADMIN_PASSWORD ` +
+          `grevy create expense-claim --variables '{"purpose": "Bus", "category": "travel", "amount": 5}'`,
+      );
+
+      await printed(/'pay-claims' wait at 'pay' .* similar type 'pay-claim'/);
+      await expect
+        .poll(() => readFile(join(folder, 'grevy-types.d.ts'), 'utf8'), { timeout: 120_000 })
+        .toContain('pay-claims');
+    });
   },
 );

@@ -103,4 +103,35 @@ describe.skipIf(CHROMIUM === undefined)('an operator who migrates', { timeout: 1
     await nothing.waitFor();
     expect(browser.takeProblems()).toEqual([]);
   });
+
+  it('sees the token at a task that was added as text, and creates its job anew', async () => {
+    const task = (type: string) => `<bpmn:serviceTask id="mail" name="Send the mail">
+      <bpmn:extensionElements><zeebe:taskDefinition type="${type}"/></bpmn:extensionElements></bpmn:serviceTask>
+      <bpmn:sequenceFlow id="to-mail" sourceRef="start" targetRef="mail"/>`;
+    const second =
+      '<bpmn:process id="second" isExecutable="true"><bpmn:startEvent id="other"/></bpmn:process>';
+    const model = (type: string) =>
+      release('=isApproved').replace('</bpmn:process>', `${task(type)}$&${second}`);
+    expect(await (await deployed(server, model('emial'))).text()).toContain(
+      "does not show 'mail', 'to-mail'",
+    );
+    await post('/process-instances', { processDefinitionId: 'release' });
+    await deployed(server, model('email'));
+    await expect.poll(() => totalOf('ACTIVE'), WAIT).toBe(1);
+
+    const page = await browser.open('/processes?process=release');
+    await page.locator('.djs-overlays[data-container-id=mail]').getByText('1').waitFor();
+    await page.getByRole('button', { name: 'Migrate…' }).click();
+    await page.getByText("In 1 instance, 'mail' keeps the job type 'emial'").waitFor();
+    await page.screenshot({ path: '/tmp/text/m.png' });
+    await page.getByLabel('Create the job anew').check();
+    await page.getByRole('button', { name: 'Migrate 1 instance' }).click();
+    await skipUndo(page);
+
+    await expect
+      .poll(async () => (await post('/jobs/search', { filter: { type: 'email' } })).items, WAIT)
+      .toHaveLength(1);
+    await (await browser.open('/processes?process=second')).locator('[data-element-id=other]').waitFor();
+    expect(browser.takeProblems()).toEqual([]);
+  });
 });

@@ -134,6 +134,10 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
     .poll(async () => (await deployed(server, tidying, 'tidying.bpmn')).status, EVENTUALLY)
     .toBe(200);
 
+  // Until the upgrade has finished, the gateway must leave out its request for changed jobs.
+  const plan = { targetProcessDefinitionKey: waiting.processDefinitionKey };
+  await call('POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, plan);
+
   for (const change of ['suspension', 'resumption', 'suspension']) {
     await call('POST', `/process-instances/${waiting.processInstanceKey}/${change}`, {});
   }

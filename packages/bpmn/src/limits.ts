@@ -26,6 +26,8 @@ export const BPMN_LIMITS = {
   evaluationSurcharge: 100,
   /** Characters of a cron expression for which each day that is searched counts as one evaluation step. */
   cronCharactersPerStep: 16,
+  /** The warning about an incomplete diagram counts the elements beyond these. */
+  maxNamedUndrawnElements: 5,
   /** Most elements with an id in a file whose diagram is completed. */
   maxLayoutElements: 10_000,
   /** Comparisons of a route with an obstacle, for all edges of a diagram. Beyond them, edges ignore obstacles. */

@@ -229,7 +229,7 @@ function addGatewayCommands(program: Command): void {
     .description(
       'Draw the elements that the diagram of a BPMN file lacks, route rewired flows again, remove the shapes of deleted elements, and save the file. What is drawn stays in place, unless a pool, a lane or a sub-process has to grow.',
     )
-    .argument('<files...>', 'files, or folders with such files')
+    .argument('[files...]', 'files, or folders with such files (default: models, or else the current folder)')
     .option('--check', 'change nothing, and exit with 1 if a diagram is incomplete')
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: LayoutOptions) => {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
+import { run } from '@grevy/test-support/processes/run-in-process';
 import { isFoundFromClone } from '../src/init/grevy-dependency.js';
 import { projectManifest } from '../src/init/project-manifest.js';
 import { writeProject } from '../src/init/write-project.js';
@@ -48,6 +49,20 @@ it('extends the manifest of npm init, and keeps where Grevy came from', async ()
   expect(await readdir(folder)).not.toContain('vendor');
 });
 
+it.each(['order', 'expenses'])(
+  'writes %s with current types, and with an AGENTS.md whose pages exist',
+  async (template) => {
+    const folder = await folderWith({});
+
+    await writeProject(folder, GREVY, template);
+
+    const types = ['types', join(folder, 'models'), '--check', '--out', join(folder, 'grevy-types.d.ts')];
+    expect(await run('grevy', types)).toMatchObject({ code: 0 });
+    for (const page of (await readFile(join(folder, 'AGENTS.md'), 'utf8')).match(/\w+\/[\w-]+\.md/g))
+      expect(await readFile(join(GREVY, '../../docs', page), 'utf8')).toMatch(/^# /);
+  },
+);
+
 it('keeps a README that is there', async () => {
   const folder = await folderWith({ 'README.md': 'Mine' });
 
@@ -56,8 +71,14 @@ it('keeps a README that is there', async () => {
   expect(written).toEqual([
     '.gitattributes',
     '.gitignore',
+    'AGENTS.md',
+    'grevy-types.d.ts',
     'models/order.bpmn',
     'package.json',
+    'scripts/dev.mjs',
+    'scripts/develop.mjs',
+    'scripts/watch-jobs.mjs',
+    'scripts/watch-models.mjs',
     'src/main.ts',
     'src/workers.ts',
     'test/order.test.ts',

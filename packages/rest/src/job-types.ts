@@ -63,7 +63,7 @@ function workerOf({ worker, lastAskedMs, waitsUntilMs }: SeenWorker): JobType['w
 }
 
 /** None while a worker serves the type. A worker that has not asked since the oldest job came may have been restarted with a typo. */
-function askedInsteadOf(
+export function askedInsteadOf(
   { type, activated, oldestWaitingDate }: JobTypeStatus,
   seen: readonly SeenWorker[],
 ): readonly string[] {

@@ -1,6 +1,6 @@
 // A worker counts only for the jobs that its permissions and tenants let it activate.
 import { expect, it } from 'vitest';
-import { unservedAmong } from '../src/job-types.js';
+import { askedInsteadOf, unservedAmong } from '../src/job-types.js';
 
 const JOBS = { processDefinitionId: 'claim', tenantId: 'north', waiting: 2 };
 const PERMITTED = { tenantIds: ['north'], processIds: ['claim'] };
@@ -16,4 +16,18 @@ it.each([
   expect(unservedAmong([JOBS], polls, streams)).toEqual(
     missing.map((missingPermission) => ({ ...JOBS, missingPermission })),
   );
+});
+
+it.each([
+  ['has not asked since the job came', 1_000, 0, ['emial']],
+  ['has asked since', 2_500, 0, []],
+  ['is busy', 1_000, 1, []],
+])('judges other types as typos when the worker of a type %s', (_, lastAskedMs, activated, candidates) => {
+  const jobs = { type: 'email', activated, oldestWaitingDate: new Date(2_000).toISOString() };
+  const seen = [
+    { jobType: 'email', lastAskedMs },
+    { jobType: 'emial', lastAskedMs: 3_000 },
+  ];
+
+  expect(askedInsteadOf(jobs, seen)).toEqual(candidates);
 });

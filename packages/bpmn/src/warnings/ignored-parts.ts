@@ -11,6 +11,7 @@ import { EXECUTED_EXTENSIONS, type ExecutedExtension } from './executed-extensio
 import { failureOfConstant, type ExpectedResult } from './failing-constants.js';
 import { IGNORED_ACTIVITY_ATTRIBUTES, IGNORED_ELEMENTS, MODELER_ATTRIBUTES } from './ignored-features.js';
 import { loopWithoutWaiting } from './loops-without-waiting.js';
+import { undrawnElements } from './undrawn-elements.js';
 import { unknownCompleters } from './unknown-completers.js';
 import { unresolvedSecrets } from './unresolved-secrets.js';
 
@@ -19,7 +20,8 @@ export interface IgnoredPart {
   /** What is ignored, and what happens instead. */
   readonly text: string;
   /** Absent for a part that has no effect. */
-  readonly kind?: 'unknown-function' | 'loop' | 'failing-constant' | 'broken-form' | 'missing-reference';
+  readonly kind?:
+    'unknown-function' | 'loop' | 'failing-constant' | 'broken-form' | 'missing-reference' | 'undrawn';
 }
 
 const UNKNOWN = 'this server does not know it';
@@ -49,6 +51,8 @@ export function* ignoredBpmnParts(xml: XmlDocument): Generator<IgnoredPart> {
       if (element.namespace === BPMN_NAMESPACE) yield* ignoredPartsOf(element, document);
     }
   }
+  for (const part of undrawnElements(xml.root, document.executableProcesses))
+    yield { ...part, kind: 'undrawn' };
 }
 
 function* ignoredPartsOf(element: XmlElement, document: BpmnDocument): Generator<IgnoredPart> {

@@ -1,22 +1,35 @@
 /** Finds the elements that were added to the text of a drawn process, but not to its diagram. */
-import { descendantsOf, type XmlDocument, type XmlElement } from '@grevy/xml';
+import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { FLOW_NODES } from '../document/element-kinds.js';
-import { BPMN_NAMESPACE } from '../document/namespaces.js';
+import { BPMN_LIMITS } from '../limits.js';
 
-/** One list for each process or sub-process that is partly drawn. A scope without any diagram misleads nobody. */
-export function undrawnElements({ root }: XmlDocument): readonly (readonly XmlElement[])[] {
-  const elements = [...descendantsOf(root)];
+/** One warning for each process or sub-process that is partly drawn. A scope without any diagram misleads nobody. */
+export function* undrawnElements(
+  root: XmlElement,
+  processes: readonly XmlElement[],
+): Generator<{ readonly element: XmlElement; readonly text: string }> {
   const drawnIds = new Set(
-    elements
-      .filter(({ localName }) => localName === 'BPMNShape' || localName === 'BPMNEdge')
-      .map((element) => element.attribute('bpmnElement')?.split(':').at(-1)?.trim()),
+    root.children
+      .filter(({ localName }) => localName === 'BPMNDiagram')
+      .flatMap(({ children }) => children.flatMap((plane) => plane.children))
+      .map((drawn) => drawn.attribute('bpmnElement')?.split(':').at(-1)?.trim()),
   );
-  return elements.flatMap(({ children }) => {
-    const visible = children.filter(
-      ({ namespace, localName }) =>
-        namespace === BPMN_NAMESPACE && (FLOW_NODES.has(localName) || localName === 'sequenceFlow'),
+  if (drawnIds.size === 0) return;
+  for (const { children } of processes.flatMap((process) => [...descendantsOf(process)])) {
+    const drawable = children.filter(
+      (child) =>
+        (FLOW_NODES.has(child.localName) || child.localName === 'sequenceFlow') && child.attribute('id'),
     );
-    const undrawn = visible.filter((element) => !drawnIds.has(element.attribute('id')));
-    return undrawn.length > 0 && undrawn.length < visible.length ? [undrawn] : [];
-  });
+    const undrawn = drawable.filter((child) => !drawnIds.has(child.attribute('id')));
+    const [element] = undrawn;
+    if (element === undefined || undrawn.length === drawable.length) continue;
+    const named = undrawn
+      .slice(0, BPMN_LIMITS.maxNamedUndrawnElements)
+      .map((each) => `'${each.attribute('id')}'`);
+    const more = undrawn.length > named.length ? ` and ${undrawn.length - named.length} more` : '';
+    yield {
+      element,
+      text: `the diagram does not show ${named.join(', ')}${more}: run "grevy layout" to complete it`,
+    };
+  }
 }

@@ -1,10 +1,11 @@
-/** `grevy layout PATH…`: completes the diagrams of BPMN files, and saves them. */
+/** `grevy layout [PATH…]`: completes the diagrams of BPMN files, and saves them. */
 import { completeDiagram, type DiagramChanges } from '@grevy/bpmn/layout';
 import { findModelFiles } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { rename } from '@grevy/runtime/rename';
 import { access, constants, open, readFile, realpath, rm, stat } from 'node:fs/promises';
 import { distinctPaths } from '../check/check-files.js';
+import { orDefaultFolder } from '../check/default-folder.js';
 import { MAX_LISTED_LAYOUT_IDS } from '../limits.js';
 import { CommandFailure } from '../terminal/failure.js';
 import { printResult, type OutputOptions } from '../terminal/output.js';
@@ -20,7 +21,8 @@ type Outcome = { readonly file: string } & (
 );
 
 /** @throws SilentFailure after the report, if a file could not be completed, or is incomplete with `check` */
-export async function layout(paths: readonly string[], options: LayoutOptions): Promise<void> {
+export async function layout(given: readonly string[], options: LayoutOptions): Promise<void> {
+  const paths = await orDefaultFolder(given);
   const found = distinctPaths(await findModelFiles(...paths)).filter(
     (file) => !/\.(dmn|form|rpa)$/i.test(file),
   );

@@ -1,7 +1,11 @@
 /** Reads the files of a template, together with those that all templates share. */
+import { modelTypesOf } from '@grevy/bpmn/data-flow';
+import { modelDataOf, readModels } from '@grevy/gateway/model-check/read-models';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ORDER_PROCESS } from '../example/order-process.js';
+import { feelRuntime } from '../feel/feel-runtime.js';
+import { formatDeclarations } from '../types/declarations.js';
 import type { TemplateName } from './templates.js';
 
 /** The texts by their paths in the project. */
@@ -15,7 +19,14 @@ export async function templateFiles(grevyFolder: string, name: TemplateName): Pr
       files.set(path.replace(/^_/, '.'), await readFile(join(root, path), 'utf8'));
     }
   }
-  return files;
+  return files.set('grevy-types.d.ts', typesOf(files));
+}
+
+/** The output of `grevy types`, so that an editor knows the names from the start. */
+function typesOf(files: ReadonlyMap<string, string>): string {
+  const paths = [...files.keys()].filter((path) => /\.(bpmn|dmn|form)$/.test(path)).sort();
+  const models = paths.map((path) => ({ path, name: path, content: Buffer.from(files.get(path) ?? '') }));
+  return formatDeclarations(modelTypesOf(modelDataOf(readModels(models, feelRuntime(undefined)))));
 }
 
 async function filesBelow(root: string, prefix: string): Promise<readonly string[]> {

@@ -11,8 +11,8 @@ export interface Template {
 
 export const TEMPLATES: Readonly<Record<TemplateName, Template>> = {
   order: {
-    nextStep: 'Then run the server and the worker, each in its own terminal',
-    nextCommands: ['npx grevy start --host 127.0.0.1', 'npm start'],
+    nextStep: 'Then run the server and the worker',
+    nextCommands: ['npm run dev'],
   },
   expenses: {
     nextStep: 'Then run the server and the application, and open http://localhost:8080',

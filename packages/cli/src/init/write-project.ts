@@ -12,7 +12,7 @@ import type { TemplateName } from './templates.js';
 
 const MANIFEST = 'package.json';
 /** A new repository often has these. The project works with any content of theirs. */
-const OPTIONAL = ['README.md', '.gitignore', '.gitattributes'];
+const OPTIONAL = ['README.md', 'AGENTS.md', 'grevy-types.d.ts', '.gitignore', '.gitattributes'];
 
 /**
  * @param grevyFolder the package `grevy`, which has the templates

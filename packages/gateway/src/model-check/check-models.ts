@@ -75,6 +75,7 @@ function* warningsOf(resourceName: string, document: XmlDocument): Generator<Fin
     yield {
       ...placeOf(element),
       kind,
+      ...(kind === 'undrawn' && { suspected: true }),
       message: kind === 'camunda-7' ? `Made for Camunda 7: ${text}.` : `${text}.`,
     };
   }

@@ -17,6 +17,7 @@ const SEVERITIES = {
   'missing-reference': 'warning',
   connector: 'warning',
   'connector-input': 'warning',
+  undrawn: 'note',
   worker: 'note',
   'missing-equals-sign': 'warning',
   'form-property': 'warning',

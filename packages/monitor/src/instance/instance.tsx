@@ -157,6 +157,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
       />
       <div class={isFullView ? 'board variables-only' : 'board'}>
         <Diagram
+          processId={processId}
           model={model}
           isForbidden={isModelForbidden}
           look="one"

@@ -190,6 +190,7 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
         </Legend>
       )}
       <Diagram
+        processId={processDefinitionId}
         model={model}
         look={`whole v-${view}`}
         marks={marks}

@@ -7,9 +7,13 @@ const client = new GrevyClient();
 try {
   await client.deployResource({ resources: await readModelFiles('models') });
 } catch (error) {
-  if (!(error instanceof GatewayError && error.code === 'UNAVAILABLE')) throw error;
-  console.error(`${error.message}\nStart a server in another terminal: npx grevy start --host 127.0.0.1`);
-  process.exit(1);
+  if (error instanceof GatewayError && error.code === 'UNAVAILABLE') {
+    console.error(`${error.message}\nStart a server in another terminal: npx grevy start --host 127.0.0.1`);
+    process.exit(1);
+  }
+  // During `npm run dev`, the workers go on with the models that were deployed last.
+  if (process.env.NODE_ENV !== 'development') throw error;
+  console.error(`The models were not deployed. ${error}`);
 }
 
 openWorkers(client);

@@ -1,0 +1,4 @@
+// `npm run dev`
+import { develop } from './develop.mjs';
+
+void develop();
