@@ -1,10 +1,11 @@
 // Compiles the programs in `typed/` against the published declarations.
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { onboardingFiles } from '@grevy/test-support/models/onboarding';
 
 const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const MODULES = pathOf('../../../node_modules');
@@ -26,13 +27,34 @@ beforeAll(() => {
     cpSync(pathOf('../dist/cjs'), library, { recursive: true, filter: (file) => !file.endsWith('.js') });
     writeFileSync(join(library, 'package.json'), JSON.stringify({ types: `${name}/index.d.ts` }));
   }
+  generate('onboarding', '"value":"support"', `"value":${JSON.stringify('"*/`${\\\n\u2028')}`);
+  generate(
+    'open',
+    'contract-signed',
+    '"=event"',
+    'formId=review',
+    'formId=other',
+    'hired: endEvent',
+    'hired: serviceTask type="=kind"',
+  );
 });
+
+function generate(name: string, ...edits: string[]): void {
+  mkdirSync(join(project, name));
+  for (const [file, text] of Object.entries(onboardingFiles(...edits)))
+    writeFileSync(join(project, name, file), text);
+  execFileSync(process.execPath, [pathOf('../dist/main.js'), 'types', name, '--out', `${name}.d.ts`], {
+    cwd: project,
+  });
+}
 
 afterAll(() => rmSync(project, { recursive: true }));
 
 it.each([
   ['typed-program.ts', 'grevy-types.d.ts --skipLibCheck --exactOptionalPropertyTypes'],
   ['declared-variables.ts', 'grevy-types.d.ts --skipDefaultLibCheck'],
+  ['onboarding-program.ts', 'onboarding.d.ts --skipDefaultLibCheck'],
+  ['open-program.ts', 'open.d.ts --skipDefaultLibCheck'],
   ['untyped-program.ts', '--skipLibCheck'],
 ])('%s has the errors that its comments name, and no others', (file, further) => {
   const flags = `${further} --noEmit --strict --module nodenext --target es2022 --pretty false`.split(' ');

@@ -9,7 +9,7 @@ const PROCESS = `process onboarding
   decided: exclusiveGateway default=no
   order: serviceTask type=order-device header.shop=main in.owner="=employee.name" in.price="=device.price * 1.19" loop.inputCollection="=devices[price > 0]" loop.inputElement=device loop.outputCollection=serials loop.outputElement="=serial"
   soldOut: boundaryEvent attachedTo=order error=SOLD_OUT
-  signed: intermediateCatchEvent message=contract-signed correlationKey="=employee.email"
+  signed: intermediateCatchEvent onMessage=contract-signed correlationKey="=employee.email"
   total: scriptTask script="=salary + sum(for each in devices return each.price)" result=cost
   hired: endEvent
   rejected: endEvent

@@ -75,6 +75,9 @@ class Finder {
     if (read.kind !== 'variable' || read.mayBeField) return undefined;
     const { name, scope, found } = read;
     if (found !== undefined && !this.#isComputedFrom(found, name)) return undefined;
+    const target = this.#misspeltTarget(name, placed);
+    if (target !== undefined)
+      return `The variable '${name}' is read, but an output mapping passes it on as '${target}'.`;
     const [local, other] = this.#locals.get(name) ?? [];
     if (local === undefined) return this.#unknownVariable(name, scope, placed);
     const owner = local.resultOf;
@@ -108,6 +111,18 @@ class Finder {
         message: `This element writes the variable '${name}', which no model reads. Did you mean '${meant.name}'?`,
       };
     }
+  }
+
+  /** The target of another element's output mapping from this name, if nothing reads the target. */
+  #misspeltTarget(name: string, { by }: PlacedRead): string | undefined {
+    if (by === undefined || !this.flow.models.budget.spend(name.length)) return undefined;
+    const { fields } = this.flow.scopesOf(by).root;
+    return similarNames(name, fields).find(({ name: other, isTypo }) => {
+      const [write] = fields.get(other)?.writes ?? [];
+      const isCopy = write?.source?.xml.localName === 'output' && write.source.feel?.trim() === name;
+      const changesStyle = name.includes('_') !== other.includes('_');
+      return isTypo && isCopy && write.by !== by && !changesStyle && !this.#readNames.has(other);
+    })?.name;
   }
 
   #unknownVariable(name: string, scope: Scope, placed: PlacedRead): string | undefined {
