@@ -33,7 +33,7 @@ const TSCONFIG = JSON.stringify({
 let application: Application;
 beforeAll(async () => {
   const archives = await packed('grevy', 'client', 'testing');
-  application = await applicationWith([...archives, ...TOOLS, '@opentelemetry/api@1.9.0']);
+  application = await applicationWith([...archives, ...TOOLS, '@opentelemetry/api@1.9.0', 'zod@4.6.7']);
 }, 900_000);
 afterAll(() => application.remove());
 

@@ -4,7 +4,7 @@
  * Requests and answers have the names of the protocol (gateway.proto). Beside that, variables may be objects, the
  * tenant of the settings is filled in, and calls that wait at the gateway get time to do so.
  */
-import type { Runtime, SuspensionCallName } from '@grevy/protocol';
+import type { Runtime } from '@grevy/protocol';
 import { resolveSettings, type ClientOptions, type ClientSettings } from './client-settings.js';
 import { GatewayChannel, type CallOptions } from './gateway-channel.js';
 import { GrpcTransport } from './grpc/grpc-transport.js';
@@ -20,10 +20,14 @@ import {
 import { WAITING_CALL_GRACE_MS } from './limits.js';
 import type { DeploymentWarnings } from '@grevy/protocol/model-warnings';
 import type * as messages from '@grevy/protocol/gateway-messages/client';
-import { forcedCancellationAttempt } from './rest/cancellation.js';
-import { suspensionAttempt, type SuspensionRequest } from './rest/suspension.js';
+import { DocumentClient } from './rest/document-client.js';
+import {
+  forcedCancellationCall,
+  suspensionCall,
+  type SuspensionRequest,
+} from './rest/process-instance-requests.js';
+import { RestCaller } from './rest/rest-calls.js';
 import { UserTaskClient } from './rest/user-task-client.js';
-import type { Transport } from './transport.js';
 import type { DecisionOutput, JobTypes, ProcessTypes } from './typed/model-types.js';
 import type {
   DecisionId,
@@ -57,8 +61,9 @@ type Answer<N extends keyof messages.UnaryCalls> = Promise<
 export class GrevyClient implements JobGateway {
   readonly settings: ClientSettings;
   readonly userTasks: UserTaskClient;
+  readonly documents: DocumentClient;
   readonly #channel: GatewayChannel;
-  readonly #transport: Transport | undefined;
+  readonly #rest: RestCaller;
   readonly #workers = new Set<JobWorker>();
   #isClosing = false;
 
@@ -66,8 +71,9 @@ export class GrevyClient implements JobGateway {
   constructor(options: ClientOptions = {}) {
     this.settings = resolveSettings(options);
     this.#channel = new GatewayChannel(this.settings, options.transport ?? new GrpcTransport(this.settings));
-    this.#transport = options.transport;
-    this.userTasks = new UserTaskClient(this.#channel, this.settings, options.transport);
+    this.#rest = new RestCaller(this.#channel, this.settings, options.transport);
+    this.userTasks = new UserTaskClient(this.#rest, this.settings);
+    this.documents = new DocumentClient(this.#rest, this.jsonMapper);
   }
 
   get jsonMapper(): JsonMapper {
@@ -160,8 +166,7 @@ export class GrevyClient implements JobGateway {
     options?: CallOptions,
   ): Answer<'CancelProcessInstance'> {
     if (skipListeners !== true) return this.call('CancelProcessInstance', request, options);
-    const attempt = forcedCancellationAttempt(request, this.settings, this.#transport);
-    await this.#channel.call('CancelProcessInstance', attempt, true, options);
+    await this.#rest.call('CancelWithOptions', forcedCancellationCall(request), options);
     return {};
   }
 
@@ -169,13 +174,13 @@ export class GrevyClient implements JobGateway {
    * Nothing moves in the instance until it is resumed. The call goes to the REST API.
    * @throws GatewayError (FAILED_PRECONDITION) if the instance is suspended already
    */
-  suspendProcessInstance(request: SuspensionRequest, options?: CallOptions): Promise<void> {
-    return this.#changeSuspension('SuspendProcessInstance', request, options);
+  async suspendProcessInstance(request: SuspensionRequest, options?: CallOptions): Promise<void> {
+    await this.#rest.call('SuspendProcessInstance', suspensionCall(request), options);
   }
 
   /** @throws GatewayError (FAILED_PRECONDITION) if the instance is not suspended */
-  resumeProcessInstance(request: SuspensionRequest, options?: CallOptions): Promise<void> {
-    return this.#changeSuspension('ResumeProcessInstance', request, options);
+  async resumeProcessInstance(request: SuspensionRequest, options?: CallOptions): Promise<void> {
+    await this.#rest.call('ResumeProcessInstance', suspensionCall(request), options);
   }
 
   modifyProcessInstance(request: typed.Modification, options?: CallOptions): Answer<'ModifyProcessInstance'> {
@@ -358,19 +363,6 @@ export class GrevyClient implements JobGateway {
 
   #withText<R extends { readonly variables?: Variables }>(request: R): R & { readonly variables: string } {
     return { ...request, variables: variablesText(request.variables, this.jsonMapper) };
-  }
-
-  async #changeSuspension(
-    name: SuspensionCallName,
-    request: SuspensionRequest,
-    options: CallOptions | undefined,
-  ): Promise<void> {
-    await this.#channel.call(
-      name,
-      suspensionAttempt(name, request, this.settings, this.#transport),
-      false,
-      options,
-    );
   }
 
   #tenant(): { readonly tenantId?: string } {

@@ -42,7 +42,13 @@ export type { DeploymentWarnings, ModelWarning } from '@grevy/protocol/model-war
 export { DEFAULT_TOKEN_CACHE_FILE } from './oauth/token-cache.js';
 export { TokenError } from './oauth/token-error.js';
 export { type RestRequest, type RestResponse, RestTransport } from './rest/rest-transport.js';
-export type { SuspensionRequest } from './rest/suspension.js';
+export type {
+  DocumentClient,
+  DocumentLink,
+  DocumentReference,
+  UploadDocumentRequest,
+} from './rest/document-client.js';
+export type { SuspensionRequest } from './rest/process-instance-requests.js';
 export type { UserTaskClient } from './rest/user-task-client.js';
 export type * from './rest/user-task-messages.js';
 export { DEFAULT_RETRY_POLICY, NO_RETRIES, type RetryPolicy } from './retry-policy.js';

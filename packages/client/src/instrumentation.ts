@@ -4,13 +4,14 @@
  * The `around` hooks run what they are given and return its result, so a span that is active meanwhile becomes the
  * parent of what happens inside.
  */
-import type { SuspensionCallName, UserTaskCallName } from '@grevy/protocol';
+import type { RestCallName, SuspensionCallName, UserTaskCallName } from '@grevy/protocol';
 import type { StatusName } from './gateway-error.js';
 import type { ActivatedJob, ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 
 export type { SuspensionCallName, UserTaskCallName };
 
-export type CallName = keyof UnaryCalls | keyof ServerStreamingCalls | UserTaskCallName | SuspensionCallName;
+export type CallName =
+  keyof UnaryCalls | keyof ServerStreamingCalls | Exclude<RestCallName, 'CancelWithOptions'>;
 
 export interface CallInfo {
   /** As in `CompleteJob`. */

@@ -5,6 +5,8 @@
  */
 import type {
   CancellationCall,
+  RestCallName,
+  RestCalls,
   SuspensionCall,
   SuspensionCallName,
   UserTaskCall,
@@ -42,7 +44,11 @@ export interface Transport {
     name: N,
     request: ServerStreamingCalls[N]['request'],
   ): (attempt: Attempt) => AsyncGenerator<ServerStreamingCalls[N]['response'], void, undefined>;
-  /** Makes one attempt of a call for user tasks. Without this method, such calls go to the REST API. */
+  /** Makes one attempt of a call that gRPC lacks. Without this member, such calls go to the REST API. */
+  readonly restCall?:
+    | (<N extends RestCallName>(name: N, request: RestCalls[N], attempt: Attempt) => Promise<object>)
+    | undefined;
+  /** Takes the place of `restCall` for user tasks. Transports that were written for 1.0 have this member and the next two. */
   readonly userTask?:
     ((name: UserTaskCallName, request: UserTaskCall, attempt: Attempt) => Promise<object>) | undefined;
   /** The same for suspending and resuming a process instance. */

@@ -27,9 +27,9 @@ import { SecretStore } from './secrets/secret-store.js';
 import { DEFAULT_SETTINGS } from './default-settings.js';
 import { type GatewaySettings, checkSettings } from './settings.js';
 import { Tenants } from './tenants.js';
-import type { UserTaskSearch } from './user-task-calls.js';
+import type { RestCallSources } from './rest-calls.js';
 
-export interface GatewayCoreOptions {
+export interface GatewayCoreOptions extends RestCallSources {
   /** The way to the brokers. */
   readonly bus: Bus;
   /** What differs from `DEFAULT_SETTINGS`. */
@@ -38,8 +38,6 @@ export interface GatewayCoreOptions {
   readonly authenticate?: Authenticate;
   /** For deleting a resource with its history; undefined without a read model. */
   readonly resourceHistory?: ResourceHistory | undefined;
-  /** For clients in the same process; undefined without a read model. */
-  readonly searchUserTasks?: UserTaskSearch | undefined;
   /** Instead of the files and variables that `settings.secrets` names. */
   readonly secretSource?: SecretSource | undefined;
   readonly logger?: Logger;
@@ -158,7 +156,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
       return closing;
     },
   };
-  const calls = new InProcessCalls(services, options.searchUserTasks);
+  const calls = new InProcessCalls(services, options);
   return {
     services,
     calls,

@@ -11,14 +11,9 @@ import type { ServerStreamingCalls, UnaryCalls } from './grpc/messages.js';
 import { ObservedCalls } from './grpc/observed-method.js';
 import { GrpcError, StatusCode } from './grpc/status.js';
 import type { MethodHandler, ResponseStream } from './grpc/transport.js';
-import {
-  changeProcessInstance,
-  isProcessInstanceCall,
-  type ProcessInstanceCall,
-} from './process-instance-calls.js';
+import { handleRestCall, isRestCall, type RestCallSources } from './rest-calls.js';
 import { isStreaming, isUnary, STREAMING_RPCS, UNARY_RPCS } from './rpc/rpc-tables.js';
 import { StreamResponses } from './rpc/stream-responses.js';
-import { isUserTaskCall, USER_TASK_CALLS, type UserTaskSearch } from './user-task-calls.js';
 
 export class InProcessCalls implements GatewayCalls {
   readonly #observed = new Map<string, ObservedCalls>();
@@ -27,17 +22,13 @@ export class InProcessCalls implements GatewayCalls {
 
   constructor(
     private readonly services: GatewayServices,
-    private readonly searchUserTasks: UserTaskSearch | undefined,
+    private readonly sources: RestCallSources,
   ) {}
 
   async unary(name: string, request: object, call: LocalCall): Promise<object> {
-    const { services, searchUserTasks: search } = this;
-    if (isUserTaskCall(name))
-      return this.#withoutRpc(name, () => USER_TASK_CALLS[name](request, { call, services, search }));
-    if (isProcessInstanceCall(name))
-      return this.#withoutRpc(name, () =>
-        changeProcessInstance(name, request as ProcessInstanceCall, call, services),
-      );
+    const { services, sources } = this;
+    if (isRestCall(name))
+      return this.#withoutRpc(name, () => handleRestCall(name, request, { call, services, sources }));
     if (!isUnary(name)) throw unknownCall(name);
     this.#openCalls += 1;
     const calls = this.#observedCalls(name, 'unary');

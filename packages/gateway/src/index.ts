@@ -60,6 +60,6 @@ export { compileIdPattern } from './identity/identity-values.js';
 export { violationsOfReadyRole } from './identity/ready-role-values.js';
 export { problemsOfInitialData } from './identity/initial-data.js';
 export { areUsersStored, isConfinedToOwnTenants, requireStoredUsers } from './identity/management-rules.js';
-export type { UserTaskRow, UserTaskSearch } from './user-task-calls.js';
+export { readBody, type DocumentCalls, type UserTaskRow, type UserTaskSearch } from './rest-calls.js';
 export type { SecretSettings, SecretSource } from './secrets/secret-source.js';
 export { requestMemoryExhausted, reserveRequestMemory } from './request-memory.js';

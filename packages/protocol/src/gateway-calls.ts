@@ -61,8 +61,42 @@ export interface CancellationCall {
   readonly operationReference?: bigint;
 }
 
+export interface DocumentCall {
+  readonly documentId: string;
+  readonly storeId?: string | undefined;
+  readonly contentHash?: string | undefined;
+}
+
+export interface DocumentRequests {
+  /** The response is the document's reference as the bytes of its JSON, so that numbers stay exact. */
+  UploadDocument: {
+    readonly content: Uint8Array;
+    /** JSON text. */
+    readonly metadata: string;
+    readonly documentId: string | undefined;
+    readonly storeId: string | undefined;
+  };
+  DownloadDocument: DocumentCall;
+  CreateDocumentLink: DocumentCall & { readonly timeToLive: number | undefined };
+  DeleteDocument: DocumentCall;
+}
+
+/**
+ * The request of each call that only the REST API has. For a new entry, the compiler asks for its route in the client and for
+ * its handler in the gateway; the transports between them carry every entry.
+ */
+export interface RestCalls
+  extends
+    Record<UserTaskCallName, UserTaskCall>,
+    Record<SuspensionCallName, SuspensionCall>,
+    DocumentRequests {
+  CancelWithOptions: CancellationCall;
+}
+
+export type RestCallName = keyof RestCalls;
+
 export interface GatewayCalls {
-  /** @param name as in `CompleteJob`, or a `UserTaskCallName`, a `SuspensionCallName` or `CancelWithOptions` with its call as the request. Rejects with a `CallFailure`. */
+  /** @param name as in `CompleteJob`, or a `RestCallName`. Rejects with a `CallFailure`. */
   unary(name: string, request: object, call: LocalCall): Promise<object>;
   stream(name: string, request: object, stream: LocalStream): void;
 }

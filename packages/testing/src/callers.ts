@@ -1,6 +1,5 @@
 /** How the clients of a test engine tell its gateway who makes a call. */
-import type { Transport } from '@grevy/client';
-import type { Sender } from '@grevy/protocol';
+import type { GatewayCalls, LocalCall, Sender } from '@grevy/protocol';
 
 const PREFIX = 'Test ';
 
@@ -10,26 +9,17 @@ export interface TestCaller {
   readonly sender?: Sender | undefined;
 }
 
-/** The same transport, whose calls say who makes them. */
-export function callsOf(caller: TestCaller, transport: Transport): Transport {
-  const { userTask, suspension, cancellation } = transport;
-  const named = <A extends { readonly headers: ReadonlyMap<string, string> }>(attempt: A): A => ({
-    ...attempt,
-    headers: new Map([...attempt.headers, ['authorization', PREFIX + JSON.stringify(caller)]]),
-  });
+/** The same calls, each with a header that says who makes it. */
+export function callsOf(caller: TestCaller, calls: GatewayCalls): GatewayCalls {
+  const named = <Call extends LocalCall>(call: Call): Call => {
+    const given = call.header.bind(call);
+    const header = (name: string): string | undefined =>
+      name === 'authorization' ? PREFIX + JSON.stringify(caller) : given(name);
+    return Object.assign(call, { header });
+  };
   return {
-    unary: (name, request) => {
-      const call = transport.unary(name, request);
-      return (attempt) => call(named(attempt));
-    },
-    stream: (name, request) => {
-      const call = transport.stream(name, request);
-      return (attempt) => call(named(attempt));
-    },
-    userTask: userTask && ((name, request, attempt) => userTask(name, request, named(attempt))),
-    suspension: suspension && ((name, request, attempt) => suspension(name, request, named(attempt))),
-    cancellation: cancellation && ((request, attempt) => cancellation(request, named(attempt))),
-    close: () => transport.close(),
+    unary: (name, request, call) => calls.unary(name, request, named(call)),
+    stream: (name, request, stream) => calls.stream(name, request, named(stream)),
   };
 }
 

@@ -58,6 +58,7 @@ import { ProcessInstance } from './process/process-instance.js';
 import { waitingTimer, type WaitingTimer } from './process/waiting-timer.js';
 import type { ReadResource, TestResource } from './resources.js';
 import { Tenant, type Connection, type PublishedMessage, type StartArguments } from './tenant.js';
+import { testDocuments } from './test-documents.js';
 import { engineLimits, epochMsOf, type TestEngineOptions } from './test-engine-options.js';
 import { testSecrets } from './test-secrets.js';
 import { searchUserTasks } from './user-tasks/search-user-tasks.js';
@@ -124,6 +125,7 @@ export class TestEngine {
         drainsOverGrpc: settings.drainsDeletedVersions === true,
         secrets: { allowsUnprotectedApi: true },
       },
+      documentCalls: testDocuments(() => this.#clock.now()),
       secretSource: testSecrets(options.secrets ?? {}),
       authenticate: (authorization) => {
         const { tenantId, sender } = callerOf(authorization);
@@ -392,7 +394,7 @@ export class TestEngine {
   #newTenant(settings: Pick<Connection, 'tenantId'>, tenantId?: string): Tenant {
     const connectionOf = (sender?: Sender): Connection => ({
       ...settings,
-      transport: this.#work.follow(callsOf({ tenantId, sender }, inProcess(this.#gateway))),
+      transport: this.#work.follow(inProcess({ calls: callsOf({ tenantId, sender }, this.#gateway.calls) })),
       tracing: this.#work.tracing,
       environment: {},
       requestTimeoutMs: REQUEST_TIMEOUT_MS,

@@ -3,16 +3,7 @@
  *
  * Invariant: neither side sees an object that the other may change.
  */
-import type {
-  CallFailure,
-  CancellationCall,
-  GatewayCalls,
-  Runtime,
-  SuspensionCall,
-  SuspensionCallName,
-  UserTaskCall,
-  UserTaskCallName,
-} from '@grevy/protocol';
+import type { CallFailure, CancellationCall, GatewayCalls, RestCallName, Runtime } from '@grevy/protocol';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 import { warningsOfAnswer } from '@grevy/protocol/model-warnings';
 import { answerForm } from '../answer-form.js';
@@ -57,17 +48,16 @@ class InProcessTransport implements Transport {
     return (attempt) => this.#call(name, message, attempt, responseOf);
   }
 
-  readonly userTask = (name: UserTaskCallName, request: UserTaskCall, attempt: Attempt): Promise<object> =>
-    this.#call(name, request, attempt, (answer) => JSON.parse(JSON.stringify(answer)) as object);
+  readonly restCall = (name: RestCallName, request: object, attempt: Attempt): Promise<object> =>
+    this.#call(name, request, attempt, (answer) =>
+      Buffer.isBuffer(answer) ? Buffer.from(answer) : (JSON.parse(JSON.stringify(answer)) as object),
+    );
 
-  readonly suspension = (
-    name: SuspensionCallName,
-    request: SuspensionCall,
-    attempt: Attempt,
-  ): Promise<unknown> => this.#call(name, request, attempt, () => undefined);
-
+  // A wrapper that was written for 1.0 passes on only these three.
+  readonly userTask = this.restCall;
+  readonly suspension = this.restCall;
   readonly cancellation = (request: CancellationCall, attempt: Attempt): Promise<unknown> =>
-    this.#call('CancelWithOptions', request, attempt, () => undefined);
+    this.restCall('CancelWithOptions', request, attempt);
 
   stream<N extends keyof ServerStreamingCalls>(
     name: N,

@@ -1,29 +1,14 @@
 /** `client.userTasks`. The gRPC protocol has no calls for user tasks, so these use the REST API, or a gateway in the same process (ADR 44). */
 import type { UserTaskCall, UserTaskCallName } from '@grevy/protocol';
 import type { ClientSettings } from '../client-settings.js';
-import type { CallOptions, GatewayChannel } from '../gateway-channel.js';
+import type { CallOptions } from '../gateway-channel.js';
 import { int64Halves, int64Text } from '../int64.js';
 import { variablesText } from '../json-mapper.js';
-import type { Attempt, Transport } from '../transport.js';
 import type { UserTaskOutput } from '../typed/model-types.js';
 import type { UserTaskId } from '../typed/names.js';
 import type { Checked } from '../typed/requests.js';
-import { errorOfResponse, parsedObject } from './rest-errors.js';
-import { type RestRequest, RestTransport } from './rest-transport.js';
+import type { RestCaller } from './rest-calls.js';
 import type * as messages from './user-task-messages.js';
-
-/** A change that has timed out may still wait for its listeners, so only queries are sent twice. */
-const QUERIES: ReadonlySet<UserTaskCallName> = new Set(['SearchUserTasks', 'GetUserTask']);
-
-/** The method of each call, and the end of its path below `/user-tasks` or below the task. */
-const ROUTES: Readonly<Record<UserTaskCallName, readonly [RestRequest['method'], string]>> = {
-  SearchUserTasks: ['POST', '/search'],
-  GetUserTask: ['GET', ''],
-  AssignUserTask: ['POST', '/assignment'],
-  UnassignUserTask: ['DELETE', '/assignee'],
-  UpdateUserTask: ['PATCH', ''],
-  CompleteUserTask: ['POST', '/completion'],
-};
 
 /**
  * A change resolves when the listeners of the task are done. It rejects with a `GatewayError` of the code
@@ -32,9 +17,8 @@ const ROUTES: Readonly<Record<UserTaskCallName, readonly [RestRequest['method'],
 export class UserTaskClient {
   /** @internal */
   constructor(
-    private readonly channel: GatewayChannel,
+    private readonly rest: RestCaller,
     private readonly settings: ClientSettings,
-    private readonly transport: Transport | undefined,
   ) {}
 
   /** Ended tasks are found too, unless the filter has a `state`. */
@@ -94,29 +78,7 @@ export class UserTaskClient {
     request: UserTaskCall,
     options: CallOptions | undefined,
   ): Promise<Response> {
-    const inProcess = this.settings.restAddress === undefined ? this.transport?.userTask : undefined;
-    const send =
-      inProcess === undefined
-        ? this.#overRest(call, request)
-        : (attempt: Attempt) => inProcess(call, request, attempt);
-    return this.channel.call(call, send, QUERIES.has(call), options) as Promise<Response>;
-  }
-
-  #overRest(
-    call: UserTaskCallName,
-    { userTaskKey, body }: UserTaskCall,
-  ): (attempt: Attempt) => Promise<unknown> {
-    const transport = new RestTransport(this.settings);
-    const [method, end] = ROUTES[call];
-    const path = `/user-tasks${userTaskKey === undefined ? '' : `/${userTaskKey}`}${end}`;
-    return async (attempt) => {
-      const response = await transport.attempt(call, { method, path, body }, attempt);
-      if (response.error !== undefined) throw response.error;
-      if (response.status === 204) return undefined;
-      const json = parsedObject(response.body);
-      if (json === undefined) throw errorOfResponse(call, transport.root, response.status, response.body);
-      return json;
-    };
+    return this.rest.call(call, request, options) as Promise<Response>;
   }
 }
 

@@ -48,6 +48,8 @@ export class ApplicationWork {
   /** The same transport, whose calls are counted. */
   follow(transport: Transport): Transport {
     return {
+      // The calls that gRPC lacks are not counted: a change may wait for a task listener that the test has yet to complete.
+      ...transport,
       unary: (name, request) => {
         const call = transport.unary(name, request);
         return name === WAITING_CALL ? call : (attempt) => this.#counted(call(attempt));
@@ -59,10 +61,6 @@ export class ApplicationWork {
         const followed = (attempt: Attempt): Stream => this.#polled(jobType, call(attempt));
         return followed;
       },
-      // Not counted: a change may wait for a task listener that the test has yet to complete.
-      userTask: transport.userTask,
-      suspension: transport.suspension,
-      cancellation: transport.cancellation,
       close: () => transport.close(),
     };
   }

@@ -1,0 +1,111 @@
+/** `client.documents`: files that are stored beside the engine, of which variables hold only a reference. */
+import type { DocumentCall } from '@grevy/protocol';
+import type { Int64Input } from '@grevy/protocol/gateway-messages/client';
+import type { CallOptions } from '../gateway-channel.js';
+import { parsedObject, type JsonMapper, type JsonObject } from '../json-mapper.js';
+import type { ProcessId } from '../typed/names.js';
+import { instanceKeyText } from './process-instance-requests.js';
+import type { RestCaller } from './rest-calls.js';
+
+export interface UploadDocumentRequest {
+  /** A string is stored as UTF-8. */
+  readonly content: Uint8Array | string;
+  /** The document's ID by default. */
+  readonly fileName?: string;
+  /** `application/octet-stream` by default. */
+  readonly contentType?: string;
+  /** A date, or its ISO 8601 string. */
+  readonly expiresAt?: Date | string;
+  readonly processDefinitionId?: ProcessId;
+  /** The document is erased with this instance. */
+  readonly processInstanceKey?: Int64Input;
+  readonly customProperties?: object;
+  /** A random one by default. */
+  readonly documentId?: string;
+  readonly storeId?: string;
+}
+
+/** The value that a variable holds in place of the file. It is a type alias, because an interface would be no `JsonValue`. */
+export type DocumentReference = {
+  readonly 'camunda.document.type': 'camunda';
+  readonly storeId: string;
+  readonly documentId: string;
+  readonly contentHash: string;
+  readonly metadata: {
+    readonly fileName: string;
+    readonly contentType: string;
+    readonly size: number;
+    readonly expiresAt: string | null;
+    readonly processDefinitionId: string | null;
+    readonly processInstanceKey: string | null;
+    readonly customProperties: JsonObject;
+  };
+};
+
+export interface DocumentLink {
+  readonly url: string;
+  readonly expiresAt: string;
+}
+
+/** A `reference` may be the value of any variable. A method rejects with a `TypeError` if it is no `DocumentReference`. */
+export class DocumentClient {
+  /** @internal */
+  constructor(
+    private readonly rest: RestCaller,
+    private readonly mapper: JsonMapper,
+  ) {}
+
+  async upload(
+    { content, documentId, storeId, processInstanceKey: key, ...described }: UploadDocumentRequest,
+    options?: CallOptions,
+  ): Promise<DocumentReference> {
+    if (typeof content !== 'string' && !ArrayBuffer.isView(content))
+      throw new TypeError('Expected the content of the document to be a string or bytes (Uint8Array)');
+    const metadata = this.mapper.stringify({
+      ...described,
+      ...(key !== undefined && { processInstanceKey: instanceKeyText(key) }),
+    });
+    const bytes = typeof content === 'string' ? Buffer.from(content) : Buffer.copyBytesFrom(content);
+    const response = await this.rest.call(
+      'UploadDocument',
+      { content: bytes, metadata, documentId, storeId },
+      options,
+    );
+    return parsedObject(new TextDecoder().decode(response as Uint8Array), this.mapper) as DocumentReference;
+  }
+
+  /** The content of a document. Its name and type are in the `metadata` of the reference. */
+  async download(reference: unknown, options?: CallOptions): Promise<Uint8Array> {
+    return (await this.rest.call('DownloadDocument', callOf(reference), options)) as Uint8Array;
+  }
+
+  /** A URL from which anybody can download the document, by default for an hour. */
+  async createLink(
+    reference: unknown,
+    { timeToLiveMs: timeToLive, ...options }: CallOptions & { readonly timeToLiveMs?: number } = {},
+  ): Promise<DocumentLink> {
+    return (await this.rest.call(
+      'CreateDocumentLink',
+      { ...callOf(reference), timeToLive },
+      options,
+    )) as DocumentLink;
+  }
+
+  async delete(reference: unknown, options?: CallOptions): Promise<void> {
+    await this.rest.call('DeleteDocument', callOf(reference), options);
+  }
+}
+
+function callOf(reference: unknown): DocumentCall {
+  if (Array.isArray(reference))
+    throw new TypeError('Expected the reference of one document, but was a list. Pass one of its items.');
+  const text = (name: keyof DocumentCall): string | undefined => {
+    const value: unknown = Reflect.get(Object(reference), name);
+    return typeof value === 'string' ? value : undefined;
+  };
+  const documentId = text('documentId') ?? '';
+  // A URL would resolve the dots, and the request would go to another operation.
+  if (['', '.', '..'].includes(documentId))
+    throw new TypeError('Expected the reference of a stored document, which is an object with a documentId');
+  return { documentId, storeId: text('storeId'), contentHash: text('contentHash') };
+}

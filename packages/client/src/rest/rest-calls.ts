@@ -1,0 +1,156 @@
+/** The calls that gRPC lacks. Each goes to the REST API, or to a gateway in the same process (ADR 44). */
+import type {
+  DocumentCall,
+  RestCallName,
+  RestCalls,
+  SuspensionCallName,
+  UserTaskCallName,
+} from '@grevy/protocol';
+import type { ClientSettings } from '../client-settings.js';
+import type { CallOptions, GatewayChannel } from '../gateway-channel.js';
+import type { CallName } from '../instrumentation.js';
+import { EXACT_JSON } from '../json-mapper.js';
+import type { Attempt, Transport } from '../transport.js';
+import { documentForm } from './document-form.js';
+import { errorOfResponse, parsedObject } from './rest-errors.js';
+import { RestTransport, type RestRequest } from './rest-transport.js';
+
+interface Route<N extends RestCallName> {
+  readonly request: (call: RestCalls[N]) => RestRequest;
+  /** Without it, the body of the response is ignored. */
+  readonly response?: 'json' | 'bytes';
+  readonly isIdempotent?: true;
+  /** The member that carries the call in a transport which was written for 1.0. */
+  readonly member?: 'userTask' | 'suspension' | 'cancellation';
+}
+
+const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
+  SearchUserTasks: { ...userTask('POST', '/search'), isIdempotent: true },
+  GetUserTask: { ...userTask('GET', ''), isIdempotent: true },
+  // A change that has timed out may still wait for its listeners, so it is not sent twice.
+  AssignUserTask: userTask('POST', '/assignment'),
+  UnassignUserTask: userTask('DELETE', '/assignee'),
+  UpdateUserTask: userTask('PATCH', ''),
+  CompleteUserTask: userTask('POST', '/completion'),
+  SuspendProcessInstance: suspension('suspension'),
+  ResumeProcessInstance: suspension('resumption'),
+  CancelWithOptions: {
+    request: ({ processInstanceKey, ...options }) => ({
+      method: 'POST',
+      path: `/process-instances/${processInstanceKey}/cancellation`,
+      body: EXACT_JSON.stringify(options),
+    }),
+    isIdempotent: true,
+    member: 'cancellation',
+  },
+  UploadDocument: {
+    request: ({ content, metadata, ...query }) => ({
+      method: 'POST',
+      path: `/documents${queryOf(query)}`,
+      ...documentForm(content, metadata),
+    }),
+    response: 'bytes',
+  },
+  DownloadDocument: {
+    request: (call) => ({ method: 'GET', path: documentPath(call) }),
+    response: 'bytes',
+    isIdempotent: true,
+  },
+  CreateDocumentLink: {
+    request: ({ timeToLive, ...call }) => ({
+      method: 'POST',
+      path: documentPath(call, '/links'),
+      body: JSON.stringify({ timeToLive }),
+    }),
+    response: 'json',
+    isIdempotent: true,
+  },
+  DeleteDocument: {
+    request: ({ documentId, storeId }) => ({ method: 'DELETE', path: documentPath({ documentId, storeId }) }),
+  },
+};
+
+type Send = (attempt: Attempt) => Promise<unknown>;
+
+export class RestCaller {
+  constructor(
+    private readonly channel: GatewayChannel,
+    private readonly settings: ClientSettings,
+    private readonly transport: Transport | undefined,
+  ) {}
+
+  call<N extends RestCallName>(
+    name: N,
+    request: RestCalls[N],
+    options: CallOptions | undefined,
+  ): Promise<unknown> {
+    const send = this.#inProcess(name, request) ?? this.#overRest(name, request);
+    return this.channel.call(publicName(name), send, ROUTES[name].isIdempotent === true, options);
+  }
+
+  #inProcess<N extends RestCallName>(name: N, request: RestCalls[N]): Send | undefined {
+    const { transport } = this;
+    if (transport === undefined || this.settings.restAddress !== undefined) return undefined;
+    const { member = 'restCall' } = ROUTES[name];
+    // The route names the member whose parameters fit the call.
+    const { cancellation } = transport;
+    if (member === 'cancellation' && cancellation !== undefined)
+      return (attempt) => cancellation(request as RestCalls['CancelWithOptions'], attempt);
+    const send = (transport[member] ?? transport.restCall) as Transport['restCall'];
+    return send && ((attempt) => send(name, request, attempt));
+  }
+
+  #overRest<N extends RestCallName>(name: N, call: RestCalls[N]): Send {
+    const rest = new RestTransport(this.settings);
+    const route = ROUTES[name];
+    const request = route.request(call);
+    return async (attempt) => {
+      const { error, status, body } = await rest.attempt(publicName(name), request, attempt);
+      if (error !== undefined) throw error;
+      if (route.response === 'bytes') return body;
+      if (route.response === undefined || status === 204) return undefined;
+      const json = parsedObject(body);
+      if (json === undefined) throw errorOfResponse(name, rest.root, status, body);
+      return json;
+    };
+  }
+}
+
+/** Hooks and errors name a cancellation alike, with or without options. */
+function publicName(name: RestCallName): CallName {
+  return name === 'CancelWithOptions' ? 'CancelProcessInstance' : name;
+}
+
+function userTask(method: RestRequest['method'], end: string): Route<UserTaskCallName> {
+  return {
+    request: ({ userTaskKey, body }) => ({
+      method,
+      path: `/user-tasks${userTaskKey === undefined ? '' : `/${userTaskKey}`}${end}`,
+      body,
+    }),
+    response: 'json',
+    member: 'userTask',
+  };
+}
+
+function suspension(end: string): Route<SuspensionCallName> {
+  return {
+    request: ({ processInstanceKey, includeCalledInstances }) => ({
+      method: 'POST',
+      path: `/process-instances/${processInstanceKey}/${end}`,
+      // Camunda does not know the property.
+      body: JSON.stringify(includeCalledInstances ? { includeCalledInstances } : {}),
+    }),
+    member: 'suspension',
+  };
+}
+
+function documentPath({ documentId, ...query }: DocumentCall, end = ''): string {
+  return `/documents/${encodeURIComponent(documentId)}${end}${queryOf(query)}`;
+}
+
+function queryOf(parameters: Readonly<Record<string, string | undefined>>): string {
+  const query = new URLSearchParams();
+  for (const [name, value] of Object.entries(parameters)) if (value !== undefined) query.set(name, value);
+  return query.size === 0 ? '' : `?${query.toString()}`;
+}

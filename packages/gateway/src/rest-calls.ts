@@ -1,0 +1,184 @@
+/** The handlers of the calls that only the REST API has, for a client in the same process. They need no port (ADR 44). */
+import {
+  Place,
+  userTaskAssignmentRequest,
+  userTaskCompletionRequest,
+  userTaskResource,
+  userTaskUpdateRequest,
+  validationErrorsText,
+  type Schema,
+  type SearchPage,
+  type SearchRequest,
+  type WholeRowOf,
+} from '@grevy/api';
+import {
+  canonicalJson,
+  MAX_NUMBER_LENGTH,
+  perResource,
+  type Access,
+  type AuditedOperation,
+  type LocalCall,
+  type DocumentRequests,
+  type RestCallName,
+  type RestCalls,
+  type SuspensionCallName,
+  type UserTaskCallName,
+} from '@grevy/protocol';
+import type { AuditedChange } from './audit/audited-change.js';
+import { auditIfRefused } from './audit/audited-rpcs.js';
+import type { UnaryCommand } from './command.js';
+import { cancelProcessInstance } from './commands/cancel-process-instance.js';
+import { resumeProcessInstance, suspendProcessInstance } from './commands/suspend-process-instance.js';
+import { assignUserTask, completeUserTask, unassignUserTask, updateUserTask } from './commands/user-tasks.js';
+import { invalidArgument } from './errors.js';
+import { admit, type GatewayServices } from './gateway-service.js';
+import { givenKey, type GivenKey } from './given-key.js';
+import { GrpcError, StatusCode } from './grpc/status.js';
+
+export type UserTaskRow = WholeRowOf<'user-tasks'>;
+
+/** A gateway keeps no user tasks, so whoever assembles it says where they are found. */
+export interface UserTaskSearch {
+  /** Shows everything that has happened before the call. Rejects with a `GrpcError`. */
+  (request: SearchRequest, access: Access): Promise<SearchPage<UserTaskRow>>;
+}
+
+/** Only the test engine has these, so they check no permissions. The document stores of a server belong to its REST API. */
+export type DocumentCalls = {
+  readonly [N in keyof DocumentRequests]: (request: DocumentRequests[N]) => object;
+};
+
+export interface RestCallSources {
+  /** For clients in the same process; undefined without a read model. */
+  readonly searchUserTasks?: UserTaskSearch | undefined;
+  readonly documentCalls?: DocumentCalls | undefined;
+}
+
+interface Context {
+  readonly call: LocalCall;
+  readonly services: GatewayServices;
+  readonly sources: RestCallSources;
+}
+
+type Handler<Request> = (request: Request, context: Context) => Promise<object> | object;
+
+const READING = {
+  permission: perResource('PROCESS_DEFINITION.READ_USER_TASK', 'USER_TASK.READ'),
+} as const;
+
+const HANDLERS: { readonly [N in RestCallName]: Handler<RestCalls[N]> } = {
+  SearchUserTasks: ({ body }, context) => searchTasks(body, context),
+  GetUserTask: async ({ userTaskKey = '' }, context) => {
+    const [task] = (await searchTasks(JSON.stringify({ filter: { userTaskKey } }), context)).items;
+    if (task !== undefined) return task;
+    const message = `Expected to find a user task with key '${userTaskKey}', but there is none`;
+    throw new GrpcError(StatusCode.NOT_FOUND, message);
+  },
+  AssignUserTask: taskChange('ASSIGN', assignUserTask, (userTaskKey, body) => {
+    const request = readBody(userTaskAssignmentRequest, body);
+    return { ...request, userTaskKey, assignee: request.assignee ?? '' };
+  }),
+  UnassignUserTask: taskChange('UNASSIGN', unassignUserTask, (userTaskKey) => ({ userTaskKey })),
+  UpdateUserTask: taskChange('UPDATE', updateUserTask, (userTaskKey, body) => {
+    const { changeset, action } = readBody(userTaskUpdateRequest, body);
+    return { userTaskKey, changeset: changeset ?? {}, action };
+  }),
+  CompleteUserTask: taskChange('COMPLETE', completeUserTask, (userTaskKey, body) => {
+    const { variables, action } = readBody(userTaskCompletionRequest, body);
+    return { userTaskKey, variables: variables ?? '', action };
+  }),
+  SuspendProcessInstance: instanceChange('SUSPEND', suspendProcessInstance),
+  ResumeProcessInstance: instanceChange('RESUME', resumeProcessInstance),
+  CancelWithOptions: instanceChange('CANCEL', cancelProcessInstance),
+  UploadDocument: documentCall('UploadDocument'),
+  DownloadDocument: documentCall('DownloadDocument'),
+  CreateDocumentLink: documentCall('CreateDocumentLink'),
+  DeleteDocument: documentCall('DeleteDocument'),
+};
+
+export function isRestCall(name: string): name is RestCallName {
+  return Object.hasOwn(HANDLERS, name);
+}
+
+export async function handleRestCall<N extends RestCallName>(
+  name: N,
+  request: RestCalls[N],
+  context: Context,
+): Promise<object> {
+  return HANDLERS[name](request, context);
+}
+
+async function searchTasks(
+  body: string | undefined,
+  { call, services, sources: { searchUserTasks: search } }: Context,
+): Promise<SearchPage<UserTaskRow>> {
+  const { access } = await admit(READING, () => undefined, call, services);
+  if (search !== undefined) return search(readBody(userTaskResource.searchRequest, body), access);
+  const message = 'Finding user tasks needs the read model. Start the server with the option readModel: {}.';
+  throw new GrpcError(StatusCode.FAILED_PRECONDITION, message);
+}
+
+function taskChange<Request>(
+  operationType: AuditedOperation,
+  command: UnaryCommand<Request>,
+  requestOf: (userTaskKey: GivenKey, body: string | undefined) => Request,
+): Handler<RestCalls[UserTaskCallName]> {
+  return ({ userTaskKey: entityKey = '', body }, context) =>
+    execute(
+      command,
+      () => requestOf(givenKey(entityKey), body),
+      { entityType: 'USER_TASK', operationType, entityKey },
+      context,
+    );
+}
+
+function instanceChange(
+  operationType: AuditedOperation,
+  command: UnaryCommand<{ readonly processInstanceKey: GivenKey }>,
+): Handler<RestCalls[SuspensionCallName | 'CancelWithOptions']> {
+  return ({ processInstanceKey: entityKey, ...options }, context) =>
+    execute(
+      command,
+      () => ({ processInstanceKey: givenKey(entityKey), ...options }),
+      { entityType: 'PROCESS_INSTANCE', operationType, entityKey },
+      context,
+    );
+}
+
+async function execute<Request>(
+  command: UnaryCommand<Request>,
+  request: () => Request,
+  audited: AuditedChange,
+  { call, services }: Context,
+): Promise<object> {
+  const caller = await admit(command, () => audited, call, services);
+  try {
+    await command.execute(request(), caller, services);
+    return {};
+  } catch (error) {
+    await auditIfRefused(error, audited, caller, services);
+    throw error;
+  }
+}
+
+function documentCall<N extends keyof DocumentRequests>(name: N): Handler<DocumentRequests[N]> {
+  return (request, { sources: { documentCalls } }) => {
+    if (documentCalls !== undefined) return documentCalls[name](request);
+    const message =
+      'Documents need the REST API. Start the server with ports, and give the client the option restAddress.';
+    throw new GrpcError(StatusCode.FAILED_PRECONDITION, message);
+  };
+}
+
+/** @throws GrpcError (INVALID_ARGUMENT) */
+export function readBody<T>(schema: Schema<T>, body = '{}'): T {
+  const json = canonicalJson(body);
+  if (json.kind !== 'value')
+    throw invalidArgument(
+      `The request is not valid JSON, or has an integer of more than ${MAX_NUMBER_LENGTH} characters.`,
+    );
+  const place = new Place('');
+  const value = schema.read(json.text, place);
+  if (value !== undefined && place.validationErrors.length === 0) return value;
+  throw invalidArgument(validationErrorsText(place.validationErrors));
+}
