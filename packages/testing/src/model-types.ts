@@ -17,13 +17,7 @@ export type ElementIdIn<P extends string> = IfTyped<
 
 /** The value that a test may expect of a variable. */
 export type VariableValue<P extends string, Name, All = ProcessTypes<P>['variables']> = IfTyped<
-  string extends keyof All
-    ? unknown
-    : Name extends keyof All
-      ? JsonValue extends All[Name]
-        ? unknown
-        : All[Name]
-      : unknown,
+  Name extends keyof All ? (JsonValue extends All[Name] ? unknown : All[Name]) : unknown,
   unknown
 >;
 

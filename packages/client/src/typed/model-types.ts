@@ -4,13 +4,23 @@
  */
 import type { JsonObject, JsonValue, Variables } from '../json-mapper.js';
 import type { ElementId, Field, IfTyped, Name } from './names.js';
-import type { AnyVariables, Received, Sent, VariableName } from './variables.js';
+import type {
+  AnyVariables,
+  Received,
+  Sent,
+  VariableName,
+  Without,
+  WithoutIndexSignature,
+} from './variables.js';
 
 /** An indexed access is covariant, unlike a conditional type. So a `JobContext<'charge'>` is also a `JobContext`. */
-type Lookup<Table, Key extends string, Untyped> = IfTyped<(Table & Record<string, Untyped>)[Key], Untyped>;
+type Lookup<Table, Key extends string, Untyped> = IfTyped<
+  (WithoutIndexSignature<Table> & Record<string, Untyped>)[Key],
+  Untyped
+>;
 
 interface ProcessRow<Start, All, Id> {
-  start: Sent<Start & Partial<Omit<All, keyof Start>>>;
+  start: Sent<Start & Partial<Without<All, keyof Start>>>;
   variables: Received<All>;
   variableName: VariableName<All>;
   elementId: Name<Id>;

@@ -11,18 +11,36 @@ type UndeclaredVariable =
 
 type KeysOf<Union> = Union extends object ? keyof Union : never;
 
-type WithDeclaredTypes<V> = { [K in keyof V]: K extends keyof Grevy.Variables ? Grevy.Variables[K] : V[K] };
+/** Unlike `Omit`, this keeps the named properties of a type that has an index signature. */
+export type Without<T, Keys> = { [K in keyof T as K extends Keys ? never : K]: T[K] };
+
+export type WithoutIndexSignature<T> = {
+  [K in keyof T as string extends K ? never : number extends K ? never : K]: T[K];
+};
+
+/** A value whose type is an interface or a class fits no index signature, so its named properties have to suffice. */
+type OrInterface<T> = string extends keyof T ? T | (WithoutIndexSignature<T> & object) : T;
+
+type SentValue<T> = T extends object ? OrInterface<{ [K in keyof T]: SentValue<T[K]> }> : T;
+
+type WithDeclaredTypes<V> = {
+  [K in keyof V]: K extends keyof Grevy.Variables ? Grevy.Variables[K] : SentValue<V[K]>;
+};
 
 type UnknownAsJson<T> = unknown extends T ? JsonValue : { readonly [K in keyof T]: UnknownAsJson<T[K]> };
 
 /** Variables as a program reads them. */
-export type Received<V> = Expanded<UnknownAsJson<Omit<V, keyof Grevy.Variables>> & Readonly<Grevy.Variables>>;
+export type Received<V> = Expanded<
+  UnknownAsJson<Without<V, keyof Grevy.Variables>> & Readonly<Grevy.Variables>
+>;
 
 /** Variables as a program sends them. The type `{}` would accept every name, so it is replaced. */
 export type Sent<V> =
   | ([keyof V | keyof Grevy.Variables] extends [never]
       ? Readonly<Record<string, UndeclaredVariable>>
-      : Expanded<WithDeclaredTypes<V> & Partial<Omit<Grevy.Variables, keyof V>>>)
+      : OrInterface<
+          Expanded<WithDeclaredTypes<V> & Partial<Without<Grevy.Variables, keyof WithoutIndexSignature<V>>>>
+        >)
   | Unchecked;
 
 export type VariableName<V> = Name<keyof V | keyof Grevy.Variables>;
@@ -68,7 +86,10 @@ export type ExpectedResult<
   Result,
   Output,
   Input,
-  Excess extends PropertyKey = Exclude<NamesOf<Result>, NamesOf<Output | Input>>,
+  Excess extends PropertyKey = Exclude<
+    NamesOf<WithoutIndexSignature<Exclude<Result, string>>>,
+    NamesOf<Output | Input>
+  >,
 > = Variables extends Output
   ? unknown
   : Literal extends Result
@@ -82,9 +103,7 @@ export type ExpectedResult<
 /** Sent variables, and any further ones. */
 export type Extensible<V> = V extends string
   ? never
-  : string extends keyof V
-    ? object
-    : object & { [K in keyof V]: V[K] | undefined };
+  : object & WithoutIndexSignature<{ [K in keyof V]: V[K] | undefined }>;
 
 /** `NoInfer`, which TypeScript has only since 5.4. */
 export type NotInferred<T> = [T][T extends unknown ? 0 : never];

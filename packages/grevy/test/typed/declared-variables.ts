@@ -9,6 +9,19 @@ declare global {
       total: number;
       receipt?: { id: string };
     }
+    // The generator writes index signatures where the models leave names open.
+    interface Processes {
+      open: { start: object; variables: { count: number; [name: string]: unknown }; elementId: 'end' };
+    }
+    interface JobTypes {
+      [type: string]: {
+        input: object;
+        output: object;
+        headers: object;
+        errorCode: string;
+        elementId: string;
+      };
+    }
     interface Messages {
       'of-another-team': { variables: { id: string } };
     }
@@ -24,4 +37,8 @@ await client.publishMessage({ name: 'of-another-team', variables: { id: '1' } })
 await client.createProcessInstance({ bpmnProcessId: 'order', variables: { total: '1' } }); // error: 'number'
 const engine = await TestEngine.start();
 assertThat(await engine.start('order')).hasVariable('receipt', { id: '1' });
+(await engine.start('open', { any: 1 })).variables.count.toFixed();
+await engine.start('open', { count: '1' }); // error: 'number'
+client.openWorker({ type: 'any', handler: async (_job, { variables }) => ({ a: variables.b }) });
+client.openWorker({ type: 'charge-card', handler: async () => ({ a: 1 }) }); // error: Grevy.Variables
 await engine.start('order', { reciept: { id: '1' } }); // error: write 'receipt'

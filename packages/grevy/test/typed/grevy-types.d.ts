@@ -35,7 +35,7 @@ declare global {
       };
       'charge-card': {
         input: { total?: unknown };
-        output: { paid?: boolean; ways?: readonly ('card' | 'cash')[] };
+        output: { name?: string; paid?: boolean; ways?: readonly ('card' | 'cash')[] };
         headers: {};
         errorCode: never;
         elementId: 'charge';

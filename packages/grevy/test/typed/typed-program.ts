@@ -2,7 +2,7 @@
 import { startServer } from 'grevy';
 import { GrevyClient, inProcess, JobWorker, unchecked } from 'grevy/client';
 import type { JobContext, JobHandler, JobWorkerOptions, JsonValue } from 'grevy/client';
-import { assertThat, TestEngine, type ProcessInstance } from 'grevy/testing';
+import { assertThat, TestEngine, type ProcessInstance, type StandIn } from 'grevy/testing';
 import 'grevy/testing/vitest';
 import * as v from 'valibot';
 import { expect } from 'vitest';
@@ -10,6 +10,10 @@ import { z } from 'zod';
 
 declare function is<T>(value: T): void;
 const client = new GrevyClient({ transport: inProcess(await startServer({ dataDirectory: undefined })) });
+interface Laptop {
+  colour: string;
+}
+declare const laptop: Laptop;
 const ann = { name: 'Ann', salary: 1 };
 const hiring = { bpmnProcessId: 'hire', variables: ann } as const;
 
@@ -61,6 +65,7 @@ client.openWorker({
     is(context.variables.salry); // error: Did you mean 'salary'
     is(context.customHeaders.domian); // error: 'domian'
     await context.complete({ account: 1, laptop: { colour: 'red' } });
+    await context.complete({ laptop });
     await context.complete({ acount: 1 }); // error: write 'account'
     await context.throwError({ errorCode: 'NAME_TAKEN' });
     await context.throwError({ errorCode: 'NAME_TAKN' }); // error: Did you mean '"NAME_TAKEN"'
@@ -110,6 +115,9 @@ await engine.publish('contract-signed', { variables: { on: 1 } }); // error: 'on
 await engine.broadcast('freeze'); // error: "freeze"
 engine.jobs(type).complete((job) => ({ paid: job.variables.total === 1 }));
 engine.jobs(type).complete(() => ({ ways: ['card'] }));
+engine.jobs(type).complete(unchecked({ any: 1 }));
+engine.jobs(unchecked('other')).complete({ any: 1 });
+is<StandIn<typeof type>>(engine.jobs(type).keep());
 engine.jobs('charge'); // error: "charge"
 engine.jobs(type).fail().complete({ payd: true }); // error: 'payd'
 engine.jobs(type).complete(() => ({ paid: true, extra: 1 })); // error: Grevy.Variables

@@ -16,11 +16,18 @@ import type { JobEnd, TestJob } from './test-job.js';
 /** A value, or what makes it of a job. */
 export type PerJob<Value, T extends string = string> = Value | ((job: TestJob<T>) => Value);
 
+/** A function has a `name` and a `length`, so it could pass for variables with such names. */
+type NoFunction<V> = V extends string
+  ? V
+  : keyof V extends never
+    ? V
+    : V & { readonly [Symbol.hasInstance]?: never };
+
 type Returning<Expected> = unknown extends Expected ? unknown : (job: never) => Expected;
 
 /** The variables with which a mock worker completes jobs, or a function that returns them as `Result`. */
 export type MockOutput<T extends string, Result> = IfTyped<
-  | JobTypes<T>['output']
+  | NoFunction<JobTypes<T>['output']>
   | undefined
   | (((job: TestJob<T>) => Result) &
       Returning<ExpectedResult<Result, JobTypes<T>['output'], JobTypes<T>['input']>>),
