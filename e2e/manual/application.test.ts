@@ -225,9 +225,9 @@ describe.skipIf(CHROMIUM === undefined)(
       const model = await readFile(file, 'utf8');
 
       await writeFile(file, model.slice(0, -30));
-      await printed(/were not deployed[^]*waiting for jobs/);
+      await printed(/expense-claim\.bpmn[^]*waiting for jobs/);
       await writeFile(file, model.replace('"pay-claim"', '"pay-claims"'));
-      await printed(/were not deployed[^]*are deployed/);
+      await printed(/expense-claim\.bpmn[^]*are deployed/);
       await terminal.run(
         `. .dev/passwords.env; CAMUNDA_BASIC_AUTH_USERNAME=admin CAMUNDA_BASIC_AUTH_PASSWORD=$ADMIN_PASSWORD ` +
           `grevy create expense-claim --variables '{"purpose": "Bus", "category": "travel", "amount": 5}'`,

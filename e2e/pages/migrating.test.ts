@@ -123,7 +123,6 @@ describe.skipIf(CHROMIUM === undefined)('an operator who migrates', { timeout: 1
     await page.locator('.djs-overlays[data-container-id=mail]').getByText('1').waitFor();
     await page.getByRole('button', { name: 'Migrate…' }).click();
     await page.getByText("In 1 instance, 'mail' keeps the job type 'emial'").waitFor();
-    await page.screenshot({ path: '/tmp/text/m.png' });
     await page.getByLabel('Create the job anew').check();
     await page.getByRole('button', { name: 'Migrate 1 instance' }).click();
     await skipUndo(page);

@@ -57,7 +57,7 @@ it.each(['order', 'expenses'])(
     await writeProject(folder, GREVY, template);
 
     const types = ['types', join(folder, 'models'), '--check', '--out', join(folder, 'grevy-types.d.ts')];
-    expect(await run('grevy', types)).toMatchObject({ code: 0 });
+    expect(await run('grevy', types)).toMatchObject({ exitCode: 0 });
     for (const page of (await readFile(join(folder, 'AGENTS.md'), 'utf8')).match(/\w+\/[\w-]+\.md/g))
       expect(await readFile(join(GREVY, '../../docs', page), 'utf8')).toMatch(/^# /);
   },

@@ -26,16 +26,19 @@ const grevy = (...words: string[]) => run('grevy', words);
 it('names undrawn elements without failing a strict check, and draws them once', async () => {
   const advice = /not show 'pack', 'to-pack'.*grevy layout/;
   expect(await grevy('check', '--strict', folder)).toMatchObject({
-    code: 0,
+    exitCode: 0,
     stdout: expect.stringMatching(advice),
   });
-  expect(await grevy('layout', '--check', folder)).toMatchObject({ code: 1 });
+  expect(await grevy('layout', '--check', folder)).toMatchObject({ exitCode: 1 });
   expect(await readFile(file, 'utf8')).toBe(EXTENDED);
 
-  expect(await grevy('layout', folder)).toMatchObject({ code: 0, stdout: `${file}: added pack, to-pack\n` });
+  expect(await grevy('layout', folder)).toMatchObject({
+    exitCode: 0,
+    stdout: `${file}: added pack, to-pack\n`,
+  });
 
   expect(await grevy('layout', '--check', folder)).toMatchObject({
-    code: 0,
+    exitCode: 0,
     stdout: `${file}: the diagram is complete\n`,
   });
   expect((await grevy('check', folder)).stdout).not.toContain('grevy layout');
@@ -45,9 +48,9 @@ it('goes on after a broken file, and leaves that and forms alone', async () => {
   await writeFile(join(folder, 'broken.bpmn'), '<definitions');
   await writeFile(join(folder, 'claim.form'), '{}');
 
-  const { code, stdout } = await grevy('layout', '--json', folder);
+  const { exitCode, stdout } = await grevy('layout', '--json', folder);
 
-  expect(code).toBe(1);
+  expect(exitCode).toBe(1);
   expect(JSON.parse(stdout).files).toMatchObject([{ status: 'failed' }, { file, status: 'saved' }]);
   expect(await readdir(folder)).toEqual(['broken.bpmn', 'claim.form', 'order.bpmn']);
 });

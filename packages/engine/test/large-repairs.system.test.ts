@@ -106,6 +106,17 @@ test('a larger migration moves every element and variable once, after a dry run 
   expect(jobsOf(scene)).toEqual(['archive ACTIVATABLE']);
 });
 
+test('a larger migration creates each changed job anew', () => {
+  const { scene, key, plan, migrate } = mailing();
+  const targetProcessDefinitionKey = scene.deployModel(MAILING.replace('type=send', 'type=post'));
+  Object.assign(plan, { targetProcessDefinitionKey, recreatedJobIds: ['send'] });
+
+  expect(migrate().kind).toBe('accepted');
+
+  expect(scene.written('SUSPENDED')).toMatchObject([{ processInstanceKey: key }]);
+  expect(jobsOf(scene)).toEqual(Array(N).fill('post ACTIVATABLE'));
+});
+
 test('a repair that needs parts is rejected during a rolling upgrade', () => {
   const { source, migrate, modify, definitions } = mailing({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10 });
   for (const { reason } of [migrate(), modify({ terminateInstructions: [terminate('each')] })])

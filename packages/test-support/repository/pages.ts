@@ -27,6 +27,7 @@ const NOT_RUN = [
   'sql',
   'nginx',
   'haproxy',
+  'xml',
   'mermaid',
   'json',
   'yaml',

@@ -218,3 +218,19 @@ test('given a job-based user task, then it gets the assignee of Tasklist, or the
   expect(claimed.sourceKinds).toEqual([]);
   expect((await withTasklist(undefined)).sourceKinds).toEqual(['unknown-assignees']);
 });
+
+test('given a listener whose job a migration has created anew, then it counts as started once', async () => {
+  const model = (type: string) => `process ${type} listeners=start:${type}\n  ${type}Start: startEvent\n`;
+  const driver = deployed(model('old') + model('new'));
+  const { processInstanceKey, tenantId } = driver.create('old').record.value;
+  driver.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', processInstanceKey, {
+    processInstanceKey,
+    targetProcessDefinitionKey: driver.state.latestProcess('new', tenantId).value.processDefinitionKey,
+    recreatedJobIds: ['new'],
+  });
+
+  const { hierarchies } = await read(driver.records);
+
+  expect(JSON.stringify(hierarchies)).toContain('"type":"new"');
+  expect(JSON.stringify(hierarchies).match(/"startedListeners":\d+/g)).toEqual(['"startedListeners":1']);
+});

@@ -68,7 +68,7 @@ function definitionsIn(
   if (jobKind === 'TASK_LISTENER')
     return 'task' in element ? element.task.listeners[event.toLowerCase() as TaskListenerEvent] : [];
   const owner = 'event' in element ? element.event : element;
-  return 'job' in owner ? [owner.job] : [];
+  return 'job' in owner && owner.job !== undefined ? [owner.job] : [];
 }
 
 /** The position of a global listener lies outside the list of the model. */

@@ -68,6 +68,7 @@ A model can contain parts that deploy but are not executed. The deployment then 
 - Standard loop markers, loop cardinality, default flows and conditions outside of gateways, \`bpmn:script\`, performers, data assignments and DMN decision services.
 - Calls of FEEL functions that do not exist with those arguments, and therefore give null.
 - Expressions without variables that always fail, and forms that cannot be shown.
+- Elements that a partly drawn diagram [does not show](cli.md#lay-out-diagrams).
 - Calls of \`completed by\` that name no user task of the process, and calls of it or of \`started by\` in a decision or a form.
 
 Processes that are not executable are not checked. A deployment reports at most 1,000 warnings, and the gateway also logs them.

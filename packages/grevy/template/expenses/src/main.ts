@@ -10,7 +10,7 @@ try {
   await client.deployResource({ resources: await readModelFiles('models') });
   console.log('The models are deployed.');
 } catch (error) {
-  // During `npm run dev`, the workers go on with the models that were deployed last.
+  // During `npm run dev`, the workers continue with the models that were deployed last.
   if (process.env.NODE_ENV !== 'development') throw error;
   console.error(`The models were not deployed. ${error}`);
 }

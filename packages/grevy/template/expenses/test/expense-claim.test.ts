@@ -4,6 +4,9 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Payroll } from '../src/payroll.js';
 import { openWorkers } from '../src/workers.js';
 
+type Claim = Grevy.Processes['expense-claim']['variables'];
+type Decision = Grevy.UserTasks['approve']['output']['decision'];
+
 let engine: TestEngine;
 let payroll: Payroll;
 
@@ -16,7 +19,7 @@ beforeEach(async () => {
 
 afterEach(() => engine.close());
 
-function submit(username: string, entries: Record<string, unknown>) {
+function submit(username: string, entries: Partial<Claim> & { amount: number }) {
   return engine.start(
     'expense-claim',
     { purpose: 'Train', category: 'travel', ...entries },
@@ -24,7 +27,7 @@ function submit(username: string, entries: Record<string, unknown>) {
   );
 }
 
-function decide(username: string, decision: string) {
+function decide(username: string, decision: Decision) {
   return engine.userTasks.complete('approve', { decision, comment: 'See the receipt.' }, { as: username });
 }
 
@@ -41,7 +44,7 @@ it.each([
   { category: 'meals', amount: 20, group: 'managers' },
   { category: 'travel', amount: 1000, group: 'managers' },
   { category: 'travel', amount: 1000.01, group: 'finance' },
-])('lets $group approve $amount EUR for $category', async ({ category, amount, group }) => {
+] as const)('lets $group approve $amount EUR for $category', async ({ category, amount, group }) => {
   const claim = await submit('ana', { category, amount });
   expect(claim).toHaveUserTask('approve', { candidateGroups: [group] });
 
@@ -94,6 +97,7 @@ it('raises an incident for an amount that cannot be paid', async () => {
 it('raises an incident for a decision that the form does not offer', async () => {
   const claim = await submit('ana', { amount: 200 });
 
+  // @ts-expect-error The types know the options of the form, but another program may not.
   await decide('mia', 'maybe');
 
   expect(claim).toHaveIncident({ elementId: 'decided' });

@@ -11,7 +11,7 @@ try {
     console.error(`${error.message}\nStart a server in another terminal: npx grevy start --host 127.0.0.1`);
     process.exit(1);
   }
-  // During `npm run dev`, the workers go on with the models that were deployed last.
+  // During `npm run dev`, the workers continue with the models that were deployed last.
   if (process.env.NODE_ENV !== 'development') throw error;
   console.error(`The models were not deployed. ${error}`);
 }

@@ -1,5 +1,14 @@
 import type { GrevyClient } from 'grevy/client';
 
+// grevy-types.d.ts has the variables that the models use. Those that only the code uses are declared here.
+declare global {
+  namespace Grevy {
+    interface Variables {
+      charged: number;
+    }
+  }
+}
+
 /** Opens a worker for each type of job in the models. The workers run until the client is closed. */
 export function openWorkers(client: GrevyClient): void {
   client.openWorker({
