@@ -1,11 +1,11 @@
 /** Chooses values for the variables that the data-flow analysis finds in the models. */
-import type { ElementData, ModelData, ModelText } from '@grevy/bpmn/data-flow';
+import type { ElementData, Fields, ModelData, ModelText } from '@grevy/bpmn/data-flow';
 import type { JsonObject } from '@grevy/client';
 import { readExpression } from '@grevy/feel/syntax';
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { dynamicCallTargets } from './called-processes.js';
 import { readDecisionTable } from './values/decision-table.js';
-import { Domain, type Random, type ValueType } from './values/domain.js';
+import { Domain, pick, type Random, type ValueType } from './values/domain.js';
 import { ExpressionReader } from './values/expression-reader.js';
 import { declareFormTypes } from './values/form-types.js';
 
@@ -40,6 +40,8 @@ export class ModelValues {
   /** Names in correlation keys: who sends messages knows them, so they stay as they are. */
   readonly #constant = new Set<string>();
   readonly #examples = new Map<string, JsonObject>();
+  /** The variables that the form of each user task submits. */
+  readonly #forms = new Map<string, Fields>();
   /** An expression that gives the version tag of a decision is tried with these. */
   readonly #decisionTags: readonly string[];
 
@@ -77,7 +79,21 @@ export class ModelValues {
       (name) => !this.#written.has(name) && !this.#constant.has(name) && !(name in example) && random() < 0.7,
     );
     const values = names.map((name) => [name, this.#variables.field(name).valueFor(random)] as const);
-    return { ...Object.fromEntries(values), ...example };
+    return { ...Object.fromEntries(values), ...this.#submitted(elementId, random), ...example };
+  }
+
+  /** A person fills in the required fields of a form, also those that mappings write, and can only choose among its options. */
+  #submitted(elementId: string, random: Random): JsonObject {
+    const fields = [...(this.#forms.get(elementId) ?? [])].filter(
+      ([name, { isOptional }]) =>
+        (isOptional !== true || this.#written.has(name)) && !this.#constant.has(name),
+    );
+    return Object.fromEntries(
+      fields.map(([name, { shape }]) => [
+        name,
+        pick([...shape.strings], random) ?? this.#variables.field(name).valueFor(random),
+      ]),
+    );
   }
 
   /** A value for each of these variables that a client may change. */
@@ -100,7 +116,11 @@ export class ModelValues {
     return [...this.#examples.values()].some((example) => name in example);
   }
 
-  #readElement({ element, texts, assignments, example }: ElementData, processIds: readonly string[]): void {
+  #readElement(
+    { element, texts, assignments, example, form }: ElementData,
+    processIds: readonly string[],
+  ): void {
+    if (form !== undefined) this.#forms.set(element.id, form.submitted('partial'));
     if (example !== undefined) this.#examples.set(element.id, example as JsonObject);
     for (const { name, feel, expected } of texts) {
       if (feel === undefined) continue;
