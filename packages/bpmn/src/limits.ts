@@ -39,7 +39,7 @@ export const MAX_BUSINESS_ID_CHARACTERS = 256;
 
 /** Limits of the data-flow analysis. Beyond them, a type is unknown and no mistake is reported. */
 export const DATA_FLOW_LIMITS = {
-  /** For all files together. A step is about one node of an expression, or one field of a type. */
+  /** For all files together. A step is one node of an expression or one field of a type; a stored read or write takes more. */
   maxSteps: 5_000_000,
   /** Nested expressions, counted through the variables that are computed from each other. */
   maxInferenceDepth: 300,

@@ -59,7 +59,7 @@ describe('a suspected mistake', () => {
     ['"number","key":"salary"', '"textfield","key":"salary"', /type string.* number/],
     ['"=employee.name"', '"employee.name"', /'=employee.name'/],
     ['"=device.price', '"device.price', /'=device.price \* 1.19'/],
-    ['=[routing.group]', 'routing.group', /'=routing.group'/],
+    ['=[routing.group]', 'routing.group', /'=\[routing.group\]'/],
     ['=started by()', '${manager}', /'=manager'/],
     ['=started by()', ' =manager', /'=manager'/],
     ['type=order-device', `type='"order-" + kind'`, /'="order-" \+ kind'/],

@@ -132,7 +132,7 @@ export class DataFlow {
     for (const name of Object.keys(by.example ?? {})) resultOf(name).writes.push({ by });
     for (const name of by.connectorResults) resultOf(name).writes.push({ by, infer: () => UNKNOWN });
     for (const [name, { shape, isOptional }] of by.form?.submitted(isStart ? 'whole' : 'partial') ?? []) {
-      if (!this.models.budget.spend(4)) return;
+      if (!this.models.budget.spend(32)) return;
       // An output mapping reads a field that was not submitted as null.
       const mayBeNull = isOptional === true && !isStart && result !== local;
       resultOf(name).writes.push({ by, infer: () => (mayBeNull ? orElse(shape, 'null') : shape) });
@@ -172,7 +172,7 @@ export class DataFlow {
     const recorder =
       (by?: ElementData, text?: ModelText): OnRead =>
       (read, place) => {
-        if (budget.spend(4)) this.reads.push({ read, place, by, text });
+        if (budget.spend(8)) this.reads.push({ read, place, by, text });
       };
     const done = new Map<FormVariables | DecisionVariables, Set<Scope>>();
     const readOnce = (

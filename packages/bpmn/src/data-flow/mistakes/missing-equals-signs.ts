@@ -24,10 +24,12 @@ export function* missingEqualsSigns(flow: DataFlow): Generator<Mistake> {
       if (feel === '') continue;
       const isCertain = cannotBeStatic(feel, text);
       if (!isCertain && feel === written && !looksLikeFeel(text, by, flow, readNames)) continue;
+      const { shape } = new Inference(flow.models.budget).expression(feel, flow.scopesOf(by).local);
+      const meant = text.expected === 'strings' && kindOf(shape) === 'string' ? `[${feel}]` : feel;
       yield {
         kind: 'missing-equals-sign',
         place: { file: by.file, xml: text.xml },
-        message: `${text.name} '${text.text}' does not begin with '=', so it is a plain string and is not evaluated. Did you mean '=${feel}'?`,
+        message: `${text.name} '${text.text}' does not begin with '=', so it is a plain string and is not evaluated. Did you mean '=${meant}'?`,
         isCertain,
       };
     }
