@@ -60,7 +60,7 @@ export type Evaluation<D extends string> = Sending<
 
 export type Activation<Request> = Checked<
   Request,
-  { type?: JobType; fetchVariable?: readonly JobTypes<keyof Grevy.JobTypes>['variableName'][] }
+  { type?: JobType; fetchVariable?: readonly JobTypes<keyof Grevy.JobTypes & string>['variableName'][] }
 >;
 
 export type ThrownError = Sending<messages.ThrowErrorRequest, AnyVariables, { errorCode?: ErrorCode }>;
