@@ -19,7 +19,7 @@ export function errorOutput(
   let last = '';
   let lastMs = -Infinity;
   return (error, job) => {
-    const message = error instanceof Error ? String(messageOf(error)) : errorText(error);
+    const message = errorText(error instanceof Error ? messageOf(error) : error);
     const nowMs = runtime.monotonicMs();
     if (job === undefined) {
       if (message === last && nowMs - lastMs < REPEATED_ERROR_INTERVAL_MS) return;

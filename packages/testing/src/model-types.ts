@@ -1,4 +1,5 @@
 /** The types that tests derive from the generated ones, in addition to those of the client. */
+// oxlint-disable typescript/no-redundant-type-constituents -- the generated types are empty in this package
 import type {
   ElementId,
   IfTyped,

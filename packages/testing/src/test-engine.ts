@@ -248,6 +248,7 @@ export class TestEngine {
   jobAt<E extends ElementId>(
     elementId: IfTyped<E, string>,
     number = 1,
+    // oxlint-disable-next-line typescript/no-unnecessary-type-arguments -- the generated types are empty in this package
   ): WaitingJob<JobTypeAt<E>, OutputAt<E>> {
     const { states } = this.#partitions;
     const job = states.flatMap((state) => jobsAt(state, elementId))[number - 1];

@@ -1,4 +1,5 @@
 /** The names that the models have. Without generated types, each is any string. */
+// oxlint-disable typescript/no-redundant-type-constituents, typescript/no-duplicate-type-constituents -- the generated types are empty in this package
 import type { Variables } from '../json-mapper.js';
 
 /** The compiler resolves this where it is declared, so a program without generated types sees only `Untyped`. */

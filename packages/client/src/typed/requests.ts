@@ -1,4 +1,5 @@
 /** The client's requests with the names and variables of the models. Without generated types, they are the protocol's. */
+// oxlint-disable typescript/no-redundant-type-constituents -- the generated types are empty in this package
 import type * as messages from '@grevy/protocol/gateway-messages/client';
 import type { Variables } from '../json-mapper.js';
 import type {

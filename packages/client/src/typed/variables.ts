@@ -1,4 +1,5 @@
 /** Combines the variables of a model with those that the application declares in `Grevy.Variables`. */
+// oxlint-disable typescript/no-redundant-type-constituents, typescript/no-duplicate-type-constituents -- the generated types are empty in this package
 import type { JsonValue, Variables } from '../json-mapper.js';
 import type { Field, IfTyped, Name, Unchecked } from './names.js';
 

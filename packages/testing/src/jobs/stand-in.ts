@@ -1,4 +1,5 @@
 /** Ends the jobs of one type as a test says, in place of the application's worker. */
+// oxlint-disable typescript/no-redundant-type-constituents -- the generated types are empty in this package
 import type {
   AdHocResult,
   BusinessIdResult,

@@ -87,7 +87,7 @@ export const processMatchers = {
 };
 
 function instanceOf(received: unknown): ProcessInstance {
-  if (received instanceof ProcessInstance) return received;
+  if (received instanceof ProcessInstance) return received as ProcessInstance;
   throw new TypeError(
     'Expected a process instance, such as `await engine.start(…)` gives. Is an `await` missing before it?',
   );
