@@ -26,13 +26,36 @@ export const BPMN_LIMITS = {
   evaluationSurcharge: 100,
   /** Characters of a cron expression for which each day that is searched counts as one evaluation step. */
   cronCharactersPerStep: 16,
+  /** The warning about an incomplete diagram counts the elements beyond these. */
+  maxNamedUndrawnElements: 5,
+  /** Most elements with an id in a file whose diagram is completed. */
+  maxLayoutElements: 10_000,
+  /** Comparisons of a route with an obstacle, for all edges of a diagram. Beyond them, edges ignore obstacles. */
+  maxLayoutComparisons: 10_000_000,
 } as const;
 
 export const BPMN_LIMIT_MESSAGES = {
   mappingLength: `The variable mappings of an element are longer than ${BPMN_LIMITS.maxMappingLength} characters in all.`,
   targetDepth: `Expected a target of at most ${BPMN_LIMITS.maxTargetDepth} nested names, but it has more.`,
+  layoutElements: `The file has more than ${BPMN_LIMITS.maxLayoutElements} elements, which is too many to lay out.`,
   cronLength: `Cron expression is longer than ${BPMN_LIMITS.maxCronLength} characters`,
 } as const;
 
 /** Characters of a business id; a model or a command with a longer one is rejected (spec 30 §7.2). */
 export const MAX_BUSINESS_ID_CHARACTERS = 256;
+
+/** Limits of the data-flow analysis. Beyond them, a type is unknown and no mistake is reported. */
+export const DATA_FLOW_LIMITS = {
+  /** For all files together. A step is one node of an expression or one field of a type; a stored read or write takes more. */
+  maxSteps: 5_000_000,
+  /** Nested expressions, counted through the variables that are computed from each other. */
+  maxInferenceDepth: 300,
+  /** Fields and strings of one type, and its levels. */
+  maxShapeSize: 10_000,
+  maxShapeDepth: 20,
+  /** Characters of a name for which similar names are searched, and the names under one key of their index. */
+  maxComparedNameLength: 64,
+  maxNamesPerKey: 8,
+  /** Combinations of values that are tried to prove that a flow is never taken. */
+  maxProofCases: 20_000,
+} as const;

@@ -15,6 +15,7 @@ import {
 } from './terminal/gateway-options.js';
 import { addGatewayFlags, addServerFlags, formatHelp } from './terminal/help-layout.js';
 import { printFailure, type OutputOptions } from './terminal/output.js';
+import type { TypesOptions } from './commands/types.js';
 import type { CheckOptions } from './commands/check.js';
 import type { CreateOptions } from './commands/create.js';
 import type { DmnOptions } from './commands/dmn.js';
@@ -27,6 +28,7 @@ import { addJobPolicyCommands } from './commands/job-policy-commands.js';
 import { addTimerCommands } from './commands/timer-commands.js';
 import { TEMPLATE_NAMES, type TemplateName } from './init/templates.js';
 import type { CoverageOptions } from './commands/coverage.js';
+import type { LayoutOptions } from './commands/layout.js';
 import type { PreviewOptions } from './commands/preview.js';
 import { addReplayCommand } from './commands/replay-command.js';
 import type { SimulateOptions } from './commands/simulate.js';
@@ -197,10 +199,24 @@ function addGatewayCommands(program: Command): void {
       await command.status(gatewayOf(self), options);
     });
   program
+    .command('types')
+    .summary('Generate TypeScript types from the models')
+    .description(
+      'Write the process IDs, job types, messages, error codes, element IDs and variables of the models to a declaration file. With that file in a project, a wrong name or shape is a compile error in the client, in workers and in tests.',
+    )
+    .argument('[files...]', 'files, or folders with such files (default: models, or else the current folder)')
+    .option('--out <file>', 'the file to write', 'grevy-types.d.ts')
+    .option('--check', 'write nothing, and exit with 1 if the file is out of date')
+    .option('--json', 'print JSON')
+    .action(async (files: readonly string[], options: TypesOptions) => {
+      const { types } = await import('./commands/types.js');
+      await types(files, options);
+    });
+  program
     .command('check')
     .summary('Check files without a server')
     .description(
-      'Check processes, decisions, forms and RPA scripts as one deployment of them all, without a server. Report by file, line and label what would be rejected or ignored, what needs a connector or a worker, and which references and FEEL functions do not exist. The exit code is 1 if there is an error.',
+      'Check processes, decisions, forms and RPA scripts as one deployment of them all, without a server. Report by file, line and label what would be rejected or ignored, what needs a connector or a worker, which references and FEEL functions do not exist, and probable mistakes such as a misspelt variable. The exit code is 1 if there is an error.',
     )
     .argument('<files...>', 'files, or folders with such files')
     .option('--strict', 'exit with 1 for a warning, too')
@@ -208,6 +224,19 @@ function addGatewayCommands(program: Command): void {
     .action(async (files: readonly string[], options: CheckOptions) => {
       const { check } = await import('./commands/check.js');
       await check(files, options);
+    });
+  program
+    .command('layout')
+    .summary('Complete the diagrams of BPMN files')
+    .description(
+      'Draw the elements that the diagram of a BPMN file lacks, route rewired flows again, remove the shapes of deleted elements, and save the file. What is drawn stays in place, unless a pool, a lane or a sub-process has to grow.',
+    )
+    .argument('[files...]', 'files, or folders with such files (default: models, or else the current folder)')
+    .option('--check', 'change nothing, and exit with 1 if a diagram is incomplete')
+    .option('--json', 'print JSON')
+    .action(async (files: readonly string[], options: LayoutOptions) => {
+      const { layout } = await import('./commands/layout.js');
+      await layout(files, options);
     });
   program
     .command('preview')

@@ -7,7 +7,18 @@
  *  2. No port, file or thread, unless a test asks for a port, or `grevy coverage` for what was passed.
  */
 import { OpenJobStreams } from '@grevy/broker/core';
-import { GrevyClient, inProcess, type Variables } from '@grevy/client';
+import {
+  GrevyClient,
+  inProcess,
+  type AnyVariables,
+  type ElementId,
+  type IfTyped,
+  type JobType,
+  type MessageName,
+  type ProcessId,
+  type SignalName,
+  type SignalVariables,
+} from '@grevy/client';
 import { PermitBudget } from '@grevy/engine';
 import { openGateway, type GatewayCore } from '@grevy/gateway';
 import {
@@ -33,6 +44,7 @@ import {
   MAX_RECORDS_WITHOUT_REST,
   REQUEST_TIMEOUT_MS,
 } from './limits.js';
+import type { JobTypeAt, OutputAt } from './model-types.js';
 import { clusterVariableCommand } from './partition/cluster-variable-command.js';
 import { jobPolicyCommand, type TestJobPolicy } from './partition/job-policy-command.js';
 import { CommandRefused, isRejectionOf, requestOfCommand, type LogCommand } from './partition/log-command.js';
@@ -47,7 +59,8 @@ import { incidentsAt } from './process/incident-at.js';
 import { ProcessInstance } from './process/process-instance.js';
 import { waitingTimer, type WaitingTimer } from './process/waiting-timer.js';
 import type { ReadResource, TestResource } from './resources.js';
-import { Tenant, type Connection, type PublishedMessage, type StartOptions } from './tenant.js';
+import { Tenant, type Connection, type PublishedMessage, type StartArguments } from './tenant.js';
+import { testDocuments } from './test-documents.js';
 import { engineLimits, epochMsOf, type TestEngineOptions } from './test-engine-options.js';
 import { testSecrets } from './test-secrets.js';
 import { searchUserTasks } from './user-tasks/search-user-tasks.js';
@@ -116,6 +129,7 @@ export class TestEngine {
         drainsOverGrpc: settings.drainsDeletedVersions === true,
         secrets: { allowsUnprotectedApi: true },
       },
+      documentCalls: testDocuments(() => this.#clock.now()),
       secretSource: testSecrets(options.secrets ?? {}),
       authenticate: (authorization) => {
         const { tenantId, sender } = callerOf(authorization);
@@ -187,20 +201,26 @@ export class TestEngine {
    * Starts the newest version of a process.
    * @throws GatewayError when there is none
    */
-  start(processId: string, variables?: Variables, options?: StartOptions): Promise<ProcessInstance> {
+  start<P extends ProcessId>(
+    processId: IfTyped<P, string>,
+    ...[variables, options]: StartArguments<P>
+  ): Promise<ProcessInstance<P>> {
     return this.#everybody.start(processId, variables, options);
   }
 
-  publish(name: string, message?: PublishedMessage): Promise<void> {
+  publish<M extends MessageName>(name: IfTyped<M, string>, message?: PublishedMessage<M>): Promise<void> {
     return this.#everybody.publish(name, message);
   }
 
-  broadcast(signalName: string, variables?: Variables): Promise<void> {
+  broadcast<S extends SignalName>(
+    signalName: IfTyped<S, string>,
+    variables?: SignalVariables<S>,
+  ): Promise<void> {
     return this.#everybody.broadcast(signalName, variables);
   }
 
   /** Starts an instance at each conditional start event whose condition the variables meet. */
-  evaluateConditional(variables?: Variables): Promise<void> {
+  evaluateConditional(variables?: AnyVariables): Promise<void> {
     return this.#everybody.evaluateConditional(variables);
   }
 
@@ -224,7 +244,7 @@ export class TestEngine {
   }
 
   /** The jobs of a type, for a stand-in: `engine.jobs('charge').complete({ paid: true })`. */
-  jobs(type: string): JobsOfType {
+  jobs<T extends JobType>(type: IfTyped<T, string>): JobsOfType<T> {
     return new JobsOfType(type, this.#standIns);
   }
 
@@ -234,7 +254,11 @@ export class TestEngine {
    * @param number which one if several wait there, in the order of their creation, from 1
    * @throws Error when none waits there
    */
-  jobAt(elementId: string, number = 1): WaitingJob {
+  jobAt<E extends ElementId>(
+    elementId: IfTyped<E, string>,
+    number = 1,
+    // oxlint-disable-next-line typescript/no-unnecessary-type-arguments -- the generated types are empty in this package
+  ): WaitingJob<JobTypeAt<E>, OutputAt<E>> {
     const { states } = this.#partitions;
     const job = states.flatMap((state) => jobsAt(state, elementId))[number - 1];
     if (job === undefined) {
@@ -255,7 +279,7 @@ export class TestEngine {
   }
 
   /** The timer of an event, to fire or reschedule it. `number` is as in `jobAt`. @throws Error when none waits there */
-  timerAt(elementId: string, number = 1): WaitingTimer {
+  timerAt(elementId: ElementId, number = 1): WaitingTimer {
     return waitingTimer(this.#partitions.states, elementId, number, (command) => this.write(command));
   }
 
@@ -265,7 +289,7 @@ export class TestEngine {
    * @throws Error when it is not active, or an element cannot be activated
    */
   async activateElements(
-    subProcessId: string,
+    subProcessId: ElementId,
     elements: AdHocActivations,
     { cancelRemainingInstances = false, number = 1 } = {},
   ): Promise<void> {
@@ -282,7 +306,7 @@ export class TestEngine {
    * @param number which incident if there are several, in the order of their creation, from 1
    * @throws Error when there is no incident, or its job has no retries
    */
-  async resolveIncidentAt(elementId: string, number = 1): Promise<void> {
+  async resolveIncidentAt(elementId: ElementId, number = 1): Promise<void> {
     const key = this.#partitions.states.flatMap((state) => incidentsAt(state, elementId))[number - 1];
     if (key === undefined) throw new Error(`There is no incident at '${elementId}'.`);
     await this.write({ valueType: 'INCIDENT', intent: 'RESOLVE', key });
@@ -298,7 +322,7 @@ export class TestEngine {
   }
 
   /** All instances of a process, however they were started, in order. */
-  instances(processId: string): readonly ProcessInstance[] {
+  instances<P extends ProcessId>(processId: IfTyped<P, string>): readonly ProcessInstance<P>[] {
     return this.records.flatMap((record) =>
       record.valueType === 'PROCESS_INSTANCE' &&
       record.intent === 'ELEMENT_ACTIVATING' &&
@@ -380,7 +404,7 @@ export class TestEngine {
   #newTenant(settings: Pick<Connection, 'tenantId'>, tenantId?: string): Tenant {
     const connectionOf = (sender?: Sender): Connection => ({
       ...settings,
-      transport: this.#work.follow(callsOf({ tenantId, sender }, inProcess(this.#gateway))),
+      transport: this.#work.follow(inProcess({ calls: callsOf({ tenantId, sender }, this.#gateway.calls) })),
       tracing: this.#work.tracing,
       environment: {},
       requestTimeoutMs: REQUEST_TIMEOUT_MS,

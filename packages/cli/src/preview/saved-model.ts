@@ -37,12 +37,12 @@ export function readSavedModel(
   bytes: Uint8Array | undefined,
   reported: readonly ReportedFinding[],
 ): SavedModel {
-  const findings = reported.flatMap(({ severity, file, message, line, elementId, label }) =>
-    severity === 'note'
+  const findings = reported.flatMap(({ severity, suspected, file, message, line, elementId, label }) =>
+    severity === 'note' && !suspected
       ? []
       : [
           {
-            severity,
+            severity: severity === 'note' ? 'warning' : severity,
             file,
             message: message.charAt(0).toUpperCase() + message.slice(1),
             line,
@@ -114,7 +114,7 @@ function readForm(path: string, bytes: Uint8Array, findings: readonly PreviewFin
   };
 }
 
-/** A diagram leaves out a flow that leads nowhere, but the automatic layout fails at one. */
+/** A diagram leaves out a flow that leads nowhere, but without a diagram such a flow would rearrange the automatic layout. */
 function isDrawable(root: XmlElement): boolean {
   if (root.namespace !== BPMN) return false;
   const elements = [...descendantsOf(root)];

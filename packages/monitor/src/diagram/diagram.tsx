@@ -9,6 +9,8 @@ import type { Model } from './model.js';
 
 interface DiagramProps {
   readonly model: Model | undefined;
+  /** Chooses among the diagrams of a file with several processes. */
+  readonly processId?: string | undefined;
   /** Whether the model is missing because this person may not read it. */
   readonly isForbidden?: boolean;
   /** Style classes of the whole picture. */
@@ -29,12 +31,11 @@ interface DiagramProps {
 
 const loadCanvas = () => import('./canvas.js');
 
-const HAS_PICTURE = /<(?:[\w.-]+:)?BPMNShape\b/;
-
 type Drawing = 'drawing' | 'drawn' | 'impossible';
 
 export function Diagram({
   model,
+  processId,
   isForbidden,
   look,
   marks,
@@ -62,7 +63,9 @@ export function Diagram({
     if (model === undefined || place === null) return undefined;
     let isGone = false;
     setDrawing('drawing');
-    draw(model.xml, place, { focus, isWhole: opensWhole }, (elementId) => pick.current(elementId)).then(
+    draw(model.xml, place, { focus, isWhole: opensWhole, processId }, (elementId) =>
+      pick.current(elementId),
+    ).then(
       (drawn) => {
         if (isGone) {
           drawn.close();
@@ -143,10 +146,5 @@ async function draw(
   onPick: (elementId: string | undefined) => void,
 ): Promise<Canvas> {
   const { Canvas } = await loadCanvas();
-  return Canvas.draw(box, HAS_PICTURE.test(xml) ? xml : await withPicture(xml), opening, onPick);
-}
-
-async function withPicture(xml: string): Promise<string> {
-  const { laidOut } = await import('./layout.js');
-  return laidOut(xml);
+  return Canvas.draw(box, xml, opening, onPick);
 }
