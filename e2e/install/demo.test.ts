@@ -85,8 +85,8 @@ describe.skipIf(CHROMIUM === undefined)('the things to try', { timeout: 120_000 
   });
   afterAll(() => browser.close());
 
-  async function openTip(number: number) {
-    const address = new RegExp(`${number}\\. .*\\n +(\\S+)`).exec(output)?.[1] ?? '';
+  async function openAddressAfter(text: string) {
+    const address = /http:\S+/.exec(output.slice(output.indexOf(text)))?.[0] ?? '';
     const page = await browser.openAddress(address.slice(origin.length));
     onTestFinished(async () => {
       await page.close();
@@ -95,8 +95,8 @@ describe.skipIf(CHROMIUM === undefined)('the things to try', { timeout: 120_000 
     return page;
   }
 
-  it('shows a heat map', async () => {
-    const page = await openTip(1);
+  it('opens on the diagram, which has a heat map', async () => {
+    const page = await openAddressAfter('is running');
     await drawn(page);
 
     await page.getByText('Heat map').click();
@@ -105,18 +105,21 @@ describe.skipIf(CHROMIUM === undefined)('the things to try', { timeout: 120_000 
   });
 
   it('ships an order once its postcode is corrected', async () => {
-    const page = await openTip(2);
+    const page = await openAddressAfter(' 2. ');
     await page.getByRole('link', { name: 'A-1105' }).click();
 
     await page.getByRole('button', { name: 'Fix and retry…' }).click();
-    await page.getByRole('dialog').getByLabel('postcode').fill('"12345"');
+    const postcode = page.getByRole('dialog').getByLabel('postcode');
+    await postcode.and(page.locator(':focus')).waitFor();
+    await page.keyboard.type('12345');
+    expect(await postcode.inputValue()).toBe('"12345"');
     await page.getByRole('dialog').getByRole('button', { name: 'Retry', exact: true }).click();
 
     await page.locator('.djs-shape.m-done[data-element-id=shipped]').waitFor();
   });
 
   it('sends the invoice of an order that the visitor approves', async () => {
-    const page = await openTip(3);
+    const page = await openAddressAfter(' 3. ');
     await page.getByLabel('User name').fill('visitor');
     await page.keyboard.press('Enter');
     await page.getByText('A-1101').click();

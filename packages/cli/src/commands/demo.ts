@@ -63,11 +63,10 @@ async function runShop(
 function welcome({ address, restAddress }: Addresses): string {
   const processPage = `${restAddress}/operate/processes?process=${PROCESS_ID}`;
   return `
-The demo is running: ${restAddress}/operate
+The demo is running: ${processPage}
 
 Things to try:
-  1. Watch the orders move, and switch on the heat map. A new one arrives every ${ORDER_INTERVAL_MS / 1000} seconds.
-     ${processPage}
+  1. Watch the orders move on that page, and switch on the heat map. A new one arrives every ${ORDER_INTERVAL_MS / 1000} seconds.
   2. Open an order with an incident, choose "Fix and retry", and give the postcode five digits.
      ${processPage}&q=state:incident
   3. Review an order in the task list, under any user name.
