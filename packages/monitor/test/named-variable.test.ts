@@ -87,6 +87,6 @@ it('lists each missing variable once', () => {
 
 it('finds the value of a field in the text of its variable', () => {
   const json = '{"id":1,"customer":{"id":"C-1"}}';
-  expect(json.slice(...rangeOfField(json, ['customer', 'id']))).toBe('"C-1"');
+  expect(json.slice(...rangeOfField(json, ['customer', 'id']))).toBe('C-1');
   expect([['customer'], ['tax']].map((fields) => rangeOfField(json, fields))).toEqual([undefined, undefined]);
 });

@@ -10,7 +10,7 @@ import { Icon } from '../parts/icon.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
 import { get, post, send } from '../server/request.js';
 import { callText, commandLine } from '../format/commands.js';
-import { validationErrorOf, HIDDEN } from '../format/json.js';
+import { typeChangeOf, validationErrorOf, HIDDEN } from '../format/json.js';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { NEEDS } from '../sign-in/needs.js';
@@ -74,8 +74,7 @@ export function Fix({ processInstanceKey, processId, expressions, scopes, place,
     const [first] = fields ?? [];
     if (first === undefined || isAdding) return;
     const input = document.querySelector<HTMLInputElement | HTMLTextAreaElement>('.sheet-body [data-first]');
-    const range = first.named && rangeOfField(first.value, first.named.fields);
-    if (range !== undefined) input?.setSelectionRange(...range);
+    if (input !== null) selectValue(input, first.named);
     input?.focus();
   }, [fields === undefined]);
 
@@ -162,6 +161,11 @@ export function Fix({ processInstanceKey, processId, expressions, scopes, place,
   );
 }
 
+function selectValue(input: HTMLInputElement | HTMLTextAreaElement, named: NamedVariable | undefined): void {
+  const range = rangeOfField(input.value, named?.fields ?? []);
+  if (range !== undefined) input.setSelectionRange(...range);
+}
+
 interface ScopeProps {
   /** Of the element, or of the process. */
   readonly name: string;
@@ -203,6 +207,7 @@ function VariableField({
     : named && `The error refers to ${[name, ...named.fields].join('.')}`;
   const isChanged = value !== old;
   const validationError = isChanged ? validationErrorOf(value) : undefined;
+  const typeChange = isChanged ? typeChangeOf(old, value) : undefined;
   const isLong = old.length > 60;
   const shared = {
     value,
@@ -223,12 +228,16 @@ function VariableField({
       ) : (
         <input
           {...shared}
+          // Tab selects the whole text of an input, with the quotes of a string.
+          onKeyUp={({ key, currentTarget }) => key === 'Tab' && selectValue(currentTarget, named)}
           placeholder={isMissing ? 'Enter a JSON value' : isHidden ? 'hidden' : ''}
           onInput={({ currentTarget }) => onChange(currentTarget.value)}
         />
       )}
       {validationError !== undefined ? (
         <em>{validationError}</em>
+      ) : typeChange !== undefined ? (
+        <em class="type-change">{typeChange}</em>
       ) : isChanged && !isMissing && !isHidden && !isLong ? (
         <em class="was">was {old}</em>
       ) : (

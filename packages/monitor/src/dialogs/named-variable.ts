@@ -120,7 +120,10 @@ function isBlamed({ name, fields }: Mention, message: string, variables: readonl
     : typeof value !== 'number' && warnings.includes(`'${JSON.stringify(value)}'`);
 }
 
-/** Where the value of the last field stands in the JSON text, if that value is no object or list. */
+/**
+ * Where the value of the last field stands in the JSON text, if that value is no object or list. The range of a string leaves out
+ * its quotes, so that typing over it gives a string again.
+ */
 export function rangeOfField(json: string, fields: readonly string[]): readonly [number, number] | undefined {
   let start = 0;
   for (const field of fields) {
@@ -130,5 +133,7 @@ export function rangeOfField(json: string, fields: readonly string[]): readonly 
     start = index + key.length;
   }
   const [scalar] = /^(?:"(?:[^"\\]|\\.)*"|[\w.+-]+)/.exec(json.slice(start)) ?? [];
-  return scalar === undefined ? undefined : [start, start + scalar.length];
+  if (scalar === undefined) return undefined;
+  const quote = scalar.startsWith('"') ? 1 : 0;
+  return [start + quote, start + scalar.length - quote];
 }

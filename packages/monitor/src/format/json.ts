@@ -16,6 +16,15 @@ export function validationErrorOf(text: string): string | undefined {
   }
 }
 
+/** Warns of a string that has lost its quotes, and of another value that has got some. Only a JSON string begins with a quote. */
+export function typeChangeOf(old: string, text: string): string | undefined {
+  const [wasString, isString] = [old, text].map((json) => json.trimStart().startsWith('"'));
+  if (old === '' || old === 'null' || text.trim() === 'null' || wasString === isString) return undefined;
+  return isString
+    ? 'The quotes turn this value into a string.'
+    : 'Without quotes, this value is no longer a string.';
+}
+
 /** What is wrong with the variables of a command, which are a JSON object. */
 export function validationErrorOfVariables(text: string): string | undefined {
   if (text.trim() === '') return undefined;

@@ -39,7 +39,14 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     await page.getByRole('link', { name: CARD_ERROR }).waitFor();
     await page.getByRole('link', { name: 'Fix and retry…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Fix and retry Charge card' });
-    await dialog.getByLabel('endpoint').waitFor();
+    const endpoint = dialog.getByLabel('endpoint');
+    await endpoint.fill('8080');
+    await dialog.getByText('Without quotes, this value is no longer a string.').waitFor();
+    await endpoint.fill('"8080"');
+    await page.keyboard.press('Shift+Tab');
+    await page.keyboard.press('Tab');
+    await page.keyboard.type('443');
+    expect(await endpoint.inputValue()).toBe('"443"');
     await dialog.getByRole('button', { name: 'Retry' }).click();
     await page.getByText('Retrying Charge card.').waitFor();
     expect(page.url()).toContain(order);
