@@ -125,6 +125,7 @@ describe.skipIf(CHROMIUM === undefined)(
       await submit(ana, 'Train to Berlin');
 
       expect(await link(ana, 'My requests').getAttribute('aria-current')).toBe('page');
+      await ana.getByText('128.50 EUR', { exact: true }).waitFor();
       await picture(ana, 'request');
       await expect
         .poll(() => mailServer.about('Train to Berlin'))
@@ -141,13 +142,16 @@ describe.skipIf(CHROMIUM === undefined)(
       await mia.getByRole('link', { name: 'Train to Berlin' }).click();
       await mia.getByText('Check that the purpose is a business expense').waitFor();
       await mia.getByText(RECEIPT.name).waitFor();
+      await mia.getByText('submitted by Ana Souza').waitFor();
       await picture(mia, 'inbox');
       await option(mia, 'Send back').check();
       await mia.getByLabel('What has to be corrected?').fill('The seat reservation is not covered.');
       await button(mia, 'Complete').click();
 
       await link(ana, 'Open the task').click();
-      await ana.getByText('mia has sent this claim back: The seat reservation is not covered.').waitFor();
+      await ana
+        .getByText('Mia Müller has sent this claim back: The seat reservation is not covered.')
+        .waitFor();
       await ana.getByLabel('Amount').fill('123');
       await button(ana, 'Complete').click();
 
@@ -157,7 +161,13 @@ describe.skipIf(CHROMIUM === undefined)(
       await button(mia, 'Complete').click();
 
       await link(ana, 'My requests').click();
-      await ana.getByText(named('Paid'), { exact: true }).waitFor();
+      await ana.getByText(named('Paid'), { exact: true }).click();
+      await ana.getByText('128.50 EUR', { exact: true }).waitFor();
+      await expect
+        .poll(() => ana.locator('.request-timeline').innerText())
+        .toMatch(
+          /^Started.*Approve the claim.*by Mia Müller.*Correct the claim.*by Ana Souza.*Pay the claim.*Paid$/s,
+        );
     });
 
     it("denies Mia's approval of her own claim, which she hands over", async () => {

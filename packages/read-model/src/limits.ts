@@ -329,6 +329,15 @@ export const MAX_STEPS_OF_REQUEST = 20;
 /** Active element instances that are read to find those steps. */
 export const MAX_ELEMENTS_OF_REQUEST = 1_000;
 
+/** The latest past steps that the timeline of a request lists. */
+export const MAX_PAST_STEPS_OF_REQUEST = 200;
+
+/** Submitted variables that a request shows. */
+export const MAX_SUBMITTED_VARIABLES = 1_000;
+
+/** Characters of all submitted values. Beyond them, a long value is truncated, because an open page reads its request again and again. */
+export const MAX_SUBMITTED_LENGTH = 250_000;
+
 /** Rows of a damaged file that are read at once. After an error the number is halved, down to the single row that fails. */
 export const SALVAGED_ROWS_PER_READ = 256;
 

@@ -2,7 +2,7 @@
 import { FULL_ACCESS, listedTenants } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
-import { MAX_STEPS_OF_REQUEST } from '../src/limits.js';
+import { MAX_STEPS_OF_REQUEST, MAX_SUBMITTED_LENGTH } from '../src/limits.js';
 import { requestRows } from '../src/queries/requests.js';
 import { removeExpired } from '../src/retention/remove-expired.js';
 
@@ -60,6 +60,15 @@ it('names a step without a name after the sub-process around it', () => {
 
   expect(scenario.ask('requests', OF_ANA)).toMatchObject([
     { steps: [{ name: 'Payment', isUserTask: false }] },
+  ]);
+});
+
+it('keeps the scripts of a process and their results out of the history, and truncates huge values', () => {
+  const script = `<scriptTask id="next" name="Flag as fraud"><extensionElements><zeebe:script expression="=9" resultVariable="risk" /></extensionElements></scriptTask>`;
+  const scenario = startedByAna(script, JSON.stringify({ scan: 'x'.repeat(MAX_SUBMITTED_LENGTH) }));
+
+  expect(scenario.ask('requests', { ...OF_ANA, withHistory: true })).toMatchObject([
+    { state: 'COMPLETED', history: { submitted: [{ name: 'scan', isTruncated: true }], timeline: [] } },
   ]);
 });
 

@@ -46,8 +46,7 @@ const requestStep = object({
 
 export type RequestStep = Result<typeof requestStep>;
 
-/** A process instance as the person who has started it may see it. */
-export const ownRequest = object({
+const REQUEST_FIELDS = {
   processInstanceKey: key,
   processDefinitionId: text,
   processName: nullable(text),
@@ -62,9 +61,43 @@ export const ownRequest = object({
   hasMoreSteps: flag,
   /** The name of the end event at which the instance has completed. */
   outcome: nullable(text),
-});
+};
+
+/** A process instance as the person who has started it may see it. */
+export const ownRequest = object(REQUEST_FIELDS);
 
 export type OwnRequest = Result<typeof ownRequest>;
+
+/** An element that has ended, in the instance or in one that it has called. */
+const pastStep = object({
+  name: nullable(text),
+  endDate: date,
+  isCanceled: flag,
+  assignee: nullable(text),
+  /** The signed-in user who has completed the task, if the audit log has that entry. */
+  completedBy: nullable(text),
+  /** Null unless the task was assigned to the caller, or the caller has not signed in. */
+  userTaskKey: nullable(key),
+});
+
+const requestHistory = object({
+  /** Its start form has the labels of the submitted variables. */
+  processDefinitionKey: key,
+  hasStartForm: flag,
+  /** The variables with which the caller has created the instance, with their JSON text of that time. */
+  submitted: listOf(object({ name: text, value: text, isTruncated: flag })),
+  /** The oldest first. */
+  timeline: listOf(pastStep),
+  /** Whether a limit, the retention or a gap in the history has left something out. */
+  isIncomplete: flag,
+});
+
+export type RequestHistory = Result<typeof requestHistory>;
+
+/** The history is null while a broker of 1.0.0 has the instance. */
+export const requestWithHistory = object({ ...REQUEST_FIELDS, history: nullable(requestHistory) });
+
+export type RequestWithHistory = Result<typeof requestWithHistory>;
 
 export const requestPage = object({
   items: listOf(ownRequest),

@@ -1,7 +1,9 @@
 /** Loads forms with the variables that they read. */
 import type { ProcessDefinition, SearchPage, UserTask, Variable } from '@grevy/api';
+import { peopleIn } from '../people/people-in-variables.js';
 import { get, post } from '../server/request.js';
 import type { FormContent } from './form-viewer.js';
+import type { People } from './named-people.js';
 
 /** The largest page of a search. */
 const MAX_VARIABLES = 10_000;
@@ -17,6 +19,7 @@ export interface TaskContent {
   readonly form: FormContent | undefined;
   /** All that the task sees; long values are cut. */
   readonly variables: readonly Variable[];
+  readonly people: People;
 }
 
 export async function startFormOf({
@@ -33,9 +36,11 @@ export async function contentOf(task: UserTask): Promise<TaskContent> {
   const search = () =>
     post<SearchPage<Variable>>(`${path}/effective-variables/search`, { page: { limit: MAX_VARIABLES } });
   const [form, { items: variables }] = await Promise.all([get<FormResponse>(`${path}/form`), search()]);
+  // Whoever may not read the model can still do the task, and sees usernames.
+  const people = await peopleIn(variables, task.processDefinitionKey).catch((): People => new Map());
   if (form === '') {
     const namesForm = task.formKey !== null || task.externalFormReference?.startsWith(EMBEDDED_FORM) === true;
-    return { form: namesForm ? MISSING_FORM : undefined, variables };
+    return { form: namesForm ? MISSING_FORM : undefined, variables, people };
   }
   // A form cannot read a variable without naming it, so large values that it does not need are never loaded.
   const { schema } = form;
@@ -47,7 +52,7 @@ export async function contentOf(task: UserTask): Promise<TaskContent> {
     return new Map(await Promise.all(named.map((variable) => wholeEntry(path, variable))));
   };
   const reload = async () => load((await search()).items);
-  return { form: { schema, variables: await load(variables), reload }, variables };
+  return { form: { schema, variables: await load(variables), people, reload }, variables, people };
 }
 
 /** It is read through the task, because whoever works on a task need not have the permission to read its instance. */

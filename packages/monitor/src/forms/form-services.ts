@@ -8,6 +8,7 @@ import {
 import { texts } from '../texts/texts.js';
 import { addressOf } from './documents.js';
 import { DateTimeField } from './fields/date-time-field.js';
+import { DocumentsField, FilePickerField } from './fields/document-fields.js';
 import { INVALID_ENTRY } from './fields/field.js';
 import { HtmlField } from './fields/html-field.js';
 import { NumberField } from './fields/number-field.js';
@@ -24,6 +25,8 @@ import { allComponents, type Component, FIELD_TYPES } from './schema.js';
 const FIELDS = {
   number: NumberField,
   datetime: DateTimeField,
+  documentPreview: DocumentsField,
+  filepicker: FilePickerField,
   html: HtmlField,
   select: SelectField,
   taglist: TagListField,

@@ -16,13 +16,15 @@ import { FormFailure } from './form-failure.js';
 import { namesIn } from './form-feel.js';
 import { computingRoundsOf, replaceFields, servicesOf, translateImport } from './form-services.js';
 import { withMaskedFields } from './masked-fields.js';
-import { bindingsOf, type Component, type Data } from './schema.js';
+import { type People, withNamesOfPeople } from './named-people.js';
+import { bindingsOf, type Component, type Data, schemaOf } from './schema.js';
 
 export interface FormContent {
   /** JSON text. Undefined if the model names a form that is not deployed. */
   readonly schema: string | undefined;
   /** The JSON text of each variable. */
   readonly variables: ReadonlyMap<string, string>;
+  readonly people?: People;
   /** Loads the variables again. Absent where nobody else can change them. */
   readonly reload?: () => Promise<FormContent['variables']>;
 }
@@ -75,15 +77,14 @@ export class FormViewer {
   /** @throws Error for a missing schema, and for a schema or a variable that is no JSON */
   constructor(
     private readonly container: HTMLElement,
-    { schema, variables, reload }: FormContent,
+    { schema, variables, people = new Map(), reload }: FormContent,
   ) {
     if (schema === undefined) throw new FormFailure(texts.form.missing);
     this.#maskedNames = new Set(maskedNamesOf(variables));
     this.#original = dataOf(variables);
     this.#reload = reload;
     this.#schema = withMaskedFields(
-      // Some editors begin a file with a byte order mark, and forms that are written by hand may lack their type.
-      { type: 'default', ...(JSON.parse(schema.trimStart()) as Partial<Component>) },
+      withNamesOfPeople(schemaOf(schema), people),
       this.#maskedNames,
       texts.form.masked,
       ({ expression = '' }) => namesIn(expression.slice(1)),
@@ -196,9 +197,12 @@ export class FormViewer {
     }
     if (Object.keys(result.errors).length > 0) {
       await nextFrame();
-      this.container
-        .querySelector<HTMLElement>('.fjs-has-errors :is(input:not([type=file]), textarea, button)')
-        ?.focus();
+      const field = this.container.querySelector('.fjs-has-errors');
+      field
+        ?.querySelector<HTMLElement>('input:not([type=file]), textarea, button')
+        ?.focus({ preventScroll: true });
+      // The page shows the error's text first, which moves the form.
+      void nextFrame().then(() => field?.scrollIntoView({ block: 'center' }));
       throw new Error(texts.form.invalid);
     }
     return result;

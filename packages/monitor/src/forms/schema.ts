@@ -15,6 +15,9 @@ export interface Component {
   readonly readonly?: boolean | string;
   readonly serializeToString?: boolean;
   readonly disabled?: boolean;
+  readonly label?: string;
+  readonly dateLabel?: string;
+  readonly timeLabel?: string;
   readonly description?: string;
   readonly text?: string;
   /** Of an expression field, with its `=`. */
@@ -22,9 +25,17 @@ export interface Component {
   /** The variable that has the options. */
   readonly valuesKey?: string;
   readonly validate?: object;
+  readonly values?: readonly unknown[];
+  readonly decimalDigits?: number;
+  readonly appearance?: { readonly prefixAdorner?: string; readonly suffixAdorner?: string };
 }
 
 export type Data = Readonly<Record<string, unknown>>;
+
+/** Some editors begin a file with a byte order mark, and forms that are written by hand may lack their type. */
+export function schemaOf(json: string): Component {
+  return { type: 'default', ...(JSON.parse(json.trimStart()) as Partial<Component>) };
+}
 
 /** Other components have no value, even where an older editor has left a key on them. */
 export const FIELD_TYPES: ReadonlySet<string> = new Set([

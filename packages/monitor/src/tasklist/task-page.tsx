@@ -155,7 +155,7 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
       {content !== undefined && content.form === undefined && (
         <>
           {task.externalFormReference !== null && <ExternalForm reference={task.externalFormReference} />}
-          <VariableTable variables={content.variables} />
+          <VariableTable variables={content.variables} people={content.people} />
         </>
       )}
       <TaskHistory task={task} username={username} />

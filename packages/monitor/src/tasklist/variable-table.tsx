@@ -1,31 +1,43 @@
-/** The variables of a task without a form, for people who do not read JSON. */
+/** The variables of a task without a form or of a request, for people who do not read JSON. */
 import type { Variable } from '@grevy/api';
 import { DISPLAY_NAME, HIDDEN } from '@grevy/api/search';
 import type { ComponentChildren } from 'preact';
 import { isDocument } from '../forms/documents.js';
-import { isData, listOf } from '../forms/schema.js';
+import type { People } from '../forms/named-people.js';
+import { localNumberText } from '../forms/number-entry.js';
+import { type Binding, bindingsOf, type Component, isData, listOf, valueAt } from '../forms/schema.js';
 import { JsonText, parseExactly } from '../server/json-text.js';
-import { texts } from '../texts/texts.js';
+import { localeOfPage, texts } from '../texts/texts.js';
 import { DocumentLink } from '../values/document-link.js';
 import { NOTE_PREFIX } from './commands.js';
+import { formatDate } from './dates.js';
 
 const MAX_LISTED = 50;
 const MAX_DEPTH = 5;
 const SHOWN_OF_LONG_TEXT = 500;
 
-export function VariableTable({ variables }: { variables: readonly Variable[] }) {
+type ShownVariable = Pick<Variable, 'name' | 'value' | 'isTruncated'>;
+
+interface VariableTableProps {
+  readonly variables: readonly ShownVariable[];
+  /** The fields of the form that the values came from. They give the order, the labels and the units. */
+  readonly fields?: readonly Binding[];
+  readonly people?: People;
+}
+
+export function VariableTable({ variables, fields, people }: VariableTableProps) {
   const entries = variables
-    .filter(({ name }) => !name.startsWith(NOTE_PREFIX) && name !== DISPLAY_NAME)
+    .filter(({ name }) => fields !== undefined || (!name.startsWith(NOTE_PREFIX) && name !== DISPLAY_NAME))
     .sort((one, other) => one.name.localeCompare(other.name))
-    .map((variable) => [variable.name, valueOf(variable)] as const);
+    .map((variable) => [variable.name, people?.get(variable.name)?.name ?? valueOf(variable)] as const);
   return entries.length === 0 ? null : (
     <section class="values" aria-label={texts.task.details}>
-      {table(entries, 0)}
+      {table(entries, fields ?? [], 0)}
     </section>
   );
 }
 
-function valueOf({ value, isTruncated }: Variable): unknown {
+function valueOf({ value, isTruncated }: ShownVariable): unknown {
   if (value === HIDDEN) return texts.task.hidden;
   if (!isTruncated) return parseExactly(value);
   return value.startsWith('"') ? `${value.slice(1, SHOWN_OF_LONG_TEXT)}…` : texts.task.tooLong;
@@ -39,33 +51,74 @@ function labelOf(name: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-function table(entries: readonly (readonly [string, unknown])[], depth: number): ComponentChildren {
+/** A text of a form that is an expression or a template has no meaning outside of that form. */
+function staticText(text: unknown): string | undefined {
+  return typeof text === 'string' && !/^$|^=|\{\{/.test(text) ? text : undefined;
+}
+
+function table(
+  entries: readonly (readonly [string, unknown])[],
+  fields: readonly Binding[],
+  depth: number,
+): ComponentChildren {
+  const values = new Map(entries);
+  const names = new Set([...fields.map(({ path: [name = ''] }) => name), ...values.keys()]);
   return (
     <dl>
-      {entries.map(([name, value]) => (
-        <div key={name}>
-          <dt>{labelOf(name)}</dt>
-          <dd>{formatValue(value, depth + 1)}</dd>
-        </div>
-      ))}
+      {[...names]
+        .filter((name) => values.has(name))
+        .map((name) => {
+          const inner = fields.flatMap(({ path: [first, ...path], ...rest }) =>
+            first === name ? [{ ...rest, path }] : [],
+          );
+          const field = inner.find(({ path }) => path.length === 0)?.component;
+          return (
+            <div key={name}>
+              <dt>{staticText(field?.dateLabel ?? field?.timeLabel ?? field?.label) ?? labelOf(name)}</dt>
+              <dd>{formatValue(values.get(name), field, field ? bindingsOf(field) : inner, depth + 1)}</dd>
+            </div>
+          );
+        })}
     </dl>
   );
 }
 
-function formatValue(value: unknown, depth: number): ComponentChildren {
-  if (value instanceof JsonText) return value.text;
+/** A string or a number as its field has shown it. */
+function formatEntry(text: string, { type, values, decimalDigits = 0, appearance }: Component): string {
+  const option = listOf(values).find((each) => String(valueAt(each, ['value'])) === text);
+  if (option !== undefined) return staticText(valueAt(option, ['label'])) ?? text;
+  if (type === 'datetime' && /^\d{4}-/.test(text) && !Number.isNaN(Date.parse(text))) {
+    if (text.includes('T')) return formatDate(text);
+    return new Date(text).toLocaleDateString(localeOfPage(), { dateStyle: 'medium', timeZone: 'UTC' });
+  }
+  const [, whole, fraction] = (type === 'number' && /^(-?\d+)\.(\d+)$/.exec(text)) || [];
+  const entry =
+    fraction === undefined ? text : localNumberText(`${whole}.${fraction.padEnd(decimalDigits, '0')}`);
+  return [staticText(appearance?.prefixAdorner), entry, staticText(appearance?.suffixAdorner)]
+    .join(' ')
+    .trim();
+}
+
+/** @param fields of the properties of the value, or of its items */
+function formatValue(
+  value: unknown,
+  field: Component | undefined,
+  fields: readonly Binding[],
+  depth: number,
+): ComponentChildren {
+  if (value instanceof JsonText) return formatValue(value.text, field, fields, depth);
   if (typeof value === 'boolean') return value ? texts.task.yes : texts.task.no;
   if (value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0))
     return '–';
-  if (typeof value !== 'object') return String(value);
+  if (typeof value !== 'object') return field ? formatEntry(String(value), field) : String(value);
   if (isDocument(value)) return <DocumentLink document={value} />;
   if (depth > MAX_DEPTH) return '…';
-  if (isData(value)) return table(Object.entries(value), depth);
+  if (isData(value)) return table(Object.entries(value), fields, depth);
   const items = listOf(value);
   return (
     <ul>
       {items.slice(0, MAX_LISTED).map((item, index) => (
-        <li key={index}>{formatValue(item, depth + 1)}</li>
+        <li key={index}>{formatValue(item, field, fields, depth + 1)}</li>
       ))}
       {items.length > MAX_LISTED && <li class="soft">{texts.task.andMore(items.length - MAX_LISTED)}</li>}
     </ul>

@@ -1,4 +1,5 @@
 /** A document as a link with its file name and size, or with the reason why it cannot be opened. */
+import { render } from 'preact';
 import { useContext, useState } from 'preact/hooks';
 import { addressOf, fileNameOf } from '../forms/documents.js';
 import { type Data, valueAt } from '../forms/schema.js';
@@ -46,6 +47,15 @@ export function DocumentLink({ document }: { document: Data }) {
       )}
     </span>
   );
+}
+
+/**
+ * For the fields of a form, which another version of Preact draws.
+ * @returns a function that removes the link
+ */
+export function mountDocumentLink(place: HTMLElement, document: Data): () => void {
+  render(<DocumentLink document={document} />, place);
+  return () => render(null, place);
 }
 
 /**

@@ -12,6 +12,7 @@ import type { Database } from '../storage/sqlite.js';
 import { ACTIVE, COMPLETED, type UnknownOutcome } from '../storage/states.js';
 import type { QueryDefinition } from './query-definition.js';
 import { type CaseVariables, type FoundStep, RequestDetails } from './request-details.js';
+import { type FoundHistory, requestHistory } from './request-history.js';
 import { dateOf, keyOf, keyTextOf } from './result-rows.js';
 
 /** The place of a request in the order. */
@@ -27,12 +28,15 @@ export interface RequestsQuery {
   readonly processInstanceKeys: readonly string[] | undefined;
   readonly after: RequestPlace | undefined;
   readonly limit: number;
+  /** A broker of 1.0.0 ignores this field. */
+  readonly withHistory?: boolean;
 }
 
 export interface FoundRequest
   extends Omit<OwnRequest, 'caseName' | 'startDate' | 'steps'>, RequestPlace, CaseVariables {
   readonly businessId: string | null;
   readonly steps: readonly FoundStep[];
+  readonly history?: FoundHistory;
 }
 
 export const REQUESTS: QueryDefinition<RequestsQuery, readonly FoundRequest[]> = {
@@ -77,6 +81,7 @@ function requests(database: Database, query: RequestsQuery, access: Access): rea
         ? details.stepsOf(row.key, query.startedBy)
         : { steps: [], hasMoreSteps: false }),
       outcome: row.state === COMPLETED ? details.outcomeOf(row.key) : null,
+      ...(query.withHistory === true && { history: requestHistory(database, row, query.startedBy) }),
     }));
 }
 
@@ -131,7 +136,7 @@ async function maskRequests(
   _query: RequestsQuery,
   masking: Masking,
 ): Promise<readonly FoundRequest[]> {
-  const instanceOf = ({ processInstanceKey }: FoundRequest | FoundStep) => processInstanceKey;
+  const instanceOf = ({ processInstanceKey }: Pick<FoundStep, 'processInstanceKey'>) => processInstanceKey;
   const masked = await masking.ofEach(found, instanceOf);
   const steps = [
     ...(await masking.ofEach(
@@ -139,5 +144,15 @@ async function maskRequests(
       instanceOf,
     )),
   ];
-  return masked.map((request) => ({ ...request, steps: steps.splice(0, request.steps.length) }));
+  const pastSteps = [
+    ...(await masking.ofEach(
+      found.flatMap(({ history }) => history?.timeline ?? []),
+      instanceOf,
+    )),
+  ];
+  return masked.map(({ history, ...request }) => ({
+    ...request,
+    steps: steps.splice(0, request.steps.length),
+    ...(history && { history: { ...history, timeline: pastSteps.splice(0, history.timeline.length) } }),
+  }));
 }

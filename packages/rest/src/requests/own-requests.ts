@@ -1,5 +1,5 @@
 /** Reads the process instances that the caller has started. The caller needs no permission for that (ADR 205). */
-import type { OwnRequest, RequestPage, RequestSearch } from '@grevy/api';
+import type { OwnRequest, RequestPage, RequestSearch, RequestStep, RequestWithHistory } from '@grevy/api';
 import { containsWords, instanceCaseName, keyInText } from '@grevy/api/search';
 import { withAllPermissions } from '@grevy/protocol';
 import type { FoundRequest, RequestPlace } from '@grevy/read-model';
@@ -21,8 +21,8 @@ export async function searchOwnRequests(request: RequestSearch, call: Call): Pro
   const text = request.search.trim();
   const key = keyInText(text);
   if (key !== undefined && after === undefined && processInstanceKeys?.includes(key) !== false) {
-    const named = await findOwnRequest(key, call);
-    if (named !== undefined) return { items: [named], nextCursor: null };
+    const [named] = await readRequests(call, [key], undefined, 1);
+    if (named !== undefined) return { items: [resultOf(named, call)], nextCursor: null };
   }
   const matches = matcherOf(text);
   const items: OwnRequest[] = [];
@@ -47,9 +47,24 @@ export async function searchOwnRequests(request: RequestSearch, call: Call): Pro
 export async function findOwnRequest(
   processInstanceKey: string,
   call: Call,
-): Promise<OwnRequest | undefined> {
-  const [found] = await readRequests(call, [processInstanceKey], undefined, 1);
-  return found && resultOf(found, call);
+): Promise<RequestWithHistory | undefined> {
+  const [found] = await readRequests(call, [processInstanceKey], undefined, 1, { withHistory: true });
+  if (found === undefined) return undefined;
+  const history = found.history && {
+    ...found.history,
+    timeline: found.history.timeline.map(({ processInstanceKey: _calledInstance, ...step }) => ({
+      ...step,
+      userTaskKey: ownTaskKey(step, call),
+    })),
+  };
+  return { ...resultOf(found, call), history: history ?? null };
+}
+
+function ownTaskKey(
+  step: Pick<RequestStep, 'assignee' | 'userTaskKey'>,
+  { access: { sender } }: Call,
+): string | null {
+  return sender === undefined || sender.name === step.assignee ? step.userTaskKey : null;
 }
 
 /** A user reads what they have started, and a client nothing. Without a sign-in, the ordinary permissions apply to the named keys. */
@@ -58,21 +73,28 @@ async function readRequests(
   processInstanceKeys: readonly string[] | undefined,
   after: RequestPlace | undefined,
   limit: number,
+  { withHistory = false } = {},
 ): Promise<readonly FoundRequest[]> {
   const { access } = call;
   const { sender } = access;
   const readModel = await call.readModel();
   if (sender === undefined) {
-    const query = { startedBy: undefined, processInstanceKeys: processInstanceKeys ?? [], after, limit };
+    const query = {
+      startedBy: undefined,
+      processInstanceKeys: processInstanceKeys ?? [],
+      after,
+      limit,
+      withHistory,
+    };
     return readModel.ask('requests', query, access);
   }
   if (sender.kind !== 'user') return [];
-  const query = { startedBy: sender.name, processInstanceKeys, after, limit };
+  const query = { startedBy: sender.name, processInstanceKeys, after, limit, withHistory };
   return readModel.ask('requests', query, withAllPermissions(access));
 }
 
 /** Each field is named, so that nothing else of the query's result can reach the caller. */
-function resultOf(found: FoundRequest, { access: { sender } }: Call): OwnRequest {
+function resultOf(found: FoundRequest, call: Call): OwnRequest {
   const { processDefinitionId, businessId, variables, localVariables, startedMs } = found;
   return {
     processInstanceKey: found.processInstanceKey,
@@ -90,7 +112,7 @@ function resultOf(found: FoundRequest, { access: { sender } }: Call): OwnRequest
         assignee,
         candidateUsers,
         candidateGroups,
-        userTaskKey: sender === undefined || sender.name === assignee ? userTaskKey : null,
+        userTaskKey: ownTaskKey({ assignee, userTaskKey }, call),
       }),
     ),
     hasMoreSteps: found.hasMoreSteps,

@@ -105,6 +105,7 @@ describe('a request', () => {
       steps: [{ ...step, name: 'Check', candidateGroups: ['managers'] }],
       hasMoreSteps: false,
       outcome: null,
+      history: expect.objectContaining({ timeline: [], isIncomplete: false }),
     });
 
     const check = await openTaskOf(key.replace(/\d{4}/g, '$& '));
@@ -116,6 +117,11 @@ describe('a request', () => {
     const { userTaskKey } = (await get(ana, key)).body.steps[0];
     await post(ADMIN, `/user-tasks/${userTaskKey}/completion`);
     await requestOf(ana, key).toMatchObject({ state: 'COMPLETED', steps: [], outcome: 'Paid' });
+    const past = { endDate: expect.any(String), isCanceled: false, completedBy: 'admin' };
+    expect((await get(ana, key)).body.history.timeline).toEqual([
+      { ...past, name: 'Check', assignee: 'ben', userTaskKey: null },
+      { ...past, name: 'Sign', assignee: 'ana', userTaskKey },
+    ]);
 
     await post(ADMIN, `/process-instances/${key}/deletion`);
     await requestOf(ana, key).toMatchObject({ status: 404 });
@@ -127,6 +133,26 @@ describe('a request', () => {
     expect(JSON.stringify((await get(ana, key)).body)).not.toMatch(/expression|team/i);
     await post(ADMIN, `/process-instances/${key}/cancellation`);
     await requestOf(ana, key).toMatchObject({ state: 'CANCELED', steps: [], outcome: null });
+  });
+
+  it('shows the submitted values exactly, and no later ones', async () => {
+    const long = `"${'x'.repeat(9_000)}"`;
+    const { processInstanceKey: key } = await post(
+      ana,
+      '/process-instances',
+      `{"processDefinitionId":"claim","variables":{"id":9007199254740993,"amount":128.50,"team": [ "\\u00e4" ],"text":${long}}}`,
+    );
+    const variables = { amount: 1, text: 'Rewritten', score: 7, signer: 'ben' };
+    await post(ADMIN, `/user-tasks/${await openTaskOf(key)}/completion`, { variables });
+    await requestOf(ana, key).toMatchObject({ steps: [{ name: 'Sign' }] });
+
+    const { submitted } = (await get(ana, key)).body.history;
+    expect(Object.fromEntries(submitted.map(({ name, value }) => [name, value]))).toEqual({
+      id: '9007199254740993',
+      amount: '128.5',
+      team: '["ä"]',
+      text: long,
+    });
   });
 
   it('is not named by a variable that was set later, unless the process names the case with it', async () => {
@@ -142,9 +168,21 @@ describe('a request', () => {
 
   it('shows no masked value, and is not found by one', async () => {
     const iban = 'DE02120300';
-    const key = await start(ana, { iban, taskContextDisplayName: `Refund to ${iban}`, team: [iban] });
+    const key = await start(ana, {
+      iban,
+      taskContextDisplayName: `Refund to ${iban}`,
+      team: [iban],
+      signer: iban,
+    });
     await requestOf(ana, key).toMatchObject({ caseName: null, steps: [{ candidateGroups: ['(hidden)'] }] });
     expect(await cases(ana, { search: 'DE0212' })).toEqual([]);
+
+    await post(ADMIN, `/user-tasks/${await openTaskOf(key)}/completion`, { variables: { iban: 'other' } });
+    await post(ADMIN, `/process-instances/${key}/cancellation`);
+    const timeline = [{ name: 'Check' }, { name: 'Sign', assignee: '(hidden)', isCanceled: true }];
+    await requestOf(ana, key).toMatchObject({ history: { timeline } });
+    const { submitted } = (await get(ana, key)).body.history;
+    expect(submitted.map(({ value }) => value)).toEqual(Array(4).fill('"(hidden)"'));
   });
 
   it('looks like an unknown key to everybody else', async () => {

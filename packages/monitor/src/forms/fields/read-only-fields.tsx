@@ -1,9 +1,11 @@
 /** Inside a read-only or disabled group, form-js lets a person type and then drops the entry. Here such fields are read-only too. */
 import type { ComponentChild } from 'preact';
 import { useRef } from 'preact/hooks';
+import type { NamedPerson } from '../named-people.js';
 
 interface Props {
-  readonly field: { readonly type: string };
+  readonly field: { readonly type: string; readonly person?: NamedPerson };
+  readonly value: unknown;
   readonly onChange: (update: object) => void;
   readonly readonly: boolean;
   readonly disabled: boolean;
@@ -26,7 +28,18 @@ export function inheritingReadOnly(Inner: Field, readOnlyIds: Set<string>): Fiel
     // A computed field that becomes read-only goes on computing, or it would be sent with an outdated result.
     const onChange = useRef(props.onChange);
     if (!isLocked || props.field.type !== 'expression') onChange.current = props.onChange;
-    return <Inner {...props} onChange={onChange.current} readonly={readonly} isInReadOnlyGroup={isLocked} />;
+    const { person } = props.field;
+    const isNamed = isLocked && person !== undefined && person.username === props.value;
+    const value = isNamed ? `${person.name} (${person.username})` : props.value;
+    return (
+      <Inner
+        {...props}
+        value={value}
+        onChange={onChange.current}
+        readonly={readonly}
+        isInReadOnlyGroup={isLocked}
+      />
+    );
   }
   Outer.config = Inner.config;
   return Outer;

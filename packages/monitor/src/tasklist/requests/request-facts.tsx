@@ -15,7 +15,7 @@ const SIGNS: Readonly<Record<OwnRequest['state'], StateName>> = {
 export const processOf = ({ processName, processDefinitionId }: OwnRequest) =>
   processName || processDefinitionId;
 
-export const stepNameOf = ({ name }: RequestStep) => name ?? texts.requests.unnamedTask;
+export const stepNameOf = ({ name }: Pick<RequestStep, 'name'>) => name ?? texts.requests.unnamedTask;
 
 export const groupsOfDigits = (key: string): readonly string[] => key.match(/\d{1,4}/g) ?? [];
 

@@ -1,16 +1,16 @@
-/** One request, as the person who has started it sees it: reference, state, current steps and outcome. */
-import type { OwnRequest } from '@grevy/api';
+/** One request, as the person who has started it sees it: reference, state, current steps, outcome and history. */
+import type { OwnRequest, RequestWithHistory } from '@grevy/api';
 import type { ComponentChildren } from 'preact';
 import { useNames } from '../../people/names.js';
 import { get } from '../../server/request.js';
 import { useQuery } from '../../server/use-query.js';
 import { texts } from '../../texts/texts.js';
 import { TASKLIST } from '../address.js';
-import { formatDate } from '../dates.js';
 import { Message } from '../messages.js';
 import { Page } from '../page.js';
 import { formatProblem } from '../problems.js';
 import { formatHolder, processOf, Reference, RequestState, stepNameOf } from './request-facts.js';
+import { Submission, Timeline } from './request-history.js';
 
 interface RequestPageProps {
   readonly requestKey: string;
@@ -20,14 +20,14 @@ interface RequestPageProps {
 
 export function RequestPage({ requestKey, username, back }: RequestPageProps) {
   const { value: request, rejection } = useQuery(requestKey, (signal) =>
-    get<OwnRequest>(`/grevy/requests/${encodeURIComponent(requestKey)}`, signal),
+    get<RequestWithHistory>(`/grevy/requests/${encodeURIComponent(requestKey)}`, signal),
   );
   if (rejection !== undefined) {
     const isUnknown = rejection.status === 404 || rejection.status === 400;
     return <Page title={isUnknown ? texts.requests.notFound : formatProblem(rejection)} back={back} />;
   }
   if (request === undefined) return <p class="no-page">{texts.loading}</p>;
-  const { caseName, state, steps, outcome, startDate, endDate } = request;
+  const { caseName, state, steps, outcome, history } = request;
   return (
     <Page
       title={caseName ?? processOf(request)}
@@ -52,14 +52,15 @@ export function RequestPage({ requestKey, username, back }: RequestPageProps) {
               <Steps request={request} username={username} />
             </Fact>
           )}
-          {startDate !== null && <Fact name={texts.requests.started}>{formatDate(startDate)}</Fact>}
-          {endDate !== null && <Fact name={texts.requests.ended}>{formatDate(endDate)}</Fact>}
           <Fact name={texts.requests.reference}>
             <Reference request={request} />
             <p class="soft">{texts.requests.referenceHint}</p>
           </Fact>
         </dl>
       </section>
+      {history?.isIncomplete === true && <Message>{texts.requests.incomplete}</Message>}
+      {history !== null && history.submitted.length > 0 && <Submission history={history} />}
+      <Timeline request={request} username={username} />
     </Page>
   );
 }

@@ -12,15 +12,16 @@ import type { StoredList } from './stored-lists.js';
 type VariableEvent = ProjectedEvent<'VARIABLE'>;
 
 /**
- * Keeps the large value that the variable `?1` of the instance `?2` had from position `?3` to `?4`, if a user task ended with it.
- * `?5` is the time of the overwrite.
+ * Keeps the large value that the variable `?1` of the instance `?2` had from position `?3` to `?4`, if a user task ended with it
+ * or a requester submitted it. `?5` is the time of the overwrite.
  */
-const KEEP_FOR_ENDED_TASK = `
+const KEEP_SUBMITTED_VALUE = `
   INSERT OR IGNORE INTO largeFormerValues (variable, since, value)
   SELECT key, ?3, ${WHOLE_VALUE} FROM (SELECT ?1 AS key, 1 AS isTruncated, NULL AS value) variables
   WHERE EXISTS (SELECT 1 FROM userTasks WHERE instance = ?2 LIMIT 1 OFFSET ${MAX_CHECKED_TASKS}) OR EXISTS (
     SELECT 1 FROM userTasks t CROSS JOIN elementInstances e ON e.key = t.elementInstance
-    WHERE t.instance = ?2 AND coalesce(e.until, ?4) > ?3 AND (e.until < ?4 OR t.endedMs < ?5))`;
+    WHERE t.instance = ?2 AND coalesce(e.until, ?4) > ?3 AND (e.until < ?4 OR t.endedMs < ?5)) OR EXISTS (
+    SELECT 1 FROM instanceStarters s CROSS JOIN processInstances i ON i.key = s.instance WHERE s.instance = ?2 AND i.since > ?3)`;
 
 export function projectVariables(tables: Tables, { position }: ProjectionStart): Projector<'VARIABLE'> {
   const authors = new Authors(tables, position);
@@ -93,7 +94,7 @@ function writeValue(tables: Tables, event: VariableEvent, author: Author, text: 
   const known = tables.variables.find(key);
   if (known?.isTruncated === 1)
     tables.statements.add(
-      KEEP_FOR_ENDED_TASK,
+      KEEP_SUBMITTED_VALUE,
       key,
       known.instance,
       known.since,

@@ -58,7 +58,7 @@ export interface ListItemRow {
   readonly item: string;
 }
 
-/** The whole text of a truncated former value that an ended user task shows. */
+/** The whole text of a truncated former value that an ended user task or a request shows. */
 export interface LargeFormerValueRow {
   readonly variable: number;
   readonly since: number;

@@ -1,5 +1,5 @@
 /** What a requester needs: the processes that they may start, and the instances that they have started. */
-import { listOf, object, ownRequest, requestPage, requestSearch, startableProcess } from '@grevy/api';
+import { listOf, object, requestPage, requestSearch, requestWithHistory, startableProcess } from '@grevy/api';
 import { perResource } from '@grevy/protocol';
 import { noSuch } from '../../entity.js';
 import { jsonBody } from '../../http/request-body.js';
@@ -38,10 +38,10 @@ export const REQUEST_OPERATIONS = [
   operation({
     method: 'GET',
     path: '/grevy/requests/{processInstanceKey}',
-    summary: 'A process instance that the caller has started',
+    summary: 'A process instance that the caller has started, with its submitted variables and past steps',
     writes: false,
     permission: 'none',
-    response: ok(ownRequest),
+    response: ok(requestWithHistory),
     handle: async ({ path: { processInstanceKey } }, call) => {
       const request = await findOwnRequest(processInstanceKey, call);
       if (request === undefined) throw noSuch('requests', processInstanceKey);

@@ -1,0 +1,106 @@
+/**
+ * Documents in a form, each with its name and a link. form-js shows an image or a PDF without either, and at a height that pushes
+ * the fields off the screen, so its preview opens only on request.
+ */
+import {
+  DocumentPreview,
+  FilePicker,
+  FormContext,
+  Label,
+  useExpressionEvaluation,
+} from '@bpmn-io/form-js-viewer';
+import type { ComponentChild, Context } from 'preact';
+import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { texts } from '../../texts/texts.js';
+import { mountDocumentLink } from '../../values/document-link.js';
+import { hasAddress } from '../../values/document-parts.js';
+import { addressOf, expectedReferenceOf, fileNameOf, isUploaded } from '../documents.js';
+import { type Data, isData, listOf, valueAt } from '../schema.js';
+import type { FieldProps } from './field.js';
+
+type PreviewProps = FieldProps<{ readonly dataSource?: string }>;
+
+interface Services {
+  getService(name: 'fileRegistry'): { getFiles(key: unknown): readonly File[] };
+}
+
+// The types of form-js are those of its own version of Preact.
+const Preview = DocumentPreview as unknown as (props: PreviewProps) => ComponentChild;
+const Picker = FilePicker as unknown as (props: FieldProps<object>) => ComponentChild;
+const SERVICES = FormContext as unknown as Context<Services>;
+
+export function DocumentsField(props: PreviewProps) {
+  const { field, domId } = props;
+  const { dataSource = '' } = field;
+  const documents = listOf(useExpressionEvaluation(dataSource));
+  if (documents.length === 0) return <Preview {...props} />;
+  return (
+    <div class="fjs-form-field" role="group" aria-labelledby={`${domId}-label`}>
+      <Label id={`${domId}-label`} label={field.label} />
+      {documents.map(
+        (document, index) =>
+          isData(document) &&
+          hasAddress(document) && (
+            <DocumentRow key={`${index} ${addressOf(document)}`} document={document}>
+              <Preview
+                {...props}
+                domId={`${domId}-${index}`}
+                field={{ ...field, label: '', dataSource: `=[(${dataSource.slice(1)}\n)[${index + 1}]]` }}
+              />
+            </DocumentRow>
+          ),
+      )}
+    </div>
+  );
+}
+
+DocumentsField.config = DocumentPreview.config;
+
+/** A file picker that cannot be changed lists its documents in place of its button. */
+export function FilePickerField(props: FieldProps<object>) {
+  const files = useContext(SERVICES).getService('fileRegistry').getFiles(props.value);
+  const isListed = (props.readonly || props.disabled) && files.every(isUploaded);
+  const documents = isListed ? files.map(expectedReferenceOf).filter(hasAddress) : [];
+  return (
+    <div class="form-files">
+      <Picker {...props} />
+      {documents.map((document, index) => (
+        <DocumentRow key={`${index} ${addressOf(document)}`} document={document} />
+      ))}
+    </div>
+  );
+}
+
+FilePickerField.config = FilePicker.config;
+
+function DocumentRow({ document, children: preview }: { document: Data; children?: ComponentChild }) {
+  const [isOpen, setOpen] = useState(false);
+  const [isBroken, setBroken] = useState(false);
+  const link = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => (link.current === null ? undefined : mountDocumentLink(link.current, document)), []);
+  const type = String(valueAt(document, ['metadata', 'contentType'])).toLowerCase();
+  const isImage = type.startsWith('image/') && !isBroken;
+  // The browsers of many phones cannot show a PDF inside a page.
+  const canPreview = isImage || (type === 'application/pdf' && navigator.pdfViewerEnabled);
+  return (
+    <>
+      <div class="form-document">
+        <span ref={link} />
+        {isImage && (
+          <img
+            src={addressOf(document)}
+            alt={fileNameOf(document)}
+            loading="lazy"
+            onError={() => setBroken(true)}
+          />
+        )}
+        {preview !== undefined && canPreview && (
+          <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            {isOpen ? texts.close : texts.documents.preview}
+          </button>
+        )}
+      </div>
+      {isOpen && preview}
+    </>
+  );
+}

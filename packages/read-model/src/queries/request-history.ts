@@ -1,0 +1,115 @@
+/** Reads what a requester has submitted, and the steps that the request has passed since (ADR 205). */
+import type { RequestHistory } from '@grevy/api';
+import { AUDITED_OPERATIONS, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import { AuditResult } from '../entities/audit-logs/row.js';
+import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
+import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
+import { MAX_PAST_STEPS_OF_REQUEST, MAX_SUBMITTED_LENGTH, MAX_SUBMITTED_VARIABLES } from '../limits.js';
+import { WHOLE_FORMER_VALUE, WHOLE_VALUE } from '../search/variable-value.js';
+import type { Database } from '../storage/sqlite.js';
+import { ACTOR_KINDS, COMPLETED } from '../storage/states.js';
+import { dateOf, keyTextOf } from './result-rows.js';
+
+export interface FoundHistory extends Omit<RequestHistory, 'timeline'> {
+  /** Each step names the instance that it was in, which may be a called one. */
+  readonly timeline: readonly (RequestHistory['timeline'][number] & {
+    readonly processInstanceKey: string;
+  })[];
+}
+
+const USER = ACTOR_KINDS.indexOf('USER');
+const TREE = 'WITH tree AS (SELECT key FROM processInstances WHERE key = ?1 OR root = ?1)';
+
+/**
+ * The values of a creation are written before the instance is activated at position `?2`. An import writes later values there, so
+ * the author has to be the user `?3`, or without a sign-in the sender of a command.
+ */
+const SUBMITTED = `
+  SELECT n.name, w.value, w.whole FROM (
+    SELECT key, name, value, ${WHOLE_VALUE} AS whole, actor FROM variables INDEXED BY variablesByInstance
+    WHERE instance = ?1 AND scope IS NULL AND since > 0 AND since < ?2
+    UNION ALL SELECT v.key, v.name, former.value, ${WHOLE_FORMER_VALUE}, former.actor
+    FROM variables v INDEXED BY variablesByInstance CROSS JOIN formerValues former ON former.variable = v.key
+    WHERE v.instance = ?1 AND v.scope IS NULL AND former.since > 0 AND former.since < ?2) w
+  CROSS JOIN names n ON n.id = w.name CROSS JOIN actors a ON a.id = w.actor
+  WHERE iif(?3 IS NULL, a.kind IN (${USER}, ${ACTOR_KINDS.indexOf('CLIENT')}), a.kind = ${USER} AND a.name = ?3)
+  ORDER BY w.key LIMIT ${MAX_SUBMITTED_VARIABLES + 1}`;
+
+/** A requester sees these as current steps. Gateways, scripts and decisions would reveal how the process has judged the request. */
+const WAITING_TYPES = (
+  ['SERVICE_TASK', 'SEND_TASK', 'RECEIVE_TASK', 'INTERMEDIATE_CATCH_EVENT'] as const
+).map((type) => BPMN_ELEMENT_TYPES.indexOf(type));
+
+/** Every user task, and the last pass of each other element, so that a loop does not crowd out the work of people. */
+const PAST_STEPS = `${TREE}
+  SELECT s.*, nullif(trim(m.name), '') AS name FROM (
+    SELECT e.key, e.instance, e.element, t.endedMs, t.key AS task, t.assignee, t.state = ${USER_TASK_STATES.indexOf('CANCELED')} AS isCanceled
+    FROM tree CROSS JOIN userTasks t INDEXED BY userTasksByInstance ON t.instance = tree.key
+    CROSS JOIN elementInstances e ON e.key = t.elementInstance WHERE t.endedMs IS NOT NULL AND NOT e.isOutcomeUnknown
+    UNION ALL SELECT e.key, e.instance, e.element, max(e.endedMs), NULL, NULL, 0
+    FROM tree CROSS JOIN elementInstances e INDEXED BY elementInstancesByScope ON e.instance = tree.key
+    WHERE e.state = ${COMPLETED} AND e.type IN (${WAITING_TYPES.join()}) GROUP BY e.element) s
+  CROSS JOIN elements m ON m.id = s.element WHERE s.task IS NOT NULL OR trim(m.name) <> ''
+  ORDER BY s.endedMs DESC, s.key DESC LIMIT ${MAX_PAST_STEPS_OF_REQUEST + 1}`;
+
+interface PastStepRow {
+  readonly instance: number;
+  readonly name: string | null;
+  readonly endedMs: number;
+  readonly task: number | null;
+  readonly assignee: string | null;
+  readonly isCanceled: number;
+}
+
+/** Of the user tasks `?2`. A job-based task has the key of its job. */
+const COMPLETERS = `${TREE}
+  SELECT l.entityKey AS task, a.name FROM tree CROSS JOIN auditLog l INDEXED BY auditLogByInstance ON l.instance = tree.key
+  CROSS JOIN actors a ON a.id = l.actor
+  WHERE l.operationType = ${AUDITED_OPERATIONS.indexOf('COMPLETE')} AND l.result = ${AuditResult.SUCCESS} AND a.kind = ${USER}
+    AND l.entityKey IN (SELECT value FROM json_each(?2))`;
+
+const FACTS = `${TREE}
+  SELECT EXISTS (SELECT 1 FROM definitions WHERE key = ?2 AND startFormId IS NOT NULL) AS hasStartForm,
+    EXISTS (SELECT 1 FROM tree CROSS JOIN trimmedInstances ON instance = tree.key) AS isTrimmed`;
+
+export function requestHistory(
+  database: Database,
+  { key, since, definition }: Pick<ProcessInstanceRow, 'key' | 'since' | 'definition'>,
+  startedBy: string | undefined,
+): FoundHistory {
+  const facts = database.prepare<{ hasStartForm: number; isTrimmed: number }>(FACTS).get(key, definition);
+  const values = database
+    .prepare<{ name: string; value: string; whole: string | null }>(SUBMITTED)
+    .all(key, since, startedBy ?? null);
+  const steps = database.prepare<PastStepRow>(PAST_STEPS).all(key);
+  const completers = database
+    .prepare<{ task: number; name: string }>(COMPLETERS)
+    .all(key, JSON.stringify(steps.map(({ task }) => task)));
+  let length = 0;
+  return {
+    processDefinitionKey: keyTextOf(definition),
+    hasStartForm: facts?.hasStartForm === 1,
+    submitted: values.slice(0, MAX_SUBMITTED_VARIABLES).map(({ name, value: start, whole }) => {
+      const value = whole !== null && length + whole.length <= MAX_SUBMITTED_LENGTH ? whole : start;
+      length += value.length;
+      return { name, value, isTruncated: value !== whole };
+    }),
+    timeline: steps
+      .slice(0, MAX_PAST_STEPS_OF_REQUEST)
+      .reverse()
+      .map(({ instance, name, endedMs, task, assignee, isCanceled }) => ({
+        processInstanceKey: keyTextOf(instance),
+        name,
+        endDate: dateOf(endedMs),
+        isCanceled: isCanceled === 1,
+        assignee,
+        completedBy: completers.find((each) => each.task === task)?.name ?? null,
+        userTaskKey: keyTextOf(task),
+      })),
+    isIncomplete:
+      since === 0 ||
+      facts?.isTrimmed === 1 ||
+      values.length > MAX_SUBMITTED_VARIABLES ||
+      steps.length > MAX_PAST_STEPS_OF_REQUEST,
+  };
+}
