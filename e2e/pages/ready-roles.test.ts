@@ -17,7 +17,7 @@ import { examplesOf } from '@grevy/test-support/repository/pages';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { basic } from '@grevy/test-support/server/configured-api';
 import { startServer } from '@grevy/test-support/server/running-server';
-import { button, heading, PIXEL } from './office.js';
+import { button, expectUsable, heading, PIXEL } from './office.js';
 
 const PASSWORD = 'change-me';
 const INSTRUCTIONS = 'Compare the receipt with the claim.';
@@ -49,8 +49,8 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
   const asAnn = async (path, body) =>
     (await send(server, 'POST', path, { headers: basic('ann', PASSWORD), body })).body;
 
-  async function signIn(username, path = '/', locale = 'en-US') {
-    const page = await browser.openAddress(path, WIDE, 'light', locale);
+  async function signIn(username, path = '/', locale = 'en-US', using = browser) {
+    const page = await using.openAddress(path, WIDE, 'light', locale);
     onTestFinished(() => page.context().close());
     await page.getByLabel(locale === 'de-DE' ? 'Benutzername' : 'Username').fill(username);
     await page.locator('[name=password]').fill(PASSWORD);
@@ -133,6 +133,138 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
     await button(rita, 'Complete').click();
     await expect.poll(tasks, { timeout: 30_000 }).toEqual([]);
   });
+
+  it('a clerk decides on a phone, and the requester sees what they submitted and who has decided', async () => {
+    const values = [
+      { value: 'y', label: 'Yes' },
+      { value: 'n', label: 'No' },
+    ];
+    const formOf = (id, ...components) => JSON.stringify({ id, type: 'default', components });
+    const amount = {
+      type: 'number',
+      key: 'sum',
+      label: 'Amount',
+      decimalDigits: 2,
+      appearance: { suffixAdorner: 'EUR' },
+    };
+    const files = {
+      'trip.form': formOf(
+        'trip',
+        amount,
+        { type: 'radio', key: 'trip.abroad', label: 'Abroad?', values },
+        { type: 'filepicker', key: 'files', label: 'Receipts', multiple: true },
+      ),
+      'decide.form': formOf(
+        'decide',
+        { type: 'text', text: 'From **{{employee}}** ([profile](https://example.com/{{employee}}))' },
+        { type: 'documentPreview', label: 'Receipts', dataSource: '=files' },
+        { type: 'radio', key: 'approved', label: 'Approved?', values, validate: { required: true } },
+        amount,
+        { type: 'textfield', key: 'employee', label: 'Employee', readonly: true },
+        { type: 'filepicker', key: 'files', label: 'Attached', multiple: true, readonly: true },
+      ),
+      'trip.bpmn': modelOf('trip', 'Trip', 'managers')
+        .replace('"receipt"', '"trip"')
+        .replace(
+          '<zeebe:userTask />',
+          '$&<zeebe:formDefinition formId="decide" /><zeebe:ioMapping><zeebe:input source="=started by()" target="employee" /></zeebe:ioMapping>',
+        ),
+    };
+    for (const [name, text] of Object.entries(files))
+      await deployed(server, text, name, basic('ci', PASSWORD));
+    const name = 'Tom "T}}" <b>O’Neil';
+    await asAnn('/users', { username: 'tom', name, password: PASSWORD });
+    for (const [role, ownerId] of [
+      ['requester', 'tom'],
+      ['clerk', 'max'],
+    ])
+      await asAnn('/grevy/ready-roles', { role, ownerType: 'USER', ownerId, processes: ['trip'] });
+    const tom = await signIn('tom', '/tasklist/start/trip');
+    await tom.getByLabel('Amount').fill('128.5');
+    await tom.getByLabel('Yes').check();
+    await tom.locator('input[type=file]').setInputFiles([
+      { name: 'hotel.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.4') },
+      { name: 'taxi.png', mimeType: 'image/png', buffer: PIXEL },
+    ]);
+    await button(tom, 'Start').click();
+    await tom.getByText('What you submitted').waitFor();
+
+    const max = await signIn('max');
+    await max.locator('[data-row]').click();
+    await max.getByText(`From ${name} (profile)`).waitFor();
+    expect(await max.getByRole('link', { name: 'profile' }).getAttribute('href')).toBe(
+      'https://example.com/tom',
+    );
+    expect(await max.getByLabel('Employee').inputValue()).toBe(`${name} (tom)`);
+    await max.getByLabel('Employee').click();
+    expect(await max.getByRole('link', { name: 'hotel.pdf' }).count()).toBe(2);
+    await expectUsable(max, 'decision');
+    const hiddenPartOfDecision = async () => {
+      const [field, body] = await Promise.all(
+        ['.fjs-form-field-radio', '.page-body'].map((each) => max.locator(each).boundingBox()),
+      );
+      return Math.max(0, field.y + field.height - body.y - body.height, body.y - field.y);
+    };
+    expect(await hiddenPartOfDecision()).toBe(0);
+    await max.setViewportSize({ ...NARROW, height: 640 });
+    await button(max, 'Complete').click();
+    await max.locator('.remark.problem').waitFor();
+    await expect.poll(hiddenPartOfDecision).toBe(0);
+    await button(max, 'Preview').last().click();
+    await max.locator('.fjs-documentPreview-image[alt="taxi.png"]').waitFor();
+    await max.getByLabel('Yes').check();
+    await max.getByLabel('Amount').fill('100');
+    await button(max, 'Complete').click();
+
+    await tom.locator('.request-timeline').getByText('Completed by Max Keller').waitFor();
+    expect(await tom.locator('.request-part .values').innerText()).toMatch(
+      /^Amount\s128.50 EUR\sTrip\sAbroad\?\sYes\sReceipts\shotel.pdf/,
+    );
+    const download = tom.waitForEvent('download');
+    await tom.getByRole('link', { name: 'hotel.pdf' }).click();
+    expect((await download).suggestedFilename()).toBe('hotel.pdf');
+    await expectUsable(tom, 'submitted');
+  });
+
+  it('opens no event stream before the sign-in', async () => {
+    const page = await browser.openAddress('/tasklist');
+    onTestFinished(() => page.context().close());
+    const stream = page.waitForResponse('**/grevy/events');
+    await page.reload();
+    await page.getByLabel('Username').fill('max');
+    await page.getByLabel('Password').fill(PASSWORD);
+    await page.keyboard.press('Enter');
+    expect((await stream).status()).toBe(200);
+  });
+
+  it.skipIf(process.env['GREVY_RELEASE_TEST'] !== 'true')(
+    'a request goes from its form to the monitor in Firefox, without an error',
+    async () => {
+      const firefox = await MonitorBrowser.startFirefox(server.restAddress);
+      onTestFinished(() => firefox.close());
+      const rita = await signIn('rita', '/tasklist/start/expense-claim', 'en-US', firefox);
+      await rita
+        .locator('input[type=file]')
+        .setInputFiles({ name: 'taxi.png', mimeType: 'image/png', buffer: PIXEL });
+      await button(rita, 'Start').click();
+      const key = await rita.locator('.page .reference').textContent();
+
+      const max = await signIn('max', '/', 'en-US', firefox);
+      await max.locator('[data-row]').click();
+      await max.getByRole('link', { name: 'taxi.png' }).waitFor();
+      await button(max, 'Complete').click();
+      await rita.getByRole('status').getByText('Completed').waitFor();
+
+      const olga = await signIn('olga', `/operate/processes/${key}`, 'en-US', firefox);
+      await drawn(olga);
+      await olga.getByRole('link', { name: 'Tasks', exact: true }).click();
+      await olga.getByRole('link', { name: 'Workload' }).waitFor();
+      await olga.getByRole('button', { name: /^Signed in as/ }).click();
+      await button(olga, 'Sign out').click();
+      await heading(olga, 'Sign in');
+      expect(firefox.takeProblems()).toEqual([]);
+    },
+  );
 
   it('a page that is denied links to the others', async () => {
     const page = await signIn('rita', '/operate');

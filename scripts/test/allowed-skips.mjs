@@ -62,10 +62,11 @@ const REASONS = [
     tests: { 'packages/server/test/private-server.test.ts': 'creates private directories' },
   },
   {
-    reason: 'They download emulators and other runtimes, so only `npm run test:release` switches them on.',
+    reason: 'They need emulators and other runtimes, so only `npm run test:release` switches them on.',
     tests: {
       'e2e/clients/other-runtimes.test.ts': 'under another runtime',
       'e2e/install/platforms.test.ts': '',
+      'e2e/pages/ready-roles.test.ts': 'in Firefox',
     },
   },
   {

@@ -19,6 +19,7 @@ export const LONG_RUNS = {
   'e2e/install/release.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/scaling/moving-streams.test.ts': { GREVY_MOVE_MEGABYTES: 200 },
   'e2e/pages/form-check.test.ts': { GREVY_RANDOM_RUNS: 600 },
+  'e2e/pages/ready-roles.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/simulation/replicated-log.test.ts': { GREVY_RANDOM_RUNS: 1000 },
   'e2e/simulation/whole-cluster.test.ts': { GREVY_RANDOM_RUNS: 36 },
   'packages/broker/test/core/failover.test.ts': { GREVY_RANDOM_RUNS: 100 },

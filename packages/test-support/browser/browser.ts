@@ -14,7 +14,7 @@ const NAMES = [
   'google-chrome',
 ];
 
-export const CHROMIUM = process.env['GREVY_CHROMIUM'] ?? onPath();
+export const CHROMIUM = process.env['GREVY_CHROMIUM'] ?? onPath(NAMES);
 if (CHROMIUM === undefined) {
   console.warn('No Chromium on the PATH or in GREVY_CHROMIUM: the monitor is not tested in a browser.');
 }
@@ -47,6 +47,16 @@ export class MonitorBrowser {
   ): Promise<MonitorBrowser> {
     const browser = await chromium.launch({ executablePath: CHROMIUM ?? '', chromiumSandbox: !isRoot() });
     return new MonitorBrowser(browser, address, issuerUrl, baseUrl);
+  }
+
+  /** An ordinary Firefox, which Playwright drives through WebDriver BiDi. */
+  static async startFirefox(address: string): Promise<MonitorBrowser> {
+    const executablePath = process.env['GREVY_FIREFOX'] ?? onPath(['firefox-esr', 'firefox']);
+    if (executablePath === undefined) throw new Error('No Firefox on the PATH or in GREVY_FIREFOX.');
+    // Playwright 1.66 opens every page with `emulation.setMediaFeaturesOverride`, which Firefox ESR 153 lacks.
+    const { firefox } = await import('playwright-firefox-esr');
+    const browser = await firefox.launch({ channel: 'moz-firefox', executablePath });
+    return new MonitorBrowser(browser, address, undefined, `http://${address}`);
   }
 
   async open(path: string, viewport = WIDE, colorScheme: 'light' | 'dark' = 'light'): Promise<Page> {
@@ -96,6 +106,13 @@ export async function drawn(page: Page): Promise<void> {
   await page.locator('.diagram[data-drawing=drawn] .djs-element').first().waitFor();
 }
 
+/** Shows the controls that a phone keeps behind a button. */
+export async function unfold(page: Page, name: 'Menu' | 'Actions' | 'Options'): Promise<void> {
+  if (page.viewportSize()?.width !== NARROW.width) return;
+  const button = page.getByRole('button', { name, exact: true });
+  if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
+}
+
 /** Hiding the page sends a confirmed action without the five seconds for an undo. */
 export async function skipUndo(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Undo' }).waitFor();
@@ -128,9 +145,9 @@ export function widerThanScreen(page: Page): Promise<readonly string[]> {
   });
 }
 
-function onPath(): string | undefined {
+function onPath(names: readonly string[]): string | undefined {
   const directories = (process.env['PATH'] ?? '').split(delimiter);
-  const files = NAMES.flatMap((name) => directories.map((directory) => join(directory, name)));
+  const files = names.flatMap((name) => directories.map((directory) => join(directory, name)));
   return files.find((file) => {
     try {
       accessSync(file, constants.X_OK);

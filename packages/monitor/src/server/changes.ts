@@ -4,6 +4,7 @@
  */
 import type { Change } from '@grevy/api';
 import { BASE_PATH } from '../base-path.js';
+import { whenSignedIn } from '../sign-in/signed-in.js';
 
 type Connection = 'open' | 'lost';
 type ChangeNotification =
@@ -42,23 +43,39 @@ export function onConnection(listener: (connection: Connection) => void): () => 
 
 export function listenForChanges(): void {
   otherTabs.onmessage = ({ data }: MessageEvent<ChangeNotification>) => hear(data);
-  // Locks exist only where the browser trusts the connection: on this machine, or with TLS.
-  if ('locks' in navigator) void navigator.locks.request(LOCK, () => new Promise<never>(connect));
-  else connect();
+  void keepConnected();
   addEventListener('online', () => hear({ change: ANYTHING, event: undefined }));
 }
 
-function connect(): void {
+async function keepConnected(): Promise<never> {
+  for (;;) {
+    await whenSignedIn();
+    // Locks exist only where the browser trusts the connection: on this machine, or with TLS.
+    await ('locks' in navigator ? navigator.locks.request(LOCK, listenUntilClosed) : listenUntilClosed());
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+  }
+}
+
+function listenUntilClosed(): Promise<void> {
   const stream = new EventSource(EVENTS);
   stream.addEventListener('change', ({ data, lastEventId }: MessageEvent<string>) =>
     tell({ change: JSON.parse(data) as Change, event: lastEventId }),
   );
   stream.onopen = () => tell({ connection: 'open' });
-  stream.onerror = () => {
-    tell({ connection: 'lost' });
-    // It tries again by itself, except after a response that is no stream, such as that of a proxy.
-    if (stream.readyState === EventSource.CLOSED) setTimeout(connect, RETRY_MS);
-  };
+  return new Promise((resolve) => {
+    const close = () => {
+      removeEventListener('beforeunload', close);
+      stream.close();
+      resolve();
+    };
+    // Firefox logs an error for a stream that is still open when a navigation begins.
+    addEventListener('beforeunload', close);
+    stream.onerror = () => {
+      tell({ connection: 'lost' });
+      // The browser tries again by itself, except after a response that is no stream, such as that of a proxy.
+      if (stream.readyState === EventSource.CLOSED) close();
+    };
+  });
 }
 
 function tell(notification: ChangeNotification): void {
