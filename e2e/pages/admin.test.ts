@@ -113,8 +113,10 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', { timeout: 120_00
       await button(dialog, name).click();
       await dialog.waitFor({ state: 'detached' });
     };
-    await button(page, 'New user…').click();
+    await page.getByRole('heading', { level: 1, name: 'Ready roles' }).waitFor();
     expect(new URL(page.url()).pathname).toBe('/admin');
+    await page.getByRole('link', { name: 'Users', exact: true }).click();
+    await button(page, 'New user…').click();
     browser.takeProblems();
     await dialog.getByLabel('Username').fill('ann');
     await dialog.getByLabel('Name', { exact: true }).fill(NAME);

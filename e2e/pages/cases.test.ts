@@ -5,7 +5,13 @@ import { startServer } from '@grevy/test-support/server/running-server';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { basic } from '@grevy/test-support/server/configured-api';
 import { seriousFindings } from '@grevy/test-support/browser/accessibility';
-import { CHROMIUM, MonitorBrowser, NARROW, widerThanScreen } from '@grevy/test-support/browser/browser';
+import {
+  CHROMIUM,
+  MonitorBrowser,
+  NARROW,
+  widerThanScreen,
+  unfold,
+} from '@grevy/test-support/browser/browser';
 import { button, heading } from './office.js';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
@@ -191,6 +197,7 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
   it('tells a reader on a phone which permissions are missing', async () => {
     const page = await signIn('rita', `/processes/${key}`, NARROW);
     await page.locator('.document', { hasText: /taxi\.pdf.*READ on DOCUMENT/ }).waitFor();
+    await unfold(page, 'Actions');
     for (const name of ['Fix and retry…', 'Edit…', 'Add…', 'Play', 'Move tokens…', 'Migrate…', 'Cancel…'])
       expect(await button(page, name).getAttribute('title'), name).toMatch(/_PROCESS_INSTANCE/);
     await page.keyboard.press('r');

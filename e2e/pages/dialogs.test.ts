@@ -3,7 +3,14 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
 import { seriousFindings } from '@grevy/test-support/browser/accessibility';
-import { CHROMIUM, MonitorBrowser, NARROW, WIDE, widerThanScreen } from '@grevy/test-support/browser/browser';
+import {
+  CHROMIUM,
+  MonitorBrowser,
+  NARROW,
+  WIDE,
+  widerThanScreen,
+  unfold,
+} from '@grevy/test-support/browser/browser';
 import { Shop } from '@grevy/test-support/browser/shop';
 
 let server: RunningServer;
@@ -57,6 +64,7 @@ describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', { timeout:
       ['process', ['Start instance…']],
     ] as const)('on the page with the %s', async (name, buttons) => {
       const page = await browser.open(paths[name], viewport, theme);
+      if (name === 'job') await unfold(page, 'Actions');
       for (const button of buttons) {
         await page.getByRole('button', { name: button, exact: true }).first().click();
         // The page behind the dialogs stays the same, so it is checked once.

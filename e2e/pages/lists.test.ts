@@ -6,7 +6,15 @@ import { createServer } from 'node:http';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
-import { CHROMIUM, drawn, MonitorBrowser, NARROW, skipUndo, WIDE } from '@grevy/test-support/browser/browser';
+import {
+  CHROMIUM,
+  drawn,
+  MonitorBrowser,
+  NARROW,
+  skipUndo,
+  WIDE,
+  unfold,
+} from '@grevy/test-support/browser/browser';
 import { CARD_ERROR, modelFile, Shop } from '@grevy/test-support/browser/shop';
 
 let server: RunningServer;
@@ -42,6 +50,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       // One action waits for the five seconds to pass.
       if (viewport === NARROW) await skipUndo(page);
       await page.getByText('Retried 3 incidents.').waitFor();
+      await unfold(page, 'Menu');
       await page.getByRole('link', { name: 'Operations', exact: true }).click();
       await page.getByRole('heading', { name: 'Past batch operations' }).waitFor();
       await page.getByText('Retry 3 incidents').first().waitFor();
@@ -93,6 +102,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await dialog.getByRole('button', { name: 'Start instance' }).click();
       await page.getByRole('link', { name: 'View instance' }).click();
       await page.getByText('"B-4"').waitFor();
+      await unfold(page, 'Actions');
       await page.getByRole('button', { name: 'Cancel…' }).click();
       await page.getByRole('button', { name: 'Cancel instance' }).click();
       await skipUndo(page);

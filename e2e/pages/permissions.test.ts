@@ -8,6 +8,7 @@ import {
   MonitorBrowser,
   NARROW,
   skipUndo,
+  unfold,
   WIDE,
   widerThanScreen,
 } from '@grevy/test-support/browser/browser';
@@ -89,6 +90,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', { ti
   it('names the missing permission on a phone, before anything is confirmed', async () => {
     const grants = [['PROCESS_DEFINITION', 'claim', ...READ, 'UPDATE_PROCESS_INSTANCE']];
     const page = await signInWith('Ana', grants, '/processes?process=claim', NARROW);
+    await unfold(page, 'Menu');
     expect(await entriesOf(page)).toEqual(['Home', 'Instances', 'Messages', 'Operations', 'Connectors']);
     expect(await markedOf(page)).toBe('Instances');
 
@@ -170,7 +172,7 @@ process payout
     await page.close();
   });
 
-  it('opens large diagrams of a migration whole, and says when the migration has ended', async () => {
+  it('opens large diagrams of a migration with readable labels, and says when the migration has ended', async () => {
     const grants = [
       ['PROCESS_DEFINITION', 'claim', ...READ, 'UPDATE_PROCESS_INSTANCE'],
       ['BATCH', '*', 'CREATE', 'READ'],
@@ -189,6 +191,22 @@ process payout
 
     await open(page, '/processes?process=claim');
     await button(page, 'Migrate…').click();
+    const selected = page.locator('.side-by-side .djs-shape.is-selected');
+    await page.getByRole('button', { name: /unchanged elements$/ }).click();
+    await page.locator('.mapping select').nth(15).focus();
+    for (const viewport of [WIDE, NARROW]) {
+      await page.setViewportSize(viewport);
+      const areReadable = () =>
+        selected.evaluateAll((shapes) =>
+          shapes.map((shape) => {
+            const frame = shape.closest('svg').getBoundingClientRect();
+            const { left, right } = shape.getBoundingClientRect();
+            return left >= frame.left && right <= frame.right && shape.getCTM().a >= 0.8;
+          }),
+        );
+      await expect.poll(areReadable, WAIT).toEqual([true, true]);
+    }
+    for (const each of await button(page, 'Show whole diagram').all()) await each.click();
     for (const viewport of [NARROW, WIDE]) {
       await page.setViewportSize(viewport);
       await expect.poll(() => areWhole(page), WAIT).toEqual([true, true]);

@@ -9,6 +9,7 @@ import {
   expectMarkIsVisible,
   MonitorBrowser,
   NARROW,
+  unfold,
   WIDE,
   widerThanScreen,
 } from '@grevy/test-support/browser/browser';
@@ -83,6 +84,24 @@ describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
   it('has a row in the history for branches that wait for others', async () => {
     const page = await browser.open(`/processes/${keys.order}`);
     await page.locator('.lane.l-wait').getByText('All ready').waitFor();
+    await page.close();
+  });
+
+  it('leaves three quarters of a phone to the content, and covers no part of a diagram', async () => {
+    const page = await browser.open(`/processes/${keys.order}`, NARROW);
+    const boxOf = (selector: string) => page.locator(selector).first().boundingBox();
+    await drawn(page);
+    expect((await boxOf('.why')).y).toBeLessThan(NARROW.height / 4);
+    const canvas = await boxOf('.djs-container');
+    for (const cover of ['.zoom', '.bjs-powered-by'])
+      expect((await boxOf(cover)).y).toBeGreaterThanOrEqual(canvas.y + canvas.height);
+
+    await unfold(page, 'Actions');
+    await unfold(page, 'Menu');
+    expect([...(await widerThanScreen(page)), ...(await seriousFindings(page))]).toEqual([]);
+    await page.getByRole('link', { name: 'Instances', exact: true }).click();
+    await page.getByText('4 instances').waitFor();
+    expect((await boxOf('.instances .list')).y).toBeLessThan(NARROW.height / 4);
     await page.close();
   });
 

@@ -182,6 +182,9 @@ function Access({
   return (
     <>
       {isIncomplete && <p class="note">Groups, roles and tenants that you may not read are left out.</p>}
+      <Section title="Ready roles" action={grantRole}>
+        <ReadyRoleTable rows={readyRoles} of={owner} whenEmpty="No ready roles." />
+      </Section>
       <Section title="Member of" action={join}>
         <Table
           rows={memberships}
@@ -201,9 +204,6 @@ function Access({
           }
           whenEmpty="Not a member of anything."
         />
-      </Section>
-      <Section title="Ready roles" action={grantRole}>
-        <ReadyRoleTable rows={readyRoles} of={owner} whenEmpty="No ready roles." />
       </Section>
       <Section title={`What this ${IDENTITY_KINDS[owner.type].noun} may do`} action={grant}>
         <AuthorizationTable rows={authorizations} of={owner} whenEmpty="No permissions." />

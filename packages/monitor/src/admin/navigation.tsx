@@ -1,6 +1,7 @@
 /** The screens of the admin page and the links to the other pages, as far as the person may use them. */
 import type { SignedInUser } from '@grevy/api';
 import { IDENTITY_KINDS, STORED_TYPES } from '@grevy/api/identity';
+import { Disclosure } from '../parts/disclosure.js';
 import { pagesOf } from '../sign-in/pages.js';
 import { missingPermissionOf, type Needs } from '../sign-in/permissions.js';
 import { ADMIN, AUTHORIZATIONS, READY_ROLES_SCREEN } from './address.js';
@@ -15,13 +16,14 @@ interface Screen {
 
 const READS_AUTHORIZATIONS: Needs = [['AUTHORIZATION', 'READ', '*']];
 
+/** The admin page opens on the first of these that the person may use. */
 export const SCREENS: readonly Screen[] = [
+  { name: READY_ROLES_SCREEN, title: 'Ready roles', needs: READS_AUTHORIZATIONS },
   ...STORED_TYPES.map((type): Screen => ({
     name: IDENTITY_KINDS[type].plural,
     title: titleOf(type),
     needs: [[type, 'READ']],
   })),
-  { name: READY_ROLES_SCREEN, title: 'Ready roles', needs: READS_AUTHORIZATIONS },
   { name: AUTHORIZATIONS, title: 'Authorizations', needs: [['AUTHORIZATION', 'READ']] },
 ];
 
@@ -31,13 +33,16 @@ export function usableScreens(user: SignedInUser | null): readonly Screen[] {
 
 export function Screens({ user, current }: { user: SignedInUser | null; current: string }) {
   return (
-    <nav aria-label="Screens">
-      {usableScreens(user).map(({ name, title }) => (
-        <a key={name} href={`${ADMIN}/${name}`} aria-current={name === current ? 'page' : undefined}>
-          {title}
-        </a>
-      ))}
-    </nav>
+    <>
+      <Disclosure key={current} label="Menu" icon="menu" />
+      <nav aria-label="Screens">
+        {usableScreens(user).map(({ name, title }) => (
+          <a key={name} href={`${ADMIN}/${name}`} aria-current={name === current ? 'page' : undefined}>
+            {title}
+          </a>
+        ))}
+      </nav>
+    </>
   );
 }
 

@@ -1,7 +1,7 @@
 /** bpmn-js with our colours. They are custom properties, so a change of theme needs no new picture. */
 import NavigatedViewer from 'bpmn-js/lib/NavigatedViewer';
 import { type Badge, badgeElement, badgePosition, badgesByElement } from './badges.js';
-import { fit } from './fit.js';
+import { fit, type Framing } from './fit.js';
 import { keepWordsWhole, type TextRendererService, textStyles } from './labels.js';
 import type { CanvasService, EventBusService, OverlaysService, RegistryService } from './services.js';
 
@@ -11,7 +11,7 @@ export type Marks = Readonly<Record<string, readonly string[]>>;
 /** What a picture shows at first if it is too large to be read as a whole. */
 export interface Opening {
   readonly focus: string | undefined;
-  readonly isWhole: boolean;
+  readonly framing: Framing;
 }
 
 const COLOURS = {
@@ -21,6 +21,7 @@ const COLOURS = {
 };
 const BADGES = 'grevy-badge';
 const ZOOM_STEP = 1.25;
+const FOCUS_PADDING_PX = 12;
 
 export class Canvas {
   readonly #viewer: NavigatedViewer;
@@ -30,12 +31,9 @@ export class Canvas {
   /** What is at each element, and its text. */
   readonly #badges = new Map<string, { readonly text: string; readonly html: HTMLElement }>();
   #focus: string | undefined;
-  #isWhole = false;
+  #framing: Framing = 'overview';
 
-  private constructor(
-    private readonly box: HTMLElement,
-    onPick: (elementId: string | undefined) => void,
-  ) {
+  private constructor(box: HTMLElement, onPick: (elementId: string | undefined) => void) {
     this.#viewer = new NavigatedViewer({
       container: box,
       bpmnRenderer: COLOURS,
@@ -53,12 +51,12 @@ export class Canvas {
   static async draw(
     box: HTMLElement,
     xml: string,
-    { focus, isWhole }: Opening,
+    { focus, framing }: Opening,
     onPick: (elementId: string | undefined) => void,
   ): Promise<Canvas> {
     const canvas = new Canvas(box, onPick);
     canvas.#focus = focus;
-    canvas.#isWhole = isWhole;
+    canvas.#framing = framing;
     try {
       await canvas.#viewer.importXML(xml);
     } catch (error) {
@@ -75,20 +73,25 @@ export class Canvas {
     this.#viewer.destroy();
   }
 
-  /** Where nobody knew before what has to be seen. */
+  /** An overview stays at its first focus, because its numbers change all the time. A detail follows the focus. */
   focusOn(elementId: string | undefined): void {
-    if (this.#focus !== undefined || elementId === undefined) return;
-    this.#focus = elementId;
-    this.fit();
+    if (elementId === undefined) return;
+    if (this.#focus === undefined) {
+      this.#focus = elementId;
+      this.fit();
+    } else if (this.#framing === 'detail' && this.#registry.get(elementId) !== undefined) {
+      this.#focus = elementId;
+      this.#canvas.scrollToElement(elementId, FOCUS_PADDING_PX);
+    }
   }
 
   fit(): void {
     if (this.#canvas.getRootElement() !== undefined)
-      fit(this.#canvas, this.#registry, this.box, this.#focus, this.#isWhole);
+      fit(this.#canvas, this.#registry, this.#focus, this.#framing);
   }
 
   showWhole(): void {
-    this.#isWhole = true;
+    this.#framing = 'whole';
     this.fit();
   }
 

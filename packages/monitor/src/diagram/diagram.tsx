@@ -17,8 +17,7 @@ interface DiagramProps {
   readonly badges: readonly Badge[];
   /** What has to be seen if the picture is too large. */
   readonly focus: string | undefined;
-  /** Shows all of a large picture at first, instead of the part around the focus. */
-  readonly opensWhole?: boolean;
+  readonly framing?: Opening['framing'];
   readonly onPick: (elementId: string | undefined) => void;
   /** Where tokens may be dragged; undefined where they stay. */
   readonly moves?: Moves | undefined;
@@ -40,7 +39,7 @@ export function Diagram({
   marks,
   badges,
   focus,
-  opensWhole = false,
+  framing = 'overview',
   onPick,
   moves,
   label,
@@ -62,7 +61,7 @@ export function Diagram({
     if (model === undefined || place === null) return undefined;
     let isGone = false;
     setDrawing('drawing');
-    draw(model.xml, place, { focus, isWhole: opensWhole }, (elementId) => pick.current(elementId)).then(
+    draw(model.xml, place, { focus, framing }, (elementId) => pick.current(elementId)).then(
       (drawn) => {
         if (isGone) {
           drawn.close();

@@ -2,27 +2,31 @@
 import type { Box, CanvasService, RegistryService } from './services.js';
 
 const MAX_SCALE = 1.15;
-/** Below it, names cannot be read. */
-const MIN_SCALE = 0.55;
-const READABLE_SCALE = 0.62;
+/** A diagram that would be smaller than `min` as a whole is cropped, and shown at the scale `cropped`. */
+const SCALES = {
+  whole: { min: 0, cropped: 0 },
+  overview: { min: 0.55, cropped: 0.62 },
+  detail: { min: 0.8, cropped: 0.9 },
+};
 const NARROW_PX = 500;
 
-/** @param isWhole shows all of the picture even if its names become too small to read */
+/** `detail` is for pages on which people choose elements by their labels. */
+export type Framing = keyof typeof SCALES;
+
 export function fit(
   canvas: CanvasService,
   registry: RegistryService,
-  { clientWidth: width, clientHeight: height }: HTMLElement,
   focus: string | undefined,
-  isWhole: boolean,
+  framing: Framing,
 ): void {
-  if (width === 0 || height === 0) return;
   canvas.resized();
-  const { inner } = canvas.viewbox();
-  if (inner.width === 0 || inner.height === 0) return;
+  const { inner, outer } = canvas.viewbox();
+  const { width, height } = outer;
+  if (width === 0 || height === 0 || inner.width === 0 || inner.height === 0) return;
   const edge = width < NARROW_PX ? 12 : 28;
-  const whole = Math.min((width - 2 * edge) / inner.width, (height - 36) / inner.height, MAX_SCALE);
-  const isCropped = !isWhole && whole < MIN_SCALE;
-  const scale = isCropped ? READABLE_SCALE : whole;
+  const whole = Math.min((width - 2 * edge) / inner.width, (height - 24) / inner.height, MAX_SCALE);
+  const isCropped = whole < SCALES[framing].min;
+  const scale = isCropped ? SCALES[framing].cropped : whole;
   const center = isCropped
     ? readableCenter(inner, { width: width / scale, height: height / scale }, edge / scale, focusOf())
     : { x: inner.x + inner.width / 2, y: inner.y + inner.height / 2 };

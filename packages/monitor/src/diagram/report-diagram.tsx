@@ -23,7 +23,7 @@ export function ReportDiagram({ xml, name, focus, marks, badges }: ReportDiagram
     const place = box.current;
     if (place === null) return undefined;
     const drawing = (HAS_PICTURE.test(xml) ? Promise.resolve(xml) : laidOut(xml))
-      .then((text) => Canvas.draw(place, text, { focus, isWhole: false }, () => undefined))
+      .then((text) => Canvas.draw(place, text, { focus, framing: 'overview' }, () => undefined))
       .catch(() => undefined);
     void drawing.then((canvas) => {
       canvas?.show(marks, badges);

@@ -20,8 +20,9 @@ export interface Box extends Point {
 
 export interface CanvasService {
   resized(): void;
-  viewbox(): Box & { readonly inner: Box };
+  viewbox(): Box & { readonly inner: Box; readonly outer: Pick<Box, 'width' | 'height'> };
   viewbox(box: Box): void;
+  scrollToElement(id: string, paddingPx: number): void;
   zoom(): number;
   zoom(level: number, center: 'auto'): void;
   addMarker(id: string, name: string): void;

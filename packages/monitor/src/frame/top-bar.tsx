@@ -1,6 +1,7 @@
 /** The bar above every screen: the navigation, the search, and the health of the server. */
 import { HOME } from '../address.js';
 import { timeZoneText, utcOffsetText } from '../format/times.js';
+import { Disclosure } from '../parts/disclosure.js';
 import { Logo, ThemeAndHelp, UserButton } from '../parts/top-bar-parts.js';
 import { openDialog } from '../parts/stage.js';
 import { Search } from '../search/search.js';
@@ -18,6 +19,7 @@ export function TopBar({ screen, health }: { screen: Screen; health: Health }) {
         <Logo />
         <b>Grevy</b>
       </a>
+      <Disclosure key={location.href} label="Menu" icon="menu" />
       <Navigation current={screen} health={health} />
       <Search />
       <div class="top-end">

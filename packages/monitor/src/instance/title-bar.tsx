@@ -9,6 +9,7 @@ import { MakeTest } from '../dialogs/make-test.js';
 import { MoveTokens } from '../dialogs/move-tokens.js';
 import type { Model } from '../diagram/model.js';
 import { Migrate } from '../migration/migrate.js';
+import { Disclosure } from '../parts/disclosure.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
@@ -72,6 +73,7 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
             )}
         </p>
       </div>
+      {!isPast && <Disclosure label="Actions" />}
       <div class="end">
         {isPast ? (
           <p class="as-of" role="status">

@@ -14,6 +14,7 @@ import { NEEDS } from '../sign-in/needs.js';
 import { resolveCommand } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
 import { timeText } from '../format/times.js';
+import { Disclosure } from '../parts/disclosure.js';
 import { BatchActions } from './batch-actions.js';
 import { ExportDialog } from './export-dialog.js';
 import { DEFAULT_FILTER, EVERYTHING, parsedFilter } from './filter.js';
@@ -138,6 +139,7 @@ export function InstanceTable({
     <section class="instances" aria-label="Instances">
       <div class="filter">
         <FilterLine text={text} />
+        <Disclosure label="Options" />
         <div class="filter-controls">
           <FilterControls text={text} />
           <SortChoice query={address.query} />

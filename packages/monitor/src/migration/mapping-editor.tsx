@@ -1,4 +1,4 @@
-/** Both versions side by side, and a table that says where each element goes. */
+/** The diagrams of both versions, and a table that says where each element goes. */
 import { useState } from 'preact/hooks';
 import type { Badge } from '../diagram/badges.js';
 import { Diagram } from '../diagram/diagram.js';
@@ -26,6 +26,7 @@ export function SideBySide(props: MappingProps & { sourceName: string; targetNam
   const changed = [...source.elements.keys()].filter((id) => mapping.get(id) !== id);
   const targetIdOf = (id: string | undefined) => mapping.get(id ?? '') ?? '';
   const isLost = (id: string) => targetIdOf(id) === '' && tokens.has(id);
+  const focusId = selectedId ?? [...tokens.keys()].find(isLost) ?? [...tokens.keys()].at(-1);
   const marksOf = (marks: readonly (readonly [string, string])[], pickedId: string | undefined) => ({
     ...Object.fromEntries(marks.map(([id, mark]) => [id, [mark]])),
     ...(pickedId !== undefined && { [pickedId]: ['m-active', 'is-selected'] }),
@@ -47,13 +48,13 @@ export function SideBySide(props: MappingProps & { sourceName: string; targetNam
         <Diagram
           model={source}
           look="whole"
-          opensWhole
+          framing="detail"
           marks={marksOf(
             changed.map((id) => [id, isLost(id) ? 'm-incident' : 'm-idle']),
             selectedId,
           )}
           badges={[...tokens.keys()].map((id) => badgeOf(id, id))}
-          focus={undefined}
+          focus={focusId}
           onPick={(id) => onSelect(source.elements.has(id ?? '') ? id : undefined)}
           label={`Diagram of the source, ${sourceName}`}
         />
@@ -63,13 +64,13 @@ export function SideBySide(props: MappingProps & { sourceName: string; targetNam
         <Diagram
           model={target}
           look="whole"
-          opensWhole
+          framing="detail"
           marks={marksOf(
             changed.map((id) => [targetIdOf(id), 'm-idle']),
             targetIdOf(selectedId),
           )}
           badges={[...tokens.keys()].map((id) => badgeOf(id, targetIdOf(id)))}
-          focus={undefined}
+          focus={targetIdOf(focusId) || undefined}
           onPick={mapTo}
           label={`Diagram of the target, ${targetName}`}
         />

@@ -36,6 +36,7 @@ const SHAPES = {
   close: line('m3.5 3.5 9 9m0-9-9 9'),
   plus: line('M8 3v10M3 8h10'),
   minus: line('M3 8h10'),
+  menu: line('M2 3.5h12M2 8h12M2 12.5h12'),
   fit: line('M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10'),
   user: line('M8 8a3 3 0 1 0 0-6 3 3 0 0 0 0 6zM2.5 14.5a5.5 5 0 0 1 11 0'),
   theme: (

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
-import { CHROMIUM, drawn, MonitorBrowser, NARROW, WIDE } from '@grevy/test-support/browser/browser';
+import { CHROMIUM, drawn, MonitorBrowser, NARROW, WIDE, unfold } from '@grevy/test-support/browser/browser';
 import { CARD_ERROR, Shop } from '@grevy/test-support/browser/shop';
 
 const AD_HOC = `
@@ -111,6 +111,7 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
       await page.getByText('Undone. Nothing was changed.').waitFor();
       await page.getByText('No worker is polling for ‘check-stock’').waitFor();
 
+      await unfold(page, 'Actions');
       await page.getByRole('button', { name: 'Move tokens…' }).click();
       await dialog.getByLabel(/^To/).selectOption('Notify customer');
       await dialog.getByText('Show CLI command and API request').click();
@@ -132,6 +133,7 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
       await page.getByRole('button', { name: /^total/ }).click();
       await page.locator('.var-more li').nth(1).waitFor();
 
+      await unfold(page, 'Actions');
       await page.getByRole('button', { name: 'Cancel…' }).click();
       await page
         .getByRole('dialog')
