@@ -157,6 +157,10 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
       'decide.form': formOf(
         'decide',
         { type: 'text', text: 'From **{{employee}}** ([profile](https://example.com/{{employee}}))' },
+        {
+          type: 'html',
+          content: '<p>{{employee}}@example.com {{#loop [{employee: "row"}] }} {{employee}}{{/loop}}</p>',
+        },
         { type: 'documentPreview', label: 'Receipts', dataSource: '=files' },
         { type: 'radio', key: 'approved', label: 'Approved?', values, validate: { required: true } },
         amount,
@@ -195,6 +199,7 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
     expect(await max.getByRole('link', { name: 'profile' }).getAttribute('href')).toBe(
       'https://example.com/tom',
     );
+    await max.getByText('tom@example.com row').waitFor();
     expect(await max.getByLabel('Employee').inputValue()).toBe(`${name} (tom)`);
     await max.getByLabel('Employee').click();
     expect(await max.getByRole('link', { name: 'hotel.pdf' }).count()).toBe(2);

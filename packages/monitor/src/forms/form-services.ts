@@ -20,6 +20,7 @@ import { namesIn } from './form-feel.js';
 import { translate } from './form-texts.js';
 import { isInvalidEntry, isLongNumber, withLongNumbersAsText } from './form-values.js';
 import { escapeMarkdown } from './markdown.js';
+import { type People, PEOPLE_VARIABLE } from './named-people.js';
 import { allComponents, type Component, FIELD_TYPES } from './schema.js';
 
 const FIELDS = {
@@ -45,10 +46,10 @@ interface FieldFactory {
 }
 
 /** A module for the injector of form-js. */
-export function servicesOf(schema: Component): object {
+export function servicesOf(schema: Component, people: People): object {
   return {
     translate: ['value', translate],
-    templating: ['value', templatingOf(schema)],
+    templating: ['value', templatingOf(schema, people)],
     expressionLanguage: [
       'factory',
       ['eventBus', (eventBus: unknown) => expressionLanguageOf(schema, eventBus)],
@@ -143,7 +144,7 @@ function expressionLanguageOf(schema: Component, eventBus: unknown): FeelExpress
 }
 
 /** Values that a text inserts with `{{…}}` stay text. A text that is one expression is Markdown as a whole. */
-function templatingOf(schema: Component): FeelersTemplating {
+function templatingOf(schema: Component, people: People): FeelersTemplating {
   const markdownTexts = new Set(
     allComponents(schema).flatMap(({ type, text = '' }) =>
       type === 'text' && !text.startsWith('=') ? [text] : [],
@@ -153,6 +154,10 @@ function templatingOf(schema: Component): FeelersTemplating {
   const templating = new FeelersTemplating();
   const evaluate = templating.evaluate.bind(templating);
   templating.evaluate = (template, context, options) =>
-    evaluate(template, context, markdownTexts.has(template) ? { ...options, sanitizer } : options);
+    evaluate(
+      template,
+      { ...context, [PEOPLE_VARIABLE]: [...people.values()] },
+      markdownTexts.has(template) ? { ...options, sanitizer } : options,
+    );
   return templating;
 }

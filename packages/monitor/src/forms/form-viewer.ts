@@ -93,7 +93,7 @@ export class FormViewer {
       container,
       // Otherwise the last 300 ms of typing are missing from drafts and submissions.
       debounce: false,
-      additionalModules: [servicesOf(this.#schema)],
+      additionalModules: [servicesOf(this.#schema, people)],
       properties: { ariaLabel: texts.form.label, textLinkTarget: '_blank' },
     };
     this.#form = new Form(options);

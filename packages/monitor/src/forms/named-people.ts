@@ -9,6 +9,9 @@ export interface NamedPerson {
 /** By the variable or the path that holds the username. */
 export type People = ReadonlyMap<string, NamedPerson>;
 
+/** The templates of a form find the list of its people under this name. */
+export const PEOPLE_VARIABLE = '_people_';
+
 const TEMPLATES = ['text', 'content', 'label', 'description'];
 
 /** Tags, link targets and code keep the username. So does an insertion that is no word of its own, as in an e-mail address. */
@@ -18,10 +21,10 @@ const INSERTION =
 export function withNamesOfPeople(component: Component, people: People): Component {
   if (people.size === 0) return component;
   const named = (written: string, path = ''): string => {
-    const person = people.get(path.trim());
-    if (person === undefined) return written;
+    const position = [...people.keys()].indexOf(path.trim()) + 1;
+    const person = `${PEOPLE_VARIABLE}[${position}]`;
     // The value may be another one after an edit, or in a row of a list.
-    return `{{if ${path} = ${feelString(person.username)} then ${feelString(person.name)} else ${path}}}`;
+    return position === 0 ? written : `{{if ${path} = ${person}.username then ${person}.name else ${path}}}`;
   };
   const templates = Object.entries(component).flatMap(([property, text]) =>
     TEMPLATES.includes(property) && typeof text === 'string' && !text.startsWith('=')
@@ -35,9 +38,4 @@ export function withNamesOfPeople(component: Component, people: People): Compone
     ...(type === 'textfield' && { person: people.get(key) }),
     ...(components && { components: components.map((each) => withNamesOfPeople(each, people)) }),
   };
-}
-
-/** Braces are escaped too, because they would end the insertion. */
-function feelString(text: string): string {
-  return `"${text.replace(/["\\{}\p{Cc}]/gu, (each) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`)}"`;
 }

@@ -130,7 +130,9 @@ describe('a request', () => {
   it('is delayed by an incident, whose message it does not show, and can be canceled', async () => {
     const key = await start(ana, { team: 4711 });
     await requestOf(ana, key).toMatchObject({ state: 'DELAYED', steps: [{ name: 'Check' }] });
-    expect(JSON.stringify((await get(ana, key)).body)).not.toMatch(/expression|team/i);
+    const { history, ...request } = (await get(ana, key)).body;
+    expect(history.submitted.map(({ value }) => value).sort()).toEqual(['"ana"', '4711']);
+    expect(JSON.stringify([request, history.timeline])).not.toMatch(/expression|team/i);
     await post(ADMIN, `/process-instances/${key}/cancellation`);
     await requestOf(ana, key).toMatchObject({ state: 'CANCELED', steps: [], outcome: null });
   });

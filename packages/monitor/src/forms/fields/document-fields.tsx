@@ -7,6 +7,7 @@ import {
   FilePicker,
   FormContext,
   Label,
+  LocalExpressionContext,
   useExpressionEvaluation,
 } from '@bpmn-io/form-js-viewer';
 import type { ComponentChild, Context } from 'preact';
@@ -28,11 +29,14 @@ interface Services {
 const Preview = DocumentPreview as unknown as (props: PreviewProps) => ComponentChild;
 const Picker = FilePicker as unknown as (props: FieldProps<object>) => ComponentChild;
 const SERVICES = FormContext as unknown as Context<Services>;
+const Scope = (LocalExpressionContext as unknown as Context<{ readonly data: Data }>).Provider;
 
 export function DocumentsField(props: PreviewProps) {
   const { field, domId } = props;
-  const { dataSource = '' } = field;
-  const documents = listOf(useExpressionEvaluation(dataSource));
+  const source: unknown = useExpressionEvaluation(field.dataSource ?? '');
+  // If the form has a file picker for the same variable, the value is the key of that picker's files.
+  const picked = useFiles(source).filter(isUploaded).map(expectedReferenceOf);
+  const documents = [...listOf(source), ...picked];
   if (documents.length === 0) return <Preview {...props} />;
   return (
     <div class="fjs-form-field" role="group" aria-labelledby={`${domId}-label`}>
@@ -42,11 +46,13 @@ export function DocumentsField(props: PreviewProps) {
           isData(document) &&
           hasAddress(document) && (
             <DocumentRow key={`${index} ${addressOf(document)}`} document={document}>
-              <Preview
-                {...props}
-                domId={`${domId}-${index}`}
-                field={{ ...field, label: '', dataSource: `=[(${dataSource.slice(1)}\n)[${index + 1}]]` }}
-              />
+              <Scope value={{ data: { document } }}>
+                <Preview
+                  {...props}
+                  domId={`${domId}-${index}`}
+                  field={{ ...field, label: '', dataSource: '=[document]' }}
+                />
+              </Scope>
             </DocumentRow>
           ),
       )}
@@ -58,7 +64,7 @@ DocumentsField.config = DocumentPreview.config;
 
 /** A file picker that cannot be changed lists its documents in place of its button. */
 export function FilePickerField(props: FieldProps<object>) {
-  const files = useContext(SERVICES).getService('fileRegistry').getFiles(props.value);
+  const files = useFiles(props.value);
   const isListed = (props.readonly || props.disabled) && files.every(isUploaded);
   const documents = isListed ? files.map(expectedReferenceOf).filter(hasAddress) : [];
   return (
@@ -72,6 +78,10 @@ export function FilePickerField(props: FieldProps<object>) {
 }
 
 FilePickerField.config = FilePicker.config;
+
+function useFiles(key: unknown): readonly File[] {
+  return useContext(SERVICES).getService('fileRegistry').getFiles(key);
+}
 
 function DocumentRow({ document, children: preview }: { document: Data; children?: ComponentChild }) {
   const [isOpen, setOpen] = useState(false);
