@@ -126,6 +126,7 @@ describe('a published set-up', { timeout: 180_000 }, () => {
 
     await runInstance(server);
     await expectHealthy(server);
+    expect(server.output()).toMatch(/Starting Grevy \d+\.\d+/);
     expect(server.output()).toContain('Compatibility: 8.9 (started as camunda)');
     expect(server.output()).toContain(`Data directory: ${join(image.root, 'camunda/data')}`);
     expect(await statusUnderName(server, 'orchestration:8080')).toBe(200);

@@ -26,13 +26,14 @@ describe('commands against a running server', () => {
 
   it('status shows the cluster', async () => {
     const { stdout } = await grevy(['status']);
-    expect(stdout).toBe(`Cluster size: 1
+    expect(stdout.replace(/:\d+\n/, ':PORT\n')).toBe(`Gateway: 127.0.0.1:PORT
+Cluster size: 1
 Partitions count: 1
 Replication factor: 1
-Gateway version: 8.3.13
+Gateway version: 8.3.13 (of the Camunda API)
 Brokers:
-  Broker 0 - 0.0.0.0:26501
-    Version: 8.3.13
+  Broker 0
+    Version: 8.3.13 (of the Camunda API)
     Partition 1 : Leader, Healthy
 `);
   });

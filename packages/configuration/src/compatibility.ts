@@ -78,9 +78,9 @@ function newerSetting(given: readonly GivenSetting[], profiles: ReadonlySet<stri
       (flat.endsWith('classname') && NEWER_EXPORTER_CLASS.test(String(raw)))
     );
   });
-  if (setting !== undefined) return `${nameOf(setting)} came after 8.3`;
+  if (setting !== undefined) return `implied by ${nameOf(setting)}`;
   const profile = NEWER_PROFILES.find((each) => profiles.has(each));
-  return profile && `the profile ${profile} came after 8.3`;
+  return profile && `implied by the profile ${profile}`;
 }
 
 /** A set-up for 8.3 with a stray newer setting: `server.port` cannot be the REST port, and nothing else is for management. */

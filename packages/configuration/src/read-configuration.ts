@@ -4,6 +4,7 @@ import { applyCompatibility } from './compatibility.js';
 import type { Configuration } from './configuration.js';
 import { problemsOfAuthentication } from './authentication-mode.js';
 import { ConfigurationError } from './configuration-error.js';
+import { emptySecretNotices } from './report/empty-secrets.js';
 import { noticesOf } from './report/notices.js';
 import { RULES } from './rules.js';
 import { settingsOfEnvironment, type Environment } from './sources/environment-variables.js';
@@ -25,7 +26,7 @@ export interface ConfigurationSources {
 
 export interface ReadConfiguration {
   readonly configuration: Configuration;
-  /** What the user should know: unknown settings, and settings without effect. One line each. */
+  /** What the user should know: unknown settings, settings without effect, and empty secrets. One line each. */
   readonly notices: readonly string[];
 }
 
@@ -54,7 +55,14 @@ export function readConfiguration(sources: ConfigurationSources): ReadConfigurat
   const unknown = verdicts.filter((verdict) => verdict.kind === 'unknown');
   const ignored = verdicts.filter((verdict) => verdict.kind === 'ignored');
   const withoutEffect = [...collected.withoutEffect(), ...collected.overridden(), ...ignored];
-  return { configuration, notices: [...noticesOf(unknown, withoutEffect), ...ofCompatibility] };
+  return {
+    configuration,
+    notices: [
+      ...noticesOf(unknown, withoutEffect),
+      ...ofCompatibility,
+      ...emptySecretNotices(given, sources.environment ?? {}),
+    ],
+  };
 }
 
 /** The settings that apply, those of sources that are not read, and the profiles that chose among documents. */

@@ -132,3 +132,33 @@ it.each([
 ])('stops the start for the ready role %s', (yaml, problem) => {
   expect(() => loadReadyRoles(yaml)).toThrow(problem);
 });
+
+it('warns of a role for a group that the settings do not create', () => {
+  const { notices } = load(
+    {
+      INITIALIZATION_GROUPS_0_GROUPID: 'finance',
+      INITIALIZATION_GROUPS_0_NAME: 'Finance',
+      INITIALIZATION_DEFAULTROLES_ADMIN_GROUPS_0: 'admins',
+    },
+    'grevy.security.readyRoles: [{ role: clerk, groups: [finance, finanse] }]',
+  );
+  expect(notices.filter((each) => each.includes('the group'))).toEqual([
+    expect.stringContaining("grevy.security.readyRoles.0 names the group 'finanse'"),
+    expect.stringContaining("default-roles.admin names the group 'admins'"),
+  ]);
+});
+
+it('warns of an empty secret, unless another source gives it a value', () => {
+  const file = join(directory, 'secrets.yaml');
+  writeFileSync(file, 'grevy: { management.token: "${TOKEN}", nats.password: "", nats.credentialsFile: "" }');
+  const environment = {
+    TOKEN: '',
+    GREVY_MONITOR_SIGNIN_SESSIONSECRET: '',
+    GREVY_NATS_PASSWORD: 'x',
+    OTHER_SECRET: '',
+  };
+  expect(loadConfiguration({ file, environment }).notices).toEqual([
+    expect.stringMatching(/^The secret grevy.monitor.signIn.sessionSecret .* is empty/),
+    expect.stringMatching(/^The secret grevy.management.token .*secrets.yaml.* is empty/),
+  ]);
+});

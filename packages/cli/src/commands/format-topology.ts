@@ -8,6 +8,14 @@ const ROLES: Readonly<Record<string, string>> = {
 };
 const HEALTH: Readonly<Record<string, string>> = { HEALTHY: 'Healthy', UNHEALTHY: 'Unhealthy' };
 
+/** For `grevy status`: the lines of zbctl, without what a new user would take for Grevy's version or for the address to connect to. */
+export function formatStatus(topology: TopologyResponse, gatewayAddress: string): string {
+  const lines = formatTopology(topology)
+    .replace(/^( {2}Broker \d+) - (0\.0\.0\.0|\[::\]):\d+$/gm, '$1')
+    .replace(/[Vv]ersion: \d.*/g, '$& (of the Camunda API)');
+  return `Gateway: ${gatewayAddress}\n${lines}`;
+}
+
 export function formatTopology(topology: TopologyResponse): string {
   const brokers = [...topology.brokers].sort((left, right) => left.nodeId - right.nodeId);
   return [

@@ -12,6 +12,7 @@ import {
 } from '@grevy/server/configuration';
 import { startFlags, type StartOptions } from './start-flags.js';
 import { stopSignal } from '../terminal/stop-signals.js';
+import { GREVY_VERSION } from '../version.js';
 
 /** @throws CommandFailure when a port is taken, or the data directory is in use, damaged or of a newer format */
 export async function start(options: StartOptions): Promise<void> {
@@ -20,9 +21,10 @@ export async function start(options: StartOptions): Promise<void> {
   const { server: settings } = configuration;
   const logs = serverLog(configuration.log);
   const log = logs.logger('grevy.server');
+  log.info(`Starting Grevy ${GREVY_VERSION}`);
   for (const notice of configuration.notices) log.warn(notice);
   const { version, origin } = configuration.compatibility;
-  log.info(`Compatibility: ${version} (${origin})`);
+  log.info(`Compatibility: ${version} (${origin}). Clients and exporters see this version of Camunda.`);
   // On a terminal a hundred settings would hide everything else.
   const settingsLevel = configuration.log.format === 'text' ? 'debug' : 'info';
   log[settingsLevel]({ settings: configuration.effective }, 'The effective configuration');

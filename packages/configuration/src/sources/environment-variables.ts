@@ -101,6 +101,13 @@ export function settingsOfEnvironment(environment: Environment): readonly GivenS
   return withJoinedLists(given);
 }
 
+export function settingsOfEmptyVariables(environment: Environment): readonly GivenSetting[] {
+  return Object.entries(environment).flatMap(([variable, text]) => {
+    const path = text !== undefined && valueIn(text) === '' ? pathOf(variable) : undefined;
+    return path === undefined ? [] : [{ path, raw: '', origin: { kind: 'environment', variable } }];
+  });
+}
+
 /** Spring takes variables in any case. */
 export function isOwnVariable(variable: string): boolean {
   const name = variable.toUpperCase();

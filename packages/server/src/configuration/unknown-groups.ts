@@ -1,0 +1,34 @@
+/** Warns of roles, tenants and authorizations for a group that the settings do not create, which is usually a misspelled ID. */
+import { type Configuration, SETTINGS } from '@grevy/configuration';
+import {
+  INITIALIZATION,
+  initializationEntries,
+  READY_ROLES,
+  readyRoleEntries,
+} from './initialization-entries.js';
+
+export function unknownGroupNotices(configuration: Configuration): readonly string[] {
+  // The groups of tokens exist only at their issuer.
+  if (configuration.value(SETTINGS['camunda.security.authentication.oidc.groupsClaim']) !== undefined)
+    return [];
+  const initial = initializationEntries(configuration);
+  const known = new Set(initial.of('groups').map((entry) => entry.text('group-id')));
+  const lists = [
+    { path: READY_ROLES, entries: readyRoleEntries(configuration).of('ready-roles') },
+    ...(['default-roles', 'roles', 'tenants', 'authorizations'] as const).map((list) => ({
+      path: `${INITIALIZATION}.${list}`,
+      entries: initial.of(list),
+    })),
+  ];
+  return lists.flatMap(({ path, entries }) =>
+    entries.flatMap((entry) =>
+      entry
+        .items(entry.text('owner-type').toUpperCase() === 'GROUP' ? 'owner-id' : 'groups')
+        .filter((id) => !known.has(id))
+        .map(
+          (id) =>
+            `${path}.${entry.label} names the group '${id}', which is not in ${INITIALIZATION}.groups. Check the ID, unless the group is created in another way.`,
+        ),
+    ),
+  );
+}
