@@ -71,8 +71,8 @@ it('keeps a README that is there', async () => {
   expect(written).toEqual([
     '.gitattributes',
     '.gitignore',
-    'config/application.yaml',
     'AGENTS.md',
+    'config/application.yaml',
     'grevy-types.d.ts',
     'models/order.bpmn',
     'package.json',

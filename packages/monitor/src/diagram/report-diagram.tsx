@@ -19,7 +19,7 @@ export function ReportDiagram({ xml, name, focus, marks, badges }: ReportDiagram
   useEffect(() => {
     const place = box.current;
     if (place === null) return undefined;
-    const drawing = Canvas.draw(place, xml, { focus, isWhole: false }, () => undefined).catch(
+    const drawing = Canvas.draw(place, xml, { focus, framing: 'overview' }, () => undefined).catch(
       () => undefined,
     );
     void drawing.then((canvas) => {
