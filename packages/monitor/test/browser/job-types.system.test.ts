@@ -75,7 +75,13 @@ describe.skipIf(CHROMIUM === undefined)('the page of job types', () => {
   });
 
   it('shows a reader no buttons', async () => {
-    const body = { ownerType: 'USER', ownerId: 'rita', resourceType: 'COMPONENT', resourceId: 'operate', permissionTypes: ['ACCESS'] };
+    const body = {
+      ownerType: 'USER',
+      ownerId: 'rita',
+      resourceType: 'COMPONENT',
+      resourceId: 'operate',
+      permissionTypes: ['ACCESS'],
+    };
     await send(server, 'POST', '/authorizations', { headers: ROOT, body });
     const page = await openAs('rita');
     expect(await page.getByRole('main').getByRole('button').count()).toBe(0);

@@ -117,7 +117,9 @@ export function jobTypes(
       activated: row.activated,
       failed: row.failed,
       backingOff: row.backingOff,
-      ...(row.policiesDiffer !== null && { byElement: row.policiesDiffer === 1 ? byElement(row.name) : [asOneElement(row)] }),
+      ...(row.policiesDiffer !== null && {
+        byElement: row.policiesDiffer === 1 ? byElement(row.name) : [asOneElement(row)],
+      }),
       oldestWaitingDate: dateOf(row.oldestMs),
       lastActivationDate: lastActivationDate(database, row.name, access),
       processDefinitionId: row.processId,
