@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { keyToText } from '@grevy/protocol';
 import { ADMINISTRATOR } from '../../product.js';
+import { ELEMENT_INSTANCES } from './entities/element-instances.js';
 import { definitionOf, PROCESS_DEFINITIONS } from './entities/process-definitions.js';
 import { PROCESS_INSTANCES } from './entities/process-instances.js';
 import { ancestorsOf, type Scope, scopesOf } from './entities/scopes.js';
@@ -55,7 +56,11 @@ export const ownRequests: Check = async (operation, inspection) => {
   if (single !== undefined) {
     const path = { processInstanceKey: textIn(single['processInstanceKey']) };
     const byKey = { operation: 'GET /grevy/requests/{processInstanceKey}', path };
-    expectFields(byKey, itemIn(await read(byKey, inspection)), single);
+    const { history: shown = null, ...fields } = itemIn(await read(byKey, inspection));
+    expectFields(byKey, fields, single);
+    const endDates = new Set(itemsOf(ELEMENT_INSTANCES, history).map(({ endDate }) => endDate));
+    if (shown === null || !itemsIn(itemIn(shown)['timeline']).every(({ endDate }) => endDates.has(endDate)))
+      throw violation(byKey, 'has a wrong timeline', shown);
   }
   const expected = roots.map((root) => requestOf(history, root));
   expectCounts(query, actual, expected, ['processInstanceKey'], COMPARED);
