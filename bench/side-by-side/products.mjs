@@ -13,7 +13,7 @@ const NANO_BPM_PROGRAM = 'node_modules/@nanobpm/c8ctl-plugin-nano-linux-x64/nano
 
 const CHECKOUT = fileURLToPath(new URL('../../', import.meta.url));
 const SIGN_IN_SETTINGS = fileURLToPath(new URL('sign-in.yaml', import.meta.url));
-const SIGNED_IN = { authorization: `Basic ${btoa('bench:a-password')}` };
+const SIGNED_IN = { authorization: `Basic ${Buffer.from('bench:a-password').toString('base64')}` };
 
 /** Flags of the servers' Node.js. */
 const SERVER_FLAGS = (process.env.BENCH_SERVER_FLAGS ?? '').split(' ').filter((flag) => flag !== '');
