@@ -50,8 +50,8 @@ export async function types(given: readonly string[], options: TypesOptions): Pr
 
 /** Empty if there is no such file. Git on Windows may have changed the line endings. */
 async function readGenerated(path: string): Promise<string> {
-  const text = await readFile(path, 'utf8').catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT') return '';
+  const text = await readFile(path, 'utf8').catch((error: unknown) => {
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return '';
     throw new CommandFailure(`${path} cannot be read: ${messageOf(error)}`);
   });
   if (text.trim() !== '' && !text.includes(GENERATED_MARK))
