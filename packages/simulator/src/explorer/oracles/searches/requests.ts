@@ -59,6 +59,8 @@ export const ownRequests: Check = async (operation, inspection) => {
     const { history: shown = null, ...fields } = itemIn(await read(byKey, inspection));
     expectFields(byKey, fields, single);
     const endDates = new Set(itemsOf(ELEMENT_INSTANCES, history).map(({ endDate }) => endDate));
+    // A user task ends before its element if an end listener or an incident comes between.
+    for (const { completionDate } of itemsOf(USER_TASKS, history)) endDates.add(completionDate);
     if (shown === null || !itemsIn(itemIn(shown)['timeline']).every(({ endDate }) => endDates.has(endDate)))
       throw violation(byKey, 'has a wrong timeline', shown);
   }
