@@ -24,6 +24,8 @@ const STEADY_INTERVAL_MS = 100;
 const STEADY_INSTANCES = Math.ceil(80 * SCALE);
 const IDLE_PHASE_MS = 6_000 * SCALE;
 const IN_FLIGHT = Number(process.env.IN_FLIGHT ?? 256);
+/** The speed of a shared machine changes from one turn to the next. Products that run at once share each change, and the cores. */
+const AT_ONCE = process.env.AT_ONCE === 'true';
 const STARTS = Number(process.env.STARTS ?? 5);
 /** V8 gives back what a start has needed when nothing has happened for some seconds. */
 const IDLE_SECONDS = Number(process.env.IDLE_SECONDS ?? 20);
@@ -102,7 +104,8 @@ async function compare(products, scenario, run, summaryOf) {
   const order = [...contenders];
   try {
     await run(async (step) => {
-      for (const contender of order) await contender.attempt(step);
+      if (AT_ONCE && run === runRounds) await Promise.all(order.map((contender) => contender.attempt(step)));
+      else for (const contender of order) await contender.attempt(step);
       order.reverse();
     });
   } finally {
@@ -246,6 +249,7 @@ async function measure(products, scenarios) {
     fsyncMs: await fsyncMs(tmpdir()),
     scale: SCALE,
     rounds: ROUNDS,
+    atOnce: AT_ONCE,
     profile: PROFILE,
     start,
     scenarios: measured,
