@@ -10,19 +10,32 @@ const RESOURCES = {
   process: 'Each chosen process',
   decision: 'Each chosen decision',
   message: 'Each chosen message name',
-  all: '`*`, only in a role for all processes',
+  all: '`*` †',
 };
 
-function formatRow({ when, resourceType, resource, permissions, purpose }: RoleRow): string {
-  const names = permissions.map((name) => `\`${name}\``).join(', ');
-  return `| \`${resourceType}\` | ${when === 'always' ? `\`${resource}\`` : RESOURCES[when]} | ${names} | ${purpose} |`;
+/** Rows that differ only in their resource become one. */
+function formatRows(rows: readonly RoleRow[]): ReadonlySet<string> {
+  return new Set(
+    rows.map(({ resourceType, permissions, purpose }) => {
+      const resources = rows
+        .filter(
+          (row) =>
+            row.resourceType === resourceType &&
+            row.purpose === purpose &&
+            row.permissions.join() === permissions.join(),
+        )
+        .map(({ when, resource }) => (when === 'always' ? `\`${resource}\`` : RESOURCES[when]));
+      const names = permissions.map((name) => `\`${name}\``).join(', ');
+      return `| \`${resourceType}\` | ${resources.join(', ')} | ${names} | ${purpose} |`;
+    }),
+  );
 }
 
 it('has the current tables in docs/reference/ready-roles.md (UPDATE_DOCUMENTS=true writes them)', () => {
   const tables = READY_ROLE_IDS.map((id) => READY_ROLES[id]).flatMap(({ name, summary, rows }) => [
     `\n## ${name}\n\n${summary}\n`,
     '| Resource type | Resource | Permissions | Purpose |\n|---|---|---|---|',
-    ...rows.map(formatRow),
+    ...formatRows(rows),
   ]);
   const expected = `${tables.join('\n')}\n\n`;
   const read = () => readFileSync(PAGE, 'utf8');

@@ -2,10 +2,11 @@
 import { variableOf } from '../sources/environment-variables.js';
 import { isTreeSetting, SETTING_ENTRIES, SETTINGS, type AnySetting } from '../settings/settings.js';
 import { type Topic, TOPICS } from '../settings/topics.js';
-import { UNIFIED_NAMES } from '../settings/unified-names.js';
+import { UNIFIED_NAMES, UNIFIED_SECTIONS } from '../settings/unified-names.js';
 
 const TOPIC_NAMES = Object.keys(TOPICS) as readonly Topic[];
 const WITHOUT_EFFECT = 'Settings without effect';
+const SECTIONS = Object.entries(UNIFIED_SECTIONS);
 
 /** The few settings that most installations need, with the task that each one serves. */
 const COMMON: readonly (readonly [task: string, path: keyof typeof SETTINGS])[] = [
@@ -33,19 +34,18 @@ function commonSection(): readonly string[] {
   return [
     '## Common settings',
     '',
-    '| To | Set | Described under |',
-    '|---|---|---|',
-    ...COMMON.map(([task, path]) => `| ${task} | \`${path}\` | ${linkTo(SETTINGS[path].topic)} |`),
+    '| To | Set |',
+    '|---|---|',
+    ...COMMON.map(([task, path]) => `| ${task} | [\`${path}\`](#${anchorOf(SETTINGS[path].topic)}) |`),
     '',
-    `All topics: ${TOPIC_NAMES.map(linkTo).join(' · ')}.`,
+    `All topics: ${TOPIC_NAMES.map((topic) => `[${TOPICS[topic].title}](#${anchorOf(topic)})`).join(', ')}.`,
     '',
   ];
 }
 
-function linkTo(topic: Topic | undefined): string {
+function anchorOf(topic: Topic | undefined): string {
   const title = topic === undefined ? WITHOUT_EFFECT : TOPICS[topic].title;
-  const anchor = title.toLowerCase().replaceAll(/[`,]/g, '').replaceAll(' ', '-');
-  return `[${title}](#${anchor})`;
+  return title.toLowerCase().replaceAll(/[`,]/g, '').replaceAll(' ', '-');
 }
 
 function topicSections(): readonly string[] {
@@ -54,13 +54,25 @@ function topicSections(): readonly string[] {
     '',
     TOPICS[topic].introduction,
     '',
-    '| Setting | Type | Default | Description |',
-    '|---|---|---|---|',
+    ...unifiedPrefixes(topic),
+    '| Setting | Default | Description |',
+    '|---|---|---|',
     ...SETTING_ENTRIES.filter(([, setting]) => setting.topic === topic).map(([path, setting]) =>
       row(path, setting),
     ),
     '',
   ]);
+}
+
+/** Where a whole section was renamed, one sentence replaces the unified name in each of its rows. */
+function unifiedPrefixes(topic: Topic): readonly string[] {
+  const paths = SETTING_ENTRIES.filter(([, setting]) => setting.topic === topic).map(([path]) => path);
+  return [...new Set(Object.values(UNIFIED_SECTIONS))]
+    .filter((section) => paths.some((path) => path.startsWith(`${section}.`)))
+    .map((section) => {
+      const names = SECTIONS.filter(([, older]) => older === section).map(([newer]) => `\`${newer}.*\``);
+      return `The unified name of \`${section}.*\` is ${names.join(' or ')}.\n`;
+    });
 }
 
 function sectionWithoutEffect(): readonly string[] {
@@ -84,16 +96,24 @@ function sectionWithoutEffect(): readonly string[] {
 
 function row(path: string, setting: AnySetting): string {
   const isTree = isTreeSetting(setting);
-  const standard = isTree || setting.defaultText === '' ? '–' : `\`${setting.defaultText}\``;
-  const alias = isTree ? undefined : setting.alias;
-  const kindOfAlias = alias?.startsWith('--') === true ? 'Flag' : 'Also';
-  const other = alias === undefined ? '' : ` ${kindOfAlias} \`${alias}\`.`;
+  const withoutDefault = setting.type === 'string' ? '–' : `(${setting.type})`;
+  const standard = isTree || setting.defaultText === '' ? withoutDefault : `\`${setting.defaultText}\``;
+  const choices = setting.type.split(', ');
+  const isExplained =
+    choices.length === 1 || choices.every((each) => setting.documentation.includes(`\`${each}\``));
+  const values = isExplained ? '' : `One of \`${choices.join('`, `')}\`. `;
   const refused =
     setting.effect.kind === 'refused'
       ? ` Any ${isTree ? '' : 'other '}value prevents the start: ${setting.effect.reason}.`
       : '';
-  const newer = UNIFIED_NAMES.filter((each) => each.path === path).map((each) => `\`${each.name}\``);
-  const unified = newer.length === 0 ? '' : ` Unified name: ${newer.join(' or ')}.`;
+  const unified = UNIFIED_NAMES.filter(
+    (each) => each.path === path && !SECTIONS.some(([newer]) => each.name.startsWith(`${newer}.`)),
+  );
+  const others = [
+    ...(isTree || setting.alias === undefined ? [] : [setting.alias]),
+    ...unified.map((each) => each.name),
+  ];
+  const also = others.length === 0 ? '' : ` Also \`${others.join('` or `')}\`.`;
   const name = isTree ? `${path}.…` : path;
-  return `| \`${name}\`<br>\`${variableOf(path)}${isTree ? '_…' : ''}\` | ${setting.type} | ${standard} | ${setting.documentation}${other}${unified}${refused} |`;
+  return `| \`${name}\`<br>\`${variableOf(path)}${isTree ? '_…' : ''}\` | ${standard} | ${values}${setting.documentation}${also}${refused} |`;
 }

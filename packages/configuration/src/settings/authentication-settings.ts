@@ -14,7 +14,7 @@ export const AUTHENTICATION_SETTINGS = {
   'zeebe.broker.gateway.security.authentication.identity.issuerBackendUrl': optionalText({
     topic: 'identityMode',
     field: 'identity.issuerBackendUrl',
-    documentation: 'URL of the OpenID Connect provider. Its discovery document is read from there.',
+    documentation: 'URL of the OpenID Connect provider.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.issuer': optionalText({
     topic: 'identityMode',

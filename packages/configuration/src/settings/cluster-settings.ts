@@ -20,8 +20,7 @@ export const CLUSTER_SETTINGS = {
     topic: 'cluster',
     field: 'cluster.nodeId',
     default: 0,
-    documentation:
-      'ID of this broker, counted from 0. A broker whose ID is not yet part of the cluster waits until it is added.',
+    documentation: 'ID of this broker, counted from 0.',
   }),
   'zeebe.broker.cluster.partitionsCount': integer({
     topic: 'cluster',

@@ -71,7 +71,7 @@ export const GATEWAY_SETTINGS = {
     topic: 'addresses',
     field: 'gateway.connections.trustedProxies',
     documentation:
-      'Addresses or ranges of reverse proxies, such as `10.0.0.0/8`. The headers `X-Forwarded-For`, `X-Forwarded-Host` and `X-Forwarded-Prefix` are trusted only from these, over gRPC and REST.',
+      'Addresses or ranges of reverse proxies, such as `10.0.0.0/8`. Only these may forward a client’s address, host and prefix.',
   }),
   'zeebe.broker.gateway.network.serverPingInterval': duration({
     topic: 'gateway',
@@ -206,7 +206,7 @@ export const GATEWAY_SETTINGS = {
     field: 'gateway.multiTenancyEnabled',
     default: DEFAULT_SETTINGS.multiTenancyEnabled,
     documentation:
-      'Whether callers are restricted to their tenants. This is Zeebe 8.3’s name for `camunda.security.multiTenancy.checksEnabled`; either one switches the checks on.',
+      'Zeebe 8.3’s name for `camunda.security.multiTenancy.checksEnabled`; either one switches the checks on.',
   }),
   'zeebe.broker.gateway.interceptors': tree({
     topic: 'compatibility',

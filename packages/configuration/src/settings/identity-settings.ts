@@ -6,13 +6,13 @@ export const IDENTITY_SETTINGS = {
   'camunda.security.initialization': tree({
     topic: 'access',
     documentation:
-      'Initial identity data: the lists `users`, `groups`, `roles`, `tenants`, `mapping-rules` and `authorizations`, and the members of `default-roles`. New entries are created at startup. Existing entries are not changed, and deleted ones stay deleted.',
+      'Initial identity data: the lists `users`, `groups`, `roles`, `tenants`, `mapping-rules` and `authorizations`, and the members of `default-roles`. A start creates only the new entries.',
   }),
   'grevy.security.readyRoles': tree({
     topic: 'access',
     isList: true,
     documentation:
-      'A list of ready roles to grant. Each entry has a `role` (`requester`, `clerk`, `operator`, `worker` or `deployer`) and its owners: `users`, `groups`, `clients`, `roles` or `mappingRules`. A role applies to all processes unless the entry names `processes`, `decisions` or `messages`. New entries are granted at startup, and revoked ones stay revoked.',
+      'A list of ready roles to grant. Each entry has a `role` and its owners: `users`, `groups`, `clients`, `roles` or `mappingRules`. A role applies to all processes unless the entry names `processes`, `decisions` or `messages`.',
   }),
   'grevy.security.restoreInitialData': optionalText({
     topic: 'access',

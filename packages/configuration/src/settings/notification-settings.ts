@@ -13,7 +13,7 @@ export const NOTIFICATION_SETTINGS = {
     topic: 'notifications',
     field: 'notifications.language',
     default: 'en',
-    documentation: 'Language of the notifications: English or German.',
+    documentation: 'Language of the notifications.',
   }),
   'grevy.notifications.email.url': optionalText({
     topic: 'notifications',
@@ -53,8 +53,7 @@ export const NOTIFICATION_SETTINGS = {
   }),
   'grevy.notifications.email.groupAddresses': list({
     topic: 'notifications',
-    documentation:
-      'Addresses of groups, each as `groupId=address`. A group with an address is notified there, instead of its members.',
+    documentation: 'Addresses of groups, each as `groupId=address`. They replace those of the members.',
   }),
   'grevy.notifications.webhook.url': optionalText({
     topic: 'notifications',
@@ -110,7 +109,6 @@ export const NOTIFICATION_SETTINGS = {
     topic: 'notifications',
     default: '5m',
     min: 0,
-    documentation:
-      'How long a condition must be gone before its alert clears. If it returns sooner, no message is sent.',
+    documentation: 'How long a condition must be gone before its alert clears.',
   }),
 };

@@ -55,7 +55,7 @@ export const PROCESSING_SETTINGS = {
     field: 'exporters.recordFormat',
     default: '8.3',
     documentation:
-      'Version of the records for `grevy.records.file` and for each exporter that has no `recordFormat` of its own. An older format leaves out newer value types, intents and fields. Defaults to `grevy.compatibility`.',
+      'Version of the records for `grevy.records.file` and for each exporter that has no `recordFormat` of its own. Defaults to `grevy.compatibility`.',
   }),
   'camunda.processing.engine.job.include-variables-in-job-completed-event': toggle({
     topic: 'exporters',
@@ -275,7 +275,7 @@ export const PROCESSING_SETTINGS = {
     field: 'partitions.engine.resolvesGroupNames',
     default: true,
     documentation:
-      'Whether group names among the candidate groups of a new user task are replaced by group IDs. A name is replaced if exactly one group has it, and no group has it as its ID.',
+      'Whether group names among the candidate groups of a new user task are replaced by group IDs.',
   }),
   'grevy.engine.maxLoopSteps': integer({
     topic: 'engine',
@@ -291,15 +291,14 @@ export const PROCESSING_SETTINGS = {
     default: DEFAULT_MAX_CALL_DEPTH,
     ...POSITIVE,
     documentation:
-      'Maximum depth of called processes below a root instance. A call activity that would exceed it gets an incident. An instance that is more than 1000 levels deep cannot be canceled.',
+      'Maximum depth of called processes below a root instance. An instance that is more than 1000 levels deep cannot be canceled.',
   }),
   'camunda.expression.timeout': duration({
     topic: 'engine',
     field: 'partitions.engine.limits.expressionTimeoutMs',
     default: DEFAULT_EXPRESSION_TIMEOUT_MS,
     ...POSITIVE,
-    documentation:
-      'How long the FEEL expressions and decisions of one command may take before they fail. The time is converted into a number of steps, so the outcome does not depend on the machine or its load.',
+    documentation: 'How long the FEEL expressions and decisions of one command may take before they fail.',
   }),
   'camunda.process-instance-creation.business-id-uniqueness-enabled': toggle({
     topic: 'engine',
@@ -316,7 +315,7 @@ export const PROCESSING_SETTINGS = {
   'grevy.jobs.policies': tree({
     topic: 'engine',
     documentation:
-      'A list of job policies, each with `jobType`, and optionally `tenantId`, `processDefinitionId`, `elementId`, `backoff` (`initialDelay`, `factor`, `maxDelay`), `maxTimeouts`, `paused`, `maxActive` and `rate` (`activations`, `period`). A start applies only the fields that were edited here, so changes at run time survive it. Give all brokers the same list.',
+      'A list of job policies, each with `jobType`, and optionally `tenantId`, `processDefinitionId`, `elementId`, `backoff` (`initialDelay`, `factor`, `maxDelay`), `maxTimeouts`, `paused`, `maxActive` and `rate` (`activations`, `period`). Give all brokers the same list.',
   }),
   'grevy.userTasks.runAsJobs': toggle({
     topic: 'engine',

@@ -27,7 +27,7 @@ export const REST_SETTINGS = {
     topic: 'addresses',
     field: 'rest.hostNames',
     documentation:
-      'Host names under which clients may reach the REST port and the management port, besides `localhost` and IP addresses. The REST port rejects other names unless callers must sign in. The management port also accepts private names, and any name from probes and scrapers, unless it listens on loopback.',
+      'Host names under which clients may reach the REST port and the management port, besides `localhost` and IP addresses. A REST port that requires a sign-in accepts any name.',
   }),
   'grevy.rest.privateHostNames': toggle({
     topic: 'addresses',
@@ -117,7 +117,7 @@ export const REST_SETTINGS = {
   'grevy.monitor.signIn.sessionSecret': optionalText({
     topic: 'access',
     documentation:
-      'A string of at least 16 characters that protects session cookies. Give all gateways the same value. Defaults to the cluster secret, else to the client secret, else to a secret that is generated at the first start.',
+      'A string of at least 16 characters that protects session cookies. Give all gateways the same value.',
   }),
   'grevy.tasklist.groupsClaim': optionalText({
     topic: 'identityMode',
@@ -132,21 +132,18 @@ export const REST_SETTINGS = {
   'grevy.rest.roles.claim': optionalText({
     topic: 'identityMode',
     documentation:
-      'Token claim with the caller’s roles, for REST and gRPC. Use dots for nested claims, as in `realm_access.roles`. The roles `viewer`, `operator` and `admin` exist only in the mode `identity`, and only if this is set. Otherwise every valid token may do everything.',
+      'Token claim with the caller’s roles, for REST and gRPC. Use dots for nested claims, as in `realm_access.roles`. Without it, every valid token may do everything.',
   }),
   'grevy.rest.roles.viewer': list({
     topic: 'identityMode',
-    documentation:
-      'If `grevy.rest.roles.claim` is set: the claim values that give the role `viewer`, which may only read. Defaults to `viewer`.',
+    documentation: 'Claim values that give the role `viewer`. Defaults to `viewer`.',
   }),
   'grevy.rest.roles.operator': list({
     topic: 'identityMode',
-    documentation:
-      'If `grevy.rest.roles.claim` is set: the claim values that give the role `operator`, which may also start, repair and cancel instances, and work on jobs and user tasks. Defaults to `operator`.',
+    documentation: 'Claim values that give the role `operator`. Defaults to `operator`.',
   }),
   'grevy.rest.roles.admin': list({
     topic: 'identityMode',
-    documentation:
-      'If `grevy.rest.roles.claim` is set: the claim values that give the role `admin`, which may do everything. Defaults to `admin`.',
+    documentation: 'Claim values that give the role `admin`. Defaults to `admin`.',
   }),
 };

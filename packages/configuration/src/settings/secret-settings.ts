@@ -7,7 +7,7 @@ export const SECRET_SETTINGS = {
     topic: 'secrets',
     field: 'gateway.secrets.directory',
     documentation:
-      'Directory with one file for each secret. The secrets of any tenant but the default one are in a subdirectory named after its ID.',
+      'Directory with one file for each secret. Other tenants than the default have subdirectories.',
   }),
   'camunda.secrets.cache.ttl': duration({
     topic: 'secrets',

@@ -89,8 +89,7 @@ export const SECURITY_SETTINGS = {
   'camunda.security.authentication.oidc.issuer': optionalText({
     topic: 'oidc',
     field: 'oidc.issuer',
-    documentation:
-      'Expected `iss` claim of every token. The server never calls this URL, so you can combine it with `jwkSetUri`. Defaults to the issuer in the discovery document.',
+    documentation: 'Expected `iss` claim of every token. Defaults to the issuer in the discovery document.',
   }),
   'camunda.security.authentication.oidc.additionalJwkSetUris': list({
     topic: 'oidc',

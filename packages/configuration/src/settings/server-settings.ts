@@ -12,7 +12,7 @@ export const SERVER_SETTINGS = {
     topic: 'compatibility',
     default: '8.3',
     documentation:
-      'The Camunda version that the topology and the records report. It also decides the default record format, and the meaning of `server.port` and `server.address`. It becomes `8.9` if the server is started as `camunda` or has a setting that came after 8.3. It is `8.10` only if you set it.',
+      'The Camunda version that the topology and the records report. It also decides the default record format, and the meaning of `server.port` and `server.address`. Newer settings imply `8.9`.',
   }),
   'grevy.camundaHome': optionalText({
     topic: 'compatibility',
@@ -59,8 +59,7 @@ export const SERVER_SETTINGS = {
     topic: 'monitoring',
     default: false,
     alias: 'MANAGEMENT_ENDPOINTS_ENABLED_BY_DEFAULT',
-    documentation:
-      'Whether all endpoints below `/actuator` are enabled. Otherwise only `health`, `prometheus`, `loggers` and `cluster` are, and `clock` if the clock is controlled. Without it or `management.endpoint.cluster.enabled`, the cluster can be changed only from the same machine, and only if the API needs no credentials.',
+    documentation: 'Whether all endpoints below `/actuator` are enabled.',
   }),
   'management.endpoints.web.exposure.include': list({
     topic: 'monitoring',
@@ -144,20 +143,20 @@ export const SERVER_SETTINGS = {
     default: false,
     alias: '--controlled-clock',
     documentation:
-      'Whether `/actuator/clock` may move the time of the server, and `/actuator/cluster/purge` may delete all its data. For tests only.',
+      'Whether `/actuator/clock` may move the time of the server, and `/actuator/cluster/purge` may delete all its data.',
   }),
   'grevy.data.allowPurge': toggle({
     topic: 'testing',
     field: 'partitions.engine.allowsPurge',
     default: false,
     documentation:
-      'Whether `/actuator/cluster/purge` may delete all data although the clock is not controlled. The management port has no authentication.',
+      'Whether `/actuator/cluster/purge` may delete all data although the clock is not controlled.',
   }),
   'grevy.data.keysAbove': lowestKey({
     topic: 'storage',
     field: 'partitions.engine.lowestKeyCounter',
     documentation:
-      'Keeps new keys apart from those of another engine. Set it to the highest key of that engine, from any of its partitions. Every partition then continues 2^36 keys above the counter of that key. This cannot be undone.',
+      'The highest key of another engine. Every partition continues 2^36 above its counter. This cannot be undone.',
   }),
   'grevy.data.ephemeral': toggle({
     topic: 'testing',

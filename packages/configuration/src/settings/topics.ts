@@ -9,8 +9,7 @@ interface TopicText {
 export const TOPICS = {
   addresses: {
     title: 'Addresses and ports',
-    introduction:
-      'A server has a gRPC port, a REST port that also serves the web pages, and a management port. See also [Reverse proxies](../guides/reverse-proxy.md).',
+    introduction: 'See also [Reverse proxies](../guides/reverse-proxy.md).',
   },
   access: {
     title: 'Authentication and authorization',
@@ -25,7 +24,7 @@ export const TOPICS = {
   identityMode: {
     title: 'The authentication mode `identity`',
     introduction:
-      'This is the token authentication of Zeebe 8.3. The settings apply with `zeebe.broker.gateway.security.authentication.mode=identity`. See [its guide](../guides/identity-mode.md).',
+      'This is the token authentication of Zeebe 8.3. See [its guide](../guides/identity-mode.md).',
   },
   tenants: {
     title: 'Multi-tenancy',
@@ -85,7 +84,7 @@ export const TOPICS = {
   backPressure: {
     title: 'Back-pressure',
     introduction:
-      'Each partition limits the number of commands in progress. The settings below `aimd`, `fixed`, `vegas`, `gradient` and `gradient2` apply only to that algorithm.',
+      'Each partition limits the number of commands in progress. Each algorithm has its own settings.',
   },
   compatibility: {
     title: 'Compatibility with Camunda',

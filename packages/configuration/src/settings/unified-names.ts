@@ -42,7 +42,7 @@ const NAMES: Readonly<Record<string, Path>> = {
 };
 
 /** Sections whose members kept their names. */
-const SECTIONS: Readonly<Record<string, string>> = {
+export const UNIFIED_SECTIONS: Readonly<Record<string, string>> = {
   'camunda.cluster.network.command-api': `${BROKER}.network.commandApi`,
   'camunda.cluster.network.internal-api': `${BROKER}.network.internalApi`,
   'camunda.api.long-polling': `${GATEWAY}.longPolling`,
@@ -74,7 +74,7 @@ export interface UnifiedName {
 
 export const UNIFIED_NAMES: readonly UnifiedName[] = SETTING_ENTRIES.flatMap(([path, setting]) => {
   const own = Object.keys(NAMES).filter((name) => NAMES[name] === path);
-  const inSections = Object.entries(SECTIONS)
+  const inSections = Object.entries(UNIFIED_SECTIONS)
     .filter(([, older]) => path.startsWith(`${older}.`))
     .map(([newer, older]) => newer + withDashes(path.slice(older.length)));
   return [...own, ...inSections].map((name) => ({ name, path, setting }));

@@ -30,8 +30,14 @@ export function compatibilityPages(): CompatibilityPages {
     shownBy: evidenceText(transcripts, row.proof),
   }));
   const groups = GROUPS.map((group) => {
-    const lines = group.rows.map(({ symbol, behaviour }) => [symbol, behaviour]);
-    return `## ${group.title}\n\n${table(['Symbol', 'Behavior'], lines)}`;
+    const lines = [...new Set(group.rows.map((row) => row.behaviour))].map((behaviour) => [
+      behaviour,
+      group.rows
+        .filter((row) => row.behaviour === behaviour)
+        .map((row) => row.symbol)
+        .join('; '),
+    ]);
+    return `## ${group.title}\n\n${table(['Behavior', 'Symbols'], lines)}`;
   });
   const events = table(['Event', ...POSITIONS], EVENT_TYPES.map(overviewRow));
   const evidence = table(
@@ -61,7 +67,7 @@ An embedded sub-process must have exactly one start event, a none start event.`;
 
 const WARNINGS = `## Warnings
 
-A model can contain parts that deploy but are not executed. The deployment then succeeds with a warning that names the file, the line and the element, and says what happens instead. There are warnings for:
+A deployment succeeds with a warning, which says what happens instead, for:
 
 - Unknown \`zeebe:\` extensions, and known ones on an element that does not apply them.
 - Camunda 7 extensions that carry behavior, such as \`camunda:class\`.
