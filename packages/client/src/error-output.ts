@@ -2,7 +2,7 @@
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SimilarLines } from '@grevy/runtime/log-rate';
-import { errorText } from './error-text.js';
+import { errorText } from '@grevy/protocol/error-text';
 import { GatewayError } from './gateway-error.js';
 import { REPEATED_ERROR_INTERVAL_MS } from './limits.js';
 

@@ -114,12 +114,3 @@ export const MAX_RESPONSE_WINDOW_BYTES = 2 * 1024 * 1024;
 
 /** A job stream reads ahead at most as many jobs as it has brought within about this time, in ms. */
 export const READ_AHEAD_MS = 500;
-
-/** Causes of a handler's error that the failure of its job shows. */
-export const MAX_ERROR_CAUSES = 8;
-
-/** Validation issues, or properties of a thrown object, that the failure of a job shows. The others are counted. */
-export const MAX_ERROR_ITEMS = 20;
-
-/** Levels of nested objects that are shown below a thrown object which is no `Error`. */
-export const MAX_THROWN_OBJECT_DEPTH = 2;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { defineConnector } from '../src/index.js';
+import { ConnectorError, defineConnector, input } from '../src/index.js';
 import { testConnector } from '../src/testing/index.js';
 
 it.each([
@@ -14,3 +14,27 @@ it.each([
     errorMessage: expect.stringContaining(kind),
   });
 });
+
+it.each([
+  [{ status: 503, echo: 'sesame-1234' }, '{ status: 503, echo: "***" }', ''],
+  [new Error('No stock', { cause: new Error('bad sesame-1234') }), 'No stock', '\nCaused by: bad ***'],
+  [new ConnectorError('No stock', { cause: { status: 503 } }), 'No stock', '\nCaused by: { status: 503 }'],
+  [new Error('No stock: down', { cause: new Error('down') }), 'No stock: down', ''],
+  [Object.assign(new Error('['), { issues: [{ path: ['sku'], message: 'Required' }] }), 'sku: Required', ''],
+])(
+  "describes error %# of one's own connector, with its causes in the incident",
+  async (thrown, message, causes) => {
+    const connector = defineConnector({
+      type: 'acme:stock:1',
+      inputs: { key: input.text },
+      execute: () => Promise.reject(thrown),
+    });
+
+    const report = await testConnector(connector, {
+      inputs: { key: '{{secrets.KEY}}' },
+      secrets: { KEY: 'sesame-1234' },
+    });
+
+    expect(report).toMatchObject({ errorMessage: message + causes, variables: { error: { message } } });
+  },
+);

@@ -75,3 +75,12 @@ export const MIN_SKIPPED_POSITIONS = 2_000_000_000;
 export const MAX_JOB_POLICY_DURATION_MS = 366 * 24 * 3_600_000;
 export const MAX_JOB_BACKOFF_FACTOR = 100;
 export const MAX_JOB_POLICY_COUNT = 1_000_000_000;
+
+/** Causes of a handler's error that the failure of its job shows. */
+export const MAX_ERROR_CAUSES = 8;
+
+/** Validation issues, or properties of a thrown object, that the failure of a job shows. The others are counted. */
+export const MAX_ERROR_ITEMS = 20;
+
+/** Levels of nested objects that are shown below a thrown object which is no `Error`. */
+export const MAX_THROWN_OBJECT_DEPTH = 2;

@@ -1,5 +1,5 @@
 /** What a handler gets beside its job: variables as values, and the ways to end the job. */
-import { errorText } from '../error-text.js';
+import { errorText } from '@grevy/protocol/error-text';
 import type { JobOutcome } from '../instrumentation.js';
 import { parsedObject, type JsonMapper, type JsonObject, type Variables } from '../json-mapper.js';
 import type { CallOptions } from '../gateway-channel.js';

@@ -1,5 +1,5 @@
 /** Validates the variables of a job with any library that implements Standard Schema (standardschema.dev), such as Zod. */
-import { issuesText, type SchemaIssue } from '../error-text.js';
+import { issuesText, type SchemaIssue } from '@grevy/protocol/error-text';
 
 type Validation<Output> =
   { readonly value: Output; readonly issues?: undefined } | { readonly issues: readonly SchemaIssue[] };

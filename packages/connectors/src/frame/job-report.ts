@@ -1,5 +1,6 @@
 /** What the engine is told about a job: the outcome of its call after the error expression (spec 34 §2.2, §2.3). */
 import { type AdHocResult, EXACT_JSON, type JsonObject, type JsonValue } from '@grevy/client';
+import { errorMessageOf, messageWithCauses } from '@grevy/protocol/error-text';
 import { messageOf } from '@grevy/protocol/message-of';
 import { Completion } from '../connector.js';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
@@ -91,8 +92,12 @@ export class JobReporter {
       : bounded(report);
   }
 
-  ofFailure(thrown: unknown): JobReport {
-    const failure = thrown instanceof ConnectorError ? thrown : new ConnectorError(messageOf(thrown));
+  /**
+   * @param showsCauses adds the causes to the incident, but not to `error.message`, which error expressions compare. The messages
+   * of built-in connectors explain their causes themselves.
+   */
+  ofFailure(thrown: unknown, showsCauses = false): JobReport {
+    const failure = thrown instanceof ConnectorError ? thrown : new ConnectorError(errorMessageOf(thrown));
     const error = this.#errorOf(failure);
     const retries = Math.max(0, failure.retries ?? this.retries - 1);
     return bounded(
@@ -101,6 +106,7 @@ export class JobReporter {
           error,
           retries,
           Math.max(failure.retryBackoffMs ?? this.retryBackoffMs, failure.retryAfterMs ?? 0),
+          showsCauses ? this.#maskedMessage(messageWithCauses(thrown)) : error.message,
         ),
     );
   }
@@ -125,10 +131,14 @@ export class JobReporter {
   #errorOf(failure: ConnectorError): ErrorVariable {
     return {
       type: failure instanceof ConnectorInputError ? BAD_INPUT : FAILED_CALL,
-      message: this.secrets.mask.text(failure.message).slice(0, MAX_ERROR_MESSAGE_CHARACTERS),
+      message: this.#maskedMessage(failure.message),
       ...(failure.code !== undefined && { code: this.secrets.mask.text(failure.code) }),
       ...(failure.variables !== undefined && { variables: this.#maskedDetails(failure.variables) }),
     };
+  }
+
+  #maskedMessage(message: string): string {
+    return this.secrets.mask.text(message).slice(0, MAX_ERROR_MESSAGE_CHARACTERS);
   }
 
   #maskedDetails(details: JsonObject): JsonValue {
@@ -159,10 +169,15 @@ interface ErrorVariable extends JsonObject {
   readonly message: string;
 }
 
-function failed(error: ErrorVariable, retries: number, retryBackoffMs: number): JobReport {
+function failed(
+  error: ErrorVariable,
+  retries: number,
+  retryBackoffMs: number,
+  message = error.message,
+): JobReport {
   const report = {
     kind: 'failed',
-    errorMessage: error.message,
+    errorMessage: message,
     retries,
     retryBackoffMs,
     variables: { error },

@@ -2,6 +2,7 @@
 import { setMaxListeners } from 'node:events';
 import type { ActivatedJob, JsonObject, JsonValue } from '@grevy/client';
 import type { LackingInput } from '@grevy/api/lacking-connector-inputs';
+import { errorMessageOf } from '@grevy/protocol/error-text';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Connector, ConnectorContext } from '../connector.js';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
@@ -77,7 +78,7 @@ export async function runJob(
       },
     );
   } catch (error) {
-    return reporter.ofFailure(error);
+    return reporter.ofFailure(error, !given.isBuiltIn);
   }
   return reporter.ofSuccess(outcome, given.isBuiltIn);
 }
@@ -117,7 +118,7 @@ async function readInputs(
       inputs[name] = read(value, name);
     } catch (error) {
       if (error instanceof ConnectorError) throw error;
-      throw new ConnectorInputError(`The input '${name}' is not valid: ${messageOf(error)}`);
+      throw new ConnectorInputError(`The input '${name}' is not valid: ${errorMessageOf(error)}`);
     }
   }
   return inputs;

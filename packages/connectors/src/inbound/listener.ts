@@ -3,7 +3,7 @@ import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { JsonValue } from '@grevy/client';
 import { backoffMs } from '@grevy/protocol/backoff';
-import { messageOf } from '@grevy/protocol/message-of';
+import { errorMessageOf } from '@grevy/protocol/error-text';
 import { ConnectorInputError } from '../errors.js';
 import type { Correlation } from '../inbound-connector.js';
 import { FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS, SECRET_REFRESH_MS } from '../limits.js';
@@ -97,7 +97,7 @@ export class Listener {
       const startedAt = performance.now();
       const problem = await this.#attempt(lazy, signal).then(
         () => 'The connector has stopped listening.',
-        messageOf,
+        errorMessageOf,
       );
       this.#onStarted();
       if (signal.aborted) continue;
@@ -165,7 +165,7 @@ export class Listener {
       new ElementProperties(element.properties, this.#secrets).inputs(inputs);
       return undefined;
     } catch (error) {
-      return messageOf(error);
+      return errorMessageOf(error);
     }
   }
 
@@ -235,7 +235,7 @@ export class Listener {
   #report(problem: string | undefined): void {
     const error = this.#lastEventError;
     const withoutEvent =
-      error === undefined ? problem : problem?.replace(messageOf(error), () => reasonOf(error));
+      error === undefined ? problem : problem?.replace(errorMessageOf(error), () => reasonOf(error));
     const shown = withoutEvent === undefined ? undefined : this.#secrets.mask.text(withoutEvent);
     if (shown === this.#problem) return;
     this.#problem = shown;

@@ -34,6 +34,9 @@ export interface HttpRequest {
 
 /** Every status is a response, also 500. */
 export class HttpResponse {
+  /** The pause that the server asks for with `Retry-After`. It is optional, because mocks that were written for 1.0 lack it. */
+  readonly retryAfterMs?: number | undefined;
+
   constructor(
     readonly status: number,
     readonly reason: string,
@@ -41,16 +44,13 @@ export class HttpResponse {
     readonly headers: readonly (readonly [name: string, value: string])[],
     /** Decompressed. */
     readonly body: Buffer,
-  ) {}
+  ) {
+    this.retryAfterMs = retryAfterMsOf((name) => this.header(name), MAX_RETRY_AFTER_MS);
+  }
 
   /** The first header of this name, in any spelling. */
   header(name: string): string | undefined {
     return this.headers.find(([each]) => each.toLowerCase() === name.toLowerCase())?.[1];
-  }
-
-  /** The pause that the server asks for with `Retry-After`. */
-  get retryAfterMs(): number | undefined {
-    return retryAfterMsOf((name) => this.header(name), MAX_RETRY_AFTER_MS);
   }
 
   text(): string {

@@ -1,4 +1,4 @@
-/** Describes whatever a handler has thrown, for an incident or the error output. */
+/** Describes whatever a job handler or a connector has thrown, for an incident or the error output. */
 import { MAX_ERROR_CAUSES, MAX_ERROR_ITEMS, MAX_THROWN_OBJECT_DEPTH } from './limits.js';
 
 /** A finding of a validation library, in the form of Standard Schema. */
@@ -12,18 +12,35 @@ type Fields = Readonly<Record<string, unknown>>;
 /** A thrown object may be an HTTP request or response, and everybody who reads the incident would see its credentials. */
 const SECRET_NAME = /auth|cookie|credential|header|passw|secret|token|(api|access|private).?key/i;
 const FIRST_FRAME = /\n\s+at /;
+const CAUSED_BY = '\nCaused by: ';
 
 /** The error and its causes, each with its stack trace. */
 export function errorText(thrown: unknown): string {
+  return chainOf(thrown, describe).join(CAUSED_BY);
+}
+
+/** The message alone, without the error's name, stack trace and causes. */
+export function errorMessageOf(thrown: unknown): string {
+  return chainOf(thrown, plainMessage)[0] ?? '';
+}
+
+/** The message, and those of the causes that it does not quote already. */
+export function messageWithCauses(thrown: unknown): string {
+  return chainOf(thrown, plainMessage).reduce((text, cause) =>
+    text.includes(cause) ? text : text + CAUSED_BY + cause,
+  );
+}
+
+function chainOf(thrown: unknown, textOf: (error: unknown) => string): readonly string[] {
   try {
     const errors = new Set([thrown]);
     for (const error of errors) {
       for (const cause of causesOf(error)) if (errors.size <= MAX_ERROR_CAUSES) errors.add(cause);
     }
-    return [...errors].map(describe).join('\nCaused by: ');
+    return [...errors].map(textOf);
   } catch {
     // A getter or a proxy has thrown. The job must fail all the same.
-    return 'A value was thrown that cannot be read';
+    return ['A value was thrown that cannot be read'];
   }
 }
 
@@ -42,16 +59,21 @@ function causesOf(error: unknown): readonly unknown[] {
   return [error.cause, ...aggregated].filter((cause) => cause !== undefined && cause !== null);
 }
 
-function describe(error: unknown): string {
+function plainMessage(error: unknown): string {
   if (!isError(error)) return isObject(error) ? valueText(error, 0) : String(error);
-  const { name, message, issues } = error;
-  const stack = typeof error.stack === 'string' ? error.stack : '';
+  const { message, issues } = error;
   // The message of a ZodError is its issues as indented JSON.
-  const text = isIssueList(issues)
-    ? issuesText(issues)
-    : typeof message === 'string'
-      ? message
-      : valueText(message, 0);
+  if (isIssueList(issues)) return issuesText(issues);
+  // A connection that was tried at several addresses fails with all their errors and no message of its own.
+  if (message === '' && Array.isArray(error.errors)) return listed(error.errors, '; ', plainMessage);
+  return typeof message === 'string' ? message : valueText(message, 0);
+}
+
+function describe(error: unknown): string {
+  const text = plainMessage(error);
+  if (!isError(error)) return text;
+  const { name, message } = error;
+  const stack = typeof error.stack === 'string' ? error.stack : '';
   if (stack !== '' && text === message && stack.includes(text)) return stack;
   const frames = stack.search(FIRST_FRAME);
   return `${String(name)}: ${text}${frames < 0 ? '' : stack.slice(frames)}`;
