@@ -15,7 +15,7 @@ const versionsIn = (files: readonly string[], pattern: RegExp) =>
 it.each([
   ['the manifests', [...MANIFESTS, 'package-lock.json'], /^ {2}"version": "(.*)"/gm],
   ['dependencies within the workspace', [...MANIFESTS, 'package-lock.json'], WORKSPACE_DEPENDENCY],
-  ['the command line', ['packages/cli/src/version.ts'], /GREVY_VERSION = '(.*)'/g],
+  ['the server', ['packages/protocol/src/grevy-version.ts'], /GREVY_VERSION = '(.*)'/g],
   ['the client', ['packages/client/src/client-settings.ts'], /CLIENT_VERSION = '(.*)'/g],
   ['the chart', ['container/chart/Chart.yaml'], /^(?:version|appVersion): (.*)$/gm],
   ['the newest entry of the changelog', ['CHANGELOG.md'], /^[^]*?\n## (\S+)/g],

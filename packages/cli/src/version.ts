@@ -1,8 +1,8 @@
 /** Versions that the command line shows. */
 import { existsSync, readFileSync } from 'node:fs';
+import { GREVY_VERSION } from '@grevy/protocol/grevy-version';
 
-/** The release of Grevy. */
-export const GREVY_VERSION = '1.1.0';
+export { GREVY_VERSION };
 
 /**
  * The release with the commit as SemVer's build metadata, such as `1.1.0+316c0804`. The build writes it beside the bundle;

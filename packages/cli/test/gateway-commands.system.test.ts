@@ -6,6 +6,7 @@ import { run as runProgram, type Finished, type RunOptions } from '@grevy/test-s
 import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
 import { run } from '@grevy/test-support/processes/run-in-process';
 import { ORDER_FILE } from '@grevy/test-support/models/order-file';
+import { GREVY_VERSION } from '../src/version.js';
 
 let server: RunningServer;
 let deployed: Finished;
@@ -26,16 +27,17 @@ describe('commands against a running server', () => {
 
   it('status shows the cluster', async () => {
     const { stdout } = await grevy(['status']);
-    expect(stdout.replace(/:\d+\n/, ':PORT\n')).toBe(`Gateway: 127.0.0.1:PORT
-Cluster size: 1
+    expect(stdout).toBe(`Cluster size: 1
 Partitions count: 1
 Replication factor: 1
-Gateway version: 8.3.13 (of the Camunda API)
+Gateway version: 8.3.13
 Brokers:
-  Broker 0
-    Version: 8.3.13 (of the Camunda API)
+  Broker 0 - ${server.address}
+    Version: 8.3.13
     Partition 1 : Leader, Healthy
+Grevy ${GREVY_VERSION} at ${server.address}, which clients see as Camunda 8.3.13
 `);
+    expect((await grevy(['status', '--json'])).stdout).not.toContain('grevyVersion');
   });
 
   it('create starts an instance, cancel ends it', async () => {

@@ -3,6 +3,7 @@
  * authentication, roles, decoding, the answer while the gateway closes, and errors that nobody foresaw.
  */
 import { type Access, PHYSICAL_TENANT_HEADER, unknownPhysicalTenant, warningTrailers } from '@grevy/protocol';
+import { GREVY_VERSION, GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
 import { messageOf } from '@grevy/protocol/message-of';
 import { estimatedBytes } from '@grevy/runtime/memory';
 import type { AuditedChange } from './audit/audited-change.js';
@@ -96,6 +97,7 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
         const maxBytes = call.isProxied === true ? MAX_PROXIED_TRAILER_BYTES : MAX_WARNING_TRAILER_BYTES;
         call.addTrailers(warningTrailers(warnings, maxBytes));
       }
+      if (rpc.name === 'Topology') call.addTrailers({ [GREVY_VERSION_TRAILER]: GREVY_VERSION });
       calls.answered(begunMs);
       return response;
     } catch (error) {

@@ -8,12 +8,15 @@ const ROLES: Readonly<Record<string, string>> = {
 };
 const HEALTH: Readonly<Record<string, string>> = { HEALTHY: 'Healthy', UNHEALTHY: 'Unhealthy' };
 
-/** For `grevy status`: the lines of zbctl, without what a new user would take for Grevy's version or for the address to connect to. */
+/** For `grevy status`. Scripts read the lines of zbctl, so these keep their form and their order. */
 export function formatStatus(topology: TopologyResponse, gatewayAddress: string): string {
-  const lines = formatTopology(topology)
-    .replace(/^( {2}Broker \d+) - (0\.0\.0\.0|\[::\]):\d+$/gm, '$1')
-    .replace(/[Vv]ersion: \d.*/g, '$& (of the Camunda API)');
-  return `Gateway: ${gatewayAddress}\n${lines}`;
+  const { clusterSize, grevyVersion, gatewayVersion } = topology;
+  // Unless it is told otherwise, a single server advertises a wildcard address, on which it does not listen.
+  const lines = formatTopology(topology).replace(/(?<= - )(0\.0\.0\.0|\[::\]):\d+$/m, (wildcard) =>
+    clusterSize === 1 ? gatewayAddress : wildcard,
+  );
+  if (grevyVersion === undefined) return lines;
+  return `${lines}\nGrevy ${grevyVersion} at ${gatewayAddress}, which clients see as Camunda ${gatewayVersion}`;
 }
 
 export function formatTopology(topology: TopologyResponse): string {

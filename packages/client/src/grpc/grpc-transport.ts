@@ -1,6 +1,7 @@
 /** Carries calls over gRPC (gRPC over HTTP/2). Calls that are made in one turn of the event loop leave in one write. */
 import type { LookupFunction } from 'node:net';
 import { ClientConnection } from '@grevy/http2';
+import { GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
 import { warningsOfTrailers } from '@grevy/protocol/model-warnings';
 import { WHOLE_DESCRIPTION_FIELD } from '@grevy/protocol/whole-description';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
@@ -85,7 +86,7 @@ export class GrpcTransport implements Transport {
             if (error !== undefined) reject(withWholeDescription(error, answer, trailers));
             else if (answer === undefined)
               reject(new GatewayError(name, 'INTERNAL', 'The response is empty'));
-            else resolve(Object.assign(codec.decodeResponse(answer), warningsOfTrailers(trailers)));
+            else resolve(withTrailers(codec.decodeResponse(answer), trailers));
           },
         });
         call.begin();
@@ -153,4 +154,11 @@ function withWholeDescription(error: Error, message: Buffer | undefined, trailer
   return isSent && error instanceof GatewayError
     ? new GatewayError(error.call, error.code, message.toString())
     : error;
+}
+
+/** The release is not enumerable, so that a topology still prints and compares as the protocol's message. */
+function withTrailers<Response extends object>(response: Response, trailers: ResponseHeaders): Response {
+  const value = trailers[GREVY_VERSION_TRAILER];
+  if (value !== undefined) Object.defineProperty(response, 'grevyVersion', { value });
+  return Object.assign(response, warningsOfTrailers(trailers));
 }

@@ -447,6 +447,8 @@ export interface TopologyResponse {
   readonly gatewayVersion: string;
   /** Since 8.9. */
   readonly clusterId?: string;
+  /** The gateway's release of Grevy, from 1.1 on and over gRPC. It comes from a trailer, and is not enumerable. */
+  readonly grevyVersion?: string | undefined;
 }
 
 export interface BrokerInfo {
