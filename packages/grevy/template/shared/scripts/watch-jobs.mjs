@@ -42,6 +42,8 @@ export function problemsOf(jobs) {
       (each) =>
         `${waitAt(each)}, but their worker lacks the permission ${each.missingPermission}. Add the process to its role in config/application.yaml, and restart.`,
     );
+  // Jobs that back off after a failure count as waiting, but have no date.
+  if (jobs.oldestWaitingDate === null) return [];
   const sinceMs = Math.max(Date.parse(jobs.oldestWaitingDate), Date.now() - WORKER_GONE_MS);
   const hasWorker =
     activated > 0 || workers.some(({ lastAskedDate }) => Date.parse(lastAskedDate) >= sinceMs);
