@@ -4,14 +4,17 @@
  * The `around` hooks run what they are given and return its result, so a span that is active meanwhile becomes the
  * parent of what happens inside.
  */
-import type { RestCallName, SuspensionCallName, UserTaskCallName } from '@grevy/protocol';
+import type { SuspensionCallName, UserTaskCallName } from '@grevy/protocol';
 import type { StatusName } from './gateway-error.js';
 import type { ActivatedJob, ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 
 export type { SuspensionCallName, UserTaskCallName };
 
-export type CallName =
-  keyof UnaryCalls | keyof ServerStreamingCalls | Exclude<RestCallName, 'CancelWithOptions'>;
+/**
+ * The calls of 1.0. Programs have tables with a row for each, so this union does not grow. The hooks of a program that uses
+ * `client.documents` also get `UploadDocument`, `DownloadDocument`, `CreateDocumentLink` and `DeleteDocument`.
+ */
+export type CallName = keyof UnaryCalls | keyof ServerStreamingCalls | UserTaskCallName | SuspensionCallName;
 
 export interface CallInfo {
   /** As in `CompleteJob`. */

@@ -4,7 +4,6 @@
  * Requests and answers are messages as clients see them. A transport knows neither credentials nor retries nor hooks.
  */
 import type {
-  CancellationCall,
   RestCallName,
   RestCalls,
   SuspensionCall,
@@ -48,14 +47,12 @@ export interface Transport {
   readonly restCall?:
     | (<N extends RestCallName>(name: N, request: RestCalls[N], attempt: Attempt) => Promise<object>)
     | undefined;
-  /** Takes the place of `restCall` for user tasks. Transports that were written for 1.0 have this member and the next two. */
+  /** Takes the place of `restCall` for user tasks. Transports that were written for 1.0 have this member and the next one. */
   readonly userTask?:
     ((name: UserTaskCallName, request: UserTaskCall, attempt: Attempt) => Promise<object>) | undefined;
   /** The same for suspending and resuming a process instance. */
   readonly suspension?:
     ((name: SuspensionCallName, request: SuspensionCall, attempt: Attempt) => Promise<unknown>) | undefined;
-  /** The same for a cancellation that skips listeners. */
-  readonly cancellation?: ((request: CancellationCall, attempt: Attempt) => Promise<unknown>) | undefined;
   /** Calls that are under way get their answers; there are no later ones. */
   close(): void;
 }

@@ -114,8 +114,17 @@ it('works through a wrapper that has only the members of a transport of 1.0', as
   expect((await client.userTasks.search()).items).toHaveLength(2);
   await client.suspendProcessInstance({ processInstanceKey: order.key });
   expect(order.state).toBe('suspended');
-  await client.cancelProcessInstance({ processInstanceKey: order.key, skipListeners: true });
+  await engine.client.cancelProcessInstance({ processInstanceKey: order.key, skipListeners: true });
   expect(order.state).toBe('terminated');
+});
+
+it('leaves the response of a mock transport as it is', async () => {
+  const response = Object.freeze({ variables: '{"total":1}' });
+  const client = new GrevyClient({ transport: { unary: () => async () => response } });
+
+  expect((await client.createProcessInstanceWithResult({ bpmnProcessId: 'order' })).result).toEqual({
+    total: 1,
+  });
 });
 
 it('says what an embedded engine needs for documents', async () => {

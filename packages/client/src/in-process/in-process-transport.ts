@@ -3,7 +3,7 @@
  *
  * Invariant: neither side sees an object that the other may change.
  */
-import type { CallFailure, CancellationCall, GatewayCalls, RestCallName, Runtime } from '@grevy/protocol';
+import type { CallFailure, GatewayCalls, RestCallName, Runtime } from '@grevy/protocol';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 import { warningsOfAnswer } from '@grevy/protocol/model-warnings';
 import { answerForm } from '../answer-form.js';
@@ -53,11 +53,9 @@ class InProcessTransport implements Transport {
       Buffer.isBuffer(answer) ? Buffer.from(answer) : (JSON.parse(JSON.stringify(answer)) as object),
     );
 
-  // A wrapper that was written for 1.0 passes on only these three.
+  // A wrapper that was written for 1.0 passes on only these two.
   readonly userTask = this.restCall;
   readonly suspension = this.restCall;
-  readonly cancellation = (request: CancellationCall, attempt: Attempt): Promise<unknown> =>
-    this.restCall('CancelWithOptions', request, attempt);
 
   stream<N extends keyof ServerStreamingCalls>(
     name: N,

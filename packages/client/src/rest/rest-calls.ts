@@ -21,7 +21,7 @@ interface Route<N extends RestCallName> {
   readonly response?: 'json' | 'bytes';
   readonly isIdempotent?: true;
   /** The member that carries the call in a transport which was written for 1.0. */
-  readonly member?: 'userTask' | 'suspension' | 'cancellation';
+  readonly member?: 'userTask' | 'suspension';
 }
 
 const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
@@ -41,7 +41,6 @@ const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
       body: EXACT_JSON.stringify(options),
     }),
     isIdempotent: true,
-    member: 'cancellation',
   },
   UploadDocument: {
     request: ({ content, metadata, ...query }) => ({
@@ -93,9 +92,6 @@ export class RestCaller {
     if (transport === undefined || this.settings.restAddress !== undefined) return undefined;
     const { member = 'restCall' } = ROUTES[name];
     // The route names the member whose parameters fit the call.
-    const { cancellation } = transport;
-    if (member === 'cancellation' && cancellation !== undefined)
-      return (attempt) => cancellation(request as RestCalls['CancelWithOptions'], attempt);
     const send = (transport[member] ?? transport.restCall) as Transport['restCall'];
     return send && ((attempt) => send(name, request, attempt));
   }
@@ -116,9 +112,9 @@ export class RestCaller {
   }
 }
 
-/** Hooks and errors name a cancellation alike, with or without options. */
+/** Hooks and errors name a cancellation alike, with or without options. `CallName` says why it lacks the other new calls. */
 function publicName(name: RestCallName): CallName {
-  return name === 'CancelWithOptions' ? 'CancelProcessInstance' : name;
+  return name === 'CancelWithOptions' ? 'CancelProcessInstance' : (name as CallName);
 }
 
 function userTask(method: RestRequest['method'], end: string): Route<UserTaskCallName> {

@@ -20,7 +20,8 @@ export function withResult<Response extends object, Value>(
   parse: () => Value,
 ): Response & WithResult<Value> {
   let value: Value | undefined;
-  return Object.defineProperty(response, 'result', {
+  // A mock transport may return the same object each time.
+  return Object.defineProperty({ ...response }, 'result', {
     get: () => (value ??= parse()),
   });
 }

@@ -40,11 +40,9 @@ export class JobWorker<
   readonly closed: Promise<void>;
 
   /** Starts at once. */
-  constructor(gateway: JobGateway, options: JobWorkerOptions<T, Input, Output, Result>) {
-    this.#settings = workerSettings(
-      options as unknown as JobWorkerOptions,
-      gateway.runtime ?? PLATFORM_RUNTIME,
-    );
+  constructor(gateway: JobGateway, options: JobWorkerOptions<T, Input, Output, Result>);
+  constructor(gateway: JobGateway, options: JobWorkerOptions) {
+    this.#settings = workerSettings(options, gateway.runtime ?? PLATFORM_RUNTIME);
     const { metrics, maxJobsActive } = this.#settings;
     this.#capacity = new WorkerCapacity(maxJobsActive, (active) => metrics.jobsActive?.(active));
     this.#runner = new JobRunner(gateway, this.#settings, this.#capacity);

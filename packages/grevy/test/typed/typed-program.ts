@@ -141,3 +141,5 @@ expect(hire).toHaveVariable('salary', '1'); // error: number
 expect(hire).toHaveIncident({ elementId: 'nowhere' }); // error: "nowhere"
 expect(hire).toHaveCalled('ordr'); // error: "ordr"
 assertThat(hire).hasVariable('salary', 1).waitsAt('charge'); // error: "charge"
+await engine.setJobPolicy({ jobType: type, processDefinitionId: 'order', elementId: 'charge' });
+await engine.setJobPolicy({ jobType: 'charge', paused: true }); // error: "charge"

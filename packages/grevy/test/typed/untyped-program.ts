@@ -1,6 +1,7 @@
 // Is compiled without generated types, and uses the types in ways that compiled before the calls were generic.
 import { GrevyClient, JobWorker } from 'grevy/client';
 import type * as grevy from 'grevy/client';
+import type { HttpResponse } from 'grevy/connectors';
 import { TestEngine, type PerJob, type ProcessMatchers } from 'grevy/testing';
 import { z } from 'zod';
 
@@ -34,6 +35,12 @@ client.openWorker = (given) => {
 client.openWorker({ type: 'a', handler: (job) => (job.retries ? Promise.resolve(1) : Promise.resolve('')) });
 await client.call<'Topology'>('Topology', {});
 await client.publishMessage({ name, variables: '{}' });
+
+type GrpcCall = keyof grevy.UnaryCalls | keyof grevy.ServerStreamingCalls;
+declare const counts: Record<GrpcCall | grevy.UserTaskCallName | grevy.SuspensionCallName, number>;
+export const metrics: grevy.ClientMetrics = { callEnded: ({ call }) => void counts[call]++ };
+declare const mocked: Pick<HttpResponse, 'status' | 'reason' | 'headers' | 'body' | 'header' | 'text'>;
+export const httpResponse: HttpResponse = mocked;
 
 const engine = await TestEngine.start();
 export const instances = [await engine.start('a', undefined, undefined)];

@@ -1,4 +1,5 @@
 /** The command that sets a job policy. */
+import type { ElementId, JobType, ProcessId } from '@grevy/client';
 import {
   DEFAULT_TENANT_ID,
   jobPolicyValue,
@@ -8,6 +9,9 @@ import {
 import type { LogCommand } from './log-command.js';
 
 export interface TestJobPolicy extends JobPolicyDefinition {
+  readonly jobType: JobType;
+  readonly processDefinitionId?: ProcessId | undefined;
+  readonly elementId?: ElementId | undefined;
   readonly tenantId?: string | undefined;
 }
 

@@ -10,7 +10,7 @@ import {
   LocalExpressionContext,
   useExpressionEvaluation,
 } from '@bpmn-io/form-js-viewer';
-import type { ComponentChild, Context } from 'preact';
+import type { ComponentChild } from 'preact';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { texts } from '../../texts/texts.js';
 import { mountDocumentLink } from '../../values/document-link.js';
@@ -19,17 +19,13 @@ import { addressOf, expectedReferenceOf, fileNameOf, isUploaded } from '../docum
 import { type Data, isData, listOf, valueAt } from '../schema.js';
 import type { FieldProps } from './field.js';
 
-type PreviewProps = FieldProps<{ readonly dataSource?: string }>;
+type PreviewProps = FieldProps<{ readonly id: string; readonly dataSource?: string }>;
 
 interface Services {
   getService(name: 'fileRegistry'): { getFiles(key: unknown): readonly File[] };
 }
 
-// The types of form-js are those of its own version of Preact.
-const Preview = DocumentPreview as unknown as (props: PreviewProps) => ComponentChild;
-const Picker = FilePicker as unknown as (props: FieldProps<object>) => ComponentChild;
-const SERVICES = FormContext as unknown as Context<Services>;
-const Scope = (LocalExpressionContext as unknown as Context<{ readonly data: Data }>).Provider;
+const Scope = LocalExpressionContext.Provider;
 
 export function DocumentsField(props: PreviewProps) {
   const { field, domId } = props;
@@ -37,7 +33,7 @@ export function DocumentsField(props: PreviewProps) {
   // If the form has a file picker for the same variable, the value is the key of that picker's files.
   const picked = useFiles(source).filter(isUploaded).map(expectedReferenceOf);
   const documents = [...listOf(source), ...picked];
-  if (documents.length === 0) return <Preview {...props} />;
+  if (documents.length === 0) return <DocumentPreview {...props} />;
   return (
     <div class="fjs-form-field" role="group" aria-labelledby={`${domId}-label`}>
       <Label id={`${domId}-label`} label={field.label} />
@@ -46,8 +42,8 @@ export function DocumentsField(props: PreviewProps) {
           isData(document) &&
           hasAddress(document) && (
             <DocumentRow key={`${index} ${addressOf(document)}`} document={document}>
-              <Scope value={{ data: { document } }}>
-                <Preview
+              <Scope value={{ data: { document }, this: undefined, parent: undefined, i: undefined }}>
+                <DocumentPreview
                   {...props}
                   domId={`${domId}-${index}`}
                   field={{ ...field, label: '', dataSource: '=[document]' }}
@@ -63,13 +59,13 @@ export function DocumentsField(props: PreviewProps) {
 DocumentsField.config = DocumentPreview.config;
 
 /** A file picker that cannot be changed lists its documents in place of its button. */
-export function FilePickerField(props: FieldProps<object>) {
+export function FilePickerField(props: Parameters<typeof FilePicker>[0]) {
   const files = useFiles(props.value);
   const isListed = (props.readonly || props.disabled) && files.every(isUploaded);
   const documents = isListed ? files.map(expectedReferenceOf).filter(hasAddress) : [];
   return (
     <div class="form-files">
-      <Picker {...props} />
+      <FilePicker {...props} />
       {documents.map((document, index) => (
         <DocumentRow key={`${index} ${addressOf(document)}`} document={document} />
       ))}
@@ -80,7 +76,8 @@ export function FilePickerField(props: FieldProps<object>) {
 FilePickerField.config = FilePicker.config;
 
 function useFiles(key: unknown): readonly File[] {
-  return useContext(SERVICES).getService('fileRegistry').getFiles(key);
+  const services: Services = useContext(FormContext);
+  return services.getService('fileRegistry').getFiles(key);
 }
 
 function DocumentRow({ document, children: preview }: { document: Data; children?: ComponentChild }) {
