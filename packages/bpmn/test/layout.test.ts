@@ -253,3 +253,13 @@ it.each([
 ])('says why file %# cannot be laid out', (xml, message) => {
   expect(completeDiagram(Buffer.from(xml))).toEqual({ ok: false, message: expect.stringMatching(message) });
 });
+
+it('can be cancelled before each shape and edge', () => {
+  const bytes = Buffer.from(xmlOf(ORDER));
+  let checks = 0;
+
+  const { changes } = completeDiagram(bytes, () => checks++);
+
+  expect(checks).toBeGreaterThanOrEqual(changes.added.length);
+  expect(() => completeDiagram(bytes, () => assert.fail('late'))).toThrow('late');
+});

@@ -24,7 +24,11 @@ export type CompletedDiagram =
   | { readonly ok: true; readonly bytes: Uint8Array | undefined; readonly changes: DiagramChanges }
   | { readonly ok: false; readonly message: string };
 
-export function completeDiagram(bytes: Uint8Array): CompletedDiagram {
+/** @param throwIfCancelled is called often. Each new shape is compared with all others, so a caller that must not stall sets a deadline. */
+export function completeDiagram(
+  bytes: Uint8Array,
+  throwIfCancelled: () => void = () => undefined,
+): CompletedDiagram {
   const parsed = parseXml(bytes);
   if (!parsed.ok) return { ok: false, message: `Line ${parsed.fatal.line}: ${parsed.fatal.message}` };
   const { root } = parsed.document;
@@ -32,7 +36,7 @@ export function completeDiagram(bytes: Uint8Array): CompletedDiagram {
     return { ok: false, message: 'The file is not a BPMN 2.0 model.' };
   if (!isEditable(bytes))
     return { ok: false, message: 'A file in ISO-2022-JP cannot be changed. Save it as UTF-8.' };
-  const graph = new ModelGraph(root);
+  const graph = new ModelGraph(root, throwIfCancelled);
   const elements = [...graph.byId.values()].filter(({ namespace }) => namespace === BPMN_NAMESPACE);
   if (elements.length > BPMN_LIMITS.maxLayoutElements)
     return { ok: false, message: BPMN_LIMIT_MESSAGES.layoutElements };
@@ -44,6 +48,7 @@ export function completeDiagram(bytes: Uint8Array): CompletedDiagram {
   const drawn = new Set(planes.flatMap(({ edges }) => [...edges.keys()]));
   const connections = [...graph.connections.values()];
   for (const plane of planes) {
+    throwIfCancelled();
     const missing = connections.filter(({ element }) =>
       plane.stored.has(element) ? !plane.edges.has(element) : !drawn.has(element),
     );

@@ -43,6 +43,7 @@ function drawOnItsPlane(graph: ModelGraph, planes: Plane[], scope: XmlElement): 
 
 function drawContent(plane: Plane, planes: Plane[], scope: XmlElement): void {
   const { graph } = plane;
+  graph.throwIfCancelled();
   const isMissing = (node: XmlElement) =>
     !plane.shapes.has(node) && !planes.some(({ shapes }) => shapes.has(node));
   if (scope.localName === 'process') drawLanes(plane, scope);

@@ -8,7 +8,7 @@ export type Box = Point & Size;
 export const EXTENT = { x: 'width', y: 'height' } as const;
 
 export function endOf(box: Box, axis: Axis): number {
-  return box[axis] + box[EXTENT[axis]];
+  return axis === 'x' ? box.x + box.width : box.y + box.height;
 }
 
 export function centreOf({ x, y, width, height }: Box): Point {
@@ -33,8 +33,12 @@ export function overlaps(a: Box, b: Box): boolean {
 }
 
 export function contains(outer: Box, inner: Box): boolean {
-  const spans = (axis: Axis) => outer[axis] <= inner[axis] && endOf(inner, axis) <= endOf(outer, axis);
-  return spans('x') && spans('y');
+  return (
+    outer.x <= inner.x &&
+    outer.y <= inner.y &&
+    endOf(inner, 'x') <= endOf(outer, 'x') &&
+    endOf(inner, 'y') <= endOf(outer, 'y')
+  );
 }
 
 export function union(a: Box, b: Box): Box {

@@ -31,6 +31,7 @@ export function makeSpace(
   fixed: readonly XmlElement[] = [],
 ): void {
   if (distance <= 0) return;
+  plane.graph.throwIfCancelled();
   const line = endOf(container.box, axis) - TOLERANCE;
   const region = affectedRegion(plane, container, axis, distance);
   const isBeyond = (point: Point) => point[axis] > line;

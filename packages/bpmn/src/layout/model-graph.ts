@@ -56,7 +56,11 @@ export class ModelGraph {
   readonly #connectionsAt = new Map<XmlElement, Connection[]>();
   readonly #boundaryEvents = new Map<XmlElement, XmlElement[]>();
 
-  constructor(readonly root: XmlElement) {
+  /** @param throwIfCancelled is called by each step whose work grows with the diagram */
+  constructor(
+    readonly root: XmlElement,
+    readonly throwIfCancelled: () => void,
+  ) {
     for (const element of descendantsOf(root)) {
       const id = element.attribute('id');
       if (id !== undefined && this.byId.get(id)?.namespace !== BPMN_NAMESPACE) this.byId.set(id, element);

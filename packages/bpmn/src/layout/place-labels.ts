@@ -26,6 +26,7 @@ export function placeLabels(plane: Plane): void {
   for (const drawn of [...shapes, ...plane.edges.values()]) {
     const name = drawn.element.attribute('name');
     if (!drawn.isNew || name === undefined || !WITH_EXTERNAL_LABEL.test(drawn.element.localName)) continue;
+    plane.graph.throwIfCancelled();
     const length = name.length * CHARACTER.width;
     const size = {
       width: Math.min(length, MAX_WIDTH),

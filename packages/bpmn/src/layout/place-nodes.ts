@@ -56,9 +56,8 @@ export function placeNodes(
     const [only, other] = inflows.get(next) ?? [];
     return only?.source === last && other === undefined;
   };
-  const attachEvents = (node: XmlElement) => {
-    for (const event of graph.boundaryEventsOf(node).filter(isMissing)) attach(plane, event, node);
-  };
+  const attachEvents = (node: XmlElement) =>
+    attach(plane, graph.boundaryEventsOf(node).filter(isMissing), node);
 
   order.forEach(attachEvents);
   for (const [rank, first] of order.entries()) {
@@ -158,9 +157,9 @@ function inLane(wanted: Box, container: Shape | undefined, neighbour: Shape | un
 }
 
 /** Boundary events fill the lower border from the right, so that their flows do not cross, and then the upper one. */
-function attach(plane: Plane, event: XmlElement, activity: XmlElement): void {
+function attach(plane: Plane, missing: readonly XmlElement[], activity: XmlElement): void {
   const host = plane.shapes.get(activity)?.box;
-  if (host === undefined) return;
+  if (host === undefined || missing.length === 0) return;
   const events = plane.graph.boundaryEventsOf(activity);
   const slots = (y: number, step: number, inset: number) =>
     Array.from({ length: Math.min(2 * events.length, 1 + (host.width - inset) / step) }, (_, index) =>
@@ -168,10 +167,15 @@ function attach(plane: Plane, event: XmlElement, activity: XmlElement): void {
     );
   const [top, bottom] = [host.y, endOf(host, 'y')];
   const step = host.width > TASK.width ? 85 : 56;
-  const candidates = [...slots(bottom, step, 22), ...slots(bottom, 50, 0), ...slots(top, step, 22)];
-  const others = events.flatMap((other) => plane.shapes.get(other)?.box ?? []);
-  const free = candidates.find((slot) => !others.some((box) => overlaps(padded(slot, 2), box)));
-  plane.add(event, free ?? boxAt(host, EVENT));
+  let free = [...slots(bottom, step, 22), ...slots(bottom, 50, 0), ...slots(top, step, 22)];
+  const occupy = (box: Box): Box => {
+    plane.graph.throwIfCancelled();
+    const taken = padded(box, 2);
+    free = free.filter((slot) => !overlaps(slot, taken));
+    return box;
+  };
+  events.flatMap((other) => plane.shapes.get(other)?.box ?? []).forEach(occupy);
+  for (const event of missing) plane.add(event, occupy(free[0] ?? boxAt(host, EVENT)));
 }
 
 /** An annotation or a data object goes above the element with which it is associated. */

@@ -64,6 +64,7 @@ export class Plane {
 
   /** The edges of the element are routed again. */
   add(element: XmlElement, box: Box, isContainer = false, isVertical = false): void {
+    this.graph.throwIfCancelled();
     this.shapes.set(element, { element, box, isContainer, isVertical, isNew: true, label: undefined });
     for (const connection of this.graph.connectionsAt(element)) this.edges.delete(connection.element);
   }

@@ -131,6 +131,7 @@ export function eraseOutdatedEdges(plane: Plane): void {
       if (box === undefined) return element.localName === 'sequenceFlow';
       return point === undefined || !contains(padded(box, DOCKING_TOLERANCE), boxAt(point));
     };
+    plane.graph.throwIfCancelled();
     const isCovered = segmentsOf(points).some((segment) => added.some(({ box }) => overlaps(box, segment)));
     if (isCovered || misses(connection.source, points[0]) || misses(connection.target, points.at(-1)))
       plane.edges.delete(element);

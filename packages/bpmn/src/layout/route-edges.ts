@@ -93,6 +93,7 @@ export function routeEdges(plane: Plane, connections: readonly Connection[]): vo
     const { element, source, target } = connection;
     const [from, to] = [endBox(plane, source), endBox(plane, target)];
     if (from === undefined || to === undefined) continue;
+    plane.graph.throwIfCancelled();
     const points = route(connection, from, to);
     plane.edges.set(element, { element, points, isNew: true });
     for (const box of segmentsOf(points)) lines.push({ box, connection });

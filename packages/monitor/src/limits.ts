@@ -1,0 +1,7 @@
+/** Limits of the pages. */
+
+/** A page stops completing a diagram after so long, and shows the diagram as it was deployed. */
+export const MAX_LAYOUT_MS = 2_000;
+
+/** The steps of a layout that are done however busy the machine is. An element takes about two. */
+export const MIN_LAYOUT_STEPS = 1_000;
