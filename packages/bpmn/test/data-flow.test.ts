@@ -67,11 +67,23 @@ describe('a suspected mistake', () => {
     ['=routing.needsReview', '=salary > 9 and salary < 1', /cannot be reached: no values/],
     ['f4: order -> signed', 'f4: total -> signed', /cannot be reached: no start event/],
     ['hired: endEvent', 'hired: endEvent error=SOLDOUT', /'SOLDOUT'.* 'SOLD_OUT'/],
+    ['=routing.needsReview', '=needsReview', /'needsReview' is read.* 'routing.needsReview'/],
+    ['<text>true', '<text>True', /'True' is read.* 'true'/],
+    ['=routing.needsReview', '=routing', /type object, but conditionExpression needs a boolean/],
+    ['=[routing.group]', '=routing.group', /type string, but candidateGroups needs a list/],
+    ['"values"', '"defaultValue":"Sales","values"', /default value 'Sales'.* 'sales'/],
     ['"values"', '"options"', /'options'.* 'values'/],
     [...last('callActivity calls=child\nprocess child\ns: startEvent out.x="=salry"'), /'salry'/],
   ])('%j written as %j', (from, to, message) => {
     expect(mistakes(from, to)).toEqual([{ message: expect.stringMatching(message), isCertain: false }]);
   });
+});
+
+it('suspects the singular of an unused list as an input collection', () => {
+  const edits = ['=devices[price > 0]', '=device', 'in devices', 'in others'];
+  expect(mistakes(...edits)).toMatchObject([
+    { message: expect.stringMatching(/'device' is read.* 'devices'/) },
+  ]);
 });
 
 describe('a certain mistake', () => {
@@ -95,6 +107,7 @@ describe('no mistake', () => {
   it.each([
     ['the application', []],
     ['variables and fields from a worker', ['=salary +', '=salary + bonus + employee.age + salary2 +']],
+    ['an output that is named like an input', ['<text>department', '<text>group', '=salary +', '=group +']],
     ['the singular of a list', last('serviceTask type=t in.x="=serial + device"')],
     ['a renamed result', last('serviceTask type=t out.salary="=Salary" out.x="=routing.code"')],
     ['a renamed variable', last('scriptTask script="=order_id" result=orderId')],

@@ -24,6 +24,7 @@ const SEVERITIES = {
   'unknown-variable': 'note',
   'unused-variable': 'note',
   'impossible-comparison': 'note',
+  'wrong-type': 'note',
   'uncaught-event': 'note',
   unreachable: 'note',
   incomplete: 'note',

@@ -10,6 +10,7 @@ import { missingEqualsSigns } from './missing-equals-signs.js';
 import { misspeltVariables } from './misspelt-variables.js';
 import type { Mistake } from './mistake.js';
 import { uncaughtEvents } from './uncaught-events.js';
+import { wrongTypes } from './wrong-types.js';
 
 /** Mistakes are missing if the budget of the models is exhausted afterwards. */
 export function* findMistakes(models: ModelData): Generator<Mistake> {
@@ -17,7 +18,7 @@ export function* findMistakes(models: ModelData): Generator<Mistake> {
   yield* unreachableElements(models);
   yield* uncaughtEvents(models.elements);
   const flow = new DataFlow(models);
-  for (const find of [missingEqualsSigns, misspeltVariables, impossibleComparisons]) {
+  for (const find of [missingEqualsSigns, misspeltVariables, impossibleComparisons, wrongTypes]) {
     for (const mistake of find(flow)) {
       // Without all writes and reads, correct variables would look misspelt.
       if (mistake.isCertain === true || !models.budget.isExhausted) yield mistake;

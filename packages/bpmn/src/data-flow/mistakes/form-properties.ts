@@ -1,6 +1,12 @@
 /** Finds properties of a form that are misspelt, misplaced or lack their `=`. form-js ignores them without a word. */
 import { CONDITIONS } from '../../forms/form-expressions.js';
-import { FORM_FIELD_TYPES, propertiesOf, propertyOf, type FormField } from '../../forms/form-fields.js';
+import {
+  FORM_FIELD_TYPES,
+  optionsOf,
+  propertiesOf,
+  propertyOf,
+  type FormField,
+} from '../../forms/form-fields.js';
 import type { FormVariables } from '../form-variables.js';
 import type { Mistake } from './mistake.js';
 import { similarNames } from './similar-names.js';
@@ -84,6 +90,16 @@ function* problemsOf(field: FormField): Generator<Problem> {
       message,
       isCertain: similarNames(value, values).some(({ isTypo }) => isTypo),
     };
+  }
+  const { defaultValue } = properties;
+  const options = new Set(optionsOf(field).map(String));
+  if (typeof defaultValue === 'string' && !options.has(defaultValue)) {
+    const [meant] = similarNames(defaultValue, options);
+    if (meant !== undefined)
+      yield {
+        kind: 'form-property',
+        message: `The default value '${defaultValue}' is none of the options. Did you mean '${meant.name}'?`,
+      };
   }
   for (const name of [...ONLY_EXPRESSIONS, ...LIMITS]) {
     const value = propertyOf(field, name);

@@ -18,6 +18,9 @@ interface Local {
   readonly resultOf: ElementData | undefined;
 }
 
+/** FEEL reads `True` as a variable. */
+const MISSPELT_LITERAL = /^(?:true|false|null)$/i;
+
 export function* misspeltVariables(flow: DataFlow): Generator<Mistake> {
   const rootOf = (data: ElementData | undefined): Scope | undefined => data && flow.scopesOf(data).root;
   const members = groupBy(flow.models.elements, rootOf);
@@ -34,22 +37,26 @@ export function* misspeltVariables(flow: DataFlow): Generator<Mistake> {
 /** Judges processes that share their variables. */
 class Finder {
   readonly #readNames = new Set<string>();
+  readonly #readByDecisions = new Set<string>();
   readonly #readVariables = new Set<Field | undefined>();
   /** Without the reads of forms and decisions. */
   readonly #readByElements = new Set<Field | undefined>();
   readonly #namesByText = new Map<Write['source'], Set<string>>();
   readonly #locals: ReadonlyMap<string, readonly Local[]>;
   readonly #behindUnknownWriters: ReadonlySet<ProcessElement>;
+  /** For each output of a called decision, its path behind the result variable. */
+  readonly #decisionOutputs = new Map<string, string>();
 
   constructor(
     private readonly flow: DataFlow,
     members: readonly ElementData[],
     reads: readonly PlacedRead[],
   ) {
-    for (const { read, text } of reads) {
+    for (const { read, text, place } of reads) {
       if (read.kind !== 'variable') continue;
       this.#readNames.add(read.name);
       this.#readVariables.add(read.found);
+      if (text === undefined && place.field === undefined) this.#readByDecisions.add(read.name);
       if (text === undefined) continue;
       this.#readByElements.add(read.found);
       this.#namesByText.set(text, (this.#namesByText.get(text) ?? new Set<string>()).add(read.name));
@@ -67,6 +74,11 @@ class Finder {
     const written = locals.filter(({ name, variable }) => !this.#isComputedFrom(variable, name));
     this.#locals = groupBy(written, ({ name }) => name);
     this.#behindUnknownWriters = behindUnknownWriters(members);
+    for (const { kind, variable, source } of members.flatMap(({ assignments }) => assignments)) {
+      const result = kind === 'decision' ? flow.models.decisions.get(source.text)?.shape.object : undefined;
+      if (result === undefined || !flow.models.budget.spend(result.fields.size)) continue;
+      for (const name of result.fields.keys()) this.#decisionOutputs.set(name, `${variable}.${name}`);
+    }
   }
 
   problemOf(placed: PlacedRead): string | undefined {
@@ -79,7 +91,10 @@ class Finder {
     if (target !== undefined)
       return `The variable '${name}' is read, but an output mapping passes it on as '${target}'.`;
     const [local, other] = this.#locals.get(name) ?? [];
-    if (local === undefined) return this.#unknownVariable(name, scope, placed);
+    if (local === undefined) {
+      const meant = this.#similarVariable(name, scope, placed) ?? this.#otherMeaning(name, placed);
+      return meant && `The variable '${name}' is read, but no model writes it. Did you mean '${meant}'?`;
+    }
     const owner = local.resultOf;
     if (
       owner === undefined ||
@@ -125,7 +140,7 @@ class Finder {
     })?.name;
   }
 
-  #unknownVariable(name: string, scope: Scope, placed: PlacedRead): string | undefined {
+  #similarVariable(name: string, scope: Scope, placed: PlacedRead): string | undefined {
     for (const { fields } of chainOf(scope)) {
       if (!this.flow.models.budget.spend(name.length)) return undefined;
       const meant = similarNames(name, fields).find(({ name: other, isTypo }) => {
@@ -134,10 +149,16 @@ class Finder {
         const differsInEnding = other.startsWith(name) || name.startsWith(other);
         return isTypo || this.#knowsAllWriters(placed) || (differsInEnding && this.#isOrphan(other, placed));
       });
-      if (meant !== undefined)
-        return `The variable '${name}' is read, but no model writes it. Did you mean '${meant.name}'?`;
+      if (meant !== undefined) return meant.name;
     }
     return undefined;
+  }
+
+  /** A decision may read a variable and give an output of the same name, so only a name that no decision reads counts. */
+  #otherMeaning(name: string, placed: PlacedRead): string | undefined {
+    if (MISSPELT_LITERAL.test(name)) return name.toLowerCase();
+    if (this.#readByDecisions.has(name) || isMappingOfUnknownResult(placed)) return undefined;
+    return this.#decisionOutputs.get(name);
   }
 
   #missingField(name: string, { shape, name: ownerName }: Operand, placed: PlacedRead): string | undefined {
@@ -159,13 +180,16 @@ class Finder {
   }
 
   /**
-   * A variable that nothing reads lacks its reader, as `approved` does beside a condition on `approve`. A list does not count,
-   * because `results` and `result` usually both exist.
+   * A variable that nothing reads lacks its reader, as `approved` does beside a condition on `approve`. A list counts only
+   * where one is needed, because `results` and `result` usually both exist. If the type fits the place, reads in forms do not count.
    */
   #isOrphan(name: string, placed: PlacedRead): boolean {
     const variable = placed.by && this.flow.scopesOf(placed.by).root.fields.get(name);
-    if (variable === undefined || this.#readNames.has(name) || isMappingOfUnknownResult(placed)) return false;
-    return !['list', 'unknown'].includes(kindOf(variable.shape));
+    if (variable === undefined || isMappingOfUnknownResult(placed)) return false;
+    const kind = kindOf(variable.shape);
+    const expected = placed.text?.expected;
+    if (kind === expected && !this.#readByElements.has(variable)) return true;
+    return !this.#readNames.has(name) && kind !== 'list' && kind !== 'unknown';
   }
 
   /** Whether all writes of a variable read this name. The mapping `orderId` = `order_id` renames a variable on purpose. */

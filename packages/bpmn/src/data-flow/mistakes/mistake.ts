@@ -6,6 +6,7 @@ export interface Mistake {
     | 'unknown-variable'
     | 'unused-variable'
     | 'impossible-comparison'
+    | 'wrong-type'
     | 'unreachable'
     | 'uncaught-event'
     | 'missing-equals-sign'

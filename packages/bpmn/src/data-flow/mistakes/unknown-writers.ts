@@ -31,7 +31,7 @@ export function behindUnknownWriters(elements: readonly ElementData[]): Readonly
 }
 
 /** The output mapping of a job reads the worker's result, which may have the name of another variable. */
-export function isMappingOfUnknownResult({ by, text }: PlacedRead): boolean {
+export function isMappingOfUnknownResult({ by, text }: Pick<PlacedRead, 'by' | 'text'>): boolean {
   const isAfterwards =
     text?.xml.localName === 'output' ||
     text?.name === 'outputElement' ||

@@ -1,0 +1,48 @@
+/** Finds variables whose type does not fit their place, such as the whole result of a decision as a condition. */
+import type { ExpectedResult } from '../../warnings/failing-constants.js';
+import type { DataFlow } from '../data-flow.js';
+import { Inference } from '../inference.js';
+import { kindOf, type Kind } from '../shape.js';
+import type { Mistake } from './mistake.js';
+import { isMappingOfUnknownResult } from './unknown-writers.js';
+
+/** Each place that is not judged has an empty list. */
+const ACCEPTED: Readonly<Record<ExpectedResult, readonly Kind[]>> = {
+  any: [],
+  boolean: ['boolean'],
+  string: ['string'],
+  list: ['list'],
+  strings: ['list'],
+  identifier: ['string', 'number'],
+  assignee: ['string'],
+  'business-id': ['string'],
+  'job-type': ['string'],
+  retries: ['number'],
+  priority: ['number'],
+  'job-priority': [],
+  'task-date': ['string'],
+  'time-to-live': ['string', 'number'],
+  'timer-duration': ['string'],
+  'timer-date': ['string'],
+  'timer-cycle': ['string'],
+};
+
+export function* wrongTypes(flow: DataFlow): Generator<Mistake> {
+  for (const by of flow.models.elements) {
+    for (const text of by.texts) {
+      const accepted = ACCEPTED[text.expected];
+      if (text.feel === undefined || accepted.length === 0 || isMappingOfUnknownResult({ by, text }))
+        continue;
+      const scope = flow.scopeOf(text, flow.scopesOf(by));
+      const { shape, name } = new Inference(flow.models.budget).expression(text.feel, scope);
+      // A variable stores a date or a duration as a string.
+      const kind = kindOf(shape) === 'temporal' ? 'string' : kindOf(shape);
+      if (name === undefined || kind === 'unknown' || accepted.includes(kind)) continue;
+      yield {
+        kind: 'wrong-type',
+        place: { file: by.file, xml: text.xml },
+        message: `'${name}' is of the type ${kind}, but ${text.name} needs a ${accepted.join(' or a ')}.`,
+      };
+    }
+  }
+}
