@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import { run } from '@grevy/test-support/processes/run-in-process';
-import { isFoundFromClone } from '../src/init/grevy-dependency.js';
+import { copyPackage, isFoundFromClone } from '../src/init/grevy-dependency.js';
 import { projectManifest } from '../src/init/project-manifest.js';
 import { writeProject } from '../src/init/write-project.js';
 
@@ -137,4 +137,16 @@ it.each([
   ['商店', 'grevy-project'],
 ])('names the project in the folder %s %s', (folder, name) => {
   expect(projectManifest(folder, {}, {}, SOURCE).name).toBe(name);
+});
+
+it('gives a project the manual of a clone, to which its AGENTS.md refers', async () => {
+  const clone = await folderWith({
+    'packages/grevy/package.json': '{"files":["docs"]}',
+    'docs/reference/bpmn-xml.md': 'XML',
+  });
+  const copy = await folderWith({});
+
+  await copyPackage(join(clone, 'packages/grevy'), copy);
+
+  expect(await readFile(join(copy, 'docs/reference/bpmn-xml.md'), 'utf8')).toBe('XML');
 });

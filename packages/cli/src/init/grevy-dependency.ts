@@ -55,7 +55,7 @@ export function isFoundFromClone(dependency: string): boolean {
 }
 
 /** The copy has no scripts: they need a clone, and some versions of npm run them even when told not to. */
-async function copyPackage(grevyFolder: string, target: string): Promise<void> {
+export async function copyPackage(grevyFolder: string, target: string): Promise<void> {
   // Installed from a git URL, the package has the layout of the repository, with the manifest at its top.
   const source = existsSync(join(grevyFolder, 'package.json')) ? grevyFolder : join(grevyFolder, '../..');
   const manifest = JSON.parse(await readFile(join(source, 'package.json'), 'utf8')) as {
@@ -64,6 +64,10 @@ async function copyPackage(grevyFolder: string, target: string): Promise<void> {
   for (const file of ['LICENSE', 'README.md', ...manifest.files]) {
     if (existsSync(join(source, file))) await cp(join(source, file), join(target, file), { recursive: true });
   }
+  // The project's AGENTS.md refers to the manual in the package. A clone has the manual at its top.
+  const manual = join(source, '../../docs');
+  if (!existsSync(join(target, 'docs')) && existsSync(join(manual, 'reference/bpmn-xml.md')))
+    await cp(manual, join(target, 'docs'), { recursive: true });
   await writeFile(
     join(target, 'package.json'),
     prettyJson({ ...manifest, scripts: undefined, workspaces: undefined }),
