@@ -5,6 +5,7 @@ import { SimilarLines } from '@grevy/runtime/log-rate';
 import { errorText } from '@grevy/protocol/error-text';
 import { GatewayError } from './gateway-error.js';
 import { REPEATED_ERROR_INTERVAL_MS } from './limits.js';
+import { BACKGROUND_RUNTIME, PLATFORM_RUNTIME } from './platform-runtime.js';
 
 /**
  * Prints errors, one after the other. What goes on failing without a job, such as the polls of a gateway that is away, is
@@ -15,7 +16,7 @@ export function errorOutput(
   runtime: Runtime,
   context?: string,
 ): (error: unknown, job?: { readonly key: string }) => void {
-  const lines = new SimilarLines(runtime);
+  const lines = new SimilarLines(runtime === PLATFORM_RUNTIME ? BACKGROUND_RUNTIME : runtime);
   let last = '';
   let lastMs = -Infinity;
   return (error, job) => {

@@ -14,3 +14,12 @@ export const PLATFORM_RUNTIME: Runtime = {
   },
   random: () => Math.random(),
 };
+
+/** For timers that must not keep a program alive after it has closed its client. */
+export const BACKGROUND_RUNTIME: Runtime = {
+  ...PLATFORM_RUNTIME,
+  after(delayMs, callback) {
+    const timer = setTimeout(callback, Math.min(delayMs, MAX_TIMER_MS)).unref();
+    return { cancel: () => clearTimeout(timer) };
+  },
+};

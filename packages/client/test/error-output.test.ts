@@ -2,6 +2,7 @@
 import { VirtualRuntime } from '@grevy/runtime';
 import { afterEach, beforeEach, expect, it, vi, type MockInstance } from 'vitest';
 import { errorOutput } from '../src/error-output.js';
+import { PLATFORM_RUNTIME } from '../src/platform-runtime.js';
 import { GrevyClient, JobWorker } from '../src/index.js';
 import { RawGateway, answerOk } from './grpc/raw-gateway.js';
 import { gatewayWithoutStreams, job } from './job-gateway.js';
@@ -77,4 +78,13 @@ it('a gateway that does not answer is named soon, while the call goes on trying'
   ]);
   await client.close();
   await late.stop();
+});
+
+it('a printed error leaves no timer that keeps the program alive', () => {
+  vi.spyOn(console, 'error').mockImplementationOnce(() => undefined);
+  const before = process.getActiveResourcesInfo();
+
+  errorOutput(PLATFORM_RUNTIME)(new Error('down'), { key: '1' });
+
+  expect(process.getActiveResourcesInfo()).toEqual(before);
 });
