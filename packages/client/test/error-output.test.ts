@@ -81,7 +81,6 @@ it('a gateway that does not answer is named soon, while the call goes on trying'
 });
 
 it('a printed error leaves no timer that keeps the program alive', () => {
-  vi.spyOn(console, 'error').mockImplementationOnce(() => undefined);
   const before = process.getActiveResourcesInfo();
 
   errorOutput(PLATFORM_RUNTIME)(new Error('down'), { key: '1' });
