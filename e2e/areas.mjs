@@ -3,6 +3,7 @@
 const inPackage = (name, ...folders) => folders.map((folder) => `packages/${name}/src/${folder}`);
 
 export const AREAS = {
+  benchmarks: ['bench'],
   clients: [
     'packages/api',
     'packages/client',

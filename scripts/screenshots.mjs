@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { GrevyClient } from '@grevy/client';
-import { freePort } from '../bench/free-port.mjs';
+import { freePort } from '../bench/harness/free-port.mjs';
 import { startBrowser } from '../bench/monitor/browser.mjs';
 
 const GREVY = fileURLToPath(new URL('../packages/grevy/dist/main.js', import.meta.url));

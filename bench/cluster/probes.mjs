@@ -1,7 +1,7 @@
 // Callers that write to every partition without a pause, and note when each write was confirmed.
+import { setTimeout as pause } from 'node:timers/promises';
 import { GrevyClient } from '@grevy/client';
-import { MODEL } from '../end-to-end/workload.mjs';
-import { pause } from './processes.mjs';
+import { deploy } from '../harness/workload.mjs';
 
 const CALLERS_PER_PARTITION = 3;
 const PAUSE_MS = 4;
@@ -11,17 +11,13 @@ const KEY_BITS = 51n;
 export class Probes {
   /** By partition: when confirmed writes began and ended, in ms. */
   writes = new Map();
-  errors = [];
   #isEnding = false;
   #callers = [];
 
   static async start(address, partitionsCount) {
     const probes = new Probes();
     const client = (probes.client = new GrevyClient({ address, retry: false }));
-    await client.deployResource({
-      resources: [{ name: 'bench.bpmn', content: Buffer.from(MODEL) }],
-      tenantId: '',
-    });
+    await deploy(client);
     const instances = new Map();
     while (instances.size < partitionsCount) {
       const { processInstanceKey } = await client.createProcessInstance({
@@ -45,8 +41,8 @@ export class Probes {
       try {
         await this.client.setVariables({ elementInstanceKey, variables: { count }, local: false });
         this.writes.get(partitionId).push({ beganMs, endedMs: performance.now() });
-      } catch (error) {
-        this.errors.push({ partitionId, code: error.code, atMs: performance.now() });
+      } catch {
+        // Calls fail while the partition has no leader.
       }
       await pause(PAUSE_MS);
     }
@@ -59,14 +55,6 @@ export class Probes {
       if (first !== undefined) return first.endedMs - momentMs;
       await pause(PAUSE_MS);
     }
-  }
-
-  /** Longest time since that moment in which no write of the partition was confirmed. */
-  longestPauseSince(partitionId, momentMs) {
-    const ends = this.writes
-      .get(partitionId)
-      .flatMap(({ endedMs }) => (endedMs >= momentMs ? [endedMs] : []));
-    return Math.max(...ends.map((endedMs, index) => endedMs - (ends[index - 1] ?? momentMs)));
   }
 
   async end() {

@@ -1,18 +1,16 @@
 // What a REST call costs in `grevy connectors`, beside a plain worker that completes the same jobs without a call, and the
 // memory of the connectors while they are idle. The workers are measured in their own processes. CALLS sets the size.
-import { fork, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { createInterface } from 'node:readline';
-import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { GrevyClient } from '../../packages/client/dist/index.js';
-import { machine, print } from '../machine.mjs';
+import { print } from '../harness/result.mjs';
+import { GREVY, startProgram, startServer } from '../harness/server.mjs';
+import { sizeOf } from '../harness/settings.mjs';
+import { round } from '../harness/statistics.mjs';
+import { connect, repeat } from '../harness/workload.mjs';
 
-const CALLS = Number(process.env.CALLS ?? 10_000);
+const CALLS = sizeOf('CALLS', 10_000);
 const AT_ONCE = 32;
-const pathOf = (relative) => fileURLToPath(new URL(relative, import.meta.url));
-const GREVY = pathOf('../../packages/grevy/dist/main.js');
 
 const target = createServer((request, response) =>
   request.resume().on('end', () => response.end('{"total":5}')),
@@ -35,63 +33,38 @@ const MODEL = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" 
   </process>
 </definitions>`;
 
-async function linesUntilReady(child) {
-  let text = '';
-  for await (const line of createInterface({ input: child.stdout })) {
-    text += `${line}\n`;
-    if (line.includes('ready!')) return text;
-  }
-  throw new Error(`The program ended:\n${text}`);
+const server = await startServer({ args: ['start', '--ephemeral'] });
+const client = connect(server);
+const run = (calls) =>
+  repeat(calls, AT_ONCE, () =>
+    client.createProcessInstanceWithResult({ bpmnProcessId: 'call', requestTimeout: 60_000 }),
+  );
+
+async function measure(...args) {
+  const worker = await startProgram(args, { SECRET_TOKEN: 'a-token-of-the-benchmark' });
+  await worker.whenQuiet();
+  const idleRssMb = worker.memory.rssMb;
+  await run(CALLS / 2);
+  const before = worker.cpuMs;
+  await run(CALLS);
+  const cpuMsPerJob = round((worker.cpuMs - before) / CALLS, 3);
+  const loadedRssMb = worker.memory.rssMb;
+  await worker.stop('SIGKILL');
+  return { cpuMsPerJob, idleRssMb, loadedRssMb };
 }
 
-const ports = ['--port', '0', '--management-port', '0', '--rest-port', '0'];
-const server = spawn(process.execPath, [GREVY, 'start', '--ephemeral', '--host', '127.0.0.1', ...ports]);
-const log = await linesUntilReady(server);
-const [address, restAddress] = [/\(gRPC\): ([\d.:]+)/, /\/v2 \(HTTP\): ([\d.:]+)/].map(
-  (line) => line.exec(log)[1],
-);
-const client = new GrevyClient({ address });
-
-async function run(calls) {
-  let left = calls;
-  const loop = async () => {
-    while (left-- > 0)
-      await client.createProcessInstanceWithResult({ bpmnProcessId: 'call', requestTimeout: 60_000 });
-  };
-  await Promise.all(Array.from({ length: AT_ONCE }, loop));
-}
-
-async function measure(program, args) {
-  const worker = fork(program, args, {
-    execArgv: ['--import', pathOf('./report-usage.mjs')],
-    env: { ...process.env, SECRET_TOKEN: 'a-token-of-the-benchmark' },
-    stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
-  });
-  const usage = async () => (worker.send('usage'), (await once(worker, 'message'))[0]);
-  try {
-    await linesUntilReady(worker);
-    await pause(1_000);
-    const idle = await usage();
-    await run(CALLS / 2);
-    const warm = await usage();
-    await run(CALLS);
-    const done = await usage();
-    const cpuMsPerJob = Number(((done.cpuMs - warm.cpuMs) / CALLS).toFixed(3));
-    return { cpuMsPerJob, idleRssMb: Math.round(idle.rssMb), loadedRssMb: Math.round(done.rssMb) };
-  } finally {
-    worker.kill('SIGKILL');
-    await once(worker, 'exit');
-  }
-}
-
-try {
-  await client.deployResource({ resources: [{ name: 'call.bpmn', content: Buffer.from(MODEL) }] });
-  const plainJob = await measure(pathOf('./plain-worker.mjs'), [address]);
-  const addresses = ['--address', address, '--rest-address', restAddress, '--allow', targetAddress];
-  const restCall = await measure(GREVY, ['connectors', ...addresses]);
-  print({ benchmark: 'connectors', calls: CALLS, plainJob, restCall, machine: machine() });
-} finally {
-  await client.close();
-  server.kill('SIGKILL');
-  target.close();
-}
+await client.deployResource({ resources: [{ name: 'call.bpmn', content: Buffer.from(MODEL) }] });
+const plainJob = await measure(fileURLToPath(new URL('plain-worker.mjs', import.meta.url)), server.address);
+const addresses = [
+  '--address',
+  server.address,
+  '--rest-address',
+  server.restAddress,
+  '--allow',
+  targetAddress,
+];
+const restCall = await measure(GREVY, 'connectors', ...addresses);
+print({ calls: CALLS, plainJob, restCall });
+await client.close();
+await server.stop();
+target.close();

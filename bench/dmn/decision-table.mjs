@@ -1,12 +1,15 @@
 // Cost of evaluating decisions: a table of 50 rules with 3 inputs, a chain of required decisions, a business
 // knowledge model in a loop; and of reading the table's file.
-// Run after `npm run build`: node bench/dmn/decision-table.mjs
 import { contextOf } from '../../packages/feel/dist/index.js';
 import { evaluateDecision, readDmn } from '../../packages/dmn/dist/index.js';
+import { microsecondsPerCall } from '../harness/call-time.mjs';
+import { print } from '../harness/result.mjs';
+import { sizeOf } from '../harness/settings.mjs';
+import { round } from '../harness/statistics.mjs';
+import { MODEL } from '../harness/workload.mjs';
 
 const RULES = 50;
-const WARM_UP = 5_000;
-const ROUNDS = 20_000;
+const CALLS = sizeOf('CALLS', 20_000);
 const NAMESPACE = 'https://www.omg.org/spec/DMN/20191111/MODEL/';
 const RUNTIME = { nowMs: 1_714_557_600_000, zone: 'UTC', random: () => 0.5 };
 
@@ -71,27 +74,16 @@ const models = {
   ],
 };
 
-const results = [];
+const microseconds = {};
+const measure = (name, calls, call) => (microseconds[name] = round(microsecondsPerCall(calls, call)));
 for (const [name, [bytes, id]] of Object.entries(models)) {
   const read = readDmn(bytes);
   if (!read.ok) throw new Error(read.failure);
-  measure(name, ROUNDS, () => {
+  measure(name, CALLS, () => {
     const evaluation = evaluateDecision(read.model, id, lookup, RUNTIME);
     if (!evaluation.ok) throw new Error(evaluation.message);
   });
 }
 const [tableBytes] = models['table of 50 rules x 3 inputs, UNIQUE'];
-measure('reading the file of the table', ROUNDS / 20, () => readDmn(tableBytes));
-console.log(JSON.stringify({ benchmark: 'dmn', results }, null, 2));
-
-/** Median of 5 passes. */
-function measure(name, rounds, work) {
-  for (let round = 0; round < Math.min(WARM_UP, rounds); round++) work();
-  const passes = [1, 2, 3, 4, 5].map(() => {
-    const start = performance.now();
-    for (let round = 0; round < rounds; round++) work();
-    return ((performance.now() - start) * 1000) / rounds;
-  });
-  passes.sort((a, b) => a - b);
-  results.push({ name, microseconds: Number(passes[2].toFixed(2)) });
-}
+measure('reading the file of the table', CALLS / 20, () => readDmn(tableBytes));
+print({ microseconds });

@@ -1,13 +1,12 @@
 // One engine as a partition of a benchmark runs it: commands get positions, follow-ups that do not fit a batch are
-// processed behind it, and every batch is encoded as for the log.
-import { BatchWriter, encodeRecord, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
-import { DEFAULT_LIMITS, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
-import { newEngine } from './new-engine.mjs';
+// processed behind it.
+import { BatchWriter, encodeRecord, LATEST_FEATURE_LEVEL, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
+import { DEFAULT_LIMITS, EMPTY_ATTACHMENT, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 
 export const START_TIME = 1_714_564_800_000;
 
 export class BenchPartition {
-  engine = newEngine(new EngineState(1, { tracksChanges: true }), {
+  engine = new Engine(new EngineState(1, { tracksChanges: true }), {
     partitionId: 1,
     partitionCount: 1,
     brokerVersion: '8.3.13',
@@ -16,8 +15,9 @@ export class BenchPartition {
     zone: 'UTC',
     random: () => 0.5,
   });
-  now = START_TIME;
   records = 0;
+  /** Whether batches are encoded as for the log, which `logBytes` needs. */
+  encodes = true;
   logBytes = 0;
   /** Called for every record that the engine writes. */
   onRecord = undefined;
@@ -25,6 +25,11 @@ export class BenchPartition {
   jobs = [];
   #writer = new BatchWriter();
   #position = 0;
+
+  constructor() {
+    // At a lower feature level, the engine checks every record that it writes.
+    this.engine.attach({ ...EMPTY_ATTACHMENT, featureLevel: LATEST_FEATURE_LEVEL });
+  }
 
   get state() {
     return this.engine.state;
@@ -41,20 +46,32 @@ export class BenchPartition {
   }
 
   send(valueType, intent, key, input) {
-    this.receive([{ valueType, intent, key, value: VALUE_TYPES[valueType].value.create(input) }]);
-  }
-
-  /** Commands with whole values, as the checks for what is due give them. */
-  receive(commands) {
-    const queue = commands.map((command) => {
-      this.#position += 1;
-      return { ...ENVELOPE, timestamp: this.now, position: this.#position, ...command };
-    });
+    const queue = [
+      {
+        position: ++this.#position,
+        sourceRecordPosition: -1,
+        timestamp: START_TIME,
+        recordType: 'COMMAND',
+        rejectionType: 'NULL_VAL',
+        rejectionReason: '',
+        brokerVersion: '8.3.13',
+        partitionId: 1,
+        authorizedTenants: ['<default>'],
+        recordVersion: 1,
+        processedInBatch: false,
+        valueType,
+        intent,
+        key,
+        value: VALUE_TYPES[valueType].value.create(input),
+      },
+    ];
     for (let head = 0; head < queue.length; head += 1) {
-      const result = this.engine.process(queue[head], this.#position + 1, this.now);
-      this.#writer.reset();
-      for (const record of result.records) encodeRecord(this.#writer, record);
-      this.logBytes += this.#writer.bytes().length;
+      const result = this.engine.process(queue[head], this.#position + 1, START_TIME);
+      if (this.encodes) {
+        this.#writer.reset();
+        for (const record of result.records) encodeRecord(this.#writer, record);
+        this.logBytes += this.#writer.bytes().length;
+      }
       this.#position += result.records.length;
       this.records += result.records.length + (queue[head].sourceRecordPosition === -1 ? 1 : 0);
       for (const record of result.records) {
@@ -65,15 +82,3 @@ export class BenchPartition {
     }
   }
 }
-
-const ENVELOPE = {
-  sourceRecordPosition: -1,
-  recordType: 'COMMAND',
-  rejectionType: 'NULL_VAL',
-  rejectionReason: '',
-  brokerVersion: '8.3.13',
-  partitionId: 1,
-  authorizedTenants: ['<default>'],
-  recordVersion: 1,
-  processedInBatch: false,
-};

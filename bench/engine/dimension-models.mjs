@@ -1,4 +1,4 @@
-// Parts of the models with which the benchmarks of dimensions grow one thing at a time.
+// Parts of the models with which `dimensions.mjs` grows one thing at a time.
 
 export const times = (count, make) => Array.from({ length: count }, (_, index) => make(index));
 export const extension = (xml) => `<extensionElements>${xml}</extensionElements>`;

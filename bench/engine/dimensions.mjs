@@ -1,7 +1,10 @@
 // Grows one thing at a time by a factor of ten, in the engine alone. CPU time and log should grow by the same factor.
-// `node bench/engine/dimensions.mjs joins` runs the cases with that word in their name; SIZE sets the smaller size.
+// SIZE sets the smaller size.
 import { NO_KEY } from '@grevy/protocol';
-import { machine, print } from '../machine.mjs';
+import { cpuMsDuring } from '../harness/cpu-time.mjs';
+import { print } from '../harness/result.mjs';
+import { selected, sizeOf } from '../harness/settings.mjs';
+import { round } from '../harness/statistics.mjs';
 import { BenchPartition } from './bench-partition.mjs';
 import {
   AWAITS_MESSAGE,
@@ -21,7 +24,7 @@ import {
   times,
 } from './dimension-models.mjs';
 
-const SIZE = Number(process.env.SIZE ?? 1_000);
+const SIZE = sizeOf('SIZE', 1_000);
 
 const deploy = (partition, content) => partition.deploy('p.bpmn', modelOf(content));
 const create = (partition, variables = {}) => partition.create('p', JSON.stringify(variables));
@@ -187,31 +190,27 @@ const CASES = {
 
 function measure(run, count) {
   const partition = new BenchPartition();
-  const before = process.cpuUsage();
-  run(partition, count);
-  const { user, system } = process.cpuUsage(before);
+  const cpuMs = cpuMsDuring(() => run(partition, count));
   const isUnfinished = partition.state.elementInstances.size > 0 || partition.records < count;
   if (isUnfinished) throw new Error('Expected every instance to run to its end');
-  return { cpuMs: (user + system) / 1_000, logBytes: partition.logBytes };
+  return { cpuMs, logBytes: partition.logBytes };
 }
 
-const results = Object.entries(CASES)
-  .filter(([name]) => new RegExp(process.argv[2] ?? '').test(name))
-  .map(([name, run]) => {
-    try {
-      // The first run compiles the code.
-      const [, small, large] = [SIZE, SIZE, SIZE * 10].map((count) => measure(run, count));
-      const factor = (field) => Number((large[field] / small[field]).toFixed(1));
-      return {
-        name,
-        cpuMs: Math.round(large.cpuMs),
-        cpuFactor: factor('cpuMs'),
-        logFactor: factor('logBytes'),
-      };
-    } catch (error) {
-      process.exitCode = 1;
-      return { name, error: error.message };
-    }
-  });
+const results = selected(Object.entries(CASES)).map(([name, run]) => {
+  try {
+    // The first run compiles the code.
+    const [, small, large] = [SIZE, SIZE, SIZE * 10].map((count) => measure(run, count));
+    const factor = (field) => round(large[field] / small[field], 1);
+    return {
+      name,
+      cpuMs: Math.round(large.cpuMs),
+      cpuFactor: factor('cpuMs'),
+      logFactor: factor('logBytes'),
+    };
+  } catch (error) {
+    process.exitCode = 1;
+    return { name, error: error.message };
+  }
+});
 
-print({ benchmark: 'dimensions', machine: machine(), sizes: [SIZE, SIZE * 10], results });
+print({ sizes: [SIZE, SIZE * 10], results });

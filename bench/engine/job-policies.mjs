@@ -1,11 +1,14 @@
 // What few and many jobs cost that wait behind a limit: other polls, a turn of the limit itself, an idle hour, and changing the policy.
 import { Replay } from '@grevy/broker/core';
 import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
-import { machine, print } from '../machine.mjs';
+import { cpuMsDuring } from '../harness/cpu-time.mjs';
+import { print } from '../harness/result.mjs';
+import { sizeOf } from '../harness/settings.mjs';
+import { MODEL } from '../harness/workload.mjs';
 import { BenchPartition, START_TIME } from './bench-partition.mjs';
 
-const SIZES = [100, Number(process.env.WAITING ?? 100_000)];
-const POLLS = Number(process.env.CALLS ?? 2_000);
+const SIZES = [100, sizeOf('WAITING', 100_000)];
+const POLLS = sizeOf('CALLS', 2_000);
 const HOUR_MS = 3_600_000;
 const TYPES = { limited: 'work', neighbour: 'work', unrelated: 'other' };
 
@@ -14,13 +17,6 @@ const model = (id) => `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524
   <startEvent id="start" /><sequenceFlow id="flow" sourceRef="start" targetRef="work" />
   <serviceTask id="work"><extensionElements><zeebe:taskDefinition type="${TYPES[id]}" /></extensionElements></serviceTask>
   </process></definitions>`;
-
-function cpuMicroseconds(work) {
-  const before = process.cpuUsage();
-  work();
-  const { user, system } = process.cpuUsage(before);
-  return user + system;
-}
 
 function measure(waitingJobs) {
   const at = { nowMs: START_TIME, monotonicMs: 0 };
@@ -42,14 +38,13 @@ function measure(waitingJobs) {
     const polls = () => {
       for (let count = 0; count < POLLS; count += 1) send('JOB', 'FAIL', { retries: 3 }, poll(type));
     };
-    return Math.round(Math.min(...[1, 2, 3, 4].map(() => cpuMicroseconds(polls))) / POLLS);
+    return Math.round(Math.min(...[1, 2, 3, 4].map(() => 1_000 * cpuMsDuring(polls))) / POLLS);
   };
   const change = (intent) => {
     turns = 0;
-    const cpuMs =
-      cpuMicroseconds(() =>
-        send('JOB_POLICY', intent, { jobType: 'work', bpmnProcessId: 'limited', maxActive: 1 }),
-      ) / 1000;
+    const cpuMs = cpuMsDuring(() =>
+      send('JOB_POLICY', intent, { jobType: 'work', bpmnProcessId: 'limited', maxActive: 1 }),
+    );
     return { cpuMs, turns };
   };
 
@@ -70,4 +65,4 @@ function measure(waitingJobs) {
   return { waitingJobs, cpuMicrosecondsPerPoll, idleHour, set, delete: change('DELETE') };
 }
 
-print({ benchmark: 'job-policies', machine: machine(), results: SIZES.map(measure) });
+print({ results: SIZES.map(measure) });

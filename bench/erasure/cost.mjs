@@ -4,16 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { BenchServer } from '../end-to-end/server.mjs';
-import {
-  connect,
-  deploy,
-  HALF_A_KILOBYTE as variables,
-  insist,
-  round,
-  runInstances,
-} from '../end-to-end/workload.mjs';
-import { machine, print } from '../machine.mjs';
+import { machine, print } from '../harness/result.mjs';
+import { round } from '../harness/statistics.mjs';
+import { BenchServer } from '../harness/unbundled-server.mjs';
+import { connect, deploy, HALF_A_KILOBYTE as variables, insist, runInstances } from '../harness/workload.mjs';
 
 const INSTANCES = Number(process.env.INSTANCES ?? 20_000);
 const ROUNDS = Number(process.env.ROUNDS ?? 4);

@@ -1,12 +1,14 @@
 // Calibrates FEEL's budget (ADR 20): repeats each kind of work until a budget is spent, and prints its CPU time as a multiple
-// of the time that the budget stands for. With --memory, keeps the results until the default budget ends the evaluation.
-// Run after `npm run build`: node --single-threaded --expose-gc --max-old-space-size=512 bench/feel/budget.mjs [--memory] [pattern]
+// of the time that the budget stands for. With MEMORY=1, keeps the results until the default budget ends the evaluation.
 import { getHeapStatistics } from 'node:v8';
 import { compile, DEFAULT_MAX_STEPS, fromJson, STEPS_PER_MS } from '../../packages/feel/dist/index.js';
+import { cpuTimer } from '../harness/cpu-time.mjs';
+import { print } from '../harness/result.mjs';
+import { selected, sizeOf } from '../harness/settings.mjs';
+import { median, round } from '../harness/statistics.mjs';
 
-const BUDGET_MS = Number(process.env.BUDGET_MS ?? 100);
-const isOfMemory = process.argv.includes('--memory');
-const selected = new RegExp(process.argv.slice(2).find((word) => !word.startsWith('--')) ?? '');
+const BUDGET_MS = sizeOf('BUDGET_MS', 100);
+const isOfMemory = process.env.MEMORY === '1';
 
 const many = (item) => Array.from({ length: 2000 }, (_, index) => item((index * 7919) % 2000));
 const VARIABLES = {
@@ -47,20 +49,19 @@ function measure(work, steps) {
   const lookup = (name) => (name in VARIABLES ? fromJson(JSON.stringify(VARIABLES[name])) : undefined);
   let spent = 0;
   const budget = { steps, onSpent: (taken) => (spent = taken) };
-  const before = process.cpuUsage();
+  const cpuMs = cpuTimer();
   const outcome = expression.evaluate(lookup, { nowMs: 0, zone: 'UTC', random: () => 0.3, budget });
-  const { user, system } = process.cpuUsage(before);
-  return { ratio: (user + system) / 1000 / (spent / STEPS_PER_MS), end: outcome.failure.slice(-30) };
+  return { ratio: round(cpuMs() / (spent / STEPS_PER_MS)), end: outcome.failure.slice(-30) };
 }
 
+const results = {};
 const ratios = [];
-for (const work of WORK.split(/\s*[;\n]\s*/).filter((each) => selected.test(each))) {
-  if (isOfMemory) globalThis.gc?.();
+for (const [work] of selected(WORK.split(/\s*[;\n]\s*/).map((each) => [each]))) {
+  if (isOfMemory) globalThis.gc();
   else measure(work, (BUDGET_MS / 2) * STEPS_PER_MS);
   const { ratio, end } = measure(work, isOfMemory ? DEFAULT_MAX_STEPS : BUDGET_MS * STEPS_PER_MS);
-  const heap = isOfMemory ? ` ${Math.round(getHeapStatistics().used_heap_size / 2 ** 20)} MB, …${end}` : '';
-  console.log(`${ratio.toFixed(2)}  ${work}${heap}`);
+  const heapMb = Math.round(getHeapStatistics().used_heap_size / 2 ** 20);
+  results[work] = isOfMemory ? { ratio, heapMb, end } : ratio;
   ratios.push(ratio);
 }
-ratios.sort((a, b) => a - b);
-console.log(`median ${ratios[ratios.length >> 1].toFixed(2)}, highest ${ratios.at(-1).toFixed(2)}`);
+print({ results, median: median(ratios), highest: Math.max(...ratios) });

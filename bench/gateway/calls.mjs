@@ -1,44 +1,43 @@
-// CPU microseconds that the gateway itself takes per unary call: decode, validate, route, map, encode, without gRPC
-// and the network. The steady figure on a shared machine. Used by gateway.mjs.
-import { noAuthentication } from '../../packages/gateway/dist/caller.js';
-import { gatewayMethods } from '../../packages/gateway/dist/gateway-service.js';
-import { SILENT } from '../../packages/gateway/dist/logger.js';
-import { CommandSender } from '../../packages/gateway/dist/routing/command-sender.js';
-import { Partitions } from '../../packages/gateway/dist/routing/partitions.js';
-import { DEFAULT_SETTINGS } from '../../packages/gateway/dist/default-settings.js';
-import { Tenants } from '../../packages/gateway/dist/tenants.js';
-import { AnsweringBus } from './answering-bus.mjs';
+// The CPU time of a call in the client and in the gateway, with our HTTP/2 and with `node:http2` (ADR 29). The brokers respond at once.
+import { GrevyClient } from '@grevy/client';
+import { cpuTimer } from '../harness/cpu-time.mjs';
+import { forkServer } from '../harness/forked-server.mjs';
+import { print } from '../harness/result.mjs';
+import { sizeOf } from '../harness/settings.mjs';
+import { median, round } from '../harness/statistics.mjs';
+import { HALF_A_KILOBYTE, repeat } from '../harness/workload.mjs';
 
-const CALLS = 50_000;
-const ROUNDS = 3;
+const CALLS = sizeOf('CALLS', 20_000);
+const ROUNDS = sizeOf('ROUNDS', 5);
+const IN_FLIGHT = 256;
 
-/** @param requests bytes of a request by call */
-export async function ownCpuMicrosPerCall(requests) {
-  const bus = new AnsweringBus();
-  const partitions = new Partitions(bus);
-  const tenants = new Tenants(false);
-  const methods = gatewayMethods({
-    bus,
-    partitions,
-    tenants,
-    commands: new CommandSender(bus, partitions, tenants, DEFAULT_SETTINGS.requestTimeoutMs),
-    settings: DEFAULT_SETTINGS,
-    authenticate: noAuthentication,
-    logger: SILENT,
-    closing: false,
-  });
-  const call = { header: () => undefined, cancelled: false, onCancelled: () => undefined };
-  const result = {};
-  for (const [name, bytes] of Object.entries(requests)) {
-    const method = methods.find(({ path }) => path.endsWith(`/${name}`));
-    let best = Infinity;
-    for (let round = 0; round < ROUNDS; round++) {
-      const before = process.cpuUsage();
-      for (let count = 0; count < CALLS; count++) await method.admit(call).handle(bytes, call);
-      const { user, system } = process.cpuUsage(before);
-      best = Math.min(best, (user + system) / CALLS);
-    }
-    result[name] = best;
+const CASES = {
+  CreateProcessInstance: (client) =>
+    client.createProcessInstance({ bpmnProcessId: 'order', version: -1, variables: HALF_A_KILOBYTE }),
+  CompleteJob: (client) => client.completeJob({ jobKey: '2251799813685250', variables: '{"done":true}' }),
+};
+
+async function measure(gateway, call) {
+  await repeat(CALLS / 2, IN_FLIGHT, call);
+  const [ofClient, ofGateway] = [[], []];
+  while (ofClient.length < ROUNDS) {
+    const before = await gateway.usage();
+    const cpuMs = cpuTimer();
+    await repeat(CALLS, IN_FLIGHT, call);
+    ofClient.push(cpuMs());
+    ofGateway.push((await gateway.usage()).cpuMs - before.cpuMs);
   }
-  return result;
+  const perCall = (rounds) => round((median(rounds) * 1_000) / CALLS, 1);
+  return { client: perCall(ofClient), gateway: perCall(ofGateway) };
 }
+
+const cpuMicrosecondsPerCall = {};
+for (const http2 of ['own', 'platform']) {
+  const gateway = await forkServer(new URL('server.mjs', import.meta.url), [http2], []);
+  const client = new GrevyClient({ address: gateway.address, http2, requestTimeoutMs: 600_000 });
+  for (const [name, call] of Object.entries(CASES))
+    (cpuMicrosecondsPerCall[name] ??= {})[http2] = await measure(gateway, () => call(client));
+  await client.close();
+  await gateway.stop();
+}
+print({ calls: CALLS, inFlight: IN_FLIGHT, rounds: ROUNDS, cpuMicrosecondsPerCall });

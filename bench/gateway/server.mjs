@@ -1,27 +1,20 @@
-// The gateway that gateway.mjs measures, in a process of its own: tells its port, and what it uses when asked.
+// The gateway that is measured, in a process of its own. The argument is its HTTP/2: `own` or `platform`.
 import { DEFAULT_CONNECTION_SETTINGS, startGateway } from '../../packages/gateway/dist/index.js';
+import { cpuTimer } from '../harness/cpu-time.mjs';
 import { AnsweringBus } from './answering-bus.mjs';
 
+const cpuMs = cpuTimer();
 const bus = new AnsweringBus();
-/** `own` for our own HTTP/2 (ADR 29). */
-const http2 = process.env.GREVY_HTTP2 ?? 'own';
 const gateway = await startGateway({
   bus,
   host: '127.0.0.1',
   port: 0,
-  settings: { connections: { ...DEFAULT_CONNECTION_SETTINGS, http2 } },
+  settings: { connections: { ...DEFAULT_CONNECTION_SETTINGS, http2: process.argv[2] } },
 });
-process.send({ port: gateway.address.port });
-process.on('message', ({ ask }) => {
-  if (ask === 'collect') globalThis.gc?.();
-  if (ask === 'usage') {
-    const { user, system } = process.cpuUsage();
-    process.send({
-      cpuMicros: user + system,
-      rssBytes: process.memoryUsage().rss,
-      openPolls: gateway.load.openPolls,
-    });
-  }
-  if (ask === 'job') bus.addJob();
-  if (ask === 'stop') gateway.close(0).then(() => process.exit(0));
+process.send(gateway.address.port);
+process.on('message', (request) => {
+  if (request === 'collect') globalThis.gc();
+  if (request === 'job') bus.addJob();
+  process.send({ cpuMs: cpuMs(), rssBytes: process.memoryUsage.rss(), openPolls: gateway.load.openPolls });
 });
+process.on('disconnect', () => process.exit(0));

@@ -14,13 +14,9 @@ export function visitor(browser) {
   return browser.newContext({ viewport: { width: 1280, height: 800 } });
 }
 
-/** Opens a page; answers when what is asked for was drawn, in ms since the navigation began, and the bytes until then. */
+/** Opens a page. `drawnMs` is the time from the start of the navigation until the selected element was drawn. */
 export async function opened(context, url, selector) {
   const page = await context.newPage();
-  const session = await context.newCDPSession(page);
-  let bytes = 0;
-  await session.send('Network.enable');
-  session.on('Network.loadingFinished', ({ encodedDataLength }) => (bytes += encodedDataLength));
   await page.addInitScript((wanted) => {
     const look = () => {
       if (document.querySelector(wanted) === null) requestAnimationFrame(look);
@@ -30,7 +26,5 @@ export async function opened(context, url, selector) {
   }, selector);
   await page.goto(url);
   await page.waitForFunction(() => globalThis.drawnMs !== undefined, undefined, { timeout: 120_000 });
-  return { page, session, bytes, drawnMs: await page.evaluate(() => globalThis.drawnMs) };
+  return { page, drawnMs: await page.evaluate(() => globalThis.drawnMs) };
 }
-
-export const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];

@@ -1,24 +1,29 @@
 // How soon each page of the monitor shows its data beside a long history. HISTORY names a directory with the `read-model.db`
-// that `npm run bench -- questions` has written there, which is only read; without it a small one is made.
-import { fork } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+// that `npm run bench -- questions` has written there, which is only read; without it, one of INSTANCES is made.
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { machine, print } from '../machine.mjs';
+import { print } from '../harness/result.mjs';
+import { selected, sizeOf } from '../harness/settings.mjs';
+import { median } from '../harness/statistics.mjs';
+import { temporaryDirectory } from '../harness/temporary-directory.mjs';
+import { serveHistory } from '../read-model/history-server.mjs';
 import { writeHistory } from '../read-model/write-history.mjs';
-import { median, opened, startBrowser, visitor } from './browser.mjs';
+import { opened, startBrowser, visitor } from './browser.mjs';
 
-const RUNS = 3;
-const SMALL = { finished: 20_000, running: 2_000, definitions: 200, elementsOfLargest: 2_000, callDepth: 10 };
+const ROUNDS = sizeOf('ROUNDS', 3);
+const SMALL = {
+  finished: sizeOf('INSTANCES', 20_000),
+  running: 2_000,
+  definitions: 200,
+  elementsOfLargest: 2_000,
+  callDepth: 10,
+};
 
-const directory = mkdtempSync(join(tmpdir(), 'grevy-monitor-pages-'));
-const file = join(process.env.HISTORY ?? directory, 'read-model.db');
+const directory = process.env.HISTORY ?? temporaryDirectory();
+const file = join(directory, 'read-model.db');
 if (!existsSync(file)) writeHistory(file, SMALL);
-const server = fork(fileURLToPath(new URL('./history-server.mjs', import.meta.url)), [file]);
-const [port] = await once(server, 'message');
-const root = `http://127.0.0.1:${port}`;
+const server = await serveHistory(directory);
+const root = server.url;
 
 async function firstOf(path, filter) {
   const response = await fetch(`${root}/v2${path}/search`, {
@@ -57,9 +62,9 @@ const browser = await startBrowser();
 try {
   const context = await visitor(browser);
   const shownMs = {};
-  for (const [name, [path, selector]] of Object.entries(PAGES)) {
+  for (const [name, [path, selector]] of selected(Object.entries(PAGES))) {
     const times = [];
-    for (let run = 0; run < RUNS; run += 1) {
+    for (let run = 0; run < ROUNDS; run += 1) {
       const { page, drawnMs } = await opened(context, `${root}/operate${path}`, selector);
       times.push(drawnMs);
       await page.close();
@@ -75,9 +80,8 @@ try {
       })
     ).json()
   ).page;
-  print({ benchmark: 'pages beside a long history', machine: machine(), instances: totalItems, shownMs });
+  print({ instances: totalItems, shownMs });
 } finally {
   await browser.close();
-  server.kill();
-  rmSync(directory, { recursive: true, force: true });
+  await server.close();
 }

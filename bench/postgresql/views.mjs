@@ -1,22 +1,19 @@
 // How long each view and each panel of the dashboard takes for one month out of a year with INSTANCES process instances. The views
-// are asked about all processes, and the panels about the largest one. PostgreSQL has its default settings and an English
+// are asked about all processes, and the panels about the largest one. The database has an English
 // collation, but no parallel workers, so `cpuMs` is the time on one core and steady on a busy machine.
 //
-// It needs Linux, `initdb` and `pg_ctl`, and a user other than root. HISTORY names a directory that is kept, and ONLY is a regular
-// expression for the names of the queries.
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+// POSTGRESQL_URL names a server on this machine, in which the benchmark may create and drop a database.
 import pg from 'pg';
 import { schemaScript } from '../../packages/exporters/postgresql/dist/schema/index.js';
 import { REPORTS } from '../../packages/exporters/postgresql/dist/views/views.js';
 import { expandedQuery, HISTORY_DASHBOARD } from '../../packages/test-support/server/history-dashboard.mjs';
-import { machine, print } from '../machine.mjs';
+import { cpuMsOf } from '../harness/process-usage.mjs';
+import { print } from '../harness/result.mjs';
+import { postgresqlUrl, selected, sizeOf } from '../harness/settings.mjs';
 import { fillStatements } from './generated-history.mjs';
 
-const INSTANCES = Number(process.env.INSTANCES ?? 1_000_000);
-const ROUNDS = Number(process.env.ROUNDS ?? 3);
+const INSTANCES = sizeOf('INSTANCES', 1_000_000);
+const ROUNDS = sizeOf('ROUNDS', 3);
 const MONTH = { from: new Date('2025-07-01T00:00:00Z'), to: new Date('2025-08-01T00:00:00Z') };
 const [from, to] = [MONTH.from, MONTH.to].map((date) => `'${date.toISOString()}'`);
 const VARIABLES = { tenant: '<default>', process: 'order-fulfillment-0' };
@@ -50,50 +47,35 @@ async function fill(client) {
 /** The rows are counted in PostgreSQL, after it has computed all of their columns. */
 async function measure(client, sql) {
   const [{ pid }] = (await client.query('SELECT pg_backend_pid() AS pid')).rows;
-  const cpuMs = () => Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
   const rounds = [];
   for (let round = 0; round < ROUNDS; round += 1) {
-    const before = cpuMs();
+    const before = cpuMsOf(pid);
     const { rows } = await client.query(`EXPLAIN (ANALYZE, TIMING OFF, FORMAT JSON) ${sql}`);
     const [{ Plan: plan, 'Execution Time': ms }] = rows[0]['QUERY PLAN'];
-    rounds.push({ rows: plan['Actual Rows'], cpuMs: Math.round(cpuMs() - before), ms: Math.round(ms) });
+    rounds.push({ rows: plan['Actual Rows'], cpuMs: cpuMsOf(pid) - before, ms: Math.round(ms) });
   }
   return rounds.sort((one, other) => one.cpuMs - other.cpuMs)[Math.floor(ROUNDS / 2)];
 }
 
-const directory = process.env.HISTORY ?? mkdtempSync(join(tmpdir(), 'grevy-views-'));
-const run = (program, ...args) => execFileSync(program, ['-D', join(directory, 'data'), ...args]);
-const isNew = !existsSync(join(directory, 'data'));
-if (isNew)
-  run(
-    'initdb',
-    '-U',
-    'bench',
-    '-A',
-    'trust',
-    '-E',
-    'UTF8',
-    '--no-locale',
-    '--locale-provider=icu',
-    '--icu-locale=en-US',
-  );
-const settings = `-c listen_addresses= -k ${directory} -c max_parallel_workers_per_gather=0`;
-run('pg_ctl', 'start', '-w', '-l', join(directory, 'log'), '-o', settings);
-const client = new pg.Client({ host: directory, user: 'bench', database: 'postgres' });
+const database = `grevy_bench_${process.pid}`;
+const owner = new pg.Client(postgresqlUrl());
+await owner.connect();
+await owner.query(
+  `CREATE DATABASE ${database} TEMPLATE template0 ENCODING UTF8 LOCALE_PROVIDER icu ICU_LOCALE 'en-US'`,
+);
+const client = new pg.Client(Object.assign(new URL(postgresqlUrl()), { pathname: database }).href);
 try {
   await client.connect();
-  if (isNew) await fill(client);
-  await client.query(`${schemaScript('grevy')} SET search_path = grevy`);
+  await fill(client);
+  await client.query('SET search_path = grevy; SET max_parallel_workers_per_gather = 0');
   const queries = {};
-  for (const [name, sql] of QUERIES) {
-    if (new RegExp(process.env.ONLY ?? '').test(name)) queries[name] = await measure(client, sql);
-  }
+  for (const [name, sql] of selected(QUERIES)) queries[name] = await measure(client, sql);
   const { rows } = await client.query(`
     SELECT current_setting('server_version') AS version, (SELECT count(*)::int FROM process_instances) AS instances,
       (SELECT count(*)::int FROM element_instances) AS elements`);
-  print({ benchmark: 'postgresql-views', ...rows[0], queries, machine: machine() });
+  print({ ...rows[0], queries });
 } finally {
   await client.end();
-  run('pg_ctl', 'stop', '-w');
-  if (process.env.HISTORY === undefined) rmSync(directory, { recursive: true });
+  await owner.query(`DROP DATABASE ${database}`);
+  await owner.end();
 }

@@ -1,18 +1,16 @@
 // Whether an export of the history has linear cost and bounded memory: the same exports from a history of INSTANCES finished
 // instances and from a quarter of it. The server runs in this process, and the client only counts lines. `cpuUsPerRow` should be
-// the same for both sizes. ONLY is a regular expression for the names of the exports.
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+// the same for both sizes.
 import { join } from 'node:path';
 import { instanceSearchOf } from '../../packages/api/dist/search/index.js';
-import { ALL_PERMISSIONS } from '../../packages/protocol/dist/index.js';
-import { RemoteReadModel } from '../../packages/read-model/dist/thread/remote-read-model.js';
-import { startRestApi } from '../../packages/rest/dist/index.js';
-import { SYSTEM_RUNTIME as runtime } from '../../packages/runtime/dist/index.js';
-import { machine, print } from '../machine.mjs';
+import { cpuTimer } from '../harness/cpu-time.mjs';
+import { print } from '../harness/result.mjs';
+import { selected, sizeOf } from '../harness/settings.mjs';
+import { temporaryDirectory } from '../harness/temporary-directory.mjs';
+import { serveHistory } from './history-server.mjs';
 import { writeHistory } from './write-history.mjs';
 
-const INSTANCES = Number(process.env.INSTANCES ?? 400_000);
+const INSTANCES = sizeOf('INSTANCES', 400_000);
 const PERIOD = (term) => `${term}:>2000-01-01 ${term}:<2100-01-01`;
 const EXPORTS = {
   instances: ['instances', ''],
@@ -24,34 +22,9 @@ const EXPORTS = {
   'event log': ['event-log', ''],
 };
 
-async function serverOf(file) {
-  const readModel = new RemoteReadModel(file, runtime);
-  const quiet = () => undefined;
-  const access = { tenants: { kind: 'all' }, permissions: ALL_PERMISSIONS, maskedVariables: [] };
-  const api = await startRestApi({
-    ...{
-      host: '127.0.0.1',
-      port: 0,
-      mayUseOtherPort: false,
-      isReadOnly: true,
-      hostNames: [],
-      readModel,
-      runtime,
-    },
-    logger: { trace: quiet, debug: quiet, info: quiet, warn: console.error, error: console.error },
-    server: { partitions: async () => [], disk: quiet },
-    gateway: {
-      settings: { maxMessageSizeBytes: 4 * 1024 * 1024, authentication: { mode: 'none' }, connections: {} },
-      authenticate: async () => ({ tenants: undefined, sender: undefined }),
-      tenants: { accessOf: () => access },
-    },
-  });
-  return { port: api.address.port, close: () => api.close(0).then(() => readModel.close()) };
-}
-
-async function measure(port, [content, line, variableNames = []]) {
-  const before = process.cpuUsage();
-  const response = await fetch(`http://127.0.0.1:${port}/v2/grevy/history/export/${content}`, {
+async function measure(url, [content, line, variableNames = []]) {
+  const cpuMs = cpuTimer();
+  const response = await fetch(`${url}/v2/grevy/history/export/${content}`, {
     method: 'POST',
     body: JSON.stringify({ ...instanceSearchOf([line]), variableNames }),
   });
@@ -62,19 +35,18 @@ async function measure(port, [content, line, variableNames = []]) {
     bytes += chunk.length;
     heapBytes = Math.max(heapBytes, process.memoryUsage().heapUsed);
   }
-  const { user, system } = process.cpuUsage(before);
   const megabytes = (count) => Math.round(count / 1e6);
   return {
     rows,
     megabytes: megabytes(bytes),
-    cpuUsPerRow: Math.round((user + system) / rows),
+    cpuUsPerRow: Math.round((cpuMs() * 1_000) / rows),
     peakHeapMegabytes: megabytes(heapBytes),
   };
 }
 
 const results = {};
 for (const finished of [Math.ceil(INSTANCES / 4), INSTANCES]) {
-  const directory = mkdtempSync(join(tmpdir(), 'grevy-export-'));
+  const directory = temporaryDirectory();
   const file = join(directory, 'read-model.db');
   const running = Math.ceil(finished / 100);
   writeHistory(file, {
@@ -84,12 +56,10 @@ for (const finished of [Math.ceil(INSTANCES / 4), INSTANCES]) {
     elementsOfLargest: Math.ceil(finished / 10),
     callDepth: 50,
   });
-  const server = await serverOf(file);
-  for (const [name, request] of Object.entries(EXPORTS)) {
-    if (new RegExp(process.env.ONLY ?? '').test(name))
-      (results[name] ??= {})[finished] = await measure(server.port, request);
+  const server = await serveHistory(directory);
+  for (const [name, request] of selected(Object.entries(EXPORTS))) {
+    (results[name] ??= {})[finished] = await measure(server.url, request);
   }
   await server.close();
-  rmSync(directory, { recursive: true });
 }
-print({ benchmark: 'history-export', exports: results, machine: machine() });
+print({ exports: results });

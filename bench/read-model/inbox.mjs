@@ -9,9 +9,12 @@ import { search } from '../../packages/read-model/dist/search/search.js';
 import { TASK_WORKLOAD } from '../../packages/read-model/dist/queries/task-workload.js';
 import { openDatabase } from '../../packages/read-model/dist/storage/open-database.js';
 import { readInbox } from '../../packages/rest/dist/inbox/inbox.js';
-import { machine, print } from '../machine.mjs';
+import { cpuTimer } from '../harness/cpu-time.mjs';
+import { print } from '../harness/result.mjs';
+import { sizeOf } from '../harness/settings.mjs';
+import { round } from '../harness/statistics.mjs';
 
-const tasks = Number(process.env.TASKS ?? 100_000);
+const tasks = sizeOf('TASKS', 100_000);
 const ROUNDS = 5;
 const FIRST_KEY = makeKey(1, 1000);
 
@@ -59,10 +62,9 @@ for (const [name, filters] of Object.entries(FILTERS)) {
     const query = { filter, sort: [{ field, order }], page: { kind: 'offset', from: 0, limit: 50 } };
     const run = () => search(database, ENTITIES['user-tasks'], query, FULL_ACCESS);
     const { totalItems } = run();
-    const before = process.cpuUsage();
-    for (let round = 0; round < ROUNDS; round += 1) run();
-    const { user, system } = process.cpuUsage(before);
-    results[`${name} by ${field}`] = { totalItems, cpuMs: Math.round((user + system) / ROUNDS / 100) / 10 };
+    const cpuMs = cpuTimer();
+    for (let count = 0; count < ROUNDS; count += 1) run();
+    results[`${name} by ${field}`] = { totalItems, cpuMs: round(cpuMs() / ROUNDS, 1) };
   }
 }
 
@@ -88,19 +90,17 @@ for (const inbox of [...INBOXES, ...SORTED, { view: 'groups', groups: ['site-1']
   const request = { ...inbox, username: 'person-17', from: 0, limit: 50 };
   const run = () => readInbox(request, new Date(100_000).toISOString(), searchRows, searchCases);
   const { items } = await run();
-  const before = process.cpuUsage();
-  for (let round = 0; round < ROUNDS; round += 1) await run();
-  const { user, system } = process.cpuUsage(before);
+  const cpuMs = cpuTimer();
+  for (let count = 0; count < ROUNDS; count += 1) await run();
   const searched = inbox.search === '' ? '' : `, searching "${inbox.search}"`;
   results[`task list: ${inbox.view} in ${inbox.groups.join(', ')}${searched} by ${inbox.sort ?? 'urgency'}`] =
     {
       cases: items.filter(({ caseName }) => caseName !== null).length,
-      cpuMs: Math.round((user + system) / ROUNDS / 100) / 10,
+      cpuMs: round(cpuMs() / ROUNDS, 1),
     };
 }
-const beforeWorkload = process.cpuUsage();
+const cpuMs = cpuTimer();
 const { shares } = TASK_WORKLOAD.run(database, { now: new Date(100_000).toISOString() }, FULL_ACCESS);
-const { user, system } = process.cpuUsage(beforeWorkload);
-results.workload = { shares: shares.length, cpuMs: Math.round((user + system) / 1000) };
+results.workload = { shares: shares.length, cpuMs: Math.round(cpuMs()) };
 database.close();
-print({ benchmark: 'inbox of user tasks', tasks, results, ...machine() });
+print({ tasks, results });

@@ -1,32 +1,32 @@
 // How long answers take when much has happened: the lists, counts and instances that people look at, over the thread that
 // answers in a server. `cpuMs` is the mean processor time of an answer, which is steady on a busy machine. INSTANCES sets how
-// many are finished; a hundredth of them runs. HISTORY names a directory that is kept. ONLY is a regular expression for the
-// names of the queries to run, and ROUNDS says how often each one runs at most.
-import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+// many are finished; a hundredth of them runs. HISTORY names a directory that is kept. ROUNDS says how often a query runs at most.
+import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicReadModel, startReadModel } from '../../packages/read-model/dist/index.js';
 import { SYSTEM_RUNTIME } from '../../packages/runtime/dist/index.js';
-import { machine, print } from '../machine.mjs';
+import { cpuTimer } from '../harness/cpu-time.mjs';
+import { print } from '../harness/result.mjs';
+import { selected, sizeOf } from '../harness/settings.mjs';
+import { median, percentile, round } from '../harness/statistics.mjs';
+import { temporaryDirectory } from '../harness/temporary-directory.mjs';
 import { questionsAbout } from './asked.mjs';
 import { writeHistory } from './write-history.mjs';
 
-const finished = Number(process.env.INSTANCES ?? 10_000_000);
+const finished = sizeOf('INSTANCES', 10_000_000);
 const size = {
   finished,
   running: Math.ceil(finished / 100),
-  definitions: 5_000,
-  elementsOfLargest: 20_000,
+  definitions: Math.min(5_000, Math.ceil(finished / 10)),
+  elementsOfLargest: Math.min(20_000, finished),
   callDepth: 50,
 };
-const ROUNDS = Number(process.env.ROUNDS ?? 40);
+const ROUNDS = sizeOf('ROUNDS', 40);
 /** A question that takes long is asked less often, but so often that it is no chance. */
 const MAX_MS_PER_QUESTION = 10_000;
 const MIN_ROUNDS = 5;
 
-const temporary =
-  process.env.HISTORY === undefined ? mkdtempSync(join(tmpdir(), 'grevy-questions-')) : undefined;
-const directory = temporary ?? process.env.HISTORY;
+const directory = process.env.HISTORY ?? temporaryDirectory();
 const file = join(directory, 'read-model.db');
 mkdirSync(directory, { recursive: true });
 if (!existsSync(file)) writeHistory(file, size);
@@ -35,31 +35,24 @@ const total = size.finished + size.running;
 const { readModel: stored, close } = await startReadModel({ directory, runtime: SYSTEM_RUNTIME });
 const readModel = publicReadModel(stored);
 const answers = {};
-for (const [name, ask] of Object.entries(questionsAbout(file, size))) {
-  if (!new RegExp(process.env.ONLY ?? '').test(name)) continue;
+for (const [name, ask] of selected(Object.entries(questionsAbout(file, size)))) {
   const times = [];
-  const cpuBefore = process.cpuUsage();
+  const cpuMs = cpuTimer();
   let spentMs = 0;
-  for (let round = 0; round < ROUNDS && (round < MIN_ROUNDS || spentMs < MAX_MS_PER_QUESTION); round += 1) {
+  while (times.length < ROUNDS && (times.length < MIN_ROUNDS || spentMs < MAX_MS_PER_QUESTION)) {
     const startedAt = performance.now();
-    await ask(readModel, round, stored);
+    await ask(readModel, times.length, stored);
     times.push(performance.now() - startedAt);
-    spentMs += times[round];
+    spentMs += times.at(-1);
   }
-  const cpu = process.cpuUsage(cpuBefore);
-  const [firstMs] = times;
-  times.sort((a, b) => a - b);
-  // Of few answers, the 95th of a hundred is the slowest one.
-  const at = (share) => Number(times[Math.ceil(share * times.length) - 1].toFixed(1));
   answers[name] = {
     rounds: times.length,
-    p50Ms: at(0.5),
-    p95Ms: at(0.95),
-    cpuMs: Number(((cpu.user + cpu.system) / 1_000 / times.length).toFixed(1)),
-    firstMs: Number(firstMs.toFixed(1)),
+    p50Ms: round(median(times), 1),
+    p95Ms: round(percentile(times, 0.95), 1),
+    cpuMs: round(cpuMs() / times.length, 1),
+    firstMs: round(times[0], 1),
   };
 }
 await close();
 const bytesPerInstance = Math.round(statSync(file).size / total);
-if (temporary !== undefined) rmSync(temporary, { recursive: true });
-print({ benchmark: 'answers of the read model', ...size, bytesPerInstance, answers, ...machine() });
+print({ ...size, bytesPerInstance, answers });

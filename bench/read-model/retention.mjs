@@ -1,17 +1,19 @@
 // How fast retention removes expired instances, how long one step keeps records waiting, and how much disk space it gives
 // back. The pauses between the steps are added to the processor time. INSTANCES sets how many have expired.
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Projection } from '../../packages/read-model/dist/projection/projection.js';
 import { Cleanup } from '../../packages/read-model/dist/retention/cleanup.js';
 import { openDatabase } from '../../packages/read-model/dist/storage/open-database.js';
-import { machine, print } from '../machine.mjs';
+import { cpuTimer } from '../harness/cpu-time.mjs';
+import { print } from '../harness/result.mjs';
+import { sizeOf } from '../harness/settings.mjs';
+import { temporaryDirectory } from '../harness/temporary-directory.mjs';
 import { writeHistory } from './write-history.mjs';
 
-const INSTANCES = Number(process.env.INSTANCES ?? 50_000);
+const INSTANCES = sizeOf('INSTANCES', 50_000);
 
-const directory = mkdtempSync(join(tmpdir(), 'grevy-retention-'));
+const directory = temporaryDirectory();
 const file = join(directory, 'read-model.db');
 const megabytes = () => Math.round(statSync(file).size / 1e5) / 10;
 
@@ -33,10 +35,9 @@ const cleanup = new Cleanup(projection, {
 let [workMs, pausesMs, longestStepMs] = [0, 0, 0];
 for (let pauseMs = 0; pauseMs < cleanup.periodMs;) {
   pausesMs += pauseMs;
-  const before = process.cpuUsage();
+  const cpuMs = cpuTimer();
   pauseMs = cleanup.step(Date.now() + 86_400_000, () => projection.write());
-  const { user, system } = process.cpuUsage(before);
-  const stepMs = (user + system) / 1_000;
+  const stepMs = cpuMs();
   workMs += stepMs;
   longestStepMs = Math.max(longestStepMs, stepMs);
 }
@@ -44,7 +45,6 @@ const { left } = database.prepare('SELECT count(*) AS left FROM processInstances
 if (left > 0) throw new Error(`Expected all finished instances to be removed, but ${left} are left`);
 
 print({
-  machine: machine(),
   instances: INSTANCES,
   instancesPerSecond: Math.round((INSTANCES / (workMs + pausesMs)) * 1_000),
   microsecondsPerInstance: Math.round((workMs / INSTANCES) * 1_000),
@@ -53,4 +53,3 @@ print({
   megabytesAfter: megabytes(),
 });
 database.close();
-rmSync(directory, { recursive: true });

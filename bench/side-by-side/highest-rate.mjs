@@ -1,5 +1,5 @@
 // The highest steady rate at which 99 of 100 instances end in time.
-import { percentiles } from '../end-to-end/workload.mjs';
+import { percentiles } from '../harness/statistics.mjs';
 
 const MAX_P99_MS = 250;
 const SECONDS = Number(process.env.SUSTAINED_SECONDS ?? 300);

@@ -1,5 +1,5 @@
 // The models of the side-by-side benchmark, with the variables of their instances. Every task has the job type `work`.
-import { HALF_A_KILOBYTE } from '../end-to-end/workload.mjs';
+import { HALF_A_KILOBYTE } from '../harness/workload.mjs';
 
 export const JOB_TYPE = 'work';
 /** An instance has ended when the job of this task is completed. */

@@ -1,7 +1,7 @@
 // The products of the side-by-side benchmark as they are installed: with history, and with every commit synced to disk.
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { freePort } from '../free-port.mjs';
+import { freePort } from '../harness/free-port.mjs';
 import { installed } from './installed.mjs';
 import { canEnterNamespace, isInNamespace } from './loopback-only.mjs';
 import { nodeCommand, PROFILE } from './profile.mjs';

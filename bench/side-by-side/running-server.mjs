@@ -6,7 +6,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { childrenOf, contextSwitchesOf, cpuMsOf, rssMbOf, writtenKbOf } from './process-usage.mjs';
+import { childrenOf, contextSwitchesOf, cpuMsOf, rssMbOf, writtenKbOf } from '../harness/process-usage.mjs';
 
 /** A server is quiet when each of its programs uses less than a tenth of a core for this long. */
 const QUIET_MS = 300;

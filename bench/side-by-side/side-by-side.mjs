@@ -2,9 +2,9 @@
 // The method and the variables are in docs/reference/performance.md.
 import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fsyncMs } from '../end-to-end/fsync.mjs';
-import { percentiles, round } from '../end-to-end/workload.mjs';
-import { machine, print } from '../machine.mjs';
+import { fsyncMs } from '../harness/fsync.mjs';
+import { percentiles, round } from '../harness/statistics.mjs';
+import { machine, print } from '../harness/result.mjs';
 import { delayedPort } from './delayed-link.mjs';
 import { highestRate } from './highest-rate.mjs';
 import { Load } from './load.mjs';

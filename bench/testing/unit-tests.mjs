@@ -1,9 +1,13 @@
 // What an engine costs in a unit test: the first start with the import, further starts, and 1,000 tests that each deploy a
 // process, let ten tasks be done and three days pass. TESTS says how many.
-import { machine, print } from '../machine.mjs';
+import { cpuTimer } from '../harness/cpu-time.mjs';
+import { print } from '../harness/result.mjs';
+import { sizeOf } from '../harness/settings.mjs';
+import { median, round } from '../harness/statistics.mjs';
+import { MODEL } from '../harness/workload.mjs';
 
-const TESTS = Number(process.env.TESTS ?? 1_000);
-const STARTS = 100;
+const TESTS = sizeOf('TESTS', 1_000);
+const STARTS = Math.min(TESTS, 100);
 const TASKS = 10;
 
 const tasks = Array.from({ length: TASKS }, (_, index) => `task${index}`);
@@ -23,12 +27,6 @@ const content = `<?xml version="1.0" encoding="UTF-8"?>
   </bpmn:process>
 </bpmn:definitions>`;
 
-/** Of this process, in ms: on a shared machine the steadier figure. */
-function cpuMs() {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1_000;
-}
-
 async function timed(run) {
   const startedMs = performance.now();
   await run();
@@ -36,13 +34,13 @@ async function timed(run) {
 }
 
 let TestEngine;
-const cpuBeforeMs = cpuMs();
+const startCpuMs = cpuTimer();
 const firstStartMs = await timed(async () => {
   ({ TestEngine } = await import('@grevy/testing'));
   await (await TestEngine.start()).close();
 });
 
-const firstStartCpuMs = cpuMs() - cpuBeforeMs;
+const firstStartCpuMs = startCpuMs();
 
 const startsMs = [];
 for (let start = 0; start < STARTS; start += 1) {
@@ -66,23 +64,19 @@ async function test() {
 }
 
 const testsMs = [];
-const cpuBeforeTestsMs = cpuMs();
+const testsCpuMs = cpuTimer();
 const allTestsMs = await timed(async () => {
   for (let count = 0; count < TESTS; count += 1) testsMs.push(await timed(test));
 });
 
-const testCpuMs = (cpuMs() - cpuBeforeTestsMs) / TESTS;
+const testCpuMs = testsCpuMs() / TESTS;
 
-const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
-const rounded = (ms) => Number(ms.toFixed(2));
 print({
-  benchmark: 'unit-tests',
-  firstStartWithImportMs: rounded(firstStartMs),
-  firstStartCpuMs: rounded(firstStartCpuMs),
-  startMedianMs: rounded(median(startsMs)),
-  testMedianMs: rounded(median(testsMs)),
-  testCpuMs: rounded(testCpuMs),
+  firstStartWithImportMs: round(firstStartMs),
+  firstStartCpuMs: round(firstStartCpuMs),
+  startMedianMs: round(median(startsMs)),
+  testMedianMs: round(median(testsMs)),
+  testCpuMs: round(testCpuMs),
   tests: TESTS,
-  allTestsSeconds: rounded(allTestsMs / 1_000),
-  machine: machine(),
+  allTestsSeconds: round(allTestsMs / 1_000),
 });

@@ -4,6 +4,10 @@ import { hasWholeHistory } from '../changes.mjs';
 
 const REASONS = [
   {
+    reason: 'They start many servers or download tools, so only `npm run test:release` switches them on.',
+    tests: { 'e2e/benchmarks/quick-mode.test.ts': 'the slow benchmark' },
+  },
+  {
     reason: 'It builds a Debian base and two images, so only `npm run test:release` switches it on.',
     tests: { 'e2e/install/release.test.ts': 'a trial release' },
   },

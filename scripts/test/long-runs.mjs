@@ -1,5 +1,6 @@
 // The strength of the random tests before a release. Every other command runs them with the lower counts that they have by default.
 export const LONG_RUNS = {
+  'e2e/benchmarks/quick-mode.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/clients/java-client-8.5.test.ts': { GREVY_CLIENT_KILLS: 5 },
   'e2e/clients/java-worker-outage.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/clients/other-runtimes.test.ts': { GREVY_RELEASE_TEST: 'true' },

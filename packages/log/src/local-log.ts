@@ -1,4 +1,4 @@
-/** A log in segment files together with its only writer, for tests and benchmarks that write or read one without a partition. */
+/** A log in segment files together with its only writer, for tests that write or read one without a partition. */
 import { LocalLogReader } from './local-log-reader.js';
 import { LogError } from './log-error.js';
 import type { AppendRequest, LogBatch, LogWriter } from './partition-log.js';

@@ -1,0 +1,28 @@
+// The throughput of three brokers on this machine, with their three partitions on the main thread and on a thread each (ADR 26).
+import { print } from '../harness/result.mjs';
+import { NO_BACK_PRESSURE } from '../harness/server.mjs';
+import { sizeOf } from '../harness/settings.mjs';
+import { round } from '../harness/statistics.mjs';
+import { connect, deploy, runInstances } from '../harness/workload.mjs';
+import { BenchCluster } from './processes.mjs';
+
+const INSTANCES = sizeOf('INSTANCES', 10_000);
+const IN_FLIGHT = 100;
+
+async function measure(threads) {
+  const env = { ...NO_BACK_PRESSURE, GREVY_BROKER_PARTITIONTHREADS: threads };
+  const cluster = await BenchCluster.start({ size: 3, partitionsCount: 3, env });
+  await cluster.whenWhole();
+  const cpuMs = () => cluster.brokers.reduce((total, broker) => total + broker.cpuMs, 0);
+  const client = connect(cluster.brokers[0]);
+  await deploy(client);
+  await runInstances(client, INSTANCES, IN_FLIGHT);
+  const before = cpuMs();
+  const instancesPerSecond = Math.round(await runInstances(client, INSTANCES, IN_FLIGHT));
+  const cpuMsPerInstance = round((cpuMs() - before) / INSTANCES, 3);
+  await client.close();
+  await cluster.stop();
+  return { threads, instancesPerSecond, cpuMsPerInstance };
+}
+
+print({ instances: INSTANCES, results: [await measure(0), await measure(3)] });

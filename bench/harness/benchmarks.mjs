@@ -1,0 +1,87 @@
+// The table of all benchmarks. `quick` has the environment variables that make one small, `flags` are those of its Node.js, and
+// `needs` names a tool. Only the release tier tests a benchmark with `isSlow`.
+import { fileURLToPath } from 'node:url';
+
+const SIDE_BY_SIDE = { SCALE: 0.02, ROUNDS: 1, STARTS: 1, IDLE_SECONDS: 0, BROKERS: 1 };
+
+export const BENCHMARKS = {
+  engine: { file: 'engine/engine-alone.mjs', quick: { INSTANCES: 100 } },
+  dimensions: { file: 'engine/dimensions.mjs', quick: { SIZE: 10 } },
+  'job-policies': { file: 'engine/job-policies.mjs', quick: { WAITING: 200, CALLS: 10 } },
+  feel: { file: 'feel/expressions.mjs', quick: { CALLS: 1_000 } },
+  'feel-budget': {
+    file: 'feel/budget.mjs',
+    flags: ['--single-threaded', '--expose-gc', '--max-old-space-size=512'],
+    quick: { BUDGET_MS: 1 },
+  },
+  dmn: { file: 'dmn/decision-table.mjs', quick: { CALLS: 20 } },
+  'unit-tests': { file: 'testing/unit-tests.mjs', quick: { TESTS: 3 } },
+  calls: { file: 'gateway/calls.mjs', quick: { CALLS: 100, ROUNDS: 1 } },
+  gateway: { file: 'gateway/long-polls.mjs', quick: { POLLS: 50 } },
+  questions: { file: 'read-model/questions.mjs', quick: { INSTANCES: 1_000, ROUNDS: 1 } },
+  inbox: { file: 'read-model/inbox.mjs', quick: { TASKS: 500 } },
+  'history-export': { file: 'read-model/export.mjs', quick: { INSTANCES: 400 } },
+  retention: { file: 'read-model/retention.mjs', quick: { INSTANCES: 200 } },
+  sweep: { file: 'read-model/sweep.mjs', quick: { INSTANCES: 200 } },
+  'monitor-pages': {
+    file: 'monitor/pages.mjs',
+    quick: { INSTANCES: 2_000, ROUNDS: 1 },
+    needs: 'chromium',
+    isSlow: true,
+  },
+  postgresql: {
+    file: 'postgresql/export.mjs',
+    quick: { SCALE: 0.02, ROUNDS: 1, MODELS: 'one-task' },
+    needs: 'postgresql',
+    isSlow: true,
+  },
+  'postgresql-views': {
+    file: 'postgresql/views.mjs',
+    quick: { INSTANCES: 500, ROUNDS: 1 },
+    needs: 'postgresql',
+  },
+  connectors: { file: 'connectors/rest-calls.mjs', quick: { CALLS: 20 } },
+  'large-state': { file: 'state/large-state.mjs', quick: { WAITING: 200, STARTS: 1 }, isSlow: true },
+  'large-variables': { file: 'state/large-variables.mjs', quick: { INSTANCES: 10 } },
+  growth: {
+    file: 'growth/growth.mjs',
+    quick: { INSTANCES: 100, ROUNDS: 1, STARTS: 1, PARTITIONS: 2, GATEWAYS: 2 },
+    isSlow: true,
+  },
+  import: { file: 'import/move.mjs', quick: { WAITING: 50 }, isSlow: true },
+  neighbour: { file: 'neighbour/neighbour.mjs', quick: { ONLY: '^a recursion$|dots' }, isSlow: true },
+  erasure: {
+    file: 'erasure/cost.mjs',
+    quick: { INSTANCES: 1_000, ROUNDS: 1, IDLE_SECONDS: 1 },
+    isSlow: true,
+  },
+  stream: { file: 'cluster/stream.mjs', quick: { APPENDS: 20 }, needs: 'nats-server', isSlow: true },
+  failover: { file: 'cluster/failover.mjs', quick: { ROUNDS: 1 }, needs: 'nats-server', isSlow: true },
+  'partition-threads': {
+    file: 'cluster/partition-threads.mjs',
+    quick: { INSTANCES: 100 },
+    needs: 'nats-server',
+    isSlow: true,
+  },
+  'side-by-side': {
+    file: 'side-by-side/side-by-side.mjs',
+    quick: { ...SIDE_BY_SIDE, PRODUCTS: 'grevy', MODELS: 'realistic' },
+    needs: 'micromamba',
+    isSlow: true,
+  },
+  'last-release': {
+    file: 'side-by-side/last-release.mjs',
+    quick: SIDE_BY_SIDE,
+    needs: 'micromamba',
+    isSlow: true,
+  },
+};
+
+/** The arguments and the environment of a benchmark's Node.js. The caller's variables take precedence over the quick sizes. */
+export function commandOf(name, isQuick) {
+  const { file, flags = [], quick } = BENCHMARKS[name];
+  return {
+    args: [...flags, fileURLToPath(new URL(`../${file}`, import.meta.url))],
+    env: { ...(isQuick && quick), ...process.env, BENCH_NAME: name },
+  };
+}
