@@ -6,7 +6,7 @@ const SIDE_BY_SIDE = { SCALE: 0.02, ROUNDS: 1, STARTS: 1, IDLE_SECONDS: 0, BROKE
 
 export const BENCHMARKS = {
   engine: { file: 'engine/engine-alone.mjs', quick: { INSTANCES: 100 } },
-  dimensions: { file: 'engine/dimensions.mjs', quick: { SIZE: 10 } },
+  dimensions: { file: 'engine/dimensions.mjs', quick: { SIZE: 10 }, isSlow: true },
   'job-policies': { file: 'engine/job-policies.mjs', quick: { WAITING: 200, CALLS: 10 } },
   feel: { file: 'feel/expressions.mjs', quick: { CALLS: 1_000 } },
   'feel-budget': {
@@ -20,7 +20,7 @@ export const BENCHMARKS = {
   gateway: { file: 'gateway/long-polls.mjs', quick: { POLLS: 50 } },
   questions: { file: 'read-model/questions.mjs', quick: { INSTANCES: 1_000, ROUNDS: 1 } },
   inbox: { file: 'read-model/inbox.mjs', quick: { TASKS: 500 } },
-  'history-export': { file: 'read-model/export.mjs', quick: { INSTANCES: 400 } },
+  'history-export': { file: 'read-model/export.mjs', quick: { INSTANCES: 400 }, isSlow: true },
   retention: { file: 'read-model/retention.mjs', quick: { INSTANCES: 200 } },
   sweep: { file: 'read-model/sweep.mjs', quick: { INSTANCES: 200 } },
   'monitor-pages': {
@@ -39,8 +39,9 @@ export const BENCHMARKS = {
     file: 'postgresql/views.mjs',
     quick: { INSTANCES: 500, ROUNDS: 1 },
     needs: 'postgresql',
+    isSlow: true,
   },
-  connectors: { file: 'connectors/rest-calls.mjs', quick: { CALLS: 20 } },
+  connectors: { file: 'connectors/rest-calls.mjs', quick: { CALLS: 20 }, isSlow: true },
   'large-state': { file: 'state/large-state.mjs', quick: { WAITING: 200, STARTS: 1 }, isSlow: true },
   'large-variables': { file: 'state/large-variables.mjs', quick: { INSTANCES: 10 } },
   growth: {

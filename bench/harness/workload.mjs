@@ -20,7 +20,7 @@ export const MODEL = `<?xml version="1.0" encoding="UTF-8"?>
 
 export const HALF_A_KILOBYTE = JSON.stringify({ customer: 'c-4711', note: 'x'.repeat(450), amount: 12.5 });
 
-export const connect = ({ address }) => new GrevyClient({ address });
+export const connect = ({ address }) => new GrevyClient({ address, requestTimeoutMs: 60_000 });
 
 export async function deploy(client) {
   await client.deployResource({

@@ -5,13 +5,12 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { GrevyClient } from '@grevy/client';
 import { flow, modelOf, task } from '../engine/dimension-models.mjs';
 import { print } from '../harness/result.mjs';
 import { GREVY, startServer } from '../harness/server.mjs';
 import { sizeOf } from '../harness/settings.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
-import { HALF_A_KILOBYTE, repeat } from '../harness/workload.mjs';
+import { connect, HALF_A_KILOBYTE, repeat } from '../harness/workload.mjs';
 
 const WAITING = sizeOf('WAITING', 100_000);
 const REPORT_USAGE = new URL('report-usage.mjs', import.meta.url).href;
@@ -63,7 +62,7 @@ async function move(source, count) {
 }
 
 const source = await startServer();
-const client = new GrevyClient({ address: source.address, requestTimeoutMs: 60_000 });
+const client = connect(source);
 const content = Buffer.from(modelOf(task('work') + TIMER + flow('start', 'work')));
 await client.deployResource({ resources: [{ name: 'p.bpmn', content }] });
 const moves = [];

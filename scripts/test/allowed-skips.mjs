@@ -4,7 +4,7 @@ import { hasWholeHistory } from '../changes.mjs';
 
 const REASONS = [
   {
-    reason: 'They start many servers or download tools, so only `npm run test:release` switches them on.',
+    reason: 'They take long or download tools, so only `npm run test:release` switches them on.',
     tests: { 'e2e/benchmarks/quick-mode.test.ts': 'the slow benchmark' },
   },
   {
