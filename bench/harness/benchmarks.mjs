@@ -50,7 +50,7 @@ export const BENCHMARKS = {
     isSlow: true,
   },
   import: { file: 'import/move.mjs', quick: { WAITING: 50 }, isSlow: true },
-  neighbour: { file: 'neighbour/neighbour.mjs', quick: { ONLY: '^a recursion$|dots' }, isSlow: true },
+  neighbour: { file: 'neighbour/neighbour.mjs', quick: { ONLY: 'its budget|dots' }, isSlow: true },
   erasure: {
     file: 'erasure/cost.mjs',
     quick: { INSTANCES: 1_000, ROUNDS: 1, IDLE_SECONDS: 1 },
