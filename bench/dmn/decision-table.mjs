@@ -6,7 +6,6 @@ import { microsecondsPerCall } from '../harness/call-time.mjs';
 import { print } from '../harness/result.mjs';
 import { sizeOf } from '../harness/settings.mjs';
 import { round } from '../harness/statistics.mjs';
-import { MODEL } from '../harness/workload.mjs';
 
 const RULES = 50;
 const CALLS = sizeOf('CALLS', 20_000);

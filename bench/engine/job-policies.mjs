@@ -4,7 +4,6 @@ import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { cpuMsDuring } from '../harness/cpu-time.mjs';
 import { print } from '../harness/result.mjs';
 import { sizeOf } from '../harness/settings.mjs';
-import { MODEL } from '../harness/workload.mjs';
 import { BenchPartition, START_TIME } from './bench-partition.mjs';
 
 const SIZES = [100, sizeOf('WAITING', 100_000)];

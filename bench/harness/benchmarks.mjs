@@ -50,7 +50,7 @@ export const BENCHMARKS = {
     isSlow: true,
   },
   import: { file: 'import/move.mjs', quick: { WAITING: 50 }, isSlow: true },
-  neighbour: { file: 'neighbour/neighbour.mjs', quick: { ONLY: 'its budget|dots' }, isSlow: true },
+  neighbour: { file: 'neighbour/neighbour.mjs', quick: { ONLY: 'items|dots', ITEMS: 100 }, isSlow: true },
   erasure: {
     file: 'erasure/cost.mjs',
     quick: { INSTANCES: 1_000, ROUNDS: 1, IDLE_SECONDS: 1 },
@@ -60,7 +60,7 @@ export const BENCHMARKS = {
   failover: { file: 'cluster/failover.mjs', quick: { ROUNDS: 1 }, needs: 'nats-server', isSlow: true },
   'partition-threads': {
     file: 'cluster/partition-threads.mjs',
-    quick: { INSTANCES: 100 },
+    quick: { INSTANCES: 20 },
     needs: 'nats-server',
     isSlow: true,
   },

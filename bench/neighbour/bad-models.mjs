@@ -2,7 +2,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { modelToXml } from '../../packages/simulator/dist/model-language.js';
 import { RUNAWAY_MODELS } from '../../packages/simulator/dist/runaway-models.js';
+import { sizeOf } from '../harness/settings.mjs';
 
+const ITEMS = sizeOf('ITEMS', 50_000);
 const PATIENCE_MS = 90_000;
 const VARIABLES = { n: 0, parts: [1, 2] };
 
@@ -12,7 +14,7 @@ const interest = (rows) =>
 
 const MODELS = {
   ...RUNAWAY_MODELS,
-  '50,000 items': withTask('task loop.inputCollection="=for i in 1..50000 return i"'),
+  [`${ITEMS} items`]: withTask(`task loop.inputCollection="=for i in 1..${ITEMS} return i"`),
   'an expression beyond its budget': withTask(interest(1_500_000)),
   '50 costly expressions': withTask(`${interest(2_000)} loop.inputCollection="=for i in 1..50 return i"`),
 };

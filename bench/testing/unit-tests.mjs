@@ -4,7 +4,6 @@ import { cpuTimer } from '../harness/cpu-time.mjs';
 import { print } from '../harness/result.mjs';
 import { sizeOf } from '../harness/settings.mjs';
 import { median, round } from '../harness/statistics.mjs';
-import { MODEL } from '../harness/workload.mjs';
 
 const TESTS = sizeOf('TESTS', 1_000);
 const STARTS = Math.min(TESTS, 100);
