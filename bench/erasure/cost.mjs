@@ -12,7 +12,7 @@ import { connect, deploy, HALF_A_KILOBYTE as variables, insist, runInstances } f
 const INSTANCES = Number(process.env.INSTANCES ?? 20_000);
 const ROUNDS = Number(process.env.ROUNDS ?? 4);
 const IDLE_MS = 1_000 * Number(process.env.IDLE_SECONDS ?? 60);
-const STEP = 1_000;
+const STEP = Math.min(1_000, INSTANCES);
 const HOOK = new URL('variants.mjs', import.meta.url);
 
 const directory = mkdtempSync(join(tmpdir(), 'grevy-erasure-cost-'));

@@ -53,7 +53,7 @@ export const BENCHMARKS = {
   neighbour: { file: 'neighbour/neighbour.mjs', quick: { ONLY: 'items|dots', ITEMS: 100 }, isSlow: true },
   erasure: {
     file: 'erasure/cost.mjs',
-    quick: { INSTANCES: 1_000, ROUNDS: 1, IDLE_SECONDS: 1 },
+    quick: { INSTANCES: 50, ROUNDS: 1, IDLE_SECONDS: 1 },
     isSlow: true,
   },
   stream: { file: 'cluster/stream.mjs', quick: { APPENDS: 20 }, needs: 'nats-server', isSlow: true },
