@@ -65,6 +65,26 @@ it.each([0, 60_000])(
   },
 );
 
+it.each([
+  ['excludes that element too', ['b'], 'rejected'],
+  ['reaches that element', [], 'accepted'],
+])(
+  'given an ID whose message has excluded an element, when the next one %s (%j), then it is %s',
+  (_, excluded, kind) => {
+    const partition = new TestCluster(1).partition(1);
+    const publish = (excludedFingerprints: readonly string[]) =>
+      partition.send('MESSAGE', 'PUBLISH', NO_KEY, {
+        name: 'paid',
+        correlationKey: ORDER,
+        messageId: 'event-1',
+        timeToLive: 60_000,
+        inbound: { ...NO_INBOUND_EVENT, fingerprints: ['a', 'b'], excludedFingerprints },
+      }).kind;
+
+    expect([publish(['b']), publish(excluded)]).toEqual(['accepted', kind]);
+  },
+);
+
 it('gives a migrated instance the buffered message that only its new version has accepted', () => {
   const { cluster, migrate, publish, received } = scene();
   publish(GUARDED, '{"by":"partner"}');

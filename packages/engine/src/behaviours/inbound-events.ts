@@ -52,8 +52,10 @@ export function isMessageFor(message: MessageValue, fingerprint: string): boolea
 
 /** A caller whom only an older version lets in must not be able to use up the id of an event for a newer one. */
 export function isRepetitionOf(earlier: MessageValue, { inbound }: MessageValue): boolean {
-  const accepting = [inbound, ...inbound.variants].flatMap(({ fingerprints }) => fingerprints);
-  return !accepting.some((fingerprint) => earlier.inbound.excludedFingerprints.includes(fingerprint));
+  const accepting = new Set([inbound, ...inbound.variants].flatMap(({ fingerprints }) => fingerprints));
+  // An exclusion wins, as in `offerOf`. Otherwise a message that lists a fingerprint on both sides would not repeat itself.
+  for (const fingerprint of inbound.excludedFingerprints) accepting.delete(fingerprint);
+  return !earlier.inbound.excludedFingerprints.some((fingerprint) => accepting.has(fingerprint));
 }
 
 /** The instances of a version that the connector has not seen would miss the event, so the connector has to read it again. */
