@@ -18,6 +18,7 @@ const MODEL = `process order
   f2: collect -> ship`;
 const SEARCH = 'POST /process-instances/search';
 const CANCEL = 'POST /process-instances/cancellation';
+const OWN_REQUEST = 'GET /grevy/requests/{processInstanceKey}';
 const CREATE = call('POST /process-instances', { processDefinitionId: 'order', variables: { paid: false } });
 
 /** Of two orders, the first is paid and the second is canceled. */
@@ -75,6 +76,21 @@ describe('the oracle of searches', () => {
     }));
 
     expect(await ruleBrokenFor(oracle)).toBe(`searches: ${rule}`);
+  });
+
+  it.each([
+    [[{ name: 'paid', value: 'true', isTruncated: false }], 'has a wrong value'],
+    [[], 'lacks an item'],
+  ])('finds a request whose submitted values are %j', async (submitted, rule) => {
+    const oracle = watching((product) => ({
+      async call(caller, request) {
+        const response = await product.call(caller, request);
+        if (request.operation !== OWN_REQUEST) return response;
+        return { ...response, body: { ...response.body, history: { ...response.body.history, submitted } } };
+      },
+    }));
+
+    expect(await ruleBrokenFor(oracle)).toBe(`searches: ${OWN_REQUEST} ${rule}`);
   });
 
   it('finds a batch operation that leaves out an instance which its filter matches', async () => {

@@ -8,8 +8,8 @@ import { CORRELATED_MESSAGE_SUBSCRIPTIONS, MESSAGE_SUBSCRIPTIONS } from './entit
 import { ancestorsOf, scopesOf } from './entities/scopes.js';
 import { itemsOf } from './entity.js';
 import { History } from './history.js';
-import { type Check, expectFields, expectItems, read } from './inspection.js';
-import { groupsOf, itemIn, listIn, textIn } from './item.js';
+import { type Check, expectFields, expectItems, type Inspection, read } from './inspection.js';
+import { groupsOf, type Item, itemIn, itemsIn, listIn, textIn } from './item.js';
 
 interface Message {
   /** A rejected message is named by its position. */
@@ -41,20 +41,18 @@ export const erasurePreview: Check = async (operation, inspection) => {
   const parts = partsOf(history, product, cases.flat(), includeWaitingMessages);
   const filter = { processInstanceKey: { $in: cases.flatMap((keys) => keys.slice(0, 1)) } };
   const query = { operation, body: { filter, includeWaitingMessages } };
+  // A download removes an expired document, which the preview would still count.
+  const stored = await storedUploads(inspection);
   const { erased, kept } = itemIn(await read(query, inspection));
-  const [own, others] = valuesOf(history, parts);
-  const named = hasReference(own) && (await hasDocument(product)) ? 1 : 0;
-  // The records do not say which tenants the uploader had, so with tenants the document may also be kept.
-  const isForeign = product.installation.hasTenants && itemIn(erased)['documents'] === 0;
-  const documents = hasReference(others) || isForeign ? 0 : named;
+  const documents = documentsOf(inspection, parts, stored, itemIn(erased)['documents']);
   const calledInstances = parts.instances.length - cases.length;
   expectFields(query, itemIn(erased), {
     cases: cases.length,
     calledInstances,
     messages: parts.erased.length,
-    documents,
+    documents: documents.erased,
   });
-  expectFields(query, itemIn(kept), { ...parts.kept, documents: named - documents });
+  expectFields(query, itemIn(kept), { ...parts.kept, documents: documents.kept });
 };
 
 /** Compares what a request has erased with the parts that its cases had before. */
@@ -131,7 +129,8 @@ function messagesOf(history: History, { nowMs }: Product): readonly Message[] {
       ? `REJECTED_MESSAGE ${keyToText(makeKey(record.partitionId, record.position))}`
       : `MESSAGE ${keyToText(record.key)}`;
     if (deleted.includes(id)) return [];
-    const { tenantId, name, correlationKey, variables } = record.value;
+    const { tenantId, name, correlationKey } = record.value;
+    const variants = record.valueType === 'MESSAGE' ? record.value.inbound.variants : [];
     const { messageId = '', deadline = 0 } = record.valueType === 'MESSAGE' ? record.value : {};
     const receivers = correlations
       .filter(({ messageKey }) => !isRejected && messageKey === record.key)
@@ -144,7 +143,7 @@ function messagesOf(history: History, { nowMs }: Product): readonly Message[] {
       isWaiting: !isRejected && receivers.length === 0 && deadline > nowMs,
       wasReceived: receivers.length > 0,
       receivers: receivers.filter((key) => !history.isDeleted(key)).map(keyToText),
-      variables: isRejected ? '' : variables,
+      variables: isRejected ? '' : [record.value, ...variants].map(({ variables }) => variables).join(),
     };
   });
 }
@@ -153,6 +152,40 @@ function deletedIds(history: History): readonly string[] {
   return history
     .eventsOf('HISTORY_DELETION')
     .map(({ value }) => `${value.messageType} ${keyToText(value.resourceKey)}`);
+}
+
+/** The references of the documents that a request has stored. */
+export function uploadsOf({ request, response }: Exchange): readonly Item[] {
+  if (!response.isSuccess) return [];
+  const body = itemIn(response.body);
+  return request.operation === 'POST /documents' ? [body] : itemsIn(body['createdDocuments']);
+}
+
+/** Counts the documents that the parts refer to, or that were uploaded for their instances. */
+function documentsOf(
+  { history, product }: Inspection,
+  parts: Parts,
+  stored: readonly Item[],
+  shownAsErased: Json | undefined,
+): { readonly erased: number; readonly kept: number } {
+  const [own, others] = valuesOf(history, parts);
+  const existing = scopesOf(history).map(({ value }) => keyToText(value.processInstanceKey));
+  let [found, byUpload, byReference] = [0, 0, 0];
+  for (const upload of stored) {
+    const owner = textIn(itemIn(upload['metadata'])['processInstanceKey']);
+    const isUploadedForCase = parts.instances.includes(owner);
+    const hasId = upload['documentId'] === DOCUMENT_REFERENCE.documentId;
+    if (!isUploadedForCase && !(hasId && hasReference(own))) continue;
+    found += 1;
+    const fitsReference = hasId && upload['contentHash'] === DOCUMENT_REFERENCE.contentHash;
+    if (fitsReference && hasReference(others)) continue;
+    if (isUploadedForCase) byUpload += 1;
+    else if (fitsReference && !existing.includes(owner)) byReference += 1;
+  }
+  // The records do not say which tenants the uploader had, so with tenants a referenced document may also be kept.
+  const isForeign = product.installation.hasTenants && shownAsErased === byUpload;
+  const erased = isForeign ? byUpload : byUpload + byReference;
+  return { erased, kept: found - erased };
 }
 
 /** The values of the erased parts, and those of everything else that can keep a document. */
@@ -175,8 +208,12 @@ function hasReference(values: readonly string[]): boolean {
   return values.some((json) => json.includes(DOCUMENT_REFERENCE.contentHash));
 }
 
-async function hasDocument(product: Product): Promise<boolean> {
-  const { documentId, contentHash } = DOCUMENT_REFERENCE;
-  const request = { operation: 'GET /documents/{documentId}', path: { documentId }, query: { contentHash } };
-  return (await product.call(ADMINISTRATOR, { api: 'rest', ...request })).isSuccess;
+async function storedUploads({ product, uploads }: Inspection): Promise<readonly Item[]> {
+  const stored: Item[] = [];
+  for (const [documentId, upload] of uploads) {
+    const query = { contentHash: textIn(upload['contentHash']) };
+    const request = { operation: 'GET /documents/{documentId}', path: { documentId }, query };
+    if ((await product.call(ADMINISTRATOR, { api: 'rest', ...request })).isSuccess) stored.push(upload);
+  }
+  return stored;
 }

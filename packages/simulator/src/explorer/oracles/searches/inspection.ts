@@ -9,6 +9,8 @@ import { groupsOf, type Item, itemIn, itemsIn, textIn, withFields } from './item
 export interface Inspection {
   readonly product: Product;
   readonly history: History;
+  /** The reference of the last upload with each document ID. The records do not have its metadata. */
+  readonly uploads: ReadonlyMap<string, Item>;
   readonly random: () => number;
 }
 

@@ -1,6 +1,6 @@
 /** The processes that can be started by hand, and the requests that a person has started. */
 import { isDeepStrictEqual } from 'node:util';
-import { keyToText } from '@grevy/protocol';
+import { documentEntries, keyToText } from '@grevy/protocol';
 import { ADMINISTRATOR } from '../../product.js';
 import { ELEMENT_INSTANCES } from './entities/element-instances.js';
 import { definitionOf, PROCESS_DEFINITIONS } from './entities/process-definitions.js';
@@ -53,17 +53,7 @@ export const ownRequests: Check = async (operation, inspection) => {
     page = itemIn(await read({ operation, body: { ...query.body, after } }, inspection));
   }
   const single = pick(actual, inspection);
-  if (single !== undefined) {
-    const path = { processInstanceKey: textIn(single['processInstanceKey']) };
-    const byKey = { operation: 'GET /grevy/requests/{processInstanceKey}', path };
-    const { history: shown = null, ...fields } = itemIn(await read(byKey, inspection));
-    expectFields(byKey, fields, single);
-    const endDates = new Set(itemsOf(ELEMENT_INSTANCES, history).map(({ endDate }) => endDate));
-    // A user task ends before its element if an end listener or an incident comes between.
-    for (const { completionDate } of itemsOf(USER_TASKS, history)) endDates.add(completionDate);
-    if (shown === null || !itemsIn(itemIn(shown)['timeline']).every(({ endDate }) => endDates.has(endDate)))
-      throw violation(byKey, 'has a wrong timeline', shown);
-  }
+  if (single !== undefined) await checkHistory(single, inspection);
   const expected = roots.map((root) => requestOf(history, root));
   expectCounts(query, actual, expected, ['processInstanceKey'], COMPARED);
   const starts = actual.map(({ startDate }) => textIn(startDate));
@@ -79,6 +69,30 @@ export const ownRequests: Check = async (operation, inspection) => {
       throw violation(query, 'has a wrong outcome', { expected: outcomes ?? null, item: request });
   }
 };
+
+async function checkHistory(request: Item, inspection: Inspection): Promise<void> {
+  const { history } = inspection;
+  const path = { processInstanceKey: textIn(request['processInstanceKey']) };
+  const query = { operation: 'GET /grevy/requests/{processInstanceKey}', path };
+  const { history: shown = null, ...fields } = itemIn(await read(query, inspection));
+  expectFields(query, fields, request);
+  const { timeline, submitted } = itemIn(shown);
+  const endDates = new Set(itemsOf(ELEMENT_INSTANCES, history).map(({ endDate }) => endDate));
+  // A user task ends before its element if an end listener or an incident comes between.
+  for (const { completionDate } of itemsOf(USER_TASKS, history)) endDates.add(completionDate);
+  if (shown === null || !itemsIn(timeline).every(({ endDate }) => endDates.has(endDate)))
+    throw violation(query, 'has a wrong timeline', shown);
+  expectItems(query, itemsIn(submitted), submittedWith(history, path.processInstanceKey), ['name']);
+}
+
+/** The variables of the creation, whatever has overwritten them since. An instance that an event has started has none. */
+function submittedWith(history: History, processInstanceKey: string): readonly Item[] {
+  return history
+    .eventsOf('PROCESS_INSTANCE_CREATION')
+    .filter(({ value }) => keyToText(value.processInstanceKey) === processInstanceKey)
+    .flatMap(({ value }) => [...documentEntries(value.variables)])
+    .map(([name, value]) => ({ name, value, isTruncated: false }));
+}
 
 /** Which end event is the outcome if several were reached is a choice of presentation, so `outcomes` has all of them. */
 function requestOf(history: History, root: Scope): Item {

@@ -18,10 +18,13 @@ export function partitionsOracle(product: Product): Oracle {
 
 /** The cases that docs/concepts/architecture.md names as depending on the partitions. */
 export function hadChoice(outcome: Outcome): boolean {
-  return outcome.records.some(({ valueType, intent, value, rejectionType }) => {
+  return outcome.records.some(({ valueType, intent, value, rejectionType, rejectionReason }) => {
     if (valueType === 'JOB_BATCH')
       return value.jobs.length >= value.maxJobsToActivate || isLimited(outcome, value.type);
     if (valueType === 'RESOURCE_DELETION') return rejectionType === 'INVALID_STATE';
+    // Only the partition of a waiting instance rejects a signal for it (spec 32). Every partition knows the start events.
+    if (valueType === 'SIGNAL')
+      return rejectionType === 'FORBIDDEN' && rejectionReason.includes("'UPDATE_PROCESS_INSTANCE'");
     return valueType === 'MESSAGE_SUBSCRIPTION' && intent === 'CORRELATING' && hasRival(outcome, value);
   });
 }

@@ -22,7 +22,7 @@ export function repetitionsOracle(product: Product): Oracle {
     isSentTwice: (request, records) =>
       (REPEATABLE.some((pattern) => pattern.test(request.operation)) &&
         !hasMovedTokensByVariables(records) &&
-        !isStuckCancellation(records)) ||
+        !isStuckAtListener(records)) ||
       isUniqueMessage(request),
     hadChoice: (outcome) => product.partitionIds.length > 1 && hadChoice(outcome),
   });
@@ -42,9 +42,13 @@ function hasMovedTokensByVariables(records: readonly AnyRecord[]): boolean {
   );
 }
 
-/** A further cancellation is the specified way to skip a listener that has an incident (spec 10 §3.5). */
-function isStuckCancellation(records: readonly AnyRecord[]): boolean {
+/**
+ * While a listener has an incident, a further cancellation skips the listener (spec 10 §3.5), and a further update of a user task's
+ * variables sets them at once (spec 31 §5). Both are the specified remedies.
+ */
+function isStuckAtListener(records: readonly AnyRecord[]): boolean {
   const has = (type: string, name: string) =>
     records.some(({ valueType, intent }) => valueType === type && intent === name);
-  return has('PROCESS_INSTANCE', 'CANCEL') && has('INCIDENT', 'CREATED');
+  const isUpdatePending = has('VARIABLE_DOCUMENT', 'UPDATING') && !has('VARIABLE_DOCUMENT', 'UPDATED');
+  return (has('PROCESS_INSTANCE', 'CANCEL') || isUpdatePending) && has('INCIDENT', 'CREATED');
 }
