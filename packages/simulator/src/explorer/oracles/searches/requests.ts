@@ -14,6 +14,7 @@ import {
   expectCounts,
   expectFields,
   expectItems,
+  type Inspection,
   pick,
   read,
   readItems,
