@@ -41,7 +41,6 @@ const EMPTY_LITERALS = {
   },
   'operations/grevy/answers.ts': { answers: EMPTY_CASE },
   'operations/grevy/import-history.ts': { retention: EMPTY_CASE },
-  'operations/grevy/incidents-jobs-commands.ts': { items: 'No job policy exists during an upgrade.' },
   'operations/grevy/instances.ts': { reasons: EMPTY_CASE },
   'operations/job-statistics.ts': { isIncomplete: EXACT_COUNT },
   'operations/process-instances.ts': { items: EMPTY_CASE },

@@ -1,6 +1,7 @@
 // Who may change a job policy, and what each route changes (spec 38 §1).
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { send } from '@grevy/test-support/rest/rest-calls';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { ADMIN, caller, startAuthorizedApi } from './authorized-api.js';
 
 let server: Awaited<ReturnType<typeof startAuthorizedApi>>;
@@ -55,16 +56,22 @@ it('lets an operator change the policies of their process only, and a worker non
   ]);
 });
 
-it('lists the policies that can govern the processes which a caller may read or suspend', async () => {
+it('lists the policies of a caller’s processes, and that of a whole type only with jobs that they may read', async () => {
   for (const processDefinitionId of [undefined, 'order', 'other'])
     await post('pause', { jobType: 'pack', processDefinitionId });
-  const listed = async (permission: string) => {
-    const headers = caller(permission, { [`PROCESS_DEFINITION.${permission}_PROCESS_INSTANCE`]: ['order'] });
+  const listed = async (permission: string, id = 'order') => {
+    const headers = caller(permission, { [`PROCESS_DEFINITION.${permission}_PROCESS_INSTANCE`]: [id] });
     const { items } = (await send(server, 'GET', '/grevy/job-policies', { headers })).body;
     return items.filter(({ jobType }) => jobType === 'pack').map((policy) => policy.processDefinitionId);
   };
-  expect(await listed('READ')).toEqual([null, 'order']);
-  expect(await listed('SUSPEND')).toEqual([null, 'order']);
+  expect(await listed('READ')).toEqual(['order']);
+  const model = 'process order\n  start: startEvent\n  pack: serviceTask type=pack\n  f: start -> pack';
+  await deployed(server, modelToXml(model), 'order.bpmn', ADMIN);
+  await send(server, 'POST', '/process-instances', { headers: ADMIN, body: { processDefinitionId: 'order' } });
+  await expect.poll(() => listed('READ')).toEqual([null, 'order']);
+  expect(await listed('READ', 'unrelated')).toEqual([]);
+  expect(await listed('SUSPEND')).toEqual(['order']);
+  expect(await listed('SUSPEND', '*')).toEqual([null, 'order', 'other']);
   expect(await listed('UPDATE')).toEqual([]);
 });
 
@@ -72,6 +79,7 @@ it.each([
   [{ maxActive: 0 }, 'maxActive'],
   [{ maxActiv: 0 }, 'maxActiv'],
   [{ processDefinitionId: '' }, 'processDefinitionId'],
+  [{ jobType: 'x'.repeat(501) }, 'at most 500 characters'],
   [{ elementId: 'pay' }, 'processDefinitionId'],
   [{ rate: { activations: 1, periodMs: 0.5 } }, 'rate.periodMs'],
   [{ backoff: { initialDelayMs: 10, factor: 0.5 } }, 'backoff.factor'],

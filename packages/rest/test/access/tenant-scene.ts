@@ -150,7 +150,8 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
   await ask('POST', `/resources/${deployments[0].processDefinition.processDefinitionKey}/deletion`);
   await ask('POST', `/cluster-variables/tenants/${tenantId}`, { name: 'shipped', value: marker });
   await ask('POST', `/cluster-variables/tenants/${tenantId}`, { name: 'iban', value: secret });
-  await ask('PUT', '/grevy/job-policies', { tenantId, jobType: marker, maxTimeouts: 9 });
+  await ask('PUT', '/grevy/job-policies', { tenantId, jobType: 'pay', maxTimeouts: 9 });
+  await ask('POST', '/grevy/job-policies/pause', { tenantId, jobType: marker, processDefinitionId: 'order' });
   // Only a caller with access to the default tenant succeeds.
   await send(server, 'POST', '/cluster-variables/global', { headers, body: { name: 'shipped', value: 1 } });
   const variables = { iban: secret, note: marker };

@@ -14,7 +14,7 @@ import {
   pageLimit,
   text,
 } from '@grevy/api';
-import { FEATURE_LEVELS } from '@grevy/protocol';
+import { visibleJobPolicies } from '../../job-policies.js';
 import { jobTypesWithWorkers } from '../../job-types.js';
 import { ok } from '../../response.js';
 import { operation } from '../../operation.js';
@@ -67,13 +67,7 @@ export const INCIDENT_JOB_AND_COMMAND_OPERATIONS = [
     writes: false,
     permission: READS_INSTANCES,
     response: ok(object({ items: listOf(jobPolicy) })),
-    handle: async (_request, call) => {
-      // A broker of 1.0.0 does not know the query, and no policy exists until the last one is upgraded.
-      const level = call.services.gateway.bus.topology()?.lowerFeatureLevel;
-      if (level === FEATURE_LEVELS.ENGINE_OF_8_10) return { items: [] };
-      const { items } = await queryItems('job-policies', {}, call);
-      return { items: items.map(({ policy }) => policy) };
-    },
+    handle: async (_request, call) => ({ items: await visibleJobPolicies(call) }),
   }),
   operation({
     method: 'GET',

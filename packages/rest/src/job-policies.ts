@@ -1,0 +1,23 @@
+/** Lists the job policies that a caller may see. */
+import type { JobPolicy } from '@grevy/api';
+import { FEATURE_LEVELS, isPermitted } from '@grevy/protocol';
+import type { Call } from './call.js';
+
+export async function visibleJobPolicies(call: Call): Promise<readonly JobPolicy[]> {
+  const { access, services } = call;
+  // A broker of 1.0.0 does not know the query, and no policy exists until the last one is upgraded.
+  if (services.gateway.bus.topology()?.lowerFeatureLevel === FEATURE_LEVELS.ENGINE_OF_8_10) return [];
+  const readModel = await call.readModel();
+  const policies = (await readModel.ask('job-policies', {}, access)).map(({ policy }) => policy);
+  const hasAllProcesses =
+    isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE') ||
+    isPermitted(access.permissions, 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE');
+  if (hasAllProcesses || policies.every(isNarrowed)) return policies;
+  // The policies for whole types would disclose the job types of other people's processes.
+  const ownTypes = new Set((await readModel.ask('job-types', {}, access)).map(({ type }) => type));
+  return policies.filter((policy) => isNarrowed(policy) || ownTypes.has(policy.jobType));
+}
+
+function isNarrowed({ processDefinitionId }: JobPolicy): boolean {
+  return processDefinitionId !== null;
+}
