@@ -300,6 +300,9 @@ export const READS_PER_PROGRESS_REPORT = 2_000;
 export const MAX_JOB_POLICIES_PER_TENANT = 5_000;
 export const MAX_JOB_POLICIES_PER_TYPE = 250;
 
+/** Job policies of one process. The operator of a process must not be able to use up those of a tenant or of a shared job type. */
+export const MAX_JOB_POLICIES_PER_PROCESS = 100;
+
 /** Jobs that one command examines while it fills a new job queue. */
 export const JOB_QUEUE_PAGE_KEYS = 500;
 

@@ -1,5 +1,5 @@
 /** Job policies as users write them, and which of them govern a job (spec 38 §1). */
-import { MAX_JOB_BACKOFF_FACTOR, MAX_JOB_POLICY_COUNT, MAX_JOB_POLICY_DURATION_MS } from './limits.js';
+import { MAX_JOB_BACKOFF_FACTOR, MAX_JOB_POLICY_COUNT, MAX_JOB_POLICY_DURATION_MS, MAX_JOB_POLICY_ID_LENGTH } from './limits.js';
 import { jobPolicy, type JobPolicyValue } from './values/job-policy.js';
 
 /** Identifies a policy. For a job, all four are given. */
@@ -77,11 +77,12 @@ export function jobPolicyName({ jobType, bpmnProcessId, elementId }: JobPolicySc
 /** Why the definition is invalid; undefined if it is valid. */
 export function jobPolicyViolation(definition: JobPolicyDefinition): string | undefined {
   const { processDefinitionId, elementId, backoff, rate } = definition;
-  // An empty ID must not widen the policy to the whole type.
-  const blank = (['jobType', 'processDefinitionId', 'elementId'] as const).find(
-    (name) => definition[name]?.trim() === '',
-  );
-  if (blank !== undefined) return `Expected the ${blank} of a job policy not to be blank`;
+  for (const name of ['jobType', 'processDefinitionId', 'elementId'] as const) {
+    // An empty ID must not widen the policy to the whole type.
+    if (definition[name]?.trim() === '') return `Expected the ${name} of a job policy not to be blank`;
+    if ((definition[name]?.length ?? 0) > MAX_JOB_POLICY_ID_LENGTH)
+      return `Expected the ${name} of a job policy to have at most ${MAX_JOB_POLICY_ID_LENGTH} characters`;
+  }
   if (elementId !== undefined && processDefinitionId === undefined)
     return 'Expected a job policy with an elementId to have a processDefinitionId';
   const factor = backoff?.factor ?? DEFAULT_BACKOFF_FACTOR;

@@ -75,3 +75,6 @@ export const MIN_SKIPPED_POSITIONS = 2_000_000_000;
 export const MAX_JOB_POLICY_DURATION_MS = 366 * 24 * 3_600_000;
 export const MAX_JOB_BACKOFF_FACTOR = 100;
 export const MAX_JOB_POLICY_COUNT = 1_000_000_000;
+
+/** Characters of the job type, the process ID and the element ID of a job policy. All policies are listed in one response. */
+export const MAX_JOB_POLICY_ID_LENGTH = 500;

@@ -138,6 +138,7 @@ export class LimitedJobs {
   #readLogs(): { readonly open: ReadonlyMap<Key, Key>; readonly active: ReadonlySet<Key> } {
     const open = new Map<Key, Key>();
     const active = new Set<Key>();
+    const migrated = new Set<Key>();
     const activationsMs: number[] = [];
     const events = this.records
       .filter(({ recordType, value }) => recordType === 'EVENT' && 'type' in value && value.type === TYPE)
@@ -145,6 +146,7 @@ export class LimitedJobs {
     for (const { valueType, intent, key, value, timestamp } of events) {
       if (valueType === 'JOB' && intent === 'CREATED') open.set(key, value.processInstanceKey);
       if (intent === 'COMPLETED' || intent === 'CANCELED') open.delete(key);
+      if (intent === 'MIGRATED') migrated.add(key);
       if (DEACTIVATIONS.includes(intent)) active.delete(key);
       for (const jobKey of valueType === 'JOB_BATCH' ? value.jobKeys : []) {
         if (active.add(jobKey).size > this.#maxActive)
@@ -153,6 +155,8 @@ export class LimitedJobs {
           throw new Error(`Job ${keyToText(jobKey)} exceeds the rate.`);
         activationsMs.push(timestamp);
       }
+      if ([...active].filter((each) => migrated.has(each)).length > 1)
+        throw new Error(`The record with the key ${keyToText(key)} exceeds maxActive of the migration's target.`);
     }
     return { open, active };
   }

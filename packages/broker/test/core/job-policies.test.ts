@@ -111,13 +111,39 @@ it('takes unused permits back when a limit is lowered', () => {
   expect(poll()).toHaveLength(1);
 });
 
-it('takes an unused permit back when an active job is migrated under the limit', () => {
-  const { set, create, poll, migrateToB, complete } = sceneOf(3);
+it('migrates an active job within its limit, but under another limit only when it waits again', () => {
+  const { set, create, poll, migrateToB, byKey } = sceneOf(3);
+  set({ maxActive: 5 });
+  const [first, second] = [create(2), create(3)];
+  poll();
+  expect(migrateToB(first).record.intent).toBe('MIGRATED');
   set({ bpmnProcessId: 'b', maxActive: 1 });
+  expect(migrateToB(second).record.rejectionReason).toContain("maxActive of the job policy 'work in b'");
+  byKey('JOB', 'FAIL', second, { retries: 1 });
+  expect(migrateToB(second).record.intent).toBe('MIGRATED');
+  expect(poll()).toEqual([]);
+});
+
+it('leaves room for the policies of others when one process has all that it may have', () => {
+  const { set } = sceneOf(1);
+  const add = (bpmnProcessId, elementId) => set({ bpmnProcessId, elementId, maxTimeouts: 1 }).record;
+  for (let count = 0; count < 100; count++) add('a', `task-${count}`);
+  expect(add('a', 'call').rejectionReason).toContain('its process has 100 policies');
+  expect([add('a', 'task-99').intent, add('b', 'call').intent]).toEqual(['UPDATED', 'CREATED']);
+});
+
+it('takes an unused permit back when an active job is migrated before a new limit has arrived', () => {
+  const { cluster, set, create, poll, migrateToB, complete } = sceneOf(3);
+  const rate = { bpmnProcessId: 'b', rateActivations: 9, ratePeriodMs: 1000 };
+  set(rate);
   const migrated = create(2);
   poll();
   const waiting = create(3, 'b');
+  cluster.delaysOf = ({ partitionId }) => [partitionId === 2 ? 5000 : 0];
+  set({ ...rate, maxActive: 1 });
   migrateToB(migrated);
+  cluster.heal();
+  cluster.pass(5000);
   expect(poll()).toEqual([]);
   complete(migrated);
   expect(poll()).toEqual([waiting]);
@@ -293,6 +319,8 @@ it.each(Array.from({ length: RUNS }, (_, index) => index + 1))(
     const pollWithinLimit = () => {
       poll({ timeout: 5000 });
       expect(active().length).toBeLessThanOrEqual(maxActive);
+      const ofB = jobs().filter(({ state, value }) => state === 'ACTIVATED' && value.bpmnProcessId === 'b');
+      expect(ofB.length).toBeLessThanOrEqual(1);
     };
     const run = () => {
       for (let count = 0; count < 20; count++) {

@@ -58,7 +58,7 @@ export function nextAllocationMs(ledger: PermitLedger, policy: JobPolicyValue, n
   return (ledger.activations[0]?.reportedMs ?? Infinity) + policy.ratePeriodMs;
 }
 
-/** Negative if the limit was lowered, or if a migration has brought activated jobs under the policy. */
+/** Negative if the limit was set or lowered while more jobs were active, or if activated jobs were imported. */
 export function freeSlots({ balances }: PermitLedger, { maxActive }: JobPolicyValue): number {
   if (maxActive === 0) return Infinity;
   return balances.reduce((free, each) => free - each.activeJobs - unusedPermits(each), maxActive);

@@ -84,9 +84,14 @@ export function scopeOfJob({ tenantId, type, bpmnProcessId, elementId }: JobValu
   return { tenantId, jobType: type, bpmnProcessId, elementId };
 }
 
+function processIdOf({ tenantId, bpmnProcessId }: JobPolicyScope): string {
+  return `${tenantId}\u0000${bpmnProcessId}`;
+}
+
 export class JobPolicies {
   readonly #byType = new GroupIndex<JobPolicyValue, string>(queueIdOf);
   readonly #byTenant = new GroupIndex<JobPolicyValue, string>(({ tenantId }) => tenantId);
+  readonly #byProcess = new GroupIndex<JobPolicyValue, string>(processIdOf);
   readonly #byLimitKey = new GroupIndex<JobPolicyValue, number>((policy) =>
     hasLimit(policy) ? policy.limitKey : undefined,
   );
@@ -109,6 +114,7 @@ export class JobPolicies {
       this.#byType,
       this.#byTenant,
       this.#byLimitKey,
+      this.#byProcess,
     ]);
     this.configured = tables.stringTable(
       'job-policies-configured',
@@ -143,6 +149,10 @@ export class JobPolicies {
     return Array.from(this.#byType.keysOf(queueId), (key) => this.table.getOrThrow(key)).sort(
       narrowestPolicyFirst,
     );
+  }
+
+  countOfProcess(scope: JobPolicyScope): number {
+    return [...this.#byProcess.keysOf(processIdOf(scope))].length;
   }
 
   countOfTenant(tenantId: string): number {

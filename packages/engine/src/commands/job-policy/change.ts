@@ -4,8 +4,8 @@ import { acknowledgeDistribution, distribute, isDistributed } from '../../behavi
 import { notifyJobsAvailable } from '../../behaviours/jobs.js';
 import { currentPartitionCount } from '../../behaviours/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
-import { MAX_JOB_POLICIES_PER_TENANT, MAX_JOB_POLICIES_PER_TYPE } from '../../limits.js';
-import { emptyPolicy, hasLimit, isEmptyPolicy, queueIdOf } from '../../state/job-policies.js';
+import { MAX_JOB_POLICIES_PER_PROCESS, MAX_JOB_POLICIES_PER_TENANT, MAX_JOB_POLICIES_PER_TYPE } from '../../limits.js';
+import { emptyPolicy, hasLimit, isEmptyPolicy, queueIdOf, type JobPolicies } from '../../state/job-policies.js';
 import type { CommandHandler } from '../handler.js';
 
 type Change = Exclude<CommandIntentOf<'JOB_POLICY'>, 'CONFIGURE'>;
@@ -71,16 +71,22 @@ function isAccepted(processing: Processing, change: Change, value: JobPolicyValu
     processing.rejectAndRespond('NOT_FOUND', `${expected}, but no such policy was found`);
     return false;
   }
-  // The operator of one process must not use up the place of the policy for the whole type.
-  const isTypeFull =
-    value.bpmnProcessId !== '' && jobPolicies.ofType(queueIdOf(value)).length >= MAX_JOB_POLICIES_PER_TYPE;
-  if (!isTypeFull && jobPolicies.countOfTenant(value.tenantId) < MAX_JOB_POLICIES_PER_TENANT) return true;
-  const limit = isTypeFull
-    ? `job type has ${MAX_JOB_POLICIES_PER_TYPE}`
-    : `tenant has ${MAX_JOB_POLICIES_PER_TENANT}`;
+  const limit = reachedLimit(jobPolicies, value);
+  if (limit === undefined) return true;
   processing.rejectAndRespond(
     'INVALID_STATE',
     `${expected}, but its ${limit} policies already. Delete one first`,
   );
   return false;
+}
+
+function reachedLimit(policies: JobPolicies, added: JobPolicyValue): string | undefined {
+  if (policies.countOfTenant(added.tenantId) >= MAX_JOB_POLICIES_PER_TENANT)
+    return `tenant has ${MAX_JOB_POLICIES_PER_TENANT}`;
+  // Narrower policies must not use up the place of the policy for the whole type.
+  if (added.bpmnProcessId === '') return undefined;
+  if (policies.countOfProcess(added) >= MAX_JOB_POLICIES_PER_PROCESS)
+    return `process has ${MAX_JOB_POLICIES_PER_PROCESS}`;
+  const isTypeFull = policies.ofType(queueIdOf(added)).length >= MAX_JOB_POLICIES_PER_TYPE;
+  return isTypeFull ? `job type has ${MAX_JOB_POLICIES_PER_TYPE}` : undefined;
 }

@@ -7,6 +7,7 @@ import type { ElementInstance } from '../../state/element-instance.js';
 import { CONCURRENT_COMMAND, deferredStep, hasCommandInFlight } from './concurrent-commands.js';
 import { planElement, type ElementPlan } from './element-plan.js';
 import { mapInstance } from './element-rules.js';
+import { bypassedJobLimit } from './job-limit-rule.js';
 import { isViolation, type Migration, type Violation } from './migration.js';
 import {
   duplicateSources,
@@ -134,6 +135,9 @@ function planElements(migration: Migration, root: ElementInstance): readonly Ele
     if (isViolation(mapped)) return mapped;
     const plan = hasCommandInFlight(migration, mapped) ? CONCURRENT_COMMAND : planElement(migration, mapped);
     if (isViolation(plan)) return plan;
+    // This is not part of `planElement`, because a new policy must not stop a migration between two of its parts.
+    const bypassedLimit = bypassedJobLimit(plan);
+    if (bypassedLimit !== undefined) return bypassedLimit;
     elements.push(plan);
     for (const child of migration.processing.state.childrenOf(instance.key))
       waiting.push({ instance: child, scope: plan });
