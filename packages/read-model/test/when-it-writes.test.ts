@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { PlayedExporter } from '@grevy/exporter-api/testing';
 import { startReadModel } from '@grevy/read-model';
-import { FULL_ACCESS } from '@grevy/protocol';
+import { FULL_ACCESS, NO_KEY } from '@grevy/protocol';
 import { SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
 import ReadModelExporter from '../src/exporter/read-model-exporter.js';
 import { awaitedChannel, writtenChannel } from '../src/exporter/written.js';
@@ -124,6 +124,25 @@ it('answers a query from the file while the writer is stuck, and tells the liste
 
   await expect.poll(() => changes[1]).toMatchObject({ isIncomplete: true });
   expect(await readModel.find('process-instances', key, FULL_ACCESS)).toBeDefined();
+});
+
+it('repeats a periodic query after a change, but not after an empty poll, and fails with the writer', async () => {
+  const { readModel, changes } = await reader();
+  const queues = () => readModel.ask('job-queues', { limit: 9, isPeriodic: true }, FULL_ACCESS);
+  const queueAfter = async (change: () => unknown) => {
+    changes.length = 0;
+    change();
+    await exporter.play(scenario.engine.records);
+    await exporter.pass(MAX_WRITE_DELAY_MS);
+    await expect.poll(() => changes).not.toEqual([]);
+    return (await queues())[0];
+  };
+  const poll = { type: 'other', timeout: 1, maxJobsToActivate: 1 };
+  const first = await queueAfter(() => scenario.create('order'));
+  expect(await queueAfter(() => scenario.engine.send('JOB_BATCH', 'ACTIVATE', NO_KEY, poll))).toBe(first);
+  expect(await queueAfter(() => scenario.create('order'))).toMatchObject({ count: first.count + 1 });
+  readModel.watchWriting(() => 'The disk is full.');
+  await expect(queues()).rejects.toThrow('The disk is full.');
 });
 
 it('announces many changes later while more keep coming', async () => {

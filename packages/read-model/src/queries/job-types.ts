@@ -5,12 +5,12 @@ import { SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
 import { ofInstance, ofProcess } from '../entities/shared-fields.js';
 import { added, combined, compareTexts } from '../merging/combined-rows.js';
 import { typeWithinTenant } from '../entities/jobs/job-activations.js';
-import { hasNoValues, type QueryDefinition } from './query-definition.js';
+import { hasNoValues, type PeriodicQuery, type QueryDefinition } from './query-definition.js';
 import { dateOf } from './result-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { processCondition, READ_INSTANCES } from '../search/permissions.js';
 
-export interface JobTypesQuery {
+export interface JobTypesQuery extends PeriodicQuery {
   /** The types whose waiting jobs are also counted by process, which reads each of these jobs. */
   readonly typesByProcess?: readonly string[];
 }

@@ -24,7 +24,7 @@ import type { Page } from '../query.js';
 import type { AlertGroupsQuery } from './alerts/alert-group.js';
 import type { IncidentCause } from './alerts/incident-causes.js';
 import type { JobQueue } from './alerts/job-queues.js';
-import type { MissedDeadline } from './alerts/missed-deadlines.js';
+import type { DeadlinesQuery, MissedDeadline } from './alerts/missed-deadlines.js';
 import type { BusiestInstancesQuery } from './busiest-instances.js';
 import type { MessageOverviewQuery } from './messages/message-overview.js';
 import type { Candidates, CandidatesQuery } from './messages/near-miss-candidates.js';
@@ -144,7 +144,7 @@ export interface Queries {
   readonly 'held-documents': QueryType<HeldDocumentsQuery, readonly number[]>;
   readonly 'incident-causes': QueryType<AlertGroupsQuery, readonly IncidentCause[]>;
   readonly 'job-queues': QueryType<AlertGroupsQuery, readonly JobQueue[]>;
-  readonly 'missed-deadlines': QueryType<AlertGroupsQuery, readonly MissedDeadline[]>;
+  readonly 'missed-deadlines': QueryType<DeadlinesQuery, readonly MissedDeadline[]>;
   readonly 'references-of-holders': QueryType<KeysQuery, readonly DocumentReference[]>;
   readonly 'released-references': QueryType<ReleasedReferencesQuery, readonly DocumentReference[]>;
 }

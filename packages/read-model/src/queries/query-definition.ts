@@ -48,6 +48,11 @@ export interface QueryShards<Query, Result> {
   ): QueryShards<OtherQuery, OtherResult>;
 }
 
+export interface PeriodicQuery {
+  /** Caches the result until the next change (periodic-results.ts). The cache has no limit, so only the server's fixed queries set this. */
+  readonly isPeriodic?: true;
+}
+
 interface AboutInstance {
   readonly processInstanceKey: string;
 }

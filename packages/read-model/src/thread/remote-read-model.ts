@@ -22,6 +22,7 @@ import { withoutExpiredGaps } from '../retention/expired-gaps.js';
 import type { Retention } from '../retention/remove-expired.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
+import { PeriodicResults } from './periodic-results.js';
 import { QueryThreads } from './query-threads.js';
 import { ReadingHealth } from './reading-health.js';
 import { decodeResult } from './decode-result.js';
@@ -30,6 +31,7 @@ import { Totals } from './totals.js';
 export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   readonly #threads: QueryThreads;
   readonly #totals: Totals;
+  readonly #periodicResults = new PeriodicResults();
   readonly #channel: BroadcastChannel;
   readonly #awaitedChannel: BroadcastChannel;
   readonly #listeners = new Set<(change: Change) => void>();
@@ -56,6 +58,10 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     this.#totals = new Totals(file, runtime);
     this.#channel = writtenChannel(file);
     this.#awaitedChannel = awaitedChannel(file);
+    // The empty polls of idle workers move the position, but touch nothing.
+    this.onChange((change) => {
+      if (!touchesNothing(change)) this.#periodicResults.clear();
+    });
     this.#channel.onmessage = (event) => {
       const message = (event as { readonly data: Announced | Written }).data;
       if (message.kind === 'announced') this.#hearAnnounced(message);
@@ -127,7 +133,13 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     return query.maxTotal === undefined ? this.#totals.complete(entity, query.filter, access, page) : page;
   }
 
-  protected async request(request: Request): Promise<unknown> {
+  protected request(request: Request): Promise<unknown> {
+    if (request.kind !== 'ask' || !('isPeriodic' in request.query)) return this.#readLatest(request);
+    if (this.#isClosed || this.failure !== undefined) this.#periodicResults.clear();
+    return this.#periodicResults.resultOf(request, () => this.#readLatest(request));
+  }
+
+  async #readLatest(request: Request): Promise<unknown> {
     if (this.#announced.size > 0 && this.#writeFailure() === undefined) await this.#writeAnnounced();
     return this.#read(request);
   }

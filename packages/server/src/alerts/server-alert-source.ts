@@ -33,7 +33,8 @@ export class ServerAlertSource implements AlertSource {
 
   async conditions(kinds: readonly AlertKind[]): Promise<readonly ConditionReading[]> {
     const { readModel, logEnds, survey, streams, clock } = this.dependencies;
-    const query = { nowMs: clock.now(), limit: MAX_ALERT_GROUPS };
+    const nowMs = clock.now();
+    const query = { limit: MAX_ALERT_GROUPS, isPeriodic: true } as const;
     const lag = await catchUp(readModel, await logEnds()).then(() => undefined, messageOf);
     const found = <Group>(groups: readonly Group[], conditions: readonly Condition[]): Findings => ({
       conditions,
@@ -54,8 +55,8 @@ export class ServerAlertSource implements AlertSource {
       if (lag !== undefined) return found([], []);
       switch (kind) {
         case 'deadlines': {
-          const missed = await readModel.ask('missed-deadlines', query, FULL_ACCESS);
-          return found(missed, deadlineConditions(missed, query.nowMs));
+          const missed = await readModel.ask('missed-deadlines', { nowMs, limit: query.limit }, FULL_ACCESS);
+          return found(missed, deadlineConditions(missed, nowMs));
         }
         case 'unserved-jobs': {
           const queues = await readModel.ask('job-queues', query, FULL_ACCESS);

@@ -53,7 +53,7 @@ export function registerJobMetrics(
   let pending: Promise<readonly JobsWithBacklog[] | undefined> | undefined;
   const load = async (): Promise<Source | undefined> => {
     if (!isReporting()) return undefined;
-    pending ??= jobTypesWithBacklog(readModel, {}, FULL_ACCESS, clock.now())
+    pending ??= jobTypesWithBacklog(readModel, { isPeriodic: true }, FULL_ACCESS, clock.now())
       .catch(() => undefined)
       .finally(() => (pending = undefined));
     const types = await resultInTime(pending);

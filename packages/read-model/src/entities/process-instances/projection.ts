@@ -156,8 +156,9 @@ function migrateInstance(tables: Tables, event: Event): void {
   countInstance(tables, row, 1);
 }
 
-function banInstance({ statements }: Tables, { value, position }: ProjectedEvent<'ERROR'>): void {
+function banInstance({ statements, changes }: Tables, { value, position }: ProjectedEvent<'ERROR'>): void {
   if (value.processInstanceKey <= 0) return;
+  changes.touch(value.processInstanceKey, undefined);
   statements.add(
     'INSERT OR IGNORE INTO bannedInstances (key, position, message) VALUES (?, ?, ?)',
     value.processInstanceKey,

@@ -4,11 +4,9 @@ import { processCondition, READ_INSTANCES } from '../../search/permissions.js';
 import { ofProcess } from '../../entities/shared-fields.js';
 import type { Condition } from '../../search/field.js';
 import type { Database } from '../../storage/sqlite.js';
-import { hasNoValues, type QueryDefinition } from '../query-definition.js';
+import { hasNoValues, type PeriodicQuery, type QueryDefinition } from '../query-definition.js';
 
-export interface AlertGroupsQuery {
-  /** The engine's time. */
-  readonly nowMs: number;
+export interface AlertGroupsQuery extends PeriodicQuery {
   /** Of each shard. */
   readonly limit: number;
 }
@@ -25,12 +23,12 @@ export interface AlertGroup {
 /** For a statement that joins `definitions d` and `processes p`. */
 export const PROCESS_COLUMNS = 'p.tenantId, p.processId AS processDefinitionId, d.name AS processName';
 
-export function alertGroupsQuery<Group extends AlertGroup>(
-  run: (database: Database, query: AlertGroupsQuery, visible: Condition) => readonly Group[],
-): QueryDefinition<AlertGroupsQuery, readonly Group[]> {
+export function alertGroupsQuery<Group extends AlertGroup, Query = AlertGroupsQuery>(
+  run: (database: Database, query: Query, visible: Condition) => readonly Group[],
+): QueryDefinition<Query, readonly Group[]> {
   return {
     permission: READ_INSTANCES,
-    run: (database: Database, query: AlertGroupsQuery, access: Access) =>
+    run: (database: Database, query: Query, access: Access) =>
       run(database, query, processCondition(database, ofProcess, access)),
     merge: async (query, shards) => (await shards.askAll(query)).flat(),
     mask: hasNoValues,

@@ -7,7 +7,12 @@ import { propertyOfProcess } from '../../entities/process-definitions/model-desc
 import type { ResourceRow } from '../../entities/resources/row.js';
 import { MAX_CACHED_DEADLINES } from '../../limits.js';
 import type { Database } from '../../storage/sqlite.js';
-import { type AlertGroup, alertGroupsQuery, PROCESS_COLUMNS } from './alert-group.js';
+import { type AlertGroup, alertGroupsQuery, type AlertGroupsQuery, PROCESS_COLUMNS } from './alert-group.js';
+
+export interface DeadlinesQuery extends Pick<AlertGroupsQuery, 'limit'> {
+  /** The engine's time. */
+  readonly nowMs: number;
+}
 
 /** The count is 0 if there are only instances whose start time is unknown, as after a gap in the history. */
 export interface MissedDeadline extends AlertGroup {
@@ -18,7 +23,7 @@ export interface MissedDeadline extends AlertGroup {
 
 const RUNNING = 'processInstances INDEXED BY runningInstancesByDefinition WHERE state = 0';
 
-export const MISSED_DEADLINES = alertGroupsQuery<MissedDeadline>((database, { nowMs, limit }, visible) =>
+export const MISSED_DEADLINES = alertGroupsQuery<MissedDeadline, DeadlinesQuery>((database, query, visible) =>
   database
     .prepare<Omit<AlertGroup, 'count' | 'oldestMs'> & { key: number }>(
       `SELECT d.key, ${PROCESS_COLUMNS} FROM definitions d JOIN processes p ON p.id = d.process
@@ -34,10 +39,10 @@ export const MISSED_DEADLINES = alertGroupsQuery<MissedDeadline>((database, { no
           `SELECT sum(startedMs > 0) AS count, min(startedMs) AS oldestMs
            FROM ${RUNNING} AND definition = ? AND startedMs < ? GROUP BY definition`,
         )
-        .all(key, nowMs - deadlineMs)
+        .all(key, query.nowMs - deadlineMs)
         .map((late) => ({ ...process, ...late, deadline, deadlineMs }));
     })
-    .slice(0, limit),
+    .slice(0, query.limit),
 );
 
 /** By a hash of the file, because the read models of one thread may use the same key for different files. */

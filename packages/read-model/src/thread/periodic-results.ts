@@ -1,0 +1,22 @@
+/**
+ * Caches the results of the queries that metrics and alerts repeat, until an instance, a definition or a job policy changes. These
+ * queries count every open job or incident, so a large backlog would otherwise keep an idle server busy.
+ */
+import type { Request } from '../requests/request.js';
+
+export class PeriodicResults {
+  readonly #results = new Map<string, Promise<unknown>>();
+
+  /** The promise is cached before the read begins, so a change during the read invalidates the result too. */
+  resultOf(request: Request, read: () => Promise<unknown>): Promise<unknown> {
+    const id = JSON.stringify(request);
+    const result = this.#results.get(id) ?? read();
+    this.#results.set(id, result);
+    result.catch(() => this.#results.delete(id));
+    return result;
+  }
+
+  clear(): void {
+    if (this.#results.size > 0) this.#results.clear();
+  }
+}
