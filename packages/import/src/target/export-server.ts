@@ -7,7 +7,7 @@ import { readImportState } from './import-status.js';
 import { lacksReadModel, type ServerConnection } from './server-connection.js';
 import { readHierarchies, readMessages, readResources } from './server-state.js';
 import { isBuiltIn } from './shared-data/identity-plan.js';
-import { findingsOfJobPolicies } from './shared-data/job-policies.js';
+import { findingsOfJobPolicies, readJobPolicies } from './shared-data/job-policies.js';
 import {
   readCaller,
   readClusterVariables,
@@ -26,7 +26,7 @@ export async function* exportServer(server: ServerConnection): SourceReading {
       yield { kind: 'hierarchy', hierarchy };
     for await (const entry of readMessages(server, partitionId)) yield { kind: 'message', entry };
   }
-  const findings = [...(yield* sharedDataOfServer(server)), ...(await findingsOfJobPolicies(server))];
+  const findings = [...(yield* sharedDataOfServer(server)), ...findingsOfJobPolicies(await readJobPolicies(server))];
   if ((await server.json<Hold>('GET', IMPORT_PATHS.hold)).since !== since)
     throw new ImportError(
       'The hold was lifted during the export, so the state may have changed. Export again.',
@@ -103,7 +103,7 @@ async function findingsOfHiddenTenants(
     type === 'CONTAINER' && value.containerType === 'TENANT' && !own.has(value.id) ? [value.id] : [],
   );
   if (hidden.length === 0) return [];
-  const reason = `The cluster variables of the tenants ${hidden.join(', ')} could not be read.`;
+  const reason = `The cluster variables and job policies of the tenants ${hidden.join(', ')} could not be read.`;
   return [
     { kind: 'hidden-tenants', verdict: 'derived', reason, remedy: 'Export as a member of these tenants.' },
   ];

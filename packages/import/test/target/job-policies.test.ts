@@ -1,14 +1,29 @@
-// An export says that it leaves job policies behind.
+// Reading a Grevy server says that its job policies are left behind.
 import { expect, it } from 'vitest';
-import { findingsOfJobPolicies } from '../../src/target/shared-data/job-policies.js';
+import { sharedData } from '../../src/readers/rest/shared-data.js';
+import { SourceApi } from '../../src/readers/rest/source-api.js';
+import { findingsOfJobPolicies, readJobPolicies } from '../../src/target/shared-data/job-policies.js';
 
-const serverWith = (...types: string[]) => ({
-  json: async () => ({ items: types.map((jobType) => ({ jobType })) }),
+const serverWith = (...items: object[]) => ({
+  json: async (method: string) => (method === 'GET' ? { items } : { items: [], page: { totalItems: 0 } }),
+});
+const SOURCE = serverWith(
+  { tenantId: '<default>', jobType: 'charge', processDefinitionId: null, paused: false, maxActive: 5 },
+  { tenantId: 'acme', jobType: 'mail', processDefinitionId: 'order', elementId: null, paused: true },
+);
+const FINDING = {
+  verdict: 'derived',
+  reason:
+    "These job policies are not imported: 'mail in order' of the tenant 'acme' (paused), 'charge' (at most 5 active).",
+};
+
+it('names each policy in an export', async () => {
+  expect(findingsOfJobPolicies(await readJobPolicies(serverWith()))).toEqual([]);
+  expect(findingsOfJobPolicies(await readJobPolicies(SOURCE))).toMatchObject([FINDING]);
 });
 
-it('names each job type that has a policy', async () => {
-  expect(await findingsOfJobPolicies(serverWith())).toEqual([]);
-  expect(await findingsOfJobPolicies(serverWith('charge', 'charge', 'mail'))).toMatchObject([
-    { verdict: 'derived', reason: 'The job policies of charge, mail are not exported.' },
-  ]);
+it('names each policy of a source that is read through its searches', async () => {
+  const findings = [];
+  await sharedData(new SourceApi(SOURCE), findings).next();
+  expect(findings).toMatchObject([FINDING]);
 });

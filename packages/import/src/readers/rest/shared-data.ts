@@ -16,11 +16,15 @@ import {
 import type { BundleItem, Finding } from '../../bundle/bundle-item.js';
 import { finding } from '../findings.js';
 import { UnreadableSource } from '../../records/record-source.js';
+import { findingsOfJobPolicies, JOB_POLICIES_PATH, type JobPolicyList } from '../../target/shared-data/job-policies.js';
 import { keyOf, type SourceApi, unless } from './source-api.js';
 import { jsonOf } from './work-entries.js';
 
 /** With an identity provider, a source does not have users, and responds to their search as to a missing permission. */
 const CLOSED_STATUSES = [403, 404];
+
+/** Only Grevy has job policies. However Camunda or its proxy rejects the unknown route, the reading must go on. */
+const UNKNOWN_ROUTE_STATUSES = [400, 401, 403, 404, 405, 500, 501];
 
 export async function* sharedData(api: SourceApi, findings: Finding[]): AsyncGenerator<BundleItem, void> {
   const closed = new Set<string>();
@@ -60,6 +64,8 @@ export async function* sharedData(api: SourceApi, findings: Finding[]): AsyncGen
   }
   for (const row of (await api.allIfSupported<GlobalTaskListener>('global-task-listeners')) ?? [])
     yield { kind: 'global-listener', value: VALUE_TYPES.GLOBAL_LISTENER.value.create(row) };
+  const policies = await unless(UNKNOWN_ROUTE_STATUSES, api.get<JobPolicyList>(JOB_POLICIES_PATH));
+  findings.push(...findingsOfJobPolicies(policies));
 }
 
 type Search = <Item = IdentityItem>(resource: string, kind?: string) => Promise<readonly Item[]>;

@@ -1,28 +1,40 @@
 /** A bundle has no job policies. Without a finding, a release would start the paused and limited jobs unnoticed. */
 import type { JobPolicy } from '@grevy/api';
+import { formatPolicy, formatPolicyName } from '@grevy/api/job-policy-words';
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import type { Finding } from '../../bundle/bundle-item.js';
+import { finding } from '../../readers/findings.js';
+import { listed } from '../../records/listed.js';
 import { lacksReadModel, ServerError, type ServerConnection } from '../server-connection.js';
+
+export const JOB_POLICIES_PATH = '/grevy/job-policies';
+
+export interface JobPolicyList {
+  readonly items?: readonly JobPolicy[];
+}
 
 /** The statuses of a server that lacks the route. */
 const UNKNOWN_ROUTE = [404, 405];
 
-export async function findingsOfJobPolicies(server: ServerConnection): Promise<readonly Finding[]> {
+export async function readJobPolicies(server: ServerConnection): Promise<JobPolicyList> {
   try {
-    const { items } = await server.json<{ items: readonly JobPolicy[] }>('GET', '/grevy/job-policies');
-    if (items.length === 0) return [];
-    const reason = `The job policies of ${[...new Set(items.map(({ jobType }) => jobType))].join(', ')} are not exported.`;
-    return [
-      {
-        kind: 'job-policies',
-        verdict: 'derived',
-        reason,
-        remedy: 'Set them on the new server before the release.',
-      },
-    ];
+    return await server.json<JobPolicyList>('GET', JOB_POLICIES_PATH);
   } catch (error) {
     // The finding `unread-settings` reports a missing read model.
     if (error instanceof ServerError && (UNKNOWN_ROUTE.includes(error.status) || lacksReadModel(error)))
-      return [];
+      return {};
     throw error;
   }
+}
+
+/** The paused policies come first, because a long list is truncated. */
+export function findingsOfJobPolicies({ items = [] }: JobPolicyList = {}): readonly Finding[] {
+  if (items.length === 0) return [];
+  const names = items
+    .toSorted((one, other) => Number(other.paused) - Number(one.paused))
+    .map((policy) => {
+      const tenant = policy.tenantId === DEFAULT_TENANT_ID ? '' : ` of the tenant '${policy.tenantId}'`;
+      return `'${formatPolicyName(policy)}'${tenant} (${formatPolicy(policy)})`;
+    });
+  return [finding('job-policies', `These job policies are not imported: ${listed(names)}.`)];
 }
