@@ -170,6 +170,44 @@ it('given a backup of a server, then a restored one goes on from there, whatever
   nextCalls.close();
 }, 120_000);
 
+it('given a job policy and active jobs, then a restored server keeps the limit and all of its slots', async () => {
+  const directory = await temporaryDirectory();
+  const env = settings(directory);
+  let server = await startServer(['--data', join(directory, 'data')], env);
+  ending.push(() => server.stop());
+  const activate = async (requestTimeout: number): Promise<readonly string[]> => {
+    const body = { type: 'orders', timeout: 600_000, maxJobsToActivate: INSTANCES, requestTimeout };
+    return (await send(server, 'POST', '/jobs/activation', { body })).body.jobs.map(({ jobKey }) => jobKey);
+  };
+  const fillSlots = async () => {
+    const keys: string[] = [];
+    while (keys.length < 2) keys.push(...(await activate(20_000)));
+    expect([...keys, ...(await activate(-1))]).toHaveLength(2);
+    return keys;
+  };
+  const complete = async (keys: readonly string[]) => {
+    for (const key of keys) expect((await send(server, 'POST', `/jobs/${key}/completion`)).status).toBe(204);
+  };
+  const policy = { jobType: 'orders', maxActive: 2 };
+  await send(server, 'PUT', '/grevy/job-policies', { body: policy });
+  const calls = new GatewayCalls(server.address);
+  await createInstances(calls);
+  calls.close();
+  const active = await fillSlots();
+  await backUp(server, 1);
+  await server.stop();
+
+  const data = join(directory, 'restored');
+  const restored = await run('grevy', ['restore', '--backup-id', '1', '--data', data], { env });
+  expect(restored, restored.stderr).toMatchObject({ exitCode: 0 });
+  server = await startServer(['--data', data], env);
+
+  expect((await send(server, 'GET', '/grevy/job-policies')).body.items).toMatchObject([policy]);
+  expect(await activate(500)).toEqual([]);
+  await complete(active);
+  for (let left = INSTANCES - 2; left > 0; left -= 2) await complete(await fillSlots());
+}, 120_000);
+
 // That release wrote backup 7 of two partitions, in which twelve instances of `orders` wait for their job.
 it('restores a backup of 194e4764, which has no read model, with its running instances', async () => {
   const directory = await temporaryDirectory();
