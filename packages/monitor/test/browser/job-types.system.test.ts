@@ -69,6 +69,7 @@ describe.skipIf(CHROMIUM === undefined)('the page of job types', () => {
 
     await page.getByRole('link', { name: '1', exact: true }).click();
     await page.getByText('Held by the job policy ‘charge in order’ (paused)').first().waitFor();
+    await click('Menu');
     await page.getByRole('link', { name: 'Home', exact: true }).click();
     await page.getByText('Jobs of 1 type are paused').waitFor();
     await page.locator('.columns.quiet').waitFor();
