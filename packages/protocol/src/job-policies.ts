@@ -1,5 +1,10 @@
 /** Job policies as users write them, and which of them govern a job (spec 38 §1). */
-import { MAX_JOB_BACKOFF_FACTOR, MAX_JOB_POLICY_COUNT, MAX_JOB_POLICY_DURATION_MS, MAX_JOB_POLICY_ID_LENGTH } from './limits.js';
+import {
+  MAX_JOB_BACKOFF_FACTOR,
+  MAX_JOB_POLICY_COUNT,
+  MAX_JOB_POLICY_DURATION_MS,
+  MAX_JOB_POLICY_ID_LENGTH,
+} from './limits.js';
 import { jobPolicy, type JobPolicyValue } from './values/job-policy.js';
 
 /** Identifies a policy. For a job, all four are given. */

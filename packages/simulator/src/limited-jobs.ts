@@ -156,7 +156,9 @@ export class LimitedJobs {
         activationsMs.push(timestamp);
       }
       if ([...active].filter((each) => migrated.has(each)).length > 1)
-        throw new Error(`The record with the key ${keyToText(key)} exceeds maxActive of the migration's target.`);
+        throw new Error(
+          `The record with the key ${keyToText(key)} exceeds maxActive of the migration's target.`,
+        );
     }
     return { open, active };
   }

@@ -118,7 +118,7 @@ it('migrates an active job within its limit, but under another limit only when i
   poll();
   expect(migrateToB(first).record.intent).toBe('MIGRATED');
   set({ bpmnProcessId: 'b', maxActive: 1 });
-  expect(migrateToB(second).record.rejectionReason).toContain("maxActive of the job policy 'work in b'");
+  expect(migrateToB(second).reason).toContain("maxActive of the job policy 'work in b'");
   byKey('JOB', 'FAIL', second, { retries: 1 });
   expect(migrateToB(second).record.intent).toBe('MIGRATED');
   expect(poll()).toEqual([]);
@@ -126,10 +126,10 @@ it('migrates an active job within its limit, but under another limit only when i
 
 it('leaves room for the policies of others when one process has all that it may have', () => {
   const { set } = sceneOf(1);
-  const add = (bpmnProcessId, elementId) => set({ bpmnProcessId, elementId, maxTimeouts: 1 }).record;
+  const add = (bpmnProcessId, elementId) => set({ bpmnProcessId, elementId, maxTimeouts: 1 });
   for (let count = 0; count < 100; count++) add('a', `task-${count}`);
-  expect(add('a', 'call').rejectionReason).toContain('its process has 100 policies');
-  expect([add('a', 'task-99').intent, add('b', 'call').intent]).toEqual(['UPDATED', 'CREATED']);
+  expect(add('a', 'call').reason).toContain('its process has 100 policies');
+  expect([add('a', 'task-99').record.intent, add('b', 'call').record.intent]).toEqual(['UPDATED', 'CREATED']);
 });
 
 it('takes an unused permit back when an active job is migrated before a new limit has arrived', () => {

@@ -103,7 +103,10 @@ const KINDS = {
   'unknown-assignees': ['derived', 'Give the address of Tasklist with --tasklist.'],
   'not-in-searches': ['derived', `Publish or deploy these again after the release, or ${OTHER_SOURCE}.`],
   'unsearchable-state': ['rejected', `Let the instance move on in the source, or ${OTHER_SOURCE}.`],
-  'job-policies': ['derived', 'List them on the source with `grevy job-policy list`, and set them on the new server before the release.'],
+  'job-policies': [
+    'derived',
+    'List them on the source with `grevy job-policy list`, and set them on the new server before the release.',
+  ],
   'missing-permission': ['derived', 'Read with credentials that may read everything.'],
   'derived-timer': ['derived', `Give the exact due date with --due-dates, or ${OTHER_SOURCE}.`],
   'unknown-due-date': ['rejected', `Give the due date with --due-dates, or ${OTHER_SOURCE}.`],

@@ -26,7 +26,10 @@ export async function* exportServer(server: ServerConnection): SourceReading {
       yield { kind: 'hierarchy', hierarchy };
     for await (const entry of readMessages(server, partitionId)) yield { kind: 'message', entry };
   }
-  const findings = [...(yield* sharedDataOfServer(server)), ...findingsOfJobPolicies(await readJobPolicies(server))];
+  const findings = [
+    ...(yield* sharedDataOfServer(server)),
+    ...findingsOfJobPolicies(await readJobPolicies(server)),
+  ];
   if ((await server.json<Hold>('GET', IMPORT_PATHS.hold)).since !== since)
     throw new ImportError(
       'The hold was lifted during the export, so the state may have changed. Export again.',

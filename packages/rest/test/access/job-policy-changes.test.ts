@@ -67,7 +67,10 @@ it('lists the policies of a caller’s processes, and that of a whole type only 
   expect(await listed('READ')).toEqual(['order']);
   const model = 'process order\n  start: startEvent\n  pack: serviceTask type=pack\n  f: start -> pack';
   await deployed(server, modelToXml(model), 'order.bpmn', ADMIN);
-  await send(server, 'POST', '/process-instances', { headers: ADMIN, body: { processDefinitionId: 'order' } });
+  await send(server, 'POST', '/process-instances', {
+    headers: ADMIN,
+    body: { processDefinitionId: 'order' },
+  });
   await expect.poll(() => listed('READ')).toEqual([null, 'order']);
   expect(await listed('READ', 'unrelated')).toEqual([]);
   expect(await listed('SUSPEND')).toEqual(['order']);

@@ -4,8 +4,18 @@ import { acknowledgeDistribution, distribute, isDistributed } from '../../behavi
 import { notifyJobsAvailable } from '../../behaviours/jobs.js';
 import { currentPartitionCount } from '../../behaviours/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
-import { MAX_JOB_POLICIES_PER_PROCESS, MAX_JOB_POLICIES_PER_TENANT, MAX_JOB_POLICIES_PER_TYPE } from '../../limits.js';
-import { emptyPolicy, hasLimit, isEmptyPolicy, queueIdOf, type JobPolicies } from '../../state/job-policies.js';
+import {
+  MAX_JOB_POLICIES_PER_PROCESS,
+  MAX_JOB_POLICIES_PER_TENANT,
+  MAX_JOB_POLICIES_PER_TYPE,
+} from '../../limits.js';
+import {
+  emptyPolicy,
+  hasLimit,
+  isEmptyPolicy,
+  queueIdOf,
+  type JobPolicies,
+} from '../../state/job-policies.js';
 import type { CommandHandler } from '../handler.js';
 
 type Change = Exclude<CommandIntentOf<'JOB_POLICY'>, 'CONFIGURE'>;

@@ -16,7 +16,11 @@ import {
 import type { BundleItem, Finding } from '../../bundle/bundle-item.js';
 import { finding } from '../findings.js';
 import { UnreadableSource } from '../../records/record-source.js';
-import { findingsOfJobPolicies, JOB_POLICIES_PATH, type JobPolicyList } from '../../target/shared-data/job-policies.js';
+import {
+  findingsOfJobPolicies,
+  JOB_POLICIES_PATH,
+  type JobPolicyList,
+} from '../../target/shared-data/job-policies.js';
 import { keyOf, type SourceApi, unless } from './source-api.js';
 import { jsonOf } from './work-entries.js';
 
