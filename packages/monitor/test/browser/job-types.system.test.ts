@@ -21,7 +21,7 @@ const SETTINGS = {
   GREVY_SECURITY_READYROLES_0_PROCESSES: 'order',
   GREVY_SECURITY_READYROLES_0_USERS: 'olga',
   [`${INITIAL}_DEFAULTROLES_READONLYADMIN_USERS_0`]: 'rita',
-  GREVY_JOBS_POLICIES_0_JOBTYPE: 'mail',
+  GREVY_JOBS_POLICIES_0_JOBTYPE: 'charge',
   GREVY_JOBS_POLICIES_0_MAXACTIVE: '7',
 };
 
@@ -69,6 +69,7 @@ describe.skipIf(CHROMIUM === undefined)('the page of job types', () => {
 
     await page.getByRole('link', { name: '1', exact: true }).click();
     await page.getByText('Held by the job policy ‘charge in order’ (paused)').first().waitFor();
+    await click('Menu');
     await page.getByRole('link', { name: 'Home', exact: true }).click();
     await page.getByText('Jobs of 1 type are paused').waitFor();
     await page.locator('.columns.quiet').waitFor();
