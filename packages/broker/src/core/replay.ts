@@ -90,6 +90,9 @@ export class Replay {
       sourcePosition = record.sourceRecordPosition;
       if (sourcePosition >= 0) this.#forgetProcessed(sourcePosition, attachment);
     }
+    // Only a leader takes IDs out of this set, and a new leader checks all job queues anyway.
+    const { changedQueueIds } = this.engine.state.jobPolicies;
+    if (changedQueueIds.size > 0) changedQueueIds.clear();
   }
 
   /** Becomes the core that leads, which first processes what is left. Everything on the log must have been applied. */

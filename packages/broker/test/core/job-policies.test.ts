@@ -103,6 +103,13 @@ it('counts the jobs that were active before the limit, and grants nothing before
   expect(poll()).toEqual([late]);
 });
 
+it('leaves nothing of a deleted policy in the memory of a follower', () => {
+  const { cluster, set } = sceneOf(1);
+  set({ maxActive: 1 });
+  set({}, 'DELETE');
+  expect(cluster.partition(1).followerState.jobPolicies.changedQueueIds).toEqual(new Set());
+});
+
 it('takes unused permits back when a limit is lowered', () => {
   const { set, create, poll, ids } = sceneOf(3);
   set({ maxActive: 3 });

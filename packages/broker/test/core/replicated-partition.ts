@@ -81,6 +81,10 @@ export class ReplicatedPartition implements ClientPartition {
     return this.#leader.engine.state as unknown as ClientPartition['state'];
   }
 
+  get followerState(): EngineState {
+    return this.#follower.engine.state;
+  }
+
   /** Everything on the log. */
   get records(): readonly AnyRecord[] {
     return this.#log.flatMap(({ payload }) => {
