@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { run } from '@grevy/test-support/processes/run-program';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { ORDER_FILE } from '@grevy/test-support/models/order-file';
@@ -74,6 +74,20 @@ describe('grevy start', () => {
     expect(await server.stop('SIGINT')).toBe(1);
     expect(server.output()).toMatch(/WARN .*: Stopping immediately/);
     expect((await waiting).exitCode).toBe(1);
+  });
+
+  it('ends a process that is still alive a minute after SIGTERM', async () => {
+    const holdOpenAndShortenMinute = `process.once('SIGTERM', () => {
+      setInterval(() => {}, 1000);
+      const { setTimeout } = globalThis;
+      globalThis.setTimeout = (callback, ms, ...rest) => setTimeout(callback, ms === 60000 ? 1 : ms, ...rest);
+    })`;
+    const server = await startServer(['--ephemeral', '--no-read-model'], {
+      NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(holdOpenAndShortenMinute)}`,
+    });
+    onTestFinished(() => server.stop('SIGKILL'));
+    expect(await server.stop('SIGTERM')).toBe(1);
+    expect(server.output()).toContain('The server did not stop within 60000 ms');
   });
 
   it('keeps what was deployed over a restart', async () => {

@@ -1,8 +1,7 @@
 /** `grevy start` and `grevy gateway`: run the server, or a gateway without a broker, until Ctrl-C. */
-import { setTimeout as delay } from 'node:timers/promises';
 import { ConfigurationError } from '@grevy/configuration';
 import { restrictUmask, tuneGarbageCollection } from '@grevy/runtime';
-import { CommandFailure, reportOf, UsageFailure } from '../terminal/failure.js';
+import { CommandFailure, ExitCode, reportOf, UsageFailure } from '../terminal/failure.js';
 import { MAX_STOP_MS } from '../limits.js';
 import { openToOthers, serverLog, startServer, startStandaloneGateway, type Server } from '@grevy/server';
 import {
@@ -56,21 +55,21 @@ export async function start(options: StartOptions): Promise<void> {
   const connectors =
     server &&
     (await startConnectors?.(server).catch(async (error: unknown) => {
-      await inTime(server.stop());
+      limitStop(log);
+      await server.stop();
       throw error;
     }));
   if (server !== undefined) tellReady(log, server, configuration);
   log.info(
     `${await signal}: stopping. Calls in progress are completed; press Ctrl-C again to stop immediately.`,
   );
+  limitStop(log);
   // Their jobs need the server to finish.
   await connectors?.stop();
   // A start that was cut off has freed everything when it fails.
-  await inTime(
-    starting.then(
-      (started) => started.stop(),
-      () => undefined,
-    ),
+  await starting.then(
+    (started) => started.stop(),
+    () => undefined,
   );
   log.info('Stopped');
 }
@@ -123,17 +122,14 @@ function configured(options: StartOptions): LoadedConfiguration {
   }
 }
 
-/** A stop that hangs must not keep the process for ever. */
-async function inTime(stopping: Promise<void>): Promise<void> {
-  const cut = new AbortController();
-  const late = delay(MAX_STOP_MS, 'late', { signal: cut.signal, ref: false }).catch(() => 'cancelled');
-  const outcome = await Promise.race([stopping, late]);
-  cut.abort();
-  if (outcome === 'late') {
-    throw new CommandFailure(
+/** A stop that hangs, or that leaves a thread or a connection open, would otherwise keep the process alive for ever. */
+function limitStop(log: { error(text: string): void }): void {
+  setTimeout(() => {
+    log.error(
       `The server did not stop within ${MAX_STOP_MS} ms (MAX_STOP_MS); it is ended now. The next start recovers.`,
     );
-  }
+    process.exit(ExitCode.FAILURE);
+  }, MAX_STOP_MS).unref();
 }
 
 /** Browsers open no address that stands for all. */
