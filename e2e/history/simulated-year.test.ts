@@ -70,6 +70,10 @@ const SETTINGS = {
   GREVY_AUDIT_RETENTION: '3d',
   // The shortest retention decides how often the cleanup runs.
   GREVY_READMODEL_RETENTIONOFPROCESS_UNUSED: '1s',
+  GREVY_NOTIFICATIONS_WEBHOOK_ALERTS: 'all',
+  GREVY_NOTIFICATIONS_ALERTS_CHECKINTERVAL: '1s',
+  GREVY_NOTIFICATIONS_ALERTS_UNSERVEDAFTER: '0',
+  GREVY_NOTIFICATIONS_ALERTS_CLEARAFTER: '0',
   GREVY_REST_MASKEDVARIABLES: 'token',
   CAMUNDA_SECURITY_INITIALIZATION_USERS_0_USERNAME: 'demo',
   CAMUNDA_SECURITY_INITIALIZATION_USERS_0_PASSWORD: 'demo',
@@ -80,12 +84,13 @@ test.skipIf(!HAS_TOOLS)(
   'every table, file, metric and heap of a broker reaches a plateau',
   TIMEOUT,
   async () => {
-    const { directory, env } = await startTargets();
+    const { directory, env, receiver } = await startTargets();
     const data = join(directory, 'data');
     const server = await startServer(['--data', data], env);
     onTestFinished(() => server.stop('SIGKILL'));
 
     expect(await growthInYear([{ server, data }], WORKING_DAYS)).toEqual([]);
+    expect(receiver.requests.some(({ body }) => body.includes('grevy.alert.cleared'))).toBe(true);
   },
 );
 
@@ -123,7 +128,7 @@ async function startTargets() {
     ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
     ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(directory, 'backups'),
   };
-  return { directory, env };
+  return { directory, env, receiver };
 }
 
 async function growthInYear(

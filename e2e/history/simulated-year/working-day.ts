@@ -2,6 +2,7 @@
 import { contactForm } from '@grevy/test-support/models/contact-form';
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { modelToXml } from '@grevy/test-support/models/model-language';
+import { deadlines, oneStepProcess, STEPS } from '@grevy/test-support/server/alerted-processes';
 import { type Api, formOf } from './api.js';
 
 export const PARTITIONS = 3;
@@ -55,15 +56,20 @@ process trial-${day}
   bySignal: startEvent signal=shipped-${day}
   byTimer: startEvent timeCycle=R/P400D`;
 
+const LIMITS = { maxActive: 2, rate: { activations: 100, periodMs: 60_000 } };
+
 /** @returns the key of an instance that loops for the whole year */
 export async function startEndlessInstance(api: Api): Promise<string> {
   await api.deploy({ 'endless.bpmn': modelToXml(ENDLESS), 'lasting.dmn': discountDecision('lasting') });
+  await api.deploy({ 'neglected.bpmn': oneStepProcess('neglected', STEPS.job, deadlines('PT1H')) });
   const variables = { id: 'endless', total: 1, token: 'the-first-token', copy: 'of the-first-token' };
   return (await api.post('/process-instances', { processDefinitionId: 'endless', variables }))
     .processInstanceKey;
 }
 
 export class Office {
+  #neglectedKey: string | undefined;
+
   constructor(
     private readonly api: Api,
     private readonly endlessKey: string,
@@ -72,12 +78,20 @@ export class Office {
 
   async work(number: number): Promise<void> {
     const day = `d${1000 + number}`;
-    await Promise.all([this.#loop(day), this.#orders(day), this.#administer(day, number % 7 === 0)]);
+    await Promise.all([this.#loop(day), this.#orders(day), this.#neglect(day), this.#administer(day, number % 7 === 0)]);
+  }
+
+  /** No worker takes this job, so an alert fires, and clears on the next day. */
+  async #neglect(day: string): Promise<void> {
+    if (this.#neglectedKey) await this.api.post(`/process-instances/${this.#neglectedKey}/cancellation`, {});
+    const request = { processDefinitionId: 'neglected', variables: { type: `neglected-${day}` } };
+    this.#neglectedKey = (await this.api.post('/process-instances', request)).processInstanceKey;
   }
 
   async #loop(day: string): Promise<void> {
     const processInstanceKey = this.endlessKey;
     const scan = await this.api.upload(day);
+    await this.api.call('PUT', '/grevy/job-policies', { jobType: 'poll', ...LIMITS });
     await this.#complete('poll', day, { token: `${day}-token`, large: day.repeat(2_000), scan });
     await this.#complete('polled', day);
     await this.#completeTask(processInstanceKey, day);
@@ -119,7 +133,10 @@ export class Office {
       await this.api.call('PUT', `/element-instances/${key}/variables`, { variables: { isCleared: true } });
       return key;
     };
+    await this.api.call('PUT', '/grevy/job-policies', { jobType: `pack-${day}`, ...LIMITS });
     const [first, second] = await Promise.all(Array.from({ length: PARTITIONS }, (_, index) => order(index)));
+    for (const change of ['pause', 'deletion'])
+      await this.api.post(`/grevy/job-policies/${change}`, { jobType: `pack-${day}` });
     await this.api.post(`/grevy/process-instances/${first}/migration`, {
       targetProcessDefinitionKey: processDefinitionKey,
     });
