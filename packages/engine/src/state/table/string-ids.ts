@@ -98,7 +98,7 @@ export class StringIds implements IndexPart {
   beginCheckpoint(): PartChanges {
     const frozen: FrozenUse[] = [];
     let stringCount = this.#evictedCount;
-    for (const shard of this.#shards) {
+    for (const [index, shard] of this.#shards.entries()) {
       shard?.forEach((use, text) => {
         if (use.count > 0) stringCount++;
         if (use.count !== use.storedCount) {
@@ -108,6 +108,8 @@ export class StringIds implements IndexPart {
           this.#remove(shard, text);
         }
       });
+      // Over the months, passing names would leave every index with all of its maps, which take 50 KB when they are empty.
+      if (shard?.size === 0) this.#shards[index] = undefined;
     }
     this.#frozen = frozen;
     return changesOf(frozen, [this.#nextId, stringCount]);
