@@ -50,6 +50,8 @@ const NOISE: Record<string, (measure: { size: number; name: string; days: number
   series: ({ days }) => days / 2,
   'entity-bytes': ({ size }) => size / 10 + 500,
   bytes: ({ size, name }) => STEP_BYTES[extname(name)] ?? size / 4 + 500_000,
+  // A heap has the growing tables of its partitions, and caches that take more than half a year to fill. The largest are bounded by
+  // MAX_REMEMBERED_CHAINS, MAX_CACHED_ROWS, MAX_CACHED_BATCH_OPERATIONS and MAX_SEEN_WORKERS.
   heap: () => 2_000_000,
 };
 

@@ -7,19 +7,31 @@ import { BroadcastChannel, isMainThread, threadId } from 'node:worker_threads';
 
 const script = basename(process.argv[1] ?? '');
 
+// V8 optimizes further functions all year, and its code statistics miss most of their deoptimization data, which would look like a leak.
+if (isMainThread) setFlagsFromString('--no-opt --no-maglev');
+
+function print(line) {
+  try {
+    writeSync(2, line);
+  } catch (error) {
+    // When the test is killed, the broker must still stop in good order, because only the broker ends its NATS server.
+    if (error.code !== 'EPIPE') throw error;
+  }
+}
+
 function report() {
   setFlagsFromString('--expose-gc');
   runInNewContext('gc(); gc()');
   const code = getHeapCodeStatistics();
   const codeBytes = code.code_and_metadata_size + code.bytecode_and_metadata_size;
-  writeSync(2, `heap of thread ${threadId}: ${process.memoryUsage().heapUsed - codeBytes} in ${script}\n`);
+  print(`heap of thread ${threadId}: ${process.memoryUsage().heapUsed - codeBytes} in ${script}\n`);
 }
 
 // The writer of checkpoints blocks while it waits, so it cannot report.
-if (!script.startsWith('checkpoint-worker')) writeSync(2, `thread ${threadId} began\n`);
+if (!script.startsWith('checkpoint-worker')) print(`thread ${threadId} began\n`);
 process.on('worker', (worker) => {
   const id = worker.threadId;
-  worker.on('exit', () => writeSync(2, `thread ${id} ended\n`));
+  worker.on('exit', () => print(`thread ${id} ended\n`));
 });
 const channel = new BroadcastChannel('report-heap');
 channel.onmessage = report;

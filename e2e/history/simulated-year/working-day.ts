@@ -78,7 +78,12 @@ export class Office {
 
   async work(number: number): Promise<void> {
     const day = `d${1000 + number}`;
-    await Promise.all([this.#loop(day), this.#orders(day), this.#neglect(day), this.#administer(day, number % 7 === 0)]);
+    await Promise.all([
+      this.#loop(day),
+      this.#orders(day),
+      this.#neglect(day),
+      this.#administer(day, number % 7 === 0),
+    ]);
   }
 
   /** No worker takes this job, so an alert fires, and clears on the next day. */
