@@ -100,7 +100,12 @@ test.skipIf(!HAS_TOOLS || NATS_SERVER === undefined || CLUSTER_WORKING_DAYS === 
   'every table, file, metric and heap of a cluster reaches a plateau',
   TIMEOUT,
   async () => {
-    const { env } = await startTargets();
+    const env = {
+      ...(await startTargets()).env,
+      // A change of leader on a busy machine would abort requests, and move series and heap between the measured brokers.
+      ZEEBE_BROKER_CLUSTER_ELECTIONTIMEOUT: '30s',
+      GREVY_CLUSTER_AUTOREBALANCE: 'false',
+    };
     const cluster = await RunningCluster.start({ size: 3, partitionsCount: PARTITIONS, env });
     onTestFinished(() => cluster.destroy());
     const brokers = cluster.running.map((id) => ({
