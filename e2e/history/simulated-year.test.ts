@@ -50,6 +50,8 @@ const NOISE: Record<string, (measure: { size: number; name: string; days: number
   series: ({ days }) => days / 2,
   'entity-bytes': ({ size }) => size / 10 + 500,
   bytes: ({ size, name }) => STEP_BYTES[extname(name)] ?? size / 4 + 500_000,
+  // A heap has the growing tables of its partitions, and caches that take more than half a year to fill. The largest are bounded by
+  // MAX_REMEMBERED_CHAINS, MAX_CACHED_ROWS, MAX_CACHED_BATCH_OPERATIONS and MAX_SEEN_WORKERS.
   heap: () => 2_000_000,
 };
 
@@ -70,6 +72,10 @@ const SETTINGS = {
   GREVY_AUDIT_RETENTION: '3d',
   // The shortest retention decides how often the cleanup runs.
   GREVY_READMODEL_RETENTIONOFPROCESS_UNUSED: '1s',
+  GREVY_NOTIFICATIONS_WEBHOOK_ALERTS: 'all',
+  GREVY_NOTIFICATIONS_ALERTS_CHECKINTERVAL: '1s',
+  GREVY_NOTIFICATIONS_ALERTS_UNSERVEDAFTER: '0',
+  GREVY_NOTIFICATIONS_ALERTS_CLEARAFTER: '0',
   GREVY_REST_MASKEDVARIABLES: 'token',
   CAMUNDA_SECURITY_INITIALIZATION_USERS_0_USERNAME: 'demo',
   CAMUNDA_SECURITY_INITIALIZATION_USERS_0_PASSWORD: 'demo',
@@ -80,12 +86,13 @@ test.skipIf(!HAS_TOOLS)(
   'every table, file, metric and heap of a broker reaches a plateau',
   TIMEOUT,
   async () => {
-    const { directory, env } = await startTargets();
+    const { directory, env, receiver } = await startTargets();
     const data = join(directory, 'data');
     const server = await startServer(['--data', data], env);
     onTestFinished(() => server.stop('SIGKILL'));
 
     expect(await growthInYear([{ server, data }], WORKING_DAYS)).toEqual([]);
+    expect(receiver.requests.some(({ body }) => body.includes('grevy.alert.cleared'))).toBe(true);
   },
 );
 
@@ -93,7 +100,12 @@ test.skipIf(!HAS_TOOLS || NATS_SERVER === undefined || CLUSTER_WORKING_DAYS === 
   'every table, file, metric and heap of a cluster reaches a plateau',
   TIMEOUT,
   async () => {
-    const { env } = await startTargets();
+    const env = {
+      ...(await startTargets()).env,
+      // A change of leader on a busy machine would abort requests, and move series and heap between the measured brokers.
+      ZEEBE_BROKER_CLUSTER_ELECTIONTIMEOUT: '30s',
+      GREVY_CLUSTER_AUTOREBALANCE: 'false',
+    };
     const cluster = await RunningCluster.start({ size: 3, partitionsCount: PARTITIONS, env });
     onTestFinished(() => cluster.destroy());
     const brokers = cluster.running.map((id) => ({
@@ -123,7 +135,7 @@ async function startTargets() {
     ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
     ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(directory, 'backups'),
   };
-  return { directory, env };
+  return { directory, env, receiver };
 }
 
 async function growthInYear(
