@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { machine, print } from '../harness/result.mjs';
+import { print } from '../harness/result.mjs';
 import { round } from '../harness/statistics.mjs';
 import { BenchServer } from '../harness/unbundled-server.mjs';
 import { connect, deploy, HALF_A_KILOBYTE as variables, insist, runInstances } from '../harness/workload.mjs';
@@ -62,5 +62,5 @@ for (let index = 0; index < ROUNDS; index += 1) {
 }
 const idle = IDLE_MS > 0 ? await cpuMsOf(['nothing', 'passes'], () => delay(IDLE_MS)) : undefined;
 const passesPercentOfOneCore = idle && round((100 * (idle.passes - idle.nothing)) / IDLE_MS);
-print({ machine: machine(), writesPercent, passesPercentOfOneCore });
+print({ writesPercent, passesPercentOfOneCore });
 rmSync(directory, { recursive: true });

@@ -1,7 +1,7 @@
 // Prints the result of a benchmark, with the machine that it ran on.
 import { cpus, loadavg, totalmem } from 'node:os';
 
-export function machine() {
+function machine() {
   const [cpu] = cpus();
   return {
     cpu: cpu?.model ?? 'unknown',

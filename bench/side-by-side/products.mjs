@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { freePort } from '../harness/free-port.mjs';
+import { SERVER_FLAGS } from '../harness/settings.mjs';
 import { installed } from './installed.mjs';
 import { canEnterNamespace, isInNamespace } from './loopback-only.mjs';
 import { nodeCommand, PROFILE } from './profile.mjs';
@@ -14,9 +15,6 @@ const NANO_BPM_PROGRAM = 'node_modules/@nanobpm/c8ctl-plugin-nano-linux-x64/nano
 const CHECKOUT = fileURLToPath(new URL('../../', import.meta.url));
 const SIGN_IN_SETTINGS = fileURLToPath(new URL('sign-in.yaml', import.meta.url));
 const SIGNED_IN = { authorization: `Basic ${Buffer.from('bench:a-password').toString('base64')}` };
-
-/** Flags of the servers' Node.js. */
-const SERVER_FLAGS = (process.env.BENCH_SERVER_FLAGS ?? '').split(' ').filter((flag) => flag !== '');
 
 /** Each installs or builds its product if necessary, and gives undefined if it cannot run here. */
 const PRODUCTS = {

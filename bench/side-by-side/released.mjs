@@ -4,7 +4,6 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export const RELEASED_COMMIT = 'c44ac16';
 export const LATEST_RELEASE = 'b0bb97ba';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -14,7 +13,7 @@ function run(command, args, options) {
 }
 
 /** The folder with the built commit. The first call takes some minutes. */
-export function buildReleased(commit = RELEASED_COMMIT) {
+export function buildReleased(commit) {
   const folder = join(root, '.cache/bench', commit);
   const built = join(folder, 'built');
   if (existsSync(built)) return folder;

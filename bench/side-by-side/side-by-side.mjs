@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fsyncMs } from '../harness/fsync.mjs';
 import { percentiles, round } from '../harness/statistics.mjs';
-import { machine, print } from '../harness/result.mjs';
+import { print } from '../harness/result.mjs';
 import { delayedPort } from './delayed-link.mjs';
 import { highestRate } from './highest-rate.mjs';
 import { Load } from './load.mjs';
@@ -244,8 +244,6 @@ async function measure(products, scenarios) {
     ),
   );
   print({
-    benchmark: 'side by side',
-    machine: machine(),
     fsyncMs: await fsyncMs(tmpdir()),
     scale: SCALE,
     rounds: ROUNDS,
