@@ -125,6 +125,25 @@ test.each([
   expect((await checked(RECORDS.filter(isKept))).inexact.plain).toBe(kinds);
 });
 
+test.each([
+  ['whole records', () => true, {}],
+  ['the default types', isDefault, { plain: 'unseen-state' }],
+  ['no global listeners', ({ valueType }) => valueType !== 'GLOBAL_LISTENER', { plain: 'unseen-state' }],
+])(
+  'given %s, then a task is exact only with the global listener for which it waits',
+  async (_, isKept, expected) => {
+    const driver = deploy(new EngineDriver(), { 'plain.bpmn': FILES['plain.bpmn'] });
+    driver.send('GLOBAL_LISTENER', 'CREATE', NO_KEY, {
+      id: 'audit',
+      type: 'audit',
+      eventTypes: ['creating'],
+    });
+    driver.create('plain', '{"id":"A"}');
+
+    expect((await checked(driver.records.filter(isKept))).inexact).toEqual(expected);
+  },
+);
+
 test('given an expired beginning, then only the instance that may need an old message is in doubt', async () => {
   const { inexact, report } = await checked(from('DEPLOYMENT'));
 

@@ -34,6 +34,9 @@ const NO_EVIDENCE = finding(
   'The bundle has no evidence of what its source shows. Grevy 1.0.0 did not collect any.',
 );
 
+/** A value type that holds state of an instance, and the words for that state. */
+type Need = readonly [ValueType, string];
+
 /** The findings that all instances share which are at the same elements of one definition. */
 interface Place {
   readonly findings: readonly Finding[];
@@ -182,9 +185,7 @@ export class CompletenessCheck {
       (state === 'ELEMENT_ACTIVATING' ? entered : active).push(element);
       // A scope subscribes when its start event completes.
       if (element.elementType === 'START_EVENT') entered.push(element.flowScope);
-      for (const [type, subject] of needsOf(element, state))
-        if (!this.#evidence.shows(type))
-          findings.push(this.#needs.unseen('unseen-state', `The source does not show ${subject} (${type}).`));
+      findings.push(...this.#unseen(needsOf(element, state)));
     }
     const ahead = elementsAhead(active, entered);
     const agent = [...active, ...ahead].find((each) => 'job' in each && isAgent(each.job.type.text));
@@ -202,21 +203,7 @@ export class CompletenessCheck {
       ];
     if (type !== 'USER_TASK' && type !== 'JOB') return [];
     const { elementId, bpmnProcessId } = value.value;
-    const findings: Finding[] = [];
-    if (value.state === 'UPDATING' && !this.#evidence.shows('VARIABLE_DOCUMENT'))
-      findings.push(
-        this.#needs.unseen(
-          'unseen-state',
-          `The source does not show whether the update of '${elementId}' sets variables (VARIABLE_DOCUMENT).`,
-        ),
-      );
-    if (value.state === 'FAILED' && !this.#evidence.shows('INCIDENT'))
-      findings.push(
-        this.#needs.unseen(
-          'unseen-state',
-          `The source does not show whether the job of '${elementId}' has an incident (INCIDENT).`,
-        ),
-      );
+    const findings = this.#unseen(needsOfWork(entry));
     const formKey = formKeyOf(entry);
     if (formKey !== NO_KEY && !this.#resources.data.entries.has(formKey) && !this.#evidence.showsAll('FORM'))
       findings.push(
@@ -227,13 +214,28 @@ export class CompletenessCheck {
       );
     return findings;
   }
+
+  #unseen(needs: Iterable<Need>): Finding[] {
+    return [...needs]
+      .filter(([type]) => !this.#evidence.shows(type))
+      .map(([type, subject]) =>
+        this.#needs.unseen('unseen-state', `The source does not show ${subject} (${type}).`),
+      );
+  }
 }
 
-/** The value types that hold the state of an element instance, each with the words for what it holds. */
-function* needsOf(
-  element: ModelElement,
-  state: ImportedElementInstance['state'],
-): Generator<readonly [ValueType, string], void> {
+function* needsOfWork({
+  type,
+  value,
+}: Extract<InstanceEntry, { type: 'USER_TASK' | 'JOB' }>): Generator<Need, void> {
+  const name = `'${value.value.elementId}'`;
+  if (value.state === 'UPDATING') yield ['VARIABLE_DOCUMENT', `whether the update of ${name} sets variables`];
+  if (value.state === 'FAILED') yield ['INCIDENT', `whether the job of ${name} has an incident`];
+  if (type === 'USER_TASK' && value.state !== 'CREATED')
+    yield ['GLOBAL_LISTENER', `for which listeners ${name} waits`];
+}
+
+function* needsOf(element: ModelElement, state: ImportedElementInstance['state']): Generator<Need, void> {
   const name = `'${element.id}'`;
   if (element.elementType === 'PROCESS') {
     yield ['VARIABLE', `the variables of ${name}`];
