@@ -58,6 +58,12 @@ const client = {
   int64Type: (isRequest) => (isRequest ? 'Int64Input' : 'string'),
   isOptional: (field, isRequest) => isRequest || isAlternative(field) || isAddedSinceRelease(field),
   isNullable: () => false,
+  trailerLines: {
+    TopologyResponse: [
+      "/** The gateway's release of Grevy, from 1.1 on and over gRPC. It comes from a trailer, and is not enumerable. */",
+      'readonly grevyVersion?: string | undefined;',
+    ],
+  },
 };
 
 const server = {
@@ -89,7 +95,7 @@ function messageLines(view, type) {
   if (type.fieldsArray.length === 0)
     return [`export type ${type.name} = Readonly<Record<never, never>>;`, ''];
   const fields = type.fieldsArray.flatMap((field) => fieldLines(view, field, requests.has(type)));
-  return [`export interface ${type.name} {`, ...fields, '}', ''];
+  return [`export interface ${type.name} {`, ...fields, ...(view.trailerLines?.[type.name] ?? []), '}', ''];
 }
 
 function callLines(kind, isStream) {
