@@ -214,6 +214,12 @@ tests:
             exp_annotations: { summary: 'The store "history" on a is damaged, or cannot be scrubbed.' }
           - exp_labels: { severity: critical, job: grevy, instance: a, store: log }
             exp_annotations: { summary: 'The store "log" on a is damaged, or cannot be scrubbed.' }
+      - { alertname: GrevyDamagedFileReplaced, eval_time: 19m }
+      - alertname: GrevyDamagedFileReplaced
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a }
+            exp_annotations: { summary: A damaged file was replaced on a. Check its disk. }
       - { alertname: GrevyErasureHeldUp, eval_time: 19m }
       - alertname: GrevyErasureHeldUp
         eval_time: 45m
@@ -221,12 +227,6 @@ tests:
           - exp_labels: { severity: warning, job: grevy, instance: a, store: log, partition: '1' }
             exp_annotations:
               { summary: 'Deleted values may stay in the store "log" on a beyond the deadline.' }
-      - { alertname: GrevyDamagedFileReplaced, eval_time: 19m }
-      - alertname: GrevyDamagedFileReplaced
-        eval_time: 45m
-        exp_alerts:
-          - exp_labels: { severity: warning, job: grevy, instance: a }
-            exp_annotations: { summary: A damaged file was replaced on a. Check its disk. }
       - { alertname: GrevyPartitionWithoutLeader, eval_time: 19m }
       - alertname: GrevyPartitionWithoutLeader
         eval_time: 45m

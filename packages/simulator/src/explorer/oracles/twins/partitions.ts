@@ -22,7 +22,7 @@ export function hadChoice(outcome: Outcome): boolean {
     if (valueType === 'JOB_BATCH')
       return value.jobs.length >= value.maxJobsToActivate || isLimited(outcome, value.type);
     if (valueType === 'RESOURCE_DELETION') return rejectionType === 'INVALID_STATE';
-    // Only the partition of a waiting instance rejects a signal for it (spec 32). Every partition knows the start events.
+    // Only the partition of a waiting instance rejects a signal for it (spec 32 §4.1). Every partition knows the start events.
     if (valueType === 'SIGNAL')
       return rejectionType === 'FORBIDDEN' && rejectionReason.includes("'UPDATE_PROCESS_INSTANCE'");
     return valueType === 'MESSAGE_SUBSCRIPTION' && intent === 'CORRELATING' && hasRival(outcome, value);
