@@ -106,7 +106,7 @@ describe.skipIf(CHROMIUM === undefined)('the built site', { timeout: 120_000 }, 
     const page = await browser.openAddress(BASE);
 
     await page.locator('main').getByRole('link', { name: 'Contributing', exact: true }).click();
-    await page.getByRole('heading', { name: 'Where a test belongs' }).waitFor();
+    await page.getByRole('heading', { name: 'Your first change' }).waitFor();
 
     await page.goto(new URL(`${BASE}contributing/fault-testing.html`, page.url()).href);
     await page.locator('main a[href$=".ts.txt"]').first().click();

@@ -16,6 +16,8 @@ const OF_PROMETHEUS = ['up', 'namespace', 'job', 'instance'];
 const OF_POSTGRESQL = 'grevy_postgresql_blocked';
 const KEYWORDS = ['and', 'or', 'unless', 'bool', 'offset', 'sum', 'avg', 'min', 'max', 'count'];
 const LABEL_LIST = /\b(?:by|on|without|ignoring|group_left|group_right) \(([^)]*)\)/g;
+/** The match ignores these labels because only its left side has them. */
+const MANY_TO_ONE = /\bignoring \(([^)]*)\) group_left/g;
 
 const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found]) => found);
 
@@ -40,9 +42,11 @@ export function missingIn(scrapes: string): readonly string[] {
       (label) => !OF_PROMETHEUS.includes(label),
     );
     if (metrics.length === 0) return [`a metric in ${query}`];
-    return metrics.flatMap((metric) =>
+    const onlyLeft = captures(query, MANY_TO_ONE).flatMap((list) => captures(list, /(\w+)/g));
+    return metrics.flatMap((metric, index) =>
       labelsOf.has(metric)
         ? labels
+            .filter((label) => index === 0 || !onlyLeft.includes(label))
             .filter((label) => !labelsOf.get(metric).includes(label))
             .map((label) => `${metric}{${label}}`)
         : [metric],
