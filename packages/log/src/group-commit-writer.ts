@@ -30,6 +30,7 @@ export interface GroupCommitOptions {
 }
 
 export class GroupCommitWriter implements LogWriter {
+  readonly isSerial = true;
   readonly #options: GroupCommitOptions;
   #waiting: PendingAppend[] = [];
   #nextPosition: number;

@@ -121,6 +121,8 @@ export interface LogWriter {
    * @throws {LogError} OUT_OF_ORDER, TOO_LARGE, TOO_MANY_IN_FLIGHT, CLOSED, CORRUPT, LOST, DISK_FULL, IO_FAILED
    */
   append(request: AppendRequest): Promise<AppendOutcome>;
+  /** True if the write of an append begins only when the write before is durable. The appends of a shared log overlap. */
+  readonly isSerial: boolean;
   /** When the log last made progress, in monotonic milliseconds, while appends wait for it; undefined when none waits. */
   readonly stalledSince: number | undefined;
   /** Behind its last append that is durable. Only the writer of a log that others share tells it. */

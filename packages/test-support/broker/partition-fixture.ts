@@ -46,7 +46,7 @@ interface HeldAppend {
 export class HeldLog extends VolatileLog {
   #held: HeldAppend[] | undefined;
 
-  constructor() {
+  constructor(private readonly writing = { isSerial: false }) {
     super({ partitionId: 1 });
   }
 
@@ -74,6 +74,7 @@ export class HeldLog extends VolatileLog {
       ...leadership,
       writer: {
         epoch: writer.epoch,
+        isSerial: this.writing.isSerial,
         stalledSince: undefined,
         close: () => writer.close(),
         append: (request) => {

@@ -50,6 +50,11 @@ export class CommitPipeline {
     return this.#inFlight >= this.maxInFlight;
   }
 
+  /** Whether the write of a further append would have to wait. */
+  get isWriterBusy(): boolean {
+    return this.writer.isSerial && !this.isIdle;
+  }
+
   /** Appends that the log has not confirmed yet. */
   get inFlight(): number {
     return this.#inFlight;

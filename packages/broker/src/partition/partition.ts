@@ -75,6 +75,8 @@ export class Partition {
   #definitionScan: OutdatedDefinitionScan | undefined;
   #isDead = false;
   #isTurnScheduled = false;
+  /** Whether the last turn ended before it had processed all commands. */
+  #hasBacklog = false;
   /** Set while it closes. */
   #onDone: (() => void) | undefined;
   /** Wakes the core when something is due. */
@@ -325,6 +327,8 @@ export class Partition {
       return;
     }
     this.#isAppendDeferred = false;
+    // A small batch would take the next sync alone, and the commands that arrive until then would wait for the sync after it.
+    if (this.#pipeline.isWriterBusy && !this.#hasBacklog) return;
     this.#isTurnScheduled = true;
     this.options.runtime.defer(() => {
       this.#runTurn();
@@ -361,6 +365,7 @@ export class Partition {
       this.#fail(this.coldEntities.failure);
       return;
     }
+    this.#hasBacklog = this.core.hasCommands;
     if (result.recordCount > 0) {
       this.#triedAppends += 1;
       this.#pipeline.append(result);

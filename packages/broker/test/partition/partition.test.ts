@@ -1,5 +1,6 @@
 import { NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
+import { TURN_BYTES } from '../../src/limits.js';
 import { HeldLog, PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
 import { settled } from '@grevy/test-support/broker/manual-clock';
 
@@ -76,6 +77,45 @@ describe('the commit pipeline of a partition', () => {
     await settled();
     expect(answered).toEqual([0, 1, 2, 3, 4]);
     expect(fixture.partition.waitingCommands).toBe(0);
+  });
+
+  it('given a serial log, then all commands that arrive during a sync share the next append', async () => {
+    const log = new HeldLog({ isSerial: true });
+    const fixture = await PartitionFixture.open({ log });
+    await fixture.deploy();
+    log.hold();
+    const answered: number[] = [];
+    for (let i = 0; i < 5; i += 1) {
+      void fixture.create().then(() => answered.push(i));
+      await settled();
+    }
+    const { triedAppends } = fixture.partition.loopStatus;
+    expect([log.waitingAppends, fixture.partition.waitingCommands]).toEqual([1, 4]);
+
+    log.confirmAll();
+    await settled();
+    expect(answered).toEqual([0, 1, 2, 3, 4]);
+    expect(fixture.partition.loopStatus.triedAppends).toBe(triedAppends + 1);
+  });
+
+  it('given a serial log and more commands than one turn takes, then the next turn runs during the sync', async () => {
+    const log = new HeldLog({ isSerial: true });
+    const fixture = await PartitionFixture.open({ log });
+    await fixture.deploy();
+    log.hold();
+    const variables = JSON.stringify({ text: 'x'.repeat(TURN_BYTES) });
+    const answers = ['a', 'b', 'c'].map((name) =>
+      fixture.send('MESSAGE', 'PUBLISH', NO_KEY, { name, correlationKey: '', timeToLive: 0, variables }),
+    );
+    await settled();
+    expect(log.waitingAppends).toBe(2);
+
+    log.confirmAll();
+    expect((await Promise.all(answers)).map(({ kind }) => kind)).toEqual([
+      'accepted',
+      'accepted',
+      'accepted',
+    ]);
   });
 
   it('given a failed append, then every request fails, and nothing is processed any more', async () => {

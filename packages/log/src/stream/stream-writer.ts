@@ -43,6 +43,7 @@ interface PendingAppend {
 }
 
 export class StreamWriter implements LogWriter {
+  readonly isSerial = false;
   readonly epoch: number;
   #state: 'flowing' | 'settling' | 'probing' | 'fenced' = 'flowing';
   /** Unconfirmed, the oldest first. */
