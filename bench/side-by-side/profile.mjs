@@ -1,7 +1,7 @@
 // The surroundings of the servers in one run of the side-by-side benchmark.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const CACHE = fileURLToPath(new URL('../../.cache/bench/', import.meta.url));
@@ -26,11 +26,11 @@ export const PROFILE = {
   node: SERVER_NODE,
 };
 
-/** The words of the command that starts Node.js in a profile. The first call installs it from conda-forge. */
+/** The words of the command that starts Node.js in a profile. `node` is a path, or a version to install from conda-forge. */
 export function nodeCommand({ node, syncMs }) {
   mkdirSync(CACHE, { recursive: true });
   const prefix = join(CACHE, `node-${node}`);
-  const program = join(prefix, 'bin/node');
+  const program = isAbsolute(node) ? node : join(prefix, 'bin/node');
   if (!existsSync(program))
     execFileSync('micromamba', ['create', '-q', '-y', '-p', prefix, '-c', 'conda-forge', `nodejs=${node}`]);
   if (syncMs === 0) return [program];
