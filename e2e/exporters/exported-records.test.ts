@@ -9,6 +9,7 @@ import { RESOURCES } from './exported-records-models.js';
 import { play } from './exported-records-scene.js';
 
 const GOLDEN = new URL('./exported-records.jsonl', import.meta.url);
+const POSITIONS = /^\{"position":(\d+),"sourceRecordPosition":(-?\d+)/gm;
 /** A response only, what older versions wrote, what only a backup writes, what only clients of later versions cause. */
 const NOT_WRITTEN = [
   'PROCESS_INSTANCE_RESULT',
@@ -46,12 +47,18 @@ it('every value type is there', () => {
   ).toEqual([]);
 });
 
-/** Moving the clock writes records that the format 8.3 leaves out, in an order that varies. So positions are counted anew. */
+/**
+ * Positions are counted anew, with each command just before its results. Moving the clock writes records that the format 8.3
+ * leaves out, and two commands of another partition may arrive in one turn or in two.
+ */
 function withoutGaps(ofPartition: string): string {
-  const positions = [...ofPartition.matchAll(/^\{"position":(\d+)/gm)].map(([, position]) => position);
+  const commandOf = ([, position, source]: RegExpMatchArray) => Number(source === '-1' ? position : source);
+  const positions = [...ofPartition.matchAll(POSITIONS)]
+    .toSorted((a, b) => commandOf(a) - commandOf(b))
+    .map(([, position]) => position);
   const counted = (position: string) => (position === '-1' ? -1 : positions.indexOf(position) + 1);
   return ofPartition.replace(
-    /^\{"position":(\d+),"sourceRecordPosition":(-?\d+)/gm,
+    POSITIONS,
     (_all, position: string, source: string) =>
       `{"position":${counted(position)},"sourceRecordPosition":${counted(source)}`,
   );
