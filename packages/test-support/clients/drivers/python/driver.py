@@ -208,7 +208,8 @@ class Driver:
 
     async def OpenWorker(self, request):
         channel = open_channel(self.address)
-        worker = ZeebeWorker(channel, name=request["name"], stream_enabled=request["stream"])
+        # By default, pyzeebe closes its channel after ten failed calls in total, which one restart can cause.
+        worker = ZeebeWorker(channel, name=request["name"], stream_enabled=request["stream"], max_connection_retries=-1)
         outcome = request["outcome"]
 
         seen = []
