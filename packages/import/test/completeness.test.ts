@@ -144,6 +144,50 @@ test.each([
   },
 );
 
+test('given no record of a stored input collection, then an old version of the source proves nothing', async () => {
+  const body = 'next: userTask native=true loop.sequential=true loop.inputCollection="=items"';
+  const driver = deploy(new EngineDriver(), {
+    'each.bpmn': modelToXml(`process each platform=8.9\nstart: startEvent\n${body}\nf: start -> next`),
+  });
+  driver.create('each', '{"items":[1,2]}');
+  const records = driver.records.filter(({ valueType }) => valueType !== 'MULTI_INSTANCE');
+  const asOld = (line: string) => line.replace(/"brokerVersion":"[^"]*"/, '"brokerVersion":"8.3.13"');
+
+  expect((await checked(driver.records, undefined, asOld)).inexact).toEqual({});
+  expect((await checked(records, undefined, asOld)).inexact).toEqual({ each: 'unseen-state' });
+});
+
+test('given an instance that was started inside an ad-hoc sub-process, then the missing job is no gap', async () => {
+  const body =
+    'next: adHocSubProcess type=agent {\ntool: serviceTask type=tool\nask: userTask native=true\n}';
+  const driver = deploy(new EngineDriver(), {
+    'inside.bpmn': model('inside', body),
+  });
+  for (const elementId of ['tool', 'ask'])
+    driver.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, {
+      bpmnProcessId: 'inside',
+      version: -1,
+      startInstructions: [{ elementId }],
+    });
+
+  const { report, text } = await checked(driver.records);
+
+  expect(report.processes).toHaveLength(1);
+  expect(text).not.toContain('incomplete-source');
+});
+
+test('given no jobs, then an element between its execution listeners is in doubt', async () => {
+  const xml = modelToXml(
+    'process heard\nstart: startEvent\nnext: task listeners=start:prepare\nf: start -> next',
+  );
+  const driver = deploy(new EngineDriver(), { 'heard.bpmn': xml });
+  driver.create('heard', '{"id":"A"}');
+
+  expect((await checked(driver.records)).inexact).toEqual({});
+  const { text } = await checked(driver.records.filter(({ valueType }) => valueType !== 'JOB'));
+  expect(text).toContain("which listeners of 'next' have run");
+});
+
 test('given an expired beginning, then only the instance that may need an old message is in doubt', async () => {
   const { inexact, report } = await checked(from('DEPLOYMENT'));
 

@@ -216,8 +216,11 @@ export class CompletenessCheck {
   }
 
   #unseen(needs: Iterable<Need>): Finding[] {
+    // A global listener may be older than the instance.
+    const isShown = (type: ValueType): boolean =>
+      type === 'GLOBAL_LISTENER' ? this.#evidence.showsAll(type) : this.#evidence.shows(type);
     return [...needs]
-      .filter(([type]) => !this.#evidence.shows(type))
+      .filter(([type]) => !isShown(type))
       .map(([type, subject]) =>
         this.#needs.unseen('unseen-state', `The source does not show ${subject} (${type}).`),
       );
@@ -231,8 +234,10 @@ function* needsOfWork({
   const name = `'${value.value.elementId}'`;
   if (value.state === 'UPDATING') yield ['VARIABLE_DOCUMENT', `whether the update of ${name} sets variables`];
   if (value.state === 'FAILED') yield ['INCIDENT', `whether the job of ${name} has an incident`];
-  if (type === 'USER_TASK' && value.state !== 'CREATED')
+  if (type === 'USER_TASK' && value.state !== 'CREATED') {
     yield ['GLOBAL_LISTENER', `for which listeners ${name} waits`];
+    yield ['JOB', `which listeners of ${name} have run`];
+  }
 }
 
 function* needsOf(element: ModelElement, state: ImportedElementInstance['state']): Generator<Need, void> {
@@ -252,7 +257,11 @@ function* needsOf(element: ModelElement, state: ImportedElementInstance['state']
     yield ['PROCESS_EVENT', `the variables with which ${name} completes`];
   if (state === 'ELEMENT_TERMINATING' && element.elementType !== 'PROCESS')
     yield ['PROCESS_EVENT', `whether an event has interrupted ${name}`];
-  if (state !== 'ELEMENT_ACTIVATED') return;
+  if (state !== 'ELEMENT_ACTIVATED') {
+    if ('listeners' in element && Object.values(element.listeners).flat().length > 0)
+      yield ['JOB', `which listeners of ${name} have run`];
+    return;
+  }
   for (const type of workTypesOf(element)) yield [type, `the work of ${name}`];
   for (const event of 'catchEvents' in element ? element.catchEvents : [])
     for (const type of subscriptionTypesOf(event)) yield [type, `whether the event '${event.id}' is awaited`];

@@ -103,7 +103,6 @@ export class PartitionWitness {
     else if (record.valueType === 'DEPLOYMENT' && record.intent === 'CREATED') this.#deployment(record);
     else if (record.valueType === 'JOB' && record.intent === 'FAILED' && record.value.retries <= 0)
       this.#expect(['INCIDENT']);
-    else if (record.valueType === 'JOB' && record.intent === 'CREATED') this.#job(record);
   }
 
   endBatch(): void {
@@ -138,8 +137,9 @@ export class PartitionWitness {
     if (setsVariables(element)) global.calledFor.add('VARIABLE');
     if (intent === 'ELEMENT_ACTIVATED') {
       this.#expect(awaitedTypesOf(element));
-      // A source may run a native user task as a job.
-      if (!('task' in element)) this.#expect(workTypesOf(element));
+      // A source may run a native user task as a job. An ad-hoc sub-process gets no job if an instruction starts inside it.
+      if (!('task' in element) && element.elementType !== 'AD_HOC_SUB_PROCESS')
+        this.#expect(workTypesOf(element));
       if (element.elementType === 'BOUNDARY_EVENT' && element.eventType === 'TIMER' && !element.interrupting)
         this.#expect(subscriptionTypesOf(element));
     } else if (element.elementType === 'START_EVENT') {
@@ -177,21 +177,6 @@ export class PartitionWitness {
     ];
     if (this.partitionId === FIRST_PARTITION_ID)
       this.#expect(DEPLOYED_TYPES.filter((_, index) => lists[index]?.some(({ duplicate }) => !duplicate)));
-  }
-
-  /** The job of a task listener that neither the model nor a known global listener has reveals an unknown global listener. */
-  #job({ value: { jobKind, elementInstanceKey, type } }: RecordOf<'JOB'>): void {
-    if (jobKind !== 'TASK_LISTENER') return;
-    const { instances, resources, global } = this.state;
-    const running = instances.element(elementInstanceKey);
-    const [task] = entriesOfType(running, 'USER_TASK');
-    const element = running?.instance && resources.element(running.instance.value);
-    if (task === undefined || element === undefined || !('task' in element)) return;
-    const inModel = Object.values(element.task.listeners).flat();
-    const isKnown =
-      task.globalListeners.some((each) => each.type === type) ||
-      inModel.some((each) => each.type.kind === 'feel' || each.type.text === type);
-    if (!isKnown) global.calledFor.add('GLOBAL_LISTENER');
   }
 
   #expect(types: readonly ValueType[]): void {
@@ -253,11 +238,6 @@ function shownTypes({ global }: FoldedState): ReadonlySet<ValueType> {
   const isUnreduced = global.unreducedVersions.has(brokerVersion);
   const shown = new Set([...seen].filter((type) => isUnreduced || DEFAULT_TYPES.includes(type)));
   for (const [type, witness] of WITNESSES) if (shown.has(witness) && !calledFor.has(type)) shown.add(type);
-  // These versions evaluate the input collection anew for each item, and so have nothing to show.
-  if (/^8\.[0-7]\./.test(brokerVersion)) shown.add('MULTI_INSTANCE');
-  // Most sources have no global listener, and so no such record.
-  if (calledFor.has('GLOBAL_LISTENER')) shown.delete('GLOBAL_LISTENER');
-  else if (isUnreduced) shown.add('GLOBAL_LISTENER');
   if (global.filtersVariables) shown.delete('VARIABLE');
   // Only the subscriptions show which processes have already received a buffered message.
   if (calledFor.has('PROCESS_MESSAGE_SUBSCRIPTION') && !shown.has('MESSAGE_SUBSCRIPTION'))
