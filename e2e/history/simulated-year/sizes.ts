@@ -52,6 +52,8 @@ export async function sizesOfProgram(program: MeasuredProgram): Promise<Sizes> {
   // Requests reach the partitions by chance, so a series counts once for all partitions.
   for (const series of new Set(text.replace(/\bpartition="\d+"/g, '').match(/^\w+(\{.*\})?/gm)))
     add(`series ${series.split('{')[0]}`, 1);
+  for (const name of ['zeebe_job_events_total', 'zeebe_job_events_created'])
+    if (`series ${name}` in sizes) sizes[`series ${name}`] = mostJobTypesOfPartition(text, name);
 
   const { length } = program.output();
   const printed = () => program.output().slice(length);
@@ -67,6 +69,14 @@ export async function sizesOfProgram(program: MeasuredProgram): Promise<Sizes> {
   for (const [, bytes, script] of printed().matchAll(/heap of thread \d+: (\d+) in (.*)/g))
     sizes[`heap ${script}`] = Math.max(sizes[`heap ${script}`] ?? 0, Number(bytes));
   return sizes;
+}
+
+/** Each partition keeps its own newest job types, so their union depends on which partitions got the last instances. */
+function mostJobTypesOfPartition(scrape: string, metric: string): number {
+  const types: Record<string, Set<string>> = {};
+  for (const line of scrape.split('\n').filter((each) => each.startsWith(`${metric}{`)))
+    (types[/\bpartition="(\d+)"/.exec(line)[1]] ??= new Set()).add(/\btype="([^"]*)"/.exec(line)[1]);
+  return Math.max(...Object.values(types).map(({ size }) => size));
 }
 
 export async function sizesOfBroker({ server, data }: MeasuredBroker): Promise<Sizes> {
