@@ -8,7 +8,9 @@ import { BroadcastChannel, isMainThread, threadId } from 'node:worker_threads';
 const script = basename(process.argv[1] ?? '');
 
 // V8 optimizes further functions all year, and its code statistics miss most of their deoptimization data, which would look like a leak.
-if (isMainThread) setFlagsFromString('--no-opt --no-maglev');
+// A cluster needs the optimizer, because the scrubber's HighwayHash would otherwise delay heartbeats by seconds.
+const isClustered = 'ZEEBE_BROKER_CLUSTER_CLUSTERSIZE' in process.env;
+if (isMainThread && !isClustered) setFlagsFromString('--no-opt --no-maglev');
 
 function print(line) {
   try {
