@@ -1,5 +1,8 @@
 // The strength of the random tests before a release. Every other command runs them with the lower counts that they have by default.
+// The files start in this order, so the two longest come first.
 export const LONG_RUNS = {
+  'e2e/failover/chaos.test.ts': { GREVY_CHAOS_MINUTES: 60, GREVY_CHAOS_ORDERS: 20 },
+  'e2e/history/simulated-year.test.ts': { GREVY_WORKING_DAYS: 365, GREVY_CLUSTER_WORKING_DAYS: 24 },
   'e2e/benchmarks/quick-mode.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/clients/java-client-8.5.test.ts': { GREVY_CLIENT_KILLS: 5 },
   'e2e/clients/java-worker-outage.test.ts': { GREVY_RELEASE_TEST: 'true' },
@@ -12,12 +15,10 @@ export const LONG_RUNS = {
   'e2e/exporters/killed-export.test.ts': { GREVY_KILLS: 50 },
   'e2e/exporters/postgresql-faults.test.ts': { GREVY_RANDOM_RUNS: 30 },
   'e2e/failover/alerts.test.ts': { GREVY_RELEASE_TEST: 'true' },
-  'e2e/failover/chaos.test.ts': { GREVY_CHAOS_MINUTES: 60, GREVY_CHAOS_ORDERS: 20 },
   'e2e/failover/progress.test.ts': { GREVY_ALL_FAULTS: 'true' },
   'e2e/failover/damaged-files.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/gateway/random-requests.test.ts': { GREVY_RANDOM_RUNS: 150 },
   'e2e/install/kubernetes.test.ts': { GREVY_RELEASE_TEST: 'true' },
-  'e2e/history/simulated-year.test.ts': { GREVY_WORKING_DAYS: 365, GREVY_CLUSTER_WORKING_DAYS: 24 },
   'e2e/history/huge-erasure.test.ts': { GREVY_ERASED_CASES: 50_000 },
   'e2e/install/platforms.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/install/release.test.ts': { GREVY_RELEASE_TEST: 'true' },

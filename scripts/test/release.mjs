@@ -54,19 +54,21 @@ async function test(tier, files, options) {
   if (files.length > 0 && (await run.job({ tier, files, env }, options))) notePassed(files);
 }
 
-async function testArea(area) {
-  if (area === 'explorer') {
-    if (isOpen(area) && (await run.script('The explorer has found a fault.', EXPLORER))) notePassed([area]);
-    return;
-  }
-  const tier = area in AREAS ? 'e2e' : area;
-  const files = (area in AREAS ? filesOfArea(area) : testFiles(area)).filter(isOpen);
-  const single = files.filter((path) => tier === 'e2e' || path in LONG_RUNS);
-  await test(
-    tier,
-    files.filter((path) => !single.includes(path)),
-  );
-  await run.sideBySide(single, (path, options) => test(tier, [path], options));
+/** All areas of a tier share one queue, and the long runs start first, so that no worker idles during an hour of chaos. */
+async function testTier(tier, paths) {
+  const files = paths.filter(isOpen);
+  if (files.length === 0) return;
+  const long = Object.keys(LONG_RUNS).filter((path) => files.includes(path));
+  const short = files.filter((path) => !long.includes(path));
+  await run.step(`the ${tier} tier`, async () => {
+    if (tier !== 'e2e') await test(tier, short);
+    const single = tier === 'e2e' ? [...long, ...short] : long;
+    await run.sideBySide(single, (path, options) => test(tier, [path], options));
+  });
+}
+
+async function explore() {
+  if (await run.script('The explorer has found a fault.', EXPLORER)) notePassed(['explorer']);
 }
 
 const earlier = Object.values(progress.passed);
@@ -77,6 +79,8 @@ if (values.resume) {
 run.note(`The seed is GREVY_SEED=${progress.seed}.`);
 notePassed([]);
 if (await run.build()) {
-  for (const area of areas) await run.step(`the area ${area}`, () => testArea(area));
+  for (const tier of ['unit', 'system']) if (areas.includes(tier)) await testTier(tier, testFiles(tier));
+  await testTier('e2e', areas.flatMap(filesOfArea));
+  if (areas.includes('explorer') && isOpen('explorer')) await run.step('the explorer', explore);
 }
 await run.finish();
