@@ -41,6 +41,10 @@ const KINDS = {
     'derived',
     `Deploy a new version of the process after the release, or ${FULLER_SOURCE}.`,
   ],
+  'migrated-loop': [
+    'derived',
+    'Let the instance end in the source. If you accept the finding, later changes of the collection do not reach the running loop.',
+  ],
   'running-agent': [
     'derived',
     "Let the agent finish in the source, or keep Camunda's connector runtime for its jobs.",

@@ -234,3 +234,32 @@ test('given a listener whose job a migration has created anew, then it counts as
   expect(JSON.stringify(hierarchies)).toContain('"type":"new"');
   expect(JSON.stringify(hierarchies).match(/"startedListeners":\d+/g)).toEqual(['"startedListeners":1']);
 });
+
+test.each([
+  ['8.3', '8.9', 'items', ['migrated-loop']],
+  ['8.3', '8.9', 'others', []],
+  ['8.3', '8.3', 'items', []],
+  ['8.9', '8.9', 'items', []],
+])(
+  'given a loop that is migrated from %s to %s and reads %s, then the findings are %j',
+  async (from, to, name, kinds) => {
+    const model = (platform, collection, type) => `process each platform=${platform}
+    start: startEvent
+    pack: serviceTask type=${type} loop.sequential=true loop.inputCollection="=${collection}"
+    f: start -> pack`;
+    const driver = deployed(model(from, 'items', 'old'));
+    const { processInstanceKey, tenantId } = driver.create('each', '{"items":[1,2]}').record.value;
+    driver.deploy([
+      { resourceName: 'order.bpmn', resource: Buffer.from(modelToXml(model(to, name, 'new'))) },
+    ]);
+
+    const { record } = driver.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', processInstanceKey, {
+      processInstanceKey,
+      targetProcessDefinitionKey: driver.state.latestProcess('each', tenantId).value.processDefinitionKey,
+      mappingInstructions: [{ sourceElementId: 'pack', targetElementId: 'pack' }],
+    });
+
+    expect(record.intent).toBe('MIGRATED');
+    expect((await read(driver.records)).kinds).toEqual(kinds);
+  },
+);

@@ -1,5 +1,5 @@
 /** Folds the life cycle of element instances, their tokens and their event triggers (spec 10 §2.5, spec 11 §11.2). */
-import type { FlowNode } from '@grevy/bpmn';
+import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { compareStoredText } from '@grevy/engine';
 import {
   documentFromEntries,
@@ -208,7 +208,7 @@ function storeResultOfCalledProcess({ instances, resources }: FoldedState, { key
 }
 
 function migrated(
-  { resources }: FoldedState,
+  { instances, resources }: FoldedState,
   element: RunningElement | undefined,
   value: Value,
   scope: RunningElement | undefined,
@@ -228,6 +228,28 @@ function migrated(
   if (scope?.instance?.interruptingElementId === sourceId)
     changeElement(scope, { interruptingElementId: value.elementId });
   renameTriggers(element, (id) => (id === sourceId ? value.elementId : id));
+  if (keepsRereadingInput(element, from, to))
+    instances.report(
+      value.processInstanceKey,
+      'migrated-loop',
+      `'${value.elementId}' began in a model that reads the input collection for each item, and was migrated to one that reads it once.`,
+    );
+}
+
+/** A migration stores an input collection only if the expression changes, while an import goes by the model (spec 30 §8.3). */
+function keepsRereadingInput(
+  body: RunningElement,
+  from: ExecutableProcess | FlowNode | undefined,
+  to: ExecutableProcess | FlowNode | undefined,
+): boolean {
+  if (from?.elementType !== 'MULTI_INSTANCE_BODY' || to?.elementType !== 'MULTI_INSTANCE_BODY') return false;
+  return (
+    body.instance?.state === 'ELEMENT_ACTIVATED' &&
+    getEntry(body, 'INPUT_COLLECTION', '') === undefined &&
+    !from.loop.readsInputOnce &&
+    to.loop.readsInputOnce &&
+    from.loop.inputCollection.text === to.loop.inputCollection.text
+  );
 }
 
 function renameTriggers(element: RunningElement, renamed: (id: string) => string): void {
