@@ -280,7 +280,9 @@ export class ExporterLoop {
       }
       await this.#exportUntilStopped();
     } catch (error) {
-      this.fail(error);
+      // A replica that stops without a quorum closes its log first. The exporter resumes at the next start.
+      if (error instanceof LogError && error.code === 'CLOSED') this.#end();
+      else this.fail(error);
     }
   }
 

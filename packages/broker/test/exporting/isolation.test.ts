@@ -1,5 +1,6 @@
+import { LogError } from '@grevy/log';
 import { RecordRefusedError } from '@grevy/exporter-api';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { inBatches, range, SimulatedExporting, singly } from './simulated-exporting.js';
 
 const HOUR_MS = 3_600_000;
@@ -147,4 +148,21 @@ test('given exporters with positions far apart, then each gets its own records i
   await exporting.pass(5000);
   expect(taken).toEqual({ far: range(291, 400), near: range(8, 400), new: range(1, 400) });
   expect(exporting.status().exported).toEqual({ TIMER: 400 });
+});
+
+test.each([
+  ['CLOSED', undefined],
+  ['IO_FAILED', 'No records.'],
+])('given a log that reports %s, then the failure of an exporter is %s', async (code, failure) => {
+  const exporting = new SimulatedExporting();
+  const next = vi.fn().mockRejectedValue(new LogError(code, 'No records.'));
+  await exporting.append(1);
+
+  await exporting.start([{ id: 'a', exporter: singly(() => undefined) }], {
+    openSource: async () => ({ next, close: async () => undefined }),
+  });
+  await exporting.pass(60_000);
+
+  expect(next).toHaveBeenCalledOnce();
+  expect(exporting.exporter('a').failure).toBe(failure);
 });
