@@ -56,14 +56,13 @@ async function brokers() {
 }
 
 /** Calls the Service over a connection that is kept alive, and never retries. */
-async function post(path: string, body: object) {
-  const content = body instanceof FormData ? new Response(body) : Response.json(body);
+async function call(method: string, path: string, content = new Response()) {
   const bytes = await content.text();
   const options = {
     socketPath: join(kubernetes.directory, 'grevy-8080.sock'),
     host: 'grevy',
     ca,
-    method: 'POST',
+    method,
     path: `/v2${path}`,
     auth: `admin:${PASSWORD}`,
     headers: Object.fromEntries(content.headers),
@@ -73,6 +72,14 @@ async function post(path: string, body: object) {
   });
   if (response.statusCode !== 200) throw new Error(await text(response));
   return JSON.parse(await text(response));
+}
+
+const post = (path: string, body: object) =>
+  call('POST', path, body instanceof FormData ? new Response(body) : Response.json(body));
+
+async function leaders() {
+  const replicas = (await call('GET', '/topology')).brokers.flatMap(({ partitions }) => partitions);
+  return replicas.filter(({ role }) => role === 'leader');
 }
 
 async function createInstance(): Promise<void> {
@@ -283,6 +290,8 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'] === 'true')('in Kubernetes', { 
     });
 
     it('restores a backup', async () => {
+      // The brokers are ready during an election, but a backup needs every leader.
+      await expect.poll(leaders, EVENTUALLY).toHaveLength(3);
       await run('kubectl exec grevy-0 -- grevy backup create 1');
       await run('kubectl exec grevy-0 -- grevy backup verify 1');
       await post('/process-instances', { processDefinitionId: 'order' });
