@@ -41,6 +41,8 @@ const GROWING = {
 
 /** A log grows by a segment at a time, and the write-ahead log of SQLite up to its next checkpoint. */
 const STEP_BYTES = { '.log': PARTITIONS * 2 ** 20, '.db-wal': 20 * 2 ** 20 };
+/** NATS compacts the Raft log of a stream at 8 MiB, or every two minutes. Its size at any one moment is chance, but has a maximum. */
+const MAX_BYTES = { 'nats/jetstream/SYS/_js_/*/msgs/*.blk': PARTITIONS * 8 * 2 ** 20 };
 
 /** By kind, the growth that is noise. A leak of one row, file or series on each working day is twice as much. */
 const NOISE: Record<string, (measure: { size: number; name: string; days: number }) => number> = {
@@ -49,7 +51,8 @@ const NOISE: Record<string, (measure: { size: number; name: string; days: number
   files: ({ days }) => days / 2,
   series: ({ days }) => days / 2,
   'entity-bytes': ({ size }) => size / 10 + 500,
-  bytes: ({ size, name }) => STEP_BYTES[extname(name)] ?? size / 4 + 500_000,
+  bytes: ({ size, name }) =>
+    name in MAX_BYTES ? MAX_BYTES[name] - size : (STEP_BYTES[extname(name)] ?? size / 4 + 500_000),
   // A heap has the growing tables of its partitions, and caches that take more than half a year to fill. The largest are bounded by
   // MAX_REMEMBERED_CHAINS, MAX_CACHED_ROWS, MAX_CACHED_BATCH_OPERATIONS and MAX_SEEN_WORKERS.
   heap: () => 2_000_000,
