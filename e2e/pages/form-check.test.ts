@@ -231,6 +231,33 @@ describe.skipIf(CHROMIUM === undefined)('the page and the server', { timeout: 60
       },
     ],
     [
+      'a choice among computed options',
+      '{"sizes":["a","b"],"size":"b"}',
+      {
+        components: [
+          computed('sizes', '=["a", "b"]'),
+          field('radio', 'size', { valuesExpression: '=sizes' }),
+        ],
+        variables: { sizes: ['a'], size: 'b' },
+      },
+    ],
+    [
+      'no outdated choice',
+      '{"size":null}',
+      { components: [field('radio', 'size', { valuesExpression: '=["a"]' })], variables: { size: 'b' } },
+    ],
+    [
+      'nothing for a choice that a computed field locks',
+      '{"lock":true}',
+      {
+        components: [
+          computed('lock', '=true'),
+          field('radio', 'size', { valuesExpression: '=["a"]', readonly: '=lock' }),
+        ],
+        variables: { lock: false, size: 'b' },
+      },
+    ],
+    [
       'a field that a hidden one does not lock',
       '{"n":2}',
       {

@@ -7,13 +7,14 @@ import {
 } from '@bpmn-io/form-js-viewer';
 import { texts } from '../texts/texts.js';
 import { addressOf } from './documents.js';
+import { keepingChoiceWhile } from './fields/computed-options.js';
 import { DateTimeField } from './fields/date-time-field.js';
 import { DocumentsField, FilePickerField } from './fields/document-fields.js';
 import { INVALID_ENTRY } from './fields/field.js';
 import { HtmlField } from './fields/html-field.js';
 import { NumberField } from './fields/number-field.js';
 import { SelectField, TagListField } from './fields/option-fields.js';
-import { inheritingReadOnly } from './fields/read-only-fields.js';
+import { type Field, inheritingReadOnly } from './fields/read-only-fields.js';
 import { rootFieldOf } from './fields/root-field.js';
 import { FormFailure } from './form-failure.js';
 import { namesIn } from './form-feel.js';
@@ -66,20 +67,21 @@ export function servicesOf(schema: Component, people: People): object {
  * Registers Grevy's fields, and teaches the validator their values.
  * @param onFailure is told when drawing the form fails
  * @param readOnlyIds gets the instances of fields that are read-only
+ * @param isOpening whether the computed fields have yet to get their first values
  */
 export function replaceFields(
   form: Form,
   onFailure: (error: unknown) => void,
   readOnlyIds: Set<string>,
+  isOpening: () => boolean,
 ): void {
   const fields = form.get<FormFields>('formFields');
   for (const [type, field] of Object.entries({ ...FIELDS, default: rootFieldOf(onFailure) }))
     fields.register(type, field);
+  for (const type of ['radio', 'checklist', 'select', 'taglist'])
+    fields.register(type, keepingChoiceWhile(isOpening, fields.get(type) as Field));
   for (const type of [...FIELD_TYPES, 'group', 'dynamiclist'])
-    fields.register(
-      type,
-      inheritingReadOnly(fields.get(type) as Parameters<typeof inheritingReadOnly>[0], readOnlyIds),
-    );
+    fields.register(type, inheritingReadOnly(fields.get(type) as Field, readOnlyIds));
   const validator = form.get<Validator>('validator');
   const validate = validator.validateFieldInstance.bind(validator);
   validator.validateFieldInstance = (field, value) => {

@@ -73,6 +73,8 @@ export class FormViewer {
   readonly #closed = new AbortController();
   #initial: Data = {};
   #isCollecting = false;
+  /** Resolves when the computed fields have their first values. */
+  #opened = Promise.resolve();
 
   /** @throws Error for a missing schema, and for a schema or a variable that is no JSON */
   constructor(
@@ -105,7 +107,8 @@ export class FormViewer {
     draft: Draft | undefined,
     { onEdit, onChange, onSubmit, onInvalidExpression, onFailure }: FormListeners,
   ): Promise<void> {
-    replaceFields(this.#form, onFailure, this.#readOnlyIds);
+    let isOpening = true;
+    replaceFields(this.#form, onFailure, this.#readOnlyIds, () => isOpening);
     this.#form.on('error', ({ error }: { error: Error }) => onInvalidExpression(error.message));
     const { data, documents } = formInputOf(this.#schema, this.#original);
     const files = this.#files;
@@ -116,6 +119,10 @@ export class FormViewer {
     this.#initial = this.#form._getState().initialData ?? {};
     if (draft !== undefined) imported.push(this.#form.importSchema(this.#schema, { ...data, ...draft.data }));
     await Promise.all(imported);
+    this.#opened = this.#untilComputed().then(() => {
+      isOpening = false;
+      if (!this.#closed.signal.aborted) this.#form._setState({});
+    });
     this.#followEdits(onEdit);
     // Hidden fields are known only after the form is drawn.
     const report = () =>
@@ -285,6 +292,11 @@ export class FormViewer {
   async #settle(): Promise<void> {
     const focused = document.activeElement;
     if (focused instanceof HTMLElement && this.container.contains(focused)) focused.blur();
+    await this.#opened;
+    await this.#untilComputed();
+  }
+
+  async #untilComputed(): Promise<void> {
     const frames = MAX_SETTLING_FRAMES + computingRoundsOf(this.#schema);
     for (let frame = 0; frame < frames; frame += 1) {
       const { data } = this.#form._getState();

@@ -3,7 +3,7 @@ import type { ComponentChild } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { NamedPerson } from '../named-people.js';
 
-interface Props {
+export interface Props {
   readonly field: { readonly type: string; readonly person?: NamedPerson };
   readonly value: unknown;
   readonly onChange: (update: object) => void;
@@ -14,7 +14,7 @@ interface Props {
   readonly isInReadOnlyGroup?: boolean;
 }
 
-interface Field {
+export interface Field {
   (props: Props): ComponentChild;
   readonly config: object;
 }
