@@ -1,6 +1,6 @@
 // A killed process leaves its writes in the page cache, so only a power cut shows whether they were synced.
 // GREVY_POWER_CUTS and GREVY_CLUSTER_POWER_CUTS say how many there are. Aimed and random moments take turns.
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -13,7 +13,7 @@ import { startServer, type RunningServer } from '@grevy/test-support/server/runn
 import { AcknowledgedWork, managementOf, WAIT } from './acknowledged-work.js';
 
 const CUTS = Number(process.env['GREVY_POWER_CUTS'] ?? 7);
-const CLUSTER_CUTS = Number(process.env['GREVY_CLUSTER_POWER_CUTS'] ?? 1);
+const CLUSTER_CUTS = Number(process.env['GREVY_CLUSTER_POWER_CUTS'] ?? 3);
 const TIMEOUT_PER_CUT_MS = 180_000;
 /** A replica would repair such a loss from the others, and so hide it. */
 const REPAIR = /has missed records|is incomplete|was damaged|checkpoint of partition \d+ is damaged/;
@@ -45,11 +45,17 @@ const settings = (backups: LoopDisk) => ({
 });
 
 /** Signals fill the log, but not SQLite's write-ahead log, which would be synced once it is large. */
-async function fillAndCheckpoint(servers: readonly RunningServer[]): Promise<void> {
+async function fill(server: RunningServer): Promise<void> {
   const body = { signalName: 'fill', variables: { text: 'x'.repeat(300_000) } };
-  await send(servers[0], 'POST', '/signals/broadcast', { body });
+  await send(server, 'POST', '/signals/broadcast', { body });
+}
+
+async function checkpoint(servers: readonly RunningServer[]): Promise<void> {
   for (const server of servers) await managementOf(server).post('/actuator/partitions/takeSnapshot');
 }
+
+const fillAndCheckpoint = (servers: readonly RunningServer[]) =>
+  fill(servers[0]).then(() => checkpoint(servers));
 
 async function expectRestored(backups: LoopDisk, backupId: number, work: AcknowledgedWork): Promise<void> {
   // The next cut can undo the removal of this directory, so every restore has its own.
@@ -104,7 +110,7 @@ async function cutRepeatedly(
     ]);
     await delay(Math.random() * 1_200);
   };
-  const moments = [afterCompaction, afterBackup, duringErasure, ...installation.moments].flatMap((aimed) => [
+  const moments = [afterCompaction, ...installation.moments, afterBackup, duringErasure].flatMap((aimed) => [
     aimed,
     atRandom,
   ]);
@@ -116,7 +122,7 @@ async function cutRepeatedly(
     await installation.cutPower();
     backups.cutPower();
     await load;
-    await installation.start();
+    await vi.waitUntil(installation.start, { timeout: TIMEOUT_PER_CUT_MS });
     await work.expectWhole(servers()[0]);
     for (const server of servers()) expect(server.output(), `cut ${cut}, ${moment.name}`).not.toMatch(REPAIR);
     if (moment === afterBackup) await expectRestored(backups, backupId, backedUp);
@@ -193,6 +199,25 @@ test.skipIf(!HAS_LOOP_DEVICE || NATS_SERVER === undefined)(
       await expect.poll(broker.output, WAIT).toMatch(/starts from a snapshot[^]*was fetched/);
       await expect.poll(async () => (await managementOf(broker).get('/health')).status, WAIT).toBe(204);
     };
+    const blocks = join(disks[0].path, 'nats/jetstream/GREVY/streams/grevy_zeebe-cluster_log_1/msgs');
+    const blockIndexes = () => readdirSync(blocks).flatMap((name) => Number.parseInt(name, 10) || []);
+    const newestBlock = () => Math.max(...blockIndexes());
+    const fillUntil = (isDone: () => boolean) =>
+      vi.waitUntil(() => fill(cluster.broker(0)).then(isDone), WAIT);
+    /** NATS syncs the log for a Raft snapshot, at a shutdown and after 8 MB. A compaction can delete all that it has synced. */
+    const afterBlockDeletion = async () => {
+      await fillUntil(() => statSync(join(blocks, `${newestBlock()}.blk`)).size > 3_000_000);
+      await Promise.all(nodeIds.map((nodeId) => cluster.stopBroker(nodeId)));
+      await start();
+      const synced = newestBlock();
+      await fillUntil(() => newestBlock() > synced);
+      await fill(cluster.broker(0));
+      await expect
+        .poll(() => checkpoint(installation.servers()).then(blockIndexes), WAIT)
+        .not.toContain(synced);
+      // The sync of the Raft log makes the deletion durable.
+      await fill(cluster.broker(0));
+    };
     const installation: Installation = {
       servers: () => nodeIds.map((nodeId) => cluster.broker(nodeId)),
       logExtent: () => cluster.logOf(0, 1),
@@ -206,7 +231,7 @@ test.skipIf(!HAS_LOOP_DEVICE || NATS_SERVER === undefined)(
         for (const disk of disks) disk.cutPower();
       },
       start,
-      moments: [afterTransfers],
+      moments: [afterBlockDeletion, afterTransfers],
     };
 
     await cutRepeatedly(installation, backups, CLUSTER_CUTS);

@@ -1,6 +1,6 @@
 /** Which files of a `nats-server` belong to which replica. Paths are relative to the server's directory. */
 import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';
 
 /** The Raft group in which JetStream stores which streams exist. It counts as a replica without a stream. */
@@ -16,7 +16,7 @@ export interface ReplicaFiles {
 }
 
 export async function listReplicas(directory: string): Promise<readonly ReplicaFiles[]> {
-  const groupsOf = new Map((await namesIn(directory, STREAMS)).map((name): [string, string[]] => [name, []]));
+  const groupsOf = new Map((await streamNames(directory)).map((name): [string, string[]] => [name, []]));
   for (const group of await namesIn(directory, GROUPS)) {
     const path = join(GROUPS, group);
     const name =
@@ -25,6 +25,14 @@ export async function listReplicas(directory: string): Promise<readonly ReplicaF
   }
   // The server hides a directory behind a dot before it deletes it.
   return [...groupsOf].filter(([name]) => !name.startsWith('.')).map(([name, groups]) => ({ name, groups }));
+}
+
+export function streamNames(directory: string): Promise<readonly string[]> {
+  return namesIn(directory, STREAMS);
+}
+
+export function blockIndexOf(block: string): number {
+  return Number.parseInt(basename(block), 10);
 }
 
 export function streamDirectory(name: string): string {

@@ -4,7 +4,14 @@ import { basename, dirname, join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';
 import { SCRUB_SLICE_BYTES } from '../limits.js';
 import { isIntactSnapshot, lastSequenceIn, MessageBlock } from './file-formats.js';
-import { directoriesOf, filesOf, ignoreMissing, META_GROUP, streamDirectory } from './replica-files.js';
+import {
+  blockIndexOf,
+  directoriesOf,
+  filesOf,
+  ignoreMissing,
+  META_GROUP,
+  streamDirectory,
+} from './replica-files.js';
 import { changedFiles, type ListedReplica } from './shutdown-manifest.js';
 
 export interface VerifyOptions {
@@ -53,14 +60,14 @@ export async function verifyReplica(replica: ListedReplica, options: VerifyOptio
     // The server syncs a replicated stream only for a snapshot. After a crash, it replays the rest from the Raft log.
     const isReplayed = isStream && replica.groups.length > 0 && !isRecovered;
     let last = 0;
-    for (const file of blocks.sort((a, b) => indexOf(a) - indexOf(b))) {
+    for (const file of blocks.sort((a, b) => blockIndexOf(a) - blockIndexOf(b))) {
       if (isOverBudget() && !blocks.slice(-2).includes(file)) {
         isComplete = false;
         continue;
       }
       const bytes = await read(file);
       if (bytes === undefined) continue;
-      const block = new MessageBlock(bytes, basename(owner), indexOf(file));
+      const block = new MessageBlock(bytes, basename(owner), blockIndexOf(file));
       const intact = await intactPrefixOf(block, options.pause, isStream ? options.onMessage : undefined);
       last = Math.max(last, intact.lastSequence);
       if (intact.length === bytes.length) continue;
@@ -101,8 +108,4 @@ async function intactPrefixOf(
 
 function ownerOf(file: string): string {
   return dirname(dirname(file));
-}
-
-function indexOf(block: string): number {
-  return Number.parseInt(basename(block), 10);
 }

@@ -10,6 +10,7 @@ import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
 import { otherSettingsMessage } from '../bootstrap-configuration.js';
 import { ReplicatedConfiguration } from '../configuration/replicated-configuration.js';
+import { BlockSync } from '../integrity/block-sync.js';
 import type { StoreReport } from '../integrity/damaged-replicas.js';
 import { ReplicaPeers } from '../integrity/replica-peers.js';
 import { ReplicaRepair } from '../integrity/replica-repair.js';
@@ -108,6 +109,7 @@ export async function startOwnNats(
   const peers = new ReplicaPeers(nodeId, channel, known);
   const scrubber = new ReplicaScrubber(store, server, system, peers);
   scrubber.start(waiting);
+  new BlockSync(store, waiting).start();
   const catchUp: CatchUp = new CatchUp(scrubber, runtime, onWaiting);
   const configuration = new ReplicatedConfiguration(known, connection, settings);
   const follower = new ServerRoleFollower({ nodeId, configuration, server, system, waiting });

@@ -1,0 +1,103 @@
+/**
+ * Syncs the newest block of a stream when the block gets its first message, and when another block is deleted (ADR 267).
+ * A purge of `nats-server` can delete all blocks that the server has synced. After a power cut, the stream would then end
+ * before its Raft snapshot, and every replica would wait for a leader to catch up from.
+ */
+import { type FSWatcher, watch } from 'node:fs';
+import { open, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { systemErrorCode } from '@grevy/log';
+import type { WaitingOptions } from '../jetstream/until-answered.js';
+import { SERVER_CHECK_PERIOD_MS } from '../limits.js';
+import { repeatUntilClosed } from '../nats/repeat-until-closed.js';
+import { blockIndexOf, ignoreMissing, namesIn, streamDirectory, streamNames } from './replica-files.js';
+import type { StreamStore } from './stream-store.js';
+
+interface WatchedStream {
+  readonly name: string;
+  readonly folder: string;
+  /** Changes when the folder is replaced, which ends its events. */
+  readonly identity: string;
+  watcher: FSWatcher | undefined;
+  /** The newest block, once its first message is synced. */
+  syncedBlock: string | undefined;
+}
+
+export class BlockSync {
+  readonly #streams = new Map<string, WatchedStream>();
+  readonly #due = new Set<WatchedStream>();
+  #isSyncing = false;
+
+  constructor(
+    private readonly store: Pick<StreamStore, 'directory' | 'damaged'>,
+    private readonly waiting: WaitingOptions,
+  ) {}
+
+  start(): void {
+    repeatUntilClosed(SERVER_CHECK_PERIOD_MS, this.waiting, () => this.#watchStreams());
+  }
+
+  /** A folder that cannot be watched is synced by each of these passes instead. */
+  async #watchStreams(): Promise<void> {
+    const { directory } = this.store;
+    for (const name of new Set([...this.#streams.keys(), ...(await streamNames(directory))])) {
+      const folder = join(directory, streamDirectory(name), 'msgs');
+      const stats = await stat(folder).catch(ignoreMissing);
+      const identity = stats && `${stats.ino} ${stats.birthtimeMs}`;
+      const known = this.#streams.get(name);
+      if (known?.watcher !== undefined && known.identity === identity) continue;
+      known?.watcher?.close();
+      this.#streams.delete(name);
+      if (identity === undefined) continue;
+      const stream: WatchedStream = { name, folder, identity, watcher: undefined, syncedBlock: undefined };
+      stream.watcher = this.#watch(stream);
+      this.#streams.set(name, stream);
+      void this.#sync(stream);
+    }
+  }
+
+  #watch(stream: WatchedStream): FSWatcher | undefined {
+    // Windows would not let the server rename the parent of a watched folder.
+    if (process.platform === 'win32') return undefined;
+    try {
+      return watch(stream.folder, { persistent: false, signal: this.waiting.closed }, (event, file) => {
+        const isAppend = event === 'change' && file === stream.syncedBlock;
+        if (!isAppend && file?.endsWith('.blk') !== false) void this.#sync(stream);
+      }).on('error', () => (stream.watcher = undefined));
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** One stream at a time, so that a hanging disk cannot occupy the whole thread pool. */
+  async #sync(requested: WatchedStream): Promise<void> {
+    this.#due.add(requested);
+    if (this.#isSyncing) return;
+    this.#isSyncing = true;
+    for (const stream of this.#due) {
+      this.#due.delete(stream);
+      // After a failure, the next append leads to another attempt.
+      stream.syncedBlock = await this.#syncNewestBlock(stream).catch(() => undefined);
+    }
+    this.#isSyncing = false;
+  }
+
+  async #syncNewestBlock({ name, folder }: WatchedStream): Promise<string | undefined> {
+    const blocks = (await namesIn(folder)).filter((file) => file.endsWith('.blk'));
+    const [newest] = blocks.sort((a, b) => blockIndexOf(b) - blockIndexOf(a));
+    if (newest === undefined) return undefined;
+    const file = await open(join(folder, newest), 'r+');
+    try {
+      if ((await file.stat()).size === 0) return undefined;
+      await file.datasync();
+      return newest;
+    } catch (error) {
+      // The kernel may report a failed write only once, so the server cannot be relied on to notice it.
+      if (systemErrorCode(error) === 'EIO')
+        await this.store.damaged.add(name, `${newest} could not be synced`);
+      throw error;
+    } finally {
+      await file.close();
+    }
+  }
+}
