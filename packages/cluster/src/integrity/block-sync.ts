@@ -35,6 +35,9 @@ export class BlockSync {
 
   start(): void {
     repeatUntilClosed(SERVER_CHECK_PERIOD_MS, this.waiting, () => this.#watchStreams());
+    this.waiting.closed.addEventListener('abort', () =>
+      this.#streams.forEach(({ watcher }) => watcher?.close()),
+    );
   }
 
   /** A folder that cannot be watched is synced by each of these passes instead. */
@@ -48,7 +51,7 @@ export class BlockSync {
       if (known?.watcher !== undefined && known.identity === identity) continue;
       known?.watcher?.close();
       this.#streams.delete(name);
-      if (identity === undefined) continue;
+      if (identity === undefined || this.waiting.closed.aborted) continue;
       const stream: WatchedStream = { name, folder, identity, watcher: undefined, syncedBlock: undefined };
       stream.watcher = this.#watch(stream);
       this.#streams.set(name, stream);
@@ -60,7 +63,7 @@ export class BlockSync {
     // Windows would not let the server rename the parent of a watched folder.
     if (process.platform === 'win32') return undefined;
     try {
-      return watch(stream.folder, { persistent: false, signal: this.waiting.closed }, (event, file) => {
+      return watch(stream.folder, { persistent: false }, (event, file) => {
         const isAppend = event === 'change' && file === stream.syncedBlock;
         if (!isAppend && file?.endsWith('.blk') !== false) void this.#sync(stream);
       }).on('error', () => (stream.watcher = undefined));
