@@ -18,12 +18,12 @@ export const CLUSTER_VARIABLES: Entity = {
     return groupsOf(events, ({ value }) => [value.name, value.tenantId])
       .map(lastOf)
       .filter(({ intent }) => intent !== 'DELETED')
-      .map(({ value: { name, value, scope, tenantId, metadata } }) => ({
+      .map(({ value: { name, value, scope, tenantId, kind, metadata } }) => ({
         ...valueFields(value),
         name,
         scope,
         tenantId: textOrNull(tenantId),
-        kind: 'JSON',
+        kind,
         metadata: JSON.parse(metadata) as Json,
       }));
   },
