@@ -209,6 +209,9 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
       };
       await expect.poll(inHistory, { timeout: 60_000 }).toBe(ended.size);
       await expectEqualHistories(cluster, replicas);
+      // No fault damages a file, so every repair would follow a false alarm.
+      for (const nodeId of cluster.running)
+        expect((await cluster.wholeOutput(nodeId)).match(/.*replica of \S+ is damaged.*/g)).toBeNull();
       await clients.close();
       calls.close();
       history.end();

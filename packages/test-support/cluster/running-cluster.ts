@@ -167,6 +167,12 @@ export class RunningCluster {
     return broker;
   }
 
+  /** The output of a running broker, and that of its earlier processes. */
+  async wholeOutput(nodeId: number): Promise<string> {
+    const file = this.#outputFileOf(nodeId);
+    return (existsSync(file) ? await readFile(file, 'utf8') : '') + this.broker(nodeId).output();
+  }
+
   /** `kill -9` of the broker; with its `nats-server`, as when the machine is lost. */
   async kill(nodeId: number, { withServer }: { readonly withServer: boolean }): Promise<void> {
     await this.#end(nodeId, 'SIGKILL');
@@ -218,7 +224,7 @@ export class RunningCluster {
     const broker = this.broker(nodeId);
     this.#brokers[nodeId] = undefined;
     const exitCode = await broker.stop(signal);
-    await appendFile(join(this.directory, `broker-${nodeId}.log`), broker.output());
+    await appendFile(this.#outputFileOf(nodeId), broker.output());
     return exitCode;
   }
 
@@ -252,6 +258,10 @@ export class RunningCluster {
       ...env,
       ...envOf?.(nodeId, this.directory),
     };
+  }
+
+  #outputFileOf(nodeId: number): string {
+    return join(this.directory, `broker-${nodeId}.log`);
   }
 
   #dataOf(nodeId: number): string {

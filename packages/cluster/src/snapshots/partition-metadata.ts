@@ -39,7 +39,10 @@ export class JetStreamPartitionMetadata implements PartitionMetadata {
 
   async write(name: string, bytes: Uint8Array): Promise<void> {
     const subject = `${this.subject}.${name}`;
-    readAnswer((await this.connection.request(subject, bytes, { timeout: REQUEST_TIMEOUT_MS })).data);
-    await requestJetStream(this.connection, `STREAM.PURGE.${this.stream}`, { filter: subject, keep: 1 });
+    const { data } = await this.connection.request(subject, bytes, { timeout: REQUEST_TIMEOUT_MS });
+    const seq = Number(readAnswer(data)['seq']);
+    // NATS skips a purge with `keep` when it replays its Raft log, and the other replicas would then look damaged (ADR 267).
+    if (seq > 1)
+      await requestJetStream(this.connection, `STREAM.PURGE.${this.stream}`, { filter: subject, seq });
   }
 }
