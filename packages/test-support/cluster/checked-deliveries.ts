@@ -7,6 +7,8 @@ import type { ExportedNotes } from './exported-notes.js';
 /** For each partition, so that most of them have their subscription on another one. */
 const LISTENERS_PER_PARTITION = 2;
 const PAUSE_MS = 200;
+/** Messages with one correlation key take turns, so a long run ends with a backlog. It counts as stuck after this time. */
+const MAX_STANDSTILL_MS = 90_000;
 const DAY_MS = 86_400_000;
 
 export class CheckedDeliveries {
@@ -55,17 +57,27 @@ export class CheckedDeliveries {
     this.#isEnding = true;
     await this.#sending;
     await this.#client.close();
-    const missing = async () => {
-      const { deliveries } = await notes();
-      return this.#expected.filter((delivery) => !deliveries.has(delivery));
-    };
-    await expect.poll(missing, { timeout: 90_000, interval: 1000 }).toEqual([]);
-    const { deliveries } = await notes();
+    const deliveries = await this.#untilDelivered(notes);
     const exact =
       this.#firstExact === undefined ? [...deliveries.keys()] : this.#expected.slice(this.#firstExact);
     expect(exact.filter((delivery) => deliveries.get(delivery) !== 1)).toEqual([]);
     for (const kind of ['message', 'signal']) {
       expect(this.#expected.filter((delivery) => delivery.startsWith(kind)).length).toBeGreaterThan(3);
+    }
+  }
+
+  async #untilDelivered(notes: () => Promise<ExportedNotes>): Promise<ExportedNotes['deliveries']> {
+    let progress = { missingCount: Infinity, atMs: 0 };
+    for (;;) {
+      const startMs = Date.now();
+      const { deliveries } = await notes();
+      const missing = this.#expected.filter((delivery) => !deliveries.has(delivery));
+      if (missing.length === 0) return deliveries;
+      if (missing.length < progress.missingCount) progress = { missingCount: missing.length, atMs: startMs };
+      else if (startMs - progress.atMs > MAX_STANDSTILL_MS)
+        expect.fail(`${missing.length} deliveries are missing, such as ${missing.slice(0, 5).join(', ')}`);
+      // Reading the notes blocks this process, and with it the relays between the brokers.
+      await delay(1000 + 10 * (Date.now() - startMs));
     }
   }
 
