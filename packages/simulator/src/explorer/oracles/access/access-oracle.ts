@@ -6,7 +6,16 @@ import { Directory } from './directory.js';
 import { checkItemsShown, checkTenantsShown } from './disclosure.js';
 import { checkEffects, commandsOfCaller } from './effects.js';
 import { Entities } from './entities.js';
-import { fieldsOf, isDenial, isUnauthenticated, keysIn, listOf, objectOf, textOf } from './exchange.js';
+import {
+  fieldsOf,
+  isAccepted,
+  isDenial,
+  isUnauthenticated,
+  keysIn,
+  listOf,
+  objectOf,
+  textOf,
+} from './exchange.js';
 import { checkLooksUnknown } from './hidden-keys.js';
 import { checkNarrowed, NARROWED_SEARCHES } from './narrowed-searches.js';
 import { anyOf, drawProbe } from './probes.js';
@@ -53,8 +62,8 @@ class AccessOracle implements Oracle {
     const countsAllRights =
       request.operation in READ_RULES ||
       isOfTaskList(request, { ...context, product: this.#product, directory: this.#directory });
-    // If that is undecided, a success is judged by all rights, and a denial by the unlimited ones.
-    const counted = (countsAllRights ?? response.isSuccess) ? rights : unlimited;
+    // If that is undecided, an accepted request is judged by all rights, and a denial by the unlimited ones.
+    const counted = (countsAllRights ?? isAccepted(response)) ? rights : unlimited;
     const verdict = rule({ ...context, rights: counted });
     checkEffects(exchange, counted, this.#entities);
     checkResultOfInstance(exchange, unlimited);

@@ -16,6 +16,11 @@ export function isDenial({ status }: Response): boolean {
   return status === 403 || status === 'PERMISSION_DENIED';
 }
 
+/** A change that waits for a listener times out, but has begun. */
+export function isAccepted({ isSuccess, status }: Response): boolean {
+  return isSuccess || status === 504 || status === 'DEADLINE_EXCEEDED';
+}
+
 /** The audit log and the command log repeat the key that a rejected request has named, in the tenant of its caller. */
 export function rejectedAttemptsIn({ body }: Response): readonly JsonObject[] {
   return objectsIn(body).filter(({ result }) => result === 'FAIL' || result === 'REJECTED');
