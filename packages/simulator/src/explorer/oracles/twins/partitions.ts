@@ -25,7 +25,8 @@ export function hadChoice(outcome: Outcome): boolean {
     // Only the partition of a waiting instance rejects a signal for it (spec 32 §4.1). Every partition knows the start events.
     if (valueType === 'SIGNAL')
       return rejectionType === 'FORBIDDEN' && rejectionReason.includes("'UPDATE_PROCESS_INSTANCE'");
-    return valueType === 'MESSAGE_SUBSCRIPTION' && intent === 'CORRELATING' && hasRival(outcome, value);
+    if (valueType !== 'MESSAGE_SUBSCRIPTION' || intent !== 'CORRELATING') return false;
+    return hasRival(outcome, value) || startsAtEventSubProcess(outcome, value);
   });
 }
 
@@ -47,5 +48,23 @@ function hasRival({ product, records }: Outcome, chosen: MessageSubscriptionValu
     ({ value }) =>
       value.processInstanceKey !== chosen.processInstanceKey &&
       shared.every((field) => value[field] === chosen[field]),
+  );
+}
+
+/** Such a start instruction is an event that may overtake a buffered message, whose subscription is still opening. */
+function startsAtEventSubProcess(
+  { records }: Outcome,
+  { processInstanceKey }: MessageSubscriptionValue,
+): boolean {
+  const startedIds = records.flatMap(({ valueType, value }) =>
+    valueType === 'PROCESS_INSTANCE_CREATION' && value.processInstanceKey === processInstanceKey
+      ? value.startInstructions.map(({ elementId }) => elementId)
+      : [],
+  );
+  return records.some(
+    ({ valueType, value }) =>
+      valueType === 'PROCESS_INSTANCE' &&
+      value.bpmnElementType === 'EVENT_SUB_PROCESS' &&
+      startedIds.includes(value.elementId),
   );
 }
