@@ -41,7 +41,10 @@ const CLIENTS: Readonly<Record<string, Open | undefined>> =
 /** A client that creates instances without a pause, and has a worker that completes them. */
 class WorkingClient {
   created = 0;
+  /** The instances that were requested since `endWarmUp`. A variable marks them. */
+  counted = 0;
   readonly errors: string[] = [];
+  #isWarm = false;
   #isEnding = false;
   #work: Promise<void> = Promise.resolve();
 
@@ -65,6 +68,12 @@ class WorkingClient {
     };
   }
 
+  /** On a busy machine, the very first calls may time out, and create their instances all the same. */
+  endWarmUp(): void {
+    this.errors.length = 0;
+    this.#isWarm = true;
+  }
+
   async endCreating(): Promise<void> {
     this.#isEnding = true;
     await this.#work;
@@ -73,9 +82,10 @@ class WorkingClient {
   async #create(): Promise<void> {
     while (!this.#isEnding) {
       try {
-        const instance = { bpmnProcessId: this.name, version: -1, variables: {} };
+        const instance = { bpmnProcessId: this.name, version: -1, variables: { isCounted: this.#isWarm } };
         await this.client.call('CreateProcessInstance', instance);
         this.created += 1;
+        if (instance.variables.isCounted) this.counted += 1;
       } catch (error) {
         this.errors.push(`${new Date().toISOString()} ${this.name}: ${String(error)}`);
       }
@@ -132,8 +142,7 @@ describe.skipIf(NATS_SERVER === undefined)('a rolling restart', () => {
       clients.filter(({ created }) => created === 0).map(({ name, errors }) => [name, errors.at(-1)]);
     await expect.poll(idle, { timeout: 30_000 }).toEqual([]);
 
-    // On a busy machine a client may wait too short a time for its very first connection.
-    for (const { errors } of clients) errors.length = 0;
+    for (const client of clients) client.endWarmUp();
 
     for (const nodeId of cluster.ports.keys()) {
       expect(await cluster.stopBroker(nodeId)).toBe(0);
@@ -145,13 +154,17 @@ describe.skipIf(NATS_SERVER === undefined)('a rolling restart', () => {
     await Promise.all(clients.map((client) => client.endCreating()));
 
     expect(clients.flatMap(({ errors }) => errors)).toEqual([]);
-    for (const { name, created } of clients) {
-      const body = { filter: { state: 'COMPLETED', processDefinitionId: name }, page: { limit: 1 } };
+    const variables = [{ name: 'isCounted', value: 'true' }];
+    for (const { name, counted } of clients) {
+      const body = {
+        filter: { state: 'COMPLETED', processDefinitionId: name, variables },
+        page: { limit: 1 },
+      };
       const completed = async () => {
         const answer = await send(first, 'POST', '/process-instances/search', { body });
         return (answer.body as { readonly page?: { readonly totalItems: number } }).page?.totalItems;
       };
-      await expect.poll(completed, { timeout: 60_000, interval: 250 }).toBe(created);
+      await expect.poll(completed, { timeout: 60_000, interval: 250, message: name }).toBe(counted);
     }
     await Promise.all(stops.map((stop) => stop()));
     calls.close();
