@@ -116,3 +116,18 @@ it('gives exporters no password hash', () => {
   expect(VALUE_TYPES.USER.value.toJson(user, '8.9')).toBe('{"username":"ann","name":"","email":""}');
   expect(exported('IDENTITY_SETUP', 'INITIALIZE', {})).toBeUndefined();
 });
+
+it('stores the initial data again if a purge deletes it before it is read back', async () => {
+  const [broker, emptied] = [await startBroker(), await startBroker()];
+  onTestFinished(() => Promise.all([broker.close(), emptied.close()]));
+  const { link, identity } = gatewayOf(broker, { groups: [group('a')] });
+  let target = broker;
+  link.send.mockImplementation(async (request, timeoutMs) => {
+    const outcome = await target.bus.send(request, timeoutMs);
+    if (request.intent === 'APPLY') target = emptied;
+    return outcome;
+  });
+
+  expect((await identity.refresh()).groups).toMatchObject([{ id: 'a' }]);
+  expect(target).toBe(emptied);
+});

@@ -211,7 +211,10 @@ export class IdentityFollower implements IdentityDirectory {
     }
     // A partition that is paused or out of disk space must not lock out those who are stored already.
     if (!this.#report(outcome)) return this.#copy.isUnwritten ? undefined : [];
+    const { version } = this.#copy;
     if (!(await this.#fetch())) return undefined;
+    // A purge of several partitions deletes twice, so it may have taken the entries that were just stored.
+    if (this.#copy.isUnwritten && this.#copy.version !== version) return undefined;
     if (this.#copy.isUnwritten) this.#initialization = 'rejected';
     else this.#initialization = isUpgrading ? 'due' : 'stored';
     return [];
