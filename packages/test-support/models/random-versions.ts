@@ -13,7 +13,7 @@ const SUFFIX = '_renamed';
 
 /** What a rejection may say if the two models differ. */
 const REASONS_OF_CHANGED_MODELS =
-  /no mapping instruction defined for active|a token waits on the sequence flow|must be subscribed to|concurrent command|is mapped to an element with id '(startEvent|serviceTask|endEvent|handler)|flow scope of active|must keep its event type|already subscribed|keeps its subscription/;
+  /no mapping instruction defined for active|a token waits on the sequence flow|must be subscribed to|concurrent command|is mapped to an element with id '(startEvent|serviceTask|endEvent|handler)|flow scope of active|must keep its event type|must be mapped to a native user task|already subscribed|keeps its subscription/;
 
 export class RandomMigrations {
   /** Definitions whose models differ from the random process in more than their ids. */
