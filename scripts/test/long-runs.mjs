@@ -1,5 +1,5 @@
 // The strength of the random tests before a release. Every other command runs them with the lower counts that they have by default.
-// The files start in this order, so the two longest come first.
+// Files that run side by side start in this order, so the longest come first.
 export const LONG_RUNS = {
   'e2e/failover/chaos.test.ts': { GREVY_CHAOS_MINUTES: 60, GREVY_CHAOS_ORDERS: 20 },
   'e2e/history/simulated-year.test.ts': { GREVY_WORKING_DAYS: 365, GREVY_CLUSTER_WORKING_DAYS: 24 },
