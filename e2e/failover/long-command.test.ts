@@ -1,10 +1,12 @@
 // One command that outlasts the election timeout causes no failover (ADR 35).
 import { expect, onTestFinished, test } from 'vitest';
 import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
+import { topologyOf } from '@grevy/test-support/cluster/seen-topology';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const ALL = [0, 1, 2];
+const ELECTION = /Partition \d: leader in epoch \d+/g;
 const MODEL = `process interest
   start: startEvent
   table: scriptTask result=total script="=sum(for i in 1..rows return 1.0375 ** (i / rows))"
@@ -31,13 +33,19 @@ test.skipIf(NATS_SERVER === undefined)(
         version: -1,
         variables: JSON.stringify({ rows }),
       });
-    const linesWith = (pattern: RegExp) =>
-      ALL.flatMap((nodeId) => cluster.broker(nodeId).output().match(pattern) ?? []);
+    const startOnEach = async (rows = 1) =>
+      [await start(rows), await start(rows)]
+        .map(({ processInstanceKey }) => BigInt(processInstanceKey) >> 51n)
+        .sort();
+    const logs = () => ALL.map((nodeId) => cluster.broker(nodeId).output()).join('\n');
     await client.call('DeployResource', {
       resources: [{ name: 'interest.bpmn', content: Buffer.from(modelToXml(MODEL)) }],
     });
-    await Promise.all([start(1), start(1)]);
-    const elections = linesWith(/Partition \d: leader in epoch \d+/g);
+    // Brokers are ready before the first elections, and a first leader may still give way to the preferred one.
+    const leaders = async () => Object.fromEntries((await topologyOf(client)).leaders);
+    await expect.poll(leaders, { timeout: 60_000 }).toEqual({ 1: 0, 2: 1 });
+    await expect.poll(startOnEach, { timeout: 60_000 }).toEqual([1n, 2n]);
+    const elections = logs().match(ELECTION);
 
     const neighbours = [];
     const load = setInterval(() => {
@@ -45,15 +53,12 @@ test.skipIf(NATS_SERVER === undefined)(
       neighbours.push(client.call('PublishMessage', message).then(() => 'published', String));
     }, 500);
     onTestFinished(() => clearInterval(load));
-    const costly = [await start(1_500_000), await start(1_500_000)];
+    const busyPartitions = await startOnEach(1_500_000);
     await Promise.all([start(1), start(1)]);
     clearInterval(load);
 
-    expect(costly.map(({ processInstanceKey }) => BigInt(processInstanceKey) >> 51n).sort()).toEqual([
-      1n,
-      2n,
-    ]);
+    expect(busyPartitions).toEqual([1n, 2n]);
     expect(new Set(await Promise.all(neighbours))).toEqual(new Set(['published']));
-    expect(linesWith(/Partition \d: leader in epoch \d+/g)).toEqual(elections);
+    expect(logs().match(ELECTION), logs()).toEqual(elections);
   },
 );
