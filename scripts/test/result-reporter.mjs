@@ -7,9 +7,10 @@ const FILE_TIMEOUT_MS =
   60_000 * Number(process.env.GREVY_FILE_TIMEOUT_MINUTES || DEFAULT_FILE_TIMEOUT_MINUTES);
 
 function resultOf(test) {
-  const { state } = test.result();
+  const { state, errors } = test.result();
   const name = test.fullName;
   if (state === 'passed' && test.meta().isExpectedFailure) return { name, status: 'expected failure' };
+  if (state === 'failed') return { name, status: state, error: errors[0]?.message };
   return { name, status: state === 'pending' ? 'skipped' : state };
 }
 

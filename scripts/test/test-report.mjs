@@ -1,9 +1,10 @@
 // Judges and summarizes the results that `result-reporter.mjs` writes.
 const SLOWEST_FILES = 10;
+const MAX_ERROR_LENGTH = 300;
 
 const testsWith = (wanted, files) =>
   files.flatMap(({ path, tests }) =>
-    tests.filter(({ status }) => status === wanted).map(({ name }) => ({ path, name })),
+    tests.filter(({ status }) => status === wanted).map((test) => ({ path, ...test })),
   );
 
 /** The reasons why a job is red, besides its failed tests. */
@@ -41,10 +42,15 @@ export function slowestFiles(files) {
     .map(({ path, seconds }) => `${seconds.toFixed(0).padStart(5)} s  ${path}`);
 }
 
+/** A CI service may keep only the end of the output, so the summary repeats the error. */
+function describeFailure({ path, name, error = 'unknown error' }) {
+  return `${path} > ${name}: ${error.replace(/\s+/g, ' ').slice(0, MAX_ERROR_LENGTH)}`;
+}
+
 /** Names everything that did not pass. Each problem counts as a failed test, so the last line never looks better than the run was. */
 export function verdict(files, problems) {
   const named = (status) => testsWith(status, files).map(({ path, name }) => `${path} > ${name}`);
-  const failures = [...named('failed'), ...problems];
+  const failures = [...testsWith('failed', files).map(describeFailure), ...problems];
   const skipped = named('skipped').length;
   const lines = [
     ...files.flatMap((file) => {

@@ -39,13 +39,13 @@ test('a file that hangs is red', () => {
 });
 
 test('failed and skipped tests are named and counted', () => {
-  const source = `test('a', () => {}); test('b', () => { throw 1; }); describe.skip('c', () => test('d', () => {}));`;
+  const source = `test('a', () => {}); test('b', () => { throw new Error('no\\nleader'); }); describe.skip('c', () => test('d', () => {}));`;
 
   expect(verdictOn(source)).toEqual({
     isGreen: false,
     lines: [
       'Skipped: 1 of 3 tests of a.test.js',
-      'Failed: a.test.js > b',
+      'Failed: a.test.js > b: no leader',
       '',
       '1 passed, 1 failed, 1 skipped',
     ],
