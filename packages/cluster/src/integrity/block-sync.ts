@@ -7,6 +7,7 @@ import { type FSWatcher, watch } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
 import { SERVER_CHECK_PERIOD_MS } from '../limits.js';
 import { repeatUntilClosed } from '../nats/repeat-until-closed.js';
@@ -26,6 +27,8 @@ interface WatchedStream {
 export class BlockSync {
   readonly #streams = new Map<string, WatchedStream>();
   readonly #due = new Set<WatchedStream>();
+  /** The names of the streams whose last sync has failed. */
+  readonly #failing = new Set<string>();
   #isSyncing = false;
 
   constructor(
@@ -40,7 +43,7 @@ export class BlockSync {
     );
   }
 
-  /** A folder that cannot be watched is synced by each of these passes instead. */
+  /** Each pass also syncs the folders that cannot be watched, and retries failed syncs. */
   async #watchStreams(): Promise<void> {
     const { directory } = this.store;
     for (const name of new Set([...this.#streams.keys(), ...(await streamNames(directory))])) {
@@ -48,7 +51,7 @@ export class BlockSync {
       const stats = await stat(folder).catch(ignoreMissing);
       const identity = stats && `${stats.ino} ${stats.birthtimeMs}`;
       const known = this.#streams.get(name);
-      if (known?.watcher !== undefined && known.identity === identity) continue;
+      if (known?.watcher !== undefined && known.identity === identity && !this.#failing.has(name)) continue;
       known?.watcher?.close();
       this.#streams.delete(name);
       if (identity === undefined || this.waiting.closed.aborted) continue;
@@ -79,10 +82,22 @@ export class BlockSync {
     this.#isSyncing = true;
     for (const stream of this.#due) {
       this.#due.delete(stream);
-      // After a failure, the next append leads to another attempt.
-      stream.syncedBlock = await this.#syncNewestBlock(stream).catch(() => undefined);
+      try {
+        stream.syncedBlock = await this.#syncNewestBlock(stream).catch(ignoreMissing);
+        this.#failing.delete(stream.name);
+      } catch (error) {
+        this.#noteFailure(stream.name, error);
+      }
     }
     this.#isSyncing = false;
+  }
+
+  #noteFailure(name: string, error: unknown): void {
+    if (this.#failing.has(name)) return;
+    this.#failing.add(name);
+    this.waiting.onWaiting(
+      `The newest block of ${name} cannot be synced, and is retried: ${messageOf(error)}`,
+    );
   }
 
   async #syncNewestBlock({ name, folder }: WatchedStream): Promise<string | undefined> {
