@@ -173,6 +173,9 @@ export const ANSWER_PIECE_BYTES = 1024 * 1024;
 /** How long a broker that is there may take to answer a request. */
 export const BROKER_REQUEST_TIMEOUT_MS = 60_000;
 
+/** How often the sender of such a request checks that the broker is still handling it. */
+export const BROKER_REQUEST_PROBE_MS = 2000;
+
 /** Clocks of brokers that differ by more are worth a warning. */
 export const MAX_CLOCK_DIFFERENCE_MS = 1000;
 

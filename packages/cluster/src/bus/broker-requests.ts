@@ -4,13 +4,14 @@
  *
  *     question.<broker>.<asker>.<number>     answered with the end of the answer, behind the number of its other pieces
  *     piece.<asker>.<number>                 the pieces before it, in order: an answer may be larger than a message
+ *     pending.<broker>.<asker>.<number>      answered with whether the broker is still handling that request
  *     news                                   to whoever listens
  *     workers, workers.<asker>               a survey of the workers of all gateways, and its responses
  */
-import { partitionsInUse, type Runtime } from '@grevy/protocol';
-import type { ClusterChannel, ReceivedMessage } from '../cluster-channel.js';
+import { partitionsInUse, type Runtime, type Timer } from '@grevy/protocol';
+import type { ChannelAnswer, ClusterChannel, ReceivedMessage } from '../cluster-channel.js';
 import { ClusterError } from '../cluster-error.js';
-import { ANSWER_PIECE_BYTES, BROKER_REQUEST_TIMEOUT_MS } from '../limits.js';
+import { ANSWER_PIECE_BYTES, BROKER_REQUEST_PROBE_MS, BROKER_REQUEST_TIMEOUT_MS } from '../limits.js';
 import type { ClusterView } from './cluster-view.js';
 
 export interface BrokerRequestsOptions {
@@ -37,8 +38,10 @@ type Answering = (request: unknown) => Promise<unknown>;
 
 type NotificationSubject = 'news' | 'workers' | `workers.${string}`;
 
-interface Nobody {
-  readonly kind: 'nobody';
+/** Resolves when no response can come any more. */
+interface FailureWatch {
+  readonly promise: Promise<ChannelAnswer>;
+  readonly stop: () => void;
 }
 
 const COUNT_BYTES = 4;
@@ -105,15 +108,23 @@ export class BrokerRequests {
   answer(listener: Answering): void {
     const { channel, member } = this.#options;
     this.#listener = listener;
+    const pending = new Set<string>();
     this.#subscriptions.push(
       channel.subscribe(`question.${member}.>`, (message) => {
+        const id = requestIdOf(message);
+        pending.add(id);
         // Without an answer, the asker tries elsewhere.
-        this.#answer(message, listener).catch(() => undefined);
+        void this.#answer(message, listener)
+          .catch(() => undefined)
+          .finally(() => pending.delete(id));
       }),
+      channel.subscribe(`pending.${member}.>`, (probe) =>
+        probe.answer(encode(pending.has(requestIdOf(probe)))),
+      ),
     );
   }
 
-  /** @throws {ClusterError} UNREACHABLE when the broker is gone, or does not answer in time */
+  /** @throws {ClusterError} UNREACHABLE when the broker is gone, a message is lost, or the response is late */
   async ask(nodeId: number, request: unknown): Promise<unknown> {
     const { channel, member, view } = this.#options;
     if (nodeId === this.nodeId && this.#listener !== undefined) return this.#listener(request);
@@ -122,12 +133,12 @@ export class BrokerRequests {
     const number = String((this.#lastNumber += 1));
     const pieces: Uint8Array[] = [];
     this.#pieces.set(number, pieces);
-    const gone = this.#whenGone(nodeId, broker);
+    const id = `${broker}.${member}.${number}`;
+    const watches = [this.#whenGone(nodeId, broker), this.#whenLost(id)];
     try {
-      const subject = `question.${broker}.${member}.${number}`;
       const answer = await Promise.race([
-        channel.request(subject, encode(request), BROKER_REQUEST_TIMEOUT_MS),
-        gone.promise,
+        channel.request(`question.${id}`, encode(request), BROKER_REQUEST_TIMEOUT_MS),
+        ...watches.map(({ promise }) => promise),
       ]);
       if (answer.kind !== 'answer') {
         throw unreachable(
@@ -139,7 +150,7 @@ export class BrokerRequests {
       if (count !== pieces.length) throw unreachable(nodeId, 'a part of its response was lost');
       return decode(Buffer.concat([...pieces, answer.bytes.subarray(COUNT_BYTES)]));
     } finally {
-      gone.stop();
+      for (const { stop } of watches) stop();
       this.#pieces.delete(number);
     }
   }
@@ -178,13 +189,10 @@ export class BrokerRequests {
   }
 
   /** A broker that hangs says nothing any more; nobody waits for it longer than the topology shows it. */
-  #whenGone(
-    nodeId: number,
-    broker: string,
-  ): { readonly promise: Promise<Nobody>; readonly stop: () => void } {
+  #whenGone(nodeId: number, broker: string): FailureWatch {
     const { view } = this.#options;
     let gone: () => void = () => undefined;
-    const promise = new Promise<Nobody>((resolve) => {
+    const promise = new Promise<ChannelAnswer>((resolve) => {
       gone = () => resolve({ kind: 'nobody' });
     });
     const stop = view.onChange(() => {
@@ -192,6 +200,32 @@ export class BrokerRequests {
     });
     return { promise, stop };
   }
+
+  /**
+   * A short outage loses messages while the broker stays in the topology. Messages keep their order, so a request that is no
+   * longer pending there has no response on its way. Brokers of 1.0.0 ignore the probe, which leaves only the timeout.
+   */
+  #whenLost(id: string): FailureWatch {
+    const { channel, runtime } = this.#options;
+    let timer: Timer;
+    const promise = new Promise<ChannelAnswer>((resolve) => {
+      const probe = async (): Promise<void> => {
+        schedule();
+        const answer = await channel.request(`pending.${id}`, new Uint8Array(), BROKER_REQUEST_PROBE_MS);
+        if (answer.kind === 'answer' && decode(answer.bytes) === false)
+          resolve({ kind: 'unknown', why: 'the request or its response was lost' });
+      };
+      const schedule = (): void => {
+        timer = runtime.after(BROKER_REQUEST_PROBE_MS, () => void probe());
+      };
+      schedule();
+    });
+    return { promise, stop: () => timer.cancel() };
+  }
+}
+
+function requestIdOf({ subject }: ReceivedMessage): string {
+  return subject.slice(subject.indexOf('.') + 1);
 }
 
 function unreachable(nodeId: number, why: string): ClusterError {
