@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { BrokerRequests } from '../../packages/cluster/src/bus/broker-requests.js';
 import type { ClusterSettings } from '../../packages/cluster/src/cluster-settings.js';
 import { openConnection } from '../../packages/cluster/src/nats/connection.js';
 import { connectToExisting } from '../../packages/cluster/src/nats/existing-nats.js';
@@ -112,6 +113,31 @@ describe.skipIf(NATS_SERVER === undefined)('faults of NATS', { timeout: 90_000 }
     await nats.reload();
 
     await expect.poll(echo).toBe('answer');
+  });
+
+  test('a request fails when NATS has dropped its response, and a slow one beside it succeeds', async () => {
+    const { nats, existingNats } = await foreignNats();
+    const { cluster, output } = await leader({ existingNats });
+    const view = { members: new Map([[0, 'broker']]), onChange: () => () => undefined };
+    const [gateway, broker] = ['gateway', 'broker'].map(
+      (member) => new BrokerRequests({ member, channel: cluster.channel, view, runtime: SYSTEM_RUNTIME }),
+    );
+    const responders = [];
+    broker.answer(() => new Promise((respond) => responders.push(respond)));
+    const [slow, lost] = ['slow', 'lost'].map((request) => gateway.ask(0, request).catch(String));
+    await expect.poll(() => responders.length).toBe(2);
+
+    await nats.reload(
+      withAccount({ users: [{ ...LOGIN, permissions: { publish: { deny: ['_INBOX.>'] } } }] }),
+    );
+    await expect.poll(() => nats.logCount(/Reloaded server configuration/)).toBe(1);
+    responders[1]('found');
+    await expect.poll(output).toContain('Permissions Violation');
+    await nats.reload();
+
+    expect(await lost).toContain('the request or its response was lost');
+    responders[0]('found');
+    expect(await slow).toBe('found');
   });
 
   test('a limit of connections is named while a start waits for it', async () => {

@@ -87,18 +87,19 @@ export class SimulatedNetwork {
   ): Promise<ChannelAnswer> {
     return new Promise((resolve) => {
       const timer = sender.after(timeoutMs, () => resolve({ kind: 'unknown', why: 'no answer' }));
-      const settle = (answer: ChannelAnswer) => {
-        sender.after(this.#delayMs(), () => {
+      const settle = (answer: ChannelAnswer, delayMs: number) => {
+        sender.after(delayMs, () => {
           timer.cancel();
           resolve(answer);
         });
       };
       if (sender.isKilled) return;
       const receivers = this.#receiversOf(subject);
-      if (receivers.length === 0) settle({ kind: 'nobody' });
+      if (receivers.length === 0) settle({ kind: 'nobody' }, this.#delayMs());
       this.#deliver(sender, subject, bytes, receivers, {
         answer: (answer, receiver) => {
-          if (!this.#isCut(receiver, sender)) settle({ kind: 'answer', bytes: answer });
+          if (!this.#isCut(receiver, sender))
+            settle({ kind: 'answer', bytes: answer }, this.#arrivalInMs(receiver, sender));
         },
       });
     });
