@@ -12,6 +12,7 @@ import {
   IN_INSTANCE,
   migratesToTarget,
   needs,
+  onCase,
   onDefinition,
   onInstance,
   onKey,
@@ -180,6 +181,7 @@ export const CHANGE_RULES: Rules = {
   [`POST /grevy${INSTANCE}/erasure`]: all(
     batch('DELETE_PROCESS_INSTANCE'),
     onInstance('DELETE_PROCESS_INSTANCE'),
+    onCase('DELETE_PROCESS_INSTANCE'),
   ),
   ...each(
     all(batch('MIGRATE_PROCESS_INSTANCE'), selects(), migratesToTarget),

@@ -46,6 +46,9 @@ const SETTLING_INTENTS = ['CREATED', 'ASSIGNED', 'UPDATED', 'COMPLETED', 'CANCEL
 export class Entities {
   readonly #entities = new Map<string, StoredEntity>();
   readonly #processIdsOfInstances = new Map<Key, string>();
+  /** The instances of one case share their set of keys. */
+  readonly #cases = new Map<string, Set<string>>();
+  readonly #deletedKeys = new Set<string>();
   readonly #signalCatches = new Set<string>();
   readonly #tenantsOfBatches = new Map<string, readonly string[]>();
 
@@ -68,6 +71,15 @@ export class Entities {
     );
   }
 
+  /** The root of an instance, and all instances that the root has called directly or indirectly. */
+  caseOf(key: string): { readonly instances: readonly Entity[]; readonly hasDeletions: boolean } {
+    const keys = [...(this.#cases.get(key) ?? [])];
+    return {
+      instances: keys.flatMap((member) => this.get(member) ?? []),
+      hasDeletions: keys.some((member) => this.#deletedKeys.has(member)),
+    };
+  }
+
   /** The tenants that the creator of a batch operation had. */
   tenantsOfBatch(key: Key | string): readonly string[] | undefined {
     return this.#tenantsOfBatches.get(textOf(key));
@@ -83,7 +95,10 @@ export class Entities {
       case 'PROCESS_INSTANCE': {
         const { processInstanceKey, bpmnProcessId, startedBy } = event.value;
         const isInstance = key === processInstanceKey;
-        if (isInstance) this.#processIdsOfInstances.set(key, bpmnProcessId);
+        if (isInstance) {
+          this.#processIdsOfInstances.set(key, bpmnProcessId);
+          this.#addToCase(key, event.value.parentProcessInstanceKey);
+        }
         return this.#addToInstance(key, isInstance ? 'instance' : 'part of instance', event.value, {
           startedBy,
         });
@@ -138,8 +153,16 @@ export class Entities {
       case 'BATCH_OPERATION_CREATION':
         this.#tenantsOfBatches.set(keyToText(event.value.batchOperationKey), event.value.tenantIds);
         return;
+      case 'HISTORY_DELETION':
+        this.#deletedKeys.add(keyToText(event.value.resourceKey));
+        return;
       default:
     }
+  }
+
+  #addToCase(key: Key, callerKey: Key): void {
+    const members = this.#cases.get(textOf(key)) ?? this.#cases.get(textOf(callerKey)) ?? new Set();
+    this.#cases.set(textOf(key), members.add(textOf(key)));
   }
 
   #addEvent(key: Key, value: OfInstance & { readonly processDefinitionKey: Key }): void {

@@ -95,6 +95,15 @@ export function onInstance(permission: string): Rule {
   return onKey('processInstanceKey', ['instance'], onProcess(permission));
 }
 
+/** A deletion may have removed the forbidden instance from the case, or the link to that instance. */
+export function onCase(permission: string): Rule {
+  return ({ rights, entities, fields }) => {
+    const { instances, hasDeletions } = entities.caseOf(textOf(fields['processInstanceKey']));
+    if (instances.every((instance) => onProcess(permission)(instance, rights))) return true;
+    return hasDeletions ? undefined : false;
+  };
+}
+
 export function onDefinition(permission: string, field = 'processDefinitionKey'): Rule {
   return onKey(field, ['process'], onProcess(permission));
 }
