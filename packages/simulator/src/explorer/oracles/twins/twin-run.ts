@@ -19,6 +19,8 @@ export interface Variation {
 const KEY_OR_TOKEN = /\w{16,}(-\w+-\w+)?/g;
 const TWIN_SEED = 1;
 const LISTED_DIFFERENCES = 6;
+/** The key of an audit entry is a position in the log, which has no counterpart in the twin. */
+const READ_BY_POSITION = 'GET /audit-logs/{auditLogKey}';
 
 export class TwinRun implements Oracle {
   readonly #original: Outcome;
@@ -53,12 +55,12 @@ export class TwinRun implements Oracle {
         .map((fact) => `+ ${fact}`)
         .slice(0, LISTED_DIFFERENCES),
     ];
-    if (response?.isSuccess !== twinResponse?.isSuccess)
+    const cause = action.kind === 'call' ? action.request.operation : action.kind;
+    if (cause !== READ_BY_POSITION && response?.isSuccess !== twinResponse?.isSuccess)
       differences.push(`- ${JSON.stringify(response)}`, `+ ${JSON.stringify(twinResponse)}`);
     if (differences.length === 0) return;
     this.#hasEnded = true;
     if ([original, twin].some((outcome) => this.variation.hadChoice(outcome))) return;
-    const cause = action.kind === 'call' ? action.request.operation : action.kind;
     throw new Violation(
       `${this.variation.rule}, after ${cause}`,
       `the twin (+) differs\n${differences.join('\n')}`,
