@@ -39,7 +39,7 @@ type Answering = (request: unknown) => Promise<unknown>;
 type NotificationSubject = 'news' | 'workers' | `workers.${string}`;
 
 /** Resolves when no response can come any more. */
-interface FailureWatch {
+interface FailureDetector {
   readonly promise: Promise<ChannelAnswer>;
   readonly stop: () => void;
 }
@@ -134,11 +134,11 @@ export class BrokerRequests {
     const pieces: Uint8Array[] = [];
     this.#pieces.set(number, pieces);
     const id = `${broker}.${member}.${number}`;
-    const watches = [this.#whenGone(nodeId, broker), this.#whenLost(id)];
+    const detectors = [this.#whenGone(nodeId, broker), this.#whenLost(id)];
     try {
       const answer = await Promise.race([
         channel.request(`question.${id}`, encode(request), BROKER_REQUEST_TIMEOUT_MS),
-        ...watches.map(({ promise }) => promise),
+        ...detectors.map(({ promise }) => promise),
       ]);
       if (answer.kind !== 'answer') {
         throw unreachable(
@@ -150,7 +150,7 @@ export class BrokerRequests {
       if (count !== pieces.length) throw unreachable(nodeId, 'a part of its response was lost');
       return decode(Buffer.concat([...pieces, answer.bytes.subarray(COUNT_BYTES)]));
     } finally {
-      for (const { stop } of watches) stop();
+      for (const { stop } of detectors) stop();
       this.#pieces.delete(number);
     }
   }
@@ -189,7 +189,7 @@ export class BrokerRequests {
   }
 
   /** A broker that hangs says nothing any more; nobody waits for it longer than the topology shows it. */
-  #whenGone(nodeId: number, broker: string): FailureWatch {
+  #whenGone(nodeId: number, broker: string): FailureDetector {
     const { view } = this.#options;
     let gone: () => void = () => undefined;
     const promise = new Promise<ChannelAnswer>((resolve) => {
@@ -205,7 +205,7 @@ export class BrokerRequests {
    * A short outage loses messages while the broker stays in the topology. Messages keep their order, so a request that is no
    * longer pending there has no response on its way. Brokers of 1.0.0 ignore the probe, which leaves only the timeout.
    */
-  #whenLost(id: string): FailureWatch {
+  #whenLost(id: string): FailureDetector {
     const { channel, runtime } = this.#options;
     let timer: Timer;
     const promise = new Promise<ChannelAnswer>((resolve) => {
