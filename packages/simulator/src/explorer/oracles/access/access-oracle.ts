@@ -6,6 +6,7 @@ import { Directory } from './directory.js';
 import { checkItemsShown, checkTenantsShown } from './disclosure.js';
 import { checkEffects, commandsOfCaller } from './effects.js';
 import { Entities } from './entities.js';
+import { isDeniedForDocuments } from './erased-documents.js';
 import {
   fieldsOf,
   isAccepted,
@@ -71,7 +72,12 @@ class AccessOracle implements Oracle {
     this.#applyUpTo(undefined);
     if (isUnauthenticated(response)) return;
     checkTenantsShown(exchange, rights, this.#entities);
-    if (verdict === true && isDenial(response)) checkDenial(exchange, rights);
+    if (
+      verdict === true &&
+      isDenial(response) &&
+      !(await isDeniedForDocuments(this.#product, exchange, this.#directory))
+    )
+      checkDenial(exchange, rights);
     if (request.operation in READ_RULES) await this.#checkRead(exchange, rights, verdict);
     else if (response.isSuccess) return checkChange(exchange, verdict);
     await this.#checkForeignKeys(exchange, rights);
