@@ -20,5 +20,6 @@ export async function isDeniedForDocuments(
     operation: 'POST /grevy/process-instances/erasure-dry-run',
     body: { filter: request.path ?? {}, ...objectOf(request.body) },
   });
-  return Number(objectOf(objectOf(preview.body)['erased'])['documents']) > 0;
+  // A document that the case shares with another one is kept, and needs the permission too.
+  return ['erased', 'kept'].some((part) => Number(objectOf(objectOf(preview.body)[part])['documents']) > 0);
 }
