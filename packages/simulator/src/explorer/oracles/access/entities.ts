@@ -76,8 +76,12 @@ export class Entities {
     const keys = [...(this.#cases.get(key) ?? [])];
     return {
       instances: keys.flatMap((member) => this.get(member) ?? []),
-      hasDeletions: keys.some((member) => this.#deletedKeys.has(member)),
+      hasDeletions: keys.some((member) => this.isDeleted(member)),
     };
+  }
+
+  isDeleted(processInstanceKey: string): boolean {
+    return this.#deletedKeys.has(processInstanceKey);
   }
 
   /** The tenants that the creator of a batch operation had. */

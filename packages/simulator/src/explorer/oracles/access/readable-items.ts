@@ -121,9 +121,11 @@ function readsAuditEntry(entry: JsonObject, rights: Rights, entities: Entities):
   const processId = textOf(entry['processDefinitionId']);
   if (processId === '') return false;
   if (rights.onProcess(READ, processId)) return true;
+  if (entry['category'] !== 'USER_TASKS') return false;
+  // The entries outlive a deleted task, but its assignee and candidates are deleted with the task.
+  if (entities.isDeleted(textOf(entry['processInstanceKey'])))
+    return rights.onProcess('READ_USER_TASK', processId) || rights.has('USER_TASK', 'READ');
   const task = entities.get(textOf(entry['userTaskKey']));
   const people = task?.people && task.isUncreated === true ? { ...task.people, assignee: '' } : task?.people;
-  return (
-    entry['category'] === 'USER_TASKS' && people !== undefined && rights.onTask('READ', processId, people)
-  );
+  return people !== undefined && rights.onTask('READ', processId, people);
 }
