@@ -242,7 +242,9 @@ function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: 
   const items = context.events
     .filter((each) => each.valueType === 'BATCH_OPERATION_CHUNK')
     .filter((chunk) => chunk.value.batchOperationKey === value.batchOperationKey)
-    .flatMap((chunk) => chunk.value.items);
+    .flatMap((chunk) => chunk.value.items)
+    // Messages have no permission of their own. `searches/erasure.ts` checks that they belong to the erased cases.
+    .filter(({ messageType }) => !value.isErasure || messageType === 'NONE');
   // The history of a deleted resource is deleted by an operation of the same type, which has a permission of its own.
   const kinds = type.startsWith('DELETE') ? [type, type.replace('INSTANCE', 'DEFINITION')] : [type];
   // Each item fails if the target is no process of its tenant.
