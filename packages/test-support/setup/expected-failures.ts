@@ -11,7 +11,13 @@ interface ExpectedFailure {
   readonly fault: string;
 }
 
-const EXPECTED_FAILURES: readonly ExpectedFailure[] = [];
+const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
+  {
+    file: 'packages/simulator/test/findings/modification-of-other-instance.test.ts',
+    test: 'a modification that names an element of another instance has the same outcome on any partitions',
+    fault: 'The element is terminated if both instances share a partition, and is not found otherwise.',
+  },
+];
 
 beforeEach(({ task }) => {
   if (!EXPECTED_FAILURES.some(({ file, test }) => file === task.file.name && test === task.name)) return;
