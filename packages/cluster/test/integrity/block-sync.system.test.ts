@@ -10,7 +10,7 @@ import { BlockSync } from '../../src/integrity/block-sync.js';
 import { streamDirectory } from '../../src/integrity/replica-files.js';
 import { SERVER_CHECK_PERIOD_MS } from '../../src/limits.js';
 
-const PATIENCE = { timeout: 10_000 };
+const TIMEOUT = { timeout: 10_000 };
 const systemError = (code) => Object.assign(new Error(code), { code });
 
 /** A stream whose first block is synced. Each block contains its own name. */
@@ -44,7 +44,7 @@ async function watchedStream() {
     runtime.advance(SERVER_CHECK_PERIOD_MS);
     return synced;
   };
-  await expect.poll(syncedAfterPass, PATIENCE).toContain('9.blk');
+  await expect.poll(syncedAfterPass, TIMEOUT).toContain('9.blk');
   return { write, synced, syncedAfterPass, datasync, onWaiting, addDamage };
 }
 
@@ -53,7 +53,7 @@ test('a new block is synced without waiting for the next pass', async () => {
 
   write('10.blk');
 
-  await expect.poll(() => synced, PATIENCE).toContain('10.blk');
+  await expect.poll(() => synced, TIMEOUT).toContain('10.blk');
 });
 
 test('a folder that cannot be watched is synced by the next pass', async () => {
@@ -65,7 +65,7 @@ test('a folder that cannot be watched is synced by the next pass', async () => {
 
   write('10.blk');
 
-  await expect.poll(syncedAfterPass, PATIENCE).toContain('10.blk');
+  await expect.poll(syncedAfterPass, TIMEOUT).toContain('10.blk');
   expect(watch).toHaveBeenCalled();
 });
 
@@ -75,7 +75,7 @@ test('an I/O error marks the replica as damaged', async () => {
 
   write('10.blk');
 
-  await expect.poll(() => addDamage.mock.calls, PATIENCE).toEqual([['log_1', '10.blk could not be synced']]);
+  await expect.poll(() => addDamage.mock.calls, TIMEOUT).toEqual([['log_1', '10.blk could not be synced']]);
 });
 
 test('another error is logged once, and the sync is retried without a further append', async () => {
@@ -84,7 +84,7 @@ test('another error is logged once, and the sync is retried without a further ap
 
   write('10.blk');
 
-  await expect.poll(syncedAfterPass, PATIENCE).toContain('10.blk');
+  await expect.poll(syncedAfterPass, TIMEOUT).toContain('10.blk');
   expect(onWaiting.mock.calls).toEqual([
     ['The newest block of log_1 cannot be synced, and is retried: ENOSPC'],
   ]);
