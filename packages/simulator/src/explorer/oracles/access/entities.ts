@@ -158,7 +158,8 @@ export class Entities {
         this.#tenantsOfBatches.set(keyToText(event.value.batchOperationKey), event.value.tenantIds);
         return;
       case 'HISTORY_DELETION':
-        this.#deletedKeys.add(keyToText(event.value.resourceKey));
+        // The key of a rejected message is a position in the log, and may equal the key of an instance.
+        if (event.value.messageType === 'NONE') this.#deletedKeys.add(keyToText(event.value.resourceKey));
         return;
       default:
     }
