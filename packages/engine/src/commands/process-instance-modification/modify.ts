@@ -39,7 +39,7 @@ import { modificationViolation, terminableInstance } from './modification-rules.
 import { arriveAtJoins, type Activation } from './moves-onto-joins.js';
 import { dropReplacedInterruptions } from './replaced-interruptions.js';
 import { type ResolvedInstructions, resolveInstructions } from './resolve-instructions.js';
-import { skipStartListeners, subscribeForTerminatedStartEvents } from './skipped-execution-listeners.js';
+import { skipStartListeners, subscribeForTerminatedStartEvents } from './skipped-starts.js';
 import { CalledInstanceTerminationError, isEmpty, terminateInstances } from './terminate-instructions.js';
 
 type Modification = ValueOf<'PROCESS_INSTANCE_MODIFICATION'>;

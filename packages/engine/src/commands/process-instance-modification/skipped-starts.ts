@@ -1,4 +1,4 @@
-/** What a modification has to make up for when it takes a process past the execution listeners at its start (spec 30 §5.3). */
+/** What a modification has to make up for when it takes a scope past its start listeners or its start event (spec 30 §5.3). */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { subscribeWithoutStartEvent, waitsForListeners } from '../../behaviours/element-activation.js';
 import { resolveElementIncident } from '../../behaviours/incidents.js';
@@ -25,16 +25,13 @@ export function skipStartListeners(root: ElementContext<ExecutableProcess>): voi
   subscribeWithoutStartEvent(root);
 }
 
-/** A start event opens the subscriptions of its scope after its end listeners. A scope that goes on without it needs them too. */
+/** A start event opens the subscriptions of its scope when it completes. A scope that continues without it needs them too. */
 export function subscribeForTerminatedStartEvents(
   root: ElementContext,
   terminated: readonly ElementInstance[],
 ): void {
   const { state } = root.processing;
-  const startEvents = terminated.filter(
-    ({ value }) =>
-      value.bpmnElementType === 'START_EVENT' && state.modelElement(value).listeners.end.length > 0,
-  );
+  const startEvents = terminated.filter(({ value }) => value.bpmnElementType === 'START_EVENT');
   for (const scopeKey of new Set(startEvents.map(({ value }) => value.flowScopeKey))) {
     const scope = state.elementInstances.get(scopeKey);
     if (scope !== undefined && isActive(scope)) subscribeWithoutStartEvent(contextOfInstance(root, scope));
