@@ -11,6 +11,8 @@ interface ExpectedFailure {
   readonly fault: string;
 }
 
+const ROUND_TRIPS = 'packages/simulator/test/findings/round-trips.test.ts';
+
 const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   {
     file: 'packages/simulator/test/findings/modification-of-other-instance.test.ts',
@@ -23,36 +25,23 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     test: 'a buffered message keeps the receipts that a migration has copied',
     fault: 'The events that copy the receipts are not exported, so the message may reach the instance again.',
   },
-  ...Object.entries({
-    'a token that was moved out of a handler':
-      'The event sub-processes of the imported scope can start again.',
-    'a loop that was migrated to an older platform':
-      'The imported loop reads its input collection for each item.',
-    'a subscription behind a failed output mapping':
-      'The imported element lacks its subscriptions, which could not fire.',
-    'a thrown signal whose failed listener a migration has removed':
-      'The element is imported as activating, so it would run again.',
-    'a scope whose failed start event was skipped': 'The instance is rejected as not at rest.',
-  }).map(([state, fault]) => ({
-    file: 'packages/simulator/test/findings/round-trips.test.ts',
-    test: `${state} is judged correctly through searches`,
-    fault,
-  })),
-  ...Object.entries({
-    7340240:
-      'A modified and migrated instance is rejected as not at rest, because searches show no subscription.',
-    7340248: 'Complete records get the finding incomplete-source.',
-    7340287: 'A rejected migration of an imported instance names another of its unmapped gateways.',
-    7340311: 'Without the records of messages, an instance that is called exact misses a buffered message.',
-    7340328:
-      'A modified and migrated instance is rejected as not at rest, because searches show no waiting token.',
-    7340345:
-      'Without the records of user tasks, a job-based task that is called exact loses its changed attributes.',
-  }).map(([seed, fault]) => ({
-    file: 'packages/simulator/test/findings/round-trip-seeds.system.test.ts',
-    test: `the round trips of seed ${seed} keep every rule`,
-    fault,
-  })),
+  {
+    file: ROUND_TRIPS,
+    test: 'a subscription behind a failed output mapping is judged correctly through searches',
+    fault: 'The imported element lacks its subscriptions, which could not fire.',
+  },
+  {
+    file: ROUND_TRIPS,
+    test: 'the order of the tokens at two joins is judged correctly through searches',
+    fault:
+      'Searches do not show in which order the tokens have arrived, so a later migration visits them in another.',
+  },
+  {
+    file: ROUND_TRIPS,
+    test: 'a partition that has never had a deployment is judged correctly through records',
+    fault:
+      'The first events of the partition are not exported, so complete records get the finding incomplete-source.',
+  },
 ];
 
 beforeEach(({ task }) => {

@@ -43,7 +43,7 @@ const KINDS = {
   ],
   'migrated-loop': [
     'derived',
-    'Let the instance end in the source. If you accept the finding, later changes of the collection do not reach the running loop.',
+    'Let the instance end in the source. If you accept the finding, the present model decides whether later changes of the collection reach the running loop.',
   ],
   'running-agent': [
     'derived',

@@ -6,7 +6,7 @@ import {
   userTaskAttributes,
   userTaskOfHeaders,
 } from '@grevy/protocol';
-import type { SourceReading } from '../bundle/bundle-item.js';
+import type { Hierarchy, SourceReading } from '../bundle/bundle-item.js';
 import { SEARCH_PAGE_ITEMS } from '../limits.js';
 import { UnreadableSource } from '../records/record-source.js';
 import type { ServerConnection } from '../target/server-connection.js';
@@ -51,32 +51,40 @@ export async function* withAssignees(
   reading: SourceReading,
   assignees: Assignees | undefined,
 ): SourceReading {
-  let unknownCount = 0;
-  const assigned = (entry: InstanceEntry): InstanceEntry => {
-    if (entry.type !== 'JOB' || entry.value.value.type !== USER_TASK_JOB_TYPE) return entry;
-    const { key, value, hasTaskAttributes, taskAttributes } = entry.value;
-    const assignee = assignees?.get(key);
-    if (assignee === undefined && !hasTaskAttributes) unknownCount++;
-    const known = hasTaskAttributes ? taskAttributes : userTaskOfHeaders(value.customHeaders);
-    if (assignee === undefined || assignee === known.assignee) return entry;
-    const attributes = userTaskAttributes.create({ ...known, assignee });
-    return { type: 'JOB', value: { ...entry.value, hasTaskAttributes: true, taskAttributes: attributes } };
-  };
   try {
     let next = await reading.next();
     for (; next.done !== true; next = await reading.next()) {
       const item = next.value;
       yield item.kind === 'hierarchy'
-        ? { ...item, hierarchy: { ...item.hierarchy, entries: item.hierarchy.entries.map(assigned) } }
+        ? { ...item, hierarchy: assignedHierarchy(item.hierarchy, assignees) }
         : item;
     }
-    if (unknownCount === 0) return next.value;
-    const source = assignees === undefined ? 'Only Tasklist knows' : 'Tasklist does not say';
-    const reason = `${source} who has claimed the job-based user tasks (${unknownCount}). They keep the assignees of their models.`;
-    return { ...next.value, findings: [...next.value.findings, finding('unknown-assignees', reason)] };
+    return next.value;
   } catch (error) {
     // The reader closes its files and connections, and fails with the same error.
     await reading.throw(error);
     throw error;
   }
+}
+
+function assignedHierarchy(hierarchy: Hierarchy, assignees: Assignees | undefined): Hierarchy {
+  const unknownIds = new Set<string>();
+  const entries = hierarchy.entries.map((entry): InstanceEntry => {
+    if (entry.type !== 'JOB' || entry.value.value.type !== USER_TASK_JOB_TYPE) return entry;
+    const { key, value, hasTaskAttributes, taskAttributes } = entry.value;
+    const assignee = assignees?.get(key);
+    if (assignee === undefined && !hasTaskAttributes) unknownIds.add(value.elementId);
+    const known = hasTaskAttributes ? taskAttributes : userTaskOfHeaders(value.customHeaders);
+    if (assignee === undefined || assignee === known.assignee) return entry;
+    const attributes = userTaskAttributes.create({ ...known, assignee });
+    return { type: 'JOB', value: { ...entry.value, hasTaskAttributes: true, taskAttributes: attributes } };
+  });
+  const source = assignees === undefined ? 'Only Tasklist knows' : 'Tasklist does not say';
+  const findings = [...unknownIds].map((id) =>
+    finding(
+      'unknown-assignees',
+      `${source} who has claimed the job-based user task '${id}'. It keeps the attributes of its model.`,
+    ),
+  );
+  return { ...hierarchy, entries, findings: [...hierarchy.findings, ...findings] };
 }

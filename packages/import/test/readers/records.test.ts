@@ -219,8 +219,10 @@ test('given a job-based user task, then it gets the assignee of Tasklist, or the
     hasTaskAttributes: true,
     taskAttributes: { assignee: 'bob' },
   });
-  expect(claimed.sourceKinds).toEqual([]);
-  expect((await withTasklist(undefined)).sourceKinds).toEqual(['unknown-assignees']);
+  expect(claimed.hierarchies).toMatchObject([{ findings: [] }]);
+  expect((await withTasklist(undefined)).hierarchies).toMatchObject([
+    { findings: [{ kind: 'unknown-assignees' }] },
+  ]);
 });
 
 test('given a listener whose job a migration has created anew, then it counts as started once', async () => {

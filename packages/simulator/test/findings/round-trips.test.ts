@@ -24,12 +24,12 @@ const move = (sourceElementId, targetElementId) =>
     processInstanceKey,
     moveInstructions: [{ sourceElementId, targetElementId }],
   });
-const migrateTo = (step) =>
+const migrateTo = (step, ids = ['work']) =>
   call('MigrateProcessInstance', {
     processInstanceKey,
     migrationPlan: {
       targetProcessDefinitionKey: `$${step}.processDefinition.0`,
-      mappingInstructions: [{ sourceElementId: 'work', targetElementId: 'work' }],
+      mappingInstructions: ids.map((id) => ({ sourceElementId: id, targetElementId: id })),
     },
   });
 
@@ -40,7 +40,10 @@ const handler = (event = 'signal=stop') => `
     repair: serviceTask type=repair
     h1: caught -> repair
   }`;
-const JOIN = '\njoin: parallelGateway\nf2: start -> join\nf3: work -> join';
+const GATEWAY = '\njoin: parallelGateway\nf2: start -> join';
+const JOIN = `${GATEWAY}\nf3: work -> join`;
+const SECOND_JOIN = '\nother: parallelGateway\nf4: start -> other\nf5: join -> other';
+const AFTER_JOIN = '\nship: serviceTask type=ship\nf4: join -> ship';
 const boundary = (event) => `\nlate: boundaryEvent attachedTo=work ${event}`;
 const PLAIN_TASK = `
   note: task
@@ -170,7 +173,23 @@ test.each([
   [
     'a scope whose failed start event was skipped',
     'searches',
-    [deploy(work() + handler('onMessage=stop correlationKey="=key"')), create, move('start', 'work')],
+    [
+      deploy(work() + handler('onMessage=stop correlationKey="=key"')),
+      create,
+      call('SetVariables', { elementInstanceKey: processInstanceKey, variables: '{"key":"A"}' }),
+      move('start', 'work'),
+    ],
+  ],
+  [
+    'a token that has reached a join after its firing',
+    'searches',
+    [
+      deploy(work() + GATEWAY + AFTER_JOIN),
+      create,
+      deploy(work() + JOIN + AFTER_JOIN),
+      migrateTo(3, ['work', 'ship']),
+      call('CompleteJob', { jobKey }),
+    ],
   ],
   [
     'a thrown signal whose failed listener a migration has removed',
@@ -182,22 +201,40 @@ test.each([
       migrateTo(3),
     ],
   ],
-])('%s is judged correctly through %s', async (_state, reader, actions) => {
-  const steps = [...actions, { kind: 'round-trip', reader }].map((action, index) => ({
-    id: index + 1,
-    ...action,
-  }));
-  const installation = { brokers: 1, partitions: 1, hasAuthorizations: false, hasTenants: false };
+  [
+    'the order of the tokens at two joins',
+    'searches',
+    [deploy(work() + JOIN + SECOND_JOIN), create],
+    { later: [migrateTo(1, ['work', 'join', 'f2', 'other', 'f4'])] },
+  ],
+  [
+    'a partition that has never had a deployment',
+    'records',
+    [
+      post('/groups', {}, { groupId: 'sales', name: 'Sales' }),
+      post('/global-task-listeners', {}, { id: 'audit', type: 'check', eventTypes: ['creating'] }),
+    ],
+    { partitions: 2 },
+  ],
+])(
+  '%s is judged correctly through %s',
+  async (_state, reader, actions, { later = [], partitions = 1 } = {}) => {
+    const steps = [...actions, { kind: 'round-trip', reader }, ...later].map((action, index) => ({
+      id: index + 1,
+      ...action,
+    }));
+    const installation = { brokers: 1, partitions, hasAuthorizations: false, hasTenants: false };
 
-  const { scenario, operations, finding, roundTrips } = await repeatScenario({
-    seed: 1,
-    installation,
-    steps,
-  });
+    const { scenario, operations, finding, roundTrips } = await repeatScenario({
+      seed: 1,
+      installation,
+      steps,
+    });
 
-  // A step that is left out or rejected would let the round trip pass without the state that it is about.
-  expect(scenario.steps).toEqual(steps);
-  expect(Object.values(operations)).not.toContain(false);
-  expect(finding).toBeUndefined();
-  expect(roundTrips).toHaveLength(1);
-});
+    // A step that is left out or rejected would let the round trip pass without the state that it is about.
+    expect(scenario.steps).toEqual(steps);
+    expect(Object.values(operations)).not.toContain(false);
+    expect(finding).toBeUndefined();
+    expect(roundTrips).toHaveLength(1);
+  },
+);

@@ -3,6 +3,7 @@ import type { Incident, Job } from '@grevy/api';
 import type { FlowNode, JobDefinition } from '@grevy/bpmn';
 import type { ImportedElementInstance } from '@grevy/protocol';
 import { holdsEventWhileActivating } from '../element-rules.js';
+import { mayBeMigratedSince } from './past-repairs.js';
 import { type Derivation, isOpen, nameOf, type SearchedElement } from './searched-element.js';
 
 type Step = Partial<Pick<ImportedElementInstance, 'state' | 'startedListeners' | 'interruptingElementId'>>;
@@ -108,7 +109,7 @@ function reportEventVariables(searched: SearchedElement, { report }: Derivation)
 /** @returns undefined if both the activation and the completion can have failed */
 async function stateAtIncident(
   searched: SearchedElement,
-  { errorType }: Incident,
+  { errorType, creationTime }: Incident,
   derivation: Derivation,
 ): Promise<ImportedElementInstance['state'] | undefined> {
   const { element, children, jobs, userTasks } = searched;
@@ -121,6 +122,7 @@ async function stateAtIncident(
   if (element.elementType === 'START_EVENT' || element.elementType === 'BOUNDARY_EVENT')
     return element.listeners.start.length === 0 ? 'ELEMENT_COMPLETING' : undefined;
   if (isFromEarlierModel(errorType, element)) return undefined;
+  if (await mayBeMigratedSince(Date.parse(creationTime), searched, derivation)) return undefined;
   if (errorType === 'IO_MAPPING_ERROR') {
     if (element.outputMappings === undefined) return 'ELEMENT_ACTIVATING';
     return element.inputMappings === undefined ? 'ELEMENT_COMPLETING' : undefined;

@@ -1,10 +1,10 @@
 /** Counts the tokens that wait at joins, from the elements that have completed. That is safe only outside loops (spec 37 §2 C). */
 import type { ElementInstance } from '@grevy/api';
 import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
-import { keyToText } from '@grevy/protocol';
 import { groupedBy } from '../deployed-resources.js';
 import { joinsTokens } from '../element-rules.js';
 import { putEntry } from '../running-instances.js';
+import { endedInEarlierModels } from './past-repairs.js';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
 
 type ById = ReadonlyMap<string, readonly ElementInstance[]>;
@@ -27,11 +27,9 @@ export async function addTokens(scope: SearchedElement, derivation: Derivation):
   const takenFlowIds = await history.takenFlowIds();
   const reached = joins.filter(({ incoming }) => incoming.some(({ id }) => takenFlowIds.has(id)));
   if (reached.length === 0) return;
-  const elements = await history.elements();
-  const all = byId(elements);
+  const all = byId(await history.elements());
   // The flows that were taken before a migration may lead elsewhere in this version.
-  const definitionKey = keyToText(scope.value.processDefinitionKey);
-  const isMigrated = elements.some(({ processDefinitionKey }) => processDefinitionKey !== definitionKey);
+  const isMigrated = (await endedInEarlierModels(scope, derivation)).length > 0;
   const instancesOfScope = all
     .get(scope.element.id)
     ?.filter(({ type }) => type === scope.value.bpmnElementType);
@@ -63,7 +61,16 @@ function waitingFlows(join: FlowNode, past: Past): readonly SequenceFlow[] | und
   // An inclusive join does not wait for all flows, so only its first firing is known to have taken every token.
   const isEmpty =
     join.elementType === 'PARALLEL_GATEWAY' ? arrivals.every((count) => count === firings) : most === 1;
-  return isEmpty ? [] : undefined;
+  return isEmpty && !hasLateArrival(join, past) ? [] : undefined;
+}
+
+/** After a modification or a migration, a join may have fired without a token that has arrived since. */
+function hasLateArrival({ id, incoming }: FlowNode, { own, takenFlowIds }: Past): boolean {
+  const firedMs = Date.parse(own.get(id)?.at(-1)?.startDate ?? '');
+  return incoming
+    .filter((flow) => takenFlowIds.has(flow.id))
+    .flatMap(({ source }) => own.get(source.id) ?? [])
+    .some(({ state, endDate }) => state === 'COMPLETED' && Date.parse(endDate ?? '') > firedMs);
 }
 
 function arrivalsOn({ id, source }: SequenceFlow, past: Past): number | undefined {

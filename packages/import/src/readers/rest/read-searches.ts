@@ -127,12 +127,13 @@ async function* hierarchiesOf(
   for (const rows of allRows) {
     const { processInstanceKey, processDefinitionKey } = rows.instance;
     const key = keyOf(processInstanceKey);
-    const searched = new SearchedInstance(rows, instances, resources);
+    const searched = new SearchedInstance(rows, instances);
     const model = resources.model(keyOf(processDefinitionKey));
     if (model === undefined) continue;
     await searched.derive(
       {
         model,
+        resources,
         dueDates,
         history: new InstanceHistory(api, processInstanceKey),
         newKey: (owner) => keys.next(partitionOfKey(owner)),

@@ -2,6 +2,7 @@
 import type { ElementWaitState, Incident, Job, MessageSubscription, UserTask } from '@grevy/api';
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { type Key, keyToText, type ValueOf } from '@grevy/protocol';
+import type { DeployedResources } from '../deployed-resources.js';
 import type { FindingKind } from '../findings.js';
 import type { RunningElement } from '../running-instances.js';
 import type { DueDates } from './due-dates.js';
@@ -28,6 +29,7 @@ export interface SearchedElement {
 /** What the derivations for one process instance share. */
 export interface Derivation {
   readonly model: ExecutableProcess;
+  readonly resources: DeployedResources;
   readonly history: InstanceHistory;
   readonly dueDates: DueDates;
   /** For timers and subscriptions, whose keys no search shows. */

@@ -2,11 +2,12 @@
 import type { ElementInstance } from '@grevy/api';
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { BPMN_ELEMENT_TYPES, INSTANCE_ENTRIES, type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
-import { type DeployedResources, groupedBy } from '../deployed-resources.js';
+import { groupedBy } from '../deployed-resources.js';
 import { changeElement, type RunningInstances } from '../running-instances.js';
 import { stepOf } from './element-state.js';
 import { inKeyOrder, type InstanceRows } from './instance-rows.js';
 import { addTokens } from './join-tokens.js';
+import { reportMigratedLoop } from './past-repairs.js';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
 import { keyOf } from './source-api.js';
 import { addSubscriptions } from './subscriptions.js';
@@ -22,7 +23,6 @@ export class SearchedInstance {
   constructor(
     private readonly rows: InstanceRows,
     private readonly instances: RunningInstances,
-    private readonly resources: DeployedResources,
   ) {
     const { instance } = rows;
     this.#process = VALUE_TYPES.PROCESS_INSTANCE.value.create({
@@ -75,6 +75,7 @@ export class SearchedInstance {
       addWork(searched, facts, derivation);
       await countChildren(searched, derivation);
       if (step.state !== 'ELEMENT_ACTIVATED') continue;
+      await reportMigratedLoop(searched, derivation);
       await addSubscriptions(searched, derivation);
       if (step.interruptingElementId === '') await addTokens(searched, derivation);
     }
@@ -85,11 +86,11 @@ export class SearchedInstance {
   async #addElement(
     row: ElementInstance,
     active: ReadonlyMap<ExecutableProcess | FlowNode, readonly SearchedElement[]>,
-    { history, report }: Derivation,
+    { resources, history, report }: Derivation,
   ): Promise<SearchedElement | undefined> {
     const { elementId, elementInstanceKey } = row;
     const bpmnElementType = BPMN_ELEMENT_TYPES.find((type) => type === row.type) ?? 'UNSPECIFIED';
-    const element = this.resources.element({ ...this.#process, elementId, bpmnElementType });
+    const element = resources.element({ ...this.#process, elementId, bpmnElementType });
     const candidates =
       element === undefined || element.elementType === 'PROCESS' ? [] : (active.get(element.flowScope) ?? []);
     if (candidates.length > 1 && !this.#scopes.has(elementInstanceKey)) {

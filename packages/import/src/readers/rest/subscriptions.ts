@@ -3,6 +3,7 @@ import type { CatchEvent, MessageDefinition } from '@grevy/bpmn';
 import { INSTANCE_ENTRIES, VALUE_TYPES } from '@grevy/protocol';
 import { putEntry } from '../running-instances.js';
 import { hiddenSubscription } from './hidden-subscription.js';
+import { outlivedInterruptionOf } from './past-repairs.js';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
 import { keyOf } from './source-api.js';
 import { addTimers } from './timers.js';
@@ -13,6 +14,12 @@ export async function addSubscriptions(searched: SearchedElement, derivation: De
   // A scope subscribes when its start event completes.
   if (searched.children.some((child) => child.element.elementType === 'START_EVENT')) return;
   const isInterrupted = running.instance?.interruptingElementId !== '';
+  const outlived = isInterrupted ? undefined : await outlivedInterruptionOf(searched, derivation);
+  if (outlived !== undefined)
+    return derivation.report(
+      'unsearchable-state',
+      `Searches do not show for which events ${nameOf(searched)} still waits after '${outlived.elementId}'.`,
+    );
   const all = 'catchEvents' in element ? element.catchEvents : [];
   const events = all.filter(({ elementType }) => !isInterrupted || elementType !== 'START_EVENT');
   addMessageSubscriptions(searched, events, derivation);

@@ -10,6 +10,7 @@ import {
   readRecords,
   readSearches,
   readWhole,
+  withAssignees,
 } from '@grevy/import';
 import {
   type AnyRecord,
@@ -55,7 +56,9 @@ export async function readDamaged(
   const readings: DamagedReading[] = [];
   while (readings.length < DAMAGES_OF_RECORDS) {
     const damage = drawDamage(records, random);
-    const bundle = await bundleInMemory(readRecords(sourceOf(records, damage), { runningInstances }));
+    const reading = readRecords(sourceOf(records, damage), { runningInstances });
+    // As `grevy import read` does without --tasklist.
+    const bundle = await bundleInMemory(withAssignees(reading, undefined));
     readings.push(await judge(bundle, whole, damage.name, product));
   }
   return readings;
@@ -169,9 +172,11 @@ function* usesOf(
   instanceKeys: Set<Key>,
   later: readonly AnyRecord[],
 ): Generator<string, void> {
-  for (const { valueType, recordType, value } of later) {
+  for (const { valueType, recordType, intent, value } of later) {
     if (valueType === 'DEPLOYMENT' || valueType === 'RESOURCE_DELETION') return;
     if (!('processInstanceKey' in value) || valueType === 'MESSAGE_SUBSCRIPTION') continue;
+    // The other records of a subscription repeat the key of a message that it has received earlier.
+    if (valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' && intent !== 'CORRELATED') continue;
     if (valueType === 'PROCESS_INSTANCE_MODIFICATION' || valueType === 'PROCESS_INSTANCE_MIGRATION')
       instanceKeys.delete(value.processInstanceKey);
     const isCalled =
