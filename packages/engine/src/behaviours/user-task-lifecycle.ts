@@ -90,7 +90,9 @@ export function cancelUserTaskWithoutListeners(context: ElementContext): void {
 
 function writeCanceling(processing: Processing, task: UserTask): void {
   rejectRequest(processing, task, 'did not take effect, because the task was canceled');
-  processing.event('USER_TASK', 'CANCELING', task.value.userTaskKey, task.value);
+  // The assignee of the model has not been assigned yet, and must not become a reader of the canceled task.
+  const value = task.state === 'CREATING' ? { ...task.value, assignee: '' } : task.value;
+  processing.event('USER_TASK', 'CANCELING', value.userTaskKey, value);
 }
 
 /**
