@@ -32,6 +32,16 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   },
   {
     file: ROUND_TRIPS,
+    test: 'a declined message behind a failed output mapping is judged correctly through records',
+    fault: 'The import opens the subscription again, although it cannot fire.',
+  },
+  {
+    file: ROUND_TRIPS,
+    test: 'a handler that a modification has started is judged correctly through searches',
+    fault: 'Searches show the same elements as after an interruption, so the scope loses its subscriptions.',
+  },
+  {
+    file: ROUND_TRIPS,
     test: 'the order of the tokens at two joins is judged correctly through searches',
     fault:
       'Searches do not show in which order the tokens have arrived, so a later migration visits them in another.',

@@ -52,6 +52,9 @@ const PLAIN_TASK = `
   f2: work -> note
   f3: start -> wait`;
 const FAILING_OUTPUT = 'out.x="=assert(x, x != null)"';
+const AD_HOC = `adHocSubProcess activeElements='=["note"]' completionCondition="=true" listeners=end:check {
+    note: task
+  }`;
 const LOOP = work('serviceTask type=work loop.inputCollection="=[1,2]"');
 
 test.each([
@@ -199,6 +202,24 @@ test.each([
       create,
       deploy(work('endEvent signal=stop')),
       migrateTo(3),
+    ],
+  ],
+  ['an ad-hoc sub-process at its end listeners', 'searches', [deploy(work(AD_HOC)), create]],
+  [
+    'a handler that a modification has started',
+    'searches',
+    [deploy(work() + handler()), create, move('work', 'handler')],
+  ],
+  [
+    'a declined message behind a failed output mapping',
+    'records',
+    [
+      deploy(
+        work(`serviceTask type=work ${FAILING_OUTPUT}`) + boundary('onMessage=stop correlationKey="=1"'),
+      ),
+      create,
+      call('CompleteJob', { jobKey }),
+      call('PublishMessage', { name: 'stop', correlationKey: '1' }),
     ],
   ],
   [

@@ -169,6 +169,12 @@ async function countChildren(scope: SearchedElement, { history, report }: Deriva
       completedChildren: inner.filter(({ state }) => state === 'COMPLETED').length,
       terminatedChildren: inner.filter(({ state }) => state === 'TERMINATED').length,
     });
+  } else if (
+    element.elementType === 'AD_HOC_SUB_PROCESS' &&
+    running.instance?.state === 'ELEMENT_COMPLETING'
+  ) {
+    const hasCondition = element.implementation === 'job' || element.completionCondition !== undefined;
+    changeElement(running, { completionConditionFulfilled: hasCondition });
   } else if (element.elementType === 'AD_HOC_SUB_PROCESS' && children.length > 0) {
     const waitsAfterDecision =
       element.implementation === 'job' ||
