@@ -24,9 +24,9 @@ function project(database, { records, state }) {
   return projection;
 }
 
-function rowsOf(database, kind) {
+function rowsOf(database, kind, sort = []) {
   const page = { kind: 'offset', from: 0, limit: 100 };
-  return search(database, ENTITIES[kind], { filter: EVERYTHING, sort: [], page }, FULL_ACCESS).items;
+  return search(database, ENTITIES[kind], { filter: EVERYTHING, sort, page }, FULL_ACCESS).items;
 }
 
 function temporaryFile() {
@@ -175,4 +175,16 @@ it('audits the items of an operation in the name of its creator, also after a re
   expect(rowsOf(database, 'audit-logs').filter((entry) => entry.operationType === 'CANCEL')).toMatchObject([
     { actorType: 'USER', actorId: 'ann' },
   ]);
+});
+
+it('items are sorted by the values of their keys, which have one more digit on the fifth partition', () => {
+  const { cluster, instances, start, finish } = batchOperationScene(5, 1);
+  start('CANCEL_PROCESS_INSTANCE', instances);
+  finish();
+  const database = openDatabase(':memory:');
+  for (const partition of cluster.partitions) project(database, partition);
+
+  const items = rowsOf(database, 'batch-operation-items', [{ field: 'itemKey', order: 'ASC' }]);
+
+  expect(items.map(({ itemKey }) => itemKey)).toEqual(instances.map(keyToText));
 });

@@ -7,6 +7,12 @@ function ofOperation(source: Source): Source {
   return refer('operation', 'batchOperations', 'key', source);
 }
 
+/**
+ * Item keys are stored as text, and have more than 16 digits from partition 5 on. A tilde for each further digit sorts these last,
+ * while the cursors of shorter keys stay those that older brokers send.
+ */
+const ITEM_KEY_ORDER = "(substr('~~~', 1, length(CAST(itemKey AS INTEGER)) - 16) || itemKey)";
+
 export const BATCH_ITEM_FIELDS = searchableOf('batch-operation-items', {
   table: 'batchOperationItems',
   tenantId: undefined,
@@ -17,7 +23,7 @@ export const BATCH_ITEM_FIELDS = searchableOf('batch-operation-items', {
   fields: {
     batchOperationKey: text(ofOperation('batchOperationKey')),
     operationType: text(ofOperation('type')),
-    itemKey: { ...text('itemKey'), isRequired: true },
+    itemKey: { ...text('itemKey'), sortedBy: ITEM_KEY_ORDER, isRequired: true },
     processInstanceKey: { ...key('instance'), isRequired: true },
     rootProcessInstanceKey: ROOT_OF_INSTANCE,
     state: text('state'),
