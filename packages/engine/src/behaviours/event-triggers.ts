@@ -107,6 +107,7 @@ function continueTriggered(
 ): void {
   const { processing, key, value } = scope;
   if (event.elementType === 'START_EVENT') {
+    if (event.interrupting) dropEarlierTriggers(scope, event);
     triggerEventSubProcess(scope, event);
   } else if (event.elementType !== 'BOUNDARY_EVENT') {
     requestCompletion(scope);
@@ -115,6 +116,13 @@ function continueTriggered(
   } else {
     activateTriggeredEvent(scope, event, trigger);
   }
+}
+
+/** If a migration has made a start event interrupting, the instances that the interruption terminates may still have triggers. */
+function dropEarlierTriggers(scope: ElementContext, { id }: StartEvent): void {
+  const { triggers } = scope.processing.state.instanceOf(scope.key).eventScope;
+  for (const trigger of triggers.filter(({ targetElementId }) => targetElementId === id).slice(0, -1))
+    writeTriggered(scope, trigger);
 }
 
 /**
@@ -155,7 +163,7 @@ export function activateEvent(
   requestCompletion(activated);
 }
 
-/** PROCESS_EVENT TRIGGERED: the trigger leaves the scope, for an element of its own or because a modification replaces it. */
+/** PROCESS_EVENT TRIGGERED: the trigger leaves the scope, for an element of its own or because no element will take it. */
 export function writeTriggered(
   scope: ElementContext,
   trigger: Pick<EventTrigger, 'key' | 'targetElementId'>,

@@ -37,7 +37,7 @@ import type { CommandHandler } from '../handler.js';
 import { canRepairInParts, startRepair } from '../process-instance-repair/repair.js';
 import { modificationViolation, terminableInstance } from './modification-rules.js';
 import { arriveAtJoins, type Activation } from './moves-onto-joins.js';
-import { dropReplacedInterruptions } from './replaced-interruptions.js';
+import { dropReplacedInterruptions, dropUntakenTriggers } from './pending-triggers.js';
 import { type ResolvedInstructions, resolveInstructions } from './resolve-instructions.js';
 import { skipStartListeners, subscribeForTerminatedStartEvents } from './skipped-starts.js';
 import { CalledInstanceTerminationError, isEmpty, terminateInstances } from './terminate-instructions.js';
@@ -186,12 +186,8 @@ export function applyModification(
   const terminated = resolved.terminations.map(({ elementInstanceKey }) =>
     processing.state.instanceOf(elementInstanceKey),
   );
-  dropReplacedInterruptions(
-    root,
-    scopeKeys,
-    activations.map(({ instruction }) => instruction),
-    terminated,
-  );
+  const instructions = activations.map(({ instruction }) => instruction);
+  dropReplacedInterruptions(root, scopeKeys, instructions, terminated);
   const scopesLeft = terminateInstances(
     processing,
     resolved.terminations,
@@ -199,6 +195,7 @@ export function applyModification(
   );
   const lost = findLostActivation(processing, activations, scopesLeft);
   if (lost !== undefined) throw new TerminatedTargetScopeError(lost);
+  dropUntakenTriggers(root, instructions, terminated);
   subscribeForTerminatedStartEvents(root, terminated);
   const activateInstructions = arriveAtJoins(root, activations, terminated);
   const modified: Modification = {

@@ -1,0 +1,59 @@
+/** Drops the triggers of event sub-processes that a modification replaces or terminates before they have started (spec 31 §5.1). */
+import type { ActivateInstruction, Key } from '@grevy/protocol';
+import { writeTriggered } from '../../behaviours/event-triggers.js';
+import type { ElementContext } from '../../elements/element.js';
+import { contextOfInstance } from '../../elements/transitions.js';
+import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
+
+/**
+ * An interrupting event sub-process waits for the `canceling` listeners of the scope's children, or for its own start listeners.
+ * If its trigger stayed, that of a conditional event would keep the scope from ever completing.
+ */
+export function dropReplacedInterruptions(
+  root: ElementContext,
+  scopeKeys: ReadonlySet<Key>,
+  activations: readonly ActivateInstruction[],
+  terminated: readonly ElementInstance[],
+): void {
+  const { state } = root.processing;
+  for (const scopeKey of scopeKeys) {
+    const scope = state.instanceOf(scopeKey);
+    const handler = root.process.elementsById.get(scope.interruptingElementId);
+    if (handler?.elementType !== 'EVENT_SUB_PROCESS') continue;
+    // If the client activates the event sub-process itself, its start event takes the trigger.
+    const isActivated = activations.some(({ elementId }) => elementId === handler.id);
+    const isEnded = (child: ElementInstance) =>
+      isTerminating(child) ||
+      (child.value.elementId === handler.id && terminated.some(({ key }) => key === child.key));
+    if (isActivated || ![...state.childrenOf(scopeKey)].some(isEnded)) continue;
+    const trigger = scope.eventScope.triggers.find(
+      ({ targetElementId }) => targetElementId === handler.startEvent.id,
+    );
+    if (trigger !== undefined) writeTriggered(contextOfInstance(root, scope), trigger);
+  }
+}
+
+/** The next instance of a terminated event sub-process would take the old trigger, and so the variables of another event. */
+export function dropUntakenTriggers(
+  root: ElementContext,
+  activations: readonly ActivateInstruction[],
+  terminated: readonly ElementInstance[],
+): void {
+  const { state } = root.processing;
+  for (const { key, state: step, value } of terminated.toSorted((a, b) => a.key - b.key)) {
+    if (value.bpmnElementType !== 'EVENT_SUB_PROCESS' || step !== 'ELEMENT_ACTIVATING') continue;
+    const [handler, scope] = [state.modelElement(value), state.elementInstances.get(value.flowScopeKey)];
+    if (handler.elementType !== 'EVENT_SUB_PROCESS' || scope?.interruptingElementId !== '') continue;
+    if (activations.some(({ elementId }) => elementId === handler.id)) continue;
+    const waiting = [...state.childrenOf(scope.key)].filter(
+      (child) => child.value.elementId === handler.id && child.state === step,
+    );
+    const triggers = scope.eventScope.triggers.filter(
+      ({ targetElementId }) => targetElementId === handler.startEvent.id,
+    );
+    // The triggers are in the order of their instances. An instance that a client has activated has none.
+    const own = triggers[waiting.filter((child) => child.key < key).length];
+    if (own !== undefined && triggers.length > waiting.length)
+      writeTriggered(contextOfInstance(root, scope), own);
+  }
+}
