@@ -74,7 +74,18 @@ export class TestCluster {
   #send(command: SentCommand): void {
     // Definitions drain only at feature levels that have the outbox, which delivers once and in order (ADR 106).
     const faults = command.valueType === 'PROCESS_DRAINING' ? NO_FAULTS : this.faults;
-    for (const rounds of faults()) this.#underway.push({ command, rounds });
+    const least = this.#roundsOfSettled(command);
+    for (const rounds of faults()) this.#underway.push({ command, rounds: Math.max(least, rounds) });
+  }
+
+  /** A deletion names the finished distributions only where the outbox keeps it from overtaking their repetitions. */
+  #roundsOfSettled({ partitionId, value }: SentCommand): number {
+    if (!('oldestPendingKey' in value)) return 0;
+    const settled = this.#underway.filter(
+      ({ command }) =>
+        command.partitionId === partitionId && command.key > 0 && command.key < value.oldestPendingKey,
+    );
+    return Math.max(0, ...settled.map(({ rounds }) => rounds));
   }
 
   /** Delivers what has arrived, and what that causes to be sent and arrives at once, unless the network is held. */
