@@ -38,9 +38,14 @@ export function variableChanges(
     .prepare<Pick<VariableRow, 'instance'>>('SELECT instance FROM variables WHERE key = ?')
     .get(key);
   if (variable === undefined || !isVisible(database, keyTextOf(variable.instance), access)) return [];
+  // The job may belong to another process, such as the parent or the sender of a signal.
+  const isReadable = (instance: number | null): boolean =>
+    instance === variable.instance || (instance !== null && isVisible(database, keyTextOf(instance), access));
   return database
-    .prepare<Omit<FormerValueRow, 'variable'> & ActorColumns & { jobType: string | null }>(
-      `SELECT changes.*, n.name AS jobType, ${ACTOR_COLUMNS} FROM (
+    .prepare<
+      Omit<FormerValueRow, 'variable'> & ActorColumns & { jobType: string | null; jobInstance: number | null }
+    >(
+      `SELECT changes.*, n.name AS jobType, jobs.instance AS jobInstance, ${ACTOR_COLUMNS} FROM (
          SELECT ${CHANGE} FROM variables WHERE key = ? UNION ALL SELECT ${CHANGE} FROM formerValues WHERE variable = ?
          ORDER BY since DESC LIMIT ?) changes
        ${JOIN_ACTOR} LEFT JOIN jobs ON jobs.key = changes.job LEFT JOIN names n ON n.id = jobs.type ORDER BY since DESC`,
@@ -53,6 +58,6 @@ export function variableChanges(
       position: row.since,
       changedBy: actorOf(row),
       jobKey: keyTextOf(row.job),
-      jobType: row.jobType,
+      jobType: isReadable(row.jobInstance) ? row.jobType : null,
     }));
 }

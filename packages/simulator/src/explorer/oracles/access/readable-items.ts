@@ -26,6 +26,8 @@ const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
     (item, ...rest) => item['place'] === null || readsPartOfInstance('processInstanceKey')(item, ...rest),
   ],
   ['sentBy', readsCommand],
+  // The change of a variable may refer to a job of another process, but must not show its type then.
+  ['changedBy', (item, ...rest) => item['jobType'] === null || readsPartOfInstance('jobKey')(item, ...rest)],
   ['publishDate', byId('MESSAGE', 'READ', 'messageName')],
   ...[
     'variableKey',
