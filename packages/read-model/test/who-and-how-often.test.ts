@@ -76,6 +76,28 @@ describe('a change of a variable names', () => {
     expect(changesOf('copy')).toMatchObject([{ changedBy: { kind: 'PROCESS', name: null }, jobKey: null }]);
   });
 
+  it('the type of a job of the parent only to those who may read the parent', () => {
+    scenario.deploy(`process sale
+      start: startEvent
+      quote: serviceTask type=quote
+      call: callActivity calls=order
+      f1: start -> quote
+      f2: quote -> call`);
+    const sale = scenario.create('sale', '{}');
+    complete('quote', '{"total":42}');
+    const { variableKey } = scenario
+      .search('variables', field('name', 'total'))
+      .items.find(({ processInstanceKey }) => processInstanceKey !== sale);
+    const seenWith = (...resourceIds) => {
+      const grants = { PROCESS_DEFINITION: { READ_PROCESS_INSTANCE: { resourceIds, properties: [] } } };
+      const access = { ...FULL_ACCESS, permissions: { kind: 'granted', grants, groups: [] } };
+      return runQuery(scenario.database, 'variable-changes', { variableKey, limit: 1 }, access);
+    };
+
+    expect(seenWith('order', 'sale')).toMatchObject([{ value: '42', jobType: 'quote' }]);
+    expect(seenWith('order')).toMatchObject([{ value: '42', jobType: null }]);
+  });
+
   it('whoever set each of its values', () => {
     const set = (variables: string) =>
       scenario.engine.send('VARIABLE_DOCUMENT', 'UPDATE', NO_KEY, {
