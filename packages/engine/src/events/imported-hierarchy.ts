@@ -222,7 +222,12 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     if (element.elementType === 'PROCESS' && element.startEvents.some(({ id }) => id === targetElementId))
       return state.processStartTriggers.table.insert(key, { processDefinitionKey, trigger });
 
-    const interrupts = isInterruptingTarget(element, targetElementId);
+    // The entry of the scope says whether an event sub-process has interrupted it. The trigger may be older than a migration.
+    const isDecidedByScope =
+      state.featureLevel.has('GREVY_1_1') &&
+      'eventSubProcesses' in element &&
+      element.eventSubProcesses.some(({ startEvent }) => startEvent.id === targetElementId);
+    const interrupts = !isDecidedByScope && isInterruptingTarget(element, targetElementId);
     change(state, scopeKey, (scope) => {
       const { exists, accepting, interrupted, triggers } = scope.eventScope;
       scope.eventScope = {
