@@ -3,7 +3,6 @@ import type { Incident, Job } from '@grevy/api';
 import type { FlowNode, JobDefinition } from '@grevy/bpmn';
 import type { ImportedElementInstance } from '@grevy/protocol';
 import { holdsEventWhileActivating } from '../element-rules.js';
-import { mayBeMigratedSince } from './past-repairs.js';
 import { type Derivation, isOpen, nameOf, type SearchedElement } from './searched-element.js';
 
 type Step = Partial<Pick<ImportedElementInstance, 'state' | 'startedListeners' | 'interruptingElementId'>>;
@@ -122,7 +121,7 @@ async function stateAtIncident(
   if (element.elementType === 'START_EVENT' || element.elementType === 'BOUNDARY_EVENT')
     return element.listeners.start.length === 0 ? 'ELEMENT_COMPLETING' : undefined;
   if (isFromEarlierModel(errorType, element)) return undefined;
-  if (await mayBeMigratedSince(Date.parse(creationTime), searched, derivation)) return undefined;
+  if ((await derivation.history.migrations()).latestMs > Date.parse(creationTime)) return undefined;
   if (errorType === 'IO_MAPPING_ERROR') {
     if (element.outputMappings === undefined) return 'ELEMENT_ACTIVATING';
     return element.inputMappings === undefined ? 'ELEMENT_COMPLETING' : undefined;

@@ -149,14 +149,23 @@ export class RunningRows {
   }
 }
 
+/** Element instances that have ended keep their definitions, and so reveal a migration. */
+interface PastMigrations {
+  readonly earlierDefinitionKeys: ReadonlySet<string>;
+  /** No migration was later than this, because an element has ended in the present model then. -Infinity without a migration. */
+  readonly latestMs: number;
+}
+
 /** The past of one instance. Each search is sent at most once. */
 export class InstanceHistory {
   readonly #elements = new Map<string, Promise<readonly ElementInstance[]>>();
   #takenFlowIds: Promise<ReadonlySet<string>> | undefined;
+  #migrations: Promise<PastMigrations> | undefined;
 
   constructor(
     private readonly api: SourceApi,
     private readonly processInstanceKey: string,
+    private readonly definitionKey: string,
   ) {}
 
   /** In every state, and in the order of their keys, as the next. */
@@ -166,6 +175,18 @@ export class InstanceHistory {
 
   childrenOf(scopeKey: string): Promise<readonly ElementInstance[]> {
     return this.#search({ processInstanceKey: this.processInstanceKey, elementInstanceScopeKey: scopeKey });
+  }
+
+  migrations(): Promise<PastMigrations> {
+    return (this.#migrations ??= this.elements().then((rows) => {
+      const earlierDefinitionKeys = new Set<string>();
+      let firstEndMs = Infinity;
+      for (const { processDefinitionKey, endDate } of rows) {
+        if (processDefinitionKey !== this.definitionKey) earlierDefinitionKeys.add(processDefinitionKey);
+        else if (endDate) firstEndMs = Math.min(firstEndMs, Date.parse(endDate));
+      }
+      return { earlierDefinitionKeys, latestMs: earlierDefinitionKeys.size > 0 ? firstEndMs : -Infinity };
+    }));
   }
 
   /** The source does not say how often a flow was taken, nor in which scope. */

@@ -4,7 +4,6 @@ import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { groupedBy } from '../deployed-resources.js';
 import { joinsTokens } from '../element-rules.js';
 import { putEntry } from '../running-instances.js';
-import { endedInEarlierModels } from './past-repairs.js';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
 
 type ById = ReadonlyMap<string, readonly ElementInstance[]>;
@@ -29,7 +28,7 @@ export async function addTokens(scope: SearchedElement, derivation: Derivation):
   if (reached.length === 0) return;
   const all = byId(await history.elements());
   // The flows that were taken before a migration may lead elsewhere in this version.
-  const isMigrated = (await endedInEarlierModels(scope, derivation)).length > 0;
+  const isMigrated = (await history.migrations()).earlierDefinitionKeys.size > 0;
   const instancesOfScope = all
     .get(scope.element.id)
     ?.filter(({ type }) => type === scope.value.bpmnElementType);

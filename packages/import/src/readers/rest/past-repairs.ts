@@ -6,38 +6,17 @@ import type { ElementInstance } from '@grevy/api';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
 import { keyOf } from './source-api.js';
 
-/** The element instances that have ended before a migration of the process instance. */
-export async function endedInEarlierModels(
-  { value }: SearchedElement,
-  { history }: Derivation,
-): Promise<readonly ElementInstance[]> {
-  const elements = await history.elements();
-  return elements.filter((row) => keyOf(row.processDefinitionKey) !== value.processDefinitionKey);
-}
-
-/** An element that has ended in the present model before the given time shows that the migration was earlier. */
-export async function mayBeMigratedSince(
-  timeMs: number,
-  searched: SearchedElement,
-  derivation: Derivation,
-): Promise<boolean> {
-  const earlier = new Set(await endedInEarlierModels(searched, derivation));
-  const isProof = (row: ElementInstance): boolean =>
-    !earlier.has(row) && Date.parse(row.endDate ?? '') <= timeMs;
-  return earlier.size > 0 && !(await derivation.history.elements()).some(isProof);
-}
-
 /** A running loop keeps the way in which it reads its input collection, while an import takes that from the model (spec 30 §8.3). */
 export async function reportMigratedLoop(body: SearchedElement, derivation: Derivation): Promise<void> {
   const { element, startedMs } = body;
-  if (!('loop' in element) || !(await mayBeMigratedSince(startedMs, body, derivation))) return;
-  const earlier = await endedInEarlierModels(body, derivation);
+  if (!('loop' in element)) return;
+  const { earlierDefinitionKeys, latestMs } = await derivation.history.migrations();
   const mayReadDifferently = (definitionKey: string): boolean =>
     derivation.resources
       .model(keyOf(definitionKey))
       ?.elements.some((each) => 'loop' in each && each.loop.readsInputOnce !== element.loop.readsInputOnce) ??
     true;
-  if ([...new Set(earlier.map((row) => row.processDefinitionKey))].some(mayReadDifferently))
+  if (latestMs > startedMs && [...earlierDefinitionKeys].some(mayReadDifferently))
     derivation.report(
       'migrated-loop',
       `Searches do not show whether ${nameOf(body)} reads its input collection once or for each item, because it was migrated.`,

@@ -135,7 +135,7 @@ async function* hierarchiesOf(
         model,
         resources,
         dueDates,
-        history: new InstanceHistory(api, processInstanceKey),
+        history: new InstanceHistory(api, processInstanceKey, processDefinitionKey),
         newKey: (owner) => keys.next(partitionOfKey(owner)),
         // Each timer needs its own line in the file of due dates, and each derived correlation key has to be checked.
         report: (kind, reason) =>
