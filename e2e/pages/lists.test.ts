@@ -54,7 +54,11 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await page.getByRole('link', { name: 'Operations', exact: true }).click();
       await page.getByRole('heading', { name: 'Past batch operations' }).waitFor();
       await page.getByText('Retry 3 incidents').first().waitFor();
-      await page.getByText('Retry incident 3 times').first().waitFor();
+      // The audit log joins these retries with those of the other screen if less than ten seconds lie between them.
+      const retries = page.getByRole('cell', { name: /^Retry incident \d+ times$/ });
+      const counts = async () => (await retries.allTextContents()).map((text) => Number(/\d+/.exec(text)));
+      await retries.first().waitFor();
+      await expect.poll(counts).toBeOneOf(viewport === WIDE ? [[3]] : [[3, 3], [6]]);
       await closed(page);
     });
 
