@@ -101,6 +101,9 @@ export const ACKNOWLEDGEMENT_DELAY_MS = 50;
 export const RETRANSMISSION_TIMEOUT_MS = 1000;
 export const MAX_RETRANSMISSION_TIMEOUT_MS = 4000;
 
+/** Longest time that the response to a deployment waits for the other partitions. It includes at least one retransmission. */
+export const DISTRIBUTION_TIMEOUT_MS = MAX_RETRANSMISSION_TIMEOUT_MS + 1_000;
+
 /** Period of the check for distributed commands that were not acknowledged (spec 12 §12.12.2). */
 export const DISTRIBUTION_CHECK_MS = 10_000;
 

@@ -116,6 +116,7 @@ export class PartitionFixture {
   onJobsAvailable: ((jobType: string) => void) | undefined;
   /** Commands for other partitions; nobody gets them. */
   readonly sent: CommandRequest[] = [];
+  readonly overdueReceivers: number[] = [];
 
   static async open(options: FixtureOptions = {}): Promise<PartitionFixture> {
     const fixture = new PartitionFixture(
@@ -175,6 +176,7 @@ export class PartitionFixture {
         },
         pushJob: () => undefined,
         sendCommand: (command) => this.sent.push(command),
+        distributionTimedOut: (receiverId) => this.overdueReceivers.push(receiverId),
         checkpointTaken: () => undefined,
         logTrimmed: () => undefined,
         engineFailed: (exception) => this.exceptions.push(exception),

@@ -35,6 +35,8 @@ export interface PartitionListener {
   pushJob(push: JobPush): void;
   /** A command for another partition. */
   sendCommand(command: CommandRequest): void;
+  /** A client gets the response to a change that another partition has not acknowledged. */
+  distributionTimedOut?(receiverId: number): void;
   clockChanged?(): void;
   loopStopped?(rootProcessInstanceKey: Key, errorMessage: string): void;
   checkpointFailed(error: unknown): void;

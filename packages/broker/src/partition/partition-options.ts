@@ -92,6 +92,11 @@ export function partitionOptions(
       jobsAvailable: (jobType) => context.jobsAvailable(jobType),
       pushJob: (push) => context.pushJob(push),
       sendCommand: (command) => context.sendCommand(command),
+      distributionTimedOut: (receiverId) =>
+        logger.warn(
+          { partitionId, receiverId },
+          `Partition ${receiverId} has not acknowledged a change in time. It keeps its previous definitions, cluster variables and global listeners until it catches up.`,
+        ),
       clockChanged: () => context.statusChanged(),
       checkpointFailed: (error) => logger.error({ error, partitionId }, 'A checkpoint could not be written'),
       loopStopped(rootKey, errorMessage) {

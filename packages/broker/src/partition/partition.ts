@@ -39,6 +39,7 @@ import { APPENDS_IN_FLIGHT, MAX_DUE_DATE_WAIT_MS } from '../limits.js';
 import { CheckpointSchedule, type CheckpointSettings } from './checkpoint-schedule.js';
 import type { ColdEntities } from './cold-entities.js';
 import { CommitPipeline } from './commit-pipeline.js';
+import { DistributionWait } from './distribution-wait.js';
 import { OutdatedDefinitionScan } from './outdated-definition-scan.js';
 import { newPartitionEngine } from './partition-engine.js';
 import type { PartitionListener } from './partition-listener.js';
@@ -69,6 +70,7 @@ export interface PartitionOptions {
 
 export class Partition {
   readonly #requests = new WaitingRequests();
+  readonly #distributionWait: DistributionWait;
   readonly #pipeline: CommitPipeline;
   readonly #checkpoints: CheckpointSchedule | undefined;
   readonly #stopWatchingStreams: (() => void) | undefined;
@@ -125,6 +127,11 @@ export class Partition {
     this.#stopWatchingStreams = options.environment.jobStreams.onChange?.(() => {
       core.jobStreamsChanged();
       this.#wake();
+    });
+    this.#distributionWait = new DistributionWait(core.engine.state, runtime, {
+      respond: (response, position) => this.#requests.answer(response, position),
+      timedOut: (receiverId) => options.listener.distributionTimedOut?.(receiverId),
+      failed: (error) => this.#fail(error),
     });
     this.#pipeline = new CommitPipeline(writer, core.lastPosition, APPENDS_IN_FLIGHT, runtime, {
       confirmed: (position, commitMs) => {
@@ -394,7 +401,7 @@ export class Partition {
     const { runtime, listener } = this.options;
     const startedAt = runtime.monotonicMs();
     for (const result of this.core.committed(position, startedAt)) {
-      for (const response of result.responses) this.#requests.answer(response, position);
+      for (const response of result.responses) this.#distributionWait.add(response, position);
       for (const task of result.postCommitTasks) this.#carryOut(task);
       if (result === this.#announcedEarly) this.#announcedEarly = undefined;
       else this.#announceJobs(result);
@@ -403,6 +410,7 @@ export class Partition {
       if (result.recordCount === 0 && result.skippedCommands.length === 0) continue;
       listener.committed(result, { commitMs, postCommitMs: runtime.monotonicMs() - startedAt });
     }
+    this.#distributionWait.releaseAcknowledged();
   }
 
   #carryOut(task: PostCommitTask): void {
@@ -449,6 +457,7 @@ export class Partition {
     this.#definitionScan?.stop();
     this.#alarm?.timer.cancel();
     this.#checkpoints?.stop();
+    this.#distributionWait.releaseAll();
     this.#requests.failAll(this.core.end(lastPosition));
     this.#onDone?.();
   }

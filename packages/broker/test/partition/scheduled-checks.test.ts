@@ -66,8 +66,10 @@ const BEFORE_THE_OUTBOX = { partitionCount: 2, clusterFeatureLevel: () => FEATUR
 async function opened(options: FixtureOptions = {}): Promise<PartitionFixture> {
   const fixture = await PartitionFixture.open(options);
   const resources = [{ resourceName: 'waits.bpmn', resource: new TextEncoder().encode(MODEL) }];
-  const deployed = await fixture.send('DEPLOYMENT', 'CREATE', NO_KEY, { resources });
-  expect(deployed, JSON.stringify(deployed)).toMatchObject({ kind: 'accepted' });
+  // The response would wait for a second partition, which these tests do not run.
+  void fixture.send('DEPLOYMENT', 'CREATE', NO_KEY, { resources });
+  await settled();
+  expect(fixture.partition.engine.state.processDefinitions.size).toBe(3);
   return fixture;
 }
 

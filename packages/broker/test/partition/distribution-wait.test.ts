@@ -1,0 +1,153 @@
+// The response to a deployment or a similar change waits for the other partitions, but not for one that is down.
+import { EMPTY_COMMAND_VALUE, NO_KEY } from '@grevy/protocol';
+import { settled } from '@grevy/test-support/broker/manual-clock';
+import { HeldLog, PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
+import { publishOn, sendTo, startBroker } from '@grevy/test-support/broker/running-broker';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { DISTRIBUTION_TIMEOUT_MS } from '../../src/limits.js';
+
+let log: HeldLog;
+let fixture: PartitionFixture;
+
+beforeEach(async () => {
+  log = new HeldLog();
+  fixture = await PartitionFixture.open({ log, partitionCount: 3 });
+});
+
+async function stateOf(request) {
+  return Promise.race([request.then(({ kind }) => kind), settled().then(() => 'waiting')]);
+}
+
+/** The partitions acknowledge all pending distributions. */
+async function acknowledge(...partitionIds) {
+  await settled();
+  const { partition } = fixture;
+  for (const [key, { started }] of partition.engine.state.pendingDistributions.entries()) {
+    for (const partitionId of partitionIds) {
+      const value = { ...started, partitionId, commandValue: EMPTY_COMMAND_VALUE };
+      partition.write([{ valueType: 'COMMAND_DISTRIBUTION', intent: 'ACKNOWLEDGE', key, value }]);
+    }
+  }
+  await settled();
+}
+
+it.each([
+  ['a deployment', () => fixture.deploy()],
+  ['a deletion', (resourceKey) => fixture.send('RESOURCE_DELETION', 'DELETE', NO_KEY, { resourceKey })],
+  [
+    'a cluster variable',
+    () => fixture.send('CLUSTER_VARIABLE', 'CREATE', NO_KEY, { name: 'rate', scope: 'GLOBAL', value: '1' }),
+  ],
+  [
+    'a global listener',
+    () =>
+      fixture.send('GLOBAL_LISTENER', 'CREATE', NO_KEY, {
+        id: 'audit',
+        type: 'audit',
+        eventTypes: ['creating'],
+      }),
+  ],
+])('responds to %s when the last partition has it', async (_name, send) => {
+  const [{ record }] = await Promise.all([fixture.deploy(), acknowledge(2, 3)]);
+  const request = send(record.value.processesMetadata[0].processDefinitionKey);
+
+  await acknowledge(3);
+  expect(await stateOf(request)).toBe('waiting');
+
+  await acknowledge(2);
+  expect(await stateOf(request)).toBe('accepted');
+  await fixture.clock.advance(DISTRIBUTION_TIMEOUT_MS);
+  expect(fixture.overdueReceivers).toEqual([]);
+});
+
+it('responds to creations, signals and rejected deployments while a deployment waits', async () => {
+  const requests = [
+    fixture.deploy(),
+    fixture.create(),
+    fixture.send('SIGNAL', 'BROADCAST', NO_KEY, { signalName: 'closed' }),
+    fixture.send('DEPLOYMENT', 'CREATE', NO_KEY, { resources: [] }),
+  ];
+
+  expect(await Promise.all(requests.map(stateOf))).toEqual(['waiting', 'accepted', 'accepted', 'rejected']);
+});
+
+it('waits only once for a partition that is down, and again when it is back', async () => {
+  const first = fixture.deploy();
+  await acknowledge(3);
+  await fixture.clock.advance(DISTRIBUTION_TIMEOUT_MS - 1);
+  const second = fixture.deploy();
+  await acknowledge(3);
+  expect(await stateOf(first)).toBe('waiting');
+
+  await fixture.clock.advance(1);
+  expect([await stateOf(first), await stateOf(second)]).toEqual(['accepted', 'accepted']);
+
+  const duringOutage = fixture.deploy();
+  expect(await stateOf(duringOutage)).toBe('waiting');
+  await acknowledge(3);
+  expect(await stateOf(duringOutage)).toBe('accepted');
+  expect(fixture.overdueReceivers).toEqual([2]);
+
+  await acknowledge(2);
+  const afterOutage = fixture.deploy();
+  await acknowledge(3);
+  expect(await stateOf(afterOutage)).toBe('waiting');
+});
+
+it('confirms a waiting deployment when the partition closes', async () => {
+  const request = fixture.deploy();
+
+  await fixture.partition.close();
+
+  expect(await stateOf(request)).toBe('accepted');
+});
+
+it('confirms only the committed deployment when the log fails', async () => {
+  const committed = fixture.deploy();
+  await settled();
+  log.hold();
+  const uncommitted = fixture.deploy();
+  await settled();
+
+  log.failAll(new Error('The disk is gone'));
+
+  expect(await stateOf(committed)).toBe('accepted');
+  expect(await uncommitted).toMatchObject({ code: 'OUTCOME_UNKNOWN' });
+});
+
+it('stops the partition, and not the process, if the distribution cannot be read', async () => {
+  const request = fixture.deploy();
+  await settled();
+  const damage = new Error('The checkpoint is damaged');
+  vi.spyOn(fixture.partition.engine.state.pendingDistributions, 'get').mockImplementation(() => {
+    throw damage;
+  });
+
+  await fixture.clock.advance(DISTRIBUTION_TIMEOUT_MS);
+
+  expect(fixture.failures).toEqual([damage]);
+  expect(await stateOf(request)).toBe('accepted');
+});
+
+it('starts an instance for a message right after a deployment whose first transmission was lost', async () => {
+  let transmissions = 0;
+  const carry = (command, deliver) => {
+    if (command.valueType === 'DEPLOYMENT' && (transmissions += 1) === 1) return;
+    deliver(command);
+  };
+  const broker = await startBroker({ partitionCount: 2, links: { carry } });
+  const announced = [];
+  broker.bus.onJobsAvailable((jobType, partitionId) => announced.push({ jobType, partitionId }));
+  const xml = modelToXml(`process shipping
+    paid: startEvent onMessage=paid
+    ship: serviceTask type=ship
+    f1: paid -> ship`);
+  const resources = [{ resourceName: 'shipping.bpmn', resource: Buffer.from(xml) }];
+
+  await sendTo(broker, 'DEPLOYMENT', 'CREATE', NO_KEY, { resources });
+  await publishOn(broker, 2);
+
+  await expect.poll(() => announced).toEqual([{ jobType: 'ship', partitionId: 2 }]);
+  expect(transmissions).toBeGreaterThan(1);
+});
