@@ -40,6 +40,8 @@ const gateway = await startGateway({ bus, host: '127.0.0.1', port: 0, settings: 
 process.send({ port: gateway.address.port });
 process.on('message', (question) => {
   if (question === 'usage') {
+    // Dead buffers count as `external` until a second collection.
+    globalThis.gc?.();
     globalThis.gc?.();
     const { openPolls, openJobStreams } = gateway.load;
     const { heapUsed, external } = process.memoryUsage();
