@@ -202,8 +202,11 @@ it('given a job policy and active jobs, then a restored server keeps the limit a
   expect(restored, restored.stderr).toMatchObject({ exitCode: 0 });
   server = await startServer(['--data', data], env);
 
-  expect((await send(server, 'GET', '/grevy/job-policies')).body.items).toMatchObject([policy]);
+  // The limit applies at once, whereas the list comes from the read model, which may trail the restored log.
   expect(await activate(500)).toEqual([]);
+  await expect
+    .poll(async () => (await send(server, 'GET', '/grevy/job-policies')).body.items)
+    .toMatchObject([policy]);
   await complete(active);
   for (let left = INSTANCES - 2; left > 0; left -= 2) await complete(await fillSlots());
 }, 120_000);
