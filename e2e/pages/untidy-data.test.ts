@@ -389,7 +389,8 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
     page = await browser.open('/decisions');
     const [tab] = await Promise.all([
       page.waitForEvent('popup'),
-      page.evaluate((address) => void open(address), `/operate/processes/${key}`),
+      // Without `noopener`, Chromium can report "callback is no longer runnable" as an error of the first page.
+      page.evaluate((address) => void open(address, '_blank', 'noopener'), `/operate/processes/${key}`),
     ]);
     await tab.getByRole('button', { name: 'Cancel…' }).click();
     await tab.getByRole('button', { name: 'Cancel instance' }).click();
