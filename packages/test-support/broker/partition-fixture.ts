@@ -117,6 +117,7 @@ export class PartitionFixture {
   /** Commands for other partitions; nobody gets them. */
   readonly sent: CommandRequest[] = [];
   readonly overdueReceivers: number[] = [];
+  isDistributionInterrupted = false;
 
   static async open(options: FixtureOptions = {}): Promise<PartitionFixture> {
     const fixture = new PartitionFixture(
@@ -177,6 +178,7 @@ export class PartitionFixture {
         pushJob: () => undefined,
         sendCommand: (command) => this.sent.push(command),
         distributionTimedOut: (receiverId) => this.overdueReceivers.push(receiverId),
+        distributionInterrupted: () => (this.isDistributionInterrupted = true),
         checkpointTaken: () => undefined,
         logTrimmed: () => undefined,
         engineFailed: (exception) => this.exceptions.push(exception),

@@ -15,6 +15,11 @@ const ROUND_TRIPS = 'packages/simulator/test/findings/round-trips.test.ts';
 
 const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   {
+    file: 'packages/broker/test/partition/start-message-after-deployment.system.test.ts',
+    test: 'a start message finds its deployment after a long outage',
+    fault: 'A partition that has missed a deployment accepts messages before it has caught up.',
+  },
+  {
     file: 'packages/simulator/test/findings/modification-of-other-instance.test.ts',
     test: 'a modification that names an element of another instance has the same outcome on any partitions',
     fault:

@@ -18,6 +18,8 @@ export interface DistributionWaitEvents {
   respond(response: EngineResponse, position: number): void;
   /** Is called once for each outage of the receiving partition. */
   timedOut(receiverId: number): void;
+  /** This partition stops while responses are waiting. */
+  interrupted(): void;
   /** A distribution was evicted, and the checkpoint cannot be read. */
   failed(error: unknown): void;
 }
@@ -59,6 +61,7 @@ export class DistributionWait {
 
   /** The changes are committed, and the next leader finishes their distribution. */
   releaseAll(): void {
+    if (this.#delayed.size > 0) this.events.interrupted();
     for (const key of this.#delayed.keys()) this.#release(key);
   }
 

@@ -37,6 +37,8 @@ export interface PartitionListener {
   sendCommand(command: CommandRequest): void;
   /** A client gets the response to a change that another partition has not acknowledged. */
   distributionTimedOut?(receiverId: number): void;
+  /** The partition stops, and responds to its committed changes without waiting for the other partitions. */
+  distributionInterrupted?(): void;
   clockChanged?(): void;
   loopStopped?(rootProcessInstanceKey: Key, errorMessage: string): void;
   checkpointFailed(error: unknown): void;

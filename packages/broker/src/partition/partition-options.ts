@@ -97,6 +97,11 @@ export function partitionOptions(
           { partitionId, receiverId },
           `Partition ${receiverId} has not acknowledged a change in time. It keeps its previous definitions, cluster variables and global listeners until it catches up.`,
         ),
+      distributionInterrupted: () =>
+        logger.warn(
+          { partitionId },
+          `Partition ${partitionId} has confirmed a change that not all partitions have acknowledged. Its next leader finishes the distribution.`,
+        ),
       clockChanged: () => context.statusChanged(),
       checkpointFailed: (error) => logger.error({ error, partitionId }, 'A checkpoint could not be written'),
       loopStopped(rootKey, errorMessage) {

@@ -131,6 +131,7 @@ export class Partition {
     this.#distributionWait = new DistributionWait(core.engine.state, runtime, {
       respond: (response, position) => this.#requests.answer(response, position),
       timedOut: (receiverId) => options.listener.distributionTimedOut?.(receiverId),
+      interrupted: () => options.listener.distributionInterrupted?.(),
       failed: (error) => this.#fail(error),
     });
     this.#pipeline = new CommitPipeline(writer, core.lastPosition, APPENDS_IN_FLIGHT, runtime, {

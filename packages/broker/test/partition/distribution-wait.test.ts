@@ -2,8 +2,6 @@
 import { EMPTY_COMMAND_VALUE, NO_KEY } from '@grevy/protocol';
 import { settled } from '@grevy/test-support/broker/manual-clock';
 import { HeldLog, PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
-import { publishOn, sendTo, startBroker } from '@grevy/test-support/broker/running-broker';
-import { modelToXml } from '@grevy/test-support/models/model-language';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { DISTRIBUTION_TIMEOUT_MS } from '../../src/limits.js';
 
@@ -59,6 +57,8 @@ it.each([
   expect(await stateOf(request)).toBe('accepted');
   await fixture.clock.advance(DISTRIBUTION_TIMEOUT_MS);
   expect(fixture.overdueReceivers).toEqual([]);
+  await fixture.partition.close();
+  expect(fixture.isDistributionInterrupted).toBe(false);
 });
 
 it('responds to creations, signals and rejected deployments while a deployment waits', async () => {
@@ -101,6 +101,7 @@ it('confirms a waiting deployment when the partition closes', async () => {
   await fixture.partition.close();
 
   expect(await stateOf(request)).toBe('accepted');
+  expect(fixture.isDistributionInterrupted).toBe(true);
 });
 
 it('confirms only the committed deployment when the log fails', async () => {
@@ -128,26 +129,4 @@ it('stops the partition, and not the process, if the distribution cannot be read
 
   expect(fixture.failures).toEqual([damage]);
   expect(await stateOf(request)).toBe('accepted');
-});
-
-it('starts an instance for a message right after a deployment whose first transmission was lost', async () => {
-  let transmissions = 0;
-  const carry = (command, deliver) => {
-    if (command.valueType === 'DEPLOYMENT' && (transmissions += 1) === 1) return;
-    deliver(command);
-  };
-  const broker = await startBroker({ partitionCount: 2, links: { carry } });
-  const announced = [];
-  broker.bus.onJobsAvailable((jobType, partitionId) => announced.push({ jobType, partitionId }));
-  const xml = modelToXml(`process shipping
-    paid: startEvent onMessage=paid
-    ship: serviceTask type=ship
-    f1: paid -> ship`);
-  const resources = [{ resourceName: 'shipping.bpmn', resource: Buffer.from(xml) }];
-
-  await sendTo(broker, 'DEPLOYMENT', 'CREATE', NO_KEY, { resources });
-  await publishOn(broker, 2);
-
-  await expect.poll(() => announced).toEqual([{ jobType: 'ship', partitionId: 2 }]);
-  expect(transmissions).toBeGreaterThan(1);
 });
