@@ -19,21 +19,7 @@ import { TableSet } from '../src/state/table/table-set.js';
  * The additions of the next level that cannot carry a mark: a table (`jobs`), a name of an enumeration (`JOB.jobKind NAME`) or
  * the version of an applier (`JOB CREATED v2`). The code that writes one has to check the feature level itself.
  */
-const UNRELEASED: readonly string[] = [
-  'HISTORY.entries.content START',
-  'business-id-claims',
-  'catch-ups',
-  'job-permit-accounts',
-  'job-permit-ledgers',
-  'job-policies',
-  'job-policies-configured',
-  'job-policies-last-change',
-  'job-queues',
-  'missed-events',
-  'waiting-business-id-claims',
-  'repairs',
-  'PROCESS_INSTANCE_SUSPENSION.commandValue SIGNAL',
-];
+const UNRELEASED: readonly string[] = [];
 
 const LINE_LENGTH = 140;
 

@@ -10,8 +10,8 @@ import type { Program } from './driver-process.js';
 
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
-/** Version 1.0.0, from which a rolling upgrade starts (ADR 107). */
-const RELEASED_COMMIT = 'b0bb97ba';
+/** Version 1.1.0, from which a rolling upgrade starts (ADR 107). */
+const RELEASED_COMMIT = '82cd599a';
 const BUNDLE_SERVER = `await (await import('./scripts/build/bundle-grevy.mjs')).bundleGrevy();
   (await import('./scripts/build/build-version.mjs')).writeBuildVersion();`;
 

@@ -75,6 +75,10 @@ export const STORED_ONLY_SINCE_1_1: Since = {
   featureLevel: FEATURE_LEVELS.GREVY_1_1,
   recordFormat: undefined,
 };
+export const STORED_ONLY_SINCE_1_2: Since = {
+  featureLevel: FEATURE_LEVELS.GREVY_1_2,
+  recordFormat: undefined,
+};
 
 export function isShownIn(format: RecordFormat, { recordFormat }: Since): boolean {
   return recordFormat !== undefined && RECORD_FORMATS.indexOf(recordFormat) <= RECORD_FORMATS.indexOf(format);
