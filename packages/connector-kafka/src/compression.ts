@@ -1,7 +1,8 @@
-/** Reads the batches that producers have compressed with Snappy, LZ4 or Zstandard. The library knows only gzip (ADR 210). */
+/** Reads the batches that producers have compressed. The library knows only gzip, and sets no limit for it (ADR 210). */
+import { promisify } from 'node:util';
+import { createUnzip, gzip } from 'node:zlib';
 import { Decompress } from 'fzstd';
 import kafkajs from 'kafkajs';
-import { uncompress } from 'snappyjs';
 import { MAX_KAFKA_BATCH_BYTES } from './limits.js';
 
 /** Kafka's Java client writes Snappy in blocks behind this header and two version numbers; librdkafka writes one bare block. */
@@ -15,8 +16,7 @@ class Batch {
 
   add(piece: Uint8Array): this {
     this.#bytes += piece.length;
-    if (this.#bytes > MAX_KAFKA_BATCH_BYTES)
-      throw new Error(`A batch has more than ${MAX_KAFKA_BATCH_BYTES} bytes (MAX_KAFKA_BATCH_BYTES)`);
+    checkSize(this.#bytes);
     this.#pieces.push(piece);
     return this;
   }
@@ -26,19 +26,45 @@ class Batch {
   }
 }
 
-export function decompressSnappy(compressed: Buffer): Buffer {
-  if (!compressed.subarray(0, SNAPPY_STREAM.length).equals(SNAPPY_STREAM))
-    return Buffer.from(uncompress(compressed, MAX_KAFKA_BATCH_BYTES));
+function checkSize(bytes: number): void {
+  if (bytes > MAX_KAFKA_BATCH_BYTES)
+    throw new Error(`A batch has more than ${MAX_KAFKA_BATCH_BYTES} bytes (MAX_KAFKA_BATCH_BYTES)`);
+}
+
+export async function decompressGzip(compressed: Buffer): Promise<Buffer> {
   const batch = new Batch();
-  for (let start = SNAPPY_HEADER_BYTES; start < compressed.length;) {
-    const end = start + 4 + compressed.readUInt32BE(start);
-    batch.add(uncompress(compressed.subarray(start + 4, end), MAX_KAFKA_BATCH_BYTES));
-    start = end;
+  const pieces: AsyncIterable<Buffer> = createUnzip().end(compressed);
+  for await (const piece of pieces) batch.add(piece);
+  return batch.content;
+}
+
+/** The libraries for Snappy and LZ4 have a prebuilt binary for each platform, so each is loaded only for its format. */
+export async function decompressSnappy(compressed: Buffer): Promise<Buffer> {
+  const { uncompress } = await import('snappy');
+  const batch = new Batch();
+  for (const block of snappyBlocksOf(compressed)) {
+    checkSize(announcedBytesOf(block));
+    batch.add((await uncompress(block, { asBuffer: true })) as Buffer);
   }
   return batch.content;
 }
 
-/** The library has a prebuilt binary for each platform, so only those who read LZ4 depend on it. */
+function* snappyBlocksOf(compressed: Buffer): Generator<Buffer, void, void> {
+  if (!compressed.subarray(0, SNAPPY_STREAM.length).equals(SNAPPY_STREAM)) return yield compressed;
+  for (let start = SNAPPY_HEADER_BYTES; start < compressed.length;) {
+    const end = start + 4 + compressed.readUInt32BE(start);
+    yield compressed.subarray(start + 4, end);
+    start = end;
+  }
+}
+
+/** A block begins with its decompressed length, as a varint of up to five bytes. */
+function announcedBytesOf(block: Buffer): number {
+  return block
+    .subarray(0, 5)
+    .reduceRight((higher, byte) => (byte < 128 ? byte : byte - 128 + 128 * higher), 0);
+}
+
 export async function decompressLz4(compressed: Buffer): Promise<Buffer> {
   const { decompressFrame } = await import('lz4-napi');
   return new Batch().add(await decompressFrame(compressed)).content;
@@ -50,9 +76,13 @@ export function decompressZstd(compressed: Buffer): Buffer {
   return batch.content;
 }
 
-/** The library has one table of codecs for the whole process. Grevy's producers compress nothing. */
+/** The library has one table of codecs for the whole process. Grevy's producers compress nothing, but an application's may. */
 export function registerCodecs(): void {
   const { CompressionCodecs, CompressionTypes } = kafkajs;
+  CompressionCodecs[CompressionTypes.GZIP] = () => ({
+    compress: ({ buffer }: { readonly buffer: Buffer }) => promisify(gzip)(buffer),
+    decompress: decompressGzip,
+  });
   CompressionCodecs[CompressionTypes.Snappy] = () => ({ decompress: decompressSnappy });
   CompressionCodecs[CompressionTypes.LZ4] = () => ({ decompress: decompressLz4 });
   CompressionCodecs[CompressionTypes.ZSTD] = () => ({ decompress: decompressZstd });

@@ -1,7 +1,7 @@
 /** A Kafka client whose every connection passes the address policy, also those to the brokers that a cluster advertises. */
 import type { Socket } from 'node:net';
 import { type ConnectorContext, ConnectorError, ConnectorInputError, messageOf } from '@grevy/connectors';
-import { stopIdleTimer } from '@grevy/exporter-kafka/idle-timer';
+import { correctKafkaJs } from '@grevy/exporter-kafka/library-corrections';
 import { type ISocketFactory, Kafka, logLevel } from 'kafkajs';
 import { BrokerSocket } from './broker-socket.js';
 import type { ClientSettings } from './client-settings.js';
@@ -47,7 +47,7 @@ export async function withKafka<T>(
     // Besides what every stream has, the library calls only `unref`.
     return socket as unknown as Socket;
   };
-  stopIdleTimer(import.meta.url);
+  correctKafkaJs(import.meta.url);
   const kafka = new Kafka({
     ...settings,
     // The library splits an address at its first colon, which an IPv6 address would not survive.

@@ -1,5 +1,8 @@
 /** JSON values whose integers keep all their digits. */
 import { EXACT_JSON, type JsonObject, type JsonValue } from '@grevy/client';
+import { MAX_JSON_DEPTH, MAX_JSON_DIGITS } from './limits.js';
+
+export class JsonLimitError extends SyntaxError {}
 
 export function isJsonObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -18,7 +21,27 @@ export function childrenOf(
 
 /** @throws SyntaxError */
 export function parseJson(text: string): JsonValue {
+  checkLimits(text);
   return EXACT_JSON.parse(text) as JsonValue;
+}
+
+function checkLimits(text: string): void {
+  let [depth, digits, isInString] = [0, 0, false];
+  for (let at = 0; at < text.length; at++) {
+    const character = text.charAt(at);
+    if (character === '\\') at++;
+    else if (character === '"') isInString = !isInString;
+    if (isInString) continue;
+    if (character === '[' || character === '{') depth++;
+    else if (character === ']' || character === '}') depth--;
+    digits = character >= '0' && character <= '9' ? digits + 1 : 0;
+    if (depth > MAX_JSON_DEPTH)
+      throw new JsonLimitError(
+        `The JSON is nested more than ${MAX_JSON_DEPTH} levels deep (MAX_JSON_DEPTH).`,
+      );
+    if (digits > MAX_JSON_DIGITS)
+      throw new JsonLimitError(`A number has more than ${MAX_JSON_DIGITS} digits (MAX_JSON_DIGITS).`);
+  }
 }
 
 export function jsonText(value: unknown): string {

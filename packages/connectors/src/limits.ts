@@ -4,6 +4,10 @@
 export const MAX_RESULT_BYTES = 1_500_000;
 /** A job's error message is cut here. */
 export const MAX_ERROR_MESSAGE_CHARACTERS = 6_000;
+/** The nesting of JSON that a connector reads. Masking and writing it are recursive. */
+export const MAX_JSON_DEPTH = 1_000;
+/** The digits of a number in that JSON. The time to convert an integer grows faster than its length. */
+export const MAX_JSON_DIGITS = 10_000;
 /** One FEEL expression of a connector, during which no other job goes on. */
 export const EXPRESSION_BUDGET_MS = 2_000;
 
@@ -57,6 +61,8 @@ export const MIN_MASKED_PART_CHARACTERS = 4;
 export const MIN_UNIQUE_CHARACTERS = 11;
 /** Of a listener that keeps fetching tokens, the credentials that were used last are masked. */
 export const MAX_MASKED_CREDENTIALS = 100;
+/** A token or another credential. Its masking patterns take seconds to compile at this length. */
+export const MAX_CREDENTIAL_CHARACTERS = 32 * 1024;
 /** Secrets whose search patterns are kept. */
 export const MAX_CACHED_SECRET_PATTERNS = 256;
 /** Compiled expressions that are kept. */

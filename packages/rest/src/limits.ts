@@ -6,9 +6,6 @@ export const MAX_UPLOAD_OVERHEAD_BYTES = 256 * 1024;
 /** Parts of one upload. */
 export const MAX_UPLOAD_PARTS = 10_000;
 
-/** An upload is parsed in slices of this size, in bytes, so that parsing ends soon after the last allowed part. */
-export const UPLOAD_SLICE_BYTES = 16 * 1024;
-
 /** Memory of request bodies that are held at the same time; further requests get RESOURCE_EXHAUSTED. */
 export const MAX_HELD_BODY_BYTES = 256 * 1024 * 1024;
 

@@ -3,6 +3,7 @@ import { type ValidationError, validationErrorsText } from '@grevy/api';
 import { GrpcError, StatusCode, TooManyAttemptsError } from '@grevy/gateway';
 import { messageOf } from '@grevy/protocol/message-of';
 import { QueryError, QueryLimitError, ReadModelUnavailableError } from '@grevy/read-model';
+import { MalformedFormError } from '@grevy/runtime/multipart';
 import { StorageError } from './documents/object-storage.js';
 
 export class Problem extends Error {
@@ -38,6 +39,7 @@ export function problemOfValidationErrors(validationErrors: readonly ValidationE
 /** The same error as the gRPC gateway gives. Anything that nobody foresaw is INTERNAL. */
 export function problemOf(error: unknown): Problem {
   if (error instanceof Problem) return error;
+  if (error instanceof MalformedFormError) return badRequest(error.message);
   if (error instanceof QueryLimitError)
     return problemOf(new GrpcError(StatusCode[error.status], error.message));
   if (error instanceof QueryError) return invalidArgument(error.message);

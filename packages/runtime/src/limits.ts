@@ -55,3 +55,9 @@ export const MAX_SMALL_RESERVATION_BYTES = 64 * 1024;
 /** How long a rename waits on Windows for others to close the file, and the pause between its attempts. */
 export const RENAME_TIMEOUT_MS = 5_000;
 export const RENAME_RETRY_MS = 20;
+
+/** A multipart form is parsed in slices of this size, so that parsing ends soon after the last allowed part. */
+export const FORM_SLICE_BYTES = 16 * 1024;
+
+/** The splitter takes no longer boundary. RFC 2046 §5.1.1 allows 70 characters. */
+export const MAX_FORM_BOUNDARY_LENGTH = 252;

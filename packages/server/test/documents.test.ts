@@ -3,9 +3,11 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { DocumentStore, MemoryStorage } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { afterAll, describe, expect, it } from 'vitest';
+import { garbled } from '@grevy/test-support/network/garbled-bytes';
 import { archiveOf, restoreDocuments } from '../src/backup/documents-archive.js';
 import { loadConfiguration } from '../src/configuration/load-configuration.js';
 import { brokerStorage } from '../src/documents/broker-storage.js';
@@ -159,6 +161,23 @@ it('restores an archive of documents whole, and rejects one that is cut off', as
   await expect(restoreDocuments([archive.subarray(0, -4)], new MemoryStorage())).rejects.toThrow(
     'incomplete',
   );
+});
+
+it('restores a garbled archive or calls it damaged, and writes nothing outside its folders', async () => {
+  const source = new MemoryStorage();
+  const store = new DocumentStore('local', source, SYSTEM_RUNTIME);
+  const upload = store.beginUpload('note');
+  await upload.write(Buffer.from('content'));
+  await upload.flush();
+  await store.create(upload, { fileName: 'a.txt' });
+  const valid = await buffer(archiveOf(source, await source.list('entries')));
+  const target = { create: (_folder, name) => expect(name).not.toMatch(/[/\\]/) };
+
+  for (const copy of garbled(valid))
+    await restoreDocuments([copy], target).catch((error: unknown) =>
+      expect(error.message).toContain('damaged'),
+    );
+  expect(await restoreDocuments([valid], target)).toEqual([]);
 });
 
 it.each([

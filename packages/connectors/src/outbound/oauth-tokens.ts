@@ -5,6 +5,7 @@ import { input } from '../input.js';
 import { isJsonObject } from '../json.js';
 import { MAX_CACHED_TOKENS } from '../limits.js';
 import { RecentCache } from '../recent-cache.js';
+import { checkCredentialLength } from '../secrets/secret-patterns.js';
 import { bodyOf, statusError } from './rest-response.js';
 import { hashOf, type Token, type TokenCall, tokenOf } from './token-cache.js';
 
@@ -93,6 +94,7 @@ export function tokenForRefreshToken(grant: RefreshGrant, call: TokenCall): Prom
       throw error;
     });
     if (typeof body.refresh_token === 'string' && body.refresh_token !== '') {
+      checkCredentialLength('The fetched refresh token', body.refresh_token);
       rotation.newest = body.refresh_token;
       call.mask.add(rotation.newest);
     }

@@ -5,6 +5,7 @@ import { jsonText } from '../json.js';
 import { MAX_CACHED_TOKENS, TOKEN_EXPIRY_MARGIN_MS } from '../limits.js';
 import type { HttpRequest } from '../network/http-message.js';
 import { RecentCache } from '../recent-cache.js';
+import { checkCredentialLength } from '../secrets/secret-patterns.js';
 
 export interface Token {
   readonly value: string;
@@ -22,6 +23,7 @@ const TOKENS = new RecentCache<string, { token?: Promise<Token> }>(MAX_CACHED_TO
 
 /** @param lifetimeMs NaN if it is not known; such a token is used once */
 export function tokenOf(value: string, lifetimeMs: number): Token {
+  checkCredentialLength('The fetched token', value);
   return { value, renewAtMs: performance.now() + (lifetimeMs || 0) - TOKEN_EXPIRY_MARGIN_MS };
 }
 

@@ -5,6 +5,7 @@ import { FUNCTION_KEY, GITHUB_APP_FUNCTION } from '../frame/document-functions.j
 import { isJsonList, isJsonObject } from '../json.js';
 import { type CredentialMask, isOrdinary } from './credential-mask.js';
 import { isCredentialName, isSettingName, isUserName, labelBefore } from './credential-names.js';
+import { checkCredentialLength } from './secret-patterns.js';
 
 /** Whatever a connector puts into such a header is a credential, also a token that it has fetched itself. */
 const AUTHORIZATION = /(authorization|token|api-?key)$/i;
@@ -76,7 +77,10 @@ export class CredentialFinder {
     const isDeclared = this.isDeclared(steps);
     // Inside other data, `key` is usually that of a record or a message.
     const isCredential = isDeclared || (isCredentialName(name) && (name !== 'key' || steps.length === 1));
-    if (isDeclared) this.maskInErrors(text);
+    if (isDeclared) {
+      checkCredentialLength(`The input '${steps.join('.')}'`, text);
+      this.maskInErrors(text);
+    }
     if (isUserName(name)) this.mask.addUserName(text);
     if (isCredential && ![...this.secrets].some((secret) => text.includes(secret))) this.#readable.add(text);
     this.#inText(text, isCredential);

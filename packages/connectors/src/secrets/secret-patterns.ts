@@ -1,5 +1,6 @@
 /** Patterns that find a secret in a text, also where a target has encoded it (spec 34 §8). */
-import { MAX_CACHED_SECRET_PATTERNS, MIN_UNIQUE_CHARACTERS } from '../limits.js';
+import { ConnectorInputError } from '../errors.js';
+import { MAX_CACHED_SECRET_PATTERNS, MAX_CREDENTIAL_CHARACTERS, MIN_UNIQUE_CHARACTERS } from '../limits.js';
 import { RecentCache } from '../recent-cache.js';
 
 export const MASK = '***';
@@ -11,6 +12,14 @@ const WORD_CHARACTER = '[A-Za-z\\d\\u00c0-\\u024f]';
 const WORD_START = `(?:(?<!${WORD_CHARACTER})|(?<=%(?:25)?[\\dA-Fa-f]{2}|\\\\[nrt]|\\\\u[\\dA-Fa-f]{4}))`;
 
 const PATTERNS = new RecentCache<string, readonly RegExp[]>(MAX_CACHED_SECRET_PATTERNS);
+
+/** For a credential from a response or a variable. @throws ConnectorInputError if it is too long to be masked */
+export function checkCredentialLength(subject: string, credential: string): void {
+  if (credential.length <= MAX_CREDENTIAL_CHARACTERS) return;
+  throw new ConnectorInputError(
+    `${subject} has more than ${MAX_CREDENTIAL_CHARACTERS} characters (MAX_CREDENTIAL_CHARACTERS).`,
+  );
+}
 
 /** @param extent `words` leaves a short form alone where it is a part of a longer word, or of longer base64 */
 export function patternsOf(secret: string, extent: 'anywhere' | 'words'): readonly RegExp[] {

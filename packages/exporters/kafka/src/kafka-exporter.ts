@@ -14,7 +14,7 @@ import type {
 } from '@grevy/exporter-api';
 import { Kafka, logLevel, type Message, type Producer } from 'kafkajs';
 import { readClientProperties } from './client-properties.js';
-import { stopIdleTimer } from './idle-timer.js';
+import { correctKafkaJs } from './library-corrections.js';
 import { readKafkaConfiguration, topicOf, type KafkaConfiguration } from './kafka-configuration.js';
 import { describedFailure, failureKind } from './kafka-failure.js';
 import { MAX_BATCH_JSON_BYTES } from './limits.js';
@@ -48,7 +48,7 @@ export class KafkaExporter implements BatchExporter {
     });
     this.#configuration = configuration;
     this.#partitionId = context.partitionId;
-    stopIdleTimer(import.meta.url);
+    correctKafkaJs(import.meta.url);
     this.#kafka = new Kafka({
       ...security,
       clientId: `${producer.clientId}-${context.partitionId}`,

@@ -23,6 +23,7 @@ import {
   VALUE_TYPES,
 } from '@grevy/protocol';
 import { afterAll, describe, expect, it } from 'vitest';
+import { garbled } from '@grevy/test-support/network/garbled-bytes';
 import {
   type BundleItem,
   openBundle,
@@ -214,6 +215,18 @@ describe('a bundle', () => {
     writeFileSync(join(folder, 'INCOMPLETE'), '');
     writeFileSync(join(folder, 'notes.txt'), 'mine');
     await expect(writeBundle(folder, reading())).rejects.toThrow('is not empty');
+  });
+
+  it.each(['manifest.json', 'messages.jsonl'])('says that a garbled %s is at fault', async (file) => {
+    const folder = await written();
+    const valid = readFileSync(join(folder, file));
+    for (const copy of garbled(valid)) {
+      writeFileSync(join(folder, file), copy);
+      await expect(openBundle(folder)).rejects.toThrow(/is damaged|is not a bundle|has the format version/);
+    }
+
+    writeFileSync(join(folder, file), valid);
+    expect(await readWhole(await openBundle(folder), 'messages')).toEqual([lock]);
   });
 
   const RESOURCE = 'resources/1-Bestellung_f_r_.bpmn';

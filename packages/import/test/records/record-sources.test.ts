@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { garbled } from '@grevy/test-support/network/garbled-bytes';
 import { openRecordSource, SortedSpill, type RecordSource } from '../../src/index.js';
 
 const DAY_MS = 86_400_000;
@@ -47,6 +48,20 @@ async function findingsOf(...lines: string[]): Promise<string[]> {
 }
 
 describe('files of records', () => {
+  it.each([
+    ['lines', `${line(1)}\n${line(2)}\n`],
+    ['a list', `[${line(1)},${line(2)}]`],
+    ['gzip', gzipSync(`${line(1)}\n${line(2)}\n`)],
+  ])('are read or named in the error if they are garbled: %s', async (_, valid) => {
+    const read = async (content) => positionsOf(await open([folderWith({ content })]));
+    for (const copy of garbled(valid))
+      await read(copy).catch((error: unknown) =>
+        expect(error.message).toMatch(/grevy-records-|^The record at position/),
+      );
+
+    expect(await read(valid)).toEqual([1, 2]);
+  });
+
   it('give each partition in order and without repeats, whatever has written them', async () => {
     const source = await open([
       folderWith({

@@ -1,7 +1,7 @@
 /** The form of an upload of documents: its files go to the store while they arrive, and its metadata is collected. */
 import { documentMetadata, listOf, Place, type Read } from '@grevy/api';
 import { JsonList, type JsonText } from '@grevy/protocol';
-import { type FormPart, readForm } from '../http/multipart.js';
+import { type FormPart, readForm } from '@grevy/runtime/multipart';
 import { type BodyReader, checkIsMultipart, parseJson, type RequestBody } from '../http/request-body.js';
 import { DOCUMENT_CHUNK_BYTES, MAX_DOCUMENT_METADATA_BYTES, MAX_DOCUMENTS_PER_BATCH } from '../limits.js';
 import { contentTooLarge, invalidArgument, problemOfValidationErrors } from '../problem.js';

@@ -1,10 +1,7 @@
-/** `multipart/form-data`, read by a library; the bytes were received and counted before. */
-import { Busboy } from '@fastify/busboy';
+/** The files and texts of a `multipart/form-data` body whose bytes were received and counted before. */
 import { MAX_TEXT_LENGTH } from '@grevy/api';
-import { messageOf } from '@grevy/protocol/message-of';
-import { ByteAccumulator, compacted } from '@grevy/runtime/memory';
-import { MAX_UPLOAD_PARTS, UPLOAD_SLICE_BYTES } from '../limits.js';
-import { badRequest } from '../problem.js';
+import { MalformedFormError, readWholeForm } from '@grevy/runtime/multipart';
+import { MAX_UPLOAD_PARTS } from '../limits.js';
 
 export interface UploadedFile {
   /** Name of the form's field. */
@@ -18,49 +15,20 @@ export interface Upload {
   readonly texts: ReadonlyMap<string, string>;
 }
 
-/** @throws Problem for a form that cannot be read */
-export function readUpload(contentType: string, bytes: Uint8Array): Promise<Upload> {
-  return new Promise((resolve, reject) => {
-    let isRefused = false;
-    const refuse = (error: unknown): void => {
-      isRefused = true;
-      const cause = messageOf(error);
-      reject(badRequest(`The upload cannot be read: ${cause}`));
-    };
-    try {
-      const files: UploadedFile[] = [];
-      const texts = new Map<string, string>();
-      const form = new Busboy({
-        headers: { 'content-type': contentType },
-        preservePath: true,
-        limits: { parts: MAX_UPLOAD_PARTS, fieldSize: bytes.length },
-      });
-      form.on('file', (field, stream, fileName) => {
-        const content = new ByteAccumulator();
-        stream.on('data', (chunk: Buffer) => content.add(chunk));
-        stream.on('error', refuse);
-        stream.on('end', () =>
-          files.push({ field, fileName: fileName ?? '', content: compacted(content.take()) }),
-        );
-      });
-      form.on('field', (name, value) => {
-        texts.set(name, value);
-        if (name === 'tenantId' && value.length > MAX_TEXT_LENGTH)
-          refuse(`tenantId has ${value.length} characters, but at most ${MAX_TEXT_LENGTH} are allowed`);
-      });
-      form.on('partsLimit', () => refuse(`it has more than ${MAX_UPLOAD_PARTS} parts (MAX_UPLOAD_PARTS)`));
-      form.on('error', refuse);
-      form.on('finish', () => resolve({ files, texts }));
-      // The library makes a stream for each part that it is given, also beyond its limit.
-      const writeFrom = (start: number): void => {
-        if (isRefused) return;
-        const end = start + UPLOAD_SLICE_BYTES;
-        if (end >= bytes.length) form.end(bytes.subarray(start));
-        else form.write(bytes.subarray(start, end), () => writeFrom(end));
-      };
-      writeFrom(0);
-    } catch (error) {
-      refuse(error);
-    }
-  });
+/** @throws MalformedFormError */
+export async function readUpload(contentType: string, bytes: Uint8Array): Promise<Upload> {
+  const tooManyParts = () =>
+    new MalformedFormError(`it has more than ${MAX_UPLOAD_PARTS} parts (MAX_UPLOAD_PARTS)`);
+  const parts = await readWholeForm(contentType, bytes, MAX_UPLOAD_PARTS, tooManyParts);
+  const files: UploadedFile[] = [];
+  const texts = new Map<string, string>();
+  for (const { name, fileName, content } of parts) {
+    if (fileName === undefined) texts.set(name, content.toString());
+    else files.push({ field: name, fileName, content });
+  }
+  const { length } = texts.get('tenantId') ?? '';
+  if (length <= MAX_TEXT_LENGTH) return { files, texts };
+  throw new MalformedFormError(
+    `tenantId has ${length} characters, but at most ${MAX_TEXT_LENGTH} are allowed`,
+  );
 }

@@ -4,7 +4,7 @@ import type { ElementProperties } from '../element-properties.js';
 import type { ListenerContext } from '../listener-context.js';
 import { equalsInConstantTime, type Guard } from './guard.js';
 import { tokenGuardOf } from './token-guard.js';
-import { requestValueOf } from './webhook-request.js';
+import { mayReadBody, requestValueOf } from './webhook-request.js';
 import { WebhookRejection } from './webhook-response.js';
 
 const LOCATOR = 'inbound.auth.apiKeyLocator';
@@ -43,12 +43,14 @@ function basicGuardOf(properties: ElementProperties): Guard {
 function apiKeyGuardOf(properties: ElementProperties): Guard {
   const key = properties.read('inbound.auth.apiKey', input.text);
   properties.checkExpressions(LOCATOR);
+  const parsesBody = mayReadBody(properties.expression(LOCATOR));
   return {
     credential: key,
+    parsesBody,
     async check(request) {
       // Without a locator, the key is where the templates look by default: in `Authorization: Bearer KEY`.
       const given = properties.has(LOCATOR)
-        ? properties.evaluateOrNull(LOCATOR, { request: await requestValueOf(request) })
+        ? properties.evaluateOrNull(LOCATOR, { request: await requestValueOf(request, parsesBody) })
         : (request.headers['authorization']?.split(' ')[1] ?? null);
       if (typeof given === 'object' || !equalsInConstantTime(String(given), key))
         throw new WebhookRejection(401, 'The API key is missing or wrong.');

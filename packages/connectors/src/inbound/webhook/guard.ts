@@ -5,6 +5,8 @@ import type { WebhookRequest } from './webhook-request.js';
 export interface Guard {
   /** @throws WebhookRejection */
   check(request: WebhookRequest): Promise<void> | void;
+  /** Whether the check has to parse the body. Such a guard runs after the others. */
+  readonly parsesBody?: boolean;
   /** The headers that carry the proof. They are kept out of variables. */
   readonly headers?: readonly string[];
   /** A credential that may stand anywhere in the request. It is kept out of variables. */

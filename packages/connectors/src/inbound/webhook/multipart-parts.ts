@@ -1,6 +1,5 @@
 /** Splits a `multipart/form-data` body that has arrived whole. */
-import { buffer } from 'node:stream/consumers';
-import { Busboy } from '@fastify/busboy';
+import { MalformedFormError, readWholeForm } from '@grevy/runtime/multipart';
 import { MAX_WEBHOOK_PARTS } from '../../limits.js';
 import { WebhookRejection } from './webhook-response.js';
 
@@ -13,27 +12,23 @@ export interface Part {
 }
 
 /** @throws WebhookRejection */
-export function partsOf(bytes: Buffer, contentType: string): Promise<readonly Part[]> {
-  return new Promise<readonly Part[]>((resolve, reject) => {
-    const parts: Promise<Part>[] = [];
-    const headers = { 'content-type': contentType };
-    new Busboy({ headers, limits: { parts: MAX_WEBHOOK_PARTS }, isPartAFile: () => true })
-      .on('file', (name, stream, fileName: string | undefined, _encoding, type) => {
-        const part = buffer(stream).then((content) => ({ name, fileName, contentType: type, content }));
-        part.catch(reject);
-        parts.push(part);
-      })
-      .on('partsLimit', () =>
-        reject(
-          new WebhookRejection(413, `The body has more than ${MAX_WEBHOOK_PARTS} parts (MAX_WEBHOOK_PARTS).`),
-        ),
-      )
-      .on('error', reject)
-      .on('finish', () => resolve(Promise.all(parts)))
-      .end(bytes);
-  }).catch((error: unknown) => {
-    throw error instanceof WebhookRejection
-      ? error
-      : new WebhookRejection(400, 'The body is not valid multipart/form-data.');
-  });
+export async function partsOf(bytes: Buffer, contentType: string): Promise<readonly Part[]> {
+  const tooManyParts = () =>
+    new WebhookRejection(413, `The body has more than ${MAX_WEBHOOK_PARTS} parts (MAX_WEBHOOK_PARTS).`);
+  try {
+    const parts = await readWholeForm(contentType, bytes, MAX_WEBHOOK_PARTS, tooManyParts);
+    return parts.map(({ name, fileName, headers, content }) => ({
+      name,
+      fileName: fileName && withoutFolders(fileName),
+      contentType: headers['content-type']?.split(';', 1)[0]?.trim().toLowerCase() || 'text/plain',
+      content,
+    }));
+  } catch (error) {
+    throw error instanceof MalformedFormError ? new WebhookRejection(400, `${error.message}.`) : error;
+  }
+}
+
+/** A worker may save the document under this name, which must not lead out of its folder. */
+function withoutFolders(path: string): string {
+  return path.replace(/^.*[/\\]/s, '').replace(/^\.\.?$/, '');
 }

@@ -45,11 +45,13 @@ export function hmacGuardOf(properties: ElementProperties): Guard | undefined {
   }
   return {
     headers: [header],
+    parsesBody: scopes.has('URL') && scopes.has('BODY'),
     async check(request) {
       const prefix =
         timestampHeader === undefined ? '' : `${timestampOf(request, timestampHeader, toleranceMs)}:`;
       const hmac = createHmac(algorithm.replace('_', ''), secret).update(prefix);
       const signature = (request.headers[header] ?? '').replace(/^sha\d+=/i, '');
+      if (signature === '') throw wrongSignature();
       checkSignature(signature, hmac.update(await signedData(request)).digest());
     },
   };
@@ -71,7 +73,11 @@ export function slackGuardOf(properties: ElementProperties): Guard {
 function checkSignature(signature: string, expected: Buffer): void {
   const isHex = equalsInConstantTime(signature.toLowerCase(), expected.toString('hex'));
   const isBase64 = equalsInConstantTime(signature, expected.toString('base64'));
-  if (!isHex && !isBase64) throw new WebhookRejection(401, 'The signature is missing or wrong.');
+  if (!isHex && !isBase64) throw wrongSignature();
+}
+
+function wrongSignature(): WebhookRejection {
+  return new WebhookRejection(401, 'The signature is missing or wrong.');
 }
 
 function timestampOf({ headers }: WebhookRequest, header: string, toleranceMs: number): string {

@@ -11,7 +11,7 @@ import { isOutdated } from '../inbound-message.js';
 import type { ListenerContext } from '../listener-context.js';
 import type { Guard } from './guard.js';
 import { documentsOf, eventOf } from './webhook-event.js';
-import { requestValueOf, type WebhookRequest } from './webhook-request.js';
+import { mayReadBody, requestValueOf, type WebhookRequest } from './webhook-request.js';
 import {
   rejectionOf,
   responseOf,
@@ -69,7 +69,10 @@ async function verification(
   { context: { properties, log }, guardsOf }: Webhook,
 ): Promise<WebhookResponse | undefined> {
   if (guardsOf === undefined || !properties.has(VERIFICATION)) return undefined;
-  const value = await requestValueOf(request);
+  const needsBody = mayReadBody(properties.expression(VERIFICATION));
+  // An unreadable body is no challenge. It is rejected after the credentials have been checked.
+  const value = await requestValueOf(request, needsBody).catch(() => undefined);
+  if (value === undefined) return undefined;
   try {
     const result = properties.evaluate(VERIFICATION, { ...value, request: value });
     return result === null ? undefined : responseOf(VERIFICATION, result);

@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { JsonValue } from '@grevy/client';
 import type { NewDocument } from '../../gateway/documents.js';
-import { parseJson } from '../../json.js';
+import { JsonLimitError, parseJson } from '../../json.js';
 import { decodeText } from '../../network/http-message.js';
 import { partsOf } from './multipart-parts.js';
 import { WebhookRejection } from './webhook-response.js';
@@ -41,9 +41,14 @@ export function webhookRequestOf(parts: WebhookRequestParts): WebhookRequest {
   return { ...parts, parameters, content: () => (content ??= contentOf(parts)) };
 }
 
-/** What expressions see as `request`. */
-export async function requestValueOf(request: WebhookRequest) {
-  const { body } = await request.content();
+/** False if the FEEL text reads only headers and parameters, so that a stranger's body need not be parsed for it. */
+export function mayReadBody(expression = ''): boolean {
+  return /\bbody\b|\brequest\b(?!-|\s*\.\s*(headers|params)\b)/.test(expression);
+}
+
+/** What expressions see as `request`. @throws WebhookRejection */
+export async function requestValueOf(request: WebhookRequest, needsBody = true) {
+  const body = needsBody ? (await request.content()).body : null;
   return { body, headers: request.headers, params: Object.fromEntries(request.parameters) };
 }
 
@@ -68,7 +73,8 @@ async function contentOf({ bytes, headers }: WebhookRequestParts): Promise<Webho
     return { kind: 'form', body: fieldsOf(new URLSearchParams(withUtf8Escapes(text, contentType))) };
   try {
     if (isJson || /^\s*[[{]/.test(text)) return { kind: 'json', body: parseJson(text) };
-  } catch {
+  } catch (error) {
+    if (isJson && error instanceof JsonLimitError) throw new WebhookRejection(413, error.message);
     if (isJson) throw new WebhookRejection(400, 'The body is not valid JSON.');
   }
   return { kind: 'text', body: text };

@@ -8,7 +8,9 @@ import { methodOf, pathOf, RESPONSE, RESPONSE_BODY, VERIFICATION } from './webho
 export const WEBHOOK = webhookConnector(
   ['inbound.hmacSecret', 'inbound.auth.password', 'inbound.auth.apiKey'],
   async (context) =>
-    [hmacGuardOf(context.properties), await authorizationGuardOf(context)].flatMap((guard) => guard ?? []),
+    [hmacGuardOf(context.properties), await authorizationGuardOf(context)]
+      .flatMap((guard) => guard ?? [])
+      .sort((a, b) => Number(a.parsesBody === true) - Number(b.parsesBody === true)),
 );
 
 export const SLACK_WEBHOOK = webhookConnector(['inbound.slackSigningSecret'], ({ properties }) =>

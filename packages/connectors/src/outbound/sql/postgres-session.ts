@@ -5,6 +5,7 @@ import { checkServerIdentity } from 'node:tls';
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { connectWithChannelBinding } from '@grevy/runtime/channel-binding';
+import { catchParserErrors } from '@grevy/runtime/postgres-parser-errors';
 import pg, { type Query } from 'pg';
 import type { ConnectorContext } from '../../connector.js';
 import { ConnectorError, ConnectorInputError, errorOf } from '../../errors.js';
@@ -66,6 +67,7 @@ export class PostgresSession {
       keepAlive: true,
       connectionTimeoutMillis: settings.connectTimeoutMs,
     });
+    catchParserErrors(this.#client.connection);
     // The statement that is running gets the same error.
     this.#client.on('error', () => undefined);
     this.#client.connection.once('backendKeyData', (key: { processID: number; secretKey: number }) => {

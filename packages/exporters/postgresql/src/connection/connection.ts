@@ -9,6 +9,7 @@ import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { connectWithChannelBinding } from '@grevy/runtime/channel-binding';
+import { catchParserErrors } from '@grevy/runtime/postgres-parser-errors';
 import pg from 'pg';
 import { ExportProblem } from '../errors.js';
 import {
@@ -124,6 +125,7 @@ export class Connection {
       connectionTimeoutMillis: settings.connectTimeoutMs,
       query_timeout: RESPONSE_TIMEOUT_MS,
     });
+    catchParserErrors(client.connection);
     const connection = new Connection(client);
     try {
       await (settings.channelBinding === 'require' ? connectBound(client, usesTls) : client.connect());

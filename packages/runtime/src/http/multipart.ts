@@ -1,11 +1,17 @@
 /**
- * `multipart/form-data` as a stream. It uses busboy's splitter and not busboy itself, which hides the headers of a part,
- * where the Java client puts the metadata of a document.
+ * Reads `multipart/form-data`, for deployments, documents and webhooks. It uses only busboy's splitter: busboy itself hides the
+ * headers of a part, where the Java client puts the metadata of a document, and silently skips parts that it cannot read.
  */
 import { isUtf8 } from 'node:buffer';
 import { Dicer } from '@fastify/busboy';
-import { UPLOAD_SLICE_BYTES } from '../limits.js';
-import { badRequest, type Problem } from '../problem.js';
+import { FORM_SLICE_BYTES, MAX_FORM_BOUNDARY_LENGTH } from '../limits.js';
+import { ByteAccumulator, compacted } from '../memory/byte-accumulator.js';
+
+export class MalformedFormError extends Error {
+  constructor(reason: string) {
+    super(`The upload cannot be read: ${reason}`);
+  }
+}
 
 export interface FormPart {
   readonly name: string;
@@ -28,10 +34,30 @@ interface OpenPart {
   isAnnounced: boolean;
 }
 
-/** @throws Problem for a form that cannot be read, which includes one that is cut off */
-export async function* readForm(contentType: string, body: AsyncIterable<Buffer>): AsyncGenerator<FormPiece> {
+/** For a body that has arrived whole. @throws MalformedFormError, or the error of `tooManyParts` */
+export async function readWholeForm(
+  contentType: string,
+  body: Uint8Array,
+  maxParts: number,
+  tooManyParts: () => Error,
+): Promise<readonly (FormPart & { readonly content: Buffer })[]> {
+  const parts: (FormPart & { readonly received: ByteAccumulator })[] = [];
+  for await (const piece of readForm(contentType, [body])) {
+    if (piece.kind === 'bytes') parts.at(-1)?.received.add(piece.bytes);
+    else if (parts.length === maxParts) throw tooManyParts();
+    else parts.push({ ...piece.part, received: new ByteAccumulator() });
+  }
+  return parts.map(({ received, ...part }) => ({ ...part, content: compacted(received.take()) }));
+}
+
+/** @throws MalformedFormError, also for a form that is cut off */
+export async function* readForm(
+  contentType: string,
+  body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+): AsyncGenerator<FormPiece> {
   const boundary = parametersOf(contentType).get('boundary') ?? '';
-  if (!/^[ -~]{1,200}$/.test(boundary)) throw unreadable('its content type names no valid boundary');
+  if (!/^[ -~]+$/.test(boundary) || boundary.length > MAX_FORM_BOUNDARY_LENGTH)
+    throw new MalformedFormError('its content type names no valid boundary');
   // Its parts never push back, so it splits each slice at once. They are emptied before it gets the next one.
   const settings = { boundary, partHwm: 2 ** 30 };
   const splitter = new Dicer(settings);
@@ -47,21 +73,25 @@ export async function* readForm(contentType: string, body: AsyncIterable<Buffer>
     splitter.on('finish', () => resolve(true)).on('error', () => resolve(false));
   });
   for await (const bytes of body) {
-    for (let start = 0; start < bytes.length; start += UPLOAD_SLICE_BYTES) {
-      splitter.write(bytes.subarray(start, start + UPLOAD_SLICE_BYTES));
+    for (let start = 0; start < bytes.length; start += FORM_SLICE_BYTES) {
+      try {
+        splitter.write(bytes.subarray(start, start + FORM_SLICE_BYTES));
+      } catch {
+        throw new MalformedFormError('its boundaries are out of order');
+      }
       yield* takePieces(parts);
     }
   }
   splitter.end();
-  if (!(await isWhole)) throw unreadable('it ends before its closing boundary');
-  if (parts.some(({ isAnnounced }) => !isAnnounced)) throw unreadable('a part has no headers');
+  if (!(await isWhole)) throw new MalformedFormError('it ends before its closing boundary');
+  if (parts.some(({ isAnnounced }) => !isAnnounced)) throw new MalformedFormError('a part has no headers');
 }
 
 /** Only the last part stays in the list, because it may go on. */
 function* takePieces(parts: OpenPart[]): Generator<FormPiece> {
   for (const part of parts) {
     if (part.headers === undefined) {
-      if (part !== parts.at(-1)) throw unreadable('a part has no headers');
+      if (part !== parts.at(-1)) throw new MalformedFormError('a part has no headers');
     } else if (!part.isAnnounced) {
       part.isAnnounced = true;
       yield { kind: 'part', part: partOf(part.headers) };
@@ -74,7 +104,9 @@ function* takePieces(parts: OpenPart[]): Generator<FormPiece> {
 function partOf(raw: RawHeaders): FormPart {
   const lines = Object.entries(raw).map(([name, [value = '']]) => [name, decoded(value).trim()] as const);
   const headers: FormPart['headers'] = Object.fromEntries(lines);
-  const parameters = parametersOf(headers['content-disposition'] ?? '');
+  const disposition = headers['content-disposition'];
+  if (disposition === undefined) throw new MalformedFormError('a part has no Content-Disposition');
+  const parameters = parametersOf(disposition);
   return {
     name: parameters.get('name') ?? '',
     fileName: extendedValue(parameters.get('filename*')) ?? unescapedFileName(parameters.get('filename')),
@@ -114,8 +146,4 @@ function byteOfEscape(escape: string): string {
 function decoded(latin1: string): string {
   const bytes = Buffer.from(latin1, 'latin1');
   return isUtf8(bytes) ? bytes.toString() : latin1;
-}
-
-function unreadable(cause: string): Problem {
-  return badRequest(`The upload cannot be read: ${cause}`);
 }

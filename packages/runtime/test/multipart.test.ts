@@ -1,7 +1,8 @@
 // A form gives the same parts wherever the network splits it.
-import { seededRandom } from '@grevy/runtime';
 import { expect, it } from 'vitest';
-import { readForm } from '../src/http/multipart.js';
+import { readForm, readWholeForm } from '../src/http/multipart.js';
+import { FORM_SLICE_BYTES } from '../src/limits.js';
+import { seededRandom } from '../src/seeded-random.js';
 
 const CONTENTS = ['', '\r', '\r\n', '\r\n--boun\r\n--bounda\r', ' --boundary', '-', '\r\n\r\nplain'];
 
@@ -30,6 +31,21 @@ it('reads contents that resemble the boundary, in pieces of any size', async () 
     expect(await partsOf(pieces)).toEqual(
       CONTENTS.map((content, index) => ({ name: `part${index}`, content })),
     );
+  }
+});
+
+it('reads a whole form, wherever a slice ends', async () => {
+  for (let shift = 0; shift < 600; shift++) {
+    const contents = ['x'.repeat(FORM_SLICE_BYTES - shift), ...CONTENTS];
+    const bytes = form(contents.map((content) => ['name=a', content]));
+    const parts = await readWholeForm(
+      'multipart/form-data; boundary=boundary',
+      bytes,
+      contents.length,
+      Error,
+    );
+
+    expect(parts.map(({ content }) => content.toString())).toEqual(contents);
   }
 });
 

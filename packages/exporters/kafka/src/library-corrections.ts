@@ -1,0 +1,76 @@
+/** Corrects faults of kafkajs 2.2.4 at run time, because a patched file would not reach those who install this package. */
+import { createRequire } from 'node:module';
+import type { Duplex } from 'node:stream';
+
+interface RequestQueue {
+  readonly pending: readonly unknown[];
+  scheduleCheckPendingRequests: (this: RequestQueue) => void;
+}
+
+interface Connection {
+  readonly socket: Duplex;
+  processData: (this: Connection, data: Buffer) => void;
+}
+
+const ARRAY_READERS = ['readArray', 'readArrayAsync', 'readVarIntArray', 'readUVarIntArray'] as const;
+
+type ReadArray = (this: Decoder, readItem: (decoder: Decoder) => unknown) => unknown;
+
+interface Decoder extends Record<(typeof ARRAY_READERS)[number], ReadArray> {
+  readonly buffer: Buffer;
+}
+
+interface Prototypes {
+  readonly 'network/requestQueue/index': RequestQueue;
+  readonly 'network/connection': Connection;
+  readonly 'protocol/decoder': Decoder;
+}
+
+const corrected = new WeakSet<RequestQueue>();
+
+/** @param importer the URL of the module that imports kafkajs, because two packages may each have a copy */
+export function correctKafkaJs(importer: string): void {
+  const prototypeOf = <File extends keyof Prototypes>(file: File) =>
+    (createRequire(importer)(`kafkajs/src/${file}.js`) as { readonly prototype: Prototypes[File] }).prototype;
+  const queue = prototypeOf('network/requestQueue/index');
+  if (corrected.has(queue)) return;
+  corrected.add(queue);
+  stopIdleTimer(queue);
+  closeOnMalformedFrame(prototypeOf('network/connection'));
+  limitArrays(prototypeOf('protocol/decoder'));
+}
+
+/** The timer fires every millisecond on each idle connection (tulios/kafkajs#1704). */
+function stopIdleTimer(prototype: RequestQueue): void {
+  const schedule = prototype.scheduleCheckPendingRequests;
+  // The queue calls this method again whenever it has added a pending request.
+  prototype.scheduleCheckPendingRequests = function () {
+    if (this.pending.length > 0) schedule.call(this);
+  };
+}
+
+/** The library splits frames in a listener of the socket, where an exception would end the process. */
+function closeOnMalformedFrame(prototype: Connection): void {
+  const { processData } = prototype;
+  prototype.processData = function (data) {
+    try {
+      processData.call(this, data);
+    } catch (cause) {
+      this.socket.destroy(new Error("The response is not in Kafka's protocol", { cause }));
+    }
+  };
+}
+
+/** The decoder reads zeros beyond the end of its bytes, so a wrong count of items would fill the heap. */
+function limitArrays(prototype: Decoder): void {
+  for (const name of ARRAY_READERS) {
+    const readArray = prototype[name];
+    prototype[name] = function (readItem) {
+      let items = 0;
+      return readArray.call(this, (decoder) => {
+        if (++items > this.buffer.length) throw new Error('The response announces more items than it has');
+        return readItem(decoder);
+      });
+    };
+  }
+}

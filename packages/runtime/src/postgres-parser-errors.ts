@@ -1,0 +1,24 @@
+/** The driver `pg` parses in a listener of its socket, where the exception for a malformed message would end the process. */
+import type { EventEmitter } from 'node:events';
+import type { Duplex } from 'node:stream';
+import { messageOf } from '@grevy/protocol/message-of';
+
+/** Makes such an exception an error of the connection. Must be called before the client connects. */
+export function catchParserErrors(connection: EventEmitter & { readonly stream: Duplex }): void {
+  const guard = (): void => {
+    const { stream } = connection;
+    const emit = stream.emit.bind(stream);
+    stream.emit = (event: string | symbol, ...values: unknown[]): boolean => {
+      try {
+        return emit(event, ...values);
+      } catch (cause) {
+        if (event !== 'data') throw cause;
+        stream.destroy(new Error(`The response cannot be read: ${messageOf(cause)}`, { cause }));
+        return true;
+      }
+    };
+  };
+  guard();
+  // TLS replaces the stream.
+  connection.once('sslconnect', guard);
+}
