@@ -67,6 +67,22 @@ jobs:
       - run: npm ci
       - run: npm test
 
+  advisories:
+    name: Advisories for runtime dependencies
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - run: npm ci
+      # Runs npm audit, and keeps the findings for installed and bundled libraries.
+      - run: npm run advisories
+
   new-seeds:
     name: New seeds for ${{ matrix.command }}
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

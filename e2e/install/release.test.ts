@@ -78,6 +78,10 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'])('a trial release', { timeout: 
     return { terminate };
   }
 
+  it('lists the outdated runtime dependencies', () => {
+    expect(printed).toMatch(/^Outdated runtime dependencies: \d+$/m);
+  });
+
   it('has every file with its checksum, and says that it is a trial', async () => {
     const files = [
       ...['CHANGELOG.md', 'TRIAL.txt', IMAGE_FILE, `grevy-chart-${NAME}.tgz`],

@@ -83,6 +83,7 @@ function makeFiles(build, scratch, target) {
   // Helm gives the chart the same file name as npm gives the package.
   writeFileSync(join(target, `grevy-chart-${name}.tgz`), readFileSync(join(scratch, `grevy-${name}.tgz`)));
   buildImage(build, { source, scratch, target });
+  run(process.execPath, ['scripts/release/check-dependencies.mjs', 'outdated'], inSource);
 }
 
 /** In the format of `sha256sum --check`. */
