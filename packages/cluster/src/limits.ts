@@ -327,7 +327,7 @@ export const OBJECT_LIST_OVERLAP = 10_000;
 /** After that, the metrics and the log report a follower of a stream as down. It responds to a heartbeat every second. */
 export const MAX_FOLLOWER_SILENCE_MS = 10_000;
 
-/** How long a start of `nats-server`, or the source of a repair, verifies checksums. The rest is left to the scrubber. */
+/** How long a start of `nats-server` verifies checksums; the rest is left to the scrubber. A repair doubles it until it suffices. */
 export const VERIFICATION_BUDGET_MS = 10_000;
 
 /** How fast the scrubber reads the files of `nats-server`, how much at a time, and its pause between two passes. */

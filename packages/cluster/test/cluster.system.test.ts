@@ -115,7 +115,9 @@ describe.skipIf(NATS_SERVER === undefined)('a broker that was killed', () => {
     const program = join(cluster.settings(0).directory, '..', 'program');
     await writeFile(program, '#!/bin/sh\necho nats-server: v2.9.10\n', { mode: 0o755 });
     await expect(cluster.start(0, program)).rejects.toThrow(/can lose acknowledged records: use 2.15/);
-    await expect(cluster.start(0, `${program}-missing`)).rejects.toThrow(/does not start/);
+    await expect(cluster.start(0, `${program}-missing`)).rejects.toThrow(
+      /does not start.*nats-io\/nats-server\/releases/,
+    );
     await cluster.destroy();
   });
 });

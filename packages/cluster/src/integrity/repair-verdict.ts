@@ -1,43 +1,53 @@
 /** Whether a damaged replica may be given up. It may only if another one is intact and has everything that this one had. */
-import type { PeerReports } from './replica-peers.js';
+import type { PeerReports, VerifyResult } from './replica-peers.js';
 
 export interface DamagedReplica {
   readonly name: string;
   readonly nodeId: number;
-  readonly committedSequence: number;
+  /** Undefined if the files cannot be verified. */
+  readonly committedSequence: number | undefined;
   /** Otherwise its server still replicates, and the repair takes it out of all majorities for a moment. */
   readonly isQuarantined: boolean;
 }
 
+const CANNOT_VERIFY = 'cannot verify the files of its untested version of nats-server';
+
+/** `verify-more`: the replica can be rebuilt if the blocks that its peers have not yet checked are intact too. */
 export type RepairVerdict =
-  { readonly kind: 'rebuild' | 'keep' } | { readonly kind: 'wait'; readonly reason: string };
+  { readonly kind: 'rebuild' | 'verify-more' | 'keep' } | { readonly kind: 'wait'; readonly reason: string };
 
 export function repairVerdict(own: DamagedReplica, { reports, silentNodeIds }: PeerReports): RepairVerdict {
   const wait = (nodeId: number, why: string): RepairVerdict => ({
     kind: 'wait',
     reason: `broker ${nodeId} ${why}`,
   });
+  if (own.committedSequence === undefined) return wait(own.nodeId, CANNOT_VERIFY);
+  const withUnchecked = (files: VerifyResult['unchecked']) =>
+    reports.find(({ verified }) => verified?.isIntact === true && verified.unchecked === files);
   const intactUpTo = (sequence: number) =>
-    reports.find(({ verified }) => verified?.isIntact === true && verified.lastSequence >= sequence);
+    reports.find(
+      ({ verified }) =>
+        verified?.isIntact === true && verified.unchecked !== 'all' && verified.lastSequence >= sequence,
+    );
   const hasSource = intactUpTo(own.committedSequence) !== undefined;
   const [silent] = silentNodeIds;
   if (silent !== undefined && !(hasSource && own.isQuarantined)) return wait(silent, 'does not respond');
   if (!hasSource) {
+    const unverified = withUnchecked('all');
+    if (unverified !== undefined) return wait(unverified.nodeId, CANNOT_VERIFY);
     const behind = intactUpTo(1);
-    return behind === undefined
-      ? { kind: 'keep' }
-      : wait(behind.nodeId, 'has an intact replica, but lacks the newest messages');
+    return behind === undefined ? { kind: 'keep' } : wait(behind.nodeId, 'lacks the newest messages');
   }
   // An empty replica is filled by the leader.
   const leader = reports.find(
     ({ states, verified }) => states[own.name]?.isLeader === true && verified?.isIntact !== true,
   );
   if (leader !== undefined) return wait(leader.nodeId, 'leads with a damaged replica');
-  if (own.isQuarantined) return { kind: 'rebuild' };
+  // Any peer may be the leader by then, so each must have checked all that it can.
+  const kind = withUnchecked('older-blocks') === undefined ? 'rebuild' : 'verify-more';
+  if (own.isQuarantined) return { kind };
   const first = reports.find(
     (peer) => !peer.isHealthy || (peer.hasPendingRepairs && peer.nodeId < own.nodeId),
   );
-  return first === undefined
-    ? { kind: 'rebuild' }
-    : wait(first.nodeId, 'has to catch up or be repaired first');
+  return first === undefined ? { kind } : wait(first.nodeId, 'has to catch up or be repaired first');
 }

@@ -10,6 +10,14 @@ export interface VerifyRequest {
   readonly budgetMs: number;
 }
 
+export interface VerifyResult {
+  /** Whether no damage is known. That proves nothing about the files in `unchecked`. */
+  readonly isIntact: boolean;
+  /** The files that the budget did not suffice for, or all if their format is unknown. A broker of 1.1.0 does not say. */
+  readonly unchecked?: 'older-blocks' | 'all';
+  readonly lastSequence: number;
+}
+
 export interface PeerReport {
   readonly nodeId: number;
   readonly states: ReplicaStates;
@@ -17,7 +25,7 @@ export interface PeerReport {
   readonly isHealthy: boolean;
   readonly hasPendingRepairs: boolean;
   /** The result of a `VerifyRequest`; undefined if the broker has no such replica. */
-  readonly verified?: { readonly isIntact: boolean; readonly lastSequence: number } | undefined;
+  readonly verified?: VerifyResult | undefined;
 }
 
 export interface PeerReports {

@@ -76,7 +76,9 @@ export class ReplicaRepair {
     if (store.damaged.isIrreparable(name) || (await isOnlyReplica(store.directory, replica)))
       return { kind: 'keep' };
     const { starts, isQuarantined } = store;
-    const { committedSequence } = await store.verify(replica, 0);
+    const committedSequence = store.canVerify
+      ? (await store.verify(replica, 0)).committedSequence
+      : undefined;
     const decide = async (budgetMs: number): Promise<RepairVerdict> => {
       const reports = await peers.ask({ name, budgetMs });
       if (!isQuarantined) await this.#transferLeadership(name, reports);
@@ -84,8 +86,12 @@ export class ReplicaRepair {
         throw new Error('nats-server was restarted');
       return repairVerdict({ name, nodeId: peers.nodeId, committedSequence, isQuarantined }, reports);
     };
-    const verdict = await decide(0);
-    return verdict.kind === 'rebuild' ? decide(VERIFICATION_BUDGET_MS) : verdict;
+    const first = await decide(0);
+    if (first.kind === 'wait' || first.kind === 'keep') return first;
+    for (let budgetMs = VERIFICATION_BUDGET_MS; ; budgetMs *= 2) {
+      const verdict = await decide(budgetMs);
+      if (verdict.kind !== 'verify-more') return verdict;
+    }
   }
 
   async #transferLeadership(name: string, { reports }: PeerReports): Promise<void> {

@@ -10,6 +10,7 @@ import { listReplicas, META_GROUP, type ReplicaFiles } from './replica-files.js'
 import type { PeerReport, ReplicaPeers, VerifyRequest } from './replica-peers.js';
 import { absentMessages, hasLostMessages, replicaStates, type ReplicaState } from './replica-states.js';
 import { formatDamagedFiles, type StreamStore } from './stream-store.js';
+import type { Verification } from './verify-replica.js';
 
 export class ReplicaScrubber {
   #readLog: { readonly starts: number; readonly length: number } | undefined;
@@ -102,40 +103,40 @@ export class ReplicaScrubber {
   /**
    * The server writes meanwhile, so a finding counts only if a second reading confirms it.
    * @param budgetMs without one, the first reading is throttled
-   * @returns the last sequence in the files
    */
-  async #scrub(replica: ReplicaFiles, budgetMs: number): Promise<number> {
+  async #scrub(replica: ReplicaFiles, budgetMs: number): Promise<Verification> {
     const { store, system } = this;
     const { starts, isRecovered } = store;
     const stateNow = async () =>
       isRecovered && replica.name !== META_GROUP ? (await replicaStates(system))[replica.name] : undefined;
     const before = await stateNow();
-    const read = async (bytesPerSecond: number): Promise<{ lastSequence: number; evidence?: string }> => {
+    const read = async (bytesPerSecond: number): Promise<Verification & { evidence?: string }> => {
       let found = 0;
-      const { damagedFiles, lastSequence, isComplete } = await store.verify(replica, budgetMs, {
+      const result = await store.verify(replica, budgetMs, {
         pause: (bytes) => store.sleep((1000 * bytes) / bytesPerSecond),
         onMessage(sequence) {
           if (before !== undefined && sequence >= before.firstSequence && sequence <= before.lastSequence)
             found += 1;
         },
       });
-      if (damagedFiles.length > 0) return { lastSequence, evidence: formatDamagedFiles(damagedFiles) };
+      const { damagedFiles, isComplete } = result;
+      if (damagedFiles.length > 0) return { ...result, evidence: formatDamagedFiles(damagedFiles) };
       const after = await stateNow();
-      if (!isComplete || before === undefined || after === undefined) return { lastSequence };
+      if (!isComplete || before === undefined || after === undefined) return result;
       // The server keeps counting the messages of a block that has vanished until somebody reads them.
       const expected = Math.min(before.lastSequence, after.lastSequence) - absentMessages(after);
       return {
-        lastSequence,
+        ...result,
         ...(found < expected && { evidence: `its files lack ${expected - found} messages` }),
       };
     };
     const first = await read(budgetMs === Infinity ? SCRUB_BYTES_PER_SECOND : Infinity);
-    if (first.evidence === undefined) return first.lastSequence;
+    if (first.evidence === undefined) return first;
     await store.sleep(DAMAGE_CONFIRMATION_MS);
-    const { evidence, lastSequence } = await read(Infinity);
+    const { evidence, ...second } = await read(Infinity);
     if (starts !== store.starts) throw new Error('nats-server was restarted during the check');
     if (evidence !== undefined) await store.damaged.add(replica.name, evidence);
-    return lastSequence;
+    return second;
   }
 
   async #report(verify: VerifyRequest | undefined): Promise<PeerReport> {
@@ -154,10 +155,15 @@ export class ReplicaScrubber {
   }
 
   async #verified({ name, budgetMs }: VerifyRequest): Promise<PeerReport['verified']> {
-    const { directory, damaged } = this.store;
+    const { directory, damaged, canVerify } = this.store;
+    if (!canVerify) {
+      const lastSequence = (await replicaStates(this.system))[name]?.lastSequence ?? 0;
+      return { isIntact: !damaged.has(name), unchecked: 'all', lastSequence };
+    }
     const replica = (await listReplicas(directory)).find((each) => each.name === name);
     if (replica === undefined) return undefined;
-    const lastSequence = damaged.has(name) ? 0 : await this.#scrub(replica, budgetMs);
-    return { isIntact: !damaged.has(name), lastSequence };
+    if (damaged.has(name)) return { isIntact: false, lastSequence: 0 };
+    const { lastSequence, isComplete } = await this.#scrub(replica, budgetMs);
+    return { isIntact: !damaged.has(name), lastSequence, ...(!isComplete && { unchecked: 'older-blocks' }) };
   }
 }

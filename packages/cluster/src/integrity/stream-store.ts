@@ -7,10 +7,18 @@ import { join } from 'node:path';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
 import { VERIFICATION_BUDGET_MS } from '../limits.js';
 import type { StartGuard } from '../nats/nats-server.js';
-import { DamagedReplicas } from './damaged-replicas.js';
+import { minorVersionOf, TESTED_MINOR_VERSION } from '../nats/server-program.js';
+import { DamagedReplicas, type StoreReport } from './damaged-replicas.js';
 import { isOnlyReplica, listReplicas, type ReplicaFiles } from './replica-files.js';
 import { readManifest, removeManifest, writeManifest, type ListedReplica } from './shutdown-manifest.js';
 import { verifyReplica, type Verification, type VerifyOptions } from './verify-replica.js';
+
+const NOTHING_VERIFIED: Verification = {
+  damagedFiles: [],
+  isComplete: false,
+  lastSequence: 0,
+  committedSequence: 0,
+};
 
 export class StreamStore implements StartGuard {
   readonly damaged: DamagedReplicas;
@@ -19,6 +27,7 @@ export class StreamStore implements StartGuard {
   isRecovered = false;
   /** Counts the starts of the server. A check that spans one is void. */
   starts = 0;
+  #minorVersion: string | undefined;
   /** A manifest knows the Raft group of a stream even if the group's own metadata is damaged. */
   #listed: readonly ListedReplica[] = [];
 
@@ -29,13 +38,23 @@ export class StreamStore implements StartGuard {
     this.damaged = new DamagedReplicas(directory, waiting);
   }
 
-  async beforeStart(isPlannedRestart: boolean): Promise<void> {
+  /** False with a server whose file format is unknown: its intact files could look damaged. */
+  get canVerify(): boolean {
+    return this.#minorVersion === TESTED_MINOR_VERSION;
+  }
+
+  /** A store whose files are not verified is left out, unless the server itself has shown damage. */
+  report(): readonly StoreReport[] {
+    return this.damaged.report().filter(({ isDamaged }) => isDamaged || this.canVerify);
+  }
+
+  async beforeStart(program: string, isPlannedRestart: boolean): Promise<void> {
     this.starts += 1;
     this.isRecovered = false;
     const budgetMs = isPlannedRestart ? 0 : VERIFICATION_BUDGET_MS;
     await untilAnswered(
       'the files of nats-server to be verified',
-      () => this.#verifyAll(budgetMs),
+      () => this.#readVersion(program).then(() => this.#verifyAll(budgetMs)),
       this.waiting,
     );
     this.isQuarantined = this.damaged.pending.length > 0;
@@ -43,7 +62,7 @@ export class StreamStore implements StartGuard {
 
   async afterShutdown(): Promise<void> {
     // Without a manifest, the next start checks the files as after a crash.
-    if (this.isRecovered) await writeManifest(this.directory).catch(() => undefined);
+    if (this.isRecovered && this.canVerify) await writeManifest(this.directory).catch(() => undefined);
   }
 
   async replica(name: string): Promise<ReplicaFiles> {
@@ -59,6 +78,7 @@ export class StreamStore implements StartGuard {
     budgetMs: number,
     options: Partial<Pick<VerifyOptions, 'pause' | 'onMessage'>> = {},
   ): Promise<Verification> {
+    if (!this.canVerify) return Promise.resolve(NOTHING_VERIFIED);
     const { runtime } = this.waiting;
     const deadlineMs = runtime.monotonicMs() + budgetMs;
     return verifyReplica(replica, {
@@ -74,6 +94,17 @@ export class StreamStore implements StartGuard {
   async sleep(durationMs: number): Promise<void> {
     await new Promise<void>((resolve) => this.waiting.runtime.after(durationMs, resolve));
     this.waiting.closed.throwIfAborted();
+  }
+
+  /** The version is read at each start, because a package manager may replace the program while the broker runs. */
+  async #readVersion(program: string): Promise<void> {
+    const previous = this.#minorVersion;
+    this.#minorVersion = await minorVersionOf(program);
+    if (this.canVerify || this.#minorVersion === previous) return;
+    this.waiting.onWaiting(
+      `Grevy is not tested with nats-server ${this.#minorVersion}, and cannot verify its files. The broker runs, but neither ` +
+        `scrubs nor rebuilds its replicas. Use nats-server ${TESTED_MINOR_VERSION}.x, or a newer Grevy.`,
+    );
   }
 
   async #verifyAll(budgetMs: number): Promise<void> {

@@ -35,7 +35,7 @@ export interface StartGuard {
   /** As of the latest `beforeStart`. A server in quarantine runs without streams. */
   readonly isQuarantined: boolean;
   /** @throws {ClusterError} CLOSED */
-  beforeStart(isPlannedRestart: boolean): Promise<void>;
+  beforeStart(program: string, isPlannedRestart: boolean): Promise<void>;
   /** Called when a server with streams has been stopped for good, and has exited in good order. */
   afterShutdown(): Promise<void>;
 }
@@ -218,7 +218,7 @@ export class NatsServer {
   }
 
   #start(isPlannedRestart: boolean): Promise<void> {
-    this.#starting ??= Promise.resolve(this.#guard?.beforeStart(isPlannedRestart)).then(() => {
+    this.#starting ??= Promise.resolve(this.#guard?.beforeStart(this.#program, isPlannedRestart)).then(() => {
       this.#starting = undefined;
       if (!this.#isStopping) this.#spawn();
     });

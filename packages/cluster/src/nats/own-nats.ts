@@ -158,7 +158,7 @@ export async function startOwnNats(
       streams: new JetStreamPlacement(connection, system, settings),
       appliedVersion: () => follower.appliedVersion,
       natsVersion,
-      storeReports: () => store.damaged.report(),
+      storeReports: () => store.report(),
     },
     server: server.client,
     catchUp,

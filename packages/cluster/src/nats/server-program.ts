@@ -6,6 +6,9 @@ import { ClusterError } from '../cluster-error.js';
 
 /** Older ones can lose acknowledged records after a failed write (ADR 267), and move the replicas of a stream in another way. */
 const OLDEST = [2, 15, 0] as const;
+/** Grevy reads the files of this version. NATS may change their format in any other. */
+export const TESTED_MINOR_VERSION = '2.15';
+const WHERE_TO_GET = `Download ${TESTED_MINOR_VERSION}.x from https://github.com/nats-io/nats-server/releases, and put it on the PATH or set GREVY_NATS_SERVER to its path.`;
 const VERSION_TIMEOUT_MS = 10_000;
 
 /** Names on the PATH. The first lets an operator give brokers another server than the rest of the machine uses. */
@@ -31,14 +34,19 @@ export async function findServerProgram(path: string | undefined): Promise<strin
   throw new ClusterError(
     'NO_SERVER',
     path === undefined
-      ? 'A cluster needs nats-server 2.15 or newer, and none was found. Install it, or set GREVY_NATS_SERVER to its path.'
-      : `The nats-server at ${path} does not start: ${messageOf(cause)}`,
+      ? `A cluster needs nats-server 2.15 or newer, and none was found. ${WHERE_TO_GET}`
+      : `The nats-server at ${path} does not start: ${messageOf(cause).trim()}. ${WHERE_TO_GET}`,
     { cause },
   );
 }
 
 async function versionOf(program: string): Promise<string> {
   return (await promisify(execFile)(program, ['--version'], { timeout: VERSION_TIMEOUT_MS })).stdout;
+}
+
+/** Such as `2.15`. @throws if the program does not start */
+export async function minorVersionOf(program: string): Promise<string> {
+  return /\d+\.\d+/.exec(await versionOf(program))?.[0] ?? 'of an unknown version';
 }
 
 /** @param text has the version somewhere */
@@ -53,6 +61,6 @@ function refuseOld(program: string, output: string): void {
   if (!isTooOld(output)) return;
   throw new ClusterError(
     'NO_SERVER',
-    `${program} is ${output.trim()}, which can lose acknowledged records: use 2.15 or newer.`,
+    `${program} is ${output.trim()}, which can lose acknowledged records: use 2.15 or newer. ${WHERE_TO_GET}`,
   );
 }

@@ -1,6 +1,6 @@
 // The files of a real `nats-server` whose streams have one replica.
 import { randomBytes } from 'node:crypto';
-import { appendFileSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { FAULTS, fileOfReplica, STREAM_BLOCK } from '@grevy/test-support/nats/damaged-files';
@@ -78,6 +78,25 @@ describe.skipIf(NATS_SERVER === undefined)('the only replica of a stream', () =>
   test('a manifest is void once another release has started the server', async () => {
     utimesSync(join(directory, 'server.pid'), 1, 1);
     expect(await readManifest(directory)).toBeUndefined();
+  });
+
+  test('with an untested nats-server, files that Grevy cannot read are neither damaged nor intact', async ({
+    onTestFinished,
+  }) => {
+    const program = join(directory, '..', 'newer-nats-server');
+    const script = `#!/bin/sh\n[ "$1" = --version ] && echo nats-server: v2.16.0 || exec '${NATS_SERVER}' "$@"\n`;
+    writeFileSync(program, script, { mode: 0o755 });
+    const unknown = join(block, '../../snap.1.1');
+    writeFileSync(unknown, 'a snapshot in another format');
+    onTestFinished(() => rmSync(unknown));
+
+    const broker = await cluster.start(0, program);
+    onTestFinished(() => broker.close());
+
+    expect(await broker.documents.read('chunks', '131')).toHaveLength(131);
+    expect(existsSync(join(directory, 'damaged'))).toBe(false);
+    expect(broker.storeReports()).toEqual([]);
+    expect(cluster.lines.join()).toContain('not tested with nats-server 2.16');
   });
 
   test('when it is damaged, then it is preserved, stays in use, and is reported until the loss is accepted', async () => {

@@ -17,6 +17,8 @@ const PEERS = {
   'a damaged leader': { ...DAMAGED, ...LEADS },
   behind: { ...INTACT, isHealthy: false, verified: { isIntact: true, lastSequence: 9 } },
   empty: { ...INTACT, verified: { isIntact: true, lastSequence: 0 } },
+  'partly checked': { ...INTACT, verified: { ...INTACT.verified, unchecked: 'older-blocks' } },
+  unverified: { ...INTACT, verified: { ...INTACT.verified, unchecked: 'all' } },
   'no replica': { ...INTACT, verified: undefined },
 };
 
@@ -31,6 +33,10 @@ test.each([
   ['damaged', 'down', 'wait', 'wait'],
   ['damaged', 'behind', 'wait', 'wait'],
   ['damaged', 'a damaged leader', 'keep', 'keep'],
+  ['partly checked', 'damaged', 'verify-more', 'verify-more'],
+  ['intact', 'partly checked', 'verify-more', 'verify-more'],
+  ['unverified', 'damaged', 'wait', 'wait'],
+  ['unverified', 'intact', 'rebuild', 'rebuild'],
   ['empty', 'no replica', 'keep', 'keep'],
 ])('broker 0 is %s and broker 2 is %s: %s in quarantine, otherwise %s', (first, second, ...expected) => {
   const reports = [first, second].flatMap((peer, index) =>
@@ -41,6 +47,14 @@ test.each([
 
   expect([true, false].map((isQuarantined) => repairVerdict({ ...own, isQuarantined }, peers).kind)).toEqual(
     expected,
+  );
+});
+
+test('a broker that cannot verify its own files moves none', () => {
+  const own = { name: 'log', nodeId: 1, committedSequence: undefined, isQuarantined: true };
+
+  expect(repairVerdict(own, { reports: [INTACT], silentNodeIds: [] }).reason).toContain(
+    'broker 1 cannot verify',
   );
 });
 
