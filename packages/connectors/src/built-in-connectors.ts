@@ -6,7 +6,7 @@ export interface LazyConnector {
   readonly type: string;
   /** The keys of its `inputs`: the worker has to name the variables that it fetches before the connector is loaded. */
   readonly variables: readonly string[];
-  load(): Promise<Connector>;
+  load(options?: { readonly ehloName?: string | undefined }): Promise<Connector>;
 }
 
 export const BUILT_IN_CONNECTORS: readonly LazyConnector[] = [
@@ -83,7 +83,7 @@ export const BUILT_IN_CONNECTORS: readonly LazyConnector[] = [
   {
     type: 'io.camunda:email:1',
     variables: ['protocol', 'authentication', 'data'],
-    load: async () => (await import('./outbound/email.js')).EMAIL_CONNECTOR,
+    load: async (options) => (await import('./outbound/email.js')).emailConnector(options?.ehloName),
   },
   {
     type: 'io.camunda:sendgrid:1',

@@ -2,6 +2,7 @@
 import { setMaxListeners } from 'node:events';
 import { type ClientOptions, GrevyClient } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
+import { isEhloName } from '@grevy/runtime/ehlo-name';
 import { BUILT_IN_CONNECTORS, type LazyConnector } from './built-in-connectors.js';
 import type { Connector } from './connector.js';
 import { openConnectorWorker, type WorkerOptions } from './frame/connector-worker.js';
@@ -61,6 +62,10 @@ const DEFAULT_MANAGEMENT_PORT = 9600;
  * @throws TypeError for an option that is not valid
  */
 export async function startConnectors(options: ConnectorsOptions = {}): Promise<RunningConnectors> {
+  if (options.ehloName !== undefined && !isEhloName(options.ehloName))
+    throw new TypeError(
+      `Expected the EHLO name to be like grevy.example.com, but got '${options.ehloName}'.`,
+    );
   const { outbound, inbound } = connectorsOf(options);
   const stopping = new AbortController();
   setMaxListeners(0, stopping.signal);

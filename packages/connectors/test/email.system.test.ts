@@ -1,7 +1,7 @@
 // The e-mail connector against real SMTP servers on loopback.
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import tls from 'node:tls';
@@ -9,7 +9,7 @@ import { SMTPServer } from 'smtp-server';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { hasOpenssl, makeCertificate } from '@grevy/test-support/network/certificates';
 import { MAIL_TOKEN, MailServer } from '@grevy/test-support/servers/mail-server';
-import { EMAIL_CONNECTOR } from '../src/outbound/email.js';
+import { emailConnector } from '../src/outbound/email.js';
 import { MemoryDocuments, testConnector, type TestJob } from '../src/testing/index.js';
 import {
   type Harness,
@@ -19,7 +19,7 @@ import {
 } from '@grevy/test-support/connectors/connector-harness';
 
 const PASSWORD = 'c0rrect horse';
-const mails: { to: string[]; user: unknown; isSecure: boolean; data: string }[] = [];
+const mails: { to: string[]; user: unknown; isSecure: boolean; ehloName: string; data: string }[] = [];
 const servers: SMTPServer[] = [];
 
 async function startSmtp(options: object): Promise<number> {
@@ -32,9 +32,9 @@ async function startSmtp(options: object): Promise<number> {
       password === PASSWORD ? done(null, { user: username }) : done(new Error(`${password} is wrong`)),
     onRcptTo: ({ address }, _session, done) =>
       done(address.startsWith('nobody') ? new Error('No such user') : undefined),
-    async onData(stream, { envelope, user, secure }, done) {
+    async onData(stream, { envelope, user, secure, hostNameAppearsAs }, done) {
       const to = envelope.rcptTo.map(({ address }) => address);
-      mails.push({ to, user, isSecure: secure, data: await text(stream) });
+      mails.push({ to, user, isSecure: secure, ehloName: hostNameAppearsAs, data: await text(stream) });
       done();
     },
     ...options,
@@ -51,7 +51,7 @@ let plainPort: number;
 
 beforeAll(async () => {
   plainPort = await startSmtp({ disabledCommands: ['STARTTLS'] });
-  harness = await startHarness({ environment: { SECRET_SMTP: PASSWORD } });
+  harness = await startHarness({ environment: { SECRET_SMTP: PASSWORD }, ehloName: 'out.shop.test' });
 });
 afterAll(async () => {
   await harness.stop();
@@ -66,7 +66,7 @@ function send(action: object, config: object = {}, job: TestJob = {}): Promise<u
     ...config,
   };
   const smtpAction = { from: 'shop@shop.test', to: 'jo@home.test', subject: 'Hi', body: 'Text', ...action };
-  return testConnector(EMAIL_CONNECTOR, {
+  return testConnector(emailConnector(), {
     allow: ['127.0.0.1'],
     resolve: loopbackResolver,
     headers: { resultVariable: 'result' },
@@ -74,6 +74,12 @@ function send(action: object, config: object = {}, job: TestJob = {}): Promise<u
     inputs: { protocol: 'smtp', data: { smtpConfig, smtpAction }, ...job.inputs },
   });
 }
+
+it('greets with a domain, also on a host without one', async () => {
+  await send({});
+
+  expect([hostname().toLowerCase(), 'shop.test']).toContain(mails.at(-1).ehloName);
+});
 
 it('sends the message of a model', async () => {
   const { variables, incident } = await harness.runTask(
@@ -104,6 +110,7 @@ it('sends the message of a model', async () => {
   );
 
   expect(incident).toBeUndefined();
+  expect(mails.at(-1).ehloName).toBe('out.shop.test');
   expect(variables.mail).toEqual({
     subject: 'Grüße',
     sent: true,

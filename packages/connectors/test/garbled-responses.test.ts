@@ -6,7 +6,7 @@ import { startTarget } from '@grevy/test-support/network/loopback-target';
 import { AGENT_TASK } from '../src/agent/agent-task.js';
 import { MailFolder } from '../src/inbound/email/mail-folder.js';
 import { MCP_REMOTE_CLIENT } from '../src/mcp/mcp-remote-client.js';
-import { EMAIL_CONNECTOR } from '../src/outbound/email.js';
+import { emailConnector } from '../src/outbound/email.js';
 import { GRAPHQL_CONNECTOR } from '../src/outbound/graphql.js';
 import { REST_CONNECTOR } from '../src/outbound/rest.js';
 import { SLACK_CONNECTOR } from '../src/outbound/slack.js';
@@ -62,7 +62,7 @@ it.each([
   },
   {
     protocol: 'SMTP',
-    connector: EMAIL_CONNECTOR,
+    connector: emailConnector(),
     inputsFor: (smtpPort) => ({
       data: {
         smtpConfig: { smtpHost: HOST, smtpPort, smtpCryptographicProtocol: 'NONE' },

@@ -16,6 +16,7 @@ export interface MailServer {
   /** `implicit`: TLS from the first byte. The others say whether STARTTLS must succeed, with a trusted certificate. */
   readonly tls: 'implicit' | 'required' | 'opportunistic';
   readonly credentials: { readonly username: string; readonly password: string } | undefined;
+  readonly ehloName?: string | undefined;
   /** Takes the place of `credentials`. */
   readonly oauth?: MailOAuth | undefined;
 }

@@ -1,6 +1,6 @@
 // E-mails against a real SMTP server: their content, TLS, and which replies are retried.
 import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import tls from 'node:tls';
 import { VirtualRuntime } from '@grevy/runtime';
@@ -42,6 +42,22 @@ test('each recipient has a mail of their own, whose ID stays when it is sent aga
   expect(again).toEqual([ana, ben]);
   expect(ana).not.toBe(ben);
   expect(JSON.stringify(server.mails[0])).not.toContain('ben@');
+});
+
+test('the greeting has a domain, or the configured name', async () => {
+  const names: string[] = [];
+  const server = await mailServerForTest({
+    disabledCommands: ['STARTTLS'],
+    onMailFrom(_address, { hostNameAppearsAs }, done) {
+      names.push(hostNameAppearsAs);
+      done();
+    },
+  });
+
+  await send(server);
+  await send(server, { ehloName: 'out.example.com' });
+
+  expect(names).toEqual([expect.toBeOneOf([hostname().toLowerCase(), 'example.com']), 'out.example.com']);
 });
 
 test('a reply does not repeat a masked address', async () => {

@@ -19,13 +19,18 @@ test('the settings become channels, events, addresses and the address of the lin
     GREVY_NOTIFICATIONS_EMAIL_FROM: '"Expenses, Inc." <tasks@example.com>',
     GREVY_NOTIFICATIONS_EMAIL_GROUPADDRESSES: 'sales = sales@example.com, cn=it=it@example.com',
     GREVY_NOTIFICATIONS_WEBHOOK_URL: 'https://chat.example.com/hook',
+    GREVY_NOTIFICATIONS_EMAIL_EHLONAME: 'out.example.com',
     GREVY_NOTIFICATIONS_EVENTS: 'Overdue, new',
     SERVER_SERVLET_CONTEXTPATH: '/grevy',
   }).server;
 
   expect(notifications).toMatchObject({
     channels: [
-      { kind: 'email', from: { name: 'Expenses, Inc.', address: 'tasks@example.com' } },
+      {
+        kind: 'email',
+        server: { ehloName: 'out.example.com' },
+        from: { name: 'Expenses, Inc.', address: 'tasks@example.com' },
+      },
       { kind: 'webhook' },
     ],
     events: ['overdue', 'new'],
@@ -74,6 +79,7 @@ test.each([
   ],
   [{ GREVY_MONITOR_SIGNIN_SERVERADDRESS: '' }, 'Set grevy.monitor.signIn.serverAddress'],
   [{ GREVY_MONITOR_SIGNIN_SERVERADDRESS: 'http://0.0.0.0:8080' }, 'Set grevy.monitor.signIn.serverAddress'],
+  [{ GREVY_NOTIFICATIONS_EMAIL_EHLONAME: 'my host' }, 'expected a host name'],
   [{ GREVY_READMODEL_ENABLED: 'false' }, 'need the read model'],
   [
     {

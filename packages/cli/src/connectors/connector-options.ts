@@ -10,6 +10,7 @@ export interface ConnectorFlags {
   readonly type?: readonly string[];
   readonly tenant?: readonly string[];
   readonly concurrency?: number;
+  readonly ehloName?: string;
   readonly webhookHost?: string;
   readonly webhookPort?: number;
   readonly webhookUrl?: string;
@@ -87,6 +88,7 @@ export function connectorOptions(): readonly Option[] {
       '--concurrency <number>',
       'jobs of each connector that run at the same time, two thirds of them for one process (default 48)',
     ).argParser(positive),
+    new Option('--ehlo-name <host>', 'name with which the e-mail connector greets mail servers'),
     new Option('--webhook-host <address>', 'address on which webhooks listen (default 127.0.0.1)'),
     new Option(
       '--webhook-port <port>',

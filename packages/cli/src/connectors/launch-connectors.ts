@@ -32,6 +32,7 @@ export async function optionsOfFlags(flags: ConnectorFlags): Promise<ConnectorsO
     types: flags.type,
     tenantIds: flags.tenant,
     concurrency: flags.concurrency,
+    ehloName: flags.ehloName,
     webhookHost: flags.webhookHost,
     webhookPort: flags.webhookPort,
     webhookPublicUrl: flags.webhookUrl,

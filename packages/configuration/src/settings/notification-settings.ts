@@ -24,6 +24,11 @@ export const NOTIFICATION_SETTINGS = {
     topic: 'notifications',
     documentation: 'The sender, as `tasks@example.com` or `Expenses <tasks@example.com>`.',
   }),
+  'grevy.notifications.email.ehloName': optionalText({
+    topic: 'notifications',
+    documentation:
+      'The name with which Grevy greets the mail server. By default it is the host name if that is fully qualified, and otherwise the domain of the sender.',
+  }),
   'grevy.notifications.email.oauth.tokenUrl': optionalText({
     topic: 'notifications',
     documentation:

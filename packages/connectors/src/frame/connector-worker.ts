@@ -27,6 +27,8 @@ export interface WorkerOptions {
   readonly leaseMs?: number | undefined;
   /** By default, all tenants that the client's credentials are assigned to. */
   readonly tenantIds?: readonly string[] | undefined;
+  /** The name with which the e-mail connector greets; by default the fully qualified host name, or else the sender's domain. */
+  readonly ehloName?: string | undefined;
 }
 
 const TRANSIENT: ReadonlySet<StatusName> = new Set([
@@ -89,7 +91,7 @@ export function openConnectorWorker(
         const report = await reportOf(
           job,
           context,
-          await (loaded ??= entry.load()),
+          await (loaded ??= entry.load(options)),
           { isBuiltIn, lacking },
           services,
         );

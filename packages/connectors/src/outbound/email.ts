@@ -6,7 +6,8 @@ import {
   type SMTPTransportOptions,
 } from 'nodemailer';
 import { messageOf } from '@grevy/protocol/message-of';
-import { type ConnectorContext, defineConnector } from '../connector.js';
+import { defaultEhloName } from '@grevy/runtime/ehlo-name';
+import { type Connector, type ConnectorContext, defineConnector } from '../connector.js';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
 import { type Input, input, invalidInput } from '../input.js';
 import { SMTP_TIMEOUT_MS } from '../limits.js';
@@ -31,6 +32,7 @@ const ENCRYPTIONS = {
 
 interface MailServer extends Endpoint {
   readonly encryption: keyof typeof ENCRYPTIONS;
+  readonly ehloName: string;
 }
 
 const protocol: Input<'smtp'> = (value, path) => {
@@ -56,49 +58,51 @@ const port: Input<number> = (value, path) => {
   return number;
 };
 
-export const EMAIL_CONNECTOR = defineConnector({
-  type: 'io.camunda:email:1',
-  inputs: {
-    protocol,
-    authentication: credentials,
-    data: input.object({
-      smtpActionDiscriminator: input.optional(input.choice('sendEmailSmtp')),
-      smtpConfig: input.object({
-        smtpHost: input.text,
-        smtpPort: input.optional(port),
-        smtpCryptographicProtocol: input.optional(input.choice('NONE', 'TLS', 'STARTTLS', 'SSL'), 'TLS'),
+export const emailConnector = (ehloName?: string): Connector =>
+  defineConnector({
+    type: 'io.camunda:email:1',
+    inputs: {
+      protocol,
+      authentication: credentials,
+      data: input.object({
+        smtpActionDiscriminator: input.optional(input.choice('sendEmailSmtp')),
+        smtpConfig: input.object({
+          smtpHost: input.text,
+          smtpPort: input.optional(port),
+          smtpCryptographicProtocol: input.optional(input.choice('NONE', 'TLS', 'STARTTLS', 'SSL'), 'TLS'),
+        }),
+        smtpAction: messageInput,
       }),
-      smtpAction: messageInput,
-    }),
-  },
-  credentials: MAIL_CREDENTIALS,
-  async execute({ authentication, data: { smtpConfig, smtpAction } }, context) {
-    const { smtpHost, smtpPort, smtpCryptographicProtocol: encryption } = smtpConfig;
-    const server = {
-      host: smtpHost.trim(),
-      port: smtpPort ?? ENCRYPTIONS[encryption].defaultPort,
-      encryption,
-    };
-    const message = await composeMessage(smtpAction, context.documents);
-    const sendAs = (login?: MailLogin) => send(message, server, login, context);
-    const sending = authentication ? withMailLogin(authentication, context, sendAs) : sendAs();
-    const { messageId, accepted, rejected } = await sending.catch((error: unknown) => {
-      throw failureOf(error, server);
-    });
-    if (rejected.length > 0) {
-      throw new ConnectorError(
-        `The mail server rejected the recipients ${rejected.join(', ')}. It accepted the message for ${accepted.join(', ')}, who would get it again with a retry.`,
-        { code: 'RECIPIENTS_REJECTED', variables: { accepted, rejected, messageId }, retries: 0 },
-      );
-    }
-    return { subject: smtpAction.subject, sent: true, messageId };
-  },
-});
+    },
+    credentials: MAIL_CREDENTIALS,
+    async execute({ authentication, data: { smtpConfig, smtpAction } }, context) {
+      const { smtpHost, smtpPort, smtpCryptographicProtocol: encryption } = smtpConfig;
+      const server = {
+        host: smtpHost.trim(),
+        port: smtpPort ?? ENCRYPTIONS[encryption].defaultPort,
+        encryption,
+        ehloName: ehloName ?? defaultEhloName(smtpAction.from.address),
+      };
+      const message = await composeMessage(smtpAction, context.documents);
+      const sendAs = (login?: MailLogin) => send(message, server, login, context);
+      const sending = authentication ? withMailLogin(authentication, context, sendAs) : sendAs();
+      const { messageId, accepted, rejected } = await sending.catch((error: unknown) => {
+        throw failureOf(error, server);
+      });
+      if (rejected.length > 0) {
+        throw new ConnectorError(
+          `The mail server rejected the recipients ${rejected.join(', ')}. It accepted the message for ${accepted.join(', ')}, who would get it again with a retry.`,
+          { code: 'RECIPIENTS_REJECTED', variables: { accepted, rejected, messageId }, retries: 0 },
+        );
+      }
+      return { subject: smtpAction.subject, sent: true, messageId };
+    },
+  });
 
 /** The library gets a connected socket, so it neither resolves the host nor chooses an address. */
 async function send(
   message: SendMailOptions,
-  { encryption, ...endpoint }: MailServer,
+  { encryption, ehloName, ...endpoint }: MailServer,
   auth: MailLogin | undefined,
   { network, signal }: ConnectorContext,
 ): Promise<SMTPSentMessageInfo> {
@@ -109,6 +113,7 @@ async function send(
   signal.addEventListener('abort', abort);
   const options: SMTPTransportOptions = {
     ...endpoint,
+    name: ehloName,
     ...ENCRYPTIONS[encryption].options,
     ...(auth && { auth }),
     connection,

@@ -3,11 +3,14 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { createTransport, type SendMailOptions, type SMTPTransportOptions } from 'nodemailer';
 import { messageOf } from '@grevy/protocol/message-of';
+import { defaultEhloName } from '@grevy/runtime/ehlo-name';
 import { SEND_TIMEOUT_MS } from '../limits.js';
-import type { MailServer } from '../settings.js';
+import type { Mailbox, MailServer } from '../settings.js';
 import type { SendOutcome } from './channel.js';
 import { type MailTokens, withoutSecrets } from './mail-tokens.js';
 import { outcomeOfReply } from './smtp-replies.js';
+
+type Mail = SendMailOptions & { readonly from: Mailbox };
 
 type Login = { readonly user: string } & (
   { readonly pass: string } | { readonly type: 'OAuth2'; readonly accessToken: string }
@@ -22,7 +25,7 @@ const TLS_OPTIONS: Readonly<Record<MailServer['tls'], SMTPTransportOptions>> = {
 
 /** @throws {Error} when the server is unreachable, or refuses the connection, the credentials or the sender */
 export async function sendMail(
-  mail: SendMailOptions,
+  mail: Mail,
   server: MailServer,
   tokens: MailTokens | undefined,
   signal: AbortSignal,
@@ -46,8 +49,8 @@ export async function sendMail(
 
 /** The library gets a connected socket, because it has no other way to abort a message. */
 async function transmit(
-  mail: SendMailOptions,
-  { host, port, tls }: MailServer,
+  mail: Mail,
+  { host, port, tls, ehloName }: MailServer,
   auth: Login | undefined,
   signal: AbortSignal,
 ): Promise<void> {
@@ -64,6 +67,7 @@ async function transmit(
     await createTransport({
       host,
       port,
+      name: ehloName ?? defaultEhloName(mail.from.address),
       ...TLS_OPTIONS[tls],
       ...(auth && { auth }),
       connection,

@@ -15,6 +15,7 @@ import type {
   MailOAuth,
   MailServer,
 } from '@grevy/notifications';
+import { isEhloName } from '@grevy/runtime/ehlo-name';
 import { isLoopback } from '../loopback.js';
 import { isEmailAddress } from '../notifications/email-address.js';
 import type { ConfiguredAddresses, NotificationSettings } from '../notifications/notification-settings.js';
@@ -117,7 +118,11 @@ function emailChannel(configuration: Configuration): readonly ChannelSettings[] 
   const url = configuration.value(SETTINGS['grevy.notifications.email.url']);
   if (url === undefined) return [];
   const from = configuration.value(SETTINGS['grevy.notifications.email.from']);
-  return [{ kind: 'email', server: mailServer(url, oauthClient(configuration)), from: sender(from ?? '') }];
+  const ehloName = configuration.value(SETTINGS['grevy.notifications.email.ehloName']);
+  if (ehloName !== undefined && !isEhloName(ehloName))
+    throw problem('grevy.notifications.email.ehloName', 'expected a host name such as grevy.example.com');
+  const server = { ...mailServer(url, oauthClient(configuration)), ehloName };
+  return [{ kind: 'email', server, from: sender(from ?? '') }];
 }
 
 function oauthClient(configuration: Configuration): OAuthClient | undefined {
