@@ -98,11 +98,32 @@ export function noAnswerWithin(timeoutMs: number): GrpcError {
   return failed({ code: 'TIMEOUT', message: `Request timed out after ${isoDuration(timeoutMs)}` });
 }
 
-export function partitionNotFound(partitionId: number): GrpcError {
-  return new GrpcError(
-    StatusCode.UNAVAILABLE,
-    `Expected to execute command on partition ${partitionId}, but either it does not exist, or the gateway is not yet aware of it`,
+/** No retry can help. gRPC reports UNAVAILABLE all the same, as Zeebe does, while REST reports `overRest` (spec 20 §2). */
+export class PermanentError extends GrpcError {
+  constructor(
+    message: string,
+    readonly overRest: GrpcError,
+  ) {
+    super(StatusCode.UNAVAILABLE, message);
+  }
+}
+
+export function partitionNotFound(partitionId: number, mayExist: boolean): GrpcError {
+  const message = `Expected to execute command on partition ${partitionId}, but either it does not exist, or the gateway is not yet aware of it`;
+  if (mayExist) return new GrpcError(StatusCode.UNAVAILABLE, message);
+  return new PermanentError(
+    message,
+    notFound(
+      `Expected to find an entity with this key, but the key names partition ${partitionId}, which does not exist`,
+    ),
   );
+}
+
+/** Clients of Camunda recognize this mode by the words "secondary storage". */
+export function noReadModel(): GrpcError {
+  const message =
+    'This request needs secondary storage, but this server has no read model, so it accepts only single commands (setting grevy.readModel.enabled).';
+  return new PermanentError(message, permissionDenied(message));
 }
 
 export function noTopologyForCreate(): GrpcError {

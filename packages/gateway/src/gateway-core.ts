@@ -5,6 +5,7 @@ import { AuditReporter } from './audit/audit-reporter.js';
 import { authenticationOf } from './auth/authentication.js';
 import { SignOuts } from './auth/sign-outs.js';
 import type { Authenticate } from './caller.js';
+import { noReadModel } from './errors.js';
 import type { GatewayServices } from './gateway-service.js';
 import { IdentityFollower } from './identity/identity-follower.js';
 import { type PasswordHashing, SCRYPT } from './identity/passwords.js';
@@ -75,8 +76,7 @@ export interface GatewayCore {
   close(graceMs: number, connectionsClosed?: () => Promise<void>): Promise<void>;
 }
 
-const withoutReadModel = (): Promise<never> =>
-  Promise.reject(new Error('This server keeps no read model (setting grevy.readModel.enabled).'));
+const withoutReadModel = (): Promise<never> => Promise.reject(noReadModel());
 const WITHOUT_HISTORY: ResourceHistory = {
   kindOf: withoutReadModel,
   itemsOf: withoutReadModel,

@@ -30,7 +30,7 @@ import type { UnaryCommand } from './command.js';
 import { cancelProcessInstance } from './commands/cancel-process-instance.js';
 import { resumeProcessInstance, suspendProcessInstance } from './commands/suspend-process-instance.js';
 import { assignUserTask, completeUserTask, unassignUserTask, updateUserTask } from './commands/user-tasks.js';
-import { invalidArgument } from './errors.js';
+import { invalidArgument, PermanentError } from './errors.js';
 import { admit, type GatewayServices } from './gateway-service.js';
 import { givenKey, type GivenKey } from './given-key.js';
 import { GrpcError, StatusCode } from './grpc/status.js';
@@ -105,7 +105,11 @@ export async function handleRestCall<N extends RestCallName>(
   request: RestCalls[N],
   context: Context,
 ): Promise<object> {
-  return HANDLERS[name](request, context);
+  try {
+    return await HANDLERS[name](request, context);
+  } catch (error) {
+    throw error instanceof PermanentError ? error.overRest : error;
+  }
 }
 
 async function searchTasks(

@@ -5,6 +5,7 @@ import {
   type Caller,
   type GatewayCommand,
   leastRoleFor,
+  noReadModel,
   type Peer,
   type Profile,
   requestMemoryExhausted,
@@ -23,7 +24,7 @@ import type { Reservation } from '@grevy/runtime/memory';
 import type { RestResponse } from './response.js';
 import { FOLLOW_UP_TIMEOUT_MS, POSITION_TIMEOUT_MS } from './limits.js';
 import { notShownInTime, Positions } from './positions.js';
-import { type Problem, unavailable } from './problem.js';
+import { unavailable } from './problem.js';
 import type { PartitionState, RestServices } from './rest-services.js';
 
 /** The result of the caller's authentication. */
@@ -166,11 +167,11 @@ export class Call implements Caller {
 
   /**
    * Waits until the read model shows the positions that the request names.
-   * @throws Problem if there is no read model, or if it does not reach those positions in time
+   * @throws GrpcError if there is no read model; Problem if it does not reach those positions in time
    */
   async readModel(): Promise<ReadModel> {
     const { readModel } = this.services;
-    if (readModel === undefined) throw withoutReadModel();
+    if (readModel === undefined) throw noReadModel();
     const { asked, followed } = this.origin;
     if (!asked.isEmpty && !(await asked.shownBy(readModel, POSITION_TIMEOUT_MS))) throw notShownInTime(asked);
     if (!followed.isEmpty) await followed.shownBy(readModel, FOLLOW_UP_TIMEOUT_MS);
@@ -234,10 +235,4 @@ export class Call implements Caller {
   reachedBy(readModel: ReadModel, timeoutMs: number): Promise<boolean> {
     return this.origin.reached.shownBy(readModel, timeoutMs);
   }
-}
-
-function withoutReadModel(): Problem {
-  return unavailable(
-    'This server has no read model, so it accepts only single commands (setting grevy.readModel.enabled).',
-  );
 }

@@ -1,6 +1,6 @@
 /** Errors as RFC 9457 has them. Clients decide by status and title whether they try again. */
 import { type ValidationError, validationErrorsText } from '@grevy/api';
-import { GrpcError, StatusCode, TooManyAttemptsError } from '@grevy/gateway';
+import { GrpcError, PermanentError, StatusCode, TooManyAttemptsError } from '@grevy/gateway';
 import { messageOf } from '@grevy/protocol/message-of';
 import { QueryError, QueryLimitError, ReadModelUnavailableError } from '@grevy/read-model';
 import { MalformedFormError } from '@grevy/runtime/multipart';
@@ -39,6 +39,7 @@ export function problemOfValidationErrors(validationErrors: readonly ValidationE
 /** The same error as the gRPC gateway gives. Anything that nobody foresaw is INTERNAL. */
 export function problemOf(error: unknown): Problem {
   if (error instanceof Problem) return error;
+  if (error instanceof PermanentError) return problemOf(error.overRest);
   if (error instanceof MalformedFormError) return badRequest(error.message);
   if (error instanceof QueryLimitError)
     return problemOf(new GrpcError(StatusCode[error.status], error.message));

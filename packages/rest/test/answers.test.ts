@@ -100,7 +100,7 @@ describe('without a read model', () => {
     const deleted = await send(blind, 'POST', `/resources/${resourceKey}/deletion`, {
       body: { deleteHistory: true },
     });
-    expect(deleted.status).toBe(503);
+    expect(deleted.status).toBe(403);
 
     const started = await send(blind, 'POST', '/process-instances', {
       body: { processDefinitionId: 'payment' },

@@ -160,7 +160,7 @@ describe('grevy start', () => {
     const without = await startServer(['--ephemeral', '--no-read-model']);
     expect((await deployed(without, chargeProcess('commanded'))).status).toBe(200);
     expect(await send(without, 'POST', '/process-instances/search')).toMatchObject({
-      status: 503,
+      status: 403,
       body: { detail: expect.stringContaining('grevy.readModel.enabled') as string },
     });
     await without.stop();

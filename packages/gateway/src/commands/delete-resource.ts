@@ -196,6 +196,7 @@ function sendCommand(
 }
 
 function historyUnavailable(error: unknown): never {
+  if (error instanceof GrpcError) throw error;
   const reason = messageOf(error);
   throw new GrpcError(StatusCode.UNAVAILABLE, `The history of the resource cannot be deleted. ${reason}`);
 }

@@ -31,7 +31,7 @@ import { type GivenKey, givenKeyText, partitionOfGivenKey } from '../given-key.j
 import { DISTRIBUTION_WAIT_MS, FIRST_RESEND_PAUSE_MS } from '../limits.js';
 import { type GatewayObserver, type UnsentReason, requestTypeOf } from '../observer.js';
 import type { Tenants } from '../tenants.js';
-import { type Partitions, eligiblePartitionsFrom } from './partitions.js';
+import { type Partitions, eligiblePartitionsFrom, mayExist } from './partitions.js';
 import { FIRST_PARTITION, RoundRobin } from './round-robin.js';
 import type { RefusedCommand } from './backpressure-queue.js';
 import { ANY_PARTITION, WaitingCommands } from './waiting-commands.js';
@@ -282,7 +282,7 @@ export class CommandSender {
       if (table !== undefined) {
         if (!table.ids.includes(partitionId)) {
           this.#notSent(partitionId, command, 'PARTITION_NOT_FOUND');
-          throw partitionNotFound(partitionId);
+          throw partitionNotFound(partitionId, mayExist(partitionId, table));
         }
         if (table.hasLeader(partitionId)) return;
       }

@@ -1,5 +1,5 @@
 /** The partitions of the cluster, as the gateway knows them: which exist, and which have a leader. */
-import { subscriptionPartition, type Bus, type ClusterTopology } from '@grevy/protocol';
+import { MAX_PARTITIONS, subscriptionPartition, type Bus, type ClusterTopology } from '@grevy/protocol';
 
 export interface PartitionTable {
   /** Partition ids 1 … n, ascending. Never empty. */
@@ -58,6 +58,12 @@ function tableOf(partitionsCount: number, brokers: ClusterTopology['brokers']): 
     hasLeader: (partitionId) => led.has(partitionId),
     isEligible: (partitionId) => eligible.has(partitionId),
   };
+}
+
+/** For a partition that the table lacks. The leader of partition 1 adds partitions, so without that leader the table may be outdated. */
+export function mayExist(partitionId: number, table: RoutingTable): boolean {
+  const isSettled = table.hasLeader(1) && table.forRequests.ids.length === table.ids.length;
+  return !isSettled && partitionId >= 1 && partitionId <= MAX_PARTITIONS;
 }
 
 /** All eligible partitions, in ascending order from the given one, wrapping around. */

@@ -22,7 +22,7 @@ export class ServerError extends Error {
   }
 }
 
-/** The server answers searches with 503 for as long as it runs. */
+/** The server rejects searches for as long as it runs: with 403, or with 503 before 1.2. */
 export function lacksReadModel(error: unknown): error is ServerError {
   return error instanceof ServerError && error.message.includes('grevy.readModel.enabled');
 }

@@ -31,7 +31,7 @@ type CommandWithActor = CommandRow & ActorColumns;
 export const COMMAND_DATE: QueryDefinition<CommandPlace, string | undefined> = {
   permission: READ_INSTANCES,
   run: commandDate,
-  merge: (query, shards) => shards.askPartition(query.partitionId, query),
+  merge: dateInAnyShard,
   mask: hasNoValues,
 };
 
@@ -133,8 +133,7 @@ async function mergeCommandLog(
   if (processInstanceKey !== undefined && keyFromText(processInstanceKey) !== undefined) {
     return shards.askOwner(processInstanceKey, query);
   }
-  const date =
-    before && (before.date ?? (await shards.of(COMMAND_DATE).askPartition(before.partitionId, before)));
+  const date = before && (before.date ?? (await dateInAnyShard(before, shards.of(COMMAND_DATE))));
   if (before !== undefined && date === undefined) return [];
   const known = before === undefined ? undefined : { ...before, date };
   const entries = (await shards.askAll({ ...query, before: known })).flat();
@@ -146,4 +145,12 @@ async function mergeCommandLog(
         other.position - one.position,
     )
     .slice(0, limit);
+}
+
+/** The caller names the partition, which may not exist. */
+async function dateInAnyShard(
+  place: CommandPlace,
+  shards: QueryShards<CommandPlace, string | undefined>,
+): Promise<string | undefined> {
+  return (await shards.askAll(place)).find((date) => date !== undefined);
 }

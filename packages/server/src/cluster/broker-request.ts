@@ -7,6 +7,9 @@ import type { StorageRequest } from '../documents/storage-requests.js';
 import type { RefusedRecordsStep } from '../exporters/refused-records-steps.js';
 import type { ScalingRequest } from '../scaling/scaling-request.js';
 
+/** The response of a broker of any release whose read model is switched off. */
+export const NO_READ_MODEL = 'keeps no read model (setting grevy.readModel.enabled)';
+
 /** With this a broker of any release responds to a kind of request that it does not know. */
 export const UNSUPPORTED_REQUEST = 'runs a version that does not support the request';
 

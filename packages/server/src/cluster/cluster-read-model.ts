@@ -3,6 +3,7 @@
  * nobody leads it, another replica answers.
  */
 import type { BrokerRequests } from '@grevy/cluster';
+import { noReadModel } from '@grevy/gateway';
 import {
   type Change,
   MergedReadModel,
@@ -17,6 +18,7 @@ import {
   type ShardSource,
   toBrokerRequest,
 } from '@grevy/read-model';
+import { NO_READ_MODEL } from './broker-request.js';
 import { callBroker } from './call-broker.js';
 
 type Request = ReadModelRequest | PositionRequest;
@@ -68,19 +70,21 @@ class PartReadModel extends RequestingReadModel {
   }
 
   async #askFirst(nodeIds: readonly number[], request: Request): Promise<unknown> {
-    let reason = 'no broker with a replica of it is reachable';
+    const reasons: string[] = [];
     let failure: ReadModelError | undefined;
     for (const nodeId of nodeIds) {
       try {
         return await this.#ask(nodeId, request);
       } catch (error) {
-        if (error instanceof ReadModelUnavailableError) reason = error.message;
+        if (error instanceof ReadModelUnavailableError) reasons.push(error.message);
         // During a rolling upgrade, a broker may not know a query that the next replica knows.
         else if (error instanceof ReadModelError) failure ??= error;
         else throw error;
       }
     }
     if (failure !== undefined) throw failure;
+    if (reasons.length > 0 && reasons.every((each) => each.endsWith(NO_READ_MODEL))) throw noReadModel();
+    const reason = reasons.at(-1) ?? 'no broker with a replica of it is reachable';
     throw new ReadModelUnavailableError(
       `The history of partition ${this.partitionId} cannot be read: ${reason}`,
     );

@@ -4,7 +4,12 @@ import { banHere, type ManagedBroker } from '@grevy/management';
 import { messageOf } from '@grevy/protocol/message-of';
 import { executeRequest, QueryError, QueryLimitError, ReadModelUnavailableError } from '@grevy/read-model';
 import type { BrokerReport, ConnectorReportStore, ObjectStorage, PartitionState } from '@grevy/rest';
-import { UNSUPPORTED_REQUEST, type BrokerResponse, type BrokerRequest } from './broker-request.js';
+import {
+  NO_READ_MODEL,
+  UNSUPPORTED_REQUEST,
+  type BrokerResponse,
+  type BrokerRequest,
+} from './broker-request.js';
 import { answerOfBackups } from '../backup/backups-of-brokers.js';
 import type { ServerBackups } from '../backup/backups-of-server.js';
 import { answerStorageRequest } from '../documents/storage-requests.js';
@@ -45,7 +50,7 @@ async function answerTo(request: BrokerRequest, broker: RequestedBroker): Promis
           return { kind: 'answer', answer: offer === undefined ? [] : [offer] };
         }
         if (readModel === undefined) {
-          return { kind: 'unavailable', message: 'keeps no read model (setting grevy.readModel.enabled)' };
+          return { kind: 'unavailable', message: NO_READ_MODEL };
         }
         const own = await readModel.ownReadModel(partitionId);
         return { kind: 'answer', answer: await executeRequest(own, request.request) };

@@ -139,7 +139,9 @@ export class SourceApi {
         const { status, message } = error;
         if (status !== 429 || !this.#hasSucceeded || attempt === MAX_RATE_LIMITED_ATTEMPTS) {
           const advice =
-            status === 401 || status === 403 ? ' Give credentials that may read everything.' : '';
+            (status === 401 || status === 403) && !message.includes('secondary storage')
+              ? ' Give credentials that may read everything.'
+              : '';
           throw new SourceResponseError(
             status,
             `The source has answered ${name} with ${status}: ${message.replace(/\.$/, '')}.${advice}`,
