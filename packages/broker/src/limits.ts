@@ -7,9 +7,8 @@ export const STEPS_PER_POSTPONED_STEP = 3;
 export const POSTPONED_REST_SHARE = 1 / 2;
 export const MAX_POSTPONED_REST_MS = 250;
 
-/** With more postponed commands in a partition, each loop that has multiplied its commands beyond the second limit is stopped early. */
+/** With more postponed commands in a partition, each loop that has multiplied its tokens is stopped early. */
 export const MAX_POSTPONED_COMMANDS = 100_000;
-export const MULTIPLYING_CHAIN_COMMANDS = 200;
 
 /** Bytes that a partition writes for cancellations and suspensions while its disk is below the threshold. Then it refuses them too. */
 export const MAX_REMEDY_BYTES = 128 * 1024 * 1024;

@@ -8,6 +8,7 @@ export { EngineState, type EngineStateOptions, type StateSettings } from './stat
 export { bytesOfEntry, commandOfEntry } from './state/outbox.js';
 export { ATTACHMENT_CODEC, EMPTY_ATTACHMENT, type Attachment } from './delivery/attachment.js';
 export type { Chain } from './chains/chain.js';
+export type { LoopBudget } from './chains/loop-budget.js';
 export { isElementCommand, isRemedy } from './chains/command-kinds.js';
 export { dueKeysOf, type DueCheck, type DueCommand, type DueCommands } from './checks/due-command.js';
 export { batchOperationSteps, failAbandonedSelection } from './checks/batch-operations.js';

@@ -13,8 +13,10 @@ export interface EngineLimits {
   readonly maxBatchBytes: number;
   /** Levels of called processes below a root instance; a call activity beyond them gets an incident (spec 30 §7.4). */
   readonly maxCallDepth?: number;
-  /** Steps that a chain may repeat without waiting; then its loop gets an incident (ADR 266). */
+  /** Steps that a call hierarchy may repeat without waiting; then its loop gets an incident (ADR 266). */
   readonly maxLoopSteps?: number;
+  /** Bytes that such a loop may write. The limit grows in proportion when `maxLoopSteps` exceeds its default. */
+  readonly maxLoopBytes?: number;
   /** Steps after which a chain is large: its repetitions are counted, and other commands may overtake it. */
   readonly largeChainSteps?: number;
   /**
@@ -136,8 +138,9 @@ export const MAX_ELEMENT_PATH_LENGTH = 64;
 /** A smaller depth of calls is counted anew instead of being remembered (state/call-depth.ts). */
 export const MIN_REMEMBERED_CALL_DEPTH = 8;
 
-/** The defaults of `maxLoopSteps` and `largeChainSteps`. */
+/** The defaults of `maxLoopSteps`, `maxLoopBytes` and `largeChainSteps`. */
 export const DEFAULT_MAX_LOOP_STEPS = 150_000;
+export const DEFAULT_MAX_LOOP_BYTES = 2 * 1024 ** 3;
 export const DEFAULT_LARGE_CHAIN_STEPS = 2_000;
 
 /** A chain is large at once if one batch leaves so many commands on the log, and more than this share of its activations are repeated. */
@@ -146,13 +149,26 @@ export const MULTIPLYING_BATCH = { leftCommands: 4, repeatedShare: 1 / 2 };
 /** A follow-up command is one step of a chain, and other work is converted. The bytes of a text are estimated as three per character. */
 export const STEP_COSTS = { bytesPerStep: 4096, stepsPerExpressionMs: 25, stepsPerDelivery: 50 };
 
-/** Each step of finite work adds so many steps to the budget of its chain. */
+/** The steps that an element takes from the budget of a loop: for the command that activates it, and for the activation. */
+export const LOOP_STEPS = { command: 0.5, activation: 2 };
+
+/** A hierarchy takes so many steps before its repetitions count. A chain remembers so many hierarchies; a forgotten one begins anew. */
+export const UNOBSERVED_HIERARCHY_STEPS = 25;
+export const MAX_OBSERVED_HIERARCHIES = 200_000;
+
+/** Pairs of definitions that a chain remembers, of which one starts the other. Beyond it, all its starts share one budget. */
+export const MAX_START_EDGES = 200;
+
+/** A loop with so many more waiting commands than finite steps has multiplied its tokens. */
+export const MULTIPLYING_LOOP_COMMANDS = 200;
+
+/** Each step of finite work adds so many steps to the budget of its loop. */
 export const REPEATED_STEPS_PER_FINITE_STEP = 20;
 
 /** Once the expressions of a batch have cost about so many milliseconds, its other commands start batches of their own. */
 export const MAX_BATCH_EXPRESSION_MS = 50;
 
-/** A large chain remembers so many of its oldest scopes, and of its newest. Any other scope begins anew to count repetitions. */
+/** A chain remembers so many of a hierarchy's oldest scopes, and of its newest. Any other scope begins anew to count repetitions. */
 export const MAX_OBSERVED_SCOPES = 2_000;
 
 /** Chains that a leader finds again by their id, a timer or an incident. A forgotten chain gets a new budget. */

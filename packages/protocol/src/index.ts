@@ -7,7 +7,13 @@
 export { EventRouter, isInstanceStart, type RoutingOptions } from './event-router.js';
 export * from './access.js';
 export type * from './bus/bus.js';
-export type { ChainTrace, CommandSequence, Delivery, DeliveryAcknowledgement } from './bus/delivery.js';
+export type {
+  ChainTrace,
+  CommandSequence,
+  Delivery,
+  DeliveryAcknowledgement,
+  StartEdge,
+} from './bus/delivery.js';
 export * from './feature-level.js';
 export * from './identity-records.js';
 export * from './permissions.js';

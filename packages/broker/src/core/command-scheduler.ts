@@ -5,12 +5,11 @@
  *  1. Commands leave the main queue in log order: they are processed, or postponed.
  *  2. Only the element commands of large chains are postponed, and those of one chain keep their order.
  */
-import { type Chain, type Engine, isElementCommand } from '@grevy/engine';
+import { type Chain, type Engine, isElementCommand, type LoopBudget } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
 import {
   MAX_POSTPONED_COMMANDS,
   MAX_POSTPONED_REST_MS,
-  MULTIPLYING_CHAIN_COMMANDS,
   POSTPONED_REST_SHARE,
   STEPS_PER_POSTPONED_STEP,
   TURN_MS,
@@ -24,10 +23,14 @@ export interface UnprocessedCommands {
   readonly queued: Iterable<AnyRecord>;
 }
 
+interface PostponedCommand extends LoggedCommand {
+  readonly budget: LoopBudget | undefined;
+}
+
 export class CommandScheduler {
   readonly #queue = new Fifo<LoggedCommand>();
   readonly #postponed = new PostponedCommands();
-  readonly #queuesOfChains = new Map<Chain, Fifo<LoggedCommand>>();
+  readonly #queuesOfChains = new Map<Chain, Fifo<PostponedCommand>>();
   /** The chains with postponed commands, in the order of their next turns. */
   readonly #remedies = new Fifo<Chain>();
   readonly #others = new Fifo<Chain>();
@@ -46,7 +49,7 @@ export class CommandScheduler {
     const inherited = engine.chains.begin(position);
     for (const record of postponed) this.#postpone({ record, chain: inherited, keepsPlace: false });
     const keepsPlace = this.#postponed.size === 0;
-    if (!keepsPlace) inherited.becomeLarge();
+    inherited.isLarge = !keepsPlace;
     for (const record of queued) {
       const chain = record.sourceRecordPosition >= 0 ? inherited : engine.chains.of(record);
       this.push({ record, chain, keepsPlace });
@@ -124,10 +127,18 @@ export class CommandScheduler {
       this.#queuesOfChains.set(chain, queue);
       (chain.isRemedy ? this.#remedies : this.#others).push(chain);
     }
-    queue.push(command);
+    const budget = this.#budgetOf(command);
+    queue.push({ ...command, budget });
     this.#postponed.add(record);
-    const isMultiplying = chain.isDemanding && queue.length > MULTIPLYING_CHAIN_COMMANDS;
-    if (isMultiplying && this.#postponed.size > MAX_POSTPONED_COMMANDS) chain.isOverBudget = true;
+    if (budget === undefined) return;
+    budget.postponedCommands += 1;
+    if (this.#postponed.size > MAX_POSTPONED_COMMANDS) budget.stopIfMultiplying();
+  }
+
+  #budgetOf({ chain, record: { value } }: LoggedCommand): LoopBudget | undefined {
+    return 'processInstanceKey' in value
+      ? chain.loops?.budgetOf(value.processInstanceKey, this.engine.state)
+      : undefined;
   }
 
   #nextPostponed(onlyRemedies: boolean): LoggedCommand | undefined {
@@ -137,6 +148,7 @@ export class CommandScheduler {
     const command = queue?.shift();
     if (command === undefined) return undefined;
     this.#postponed.remove(command.record.position);
+    if (command.budget !== undefined) command.budget.postponedCommands -= 1;
     if (queue?.length === 0) this.#queuesOfChains.delete(command.chain);
     else chains.push(command.chain);
     return command;

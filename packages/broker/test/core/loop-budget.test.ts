@@ -78,13 +78,101 @@ it('lets a loop take any number of buffered messages', () => {
   expect(partitions.count('ELEMENT_COMPLETED', 'runaway')).toBe(1);
 });
 
-it('counts bytes', () => {
-  const rounds = (text: string) =>
-    run(RUNAWAY_MODELS['a loop that writes a large variable'], { text }).partitions.count(
-      'ELEMENT_COMPLETED',
-      'add',
-    );
-  expect(rounds('x'.repeat(100_000))).toBeLessThan(rounds('x') / 2);
+describe('the budget of a hierarchy', () => {
+  const COUNTS = RUNAWAY_MODELS['a loop'];
+  const COUNTS_AFTER_SIGNAL = COUNTS.replace(
+    'f1: start -> add',
+    'wake: intermediateCatchEvent signal=wake\n f0: start -> wake\n f1: wake -> add',
+  );
+  const roundsOf = ({ partitions }) => partitions.count('ELEMENT_COMPLETED', 'add');
+
+  /** One instance counts for ever, and 40 others to 100. */
+  function wakeAll() {
+    const partitions = new SteppedPartitions(COUNTS_AFTER_SIGNAL, { limits });
+    const endlessKey = partitions.create('runaway', { n: 0 }).processInstanceKey;
+    for (let count = 0; count < 40; count += 1) partitions.create('runaway', { n: 0, limit: 100 });
+    partitions.send('SIGNAL', 'BROADCAST', NO_KEY, { signalName: 'wake' });
+    return { partitions, endlessKey };
+  }
+
+  function expectOnlyEndlessStopped({ partitions, endlessKey }) {
+    partitions.rest();
+    expect(partitions.incidents.map(({ value }) => value.processInstanceKey)).toEqual([endlessKey]);
+    expect(partitions.count('ELEMENT_COMPLETED', 'runaway')).toBe(40);
+  }
+
+  it('does not depend on the other instances that one signal wakes', () => {
+    expectOnlyEndlessStopped(wakeAll());
+  });
+
+  it('is not shared with other instances after a restart', () => {
+    const woken = wakeAll();
+    woken.partitions.restart();
+    expectOnlyEndlessStopped(woken);
+  });
+
+  it('does not depend on the size of variables', () => {
+    const rounds = (text) => roundsOf(run(RUNAWAY_MODELS['a loop that writes a large variable'], { text }));
+    // A loop stops at the end of a batch, which has up to 20 rounds.
+    expect(Math.abs(rounds('x'.repeat(100_000)) - rounds('x'))).toBeLessThan(20);
+  });
+
+  it('does not depend on the cost of expressions', () => {
+    const costly = COUNTS.replace('=n + 1', '=n + min(for i in 1..2000 return i)');
+    expect(roundsOf(run(costly))).toBe(roundsOf(run(COUNTS)));
+  });
+
+  it('ends before a loop fills the disk', () => {
+    const model = RUNAWAY_MODELS['a loop that writes a large variable'];
+    const stopped = run(model, { text: 'x'.repeat(100_000) }, { limits: { maxLoopBytes: 5_000_000 } });
+    expect(stopped.partitions.incidents).toHaveLength(1);
+    expect(roundsOf(stopped)).toBeLessThan(100);
+  });
+
+  it.each([1, 3])('is its own in each instance that a message starts, on %i partitions', (partitionCount) => {
+    const counter = COUNTS.replace('runaway', 'counter')
+      .replace('start: startEvent', 'start: startEvent onMessage=count')
+      .replace('end: endEvent', 'end: intermediateThrowEvent messageThrow=report publishes="=uuid()"');
+    const model = `process runaway
+      begin: startEvent
+      each: sendTask message=count publishes="=uuid()" in.n="=0" in.limit="=100" loop.inputCollection="=for i in 1..40 return i"
+      f0: begin -> each
+    process reporter
+      counted: startEvent onMessage=report
+    ${counter}`;
+    const { partitions } = run(model, {}, { partitionCount });
+    expect(partitions.count('ELEMENT_COMPLETED', 'reporter')).toBe(40);
+  });
+});
+
+it('brings a process that calls itself twice to rest', () => {
+  const { partitions } = run(`process runaway
+    start: startEvent
+    left: callActivity calls='="runaway"'
+    right: callActivity calls='="runaway"'
+    f1: start -> left
+    f2: start -> right`);
+  const activations = partitions.records.filter(({ intent }) => intent === 'ELEMENT_ACTIVATING');
+
+  expect(partitions.incidents).toHaveLength(1);
+  expect(partitions.cores[0].waitingCommands).toBe(0);
+  expect(activations.length).toBeLessThan(limits.maxLoopSteps);
+});
+
+it('stops processes that start each other on different partitions', () => {
+  const relay = (name, next) => `process ${name}
+    ${name}Start: startEvent onMessage=to-${name}
+    ${name}Next: intermediateThrowEvent messageThrow=to-${next} publishes='="${next}"'
+    ${name}Flow: ${name}Start -> ${name}Next
+  `;
+  const model = relay('a', 'b') + relay('b', 'c') + relay('c', 'a');
+  const partitions = new SteppedPartitions(model, { limits, partitionCount: 3 });
+  partitions.send('MESSAGE', 'PUBLISH', NO_KEY, { name: 'to-a', correlationKey: '', timeToLive: 0 });
+  partitions.rest();
+
+  const starts = partitions.records.filter(({ intent }) => intent === 'CORRELATED');
+  expect(new Set(starts.map(({ partitionId }) => partitionId)).size).toBe(3);
+  expect(partitions.incidents).toHaveLength(1);
 });
 
 it('loses and repeats no token, however often the loop is stopped and resumed', () => {

@@ -55,6 +55,13 @@ export class SteppedPartitions {
     return replay.becomeLeader({ flowControl: 'none', clusterFeatureLevel }, this.at);
   }
 
+  /** Replaces the leader of the first partition with one that has replayed the log. */
+  restart(): void {
+    const replay = new Replay(this.newEngine());
+    for (const turn of this.log) if (turn.recordCount > 0) replay.apply(turn);
+    this.cores[0] = this.lead(replay);
+  }
+
   rows(tableOf) {
     return this.cores.flatMap(({ engine }) =>
       [...tableOf(engine.state).entries()].map(([key, row]) => ({ ...row, key })),

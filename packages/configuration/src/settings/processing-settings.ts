@@ -283,7 +283,7 @@ export const PROCESSING_SETTINGS = {
     default: DEFAULT_MAX_LOOP_STEPS,
     ...POSITIVE,
     documentation:
-      'How long a loop, a recursion or a chain of starts may run without waiting, before it gets an incident. An element takes two or three steps, and more with large variables or costly expressions.',
+      'How long a loop, a recursion or a chain of starts may run without waiting, before it gets an incident. Each call hierarchy has its own budget, and a repeated element takes 2.5 steps.',
   }),
   'zeebe.broker.experimental.engine.maxProcessDepth': integer({
     topic: 'engine',

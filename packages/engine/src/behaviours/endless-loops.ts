@@ -1,5 +1,6 @@
-/** Stops the tokens of a chain that has used up its budget: one incident in each hierarchy, behind which the other tokens wait (ADR 266). */
+/** Stops the tokens of a loop that has used up its budget: one incident in each hierarchy, behind which the other tokens wait (ADR 266). */
 import type { Key, ProcessInstanceValue } from '@grevy/protocol';
+import type { LoopBudget } from '../chains/loop-budget.js';
 import { loopFailure, loopMessage } from '../chains/loop-incident.js';
 import type { ElementContext } from '../elements/element.js';
 import type { Processing } from '../kernel/processing.js';
@@ -9,21 +10,18 @@ import { defer, type DeferredCommand } from './suspension.js';
 /** Returns whether the element has got the incident, and is not to go on. */
 export function stopIfLooping(context: ElementContext): boolean {
   const { processing, key, value } = context;
-  const { chain, state, environment, batch } = processing;
-  if (!isToBeStopped(processing, value) || chain.repetitions === undefined) return false;
+  const { state, environment, batch } = processing;
+  const budget = usedUpBudgetOf(processing, value);
+  if (budget === undefined) return false;
   const { processInstanceKey } = value;
   const rootKey = state.rootOf(processInstanceKey);
-  if (chain.stop === undefined) {
-    const errorMessage = loopMessage(
-      chain.repetitions.elementIds,
-      environment.partitionId,
-      batch.nextPosition,
-    );
-    chain.stop = { errorMessage, stoppedElements: new Map() };
+  if (budget.stop === undefined) {
+    const errorMessage = loopMessage(budget.elementIds, environment.partitionId, batch.nextPosition);
+    budget.stop = { errorMessage, stoppedElements: new Map() };
     processing.afterCommit({ kind: 'loop-stopped', rootKey, errorMessage });
   }
-  chain.stop.stoppedElements.set(rootKey, key);
-  raiseIncident(context, loopFailure(chain.stop.errorMessage));
+  budget.stop.stoppedElements.set(rootKey, key);
+  raiseIncident(context, loopFailure(budget.stop.errorMessage));
   return true;
 }
 
@@ -38,25 +36,23 @@ export function deferIfStopped(
   element: ProcessInstanceValue,
 ): boolean {
   const { state } = processing;
+  const budget = usedUpBudgetOf(processing, element);
   // A broker of 1.0 would not release the command.
-  if (!isToBeStopped(processing, element) || !state.featureLevel.has('GREVY_1_1')) return false;
+  if (budget === undefined || !state.featureLevel.has('GREVY_1_1')) return false;
   const rootKey = state.rootOf(element.processInstanceKey);
-  if (!hasOpenIncident(processing, rootKey)) return false;
+  if (!hasOpenIncident(processing, budget, rootKey)) return false;
   defer(processing, command, rootKey);
   return true;
 }
 
 /** A process always begins, because its variables and its trigger are stored already. */
-function isToBeStopped({ chain }: Processing, element: ProcessInstanceValue): boolean {
-  return (
-    chain.isOverBudget &&
-    element.bpmnElementType !== 'PROCESS' &&
-    chain.repetitions?.includes(element) === true
-  );
+function usedUpBudgetOf({ chain, state }: Processing, element: ProcessInstanceValue): LoopBudget | undefined {
+  const budget = chain.loops?.budgetOf(element.processInstanceKey, state);
+  return budget?.stops(element) === true && element.bpmnElementType !== 'PROCESS' ? budget : undefined;
 }
 
 /** The state decides, because the incident may have been resolved, or rolled back with its batch. */
-function hasOpenIncident({ state, chain: { stop } }: Processing, rootKey: Key): boolean {
+function hasOpenIncident({ state }: Processing, { stop }: LoopBudget, rootKey: Key): boolean {
   const elementKey = stop?.stoppedElements.get(rootKey);
   const incidentKey = elementKey === undefined ? undefined : state.incidentOfElement(elementKey);
   if (incidentKey === undefined) return false;

@@ -83,9 +83,14 @@ function sizeFailure({ processing, element }: ElementContext, message: Message):
 }
 
 /** Another partition gets the command through the outbox, which delivers it exactly once (ADR 106). */
-export function publishMessage({ processing }: ElementContext, message: Message): void {
-  const { environment, chain } = processing;
+export function publishMessage({ processing, value }: ElementContext, message: Message): void {
+  const { environment, chain, state } = processing;
   chain.publishesMessages = true;
+  chain.loops?.starts(
+    value.processInstanceKey,
+    state.messageStartEventSubscriptions.ofMessage(message.tenantId, message.name),
+    state,
+  );
   const partitionId = subscriptionPartition(message.correlationKey, environment.partitionCount);
   if (partitionId === environment.partitionId) {
     processing.followUp('MESSAGE', 'PUBLISH', NO_KEY, message);

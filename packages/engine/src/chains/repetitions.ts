@@ -3,7 +3,7 @@
  *
  * Invariant: a chain has finitely many first activations, because a model and the items of a multi-instance activity are finite.
  */
-import { type AnyRecord, type Key, NO_KEY, type ProcessInstanceValue } from '@grevy/protocol';
+import { type Key, NO_KEY, type ProcessInstanceValue } from '@grevy/protocol';
 import { MAX_OBSERVED_SCOPES } from '../limits.js';
 import type { EngineState } from '../state/engine-state.js';
 import { RecentMap } from './recent-map.js';
@@ -26,45 +26,26 @@ export function parentKeyOf(value: ProcessInstanceValue): Key {
 }
 
 export class Repetitions {
-  /** By process id: the ids of the elements that were repeated. */
-  readonly elementIds = new Map<string, Set<string>>();
   /** The scope of root instances. */
   readonly #top: FiniteScope = { processIds: [], activatedIds: new Set() };
   /** The oldest scopes are never forgotten, because a loop around a very large activity lies in one of them. */
   readonly #oldestScopes = new Map<Key, Scope>();
   readonly #recentScopes = new RecentMap<Key, Scope>(MAX_OBSERVED_SCOPES);
 
-  includes({ bpmnProcessId, elementId }: ProcessInstanceValue): boolean {
-    return this.elementIds.get(bpmnProcessId)?.has(elementId) === true;
+  /** Whether activating the element now would be a repetition. */
+  isRepetition(value: ProcessInstanceValue, state: EngineState): boolean {
+    return repeatsIn(this.#scopeOf(parentKeyOf(value), state), value);
   }
 
-  /** Observes a batch, and returns the share of repeated activations in it; undefined if it has no activation. */
-  shareIn(records: readonly AnyRecord[], state: EngineState): number | undefined {
-    let activations = 0;
-    let repeated = 0;
-    for (const { valueType, intent, key, value } of records) {
-      if (valueType !== 'PROCESS_INSTANCE') continue;
-      if (intent === 'ELEMENT_ACTIVATING') {
-        activations += 1;
-        if (this.#activate(key, value, state)) repeated += 1;
-      } else if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') {
-        if (!this.#oldestScopes.delete(key)) this.#recentScopes.take(key);
-      }
-    }
-    return activations === 0 ? undefined : repeated / activations;
+  end(key: Key): void {
+    if (!this.#oldestScopes.delete(key)) this.#recentScopes.take(key);
   }
 
   /** Returns whether the activation is a repetition. */
-  #activate(key: Key, value: ProcessInstanceValue, state: EngineState): boolean {
-    const { bpmnProcessId, elementId } = value;
+  activate(key: Key, value: ProcessInstanceValue, state: EngineState): boolean {
     const parent = this.#scopeOf(parentKeyOf(value), state);
-    const isRepeated = parent === 'repeated' || parent.activatedIds?.has(elementId) === true;
-    if (isRepeated) {
-      const ofProcess = this.elementIds.get(bpmnProcessId) ?? new Set();
-      this.elementIds.set(bpmnProcessId, ofProcess.add(elementId));
-    } else {
-      parent.activatedIds?.add(elementId);
-    }
+    const isRepeated = repeatsIn(parent, value);
+    if (parent !== 'repeated') parent.activatedIds?.add(value.elementId);
     if (SCOPE_TYPES.test(value.bpmnElementType))
       this.#remember(key, scopeWithin(isRepeated ? 'repeated' : parent, value));
     return isRepeated;
@@ -98,6 +79,10 @@ export class Repetitions {
     const scopes = this.#oldestScopes.size < MAX_OBSERVED_SCOPES ? this.#oldestScopes : this.#recentScopes;
     scopes.set(key, scope);
   }
+}
+
+function repeatsIn(scope: Scope, { elementId }: ProcessInstanceValue): boolean {
+  return scope === 'repeated' || scope.activatedIds?.has(elementId) === true;
 }
 
 function scopeWithin(parent: Scope, { bpmnElementType, bpmnProcessId }: ProcessInstanceValue): Scope {

@@ -1,13 +1,22 @@
 /** The sequence numbers and acknowledgements with which commands between partitions are delivered exactly once (ADR 106). */
 import { BatchReader } from '../codec/batch-reader.js';
 import { BatchWriter } from '../codec/batch-writer.js';
+import type { Key } from '../key.js';
 
-/** The work that has led to a command, so that a loop across partitions has one budget (ADR 266). It is never written to a log. */
+/** An instance of one process definition has started another definition, by a message or a signal. */
+export interface StartEdge {
+  readonly from: Key;
+  readonly to: Key;
+}
+
+/** The work that has led to a command, so that a cycle of starts across partitions has one budget (ADR 266). It is never written to a log. */
 export interface ChainTrace {
   readonly id: number;
   readonly finiteSteps: number;
   readonly repeatedSteps: number;
   readonly publishesMessages: boolean;
+  /** A broker of 1.1 sends none, and ignores these bytes. */
+  readonly starts?: readonly StartEdge[];
 }
 
 /** The place of a command among those that one partition sends to another. Sequence numbers ascend, with gaps. */
@@ -43,9 +52,13 @@ export function encodeDelivery(delivery: Delivery): Uint8Array {
   writer.writeUnsigned(delivery.sequence);
   writer.writeUnsigned(delivery.kind === 'command' ? delivery.previousSequence : delivery.responseSequence);
   if (delivery.kind === 'command' && delivery.chain !== undefined) {
-    const { id, finiteSteps, repeatedSteps, publishesMessages } = delivery.chain;
-    for (const each of [id, finiteSteps, repeatedSteps, Number(publishesMessages)])
+    const { id, finiteSteps, repeatedSteps, publishesMessages, starts = [] } = delivery.chain;
+    for (const each of [id, finiteSteps, repeatedSteps, Number(publishesMessages), starts.length])
       writer.writeUnsigned(each);
+    for (const { from, to } of starts) {
+      writer.writeKey(from);
+      writer.writeKey(to);
+    }
   }
   return writer.bytes().slice();
 }
@@ -73,5 +86,9 @@ function readChain(reader: BatchReader): ChainTrace | undefined {
     finiteSteps: reader.readUnsigned(),
     repeatedSteps: reader.readUnsigned(),
     publishesMessages: reader.readUnsigned() === 1,
+    starts: Array.from({ length: reader.atEnd ? 0 : reader.readUnsigned() }, () => ({
+      from: reader.readKey(),
+      to: reader.readKey(),
+    })),
   };
 }

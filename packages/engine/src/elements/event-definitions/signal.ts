@@ -22,6 +22,7 @@ export const throwSignal: ElementProcessor<ThrowEvent<SignalEventDefinition>, st
       .filter((each) => each.value.catchEventInstanceKey === NO_KEY);
     const startBytes = starts.length === 0 ? 0 : starts.length * (utf8Size(variables) + START_RECORDS_BYTES);
     processing.batch.requireCapacityFor((2 * startBytes) / MAX_COMPACT_BATCH_EXPANSION);
+    processing.chain.loops?.starts(value.processInstanceKey, starts, processing.state);
     processing.followUp(
       'SIGNAL',
       'BROADCAST',

@@ -1,0 +1,165 @@
+/**
+ * Charges each repetition in a chain to its owner (ADR 266). Every call hierarchy has a budget of its own. Only the instances of
+ * processes that start each other in a cycle share one, because each of them may be short.
+ */
+import {
+  type AnyRecord,
+  type ChainTrace,
+  type Key,
+  measureRecordSize,
+  type ProcessInstanceValue,
+} from '@grevy/protocol';
+import {
+  type EngineLimits,
+  LOOP_STEPS,
+  MAX_OBSERVED_HIERARCHIES,
+  REPEATED_STEPS_PER_FINITE_STEP,
+  STEP_COSTS,
+  UNOBSERVED_HIERARCHY_STEPS,
+} from '../limits.js';
+import type { EngineState } from '../state/engine-state.js';
+import { LoopBudget } from './loop-budget.js';
+import { RecentMap } from './recent-map.js';
+import { Repetitions } from './repetitions.js';
+import { type RootInstance, RootInstances } from './root-instances.js';
+import { StartGraph } from './start-graph.js';
+
+interface Hierarchy {
+  readonly budget: LoopBudget;
+  readonly repetitions: Repetitions;
+}
+
+interface StartSubscription {
+  readonly value: { readonly processDefinitionKey: Key };
+}
+
+type StartsTrace = Pick<ChainTrace, 'finiteSteps' | 'repeatedSteps' | 'starts'>;
+
+export class ChainLoops {
+  /** By root process instance. A hierarchy is only the number of its steps at first, since a signal can move very many a little. */
+  readonly #hierarchies = new RecentMap<Key, Hierarchy | number>(MAX_OBSERVED_HIERARCHIES);
+  readonly #starts = new StartGraph();
+  readonly #budgetOfStarts: LoopBudget;
+  /** Keys ascend, so the chain has not started any instance with a lower key. */
+  #firstStartedKey = Infinity;
+  /** The budget of the newest activation, if that was a repetition. It pays for the bytes and deliveries that follow. */
+  #repeating: LoopBudget | undefined;
+  #loopSteps = 0;
+
+  constructor(private readonly limits: EngineLimits) {
+    this.#budgetOfStarts = new LoopBudget(limits);
+  }
+
+  /** The steps of all loops together, beyond those that finite work allows. */
+  get loopSteps(): number {
+    return this.#loopSteps;
+  }
+
+  get trace(): StartsTrace {
+    const { finiteSteps, repeatedSteps } = this.#budgetOfStarts;
+    return {
+      finiteSteps: Math.ceil(finiteSteps),
+      repeatedSteps: Math.ceil(repeatedSteps),
+      starts: this.#starts.edges,
+    };
+  }
+
+  /** Counts only grow, so the higher one is the newer one. */
+  arrived({ finiteSteps, repeatedSteps, starts = [] }: StartsTrace): void {
+    const budget = this.#budgetOfStarts;
+    const deliverySteps = this.#repeating === budget ? STEP_COSTS.stepsPerDelivery : 0;
+    budget.finiteSteps = Math.max(budget.finiteSteps, finiteSteps);
+    budget.repeatedSteps = Math.max(budget.repeatedSteps, repeatedSteps) + deliverySteps;
+    this.#loopSteps += deliverySteps;
+    for (const edge of starts) this.#starts.add(edge);
+  }
+
+  /** A process instance throws a message or a signal for which these start events are subscribed. */
+  starts(processInstanceKey: Key, subscriptions: readonly StartSubscription[], state: EngineState): void {
+    const root = new RootInstances(state).of(processInstanceKey);
+    if (root === undefined || root.processInstanceKey < this.#firstStartedKey) return;
+    for (const { value } of subscriptions)
+      this.#starts.add({ from: root.processDefinitionKey, to: value.processDefinitionKey });
+  }
+
+  budgetOf(processInstanceKey: Key, state: EngineState): LoopBudget | undefined {
+    const root = new RootInstances(state).of(processInstanceKey);
+    if (root === undefined) return undefined;
+    return this.#isStartedByCycle(root) ? this.#budgetOfStarts : this.#observed(root)?.budget;
+  }
+
+  /** Adds a batch that has been applied to the state. @param messagesRenew whether all messages have come from outside the chain */
+  charge(records: readonly AnyRecord[], state: EngineState, messagesRenew: boolean): void {
+    const roots = new RootInstances(state, records);
+    for (const record of records) {
+      const { recordType, valueType, intent, key, value } = record;
+      if (valueType === 'PROCESS_INSTANCE') {
+        const root = roots.of(value.processInstanceKey) ?? value;
+        if (intent === 'ELEMENT_ACTIVATING') this.#activating(root, key, value, state);
+        else if (intent === 'ACTIVATE_ELEMENT' && recordType === 'COMMAND')
+          this.#commanded(root, value, state);
+        else if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') this.#ended(root, key);
+      } else if (messagesRenew && valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' && intent === 'CORRELATED') {
+        this.budgetOf(value.processInstanceKey, state)?.renew();
+        this.#loopSteps = Math.min(this.#loopSteps, 0);
+      } else {
+        this.#repeating?.write(measureRecordSize(record));
+      }
+    }
+  }
+
+  /** The command counts before it is processed, because a wide recursion writes many commands for each activation. */
+  #commanded(root: RootInstance, element: ProcessInstanceValue, state: EngineState): void {
+    if (this.#isStartedByCycle(root)) return this.#repeat(this.#budgetOfStarts, element, LOOP_STEPS.command);
+    const hierarchy = this.#advance(root, LOOP_STEPS.command);
+    if (hierarchy?.repetitions.isRepetition(element, state) === true)
+      this.#repeat(hierarchy.budget, element, LOOP_STEPS.command);
+  }
+
+  #activating(root: RootInstance, key: Key, element: ProcessInstanceValue, state: EngineState): void {
+    const { command, activation } = LOOP_STEPS;
+    if (key === root.processInstanceKey) this.#firstStartedKey = Math.min(this.#firstStartedKey, key);
+    if (this.#isStartedByCycle(root)) return this.#repeat(this.#budgetOfStarts, element, activation);
+    const hierarchy = this.#advance(root, activation);
+    if (hierarchy?.repetitions.activate(key, element, state) === true)
+      return this.#repeat(hierarchy.budget, element, activation);
+    this.#repeating = undefined;
+    this.#budgetOfStarts.finiteSteps += command + activation;
+    if (hierarchy === undefined) return;
+    hierarchy.budget.finiteSteps += command + activation;
+    this.#loopSteps -= (command + activation) * REPEATED_STEPS_PER_FINITE_STEP;
+  }
+
+  #ended(root: RootInstance, key: Key): void {
+    if (key === root.processInstanceKey) this.#hierarchies.take(key);
+    else this.#observed(root)?.repetitions.end(key);
+  }
+
+  #repeat(budget: LoopBudget, element: ProcessInstanceValue, steps: number): void {
+    budget.repeat(element, steps);
+    this.#repeating = budget;
+    this.#loopSteps += steps;
+  }
+
+  /** Returns the hierarchy once it has taken enough steps to be observed. */
+  #advance({ processInstanceKey }: RootInstance, steps: number): Hierarchy | undefined {
+    let hierarchy = this.#hierarchies.get(processInstanceKey) ?? 0;
+    if (typeof hierarchy === 'number') {
+      hierarchy =
+        hierarchy < UNOBSERVED_HIERARCHY_STEPS
+          ? hierarchy + steps
+          : { budget: new LoopBudget(this.limits), repetitions: new Repetitions() };
+    }
+    this.#hierarchies.set(processInstanceKey, hierarchy);
+    return typeof hierarchy === 'number' ? undefined : hierarchy;
+  }
+
+  #observed({ processInstanceKey }: RootInstance): Hierarchy | undefined {
+    const hierarchy = this.#hierarchies.get(processInstanceKey);
+    return typeof hierarchy === 'number' ? undefined : hierarchy;
+  }
+
+  #isStartedByCycle({ processInstanceKey, processDefinitionKey }: RootInstance): boolean {
+    return processInstanceKey >= this.#firstStartedKey && this.#starts.isFedByCycle(processDefinitionKey);
+  }
+}

@@ -1,0 +1,34 @@
+/** Finds the process definitions that a chain starts in a cycle, through messages and signals (ADR 266). */
+import type { Key, StartEdge } from '@grevy/protocol';
+import { MAX_START_EDGES } from '../limits.js';
+
+export class StartGraph {
+  #edges: readonly StartEdge[] = [];
+  #fedByCycle: ReadonlySet<Key> = new Set();
+
+  get edges(): readonly StartEdge[] {
+    return this.#edges;
+  }
+
+  /** Whether the definition lies on a cycle or behind one. A full graph may have missed a cycle, so it assumes one. */
+  isFedByCycle(definitionKey: Key): boolean {
+    return this.#isFull || this.#fedByCycle.has(definitionKey);
+  }
+
+  add(edge: StartEdge): void {
+    if (this.#isFull || this.#edges.some(({ from, to }) => from === edge.from && to === edge.to)) return;
+    this.#edges = [...this.#edges, edge];
+    this.#fedByCycle = fedByCycle(this.#edges);
+  }
+
+  get #isFull(): boolean {
+    return this.#edges.length >= MAX_START_EDGES;
+  }
+}
+
+/** Removes the edges of definitions that nothing starts, until only the cycles and their successors are left. */
+function fedByCycle(edges: readonly StartEdge[]): ReadonlySet<Key> {
+  const started = new Set(edges.map(({ to }) => to));
+  const left = edges.filter(({ from }) => started.has(from));
+  return left.length === edges.length ? started : fedByCycle(left);
+}
