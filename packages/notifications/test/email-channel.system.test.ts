@@ -6,6 +6,7 @@ import tls from 'node:tls';
 import { VirtualRuntime } from '@grevy/runtime';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { hasOpenssl, makeCertificate } from '@grevy/test-support/network/certificates';
+import { garbled, scriptedServer } from '@grevy/test-support/network/garbled-bytes';
 import { startTarget } from '@grevy/test-support/network/loopback-target';
 import { MAIL_PASSWORD, MAIL_TOKEN, MailServer } from '@grevy/test-support/servers/mail-server';
 import { Gate } from '@grevy/test-support/waiting/until';
@@ -58,6 +59,15 @@ test('the greeting has a domain, or the configured name', async () => {
   await send(server, { ehloName: 'out.example.com' });
 
   expect(names).toEqual([expect.toBeOneOf([hostname().toLowerCase(), 'example.com']), 'out.example.com']);
+});
+
+test('a server that garbles its greeting and hangs up fails the attempt, instead of blocking all mail', async () => {
+  const server = await scriptedServer();
+
+  for (const greeting of ['220 mock\r\n mock\r\n', ...garbled('220 mock\r\n', 8)]) {
+    server.replies = [greeting];
+    await expect(send(server)).rejects.toThrow('has failed');
+  }
 });
 
 test('a reply does not repeat a masked address', async () => {

@@ -61,3 +61,6 @@ export const FORM_SLICE_BYTES = 16 * 1024;
 
 /** The splitter takes no longer boundary. RFC 2046 §5.1.1 allows 70 characters. */
 export const MAX_FORM_BOUNDARY_LENGTH = 252;
+
+/** How long a library may work on the last bytes of a closed socket. */
+export const CLOSED_SOCKET_GRACE_MS = 1_000;

@@ -7,6 +7,7 @@ import {
 } from 'nodemailer';
 import { messageOf } from '@grevy/protocol/message-of';
 import { defaultEhloName } from '@grevy/runtime/ehlo-name';
+import { closedSignalOf } from '@grevy/runtime/outgoing/closed-signal';
 import { type Connector, type ConnectorContext, defineConnector } from '../connector.js';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
 import { type Input, input, invalidInput } from '../input.js';
@@ -122,7 +123,7 @@ async function send(
     disableUrlAccess: true,
   };
   try {
-    return await createTransport(options).sendMail(message);
+    return await createTransport(options).sendMail({ ...message, signal: closedSignalOf(connection) });
   } finally {
     signal.removeEventListener('abort', abort);
     connection.destroySoon();

@@ -4,6 +4,7 @@ import { connect } from 'node:net';
 import { createTransport, type SendMailOptions, type SMTPTransportOptions } from 'nodemailer';
 import { messageOf } from '@grevy/protocol/message-of';
 import { defaultEhloName } from '@grevy/runtime/ehlo-name';
+import { closedSignalOf } from '@grevy/runtime/outgoing/closed-signal';
 import { SEND_TIMEOUT_MS } from '../limits.js';
 import type { Mailbox, MailServer } from '../settings.js';
 import type { SendOutcome } from './channel.js';
@@ -76,7 +77,7 @@ async function transmit(
       socketTimeout: SEND_TIMEOUT_MS,
       disableFileAccess: true,
       disableUrlAccess: true,
-    }).sendMail(mail);
+    }).sendMail({ ...mail, signal: closedSignalOf(connection) });
   } finally {
     signal.removeEventListener('abort', abort);
     connection.destroySoon();
