@@ -40,6 +40,22 @@ export const APPENDS_IN_FLIGHT = 2;
 /** Milliseconds in which a starting partition must have become the writer of its log. */
 export const LEADERSHIP_TIMEOUT_MS = 10_000;
 
+/** When a partition sheds new work in favor of its workers (flow-control/overload.ts). */
+export const OVERLOAD = {
+  /** So long without a rejection of new work ends the overload. */
+  breakMs: 750,
+  periodMs: 20_000,
+  probeMs: 1_500,
+  /** After the grace time, shedding continues only if workers complete jobs so much faster than during the probe. */
+  graceMs: 500,
+  minGain: 1.15,
+  minAdditionalJobs: 10,
+  /** The open jobs may grow by so many before new work is shed. */
+  toleratedJobs: 100,
+  /** One command of new work passes in each such interval, so that it does not starve. */
+  newWorkIntervalMs: 200,
+};
+
 /** Commands that may wait for the partition; beyond it they are refused with RESOURCE_EXHAUSTED. */
 export const MAX_WAITING_COMMANDS = 20_000;
 

@@ -122,6 +122,9 @@ export const MAX_BURST_WAIT_MS = 5_000;
 /** The same when the partition answers nothing, or has been overloaded for longer than a burst. */
 export const MAX_BACKPRESSURE_WAIT_MS = 1_000;
 
+/** Under sustained overload, a queue takes as many commands as can get their turn in that time, and at least these. */
+export const MIN_OVERLOAD_QUEUE = 500;
+
 /** How often commands that wait for capacity are retried without a notification, in ms. */
 export const CAPACITY_PROBE_INTERVAL_MS = 50;
 

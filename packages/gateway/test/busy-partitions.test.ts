@@ -82,3 +82,19 @@ describe('a creation is refused', () => {
     expect(waits.at(-1)).toBeLessThan(1_100);
   });
 });
+
+test('under sustained overload, surplus creations neither reach the partition nor wait in vain', async () => {
+  const { runtime, bus, create } = givenPartition(10, 100);
+  let [accepted, open] = [0, 0];
+  for (let tick = 0; tick < 150; tick += 1) {
+    for (const creation of times(100, create)) {
+      open += 1;
+      void creation.then(() => (accepted += 1), String).finally(() => (open -= 1));
+    }
+    await drive(runtime, new Promise<void>((resolve) => runtime.after(100, resolve)));
+  }
+
+  expect(accepted).toBeGreaterThan(1_400);
+  expect(bus.commands.length).toBeLessThan(accepted * 3);
+  expect(open).toBeLessThan(600);
+});

@@ -126,7 +126,7 @@ export class PartitionCore {
     this.#highestProcessedPosition = highestProcessedPosition;
     this.#logged = new CommandScheduler(engine, unprocessed, position);
     this.#writer = new TurnWriter(engine);
-    this.#limiter = new CommandLimiter(flowControl === 'none' ? undefined : flowControl);
+    this.#limiter = new CommandLimiter(flowControl === 'none' ? undefined : flowControl, engine.state);
     this.#skippedCommands = new Set(skippedCommands);
     this.#exchange = new CommandExchange(engine, position, clusterFeatureLevel);
     const outlet: CheckOutlet = {
@@ -193,11 +193,11 @@ export class PartitionCore {
   offer<V extends ValueType>(request: CommandRequest<V>, monotonicMs: number): Offer {
     const { valueType, intent, key, value, authorizedTenants, operationReference, sender } = request;
     const command = { valueType, intent, key, value } as DueCommand;
-    const refusal = this.#refusal(command, request);
+    const refusal = this.#refusal(command, request, monotonicMs);
     if (refusal !== undefined) return refusal;
     const requestId = (this.#lastRequestId += 1);
     if (isRemedy(command)) this.#lastRemedyRequest = requestId;
-    this.#limiter.accepted(requestId, monotonicMs);
+    this.#limiter.accepted(requestId, command, monotonicMs);
     this.#incoming.push({ command, authorizedTenants, requestId, operationReference, sender });
     return { kind: 'accepted', requestId };
   }
@@ -416,7 +416,11 @@ export class PartitionCore {
     this.#incoming.push({ command, authorizedTenants, requestId: undefined, sequence });
   }
 
-  #refusal<V extends ValueType>(command: DueCommand, request: CommandRequest<V>): CommandFailure | undefined {
+  #refusal<V extends ValueType>(
+    command: DueCommand,
+    request: CommandRequest<V>,
+    monotonicMs: number,
+  ): CommandFailure | undefined {
     if (this.#phase !== 'LEADING') return this.#notSent();
     const wrongPartition = misrouted(this.engine, command);
     if (wrongPartition !== undefined) return wrongPartition;
@@ -425,7 +429,7 @@ export class PartitionCore {
         `Cannot accept requests for partition ${this.partitionId}. Broker is out of disk space`,
       );
     }
-    if (!this.#limiter.admits(command)) {
+    if (!this.#limiter.admits(command, monotonicMs)) {
       const refusal = exhausted('Reached maximum capacity of requests handled');
       return this.#limiter.isFixed ? { ...refusal, isFinal: true } : refusal;
     }

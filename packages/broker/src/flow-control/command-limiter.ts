@@ -1,17 +1,19 @@
 /**
- * Back-pressure of one partition: clients' commands beyond the limit are refused (spec 15 §7).
+ * Back-pressure of one partition: clients' commands beyond the limit are rejected, and new work first (spec 15 §7).
  *
  * In flight is what was accepted and is not yet processed, whether its client still waits or not: a command that waits
  * for the end of its process instance is not in flight any more.
  */
-import type { RequestId } from '@grevy/engine';
-import { isExempt, type CommandKind } from './exempt-commands.js';
+import type { DueCommand, EngineState, RequestId } from '@grevy/engine';
+import { type Admission, admissionOf } from './command-classes.js';
 import { concurrencyLimit, type FlowControlSettings } from './flow-control-settings.js';
 import type { ConcurrencyLimit } from './concurrency-limit.js';
+import { Overload } from './overload.js';
 
 export class CommandLimiter {
-  /** When each command in flight was accepted. */
-  readonly #acceptedAt = new Map<RequestId, number>();
+  readonly #inFlight = new Map<RequestId, { readonly acceptedMs: number; readonly admission: Admission }>();
+  readonly #counts: Record<Admission, number> = { exempt: 0, finishing: 0, repair: 0, new: 0 };
+  readonly #overload: Overload;
   readonly #limit: ConcurrencyLimit | undefined;
   /** Whether somebody has chosen the limit; the others only grope for it, and start low. */
   readonly isFixed: boolean;
@@ -19,7 +21,11 @@ export class CommandLimiter {
   #refused = 0;
 
   /** @param settings undefined for no back-pressure */
-  constructor(settings: FlowControlSettings | undefined) {
+  constructor(
+    settings: FlowControlSettings | undefined,
+    private readonly state: EngineState,
+  ) {
+    this.#overload = new Overload(() => state.jobs.size);
     this.isFixed = settings?.algorithm === 'fixed';
     this.#limit = settings === undefined ? undefined : concurrencyLimit(settings);
   }
@@ -27,7 +33,7 @@ export class CommandLimiter {
   /** `limit` is infinite without back-pressure; `received` counts refused commands too. */
   get status() {
     return {
-      inFlight: this.#acceptedAt.size,
+      inFlight: this.#inFlight.size,
       limit: this.#limit?.limit ?? Infinity,
       received: this.#received,
       refused: this.#refused,
@@ -35,31 +41,50 @@ export class CommandLimiter {
   }
 
   get isFull(): boolean {
-    return this.#limit !== undefined && this.#acceptedAt.size >= this.#limit.limit;
+    return this.#limit !== undefined && this.#inFlight.size >= this.#limit.limit;
   }
 
   /** Whether a client's command may be accepted now. */
-  admits(command: CommandKind): boolean {
+  admits(command: DueCommand, monotonicMs: number): boolean {
+    const admission = admissionOf(command, this.state);
     this.#received += 1;
-    if (!this.isFull || isExempt(command)) return true;
+    if (this.#hasCapacityFor(admission, monotonicMs)) return true;
     this.#refused += 1;
+    if (admission === 'new' && !this.isFixed) this.#overload.newWorkRejected(monotonicMs);
     return false;
   }
 
-  accepted(requestId: RequestId, monotonicMs: number): void {
-    this.#acceptedAt.set(requestId, monotonicMs);
+  accepted(requestId: RequestId, command: DueCommand, monotonicMs: number): void {
+    const admission = admissionOf(command, this.state);
+    this.#inFlight.set(requestId, { acceptedMs: monotonicMs, admission });
+    this.#counts[admission] += 1;
+    if (admission === 'new') this.#overload.newWorkAccepted(monotonicMs);
+    if (command.valueType === 'JOB' && command.intent === 'COMPLETE')
+      this.#overload.jobCompleted(monotonicMs);
   }
 
   processed(requestId: RequestId, monotonicMs: number): void {
-    const acceptedAt = this.#acceptedAt.get(requestId);
-    if (acceptedAt === undefined) return;
-    const inFlight = this.#acceptedAt.size;
-    this.#acceptedAt.delete(requestId);
-    this.#limit?.observe({ latencyMs: Math.max(monotonicMs - acceptedAt, 0), inFlight, atMs: monotonicMs });
+    const command = this.#inFlight.get(requestId);
+    if (command === undefined) return;
+    const inFlight = this.#inFlight.size;
+    this.#inFlight.delete(requestId);
+    this.#counts[command.admission] -= 1;
+    this.#limit?.observe({
+      latencyMs: Math.max(monotonicMs - command.acceptedMs, 0),
+      inFlight,
+      atMs: monotonicMs,
+    });
   }
 
-  /** The partition has stopped: nothing is in flight any more. */
+  /** The partition has stopped for good: nothing is in flight any more. */
   clear(): void {
-    this.#acceptedAt.clear();
+    this.#inFlight.clear();
+  }
+
+  /** Finishing and repairs each have the whole limit. New work gets the rest, and at least one place, so no class starves. */
+  #hasCapacityFor(admission: Admission, monotonicMs: number): boolean {
+    if (this.#limit === undefined || admission === 'exempt') return true;
+    if (admission !== 'new') return this.#counts[admission] < this.#limit.limit;
+    return (this.#counts.new === 0 || !this.isFull) && !this.#overload.shedsNewWork(monotonicMs);
   }
 }

@@ -10,11 +10,13 @@
  */
 import type { Runtime } from '@grevy/protocol';
 import { tooManyWaitingCommands } from '../errors.js';
+import type { GrpcError } from '../grpc/status.js';
 import {
   MAX_BURST_WAIT_MS,
   MAX_BACKPRESSURE_WAIT_MS,
   MAX_WAITING_COMMANDS,
   CAPACITY_PROBE_INTERVAL_MS,
+  MIN_OVERLOAD_QUEUE,
 } from '../limits.js';
 
 /** Hears once whether there may be capacity; false when it has waited long enough. */
@@ -26,6 +28,9 @@ export interface RefusedCommand {
   waitForCapacity(): Promise<boolean>;
 }
 
+/** A command that would only time out is rejected at once, so that it holds no memory or connection that workers need. */
+const WITHOUT_TURN: RefusedCommand = { waitForCapacity: () => Promise.resolve(false) };
+
 export class BackpressureQueue {
   /** Those that were refused again, which came before all others. */
   readonly #again = new Map<Wake, Place>();
@@ -36,6 +41,9 @@ export class BackpressureQueue {
   #movedAtMs = -Infinity;
   #probes = 1;
   #areProbesTaken = false;
+  /** About how many commands the partition answers while one may wait: a sum in which older answers fade. */
+  #recentAnswers = 0;
+  #lastError: GrpcError | undefined;
 
   /** @param maxWaitMs what the gateway's settings allow a command to take */
   constructor(
@@ -45,10 +53,27 @@ export class BackpressureQueue {
     this.#emptyAtMs = runtime.monotonicMs();
   }
 
-  refused(): RefusedCommand {
+  /**
+   * While others wait, a new command waits behind them without an attempt of its own, which would cost the partition time.
+   * @throws GrpcError the last one that the partition has caused, if the command does not get its turn
+   */
+  join(): Promise<RefusedCommand> | undefined {
+    const error = this.#lastError;
+    if (this.#size === 0 || error === undefined) return undefined;
+    const command = this.refused(error);
+    return command.waitForCapacity().then((mayHaveCapacity) => {
+      if (mayHaveCapacity) return command;
+      throw error;
+    });
+  }
+
+  /** @param error for the commands that join the queue behind this one */
+  refused(error?: GrpcError): RefusedCommand {
+    this.#lastError = error;
     const sinceMs = this.runtime.monotonicMs();
     if (this.#size === 0) this.#emptyAtMs = sinceMs;
     const isBurst = sinceMs - this.#emptyAtMs < MAX_BURST_WAIT_MS;
+    if (!isBurst && this.#size >= Math.max(this.#recentAnswers, MIN_OVERLOAD_QUEUE)) return WITHOUT_TURN;
     const timeoutMs = Math.min(isBurst ? MAX_BURST_WAIT_MS : MAX_BACKPRESSURE_WAIT_MS, this.maxWaitMs);
     const place = { sinceMs, latestMs: sinceMs + timeoutMs };
     let queue = this.#fresh;
@@ -61,11 +86,13 @@ export class BackpressureQueue {
     };
   }
 
-  /** The partition has answered a command, and so may take another one. */
+  /** The partition has answered a command, so may take another one. */
   answered(): void {
     if (this.#size === 0) return;
     this.#movedAtMs = this.runtime.monotonicMs();
-    this.#wake(1);
+    this.#recentAnswers += 1;
+    // While nothing is rejected again, the capacity may have grown.
+    this.#wake(this.#areProbesTaken ? 2 : 1);
   }
 
   /** Nothing waits any longer. */
@@ -99,6 +126,7 @@ export class BackpressureQueue {
   #probe(): void {
     this.#isProbeScheduled = false;
     const nowMs = this.runtime.monotonicMs();
+    this.#recentAnswers *= 1 - CAPACITY_PROBE_INTERVAL_MS / MAX_BACKPRESSURE_WAIT_MS;
     if (this.#areProbesTaken) this.#movedAtMs = nowMs;
     this.#probes = this.#areProbesTaken ? this.#probes * 2 : 1;
     for (const queue of [this.#again, this.#fresh]) {

@@ -19,6 +19,7 @@ import { NO_KEY, partitionOfKey, senderOfCommand } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import {
   allPartitionsFailed,
+  clientGone,
   failed,
   noAnswerWithin,
   noTopologyForCreate,
@@ -132,13 +133,13 @@ export class CommandSender {
       }
       const restMs = Math.max(1, deadline - this.runtime.monotonicMs());
       const outcome = await this.#attempt(partitionId, command, caller, restMs);
-      this.#ended(partitionId, outcome, caller);
+      this.#ended(partitionId, command, outcome, caller);
       if (isUnhandled(outcome)) {
         await this.#leaderNews(deadline, caller, pauseMs);
         pauseMs *= 2;
       } else {
         if (mayHaveCapacitySoon(outcome)) {
-          refused ??= this.#waiting.refused(partitionId);
+          refused ??= this.#waiting.commandsFor(partitionId).refused();
           if ((await refused.waitForCapacity()) && !caller.gone) continue;
         }
         return answerOf(command.valueType, outcome, this.requestTimeoutMs);
@@ -197,6 +198,13 @@ export class CommandSender {
       const attempts: Failed[] = [];
       const { businessId } = command.value;
       const owner = businessId === '' ? undefined : table.ownerOf(businessId);
+      const queue = this.#waiting.creationsFor(owner ?? ANY_PARTITION);
+      const turn = refused === undefined ? queue.join() : undefined;
+      if (turn !== undefined) {
+        refused = await turn;
+        if (caller.gone) throw clientGone();
+        continue;
+      }
       const { forRequests } = table;
       const candidates =
         owner === undefined
@@ -204,18 +212,18 @@ export class CommandSender {
           : [owner];
       for (const partitionId of candidates) {
         let outcome = await this.#attempt(partitionId, command, caller, timeoutMs);
-        this.#ended(partitionId, outcome, caller);
+        this.#ended(partitionId, command, outcome, caller);
         if (owner !== undefined) {
           outcome = await this.#retryUntilDistributed(owner, outcome, command, caller, timeoutMs);
         } else if (mayNotKnowYet(outcome, partitionId) && table.hasLeader(FIRST_PARTITION)) {
           outcome = await this.#attempt(FIRST_PARTITION, command, caller, timeoutMs);
-          this.#ended(FIRST_PARTITION, outcome, caller);
+          this.#ended(FIRST_PARTITION, command, outcome, caller);
         }
         if (!isUnhandled(outcome) && !isExhausted(outcome)) return answerOf(answer, outcome, timeoutMs);
         attempts.push(outcome);
       }
       if (attempts.some(mayHaveCapacitySoon)) {
-        refused ??= this.#waiting.refused(owner ?? ANY_PARTITION);
+        refused ??= queue.refused(allPartitionsFailed(attempts.map(failed)));
         if ((await refused.waitForCapacity()) && !caller.gone) continue;
       } else if (attempts.every(isUnhandled) && !caller.gone && this.runtime.monotonicMs() < deadline) {
         // The leaders were lost: others take their places in a moment.
@@ -243,7 +251,7 @@ export class CommandSender {
       await this.#waiting.leaderNews(Math.min(pauseMs, restMs));
       if (caller.gone) break;
       outcome = await this.#attempt(partitionId, command, caller, timeoutMs);
-      this.#ended(partitionId, outcome, caller);
+      this.#ended(partitionId, command, outcome, caller);
     }
     return outcome;
   }
@@ -263,8 +271,8 @@ export class CommandSender {
     );
   }
 
-  #ended(partitionId: number, outcome: CommandOutcome, caller: Caller): void {
-    if (outcome.kind !== 'failed') this.#waiting.answered(partitionId);
+  #ended(partitionId: number, { valueType }: CommandKind, outcome: CommandOutcome, caller: Caller): void {
+    if (outcome.kind !== 'failed') this.#waiting.answered(partitionId, valueType);
     if (outcome.kind === 'accepted' && outcome.position !== undefined) {
       caller.answered?.(partitionId, outcome.position);
     }

@@ -4,10 +4,10 @@
  *
  * Invariant: at most `MAX_WAITING_COMMANDS` wait for one thing; their bytes are bounded with those of all requests.
  */
-import type { Bus, Runtime } from '@grevy/protocol';
+import type { Bus, Runtime, ValueType } from '@grevy/protocol';
 import { tooManyWaitingCommands } from '../errors.js';
 import { MAX_WAITING_COMMANDS } from '../limits.js';
-import { type RefusedCommand, BackpressureQueue } from './backpressure-queue.js';
+import { BackpressureQueue } from './backpressure-queue.js';
 
 type Wake = () => void;
 
@@ -17,6 +17,7 @@ export const ANY_PARTITION = 0;
 export class WaitingCommands {
   readonly #forLeaders = new Set<Wake>();
   readonly #forCapacity = new Map<number, BackpressureQueue>();
+  readonly #creations = new Map<number, BackpressureQueue>();
   readonly #unsubscribe: () => void;
 
   /** @param maxBackpressureWaitMs what the gateway's settings allow a command to take */
@@ -44,25 +45,36 @@ export class WaitingCommands {
     });
   }
 
-  /** A busy partition, or all of them, has refused a command for the first time. */
-  refused(partitionId: number): RefusedCommand {
-    let queue = this.#forCapacity.get(partitionId);
-    if (queue === undefined) {
-      queue = new BackpressureQueue(this.runtime, this.maxBackpressureWaitMs);
-      this.#forCapacity.set(partitionId, queue);
-    }
-    return queue.refused();
+  /** The commands that wait for capacity at a partition, other than creations. */
+  commandsFor(partitionId: number): BackpressureQueue {
+    return this.#queueIn(this.#forCapacity, partitionId);
+  }
+
+  /** Creations have queues of their own, so that no other command waits behind them. */
+  creationsFor(partitionId: number): BackpressureQueue {
+    return this.#queueIn(this.#creations, partitionId);
   }
 
   /** A partition has answered a command, and so may take another one. */
-  answered(partitionId: number): void {
+  answered(partitionId: number, valueType: ValueType): void {
     this.#forCapacity.get(partitionId)?.answered();
-    this.#forCapacity.get(ANY_PARTITION)?.answered();
+    if (valueType !== 'PROCESS_INSTANCE_CREATION') return;
+    this.#creations.get(partitionId)?.answered();
+    this.#creations.get(ANY_PARTITION)?.answered();
   }
 
   close(): void {
     this.#unsubscribe();
     for (const wake of [...this.#forLeaders]) wake();
-    for (const queue of this.#forCapacity.values()) queue.close();
+    for (const queue of [...this.#forCapacity.values(), ...this.#creations.values()]) queue.close();
+  }
+
+  #queueIn(queues: Map<number, BackpressureQueue>, partitionId: number): BackpressureQueue {
+    let queue = queues.get(partitionId);
+    if (queue === undefined) {
+      queue = new BackpressureQueue(this.runtime, this.maxBackpressureWaitMs);
+      queues.set(partitionId, queue);
+    }
+    return queue;
   }
 }

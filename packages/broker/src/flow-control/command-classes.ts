@@ -1,0 +1,106 @@
+/** The class of each command under back-pressure (spec 15 §7). The compiler asks for a row for each value type that has commands. */
+import type { DueCommand, EngineState } from '@grevy/engine';
+import type { CommandIntentOf, ValueType } from '@grevy/protocol';
+
+/** Finishing accepted work, an operator's repair or administration, or new work. */
+export type CommandClass = 'finishing' | 'repair' | 'new';
+
+/** An exempt command is never rejected by the limit, and takes no capacity from its class. */
+export type Admission = CommandClass | 'exempt';
+
+type Row<V extends ValueType> = readonly [commandClass: CommandClass, ...exempt: CommandIntentOf<V>[]];
+
+const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? never : V]: Row<V> } = {
+  PROCESS_INSTANCE_CREATION: ['new'],
+  CONDITIONAL_EVALUATION: ['new'],
+  SIGNAL: ['new'],
+  IMPORT: ['new'],
+  HISTORY: ['new'],
+
+  // The capacity of workers bounds their commands, and a rejected one makes a job wait or run twice.
+  JOB: ['finishing', 'COMPLETE', 'FAIL', 'THROW_ERROR', 'YIELD', 'UPDATE_TIMEOUT', 'REPORT_SECRET_ERROR'],
+  JOB_BATCH: ['finishing', 'ACTIVATE'],
+  USER_TASK: ['finishing'],
+  MESSAGE: ['finishing'],
+  MESSAGE_CORRELATION: ['finishing'],
+  VARIABLE_DOCUMENT: ['finishing'],
+  AD_HOC_SUB_PROCESS_INSTRUCTION: ['finishing'],
+  PROCESS_INSTANCE_BUSINESS_ID: ['finishing'],
+  // An evaluation leaves no work behind, and a worker may need one for its job.
+  DECISION_EVALUATION: ['finishing'],
+
+  PROCESS_INSTANCE: ['repair', 'CANCEL'],
+  PROCESS_INSTANCE_SUSPENSION: ['repair', 'SUSPEND'],
+  DEPLOYMENT: ['repair', 'CREATE', 'DISTRIBUTE'],
+  // An operator pauses jobs, stops a batch operation or adds partitions because the load is high.
+  JOB_POLICY: ['repair', 'PAUSE', 'SET'],
+  BATCH_OPERATION_LIFECYCLE_MANAGEMENT: ['repair', 'START', 'SUSPEND', 'CANCEL', 'FAIL'],
+  SCALE: ['repair', 'SCALE_UP'],
+  // A gateway sends the chunks one at a time.
+  BATCH_OPERATION_CHUNK: ['repair', 'CREATE'],
+  // A session must end under load too, and the erasure deadline still applies.
+  SIGN_OUT: ['repair', 'CREATE'],
+  COMPACTION_POINT: ['repair', 'MARK'],
+  // A test may have left a process that never rests.
+  PURGE: ['repair', 'PURGE'],
+  AUDIT_ENTRY: ['repair'],
+  AUTHORIZATION: ['repair'],
+  BATCH_OPERATION_CREATION: ['repair'],
+  CHECKPOINT: ['repair'],
+  CLOCK: ['repair'],
+  CLUSTER_VARIABLE: ['repair'],
+  GLOBAL_LISTENER: ['repair'],
+  GLOBAL_LISTENER_BATCH: ['repair'],
+  GROUP: ['repair'],
+  GROUP_NAMES: ['repair'],
+  HISTORY_DELETION: ['repair'],
+  IDENTITY_QUERY: ['repair'],
+  IDENTITY_SETUP: ['repair'],
+  IMPORT_QUERY: ['repair'],
+  INCIDENT: ['repair'],
+  LOWEST_KEY: ['repair'],
+  MAPPING_RULE: ['repair'],
+  PASSWORD: ['repair'],
+  PROCESS_INSTANCE_MIGRATION: ['repair'],
+  PROCESS_INSTANCE_MODIFICATION: ['repair'],
+  READY_ROLE: ['repair'],
+  RESOURCE_DELETION: ['repair'],
+  ROLE: ['repair'],
+  TENANT: ['repair'],
+  TIMER: ['repair'],
+  USER: ['repair'],
+  WEBHOOK_CLAIM: ['repair'],
+
+  // Partitions write these themselves, to go on with accepted work.
+  COMMAND_DISTRIBUTION: ['finishing', 'ACKNOWLEDGE'],
+  DEPLOYMENT_DISTRIBUTION: ['finishing', 'COMPLETE'],
+  BATCH_OPERATION_EXECUTION: ['finishing'],
+  BUSINESS_ID_CLAIM: ['finishing'],
+  CATCH_UP: ['finishing'],
+  COMPENSATION_SUBSCRIPTION: ['finishing'],
+  CONDITIONAL_SUBSCRIPTION: ['finishing'],
+  JOB_PERMIT: ['finishing'],
+  JOB_QUEUE: ['finishing'],
+  MESSAGE_BATCH: ['finishing'],
+  MESSAGE_QUEUE: ['finishing'],
+  MESSAGE_SUBSCRIPTION: ['finishing'],
+  PROCESS_DRAINING: ['finishing'],
+  PROCESS_INSTANCE_BATCH: ['finishing'],
+  PROCESS_INSTANCE_REPAIR: ['finishing'],
+  PROCESS_MESSAGE_SUBSCRIPTION: ['finishing'],
+};
+
+const ROWS: Partial<Record<ValueType, readonly [CommandClass, ...string[]]>> = CLASSES;
+
+export function admissionOf(command: DueCommand, state: EngineState): Admission {
+  const row = ROWS[command.valueType];
+  if (row === undefined || isStartMessage(command, state)) return 'new';
+  return row.includes(command.intent) ? 'exempt' : row[0];
+}
+
+function isStartMessage({ valueType, value }: DueCommand, state: EngineState): boolean {
+  return (
+    (valueType === 'MESSAGE' || valueType === 'MESSAGE_CORRELATION') &&
+    state.messageStartEventSubscriptions.ofMessage(value.tenantId, value.name).length > 0
+  );
+}
