@@ -144,7 +144,7 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'] === 'true')('in Kubernetes', { 
 
   beforeAll(async () => {
     release = join(await releasedServer(), '../../../..');
-    kubernetes = await startKubernetes({ [`${IMAGE}:1.0.0`]: release, [`${IMAGE}:${VERSION}`]: ROOT });
+    kubernetes = await startKubernetes({ [`${IMAGE}:previous`]: release, [`${IMAGE}:${VERSION}`]: ROOT });
     const keys = ['cluster-secret', 'admin-password', 'connectors-password', 'management-token'];
     await run(
       `kubectl create secret generic grevy ${keys.map((key) => `--from-literal=${key}=${PASSWORD}`).join(' ')}`,
@@ -164,24 +164,24 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'] === 'true')('in Kubernetes', { 
     else rmSync(kubernetes.directory, { recursive: true });
   }, 60_000);
 
-  describe('a release of the chart 1.0.0', () => {
+  describe('a release of the previous chart', () => {
     afterAll(async () => {
       if (!hasFailed) await run(`helm uninstall grevy --wait && kubectl delete pvc ${BROKERS}`);
     }, 300_000);
 
     it('is not harmed by a wrong setting in its first upgrade', async () => {
       await run(
-        `${INSTALL} '${release}/container/chart' --set image.repository=${IMAGE},existingSecret=grevy`,
+        `${INSTALL} '${release}/container/chart' --set image.repository=${IMAGE},image.tag=previous,existingSecret=grevy`,
       );
       await rolledOut();
       await deployAndCreate();
 
-      await expectRejected(`${UPGRADE} --set image.tag=1.0.0,partitionCount=5`, 'but the cluster has 3');
+      await expectRejected(`${UPGRADE} --set image.tag=previous,partitionCount=5`, 'but the cluster has 3');
       await expectPreviousRevisionUnharmed();
     });
 
     it('upgrades with its values', async () => {
-      await run(UPGRADE);
+      await run(`${UPGRADE} --set image.tag=${VERSION}`);
       await rolledOut();
 
       expect(await brokers()).toMatchObject(Array(3).fill({ image: `${IMAGE}:${VERSION}`, ready: true }));

@@ -18,6 +18,7 @@ import { useFeatures } from './used-features.js';
 const ARCHIVES = fileURLToPath(new URL('installations/', import.meta.url));
 const RELEASE_TO_STORE = process.env['GREVY_STORE_RELEASE'];
 const COMMITS = (await readdir(ARCHIVES)).map((name) => name.replace('.tar.gz', ''));
+const WITHOUT_CHECKSUMS = ['194e4764', '6cc835fd', 'b0bb97ba'];
 const COMPLETED = 2;
 const WAITING = 4;
 const ENVIRONMENT = { GREVY_READMODEL_RETENTION: 'unlimited', GREVY_BROKER_PARTITIONTHREADS: '0' };
@@ -140,10 +141,9 @@ describe.each(RELEASE_TO_STORE === undefined ? COMMITS : [])(
 
     test('is restored from its backup', async () => {
       const { directory, env, startSingle } = await installation(commit);
-      expect(await run('grevy', ['backup', 'verify', '1'], { env })).toMatchObject({
-        exitCode: 0,
-        stdout: expect.stringMatching(/can be restored.*without checksums/s),
-      });
+      const verified = await run('grevy', ['backup', 'verify', '1'], { env });
+      expect(verified).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('can be restored') });
+      expect(verified.stdout.includes('without checksums')).toBe(WITHOUT_CHECKSUMS.includes(commit));
       const restored = await run(
         'grevy',
         ['restore', '--backup-id', '1', '--data', join(directory, 'restored')],

@@ -7,17 +7,18 @@ import type { RunningServer } from '@grevy/test-support/server/running-server';
 
 const EVENTUALLY = { timeout: 60_000, interval: 250 };
 const INSTANCES = 3;
-const ERASURE_OUTCOMES = {
+/** The previous release lacks a new route, and an unfinished upgrade rejects its command. */
+const NEW_ROUTE_OUTCOMES = {
   released: { status: 404 },
   upgrading: { status: 409, body: { detail: expect.stringContaining('upgrade') } },
-  upgraded: { status: 200, body: { erased: { cases: 1 } } },
+  upgraded: { status: 200 },
 };
 
 /** @param name tells what this call creates from what others have. @returns how many instances it has ended and not erased */
 export async function useFeatures(
   server: RunningServer,
   name: string,
-  stage: keyof typeof ERASURE_OUTCOMES = 'upgraded',
+  stage: keyof typeof NEW_ROUTE_OUTCOMES = 'upgraded',
 ): Promise<number> {
   /** A partition may be without a leader for a moment, or not have a deployment yet. */
   const call = async (method: string, path: string, body?: object) => {
@@ -97,10 +98,12 @@ export async function useFeatures(
     await call('POST', `/user-tasks/${userTaskKey}/completion`, { variables: { isApproved: true } });
   }
 
-  // The previous release has no erasure, and an unfinished upgrade rejects it.
   const erase = () =>
     send(server, 'POST', `/grevy/process-instances/${cancelled.processInstanceKey}/erasure`, { body: {} });
-  await expect.poll(erase, EVENTUALLY).toMatchObject(ERASURE_OUTCOMES[stage]);
+  await expect.poll(erase, EVENTUALLY).toMatchObject({ status: 200, body: { erased: { cases: 1 } } });
+
+  const retryNow = () => send(server, 'POST', '/grevy/jobs/retry-now', { body: { jobType: 'unused' } });
+  await expect.poll(retryNow, EVENTUALLY).toMatchObject(NEW_ROUTE_OUTCOMES[stage]);
 
   const listening = modelToXml(`process ${name}-listening
     start: startEvent
@@ -130,24 +133,16 @@ export async function useFeatures(
     businessId: name,
   });
 
-  // An older partition cannot store that a cancellation skips listeners. The key is not that of an instance, so nothing ends.
+  // The key is not that of an instance, so nothing ends.
   const skip = () =>
     send(server, 'POST', `/process-instances/${waiting.processDefinitionKey}/cancellation`, {
       body: { skipListeners: true },
     });
-  await expect.poll(async () => (await skip()).status, EVENTUALLY).toBeOneOf([400, 404, 409]);
+  await expect.poll(async () => (await skip()).status, EVENTUALLY).toBe(404);
 
   const credential = { name: `${name}-login`, kind: 'SECRET_REFERENCE', value: 'camunda.secrets.UNUSED' };
-  const store = () => send(server, 'POST', '/cluster-variables/global', { body: credential });
-  await expect.poll(async () => (await store()).status, EVENTUALLY).toBeOneOf([200, 400, 409]);
-
-  // An older gateway lacks the route, and a newer one rejects the policy until every broker is upgraded.
-  const policy = { jobType: `${name}-urgent`, maxActive: 1 };
-  const limit = async () => {
-    const { status, body } = await send(server, 'PUT', '/grevy/job-policies', { body: policy });
-    return status === 409 ? body.detail.slice(0, body.detail.indexOf(' while')) : status;
-  };
-  await expect.poll(limit, EVENTUALLY).toBeOneOf([200, 404, 'A job policy cannot be used']);
+  await call('POST', '/cluster-variables/global', credential);
+  await call('PUT', '/grevy/job-policies', { jobType: `${name}-urgent`, maxActive: 1 });
 
   const message = { name: 'unused', correlationKey: name, timeToLive: 60_000, businessId: name };
   await call('POST', '/messages/publication', message);
@@ -156,7 +151,6 @@ export async function useFeatures(
     .poll(async () => (await deployed(server, tidying, 'tidying.bpmn')).status, EVENTUALLY)
     .toBe(200);
 
-  // Until the upgrade has finished, the gateway must leave out its request for changed jobs.
   const plan = { targetProcessDefinitionKey: waiting.processDefinitionKey };
   await call('POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, plan);
 
@@ -179,5 +173,5 @@ export async function useFeatures(
   await call('POST', '/grevy/ready-roles', clerk);
   await call('DELETE', `/users/${user}`);
   await call('DELETE', `/global-task-listeners/${name}`);
-  return stage === 'upgraded' ? INSTANCES - 1 : INSTANCES;
+  return INSTANCES - 1;
 }

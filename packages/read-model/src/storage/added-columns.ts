@@ -1,6 +1,6 @@
 /**
  * The columns that released tables have gained (ADR 49). A rolled-back broker does not write them, so each has to be right with
- * its default. `rollback.test.ts` lists the tables in which the previous release tolerates a new column.
+ * its default. `rollback.test.ts` checks that the previous release tolerates them.
  */
 import type { Database } from './sqlite.js';
 import { columnsOf } from './table-columns.js';
