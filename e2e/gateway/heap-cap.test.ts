@@ -126,9 +126,9 @@ describe('the HTTP ports', () => {
     await expect(received(socket, 'HTTP/1.1 200')).resolves.toBeUndefined();
   });
 
-  it('reject an upload of hundreds of thousands of empty parts', async () => {
+  it('reject an upload of 120,000 empty parts', async () => {
     const socket = open(server.port('rest'));
-    const body = `${'--b\r\n\r\n\r\n'.repeat(400_000)}--b--\r\n`;
+    const body = `${'--b\r\ncontent-disposition:\r\n\r\n\r\n'.repeat(120_000)}--b--\r\n`;
 
     socket.write(
       head(
