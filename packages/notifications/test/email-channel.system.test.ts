@@ -1,11 +1,12 @@
 // E-mails against a real SMTP server: their content, TLS, and which replies are retried.
 import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import tls from 'node:tls';
 import { VirtualRuntime } from '@grevy/runtime';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { hasOpenssl, makeCertificate } from '@grevy/test-support/network/certificates';
+import { garbled, scriptedServer } from '@grevy/test-support/network/garbled-bytes';
 import { startTarget } from '@grevy/test-support/network/loopback-target';
 import { MAIL_PASSWORD, MAIL_TOKEN, MailServer } from '@grevy/test-support/servers/mail-server';
 import { Gate } from '@grevy/test-support/waiting/until';
@@ -42,6 +43,31 @@ test('each recipient has a mail of their own, whose ID stays when it is sent aga
   expect(again).toEqual([ana, ben]);
   expect(ana).not.toBe(ben);
   expect(JSON.stringify(server.mails[0])).not.toContain('ben@');
+});
+
+test('the greeting has a domain, or the configured name', async () => {
+  const names: string[] = [];
+  const server = await mailServerForTest({
+    disabledCommands: ['STARTTLS'],
+    onMailFrom(_address, { hostNameAppearsAs }, done) {
+      names.push(hostNameAppearsAs);
+      done();
+    },
+  });
+
+  await send(server);
+  await send(server, { ehloName: 'out.example.com' });
+
+  expect(names).toEqual([expect.toBeOneOf([hostname().toLowerCase(), 'example.com']), 'out.example.com']);
+});
+
+test('a server that garbles its greeting and hangs up fails the attempt, instead of blocking all mail', async () => {
+  const server = await scriptedServer();
+
+  for (const greeting of ['220 mock\r\n mock\r\n', ...garbled('220 mock\r\n', 8)]) {
+    server.replies = [greeting];
+    await expect(send(server)).rejects.toThrow('has failed');
+  }
 });
 
 test('a reply does not repeat a masked address', async () => {

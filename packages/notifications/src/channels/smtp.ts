@@ -3,11 +3,15 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { createTransport, type SendMailOptions, type SMTPTransportOptions } from 'nodemailer';
 import { messageOf } from '@grevy/protocol/message-of';
+import { defaultEhloName } from '@grevy/runtime/ehlo-name';
+import { closedSignalOf } from '@grevy/runtime/outgoing/closed-signal';
 import { SEND_TIMEOUT_MS } from '../limits.js';
-import type { MailServer } from '../settings.js';
+import type { Mailbox, MailServer } from '../settings.js';
 import type { SendOutcome } from './channel.js';
 import { type MailTokens, withoutSecrets } from './mail-tokens.js';
 import { outcomeOfReply } from './smtp-replies.js';
+
+type Mail = SendMailOptions & { readonly from: Mailbox };
 
 type Login = { readonly user: string } & (
   { readonly pass: string } | { readonly type: 'OAuth2'; readonly accessToken: string }
@@ -22,7 +26,7 @@ const TLS_OPTIONS: Readonly<Record<MailServer['tls'], SMTPTransportOptions>> = {
 
 /** @throws {Error} when the server is unreachable, or refuses the connection, the credentials or the sender */
 export async function sendMail(
-  mail: SendMailOptions,
+  mail: Mail,
   server: MailServer,
   tokens: MailTokens | undefined,
   signal: AbortSignal,
@@ -46,8 +50,8 @@ export async function sendMail(
 
 /** The library gets a connected socket, because it has no other way to abort a message. */
 async function transmit(
-  mail: SendMailOptions,
-  { host, port, tls }: MailServer,
+  mail: Mail,
+  { host, port, tls, ehloName }: MailServer,
   auth: Login | undefined,
   signal: AbortSignal,
 ): Promise<void> {
@@ -64,6 +68,7 @@ async function transmit(
     await createTransport({
       host,
       port,
+      name: ehloName ?? defaultEhloName(mail.from.address),
       ...TLS_OPTIONS[tls],
       ...(auth && { auth }),
       connection,
@@ -72,7 +77,7 @@ async function transmit(
       socketTimeout: SEND_TIMEOUT_MS,
       disableFileAccess: true,
       disableUrlAccess: true,
-    }).sendMail(mail);
+    }).sendMail({ ...mail, signal: closedSignalOf(connection) });
   } finally {
     signal.removeEventListener('abort', abort);
     connection.destroySoon();
