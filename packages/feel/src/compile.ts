@@ -29,7 +29,11 @@ export function compileUnaryTests(text: string): CompileResult<FeelUnaryTests> {
   });
 }
 
-function build<N, T>(text: string, parsed: ParseResult<N>, compileTree: (node: N) => T): CompileResult<T> {
+export function build<N, T>(
+  text: string,
+  parsed: ParseResult<N>,
+  compileTree: (node: N) => T,
+): CompileResult<T> {
   if (!parsed.ok) return parsed;
   try {
     return { ok: true, expression: compileTree(parsed.node) };

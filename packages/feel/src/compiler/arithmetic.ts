@@ -15,7 +15,9 @@ import { negate } from '../numbers/number.js';
 import { isNumber, type FeelValue } from '../values/value.js';
 import type { Compile, Evaluator } from './evaluator.js';
 
-const OPERATIONS: Readonly<Record<ArithmeticOperator, Operation>> = {
+export type Operations = Readonly<Record<ArithmeticOperator, Operation>>;
+
+export const OPERATIONS: Operations = {
   '+': surcharged(addValues),
   '-': surcharged(subtractValues),
   '*': surcharged(multiplyValues),
@@ -23,7 +25,7 @@ const OPERATIONS: Readonly<Record<ArithmeticOperator, Operation>> = {
   '**': surcharged(raiseValues),
 };
 
-function surcharged(operation: Operation): Operation {
+export function surcharged(operation: Operation): Operation {
   return (left, right, state) => {
     if (typeof left === 'object' || typeof right === 'object')
       spend(isNumber(left) && isNumber(right) ? STEPS.decimal : STEPS.temporal);
@@ -34,15 +36,20 @@ function surcharged(operation: Operation): Operation {
   };
 }
 
-export function compileArithmetic(node: ArithmeticNode, compile: Compile): Evaluator {
+export function compileArithmetic(
+  node: ArithmeticNode,
+  compile: Compile,
+  operations: Operations = OPERATIONS,
+): Evaluator {
   const first = compile(node.first);
   const rest = node.rest.map(({ operator, operand }) => ({
     operator,
-    operation: OPERATIONS[operator],
+    operation: operations[operator],
     operand: compile(operand),
   }));
   const [only] = rest;
-  if (only !== undefined && node.rest.length === 1) return compileBinary(only.operator, first, only.operand);
+  if (only !== undefined && node.rest.length === 1)
+    return compileBinary(only.operator, only.operation, first, only.operand);
   return (scope) => {
     scope.state.spend(rest.length);
     let value = first(scope);
@@ -57,8 +64,12 @@ function charged(result: FeelValue): FeelValue {
   return result;
 }
 
-function compileBinary(operator: ArithmeticOperator, left: Evaluator, right: Evaluator): Evaluator {
-  const operation = OPERATIONS[operator];
+function compileBinary(
+  operator: ArithmeticOperator,
+  operation: Operation,
+  left: Evaluator,
+  right: Evaluator,
+): Evaluator {
   if (operator === '+') {
     return (scope) => {
       const leftValue = left(scope);

@@ -12,11 +12,15 @@ import { isList, isNumber, type FeelList, type FeelValue } from '../values/value
 import type { Compile, Evaluator } from './evaluator.js';
 import { readVariable } from './variable.js';
 
-type Step = (value: FeelValue, scope: Scope) => FeelValue;
+export type Step = (value: FeelValue, scope: Scope) => FeelValue;
 
-export function compileChain(node: ChainNode, compile: Compile): Evaluator {
+export function compileChain(
+  node: ChainNode,
+  compile: Compile,
+  filterOf: typeof compileFilter = compileFilter,
+): Evaluator {
   const steps = node.steps.map((step): Step => {
-    if (step.kind === 'filter') return compileFilter(step.filter, compile);
+    if (step.kind === 'filter') return filterOf(step.filter, compile);
     const { name } = step;
     return (value, scope) => valueAtPath(value, name, scope.state);
   });
@@ -54,7 +58,7 @@ function compileQualifiedName(name: string, nodes: readonly ChainStep[], steps: 
   };
 }
 
-function compileFilter(filter: Node, compile: Compile): Step {
+export function compileFilter(filter: Node, compile: Compile): Step {
   const select = compileSelection(filter, compile);
   return (value, scope) => {
     return isList(value) ? select(value, scope) : expectedList(value, scope.state);

@@ -15,11 +15,14 @@ import { compileCall, compileMethodCall } from './invocation.js';
 import { compileLogic } from './logic.js';
 import { compileInput, compileVariable } from './variable.js';
 import { compileIn, compileRangeTest, compileTest } from './unary-tests.js';
-import type { Evaluator } from './evaluator.js';
+import type { Compile, Evaluator } from './evaluator.js';
+
+export function compileNode(node: Node): Evaluator {
+  return chargedNode(compileKind(node, compileNode));
+}
 
 /** FEEL has no side effects, so all that a node has built is garbage if its value cannot refer to other values. */
-export function compileNode(node: Node): Evaluator {
-  const evaluate = compileKind(node);
+export function chargedNode(evaluate: Evaluator): Evaluator {
   return (scope) => {
     spend(STEPS.node);
     const mark = heldBytes();
@@ -37,7 +40,7 @@ export function compileNode(node: Node): Evaluator {
   };
 }
 
-function compileKind(node: Node): Evaluator {
+export function compileKind(node: Node, compile: Compile): Evaluator {
   switch (node.kind) {
     case 'literal': {
       const { value } = node;
@@ -48,44 +51,44 @@ function compileKind(node: Node): Evaluator {
     case 'input':
       return compileInput();
     case 'list':
-      return compileList(node, compileNode);
+      return compileList(node, compile);
     case 'context':
-      return compileContext(node, compileNode);
+      return compileContext(node, compile);
     case 'chain':
-      return compileChain(node, compileNode);
+      return compileChain(node, compile);
     case 'arithmetic':
-      return compileArithmetic(node, compileNode);
+      return compileArithmetic(node, compile);
     case 'negation':
-      return compileNegation(node, compileNode);
+      return compileNegation(node, compile);
     case 'and':
     case 'or':
-      return compileLogic(node, compileNode);
+      return compileLogic(node, compile);
     case 'comparison':
-      return compileComparison(node, compileNode);
+      return compileComparison(node, compile);
     case 'input comparison':
-      return compileInputComparison(node, compileNode);
+      return compileInputComparison(node, compile);
     case 'between':
-      return compileBetween(node, compileNode);
+      return compileBetween(node, compile);
     case 'instance of':
-      return compileInstanceOf(node, compileNode);
+      return compileInstanceOf(node, compile);
     case 'in':
-      return compileIn(node, compileNode);
+      return compileIn(node, compile);
     case 'test':
-      return compileTest(node, compileNode);
+      return compileTest(node, compile);
     case 'range':
-      return compileRangeTest(node, compileNode);
+      return compileRangeTest(node, compile);
     case 'if':
-      return compileIf(node, compileNode);
+      return compileIf(node, compile);
     case 'for':
-      return compileFor(node, compileNode);
+      return compileFor(node, compile);
     case 'some':
     case 'every':
-      return compileQuantified(node, compileNode);
+      return compileQuantified(node, compile);
     case 'function':
-      return compileFunction(node, compileNode);
+      return compileFunction(node, compile);
     case 'call':
-      return compileCall(node, compileNode);
+      return compileCall(node, compile);
     case 'method call':
-      return compileMethodCall(node, compileNode);
+      return compileMethodCall(node, compile);
   }
 }

@@ -1,23 +1,30 @@
 /** The names that an expression reads from its context, and the functions that it expects there. */
 import type { Arguments, CallNode, ContextNode, Node } from '../ast.js';
 
-interface Free {
+interface Options {
+  /** Whether an iterator of a loop sees the variables of those before it, as it does in forms. */
+  readonly nestsIterators?: boolean;
+  /** Called for each node. */
+  readonly onNode?: (node: Node) => void;
+}
+
+interface Free extends Options {
   readonly names: Set<string>;
   readonly calls: CallNode[];
 }
 
 /** In order of first appearance. Names that only a filter's item may define are included. */
-export function freeNamesOf(nodes: readonly Node[]): readonly string[] {
-  return [...freeOf(nodes).names];
+export function freeNamesOf(nodes: readonly Node[], options: Options = {}): readonly string[] {
+  return [...freeOf(nodes, options).names];
 }
 
 /** The calls of functions that the expression does not define itself. */
-export function freeCallsOf(nodes: readonly Node[]): readonly CallNode[] {
-  return freeOf(nodes).calls;
+export function freeCallsOf(nodes: readonly Node[], options: Options = {}): readonly CallNode[] {
+  return freeOf(nodes, options).calls;
 }
 
-function freeOf(nodes: readonly Node[]): Free {
-  const free: Free = { names: new Set(), calls: [] };
+function freeOf(nodes: readonly Node[], options: Options): Free {
+  const free: Free = { ...options, names: new Set(), calls: [] };
   for (const node of nodes) collect(node, new Set(), free);
   return free;
 }
@@ -26,6 +33,7 @@ function collect(node: Node, bound: ReadonlySet<string>, free: Free): void {
   const visit = (child: Node): void => {
     collect(child, bound, free);
   };
+  free.onNode?.(node);
   switch (node.kind) {
     case 'variable':
       if (!bound.has(node.name)) free.names.add(node.name);
@@ -72,9 +80,11 @@ function collect(node: Node, bound: ReadonlySet<string>, free: Free): void {
     case 'for':
     case 'some':
     case 'every': {
-      for (const { source } of node.iterators) {
-        if (source.kind === 'values') visit(source.list);
-        else [source.from, source.to].forEach(visit);
+      const visible = new Set(bound);
+      for (const { name, source } of node.iterators) {
+        for (const part of source.kind === 'values' ? [source.list] : [source.from, source.to])
+          collect(part, visible, free);
+        if (free.nestsIterators === true) visible.add(name);
       }
       const names = node.iterators.map(({ name }) => name);
       if (node.kind === 'for') return collect(node.result, withNames(bound, [...names, 'partial']), free);

@@ -29,11 +29,15 @@ interface CompiledArguments {
   readonly description: string;
 }
 
-export function compileCall(node: CallNode, compile: Compile): Evaluator {
+export function compileCall(
+  node: CallNode,
+  compile: Compile,
+  find: typeof findBuiltin = findBuiltin,
+): Evaluator {
   const { name } = node;
   const args = compileArguments(node.arguments, compile);
   const fits = acceptsArguments(node.arguments);
-  const builtin = findBuiltin(name, fits);
+  const builtin = find(name, fits);
   return (scope) => {
     const target = scope.findFunction(name, fits) ?? builtin;
     return target === undefined ? noFunction(name, args, scope.state) : invoke(name, target, args, scope);

@@ -22,16 +22,22 @@ interface Loop {
   readonly source: Source;
 }
 
-export function compileFor(node: ForNode, compile: Compile): Evaluator {
+/** Visits each combination of items until `visit` returns false. The result is false if an iterator has no list. */
+export type RunLoops = (loops: readonly Loop[], scope: Scope, visit: (round: Scope) => boolean) => boolean;
+
+export const runLoops: RunLoops = (loops, scope, visit) => {
+  const sources = openSources(loops, scope);
+  if (sources !== null) forEachRound(loops, sources, scope, visit);
+  return sources !== null;
+};
+
+export function compileFor(node: ForNode, compile: Compile, run: RunLoops = runLoops): Evaluator {
   const loops = compileIterators(node.iterators, compile);
   const result = compile(node.result);
   const usesPartial = freeNamesOf([node.result]).includes('partial');
   return (scope) => {
-    const sources = openSources(loops, scope);
-    if (sources === null) return null;
-    chargeList(0);
     const results: FeelValue[] = [];
-    forEachRound(loops, sources, scope, (round) => {
+    const hasLists = run(loops, scope, (round) => {
       hold(BYTES.item);
       results.push(result(usesPartial ? new PartialScope(round, results) : round));
       if (results.length > MAX_LIST_SIZE) {
@@ -39,19 +45,23 @@ export function compileFor(node: ForNode, compile: Compile): Evaluator {
       }
       return true;
     });
+    if (!hasLists) return null;
+    chargeList(0);
     return results;
   };
 }
 
-export function compileQuantified(node: QuantifiedNode, compile: Compile): Evaluator {
+export function compileQuantified(
+  node: QuantifiedNode,
+  compile: Compile,
+  run: RunLoops = runLoops,
+): Evaluator {
   const loops = compileIterators(node.iterators, compile);
   const condition = compile(node.condition);
   const decisive = node.kind === 'some';
   return (scope) => {
-    const sources = openSources(loops, scope);
-    if (sources === null) return null;
     let outcome: boolean | null = !decisive;
-    forEachRound(loops, sources, scope, (round) => {
+    const hasLists = run(loops, scope, (round) => {
       const holds = condition(round);
       if (holds === decisive) outcome = decisive;
       else if (holds !== !decisive) {
@@ -60,7 +70,7 @@ export function compileQuantified(node: QuantifiedNode, compile: Compile): Evalu
       }
       return outcome !== decisive;
     });
-    return outcome;
+    return hasLists ? outcome : null;
   };
 }
 

@@ -8,7 +8,7 @@ import { DEFAULT_MAX_STEPS } from '../limits.js';
 import { type Budget, chargeString, currentBudget, metered, spend } from '../meter.js';
 import { isLongDecimal } from '../numbers/long-decimal.js';
 import { doubleText, integerText, isWhole, type FeelNumber } from '../numbers/number.js';
-import { isTemporal, variableText } from '../temporal/temporal.js';
+import { isTemporal, type Temporal, variableText } from '../temporal/temporal.js';
 import { joinTexts } from '../values/join-texts.js';
 import { FeelContext, type FeelValue, isList, isNumber } from '../values/value.js';
 import { deeper } from '../values/depth.js';
@@ -21,6 +21,8 @@ export interface WriteOptions {
   readonly writeString?: (text: string) => string;
   /** The JSON text of a number with a fraction, unless it is a long decimal. */
   readonly writeDouble?: (value: number) => string;
+  /** The string that stands for a date, a time or a duration. */
+  readonly temporalText?: (value: Temporal) => string;
   /** Contexts of variables that came through unchanged keep their text, and with it the kind of their numbers. */
   readonly keepsVariables?: boolean;
   /** By default that of the running evaluation, or else a new one. */
@@ -31,14 +33,19 @@ type Format = Required<Omit<WriteOptions, 'budget'>>;
 
 /** The canonical JSON text; a failure for values that are nested too deep or too long. */
 export function toJson(value: FeelValue, options: WriteOptions = {}): JsonResult {
-  const { writeString = JSON.stringify, writeDouble = doubleText, keepsVariables = false } = options;
+  const {
+    writeString = JSON.stringify,
+    writeDouble = doubleText,
+    temporalText = variableText,
+    keepsVariables = false,
+  } = options;
   const writeCharged = (text: string): string => {
     spend(text.length * STEPS.scannedCharacter);
     return writeString(text);
   };
   try {
     return metered(options.budget ?? currentBudget() ?? { steps: DEFAULT_MAX_STEPS }, () => {
-      const json = write(value, 0, { writeString: writeCharged, writeDouble, keepsVariables });
+      const json = write(value, 0, { writeString: writeCharged, writeDouble, temporalText, keepsVariables });
       chargeString(json.length);
       return { ok: true, json };
     });
@@ -54,7 +61,7 @@ function write(value: FeelValue, depth: number, options: Format): string {
   if (typeof value === 'string') return writeString(value);
   if (typeof value === 'object') spend(STEPS.temporal);
   if (isNumber(value)) return numberJson(value, options.writeDouble);
-  if (isTemporal(value)) return writeString(variableText(value));
+  if (isTemporal(value)) return writeString(options.temporalText(value));
   if (isList(value)) return `[${joinTexts(value, (item) => write(item, deeper(depth), options), ',')}]`;
   if (!(value instanceof FeelContext)) return 'null';
   const kept = keepsVariables ? value.source : undefined;
@@ -71,7 +78,7 @@ function write(value: FeelValue, depth: number, options: Format): string {
 const SMALLEST_COARSE_DOUBLE = 1e13;
 
 /** A calculated fraction of ordinary size, such as `1 / 3`, is rounded to the nearest double. */
-function numberJson(value: FeelNumber, writeDouble: (value: number) => string): string {
+export function numberJson(value: FeelNumber, writeDouble: (value: number) => string): string {
   if (typeof value === 'number' || isWhole(value)) return integerText(value) ?? outOfRange('large');
   const double = value.toDouble();
   if (!Number.isFinite(double)) return outOfRange('large');

@@ -86,7 +86,7 @@ function fromQuotient(quotient: bigint): FeelValue {
   return Number(quotient);
 }
 
-function isDuration(value: FeelValue): value is FeelDuration {
+export function isDuration(value: FeelValue): value is FeelDuration {
   return value instanceof DaysTimeDuration || value instanceof YearsMonthsDuration;
 }
 

@@ -28,7 +28,7 @@ function multiplicative(parser: Parser): ArithmeticOperator | undefined {
 }
 
 function power(parser: Parser): ArithmeticOperator | undefined {
-  return parser.acceptHere('**') ? '**' : undefined;
+  return parser.rules.powerOperators.some((operator) => parser.acceptHere(operator)) ? '**' : undefined;
 }
 
 function parseOperators(

@@ -3,17 +3,21 @@ import type { ComparisonOperator, IteratorNode, LogicNode, Node } from '../ast.j
 import type { Parser } from './parser.js';
 
 export function parseExpression(parser: Parser): Node | undefined {
+  return parseControlFlow(parser) ?? parseDisjunction(parser);
+}
+
+export function parseControlFlow(parser: Parser): Node | undefined {
   switch (parser.peek()) {
     case 0x69: // i
-      return parser.attempt(() => parseIf(parser)) ?? parseDisjunction(parser);
+      return parser.attempt(() => parseIf(parser));
     case 0x66: // f
-      return parser.attempt(() => parseFor(parser)) ?? parseDisjunction(parser);
+      return parser.attempt(() => parseFor(parser));
     case 0x73: // s
-      return parser.attempt(() => parseQuantified(parser, 'some')) ?? parseDisjunction(parser);
+      return parser.attempt(() => parseQuantified(parser, 'some'));
     case 0x65: // e
-      return parser.attempt(() => parseQuantified(parser, 'every')) ?? parseDisjunction(parser);
+      return parser.attempt(() => parseQuantified(parser, 'every'));
     default:
-      return parseDisjunction(parser);
+      return undefined;
   }
 }
 
@@ -53,7 +57,7 @@ function parseIterator(parser: Parser): IteratorNode | undefined {
     return to && { name, source: { kind: 'count', from, to } as const };
   });
   if (count !== undefined) return count;
-  const list = parser.chain();
+  const list = parser.rules.iteratedList(parser);
   return list && { name, source: { kind: 'values', list } };
 }
 
@@ -62,7 +66,7 @@ function parseDisjunction(parser: Parser): Node | undefined {
 }
 
 function parseConjunction(parser: Parser): Node | undefined {
-  return parseLogic(parser, 'and', parseComparison);
+  return parseLogic(parser, 'and', parser.rules.comparison);
 }
 
 function parseLogic(
@@ -84,9 +88,14 @@ function parseLogic(
   }
 }
 
-function parseComparison(parser: Parser): Node | undefined {
+export function parseComparison(parser: Parser): Node | undefined {
   const left = parser.arithmetic();
   if (left === undefined) return parseInputComparison(parser) ?? parser.range();
+  return parseComparisonOf(parser, left);
+}
+
+/** Returns `left` itself if no comparison follows. */
+export function parseComparisonOf(parser: Parser, left: Node): Node {
   switch (parser.peek()) {
     case 0x3c: // <
     case 0x3e: // >
@@ -146,7 +155,7 @@ const TYPES_WITH_RESERVED_WORDS = [
   'function',
 ];
 
-function parseTypeName(parser: Parser): string | undefined {
+export function parseTypeName(parser: Parser): string | undefined {
   const special = TYPES_WITH_RESERVED_WORDS.find((name) => parser.accept(name));
   if (special !== undefined) return special;
   let type = parser.name();

@@ -3,11 +3,11 @@ import type { Node, UnaryTests } from '../ast.js';
 import { LimitExceeded } from '../failures.js';
 import { MAX_EXPRESSION_LENGTH } from '../limits.js';
 import { parseArithmetic } from './arithmetic.js';
-import { parseExpression } from './expression.js';
+import { parseComparison, parseExpression } from './expression.js';
 import { invisibleCharacter } from './invisible-character.js';
 import { Parser, type Rules } from './parser.js';
 import { parseRange, parseTest, parseUnaryTests } from './unary-tests.js';
-import { parseChain } from './value.js';
+import { parseChain, parseValue } from './value.js';
 
 export interface ParseFailure {
   readonly message: string;
@@ -18,26 +18,31 @@ export interface ParseFailure {
 export type ParseResult<T> =
   { readonly ok: true; readonly node: T } | { readonly ok: false; readonly failure: ParseFailure };
 
-const RULES: Rules = {
+export const RULES: Rules = {
   expression: parseExpression,
   arithmetic: parseArithmetic,
   chain: parseChain,
   test: parseTest,
   range: parseRange,
+  comparison: parseComparison,
+  value: parseValue,
+  iteratedList: parseChain,
+  parameter: (parser) => parser.nameWithSpaces(),
+  powerOperators: ['**'],
 };
 
 /** Reads an expression. */
 export function readExpression(text: string): ParseResult<Node> {
-  return read(text, (parser) => parser.expression());
+  return read(new Parser(text, RULES), (parser) => parser.expression());
 }
 
 /** Reads unary tests. */
 export function readUnaryTests(text: string): ParseResult<UnaryTests> {
-  return read(text, parseUnaryTests);
+  return read(new Parser(text, RULES), parseUnaryTests);
 }
 
-function read<T>(text: string, rule: (parser: Parser) => T | undefined): ParseResult<T> {
-  const parser = new Parser(text, RULES);
+export function read<T>(parser: Parser, rule: (parser: Parser) => T | undefined): ParseResult<T> {
+  const { text } = parser;
   try {
     if (text.length > MAX_EXPRESSION_LENGTH) {
       throw new LimitExceeded(`The expression is longer than ${MAX_EXPRESSION_LENGTH} characters`);

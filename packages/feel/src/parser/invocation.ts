@@ -88,7 +88,7 @@ export function parseFunctionDefinition(parser: Parser): Node | undefined {
   if (parser.peek() !== LETTER_F) return undefined;
   return parser.attempt(() => {
     if (!parser.accept('function') || !parser.accept('(')) return undefined;
-    const parameters = parser.separated(() => parser.nameWithSpaces()) ?? [];
+    const parameters = parser.separated(() => parser.rules.parameter(parser)) ?? [];
     if (!parser.accept(')')) return undefined;
     const external = parser.attempt(() => parseExternal(parser));
     if (external !== undefined) return { kind: 'function', parameters, body: 'external' };

@@ -10,7 +10,7 @@ import { LimitExceeded } from '../failures.js';
 import { MAX_NESTING_DEPTH } from '../limits.js';
 import { Scanner } from './scanner.js';
 
-/** The rules that other rules lead back to; grammar.ts ties them together. */
+/** The rules that other rules lead back to, and those that forms replace; grammar.ts ties them together. */
 export interface Rules {
   /** Any expression. */
   readonly expression: (parser: Parser) => Node | undefined;
@@ -22,6 +22,15 @@ export interface Rules {
   readonly test: (parser: Parser) => Node | undefined;
   /** `[a..b]` and its open forms. */
   readonly range: (parser: Parser) => Node | undefined;
+  /** An operand of `and`. */
+  readonly comparison: (parser: Parser) => Node | undefined;
+  /** The start of a chain. */
+  readonly value: (parser: Parser) => Node | undefined;
+  /** The list behind the `in` of a loop. */
+  readonly iteratedList: (parser: Parser) => Node | undefined;
+  /** A parameter in the definition of a function. */
+  readonly parameter: (parser: Parser) => string | undefined;
+  readonly powerOperators: readonly string[];
 }
 
 type Remembered = { readonly node: Node | undefined; readonly end: number };
@@ -35,17 +44,21 @@ export class Parser extends Scanner {
 
   constructor(
     text: string,
-    private readonly rules: Rules,
+    readonly rules: Rules,
   ) {
     super(text);
   }
 
-  /** All recursion of the grammar goes through here, so this is where its depth is bounded. */
   expression(): Node | undefined {
+    return this.nested(() => this.#remember('expression', this.rules.expression));
+  }
+
+  /** All recursion of the grammar goes through here, so this is where its depth is bounded. */
+  nested(rule: () => Node | undefined): Node | undefined {
     if (++this.#depth > MAX_NESTING_DEPTH) {
       throw new LimitExceeded(`The expression is nested more than ${MAX_NESTING_DEPTH} levels deep`);
     }
-    const node = this.#remember('expression', this.rules.expression);
+    const node = rule();
     this.#depth--;
     return node;
   }

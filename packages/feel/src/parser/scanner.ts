@@ -179,7 +179,7 @@ export class Scanner {
   }
 
   /** Blanks and a name that may have spaces between its words (all of them count), or is in back-ticks. */
-  nameWithSpaces(): string | undefined {
+  nameWithSpaces(endsBefore: readonly string[] = []): string | undefined {
     const start = this.position;
     this.skipBlanks();
     const nameStart = this.position;
@@ -191,7 +191,8 @@ export class Scanner {
     let end = this.position;
     for (;;) {
       while (this.text.charCodeAt(this.position) === SPACE) this.position++;
-      if (this.position === end || this.#identifierHere() === undefined) break;
+      const word = this.position === end ? undefined : this.#identifierHere();
+      if (word === undefined || endsBefore.includes(word)) break;
       end = this.position;
     }
     this.position = end;

@@ -5,7 +5,7 @@ import { parseNumber, parseString, parseTemporal } from './literals.js';
 import type { Parser } from './parser.js';
 
 export function parseChain(parser: Parser): Node | undefined {
-  const base = parseValue(parser);
+  const base = parser.rules.value(parser);
   if (base === undefined) return undefined;
   let steps: ChainStep[] | undefined;
   for (;;) {
@@ -32,7 +32,7 @@ function parseFilter(parser: Parser): ChainStep | undefined {
   });
 }
 
-function parseValue(parser: Parser): Node | undefined {
+export function parseValue(parser: Parser): Node | undefined {
   const code = parser.peek();
   switch (code) {
     case 0x22: // "

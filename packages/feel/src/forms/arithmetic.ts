@@ -1,0 +1,66 @@
+/** Arithmetic in forms: durations keep their fractions, and dates mix with times. */
+import { OPERATIONS, type Operations, surcharged } from '../compiler/arithmetic.js';
+import { divide, type FeelNumber, fromBigInt, multiply, wholePart, withScale } from '../numbers/number.js';
+import {
+  addValues,
+  divideValues,
+  isDuration,
+  multiplyValues,
+  type Operation,
+  subtractValues,
+} from '../operators/arithmetic.js';
+import { NANOS_PER_DAY } from '../temporal/clock.js';
+import {
+  DaysTimeDuration,
+  FeelDate,
+  type FeelDuration,
+  FeelLocalDateTime,
+  FeelTime,
+} from '../temporal/index.js';
+import { type FeelValue, isNumber } from '../values/value.js';
+import { widened } from './conversions.js';
+
+const plus: Operation = (left, right, state) =>
+  addValues(keepingHours(left, right), keepingHours(right, left), state);
+
+const minus: Operation = (left, right, state) => {
+  if (isDuration(right)) return subtractValues(keepingHours(left, right), right, state);
+  const [end, start] = [widened(left, right), widened(right, left)];
+  // In a process, the difference between two times with offsets loses its sign.
+  return end instanceof FeelTime && start instanceof FeelTime
+    ? start.until(end)
+    : subtractValues(end, start, state);
+};
+
+const times: Operation = (left, right, state) => {
+  const [duration, factor] = isNumber(left) ? [right, left] : [left, right];
+  if (!(duration instanceof DaysTimeDuration) || !isNumber(factor)) return multiplyValues(left, right, state);
+  return DaysTimeDuration.ofNanoseconds(
+    wholePart(withScale(multiply(lengthOf(duration), factor), 0, 'HALF_EVEN')),
+  );
+};
+
+const dividedBy: Operation = (left, right, state) => {
+  const [dividend, divisor] = [widened(left, right), widened(right, left)];
+  if (!isDuration(dividend) || !isDuration(divisor) || divisor.isZero())
+    return divideValues(left, right, state);
+  return divide(lengthOf(dividend), lengthOf(divisor));
+};
+
+export const FORM_OPERATIONS: Operations = {
+  ...OPERATIONS,
+  '+': surcharged(plus),
+  '-': surcharged(minus),
+  '*': surcharged(times),
+  '/': surcharged(dividedBy),
+};
+
+/** A date that is moved by a part of a day becomes a date and time. */
+function keepingHours(value: FeelValue, shift: FeelValue): FeelValue {
+  const hasHours = shift instanceof DaysTimeDuration && shift.nanoseconds % BigInt(NANOS_PER_DAY) !== 0n;
+  return hasHours && value instanceof FeelDate ? FeelLocalDateTime.atStartOfDay(value) : value;
+}
+
+function lengthOf(duration: FeelDuration): FeelNumber {
+  return duration instanceof DaysTimeDuration ? fromBigInt(duration.nanoseconds) : duration.totalMonths;
+}

@@ -1,0 +1,52 @@
+/** The implicit conversions of forms. */
+import { STEPS } from '../costs.js';
+import { spend } from '../meter.js';
+import { type FeelNumber, parseNumber } from '../numbers/number.js';
+import { SECONDS_PER_DAY } from '../temporal/clock.js';
+import {
+  DaysTimeDuration,
+  FeelDateTime,
+  FeelLocalDateTime,
+  FeelTime,
+  isTemporal,
+  type Temporal,
+} from '../temporal/index.js';
+import { type FeelValue, isList } from '../values/value.js';
+
+/** Where a list is expected, a single value counts as a list of one item. */
+export function asList(value: FeelValue): FeelValue {
+  return value === null || isList(value) ? value : [value];
+}
+
+/** Where a single value is expected, a list of one item counts as that item. */
+export function asItem(value: FeelValue): FeelValue {
+  return isList(value) && value.length === 1 ? (value[0] ?? null) : value;
+}
+
+/** The number in a text field or a select. A blank field counts as 0. */
+export function asNumber(text: string): FeelNumber | undefined {
+  spend(STEPS.decimal + text.length);
+  return parseNumber(text.trim() || '0');
+}
+
+/**
+ * Converts a temporal value to the kind of another one, if that kind says more. A local value takes the other's zone and
+ * not the browser's, so that the page and the server get the same result.
+ */
+export function widened(value: FeelValue, other: FeelValue): FeelValue {
+  if (!isTemporal(value) || !isTemporal(other)) return value;
+  spend(STEPS.temporal);
+  return widenedTemporal(value, other);
+}
+
+function widenedTemporal(value: Temporal, other: Temporal): Temporal {
+  if (value.kind === 'date' && (other.kind === 'date and time' || other.kind === 'local date and time'))
+    return widenedTemporal(FeelLocalDateTime.atStartOfDay(value), other);
+  if (value.kind === 'local date and time' && other.kind === 'date and time')
+    return FeelDateTime.ofLocal(value, other.zone ?? other.offsetSeconds);
+  if (value.kind === 'local time' && other.kind === 'time') return FeelTime.of(value, other.offsetSeconds);
+  // For form-js, a year has 365 days and a month 30.
+  if (value.kind === 'years and months duration' && other.kind === 'days and time duration')
+    return DaysTimeDuration.ofSeconds((value.years * 365 + value.months * 30) * SECONDS_PER_DAY);
+  return value;
+}

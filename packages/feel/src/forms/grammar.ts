@@ -1,0 +1,116 @@
+/** The syntax that form-js accepts besides that of processes. */
+import type { Node, TestNode, UnaryTests } from '../ast.js';
+import { parseNumber } from '../numbers/number.js';
+import { parseComparison, parseComparisonOf, parseControlFlow, parseTypeName } from '../parser/expression.js';
+import { type ParseResult, read, RULES } from '../parser/grammar.js';
+import { parseInvocation } from '../parser/invocation.js';
+import { Parser, type Rules } from '../parser/parser.js';
+import { parseTest, parseUnaryTests } from '../parser/unary-tests.js';
+import { parseValue } from '../parser/value.js';
+
+const FORM_RULES: Rules = {
+  ...RULES,
+  comparison: (parser) => parseFurtherComparisons(parser, parseComparison(parser)),
+  value: (parser) =>
+    parseControlFlowOperand(parser) ??
+    parseExponentNumber(parser) ??
+    parseUnicodeString(parser) ??
+    parseTemporalCall(parser) ??
+    parseValue(parser),
+  test: (parser) => parseEqualityTest(parser) ?? parseTest(parser),
+  iteratedList: (parser) => parser.expression(),
+  parameter: parseTypedParameter,
+  powerOperators: ['**', '^'],
+};
+
+/** Reads names with spaces, such as `row.unit price`, without back-ticks. */
+class FormParser extends Parser {
+  override referenceName(): string | undefined {
+    return this.nameWithSpaces();
+  }
+
+  override nameWithSpaces(): string | undefined {
+    // An operator ends the name, unless it is part of a function's name, as in `days between(a, b)`.
+    const functionName = this.attempt(() => {
+      const name = super.nameWithSpaces();
+      return name?.endsWith(' between') === true && this.text[this.position] === '(' ? name : undefined;
+    });
+    return functionName ?? super.nameWithSpaces(['between', 'instance']);
+  }
+}
+
+/** A blank text is null, because the Modeler leaves `=` in a property that was switched to FEEL and not filled in. */
+export function readFormExpression(text: string): ParseResult<Node> {
+  if (text.trim() === '') return { ok: true, node: { kind: 'literal', value: null } };
+  return read(new FormParser(text, FORM_RULES), (parser) => parser.expression());
+}
+
+/** A blank text has no tests, and so is never met. */
+export function readFormUnaryTests(text: string): ParseResult<UnaryTests> {
+  if (text.trim() === '') return { ok: true, node: { kind: 'tests', negated: false, tests: [] } };
+  const tests = read(new FormParser(text, FORM_RULES), parseUnaryTests);
+  if (tests.ok) return tests;
+  // `not(a) or b` only begins like negated tests.
+  const expression = readFormExpression(text);
+  if (!expression.ok) return tests;
+  return { ok: true, node: { kind: 'tests', negated: false, tests: [testOf(expression.node)] } };
+}
+
+function testOf(expression: Node): TestNode {
+  return { kind: 'test', expression, isBooleanLiteral: false };
+}
+
+/** The text behind the blanks that a sticky pattern matches; it stays unread. */
+function lookAhead(parser: Parser, pattern: RegExp): string | undefined {
+  parser.skipBlanks();
+  pattern.lastIndex = parser.position;
+  return pattern.exec(parser.text)?.[0];
+}
+
+/** `a > b = true` */
+function parseFurtherComparisons(parser: Parser, left: Node | undefined): Node | undefined {
+  const longer = left && parseComparisonOf(parser, left);
+  return longer === left ? left : parser.nested(() => parseFurtherComparisons(parser, longer));
+}
+
+/** `"Parcel: " + if heavy then "freight" else "post"` */
+function parseControlFlowOperand(parser: Parser): Node | undefined {
+  if (lookAhead(parser, /(?:if|for|some|every)[\s(]/y) === undefined) return undefined;
+  return parser.nested(() => parseControlFlow(parser));
+}
+
+/** `1.5e3` */
+function parseExponentNumber(parser: Parser): Node | undefined {
+  const text = lookAhead(parser, /(?:\d+(?:\.\d+)?|\.\d+)[eE][+-]?\d{1,3}/y);
+  const value = text !== undefined && parser.acceptHere(text) ? parseNumber(text) : undefined;
+  return value === undefined ? undefined : { kind: 'literal', value };
+}
+
+/** A string has the escapes of JSON, such as `\u20ac`. Others stay as they are, since patterns need `\d` and `\b`. */
+function parseUnicodeString(parser: Parser): Node | undefined {
+  const value = parser
+    .quoted()
+    ?.replace(/\\(?:["\\nrt]|u[\dA-Fa-f]{4})/g, (escape) => String(JSON.parse(`"${escape}"`)));
+  return value === undefined ? undefined : { kind: 'literal', value };
+}
+
+/** `duration("P2W")` is a call and no literal, because the functions of forms read more formats. */
+function parseTemporalCall(parser: Parser): Node | undefined {
+  return lookAhead(parser, /date|time|duration/y) === undefined ? undefined : parseInvocation(parser);
+}
+
+/** `= 5` and `!= 5` */
+function parseEqualityTest(parser: Parser): Node | undefined {
+  return parser.attempt(() => {
+    const operator = (['=', '!='] as const).find((candidate) => parser.accept(candidate));
+    const right = operator && parser.arithmetic();
+    return operator && right && testOf({ kind: 'comparison', operator, left: { kind: 'input' }, right });
+  });
+}
+
+/** `function(price: number)`. form-js does not check the type either. */
+function parseTypedParameter(parser: Parser): string | undefined {
+  const name = parser.nameWithSpaces();
+  if (name !== undefined) parser.attempt(() => (parser.accept(':') ? parseTypeName(parser) : undefined));
+  return name;
+}

@@ -1,0 +1,111 @@
+/** The differences from form-js that the text of an expression shows. */
+import type { CallNode, Node } from '../ast.js';
+import { freeCallsOf } from '../compiler/free-names.js';
+import { acceptsArguments } from '../compiler/invocation.js';
+import { isTemporal } from '../temporal/temporal.js';
+import { findFormFunction } from './functions.js';
+import { readFormUnaryTests } from './grammar.js';
+
+const MISSING_IN_FORM_JS: ReadonlySet<string> = new Set([
+  ...['and', 'or', 'assert', 'get or else', 'is defined', 'is blank', 'is empty', 'trim', 'extract', 'uuid'],
+  ...['to base64', 'from base64', 'to json', 'from json', 'duplicate values', 'partition', 'put', 'put all'],
+  ...['random number', 'last day of month', 'fromAi', 'overlaps before', 'overlaps after', 'finishes'],
+  ...['finished by', 'during', 'starts', 'started by', 'coincides'],
+]);
+
+/** The number of arguments of each signature that form-js lacks, although it has the function. */
+const MISSING_SIGNATURES: ReadonlyMap<string, number> = new Map([
+  ['decimal', 3],
+  ['string join', 4],
+  ['time', 4],
+]);
+
+const TEMPORAL_FUNCTIONS = [
+  'date',
+  'time',
+  'date and time',
+  'duration',
+  'years and months duration',
+  'now',
+  'today',
+];
+const DURATION_PROPERTIES = ['years', 'months', 'days', 'hours', 'minutes', 'seconds'];
+const POINT_PROPERTIES = ['year', 'month', 'day', 'weekday', 'hour', 'minute', 'second'];
+
+/**
+ * Sentences about the parts of an expression, or of unary tests, for which form-js has another result. A text that cannot be
+ * parsed has none.
+ * @param text without a leading `=`
+ */
+export function formDialectDifferences(text: string): readonly string[] {
+  const parsed = readFormUnaryTests(text);
+  if (!parsed.ok || parsed.node.kind === 'any') return [];
+  const found: (string | undefined)[] = [];
+  const calls = freeCallsOf(parsed.node.tests, { onNode: (node) => found.push(differenceOf(node)) });
+  return [...new Set([...found, ...calls.map(differenceOfCall)])].filter(
+    (sentence) => sentence !== undefined,
+  );
+}
+
+function differenceOfCall({ name, arguments: args }: CallNode): string | undefined {
+  if (findFormFunction(name, acceptsArguments(args)) === undefined) return undefined;
+  const values = args.kind === 'named' ? args.values.map(({ value }) => value) : args.values;
+  const [first, second] = values.map((value) => (value.kind === 'literal' ? value.value : undefined));
+  if (MISSING_IN_FORM_JS.has(name))
+    return `The function '${name}' works in Grevy, but gives null in form-js.`;
+  if (MISSING_SIGNATURES.get(name) === values.length)
+    return `The function '${name}' with ${values.length} arguments works in Grevy, but gives null in form-js.`;
+  if (['min', 'max', 'abs'].includes(name) && values.some(isTemporalNode))
+    return `The function '${name}' takes only numbers in form-js.`;
+  if (name === 'date and time' && typeof second === 'string')
+    return `The function 'date and time' takes no time zone in form-js.`;
+  if (
+    name === 'duration' &&
+    typeof first === 'string' &&
+    /^-?P(?:0Y)?[1-9]\d*[YM](?:\d+M)?(?:\d+[WD]|T)/.test(first)
+  )
+    return `The duration '${first}' mixes months with days or hours, and is null in Grevy. Add its two parts one after the other.`;
+  return undefined;
+}
+
+function differenceOf(node: Node): string | undefined {
+  switch (node.kind) {
+    case 'instance of':
+      return `'instance of' works in Grevy, but not in the fields and conditions of form-js.`;
+    case 'arithmetic': {
+      const scales =
+        node.rest.some(({ operator }) => operator === '*' || operator === '/') && isTemporalNode(node);
+      return scales ? 'A duration that is multiplied or divided by a number is null in form-js.' : undefined;
+    }
+    case 'chain': {
+      const [step] = node.steps;
+      return step?.kind === 'path' && isTemporalNode(node.base)
+        ? differenceOfProperty(node.base, step.name)
+        : undefined;
+    }
+    default:
+      return undefined;
+  }
+}
+
+function differenceOfProperty(base: Node, name: string): string | undefined {
+  if (POINT_PROPERTIES.includes(name)) return undefined;
+  if (name === 'timezone' || name === 'time offset')
+    return `The property '${name}' works in Grevy, but is null in form-js.`;
+  if (!DURATION_PROPERTIES.includes(name))
+    return `Dates, times and durations have no property '${name}' in FEEL, so it is null in Grevy.`;
+  return base.kind === 'arithmetic'
+    ? `The property '${name}' of a calculated duration can be 0 in form-js. Divide by a duration instead, such as duration("P1D").`
+    : undefined;
+}
+
+/** Whether the node certainly gives a date, a time or a duration, unless it is null. */
+function isTemporalNode(node: Node): boolean {
+  if (node.kind === 'call') return TEMPORAL_FUNCTIONS.includes(node.name);
+  if (node.kind === 'literal') return isTemporal(node.value);
+  if (node.kind !== 'arithmetic') return false;
+  return node.rest.reduce(
+    (result, { operator, operand }) => (isTemporalNode(operand) ? operator !== '/' : result),
+    isTemporalNode(node.first),
+  );
+}
