@@ -18,8 +18,9 @@ const ALLOWED_IMPORTS = {
   feel: [],
   xml: [],
   dmn: ['feel', 'xml'],
-  bpmn: ['feel', 'xml'],
-  engine: ['protocol', 'identity', 'feel', 'dmn', 'bpmn'],
+  forms: ['feel'],
+  bpmn: ['feel', 'xml', 'forms'],
+  engine: ['protocol', 'identity', 'feel', 'dmn', 'forms', 'bpmn'],
   log: ['protocol', 'runtime'],
   store: ['protocol'],
   'exporter-api': ['protocol', 'runtime'],
@@ -27,7 +28,7 @@ const ALLOWED_IMPORTS = {
   management: ['protocol', 'runtime', 'scaling'],
   broker: ['protocol', 'runtime', 'engine', 'log', 'store', 'exporter-api', 'scaling', 'management'],
   /** Of `engine` only `@grevy/engine/deployment`, which has no state. */
-  gateway: ['protocol', 'identity', 'runtime', 'http2', 'xml', 'feel', 'bpmn', 'engine', 'api'],
+  gateway: ['protocol', 'identity', 'runtime', 'http2', 'xml', 'feel', 'forms', 'bpmn', 'engine', 'api'],
   http2: ['runtime'],
   client: ['protocol', 'runtime', 'http2'],
   /** Of the parts of the server only the subpaths with their defaults. */
@@ -46,7 +47,7 @@ const ALLOWED_IMPORTS = {
   'read-model': ['protocol', 'identity', 'runtime', 'xml', 'exporter-api', 'api'],
   rest: ['protocol', 'identity', 'runtime', 'gateway', 'api', 'read-model'],
   /** Of `api` the types and the subpaths, of `testing` the types of what `grevy coverage` and `grevy replay --all` have found. Besides them `message-of` and `resource-name` of `@grevy/protocol`. */
-  monitor: ['feel', 'bpmn', 'api', 'testing'],
+  monitor: ['feel', 'forms', 'bpmn', 'api', 'testing'],
   'exporters/jsonl': ['protocol', 'exporter-api'],
   'exporters/debug': ['protocol', 'exporter-api'],
   'exporters/elasticsearch': ['protocol', 'exporter-api'],
@@ -66,6 +67,7 @@ const ALLOWED_IMPORTS = {
     'xml',
     'feel',
     'dmn',
+    'forms',
     'bpmn',
     'engine',
     'log',
@@ -142,7 +144,7 @@ const ALLOWED_IMPORTS = {
 };
 /** Every package by the name it is imported under. `grevy`, which people install, may import all. */
 const PACKAGES = Object.keys(ALLOWED_IMPORTS).map((name) => name.replace('exporters/', 'exporter-'));
-const PURE = ['feel', 'xml', 'dmn', 'bpmn', 'engine', 'protocol', 'identity', 'api'];
+const PURE = ['feel', 'xml', 'dmn', 'forms', 'bpmn', 'engine', 'protocol', 'identity', 'api'];
 const EXPORTERS = Object.keys(ALLOWED_IMPORTS).filter((name) => name.startsWith('exporters/'));
 /**
  * Time, timers and randomness come from the `Runtime` that these are given, so that a simulation can be it.

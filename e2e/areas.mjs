@@ -71,7 +71,7 @@ export const AREAS = {
   operations: ['packages/configuration', 'packages/management', 'packages/runtime', 'packages/server'],
   pages: [
     ...inPackage('cli', 'preview'),
-    ...inPackage('engine', 'forms'),
+    'packages/forms',
     'packages/monitor',
     ...inPackage('rest', 'http', 'inbox', 'operations', 'people', 'requests', 'sign-in'),
   ],

@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { checkSubmission, withKeptValues } from '@grevy/forms';
 import { documentEntries, parseDocument } from '@grevy/protocol';
 import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
 import { modelFile } from '@grevy/test-support/browser/shop';
 import { computed, field, FORM_RULES, group, hiddenIf, list } from '@grevy/test-support/models/form-rules';
-import { checkSubmission } from '../../packages/engine/src/forms/check-submission.js';
+import { lostValues, randomActions, randomForm, withMasks } from '@grevy/test-support/models/random-forms';
 import { FORM_PLUGINS } from '../../scripts/build/bundle-monitor.mjs';
-import { randomActions, randomForm } from './random-forms.js';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 60);
 const UPLOADED = { 'camunda.document.type': 'camunda', documentId: 'd', metadata: { fileName: 'a.pdf' } };
@@ -23,21 +23,34 @@ const documentOf = (value) =>
   parseDocument(typeof value === 'string' ? value : JSON.stringify(value)).document;
 
 /** What the page does with a form, and `check` for the server's violations. */
-async function filled({ components, variables = {}, latest = variables, actions = [] }) {
+async function filled({ components, variables = {}, latest = variables, actions = [], masks = [] }) {
   const form = JSON.stringify({ components });
   const shown = new Map(documentEntries(documentOf(latest)));
-  const input = { form, variables: documentEntries(documentOf(variables)), latest: [...shown], actions };
+  const visible = (all) => documentEntries(documentOf(masks.length === 0 ? all : withMasks(all, masks)));
+  const input = { form, variables: visible(variables), latest: visible(latest), actions };
   const result = await page.evaluate((given) => globalThis.fill(given), input);
-  const check = (submitted) =>
-    checkSubmission({
-      form,
-      shown: (name) => shown.get(name),
-      submitted: documentOf(submitted),
-      runtime: { nowMs: Date.now(), zone: 'UTC', random: Math.random },
-      isMasked: (name) => shown.get(name) === '"(hidden)"',
-    });
-  return { ...result, check };
+  const submission = (submitted) => ({
+    form,
+    shown: (name) => shown.get(name),
+    submitted: documentOf(submitted),
+    keptValues: result.keptValues,
+    runtime: { nowMs: Date.now(), zone: 'UTC', random: Math.random },
+    isMasked: (name) => masks.includes(name),
+  });
+  return {
+    ...result,
+    stored: withKeptValues(submission(result.json)),
+    check: (submitted) => checkSubmission(submission(submitted)),
+  };
 }
+
+/** Forms mostly wait for frames, so several are open at a time. */
+async function forEachCase(cases, run) {
+  for (let at = 0; at < cases.length; at += 10) await Promise.all(cases.slice(at, at + 10).map(run));
+}
+
+const randomCases = () =>
+  fc.sample(fc.tuple(randomForm, randomActions), RUNS).map(([form, actions]) => ({ ...form, actions }));
 
 /** The JSON text with each of its scalars forged in turn. */
 const forgeriesOf = (json) =>
@@ -62,8 +75,7 @@ async function expectAgreement(cases) {
         .toEqual([]);
     verdicts.add(isSent);
   };
-  // Forms mostly wait for frames, so several are open at a time.
-  for (let at = 0; at < cases.length; at += 10) await Promise.all(cases.slice(at, at + 10).map(compare));
+  await forEachCase(cases, compare);
   expect(verdicts).toEqual(new Set([true, false]));
 }
 
@@ -111,10 +123,27 @@ describe.skipIf(CHROMIUM === undefined)('the page and the server', { timeout: 60
     await Promise.all([...accepted, ...rejected].map(compare));
   });
 
-  it('agree on random forms', () =>
-    expectAgreement(
-      fc.sample(fc.tuple(randomForm, randomActions), RUNS).map(([form, actions]) => ({ ...form, actions })),
-    ));
+  it('agree on random forms', () => expectAgreement(randomCases()));
+
+  it('change no existing value that an untouched form does not compute', () =>
+    forEachCase(randomCases(), async (given) => {
+      const { json } = await filled({ ...given, actions: [] });
+      expect(lostValues(given, JSON.parse(json)), JSON.stringify(given)).toEqual([]);
+    }));
+
+  it('have the same result and rules with masks, or say that a rule needs a masked value', async () => {
+    const outcomes = new Set();
+    await forEachCase(randomCases(), async (given, index) => {
+      const [masks, actions] = index % 3 === 0 ? [['id', 'limit'], []] : [['id'], given.actions];
+      const plain = await filled({ ...given, actions });
+      const { isSent, json, stored, text, check } = await filled({ ...given, actions, masks });
+      const saysSo = masks.includes('limit') && text.includes('needs a hidden value');
+      expect(isSent, JSON.stringify(given)).toBe(plain.isSent && !saysSo);
+      if (isSent) expect([stored, check(json)], JSON.stringify(given)).toEqual([plain.stored, []]);
+      outcomes.add(saysSo ? 'says so' : isSent);
+    });
+    expect(outcomes.size).toBe(3);
+  });
 
   it('agree on the forms of the expense claims', () => {
     const folders = [
@@ -157,7 +186,8 @@ describe.skipIf(CHROMIUM === undefined)('the page and the server', { timeout: 60
       '{"ok":false}',
       { components: [box('ok')], variables: { ok: false }, latest: { ok: true } },
     ],
-    ['an empty box as "no"', '{"ok":false}', { components: [box('ok')], variables: { ok: 'yes' } }],
+    ['an empty box as "no"', '{"ok":false}', { components: [box('ok')], variables: { ok: null } }],
+    ['a value that a box cannot show', '{"ok":"yes"}', { components: [box('ok')], variables: { ok: 'yes' } }],
     [
       'the latest siblings of a nested field',
       '{"by":{"mia":false,"max":true}}',
@@ -200,11 +230,12 @@ describe.skipIf(CHROMIUM === undefined)('the page and the server', { timeout: 60
       },
     ],
     [
-      'no mask',
-      '{}',
+      'placeholders only inside the variables that have a field',
+      '{"b":{"c":true,"pin":"(hidden)"}}',
       {
-        components: [box('a'), box('b.c'), list({}, box('d')), computed('e', '=a')],
-        variables: { a: '(hidden)', b: { c: true, pin: '(hidden)' }, rows: [{ pin: '(hidden)' }] },
+        components: [box('pin'), box('b.c')],
+        variables: { pin: true, b: { c: true, pin: 1 } },
+        masks: ['pin'],
       },
     ],
     [
@@ -242,8 +273,8 @@ describe.skipIf(CHROMIUM === undefined)('the page and the server', { timeout: 60
       },
     ],
     [
-      'no outdated choice',
-      '{"size":null}',
+      'a variable that is not among the options',
+      '{"size":"b"}',
       { components: [field('radio', 'size', { valuesExpression: '=["a"]' })], variables: { size: 'b' } },
     ],
     [

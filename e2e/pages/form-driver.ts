@@ -56,10 +56,9 @@ export async function fill({ form, variables, latest = variables, actions }) {
     await frame().then(frame);
     await use(pick(container.querySelectorAll(CONTROLS), index), entry);
   }
-  let sent;
-  do sent = await viewer.collect().catch(({ message }) => void problems.push(message));
-  while (sent === undefined && problems.at(-1).includes('hidden fields') && problems.length < 5);
-  const json = jsonOf(sent ?? viewer.pendingVariables());
+  const sent = await viewer.collect().catch(({ message }) => void problems.push(message));
+  const json = jsonOf(sent?.variables ?? viewer.pendingVariables());
+  const text = container.textContent;
   // A checklist of form-js fails if it is removed while it has the focus.
   document.activeElement.blur();
   viewer.close();
@@ -67,6 +66,8 @@ export async function fill({ form, variables, latest = variables, actions }) {
   return {
     isSent: sent !== undefined,
     json,
+    keptValues: JSON.stringify(sent?.keptValues ?? {}),
+    text,
     problems,
     hasUnreadableEntry: JSON.stringify(draft ?? {}).includes('__texts'),
   };

@@ -4,10 +4,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { formatViolations } from '@grevy/forms';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { seriousFindings } from '@grevy/test-support/browser/accessibility';
 import { CHROMIUM, MonitorBrowser, WIDE } from '@grevy/test-support/browser/browser';
-import { formatViolations } from '../../packages/engine/src/forms/check-submission.js';
 import { EVERY_COMPONENT, EVERY_COMPONENT_VARIABLES } from './every-component.js';
 import { button, Office } from './office.js';
 

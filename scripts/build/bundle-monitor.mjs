@@ -28,7 +28,8 @@ const FORM_JS = join(root, 'node_modules/@bpmn-io/form-js-viewer');
 
 /**
  * form-js and its templates each import a FEEL of their own, and templates have no hook for another one. Both get
- * `forms/form-feel.ts` instead. form-js needs the two parsers only for `getSchemaVariables`, which the pages do not call.
+ * `forms/form-feel.ts` instead. form-js needs the two parsers only for `getSchemaVariables`, which the pages do not call,
+ * and `unaryTest` only for conditions, which `@grevy/forms` decides.
  */
 const FORM_FEEL = {
   name: 'form-feel',
@@ -39,8 +40,8 @@ const FORM_FEEL = {
     bundler.onLoad({ filter: /./, namespace: 'form-feel' }, () => ({
       resolveDir: source,
       contents: `
-        export { evaluate, unaryTest } from './forms/form-feel.ts';
-        export let parseExpression, parseUnaryTests;`,
+        export { evaluate } from './forms/form-feel.ts';
+        export let unaryTest, parseExpression, parseUnaryTests;`,
     }));
   },
 };

@@ -1,15 +1,6 @@
 /** @grevy/bpmn: from a BPMN file to the model that the engine executes. */
 export { ZEEBE_NAMESPACE } from './document/namespaces.js';
 export { SEMANTICS_LEVELS, type ModelFeature, type Semantics } from './document/semantics.js';
-export {
-  fieldsOfForm,
-  optionsOf,
-  parseForm,
-  propertiesOf,
-  propertyOf,
-  type FormField,
-} from './forms/form-fields.js';
-export { formProblems } from './forms/form-problems.js';
 export type { Binding } from './model/binding.js';
 export { businessIdViolation } from './model/business-id.js';
 export type { BpmnElementType, BpmnEventType } from './model/element-type.js';

@@ -4,8 +4,6 @@ export const BPMN_LIMITS = {
   /** Warnings skip an expression with more characters, and one that takes more steps for each of its characters. */
   maxJudgedConstantLength: 1_000,
   constantStepsPerCharacter: 100,
-  /** Characters of expressions and keys that the warnings read of one form; the rest of it is not checked. */
-  maxCheckedFormCharacters: 200_000,
   /** Longest FEEL text that the mappings of one element may add up to: nested output targets double it per level. */
   maxMappingLength: 1_000_000,
   /** Most names in the target of a mapping, such as the three of `a.b.c`. */

@@ -107,6 +107,18 @@ describe('grevy check', () => {
     });
   });
 
+  it('reads forms in the FEEL of form-js, and notes what differs there without failing', async () => {
+    const components = [
+      { type: 'textfield', key: 'name' },
+      { type: 'text', text: '="Parcel: " + if name = "" then "freight" else "post"' },
+      { type: 'expression', key: 'short', expression: '=trim(name)' },
+    ];
+    expect(await check({ 'a.form': JSON.stringify({ id: 'a', components }) }, '--strict')).toEqual({
+      exitCode: 0,
+      stdout: expect.stringContaining("a.form:1: note: short: The function 'trim'"),
+    });
+  });
+
   it('tells connectors from workers, and includes listeners and user tasks', async () => {
     const listener =
       '<zeebe:executionListeners><zeebe:executionListener eventType="end" type="audit"/></zeebe:executionListeners>';

@@ -29,6 +29,7 @@ export { SCHEDULED_KINDS, type ScheduledKind, type ScheduledWork } from './check
 export { dueTimers } from './checks/timers.js';
 export { distributionsToResend, type DistributionCycles } from './checks/pending-distributions.js';
 export { queryIdentities } from './commands/identity/query.js';
+export { formOfStart, formOfTask } from './permissions/task-list-variables.js';
 export { scopeOfVariable, visibleVariables } from './state/variable-scopes.js';
 export { businessIdOfJob } from './behaviours/business-ids.js';
 export { currentPartitionCount, isReadyPartition } from './behaviours/partitions.js';

@@ -60,25 +60,6 @@ export const CHARACTERS_PER_FEEL_TOKEN = 16;
 /** The default of `expressionTimeoutMs`, as in Camunda. */
 export const DEFAULT_EXPRESSION_TIMEOUT_MS = 5_000;
 
-/**
- * What checking one submission against its form may cost, in steps of FEEL, and the steps of the work besides FEEL (ADR 139).
- * A submission that costs more is rejected.
- */
-export const FORM_CHECK_STEPS = {
-  total: 3_000_000,
-  value: 6,
-  field: 20,
-  characterClass: 2_000,
-  character: 1 / 16,
-};
-
-/** Names in the path of a form's field, and groups around it. With more, every submission is rejected. */
-export const MAX_FORM_DEPTH = 100;
-
-/** Violations of a form that a rejection names, and the characters of each one's path. The rest is left out. */
-export const MAX_FORM_VIOLATIONS = 20;
-export const MAX_VIOLATION_PATH_CHARACTERS = 200;
-
 /** Error messages of failed jobs and thrown errors are cut to this many characters (spec 13 §3.2). */
 export const MAX_ERROR_MESSAGE_CHARACTERS = 10_000;
 

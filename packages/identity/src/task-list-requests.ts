@@ -29,7 +29,10 @@ export const TASK_LIST_COMMANDS: {
     CLAIM: { fields: ASSIGNMENT, actions: ['claim', 'assign'] },
     ASSIGN: { fields: ASSIGNMENT, actions: ['assign'] },
     UPDATE: { fields: ['userTaskKey', 'dueDate', 'followUpDate', 'priority'], actions: ['update'] },
-    COMPLETE: { fields: ['userTaskKey', 'variables'], actions: ['complete'] },
+    COMPLETE: {
+      fields: ['userTaskKey', 'variables', 'keptValues', 'maskedVariables'],
+      actions: ['complete'],
+    },
   },
   // gRPC completes a native user task with CompleteJob.
   JOB: { COMPLETE: { fields: ['variables'] } },

@@ -1,11 +1,11 @@
-// Expressions in forms are evaluated by the engine's FEEL, and by no other.
+// The expressions in the texts of forms.
 import { describe, expect, it } from 'vitest';
-import { evaluate, namesIn, unaryTest } from '../src/forms/form-feel.js';
+import { evaluate } from '../src/forms/form-feel.js';
 import { invalidEntry } from '../src/forms/form-values.js';
 
 const DATA = {
   a: 0.1,
-  items: [{ amount: 129.9, __row: 0 }, { amount: 912.2 }],
+  items: [{ amount: 129.9 }, { amount: 912.2 }],
   name: ' Ann ',
   none: null,
   rate: '0.1000000000',
@@ -21,7 +21,8 @@ describe('expressions in forms', () => {
     ['0.1 + 0.2 - 0.3', 0],
     ['for item in items return {gross: item.amount * 1.1}', [{ gross: 142.89 }, { gross: 1003.42 }]],
     ['"Total: " + string(sum(items.amount))', 'Total: 1042.1'],
-    ['string(1 / 3)', '0.3333333333333333333333333333333333'],
+    ['string(1 / 3)', '0.3333333333333333'],
+    ['"Parcel: " + if a > 1 then "freight" else "post"', 'Parcel: post'],
     ['rate', '0.1000000000'],
     ['long + 2', { __digits: '9007199254740995' }],
     ['long + 0.5', { __digits: '9007199254740993.5' }],
@@ -46,26 +47,7 @@ describe('expressions in forms', () => {
     expect(evaluate(expression, DATA).value).toEqual(value);
   });
 
-  it.each([
-    ['a + 0.2 = 0.3', true],
-    ['a + 0.2 > 0.3', false],
-    ['true', true],
-    ['not(a > 1) and a > 0', true],
-    ['a > 1, a < 1', true],
-    ['none <= 100', true],
-    ['not(none)', false],
-    ['name', false],
-    ['', false],
-  ])('decides the condition %s', (expression, value) => {
-    expect(unaryTest(expression, DATA).value).toBe(value);
-  });
-
   it('reports an expression that nobody can read', () => {
     expect(() => evaluate('1 +', DATA)).toThrow("failed to parse expression '1 +'");
-    expect(() => unaryTest('1 +', DATA)).toThrow("failed to parse expression '1 +'");
-  });
-
-  it('names the variables that an expression reads', () => {
-    expect(namesIn('get or else(card.pin, pin)')).toEqual(['card', 'pin']);
   });
 });

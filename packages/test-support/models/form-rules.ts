@@ -17,8 +17,8 @@ const number = (more: object) => field('number', 'x', more);
 
 /** The field `x`, what it accepts and what it rejects. The form is opened with `limit` = 3. */
 export const FORM_RULES: readonly (readonly [object, readonly unknown[], readonly unknown[]])[] = [
-  [text({ required: true }), ['a', ' '], ['']],
-  [text({ minLength: 2, maxLength: '=limit' }), ['', 'ab', ' abc '], ['a ', 'abcd', '😀😀']],
+  [text({ required: true }), ['a'], ['', ' ']],
+  [text({ minLength: 2, maxLength: '=limit' }), ['', 'ab', 'ab '], ['a ', 'abc ', 'abcd', '😀😀']],
   [text({ maxLength: '=absent' }), ['abcd'], []],
   [
     text({ validationType: 'email' }),

@@ -10,6 +10,7 @@ import {
   type ProcessTypes,
   type SignalName,
   type SignalVariables,
+  type Variables,
 } from '@grevy/client';
 import type { Sender } from '@grevy/protocol';
 import { senderOf, type ActorOption } from './actor.js';
@@ -55,6 +56,8 @@ export interface TenantEngine {
   idle(): Promise<void>;
   /** A client of the same tenant that has signed in. */
   clientOf(sender: Sender): GrevyClient;
+  /** The JSON text of the variables that a start form sends. */
+  fillInStartForm(processId: string, entries: AnyVariables): string;
   deployed(resources: readonly ReadResource[]): void;
   instanceOf(processInstanceKey: string, processId: string): ProcessInstance;
 }
@@ -92,10 +95,18 @@ export class Tenant {
    * Starts the newest version of a process.
    * @throws GatewayError when there is none
    */
-  async start<P extends ProcessId>(
+  start<P extends ProcessId>(
     processId: IfTyped<P, string>,
     ...[variables, options]: StartArguments<P>
   ): Promise<ProcessInstance<P>> {
+    return this.#start(processId, variables, options);
+  }
+
+  async #start(
+    processId: string,
+    variables: Variables | undefined,
+    options: StartOptions | undefined,
+  ): Promise<ProcessInstance> {
     const { at = [], until = [], tags = [], businessId, as } = options ?? {};
     const sender = senderOf({ as });
     const client = sender === undefined ? this.client : this.engine.clientOf(sender);
@@ -109,6 +120,18 @@ export class Tenant {
     });
     await this.engine.idle();
     return this.engine.instanceOf(processInstanceKey, processId);
+  }
+
+  /**
+   * Fills in the start form as a person would, and starts the process with what the form sends.
+   * @throws Error that names the fields which are invalid, hidden or read-only
+   */
+  async submitStartForm<P extends ProcessId>(
+    processId: IfTyped<P, string>,
+    entries: AnyVariables = {},
+    options: ActorOption = {},
+  ): Promise<ProcessInstance<P>> {
+    return this.#start(processId, this.engine.fillInStartForm(processId, entries), options);
   }
 
   async publish<M extends MessageName>(

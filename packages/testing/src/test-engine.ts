@@ -31,6 +31,7 @@ import {
   type ValueType,
 } from '@grevy/protocol';
 import { seededRandom, SYSTEM_RUNTIME, systemZone } from '@grevy/runtime';
+import type { ActorOption } from './actor.js';
 import { ApplicationWork } from './application/application-work.js';
 import { callerOf, callsOf } from './callers.js';
 import { COVERAGE_VARIABLE, writeCoverage } from './coverage/coverage-files.js';
@@ -64,6 +65,7 @@ import { testDocuments } from './test-documents.js';
 import { engineLimits, epochMsOf, type TestEngineOptions } from './test-engine-options.js';
 import { testSecrets } from './test-secrets.js';
 import { searchUserTasks } from './user-tasks/search-user-tasks.js';
+import { SubmittedForms } from './user-tasks/submitted-forms.js';
 import { UserTasks } from './user-tasks/user-tasks.js';
 import { VERSION } from './version.js';
 import { VirtualClock } from './virtual-clock.js';
@@ -73,6 +75,7 @@ export class TestEngine {
   readonly #partitions: MemoryPartitions;
   readonly #gateway: GatewayCore;
   readonly #standIns: StandIns;
+  readonly #forms: SubmittedForms;
   readonly #work = new ApplicationWork();
   readonly #handlerTimeoutMs: number;
   readonly #tenantIds: readonly string[];
@@ -120,6 +123,8 @@ export class TestEngine {
       engineFailed: (error) => console.error('@grevy/testing: the engine has refused a command after', error),
     });
     this.#standIns = new StandIns(this.#partitions, this.#tenantIds);
+    const random = seededRandom(seed);
+    this.#forms = new SubmittedForms(this.#partitions, () => ({ nowMs: this.#clock.now(), zone, random }));
     bus.connect(this.#partitions);
     this.#gateway = openGateway({
       bus,
@@ -154,7 +159,7 @@ export class TestEngine {
 
   /** The open user tasks, and what people do with them: `await engine.userTasks.complete('review', { approved: true })`. */
   get userTasks(): UserTasks {
-    return new UserTasks(this.#partitions.states, (request) =>
+    return new UserTasks(this.#partitions.states, this.#forms, (request) =>
       this.#write({ ...request, authorizedTenants: this.#tenantIds }),
     );
   }
@@ -206,6 +211,18 @@ export class TestEngine {
     ...[variables, options]: StartArguments<P>
   ): Promise<ProcessInstance<P>> {
     return this.#everybody.start(processId, variables, options);
+  }
+
+  /**
+   * Fills in the start form as a person would, and starts the process with what the form sends.
+   * @throws Error that names the fields which are invalid, hidden or read-only
+   */
+  submitStartForm<P extends ProcessId>(
+    processId: IfTyped<P, string>,
+    entries?: AnyVariables,
+    options?: ActorOption,
+  ): Promise<ProcessInstance<P>> {
+    return this.#everybody.submitStartForm(processId, entries, options);
   }
 
   publish<M extends MessageName>(name: IfTyped<M, string>, message?: PublishedMessage<M>): Promise<void> {
@@ -412,6 +429,8 @@ export class TestEngine {
     const engine = {
       idle: () => this.idle(),
       clientOf: (sender: Sender) => new GrevyClient(connectionOf(sender)),
+      fillInStartForm: (processId: string, entries: AnyVariables) =>
+        this.#forms.ofStart(processId, entries, tenantId),
       deployed: (files: readonly ReadResource[]) => void this.#deployed.push(...files),
       instanceOf: (key: string, processId: string) => this.#instance(keyOf(key), processId),
     };

@@ -50,6 +50,8 @@ export const userTaskCompletionRequest = named(
   object({
     variables: optional(document),
     action: optional(text),
+    /** Grevy's own: the masked values that the placeholders of a submitted form stand for. */
+    keptValues: optional(document),
   }),
 );
 

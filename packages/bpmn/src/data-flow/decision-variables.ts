@@ -164,7 +164,7 @@ export class DecisionVariables implements Field {
 
   #at(xml: XmlElement, onRead: OnRead | undefined): Inference {
     this.budget.spend(1);
-    return new Inference(this.budget, (read) => onRead?.(read, { file: this.file, xml }), true);
+    return new Inference(this.budget, (read) => onRead?.(read, { file: this.file, xml }), 'decision');
   }
 }
 

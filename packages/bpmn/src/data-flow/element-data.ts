@@ -1,5 +1,6 @@
 /** Lists the expressions of each element of a process, and the variables that the element writes. */
 import { readExpression } from '@grevy/feel/syntax';
+import { parseForm, type FormProperties } from '@grevy/forms';
 import type { XmlElement } from '@grevy/xml';
 import {
   childOf,
@@ -11,7 +12,6 @@ import {
 } from '../document/bpmn-document.js';
 import { ZEEBE_NAMESPACE } from '../document/namespaces.js';
 import { isFeel } from '../expression/expression-compiler.js';
-import { parseForm, type FormProperties } from '../forms/form-fields.js';
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { JobDefinition } from '../model/job-definition.js';
 import { EXECUTED_EXTENSIONS, type ExecutedExtension } from '../warnings/executed-extensions.js';

@@ -1,14 +1,17 @@
 /** The variables that a form submits, and those that its fields, expressions and templates read. */
-import { FEEL_PROPERTIES, feelIn } from '../forms/form-expressions.js';
+import { formDialectDifferences } from '@grevy/feel/forms';
 import {
+  FEEL_PROPERTIES,
+  feelIn,
   fieldsOfForm,
-  FORM_FIELD_TYPES,
+  hasValue,
+  hasRows,
   optionsOf,
   parseForm,
   propertyOf,
   type FormField,
   type FormProperties,
-} from '../forms/form-fields.js';
+} from '@grevy/forms';
 import { DATA_FLOW_LIMITS } from '../limits.js';
 import type { Budget } from './budget.js';
 import { Inference } from './inference.js';
@@ -59,7 +62,7 @@ export class FormVariables {
       const { parent, binding, properties } = field;
       const around = (parent && this.#positions.get(parent)) ?? TOP;
       const outer =
-        parent && isList(parent) ? { ...TOP, list: parent, isReadOnly: around.isReadOnly } : around;
+        parent && hasRows(parent) ? { ...TOP, list: parent, isReadOnly: around.isReadOnly } : around;
       const switches = [
         properties['readonly'],
         properties['disabled'],
@@ -85,7 +88,7 @@ export class FormVariables {
     for (const [field, position] of [...this.#positions].reverse()) {
       if (!hasValue(field) || onlyShows(field, position)) continue;
       const isRequired = propertyOf(field, 'validate.required') === true;
-      const shape = isList(field)
+      const shape = hasRows(field)
         ? listOf(objectOf(fieldsOf(rows.get(field) ?? [], extent), extent))
         : shapeOf(field, isRequired, this.budget);
       const row = rows.get(position.list) ?? [];
@@ -95,6 +98,16 @@ export class FormVariables {
     return fieldsOf(rows.get(undefined) ?? [], extent);
   }
 
+  /** Sentences about the expressions of a field that have another result in the Modeler's preview. */
+  dialectDifferencesOf(field: FormField): ReadonlySet<string> {
+    const expressions = FEEL_PROPERTIES.flatMap((name) => feelIn(name, propertyOf(field, name)));
+    return new Set(
+      expressions.flatMap(({ expression }) =>
+        this.budget.spend(expression.length / 4) ? formDialectDifferences(expression) : [],
+      ),
+    );
+  }
+
   /** @param variables the scope of the task, with the variables that the form submits */
   read(variables: Scope, onRead: OnRead): void {
     const { budget } = this;
@@ -102,13 +115,13 @@ export class FormVariables {
     const rows = new Map<FormField | undefined, Scope>();
     for (const [field, position] of this.#positions) {
       if (!budget.spend(FEEL_PROPERTIES.length / 4)) return;
-      const inference = new Inference(budget, (read) => onRead(read, { ...this.place, field }));
+      const inference = new Inference(budget, (read) => onRead(read, { ...this.place, field }), 'form');
       const scope = rows.get(position.list) ?? top;
-      if (isList(field) || (hasValue(field) && onlyShows(field, position))) {
+      if (hasRows(field) || (hasValue(field) && onlyShows(field, position))) {
         const item = itemOf(
           inference.path(position.list ? ['this', ...position.path] : position.path, scope),
         );
-        if (isList(field)) rows.set(field, withContextNames(withFieldsOf(scope, item), item));
+        if (hasRows(field)) rows.set(field, withContextNames(withFieldsOf(scope, item), item));
       }
       const { valuesKey } = field.properties;
       if (typeof valuesKey === 'string' && valuesKey !== '') inference.path([valuesKey], scope);
@@ -130,14 +143,6 @@ export class FormVariables {
 /** form-js gives these names a meaning of its own. */
 function withContextNames(scope: Scope, item: Shape): Scope {
   return withNames(withNames(scope, ['parent', '_parent_', 'i', '_i_'], UNKNOWN), ['this', '_this_'], item);
-}
-
-function isList({ type, binding, properties }: FormField): boolean {
-  return type === 'dynamiclist' && binding.length > 0 && properties['isRepeating'] !== false;
-}
-
-function hasValue(field: FormField): boolean {
-  return isList(field) || (FORM_FIELD_TYPES.get(field.type) === 'key' && field.binding.length > 0);
 }
 
 function onlyShows({ type, properties }: FormField, { isReadOnly }: Position): boolean {
@@ -166,7 +171,9 @@ function shapeOf(field: FormField, isRequired: boolean, budget: Budget): Shape {
       return orEmpty(listOf(UNKNOWN));
     default: {
       const [feel] = feelIn('expression', field.properties['expression']);
-      return orEmpty(new Inference(budget).expression(feel?.expression ?? '', EMPTY_SCOPE).shape);
+      return orEmpty(
+        new Inference(budget, undefined, 'form').expression(feel?.expression ?? '', EMPTY_SCOPE).shape,
+      );
     }
   }
 }

@@ -1,4 +1,5 @@
 /** Infers the shape of a FEEL expression, and reports the variables and fields that the expression reads. */
+import { readFormExpression } from '@grevy/feel/forms';
 import { isNumber, isTemporal } from '@grevy/feel';
 import {
   readExpression,
@@ -53,16 +54,17 @@ const RESULTS: ReadonlyMap<string, Shape> = new Map(
 );
 
 export class Inference {
-  /** @param isInDecision a decision lists all its results, whereas a worker may replace the literal of a mapping */
+  /** @param source a decision lists all its results, whereas a worker may replace the literal of a mapping */
   constructor(
     private readonly budget: Budget,
     private readonly onRead?: (read: Read) => void,
-    private readonly isInDecision = false,
+    private readonly source: 'process' | 'decision' | 'form' = 'process',
   ) {}
 
   /** @param text without a leading `=` */
   expression(text: string, scope: Scope): Operand {
-    const tree = this.budget.spend(text.length / 4) ? readExpression(text) : undefined;
+    const read = this.source === 'form' ? readFormExpression : readExpression;
+    const tree = this.budget.spend(text.length / 4) ? read(text) : undefined;
     return tree?.ok === true ? this.#operand(tree.node, scope) : { shape: UNKNOWN, name: undefined };
   }
 
@@ -109,7 +111,10 @@ export class Inference {
         const fields = new Map<string, Field>();
         for (const { key, value } of node.entries)
           fields.set(key, { shape: this.#infer(value, { parent: scope, fields }) });
-        return objectOf(fields, this.isInDecision ? 'decision' : fields.size === 0 ? 'partial' : 'whole');
+        return objectOf(
+          fields,
+          this.source === 'decision' ? 'decision' : fields.size === 0 ? 'partial' : 'whole',
+        );
       }
       case 'arithmetic':
         return this.#arithmetic(node, scope);
@@ -157,7 +162,7 @@ export class Inference {
 
   #literal({ value }: LiteralNode): Shape {
     if (typeof value === 'string')
-      return this.isInDecision ? stringLiteral(value) : orElse(stringLiteral(value), 'string');
+      return this.source === 'decision' ? stringLiteral(value) : orElse(stringLiteral(value), 'string');
     if (value === null) return NULL;
     if (typeof value === 'boolean') return BOOLEAN;
     return isNumber(value) ? NUMBER : isTemporal(value) ? TEMPORAL : UNKNOWN;

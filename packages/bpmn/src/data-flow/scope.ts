@@ -1,7 +1,7 @@
 /** The names that an expression sees, and what the analysis records when an expression reads them. */
 import type { Node } from '@grevy/feel/syntax';
+import type { FormField } from '@grevy/forms';
 import type { XmlElement } from '@grevy/xml';
-import type { FormField } from '../forms/form-fields.js';
 import { isUnknown, type Field, type Fields, type Shape } from './shape.js';
 
 export interface Scope {

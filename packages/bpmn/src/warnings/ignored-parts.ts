@@ -1,11 +1,11 @@
 /** Finds the parts of a BPMN file that deploy but are not executed, or cannot work. */
 import { COMPLETED_BY, missingFunctions } from '@grevy/feel/syntax';
+import { formProblems } from '@grevy/forms';
 import { descendantsOf, type XmlAttribute, type XmlDocument, type XmlElement } from '@grevy/xml';
 import { BpmnDocument, childOf, isBpmn, textOf } from '../document/bpmn-document.js';
 import { ACTIVITIES } from '../document/element-kinds.js';
 import { BPMN_NAMESPACE, ZEEBE_NAMESPACE } from '../document/namespaces.js';
 import { isFeel } from '../expression/expression-compiler.js';
-import { formProblems } from '../forms/form-problems.js';
 import { joinsOfSeparateActivations } from './ad-hoc-joins.js';
 import { EXECUTED_EXTENSIONS, type ExecutedExtension } from './executed-extensions.js';
 import { failureOfConstant, type ExpectedResult } from './failing-constants.js';

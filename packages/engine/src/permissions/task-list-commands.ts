@@ -8,6 +8,7 @@ import {
 } from '@grevy/identity';
 import {
   type AnyRecord,
+  EMPTY_DOCUMENT,
   type GrantedPermissions,
   GROUP_ASSIGNMENT_ACTION,
   type JsonDocument,
@@ -70,13 +71,18 @@ export function startRejection(
 export function completionRejection(
   processing: Processing,
   task: UserTaskValue,
-  variables: JsonDocument,
+  {
+    variables,
+    keptValues = EMPTY_DOCUMENT,
+  }: { readonly variables: JsonDocument; readonly keptValues?: JsonDocument },
   { username }: GrantedPermissions,
 ): Rejection | undefined {
   if (task.assignee !== '' && task.assignee !== username)
     return refuse('complete a task that is assigned to somebody else. Assign it to yourself first');
   if (task.assignee === '' && hasAssigningListeners(processing, task))
     return refuse('complete an unassigned task that has assigning listeners. Claim it first');
+  // `variablesOfCompletion` checks such a completion for every sender.
+  if (keptValues !== EMPTY_DOCUMENT) return undefined;
   const form = formOfTask(processing.state, task);
   return submissionRejection(processing, form, task.elementInstanceKey, variables);
 }

@@ -1,5 +1,6 @@
 /** Holds the variables of a requester or a clerk to the form that the task list shows (spec 31 §7, ADR 205). */
 import { EMBEDDED_FORM_PREFIX } from '@grevy/bpmn';
+import { checkSubmission, formatViolations, type Violation, withKeptValues } from '@grevy/forms';
 import { beyondTaskListReason } from '@grevy/identity';
 import {
   decodeUtf8,
@@ -13,7 +14,6 @@ import {
   type ValueOf,
   documentEntries,
 } from '@grevy/protocol';
-import { checkSubmission, formatViolations, type Violation } from '../forms/check-submission.js';
 import type { Processing } from '../kernel/processing.js';
 import { Rejection } from '../kernel/rejection.js';
 import type { EngineState } from '../state/engine-state.js';
@@ -37,7 +37,10 @@ export function formOfStart(
   return textOf(state.latestForm(startFormId, tenantId)) ?? embeddedForms.get(startFormId) ?? MISSING_FORM;
 }
 
-export function formOfTask(state: EngineState, task: UserTaskValue): FoundForm {
+export function formOfTask(
+  state: EngineState,
+  task: Pick<UserTaskValue, 'formKey' | 'externalFormReference' | 'processDefinitionKey' | 'tenantId'>,
+): FoundForm {
   const { formKey, externalFormReference, processDefinitionKey, tenantId } = task;
   if (formKey !== NO_KEY) {
     // The model of a job-based task can name any key.
@@ -58,6 +61,10 @@ export function submissionRejection(
   form: FoundForm,
   scopeKey: Key,
   submitted: JsonDocument,
+  { keptValues, maskedVariables }: Pick<UserTaskValue, 'keptValues' | 'maskedVariables'> = {
+    keptValues: EMPTY_DOCUMENT,
+    maskedVariables: command.sender?.permissions?.taskList?.maskedVariables ?? [],
+  },
 ): Rejection | undefined {
   if (form instanceof Rejection) return form;
   if (form === undefined) {
@@ -65,19 +72,43 @@ export function submissionRejection(
       ? undefined
       : new Rejection('FORBIDDEN', beyondTaskListReason("set 'variables' where there is no form"));
   }
-  const masked = patternOfMaskedNames(command.sender?.permissions?.taskList?.maskedVariables ?? []);
+  const masked = patternOfMaskedNames(maskedVariables);
   const violations =
     documentViolations(state, scopeKey, submitted) ??
     checkSubmission({
       form,
       shown: (name) => variableOf(state, scopeKey, name),
       submitted,
+      keptValues,
       runtime: feelRuntime,
       isMasked: (name) => masked.test(name),
     });
   return violations.length === 0
     ? undefined
     : new Rejection('INVALID_ARGUMENT', formatViolations(violations));
+}
+
+/**
+ * The variables of a completion, with the masked values that its form keeps. Such a completion is checked whoever sends it,
+ * or a masked value could be moved into a visible field or into another row.
+ */
+export function variablesOfCompletion(
+  processing: Processing,
+  task: UserTaskValue,
+  completion: UserTaskValue,
+): JsonDocument | Rejection {
+  const { variables: submitted, keptValues } = completion;
+  if (keptValues === EMPTY_DOCUMENT) return submitted;
+  const { state } = processing;
+  const form =
+    formOfTask(state, task) ??
+    new Rejection('INVALID_ARGUMENT', "Expected a task with a form, because 'keptValues' is given");
+  const shown = (name: string) => variableOf(state, task.elementInstanceKey, name);
+  return (
+    submissionRejection(processing, form, task.elementInstanceKey, submitted, completion) ??
+    // Canonical documents are written again in their canonical form.
+    (withKeptValues({ shown, submitted, keptValues }) as JsonDocument)
+  );
 }
 
 /** A connector would fetch the address of an external document. A form may only return those that the process has already. */

@@ -1,6 +1,8 @@
 /** Assigns, updates and completes user tasks (spec 31 §4). Each command is answered once the listeners of the task are done. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
+import { PLACEHOLDER } from '@grevy/forms';
 import {
+  EMPTY_DOCUMENT,
   givenAttributes,
   GROUP_ASSIGNMENT_ACTION,
   type GivenUserTaskAttributes,
@@ -39,6 +41,8 @@ export interface AssignUserTaskToGroup {
 
 export interface CompleteUserTask extends UserTaskRequest {
   readonly variables: string;
+  /** A JSON object with the masked values that a form keeps (ADR 300). */
+  readonly keptValues?: string | undefined;
 }
 
 const assign = userTaskCommand(({ assignee, allowOverride }: AssignUserTask) => {
@@ -91,10 +95,14 @@ export const assignUserTaskToGroup = userTaskCommand(({ groupId }: AssignUserTas
   };
 });
 
-const complete = userTaskCommand(({ variables }: CompleteUserTask) => ({
-  intent: 'COMPLETE',
-  value: { variables: parseVariables(variables) },
-}));
+const complete = userTaskCommand((request: CompleteUserTask, { access }) => {
+  const keptValues = parseVariables(request.keptValues ?? '');
+  const maskedVariables = keptValues === EMPTY_DOCUMENT ? [] : access.maskedVariables;
+  return {
+    intent: 'COMPLETE',
+    value: { variables: parseVariables(request.variables), keptValues, maskedVariables },
+  };
+});
 
 export const completeUserTask: UnaryCommand<CompleteUserTask> = {
   permission: complete.permission,
@@ -103,6 +111,11 @@ export const completeUserTask: UnaryCommand<CompleteUserTask> = {
       return await complete.execute(request, caller, services);
     } catch (error) {
       if (!(error instanceof UpgradeNotFinishedError)) throw error;
+      if (request.keptValues !== undefined) {
+        // An older broker would store the placeholders. Without any, it only cannot validate the masked values.
+        if (parseVariables(request.variables).includes(JSON.stringify(PLACEHOLDER))) throw error;
+        return completeUserTask.execute({ ...request, keptValues: undefined }, caller, services);
+      }
       // As long as older brokers run, every task is a job.
       const job = { jobKey: request.userTaskKey, variables: request.variables, jobType: USER_TASK_JOB_TYPE };
       return completeJob.execute(job, caller, services);
@@ -116,12 +129,12 @@ interface TaskCommand {
 }
 
 function userTaskCommand<Request extends UserTaskRequest>(
-  commandOf: (request: Request) => TaskCommand,
+  commandOf: (request: Request, caller: Caller) => TaskCommand,
 ): UnaryCommand<Request> {
   return {
     permission: perResource('PROCESS_DEFINITION.UPDATE_USER_TASK', 'USER_TASK.UPDATE'),
     execute: (request, caller, { commands }) => {
-      const { intent, value } = commandOf(request);
+      const { intent, value } = commandOf(request, caller);
       if (request.action === GROUP_ASSIGNMENT_ACTION)
         throw invalidArgument(`The action '${GROUP_ASSIGNMENT_ACTION}' is reserved. Use another word.`);
       const action = value.action ?? request.action ?? '';

@@ -21,6 +21,7 @@ const SEVERITIES = {
   worker: 'note',
   'missing-equals-sign': 'warning',
   'form-property': 'warning',
+  'form-dialect': 'warning',
   'unknown-variable': 'note',
   'unused-variable': 'note',
   'impossible-comparison': 'note',

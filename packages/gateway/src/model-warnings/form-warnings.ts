@@ -1,5 +1,5 @@
 /** The problems of a form file, each at its line. */
-import { formProblems, type FormField } from '@grevy/bpmn';
+import { formProblems, type FormField } from '@grevy/forms';
 import { MAX_MODEL_WARNINGS } from '../limits.js';
 import { shortened } from './model-place.js';
 

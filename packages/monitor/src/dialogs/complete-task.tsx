@@ -56,7 +56,7 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
           action="Complete task"
           isReady={shownForm === undefined ? validationErrorOfVariables(text) === undefined : isFormOpen}
           send={async () => {
-            await post(path, { variables: shownForm === undefined ? typed : await collectFrom(viewer) });
+            await post(path, shownForm === undefined ? { variables: typed } : await collectFrom(viewer));
             return { text: 'Task completed.' };
           }}
         />

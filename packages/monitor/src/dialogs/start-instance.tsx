@@ -47,7 +47,7 @@ export function StartInstance(props: StartInstanceProps) {
     never,
   );
   if (!wantsForm) return <StartWithVariables {...props} />;
-  const send = async () => start({ processDefinitionKey, variables: await collectFrom(viewer) }, opensIt);
+  const send = async () => start({ processDefinitionKey, ...(await collectFrom(viewer)) }, opensIt);
   return (
     <Dialog
       {...titlesOf(definition)}

@@ -1,17 +1,10 @@
 /**
- * The FEEL of forms, which is the engine's. `scripts/build/bundle-monitor.mjs` gives form-js and its templates this module in place
- * of their own FEEL, so `evaluate` and `unaryTest` have the signatures of that library (ADR 139).
+ * Evaluates the expressions that form-js only draws: texts, labels and tables. `scripts/build/bundle-monitor.mjs` gives form-js and
+ * its templates this module in place of their own FEEL, so `evaluate` has the signature of that library (ADR 139).
  */
-import {
-  compile,
-  compileUnaryTests,
-  type Evaluation,
-  type FeelRuntime,
-  type FeelValue,
-  fromJson,
-  type Lookup,
-  toJson,
-} from '@grevy/feel';
+import { type Evaluation, type FeelRuntime, type FeelValue, fromJson, type Lookup } from '@grevy/feel';
+import { compileFormExpression, formValueToJson } from '@grevy/feel/forms';
+import { memoized } from '@grevy/forms';
 import { parseExactly } from '../server/json-text.js';
 import { formValueOf, variableJsonOf } from './form-values.js';
 import type { Data } from './schema.js';
@@ -24,8 +17,7 @@ interface Result {
 const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 // Every expression of a form is evaluated again at each keystroke.
-const compiledExpression = memoized(compile);
-const compiledTests = memoized(compileUnaryTests);
+const compiledExpression = memoized(compileFormExpression);
 
 /** @throws Error for a syntax error */
 export function evaluate(expression: string, context: Data = {}): Result {
@@ -33,50 +25,20 @@ export function evaluate(expression: string, context: Data = {}): Result {
   if (expression.trim() === '') return { value: null };
   const compiled = compiledExpression(expression);
   if (!compiled.ok) throw new Error(compiled.failure.message);
-  return resultOf(compiled.expression.evaluate(lookupIn(context), runtime()));
-}
-
-/**
- * For "hide if" and "read-only". form-js defines these as unary tests of null, so a condition that is null holds, and forms
- * rely on that: `amount <= 100` hides a field until an amount is entered.
- * @throws Error for a syntax error
- */
-export function unaryTest(expression: string, context: Data = {}): Result {
-  if (expression.trim() === '') return { value: false };
-  const tests = compiledTests(expression);
-  if (compiledExpression(expression).ok || !tests.ok) {
-    const { value } = evaluate(expression, context);
-    if (typeof value === 'boolean' || !tests.ok) return { value: value === true };
-  }
-  return resultOf(tests.expression.evaluate(lookupIn(context), runtime(), null));
-}
-
-/** The variables that an expression reads. */
-export function namesIn(expression: string): readonly string[] {
-  const compiled = compiledExpression(expression);
-  return compiled.ok ? compiled.expression.freeNames : [];
+  return resultOf(compiled.expression.evaluate(lookupIn(context), browserRuntime()));
 }
 
 function lookupIn(context: Data): Lookup {
-  return memoized((name): FeelValue | undefined =>
+  return memoized((name: string): FeelValue | undefined =>
     Object.hasOwn(context, name) ? fromJson(variableJsonOf(context[name])) : undefined,
   );
 }
 
-function runtime(): FeelRuntime {
+export function browserRuntime(): FeelRuntime {
   return { nowMs: Date.now(), zone: ZONE, random: Math.random };
 }
 
 function resultOf(evaluation: Evaluation): Result {
-  const written = evaluation.ok ? toJson(evaluation.value) : undefined;
+  const written = evaluation.ok ? formValueToJson(evaluation.value) : undefined;
   return { value: written?.ok === true ? formValueOf(parseExactly(written.json)) : null };
-}
-
-function memoized<Value>(compute: (text: string) => Value): (text: string) => Value {
-  const known = new Map<string, Value>();
-  return (text) => {
-    const value = known.get(text) ?? compute(text);
-    known.set(text, value);
-    return value;
-  };
 }

@@ -1,17 +1,44 @@
 /** The texts of form-js in the language of the page. `scripts/build/form-js-texts.mjs` sends its hard-coded texts here too. */
+import type { BrokenRule } from '@grevy/forms';
 import { texts } from '../texts/texts.js';
 import { localNumberText } from './number-entry.js';
 import { patternMessage } from './pattern-message.js';
 import type { Data } from './schema.js';
 
-const PATTERN_ERROR = 'Field must match pattern {value}.';
-
 /** A limit in a message is written as the person would enter it. */
 export function translate(template: string, values: Data = {}): string {
-  if (template === PATTERN_ERROR) return patternMessage(String(values['value']));
   const text = texts.form.messages[template] ?? template;
   return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => {
     const value = String(values[name] ?? placeholder);
     return /^-?\d+\.\d+$/.test(value) ? localNumberText(value) : value;
   });
+}
+
+/** The texts of form-js, which people know from the Modeler's preview. */
+const RULE_TEXTS = {
+  required: 'Field is required.',
+  decimalDigits: 'Value is expected to have at most {value} decimal digits.',
+  increment: 'Please select a valid value, the two nearest valid values are {previousValue} and {nextValue}.',
+  min: 'Field must have minimum value of {value}.',
+  max: 'Field must have maximum value of {value}.',
+  minLength: 'Field must have minimum length of {value}.',
+  maxLength: 'Field must have maximum length of {value}.',
+  email: 'Field must be a valid email.',
+  phone: 'Field must be a valid international phone number. (e.g. +4930664040900)',
+};
+const FEW_DIGITS_TEXTS = [
+  'Value is expected to be an integer.',
+  'Value is expected to have at most 1 decimal digit.',
+];
+
+/** @param patternText the message that the author of the form has written for the pattern */
+export function formatBrokenRule(
+  { rule, limits: [value = '', nextValue] = [] }: BrokenRule,
+  patternText?: string,
+): string {
+  if (rule === 'masked') return texts.form.needsMasked;
+  if (rule === 'invalidRule') return texts.form.pattern.invalid;
+  if (rule === 'pattern') return patternText || patternMessage(value);
+  const text = (rule === 'decimalDigits' && FEW_DIGITS_TEXTS[Number(value)]) || RULE_TEXTS[rule];
+  return translate(text, { value, previousValue: value, nextValue });
 }

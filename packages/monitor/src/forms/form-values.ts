@@ -1,12 +1,6 @@
-/**
- * Two kinds of values in a form's data that JSON does not have. form-js copies its data as JSON, so both are plain objects.
- * Because they are in the data, they move with their row of a list and are part of a draft.
- */
+/** The values that form-js and drafts have. Both copy them as JSON, so long numbers and invalid entries are plain objects. */
 import { jsonOf, JsonText } from '../server/json-text.js';
 import { type Data, isData } from './schema.js';
-
-/** Each row of a list carries its original index, so that it is recognized after rows were removed. */
-export const ROW = '__row';
 
 /** A number that a variable can hold, but JavaScript cannot. */
 export interface LongNumber extends Data {
@@ -62,8 +56,7 @@ export function variableJsonOf(value: unknown): string {
     if (isLongNumber(part)) return new JsonText(part.__digits);
     if (Array.isArray(part)) return part.map(plain);
     if (!isData(part)) return part;
-    const entries = Object.entries(part).filter(([name]) => name !== ROW);
-    return Object.fromEntries(entries.map(([name, each]) => [name, plain(each)]));
+    return Object.fromEntries(Object.entries(part).map(([name, each]) => [name, plain(each)]));
   };
   return jsonOf(plain(value ?? null));
 }

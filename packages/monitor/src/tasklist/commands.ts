@@ -1,5 +1,6 @@
 /** What people do to tasks, as calls of the published API. */
 import type { UserTask } from '@grevy/api';
+import type { FormSubmission } from '../forms/form-viewer.js';
 import type { Notice } from '../parts/stage.js';
 import { post, send } from '../server/request.js';
 import { texts } from '../texts/texts.js';
@@ -45,8 +46,8 @@ export function update(task: UserTask, changeset: Changeset): Promise<unknown> {
   return send('PATCH', pathOf(task), { changeset });
 }
 
-export function complete(task: UserTask, variables: object): Promise<void> {
-  return post(`${pathOf(task)}/completion`, { variables });
+export function complete(task: UserTask, submission: FormSubmission): Promise<void> {
+  return post(`${pathOf(task)}/completion`, submission);
 }
 
 export function addNote(task: UserTask, author: string, text: string): Promise<unknown> {

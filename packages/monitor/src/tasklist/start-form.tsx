@@ -35,7 +35,7 @@ export function StartForm({ process, person }: { process: StartableProcess; pers
     setPending(true);
     setProblem(undefined);
     try {
-      const variables = value?.form === undefined ? {} : await collectFrom(viewer);
+      const variables = value?.form === undefined ? {} : (await collectFrom(viewer)).variables;
       const body = { processDefinitionKey, tenantId, variables };
       const { processInstanceKey } = await post<ProcessInstance>('/process-instances', body);
       draft.remove();

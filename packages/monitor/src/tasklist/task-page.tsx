@@ -86,7 +86,9 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
   const canComplete = isEditable && canWrite && !isOthers && !isChecked && isReady;
   const submit = () => {
     if (canComplete)
-      void completion.submit(() => (content?.form ? collectFrom(viewer) : Promise.resolve({})));
+      void completion.submit(() =>
+        content?.form ? collectFrom(viewer) : Promise.resolve({ variables: {} }),
+      );
   };
   const instructions = model?.elements.get(task.elementId)?.documentation ?? '';
   const [title, subtitle] = linesOf(item);

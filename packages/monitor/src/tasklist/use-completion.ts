@@ -1,6 +1,7 @@
 /** Claiming a task by working on it, and completing it. */
 import type { UserTask } from '@grevy/api';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import type { FormSubmission } from '../forms/form-viewer.js';
 import { get, Rejection, Unreachable } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
@@ -17,7 +18,7 @@ export interface Completion {
   readonly problem: string | undefined;
   /** Claims the task at the first change of its form. */
   readonly onEdit: () => void;
-  readonly submit: (collect: () => Promise<object>) => Promise<void>;
+  readonly submit: (collect: () => Promise<FormSubmission>) => Promise<void>;
 }
 
 /** @param claimsFirst false for somebody who may complete the task, but may not take it */
@@ -68,7 +69,7 @@ export function useCompletion(
     setProblem(text === texts.problems.taken && latest.current.task.assignee !== null ? undefined : text);
   };
 
-  const submit = async (collect: () => Promise<object>) => {
+  const submit = async (collect: () => Promise<FormSubmission>) => {
     if (isSending.current) return;
     isSending.current = true;
     setPhase('sending');
@@ -76,11 +77,11 @@ export function useCompletion(
     setProblem(undefined);
     let isSent = false;
     try {
-      const variables = await collect();
+      const submission = await collect();
       const isMine = (await claimed.current) ?? latest.current.task.assignee === username;
       if (!isMine && claimsFirst) await claim(task, username);
       isSent = true;
-      await complete(task, variables);
+      await complete(task, submission);
       latest.current.onCompleted();
     } catch (error) {
       const isUndecided =

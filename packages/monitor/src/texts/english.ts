@@ -80,12 +80,14 @@ export const ENGLISH = {
     blocked: (hosts: string) =>
       `Content from ${hosts} is not shown, because this server does not allow it. You can still fill in the form.`,
     masked: 'The present value is hidden. It stays unless you enter a new one.',
+    maskedPart: 'The present value is hidden, and stays as it is.',
+    notShown: 'This field cannot show the present value, which stays unless you change the field.',
+    needsMasked:
+      'A rule of this field needs a hidden value, so the form cannot be submitted. Tell the person who looks after this process.',
     invalid: 'Check the marked fields.',
     hasPlaceholder: 'An entry contains “(hidden)”, which stands for a masked value and cannot be saved.',
     outdated:
       'The data of this task has changed since you opened it. Reload the page and check your entries.',
-    recomputed:
-      'Entries in hidden fields were discarded, which has changed other fields. Check the form and try again.',
     notOpen: 'The form has not opened, so nothing was sent.',
     notUploaded: (name: string, reason: string) => `${name} was not uploaded. ${reason}`,
     invalidExpression: 'An expression of this form is not valid, so the form may not work as intended.',

@@ -81,13 +81,16 @@ export const GERMAN: Texts = {
     blocked: (hosts) =>
       `Inhalte von ${hosts} werden nicht angezeigt, weil dieser Server sie nicht erlaubt. Sie können das Formular trotzdem ausfüllen.`,
     masked: 'Der bisherige Wert ist verborgen. Er bleibt, wenn Sie keinen neuen eingeben.',
+    maskedPart: 'Der bisherige Wert ist verborgen und bleibt erhalten.',
+    notShown:
+      'Dieses Feld kann den bisherigen Wert nicht anzeigen. Er bleibt erhalten, solange Sie das Feld nicht ändern.',
+    needsMasked:
+      'Eine Regel dieses Feldes braucht einen verborgenen Wert, deshalb kann das Formular nicht gesendet werden. Wenden Sie sich an die Person, die diesen Prozess betreut.',
     invalid: 'Prüfen Sie die markierten Felder.',
     hasPlaceholder:
       'Eine Eingabe enthält „(hidden)“. Das steht für einen verborgenen Wert und kann nicht gespeichert werden.',
     outdated:
       'Die Daten dieser Aufgabe haben sich inzwischen geändert. Laden Sie die Seite neu und prüfen Sie Ihre Eingaben.',
-    recomputed:
-      'Eingaben in ausgeblendeten Feldern wurden verworfen. Dadurch haben sich andere Felder geändert. Prüfen Sie das Formular und versuchen Sie es erneut.',
     notOpen: 'Das Formular ist nicht geöffnet, deshalb wurde nichts gesendet.',
     notUploaded: (name, reason) => `${name} wurde nicht hochgeladen. ${reason}`,
     invalidExpression:

@@ -5,6 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_1_2 } from '../schema/since.js';
 
 export const USER_TASK_PRIORITY = { min: 0, default: 50, max: 100 } as const;
 
@@ -54,6 +55,9 @@ export const userTask = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** Those of the process instance. */
   tags: field.identifiers(),
+  /** In COMPLETE: the masked values that a form keeps, by JSON Pointers, and the names that are masked for the sender (ADR 300). */
+  keptValues: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_2),
+  maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_2),
 }));
 export type UserTaskValue = Infer<typeof userTask>;
 

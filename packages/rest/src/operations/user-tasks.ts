@@ -93,10 +93,11 @@ export const USER_TASK_OPERATIONS = [
     permission: completeUserTask.permission,
     body: optionalJsonBody(userTaskCompletionRequest),
     response: NO_CONTENT,
-    handle: async ({ path: { userTaskKey }, body: { variables, action } }, call) => {
+    handle: async ({ path: { userTaskKey }, body: { variables, action, keptValues } }, call) => {
       await call.send(completeUserTask, {
         userTaskKey: givenKey(userTaskKey),
         variables: variables ?? '',
+        keptValues,
         action,
       });
       return undefined;

@@ -13,6 +13,7 @@ import {
 } from '@grevy/protocol';
 import { senderOf, type ActorOption } from '../actor.js';
 import { documentOf, requestOf } from '../partition/command-requests.js';
+import type { SubmittedForms } from './submitted-forms.js';
 import { openUserTasks, type TestUserTask } from './test-user-task.js';
 
 /** An attribute that is left out stays as it is; an empty string or list clears it. */
@@ -32,6 +33,7 @@ export class UserTasks {
   /** @internal */
   constructor(
     private readonly states: readonly EngineState[],
+    private readonly forms: SubmittedForms,
     private readonly write: <V extends ValueType>(request: CommandRequest<V>) => Promise<void>,
   ) {}
 
@@ -81,6 +83,20 @@ export class UserTasks {
     options: string | UserTaskOptions = {},
   ): Promise<void> {
     return this.#send('COMPLETE', task, { variables: documentOf(variables) }, options);
+  }
+
+  /**
+   * Fills in the task's form as a person would, and completes the task with what the form sends, including defaults and
+   * computed fields.
+   * @param entries in the shape of the variables; a field that is left out stays untouched
+   * @throws Error that names the fields which are invalid, hidden or read-only
+   */
+  async submitForm(
+    task: UserTaskId | TestUserTask,
+    entries: AnyVariables = {},
+    options: UserTaskOptions = {},
+  ): Promise<void> {
+    await this.#send('COMPLETE', task, { variables: this.forms.ofTask(this.#keyOf(task), entries) }, options);
   }
 
   /** Unlike `client.setVariables`, this resolves while the job of an `updating` listener still waits. */

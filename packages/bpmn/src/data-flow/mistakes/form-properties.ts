@@ -1,12 +1,12 @@
 /** Finds properties of a form that are misspelt, misplaced or lack their `=`. form-js ignores them without a word. */
-import { CONDITIONS } from '../../forms/form-expressions.js';
 import {
+  CONDITIONS,
   FORM_FIELD_TYPES,
   optionsOf,
   propertiesOf,
   propertyOf,
   type FormField,
-} from '../../forms/form-fields.js';
+} from '@grevy/forms';
 import type { FormVariables } from '../form-variables.js';
 import type { Mistake } from './mistake.js';
 import { similarNames } from './similar-names.js';
@@ -57,11 +57,14 @@ const ENUMERATIONS = Object.entries({
 const ONLY_EXPRESSIONS = [...CONDITIONS, 'expression', 'valuesExpression', 'columnsExpression', 'dataSource'];
 const LIMITS = ['validate.min', 'validate.max', 'validate.minLength', 'validate.maxLength'];
 
-export function* formPropertyMistakes({ properties, fields, place }: FormVariables): Generator<Mistake> {
+export function* formPropertyMistakes(form: FormVariables): Generator<Mistake> {
+  const { properties, fields, place } = form;
   for (const problem of unknownProperties(properties, OF_FORM, '')) yield { ...problem, place };
   for (const field of fields) {
     if (!FORM_FIELD_TYPES.has(field.type)) continue;
     for (const problem of problemsOf(field)) yield { ...problem, place: { ...place, field } };
+    for (const message of form.dialectDifferencesOf(field))
+      yield { kind: 'form-dialect', message, place: { ...place, field } };
   }
 }
 

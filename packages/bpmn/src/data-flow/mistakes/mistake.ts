@@ -10,7 +10,8 @@ export interface Mistake {
     | 'unreachable'
     | 'uncaught-event'
     | 'missing-equals-sign'
-    | 'form-property';
+    | 'form-property'
+    | 'form-dialect';
   readonly place: Place;
   readonly message: string;
   /** Workers and clients can write any variable and activate any element, so most mistakes are only suspected. */

@@ -40,7 +40,7 @@ export const completeJob = guarded<'JOB', Completed>({
     isUserTask(subject) ? toChangeUserTask('COMPLETE', subject, granted) : toUpdateInstance(subject),
   // Neither role has the permission to complete a job, so the subject is a user task.
   checkForTaskList: (processing, subject, { value }, granted) =>
-    isUserTask(subject) ? completionRejection(processing, subject, value.variables, granted) : undefined,
+    isUserTask(subject) ? completionRejection(processing, subject, value, granted) : undefined,
   process(processing, subject, { value }) {
     if (isUserTask(subject) && value.businessId !== '')
       processing.rejectAndRespond('INVALID_ARGUMENT', NO_ID_WITH_USER_TASK);

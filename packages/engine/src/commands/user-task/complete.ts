@@ -1,9 +1,11 @@
 /** USER_TASK COMPLETE: somebody has done the task (spec 31 §4). It needs no assignee. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
-import { VALUE_TYPES, type UserTaskValue } from '@grevy/protocol';
+import { type JsonDocument, VALUE_TYPES, type UserTaskValue } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
 import { type CheckedCommand, guarded } from '../../permissions/guarded.js';
 import { completionRejection } from '../../permissions/task-list-commands.js';
+import { variablesOfCompletion } from '../../permissions/task-list-variables.js';
 import { toChangeUserTask } from '../../permissions/user-task-permissions.js';
 import { completeCheckedJob } from '../job/complete.js';
 import type { KeyedJob } from '../job/job-precondition.js';
@@ -13,11 +15,14 @@ export const completeUserTask = guarded<'USER_TASK', UserTaskValue>({
   find: (processing, { key }) => findUserTask(processing, key, 'complete'),
   needs: (task, _command, granted) => toChangeUserTask('COMPLETE', task, granted),
   checkForTaskList: (processing, task, { value }, granted) =>
-    completionRejection(processing, task, value.variables, granted),
+    completionRejection(processing, task, value, granted),
   process(processing, task, command) {
+    const variables = variablesOfCompletion(processing, task, command.value);
+    if (variables instanceof Rejection) return processing.rejectWith(variables);
     const job = processing.state.jobs.get(task.userTaskKey);
-    if (job !== undefined) completeJobOfTask(processing, command, task, { ...job, key: task.userTaskKey });
-    else completeNativeUserTask(processing, task, command.value.variables, command.value.action);
+    if (job !== undefined)
+      completeJobOfTask(processing, command, task, { ...job, key: task.userTaskKey }, variables);
+    else completeNativeUserTask(processing, task, variables, command.value.action);
   },
 });
 
@@ -27,13 +32,11 @@ function completeJobOfTask(
   command: CheckedCommand<'USER_TASK'>,
   task: UserTaskValue,
   job: KeyedJob,
+  variables: JsonDocument,
 ): void {
   const { authorizedTenants, operationReference, sender } = command;
   const { key } = job;
-  const value = VALUE_TYPES.JOB.value.create({
-    type: USER_TASK_JOB_TYPE,
-    variables: command.value.variables,
-  });
+  const value = VALUE_TYPES.JOB.value.create({ type: USER_TASK_JOB_TYPE, variables });
   const [outcome] = processing.processNested(
     { valueType: 'JOB', intent: 'COMPLETE', key, value },
     { authorizedTenants, operationReference, sender },

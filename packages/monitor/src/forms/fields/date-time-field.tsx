@@ -1,5 +1,5 @@
 /** The field for a date, a time or both. That of form-js turns 31 February into 3 March, rounds times and clears the rest. */
-import { Datetime, Label, sanitizeDateTimePickerValue } from '@bpmn-io/form-js-viewer';
+import { Datetime, Label } from '@bpmn-io/form-js-viewer';
 import { useRef } from 'preact/hooks';
 import { texts } from '../../texts/texts.js';
 import {
@@ -13,7 +13,6 @@ import {
   readDateTime,
   timeText,
 } from '../date-entry.js';
-import { isInvalidEntry } from '../form-values.js';
 import { FieldFrame, type FieldProps, stateOf, useEntry } from './field.js';
 
 interface DateTimeSettings extends Omit<DateRules, 'format'> {
@@ -94,11 +93,7 @@ export function DateTimeField(props: FieldProps<DateTimeSettings>) {
   );
 }
 
-DateTimeField.config = {
-  ...Datetime.config,
-  sanitizeValue: (field: { value: unknown }): unknown =>
-    isInvalidEntry(field.value) ? field.value : sanitizeDateTimePickerValue(field),
-};
+DateTimeField.config = Datetime.config;
 
 interface CalendarProps {
   readonly text: string;

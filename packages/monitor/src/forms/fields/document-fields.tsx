@@ -29,10 +29,7 @@ const Scope = LocalExpressionContext.Provider;
 
 export function DocumentsField(props: PreviewProps) {
   const { field, domId } = props;
-  const source: unknown = useExpressionEvaluation(field.dataSource ?? '');
-  // If the form has a file picker for the same variable, the value is the key of that picker's files.
-  const picked = useFiles(source).filter(isUploaded).map(expectedReferenceOf);
-  const documents = [...listOf(source), ...picked];
+  const documents = listOf(useExpressionEvaluation(field.dataSource ?? ''));
   if (documents.length === 0) return <DocumentPreview {...props} />;
   return (
     <div class="fjs-form-field" role="group" aria-labelledby={`${domId}-label`}>

@@ -24,11 +24,8 @@ export interface FieldProps<Settings> {
   readonly onBlur: () => void;
 }
 
-/** The validator's error for an invalid entry. The field shows the entry's own message, which moves with its row. */
-export const INVALID_ENTRY = 'invalid entry';
-
 export function errorsOf({ value, errors }: Pick<FieldProps<object>, 'value' | 'errors'>): readonly string[] {
-  return isInvalidEntry(value) ? [value.problem] : errors.filter((error) => error !== INVALID_ENTRY);
+  return isInvalidEntry(value) ? [value.problem] : errors;
 }
 
 interface Notation {

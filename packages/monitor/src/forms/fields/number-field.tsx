@@ -2,7 +2,7 @@
 import { Label, Numberfield, useSingleLineTemplateEvaluation } from '@bpmn-io/form-js-viewer';
 import { texts } from '../../texts/texts.js';
 import { evaluate } from '../form-feel.js';
-import { isInvalidEntry, isLongNumber, losesDigits } from '../form-values.js';
+import { isInvalidEntry } from '../form-values.js';
 import {
   decimalOf,
   localNumberText,
@@ -82,15 +82,7 @@ export function NumberField(props: FieldProps<NumberSettings>) {
   );
 }
 
-NumberField.config = {
-  ...Numberfield.config,
-  /** Called for the values of variables and drafts, which form-js would round. */
-  sanitizeValue({ value, formField }: { value: unknown; formField: NumberSettings }): unknown {
-    if (isLongNumber(value)) return formField.serializeToString === true ? value.__digits : value;
-    if (isInvalidEntry(value) || (typeof value === 'string' && losesDigits(value))) return value;
-    return Numberfield.config.sanitizeValue({ value, formField });
-  },
-};
+NumberField.config = Numberfield.config;
 
 function useAdornment(template: string | undefined): string {
   const text: unknown = useSingleLineTemplateEvaluation(template ?? '', { debug: true });

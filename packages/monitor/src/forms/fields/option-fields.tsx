@@ -10,7 +10,7 @@ type OptionProps = FieldProps<{ readonly searchable?: boolean }>;
 
 interface OptionField {
   (props: OptionProps): ComponentChild;
-  readonly config: { sanitizeValue(field: { value: unknown }): unknown };
+  readonly config: object;
 }
 
 export const SelectField = reportingTypedText(Select);
@@ -53,10 +53,6 @@ function reportingTypedText(Options: OptionField): OptionField {
       </div>
     );
   }
-  Field.config = {
-    ...Options.config,
-    sanitizeValue: (field: { value: unknown }) =>
-      isInvalidEntry(field.value) ? field.value : Options.config.sanitizeValue(field),
-  };
+  Field.config = Options.config;
   return Field;
 }

@@ -1,7 +1,16 @@
 /** Sample variables for a form: valid values for its fields, and values for all that its texts and expressions read. */
-import { fieldsOfForm, optionsOf, parseForm, propertiesOf, propertyOf, type FormField } from '@grevy/bpmn';
 import type { JsonObject, JsonValue } from '@grevy/client';
-import { compile, fromJson, type FeelRuntime } from '@grevy/feel';
+import { fromJson, type FeelRuntime } from '@grevy/feel';
+import { compileFormExpression } from '@grevy/feel/forms';
+import {
+  fieldsOfForm,
+  hasRows,
+  optionsOf,
+  parseForm,
+  propertiesOf,
+  propertyOf,
+  type FormField,
+} from '@grevy/forms';
 import { Domain } from './domain.js';
 import { ExpressionReader } from './expression-reader.js';
 import { sampleOf, sampleText } from './sample.js';
@@ -21,7 +30,7 @@ export function sampleOfForm(json: string, runtime: FeelRuntime): JsonObject {
   const reader = new FormReader();
   for (const field of fields) reader.read(field);
   const conditions = fields.flatMap((field) => {
-    const compiled = compile(expressionOf(field, 'conditional.hide') ?? 'false');
+    const compiled = compileFormExpression(expressionOf(field, 'conditional.hide') ?? 'false');
     return compiled.ok ? [compiled.expression] : [];
   });
   const score = (sample: JsonObject): number => {
@@ -48,7 +57,7 @@ class FormReader {
     const scope = this.#scopes.get(field.parent) ?? this.variables;
     const domain = field.binding.reduce((outer, name) => outer.field(name), scope);
     const isBound = field.binding.length > 0;
-    const isList = field.type === 'dynamiclist' && isBound && propertyOf(field, 'isRepeating') === true;
+    const isList = hasRows(field);
     this.#scopes.set(field, isList ? domain.item : domain);
     if (field.type === 'group' || field.type === 'dynamiclist') {
       if (isBound && !isList) domain.declare('object');

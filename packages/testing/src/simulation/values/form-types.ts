@@ -1,5 +1,5 @@
 /** Takes the types of variables from the forms that set them. */
-import { optionsOf, propertyOf, type FormField } from '@grevy/bpmn';
+import { hasRows, optionsOf, propertyOf, type FormField } from '@grevy/forms';
 import type { Domain } from './domain.js';
 
 /** @param fields those of one form, in document order */
@@ -9,7 +9,7 @@ export function declareFormTypes(variables: Domain, fields: readonly FormField[]
     const scope = scopes.get(field.parent) ?? variables;
     const domain = field.binding.reduce((outer, name) => outer.field(name), scope);
     if (field.binding.length > 0) declareField(domain, field);
-    scopes.set(field, field.type === 'dynamiclist' && field.binding.length > 0 ? domain.item : domain);
+    scopes.set(field, hasRows(field) ? domain.item : domain);
   }
 }
 

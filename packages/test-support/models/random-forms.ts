@@ -1,6 +1,6 @@
 // Random forms, with variables and with the actions of a person.
 import fc from 'fast-check';
-import { computed, field, group, hiddenIf, list } from '@grevy/test-support/models/form-rules';
+import { computed, field, group, hiddenIf, list } from './form-rules.js';
 
 export const randomActions = fc.array(fc.tuple(fc.noBias(fc.nat(999)), fc.noBias(fc.nat(999))), {
   maxLength: 12,
@@ -8,7 +8,21 @@ export const randomActions = fc.array(fc.tuple(fc.noBias(fc.nat(999)), fc.noBias
 });
 
 const OPTIONS = [{ values: ['a', { label: 'B', value: 'b' }] }, { valuesKey: 'options' }];
-const VALUES = [undefined, undefined, null, true, 1, 2.5, '2', 'a', 'b', ['a', 'c'], '2026-01-31', { k: 1 }];
+const VALUES = [
+  undefined,
+  undefined,
+  null,
+  true,
+  1,
+  2.5,
+  '2',
+  'a',
+  'b',
+  ['a', 'c'],
+  '2026-01-31',
+  '2026-01-31T08:15:07.5+01:00[Europe/Berlin]',
+  { k: 1 },
+];
 
 export const randomForm = fc.infiniteStream(fc.noBias(fc.nat())).map((numbers) => {
   const pick = (...items) => items[numbers.next().value % items.length];
@@ -34,7 +48,11 @@ export const randomForm = fc.infiniteStream(fc.noBias(fc.nat())).map((numbers) =
       const kind = depth < 2 ? pick('field', 'field', 'field', 'field', 'group', 'list') : 'field';
       if (kind === 'group') {
         const inner = scope(names, `${prefix}${key}.`, depth + 1);
-        return [key, group({ path: key, ...more }, ...inner.components), () => pick(undefined, inner.data())];
+        return [
+          key,
+          group({ path: key, ...more }, ...inner.components),
+          () => pick(undefined, inner.data(), inner.data(), pick(null, 'a', [1])),
+        ];
       }
       if (kind === 'list') {
         const inner = scope(
@@ -44,7 +62,12 @@ export const randomForm = fc.infiniteStream(fc.noBias(fc.nat())).map((numbers) =
         );
         names.push(`count(${prefix}${key})`);
         const rows = () =>
-          pick(undefined, [], [inner.data(), inner.data()], [inner.data(), inner.data(), inner.data()]);
+          pick(
+            undefined,
+            pick([], [], null, 'a', ['a', null]),
+            [inner.data(), inner.data()],
+            [inner.data(), inner.data(), inner.data()],
+          );
         return [
           key,
           list({ path: key, allowAddRemove: pick(true, true, false), ...more }, ...inner.components),
@@ -62,7 +85,9 @@ export const randomForm = fc.infiniteStream(fc.noBias(fc.nat())).map((numbers) =
         }),
         field('checkbox', key, { defaultValue: pick(undefined, true), ...rules({}) }),
         field(pick('radio', 'select', 'checklist', 'taglist'), key, { ...pick(...OPTIONS), ...rules({}) }),
-        field('radio', key, { valuesExpression: `=if ${name()} = "a" then ["a"] else ["b", 1]` }),
+        field(pick('radio', 'checklist'), key, {
+          valuesExpression: `=if ${name()} = "a" then ["a"] else ["b", 1]`,
+        }),
         field('datetime', key, {
           subtype: pick('date', 'time', 'datetime'),
           timeSerializingFormat: pick('utc_offset', 'utc_normalized'),
@@ -86,3 +111,38 @@ export const randomForm = fc.infiniteStream(fc.noBias(fc.nat())).map((numbers) =
   const { components, data } = scope(['limit'], '', 0);
   return { components, variables: { ...data(), limit: pick(1, 3), options: ['a', 'b', 1] } };
 });
+
+/** The variables as the pages get them. */
+export const withMasks = (variables, names) =>
+  JSON.parse(
+    JSON.stringify(variables, (name, value) =>
+      value !== undefined && names.includes(name) ? '(hidden)' : value,
+    ),
+  );
+
+export const componentsIn = (components = []) =>
+  components.flatMap((each) => [each, ...componentsIn(each.components)]);
+
+/**
+ * The names of the existing values that differ afterwards, although the form does not compute them. Null gives way only to an
+ * answer: the "no" of a checkbox, or an object or a row with such a "no", a default or a computed field.
+ */
+export function lostValues({ components, variables }, sent) {
+  const byName = new Map(componentsIn(components).map((each) => [each.key ?? each.path, each]));
+  const compare = (name, before, after) => {
+    const { type, components: inner } = byName.get(name) ?? {};
+    const has = (test) => componentsIn(inner).some(test);
+    if (before === undefined || type === 'expression' || JSON.stringify(before) === JSON.stringify(after))
+      return [];
+    const kinds = [before, after].map((value) => Object.prototype.toString.call(value));
+    if (inner !== undefined && kinds[0] === kinds[1] && before.length === after.length)
+      return Object.keys(before).flatMap((key) =>
+        compare(Array.isArray(before) ? name : key, before[key], after[key]),
+      );
+    const isAnswer =
+      (type === 'checkbox' && after === false) ||
+      has((each) => each.type === 'checkbox' || each.defaultValue);
+    return (before === null && isAnswer) || has((each) => each.type === 'expression') ? [] : [name];
+  };
+  return Object.keys(sent).flatMap((name) => compare(name, variables[name], sent[name]));
+}

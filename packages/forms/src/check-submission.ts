@@ -1,12 +1,12 @@
 /** Holds the variables of a start or a completion to its form: only what a person can submit in the page passes (ADR 139). */
-import { type FeelRuntime, LimitExceeded } from '@grevy/feel';
-import type { JsonDocument, JsonText } from '@grevy/protocol';
-import { MAX_VIOLATION_PATH_CHARACTERS } from '../limits.js';
+import { type FeelRuntime, type FeelValue, LimitExceeded } from '@grevy/feel';
 import { FormBudget } from './form-budget.js';
 import { FormFeel, memoized } from './form-feel.js';
+import { pathOfPointer, PLACEHOLDER, readValue, readVariable, writeValue } from './form-json.js';
 import { layoutOf } from './form-layout.js';
 import { Scope } from './form-state.js';
-import { childOf, LazyContext, Masked, namesOf, PLACEHOLDER, readValue, type Value } from './form-values.js';
+import { childOf, LazyContext, Masked, MaskedPart, namesOf, type Value } from './form-values.js';
+import { MAX_VIOLATION_PATH_CHARACTERS } from './limits.js';
 import { OpenedForm } from './opened-form.js';
 import { SubmittedForm, type Violation } from './submitted-form.js';
 
@@ -16,8 +16,11 @@ export interface Submission {
   /** The JSON text of the form. */
   readonly form: string;
   /** The variables that the form is opened with: those that the task sees, and none for a start form. */
-  readonly shown: (name: string) => JsonText | undefined;
-  readonly submitted: JsonDocument;
+  readonly shown: (name: string) => string | undefined;
+  /** A JSON object without white space. */
+  readonly submitted: string;
+  /** A JSON object. For the JSON Pointer to each placeholder in `submitted`, it has the pointer to a masked value in `shown`. */
+  readonly keptValues?: string;
   readonly runtime: FeelRuntime;
   /** Whether the pages get a placeholder for a variable or property of this name. By default, nothing is masked. */
   readonly isMasked?: (name: string) => boolean;
@@ -25,8 +28,6 @@ export interface Submission {
 
 /** The browser's time zone is not known. One of these has the same date. */
 const ZONES = ['UTC', '-12:00', '+14:00'];
-
-const PLACEHOLDER_JSON = JSON.stringify(PLACEHOLDER);
 
 /** @returns no violation if the submission is accepted */
 export function checkSubmission(submission: Submission): readonly Violation[] {
@@ -46,25 +47,26 @@ function violationsOf({
   form,
   shown,
   submitted,
+  keptValues = '{}',
   runtime,
   isMasked = () => false,
 }: Submission): readonly Violation[] {
   const budget = new FormBudget(runtime.budget?.onSpent);
   const layout = layoutOf(form, budget);
   if (layout === undefined) return [{ field: '', message: 'the form is invalid' }];
-  let duplicate: string | undefined;
-  const sent = readValue(submitted, budget, { onDuplicate: (name) => (duplicate ??= name) });
-  if (duplicate !== undefined) return [{ field: duplicate, message: 'occurs twice' }];
-  if (submitted.includes(PLACEHOLDER_JSON))
-    return [{ field: '', message: `they have the placeholder ${PLACEHOLDER_JSON}` }];
-
-  const before = memoized((name: string): Value => {
-    const json = shown(name);
-    if (json === undefined) return undefined;
-    return isMasked(name) || json === PLACEHOLDER_JSON
-      ? new Masked(null)
-      : withMaskedParts(json, isMasked, budget);
+  const before = memoized((name: string) => readVariable(name, shown(name), budget, { isMasked }));
+  const keptValueAt = keptValuesIn(before, keptValues, budget);
+  let malformed: Violation | undefined;
+  const sent = readValue(submitted, budget, {
+    onDuplicate: (name) => (malformed ??= { field: name, message: 'occurs twice' }),
+    onPlaceholder: (pointer) => {
+      const kept = keptValueAt(pointer);
+      if (!(kept instanceof Masked) || kept instanceof MaskedPart)
+        malformed ??= { field: '', message: `they have the placeholder "${PLACEHOLDER}"` };
+      return kept;
+    },
   });
+  if (malformed !== undefined) return [malformed];
   const after = (name: string): Value =>
     childOf(sent, name) === undefined ? before(name) : childOf(sent, name);
   let first: readonly Violation[] | undefined;
@@ -81,15 +83,33 @@ function violationsOf({
   return first ?? [];
 }
 
-function withMaskedParts(json: JsonText, isMaskedName: (name: string) => boolean, budget: FormBudget): Value {
-  let hasMaskedPart = json.includes(PLACEHOLDER_JSON);
-  const isMasked = (name: string): boolean => {
-    const result = isMaskedName(name);
-    hasMaskedPart ||= result;
-    return result;
+/** The variables of an accepted submission, with the masked values in place of their placeholders. */
+export function withKeptValues({
+  shown,
+  submitted,
+  keptValues = '{}',
+}: Pick<Submission, 'shown' | 'submitted' | 'keptValues'>): string {
+  const budget = new FormBudget();
+  const options = { keepsNumberTexts: true };
+  const before = memoized((name: string) => readVariable(name, shown(name), budget, options));
+  return writeValue(
+    readValue(submitted, budget, { ...options, onPlaceholder: keptValuesIn(before, keptValues, budget) }),
+  );
+}
+
+/** @returns the value that the placeholder at a JSON Pointer stands for, or null */
+function keptValuesIn(
+  variables: (name: string) => Value,
+  keptValues: string,
+  budget: FormBudget,
+): (pointer: string) => FeelValue {
+  const sources = readValue(keptValues, budget);
+  return (pointer) => {
+    budget.spend('character', pointer.length);
+    const source = childOf(sources, pointer);
+    const [name, ...path] = typeof source === 'string' ? pathOfPointer(source) : [];
+    return name === undefined ? null : (path.reduce(childOf, variables(name)) ?? null);
   };
-  const value = readValue(json, budget, { isMasked });
-  return hasMaskedPart ? new Masked(value) : value;
 }
 
 /** The reason of the INVALID_ARGUMENT rejection. The task list recognizes this text, and reads the fields from it. */

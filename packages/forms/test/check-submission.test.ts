@@ -1,25 +1,11 @@
 // What a caller can send instead of using the page. e2e/pages/form-check.test.ts compares the check with the page itself.
 import { describe, expect, it } from 'vitest';
-import { documentEntries, parseDocument } from '@grevy/protocol';
 import { computed, field, FORM_RULES, group, hiddenIf, list } from '@grevy/test-support/models/form-rules';
-import { checkSubmission } from '../src/forms/check-submission.js';
+import { task } from './task.js';
 
-const documentOf = (value) =>
-  parseDocument(typeof value === 'string' ? value : JSON.stringify(value)).document;
-
-/** Gives the violations of a submission as one text. Variables named `secret` are masked. */
-const opened =
-  (components, variables = {}) =>
-  (submitted) =>
-    checkSubmission({
-      form: JSON.stringify({ components }),
-      shown: (name) => new Map(documentEntries(documentOf(variables))).get(name),
-      submitted: documentOf(submitted),
-      runtime: { nowMs: Date.parse('2026-06-15T23:00:00Z'), zone: 'UTC', random: () => 0 },
-      isMasked: (name) => name === 'secret',
-    })
-      .map((violation) => `${violation.field} ${violation.message}`.trim())
-      .join('; ');
+/** Variables named `secret` are masked. */
+const opened = (components, variables) => (submitted) =>
+  task(components, variables, ['secret']).check(submitted);
 
 const REQUIRED = { validate: { required: true } };
 const OPTIONS = { values: [{ label: 'A', value: 'a' }, 'b'] };
@@ -87,7 +73,7 @@ describe('the check of a submission', () => {
   it('keeps the siblings of a nested field, to the last digit', () => {
     const check = opened(
       [group({ path: 'bank' }, field('textfield', 'iban'))],
-      '{"bank":{"id":9007199254740993,"iban":"a"}}',
+      new Map([['bank', '{"id":9007199254740993,"iban":"a"}']]),
     );
     expect(check('{"bank":{"iban":"b","id":9007199254740993}}')).toBe('');
     expect(check('{"bank":{"iban":"b","id":9007199254740992}}')).toBe('bank.id is not a field of the form');
@@ -137,20 +123,16 @@ describe('the check of a submission', () => {
   });
 
   it('lets a masked variable be left out or replaced, and confirms no guess', () => {
-    const check = opened([field('textfield', 'secret', REQUIRED), computed('copy', '=secret')], {
-      secret: 'a',
-    });
-    expect([{}, { secret: 'b' }, { secret: '' }, { copy: 'a' }].map(check)).toEqual([
-      '',
-      '',
-      'secret is required',
-      'copy is read-only',
-    ]);
+    const check = opened([field('textfield', 'secret', REQUIRED)], { secret: 'a' });
+    expect([{}, { secret: 'b' }, { secret: '' }].map(check)).toEqual(['', '', 'secret is required']);
+    expect(
+      [{}, { copy: 'a' }, { copy: 'b' }].map(opened([computed('copy', '=secret')], { secret: 'a' })),
+    ).toEqual(Array(3).fill('copy has a rule that needs a masked value'));
     expect(opened([field('number', 'secret', { readonly: true })], { secret: 1 })({ secret: 1 })).toBe(
       'secret is read-only',
     );
     expect(opened([field('number', 'secret.a')], { secret: { a: 1 } })({ secret: {} })).toBe(
-      'secret is read-only',
+      'secret is read-only; secret.a is missing',
     );
   });
 
@@ -158,9 +140,28 @@ describe('the check of a submission', () => {
     const check = opened([field('number', 'card.n'), computed('copy', '=card.n')], {
       card: { n: 1, secret: 7 },
     });
-    expect(check({})).toBe('');
-    expect(check({ card: { n: 1, secret: 7 } })).toBe('card is read-only');
+    expect(check({ copy: 1 })).toBe('');
+    expect(check({ copy: 1, card: { n: 1, secret: 7 } })).toBe('card.secret is not a field of the form');
     expect(check({ card: { n: 1, secret: '(hidden)' } })).toBe('they have the placeholder "(hidden)"');
+  });
+
+  it('lets no masked value be moved, repeated or dropped', () => {
+    const rows = [1, 2].map((id) => ({ id, secret: `s${id}` }));
+    const { check } = task([list({}, field('textfield', 't'))], { rows, other: 'a' }, ['secret']);
+    const [secret, first, second] = ['(hidden)', '/rows/0/secret', '/rows/1/secret'];
+    expect(check({ rows: [{ id: 2, secret }] }, { [first]: second })).toBe('');
+    expect(check({ rows: [{ id: 2, secret }] }, { [first]: first })).toContain('is not a field');
+    expect(check({ rows: [{ id: 2 }] })).toContain('is not a field');
+    expect(check({ rows: [{ id: 1, secret }, { secret }] }, { [first]: first, [second]: first })).toContain(
+      'is not a field',
+    );
+    expect(check({ rows: [{ t: secret }] }, { '/rows/0/t': first })).toBe('rows.0.t is not a string');
+    expect(check({ rows: [{ t: secret }] }, { '/rows/0/t': '/other' })).toContain('placeholder');
+  });
+
+  it('counts trailing spaces, unless the variable had them', () => {
+    const check = opened([field('textfield', 'x', { validate: { maxLength: 80 } })], { x: 'a'.padEnd(90) });
+    expect([90, 500_000].map((length) => check({ x: 'a'.padEnd(length) }))).toEqual(['', 'x is too long']);
   });
 
   it('accepts 2,000 rows with rules and a total', () => {

@@ -1,6 +1,6 @@
-/** The one budget from which the check of a submission pays for values, fields, expressions and patterns. */
+/** The one budget from which a form pays for values, fields, expressions and patterns. */
 import { type Budget, LimitExceeded } from '@grevy/feel';
-import { FORM_CHECK_STEPS } from '../limits.js';
+import { FORM_CHECK_STEPS } from './limits.js';
 
 export class FormBudget implements Budget {
   steps: number = FORM_CHECK_STEPS.total;
@@ -10,6 +10,6 @@ export class FormBudget implements Budget {
   /** @throws LimitExceeded when the budget is spent */
   spend(work: Exclude<keyof typeof FORM_CHECK_STEPS, 'total'>, count = 1): void {
     this.steps -= Math.ceil(FORM_CHECK_STEPS[work] * count);
-    if (this.steps < 0) throw new LimitExceeded('The check of the form takes too many steps');
+    if (this.steps < 0) throw new LimitExceeded('The form takes too many steps');
   }
 }

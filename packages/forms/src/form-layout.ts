@@ -1,6 +1,6 @@
 /** Where the fields of a form have their values. */
-import { fieldsOfForm, type FormField, parseForm } from '@grevy/bpmn';
-import { MAX_FORM_DEPTH } from '../limits.js';
+import { fieldsOfForm, type FormField, hasRows, parseForm } from './form-fields.js';
+import { MAX_FORM_DEPTH } from './limits.js';
 import { FIELD_TYPES, type FieldType } from './field-types.js';
 import type { FormBudget } from './form-budget.js';
 
@@ -26,21 +26,26 @@ export interface Layout {
   readonly tree: Branch;
 }
 
+export interface FormLayout extends Layout {
+  /** All components in document order, including those without a value. */
+  readonly fields: readonly FormField[];
+}
+
 interface Place extends Pick<Binding, 'path' | 'chain'> {
   readonly layout: Layout;
   readonly depth: number;
 }
 
 /** Undefined if the form is no JSON, is nested too deeply, or binds a value twice. */
-export function layoutOf(json: string, budget: FormBudget): Layout | undefined {
+export function layoutOf(json: string, budget: FormBudget): FormLayout | undefined {
   budget.spend('character', json.length);
   const form = parseForm(json);
   if (form === undefined) return undefined;
-  const root: Layout = { bindings: [], tree: new Map() };
+  const root: FormLayout = { bindings: [], tree: new Map(), fields: [...fieldsOfForm(form)] };
   const places = new Map<FormField | undefined, Place>([
     [undefined, { layout: root, path: [], chain: [], depth: 0 }],
   ]);
-  for (const field of fieldsOfForm(form)) {
+  for (const field of root.fields) {
     const outer = places.get(field.parent);
     if (outer === undefined) continue;
     const depth = outer.depth + Math.max(1, field.binding.length);
@@ -49,7 +54,7 @@ export function layoutOf(json: string, budget: FormBudget): Layout | undefined {
     const path = [...outer.path, ...field.binding];
     const chain = [...outer.chain, field];
     const type = FIELD_TYPES.get(field.type);
-    const isList = field.type === 'dynamiclist' && field.properties['isRepeating'] !== false;
+    const isList = hasRows(field);
     if (type === undefined && !isList) places.set(field, { layout: outer.layout, path, chain, depth });
     else if (field.binding.length > 0) {
       const row: Layout | undefined = isList ? { bindings: [], tree: new Map() } : undefined;

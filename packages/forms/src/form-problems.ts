@@ -1,6 +1,7 @@
 /** Finds what keeps a task list from showing a form. The engine stores a form without reading its fields. */
-import { actorCalls, readExpression, readUnaryTests } from '@grevy/feel/syntax';
-import { BPMN_LIMITS } from '../limits.js';
+import { readFormExpression, readFormUnaryTests } from '@grevy/feel/forms';
+import { actorCalls } from '@grevy/feel/syntax';
+import { MAX_CHECKED_FORM_CHARACTERS } from './limits.js';
 import { CONDITIONS, FEEL_PROPERTIES, feelIn } from './form-expressions.js';
 import { fieldsOfForm, FORM_FIELD_TYPES, parseForm, propertyOf, type FormField } from './form-fields.js';
 
@@ -32,7 +33,7 @@ class FieldChecker {
   readonly #paths = new Map<FormField | undefined, string>();
   readonly #values = new Set<string>();
   readonly #objects = new Set<string>();
-  #charactersLeft: number = BPMN_LIMITS.maxCheckedFormCharacters;
+  #charactersLeft = MAX_CHECKED_FORM_CHARACTERS;
 
   get isExhausted(): boolean {
     return this.#charactersLeft <= 0;
@@ -79,11 +80,12 @@ class FieldChecker {
   }
 }
 
-function syntaxErrorOf(name: string, expression: string): string | undefined {
+/** @param name of the property that has the expression */
+export function syntaxErrorOf(name: string, expression: string): string | undefined {
   // The Modeler leaves `=` in a property that was switched to FEEL and not filled in.
   if (expression.trim() === '') return undefined;
-  const read = readExpression(expression);
-  if (read.ok || (CONDITIONS.includes(name) && readUnaryTests(expression).ok)) return undefined;
+  const read = readFormExpression(expression);
+  if (read.ok || (CONDITIONS.includes(name) && readFormUnaryTests(expression).ok)) return undefined;
   return `'${expression.trim()}' is not valid FEEL`;
 }
 

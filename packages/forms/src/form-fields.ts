@@ -41,6 +41,16 @@ export function* fieldsOfForm(form: FormProperties): Generator<FormField> {
   }
 }
 
+/** Whether the field is a dynamic list. One that does not repeat is a group. */
+export function hasRows({ type, binding, properties }: FormField): boolean {
+  return type === 'dynamiclist' && binding.length > 0 && properties['isRepeating'] !== false;
+}
+
+/** Other components have no value, even where an older editor has left a key on them. */
+export function hasValue(field: FormField): boolean {
+  return hasRows(field) || (FORM_FIELD_TYPES.get(field.type) === 'key' && field.binding.length > 0);
+}
+
 /** @param name may lead into an object, as in `validate.min` */
 export function propertyOf({ properties }: FormField, name: string): unknown {
   return name.split('.').reduce<unknown>((value, part) => propertiesOf(value)?.[part], properties);

@@ -1,5 +1,4 @@
 /** For each type of field: how it shows a variable, and which values a person can enter. */
-import type { FormField } from '@grevy/bpmn';
 import {
   FeelContext,
   type FeelNumber,
@@ -7,20 +6,22 @@ import {
   fromJson,
   isList,
   isNumber,
-  type Lookup,
   parseNumber,
   toDouble,
 } from '@grevy/feel';
-import { dateTimeProblem, showsDateTime } from './date-time-entries.js';
+import { dateTimeProblem, shownDateTime } from './date-time-entries.js';
 import type { FormFeel } from './form-feel.js';
-import { childOf, contentKey, namesOf, withLongNumbersAsText } from './form-values.js';
+import type { FormField } from './form-fields.js';
+import { childOf, contentKey, itemsOf, namesOf, UNKNOWN } from './form-values.js';
+import type { Options } from './options.js';
 
 export interface FieldContext {
   readonly field: FormField;
   readonly feel: FormFeel;
-  readonly lookup: Lookup;
-  /** The `contentKey` of each option. */
-  options(): ReadonlySet<string>;
+  /** The value of a property, which may be an expression. */
+  evaluate(property: unknown): FeelValue;
+  /** Undefined if they need a masked value. */
+  options(): Options | undefined;
 }
 
 export interface FieldType {
@@ -28,6 +29,8 @@ export interface FieldType {
   readonly empty: FeelValue;
   /** The value that the field has when the form opens with this variable. */
   show(variable: FeelValue, context: FieldContext): FeelValue;
+  /** Of a field with options: the part of a value that is among them. */
+  offeredPart?(value: FeelValue, context: FieldContext): FeelValue;
   /** Why nobody can enter the value; undefined if a person can. */
   problemOf(value: FeelValue, context: FieldContext): string | undefined;
 }
@@ -53,10 +56,10 @@ const number: FieldType = {
     const shown = numberOf(variable);
     if (shown === undefined) return null;
     if (field.properties['serializeToString'] === true) return textOf(variable);
-    // The page keeps a string whose digits a double would lose.
+    // A double would lose digits of a longer string.
     return typeof variable === 'string' && variable.length < 17
       ? fromJson(JSON.stringify(toDouble(shown)))
-      : variable;
+      : shown;
   },
   problemOf(value, { field, feel }) {
     if (value === null) return undefined;
@@ -65,7 +68,7 @@ const number: FieldType = {
         ? undefined
         : 'is not a number in a string';
     if (!isNumber(value)) return 'is not a number';
-    return feel.test('=a in [-9223372036854775808..9223372036854775807]', value, null)
+    return feel.test('a in [-9223372036854775808..9223372036854775807]', value, null)
       ? undefined
       : 'has too many digits';
   },
@@ -79,27 +82,23 @@ const checkbox: FieldType = {
 
 const dateTime: FieldType = {
   empty: null,
-  show: (variable, { field }) =>
-    typeof variable === 'string' && showsDateTime(variable, field) ? variable : null,
+  show: (variable, { field, feel }) =>
+    typeof variable === 'string' ? shownDateTime(variable, field, feel) : null,
   problemOf: (value, { field, feel }) => dateTimeProblem(value, field, feel),
 };
 
 const singleChoice: FieldType = {
   empty: null,
-  show(variable, context) {
-    const value = withLongNumbersAsText(variable, context.feel.budget);
-    return hasComputedOptions(context.field) || offered([value], context).length > 0 ? value : null;
-  },
+  show: (variable, context) => shownChoice(variable, singleChoice, context),
+  offeredPart: (value, context) => offered([value], context)[0] ?? null,
   problemOf: (value, context) =>
     value === null || offered([value], context).length > 0 ? undefined : 'is not one of the options',
 };
 
 const multipleChoice: FieldType = {
   empty: [],
-  show(variable, context) {
-    const value = withLongNumbersAsText(variable, context.feel.budget);
-    return hasComputedOptions(context.field) ? value : offered(isList(value) ? value : [], context);
-  },
+  show: (variable, context) => shownChoice(itemsOf(variable) ?? [], multipleChoice, context),
+  offeredPart: (value, context) => offered(itemsOf(value) ?? [], context),
   problemOf(value, context) {
     if (!isList(value)) return 'is not a list';
     const chosen = new Set(offered(value, context).map((item) => contentKey(item, context.feel.budget)));
@@ -109,13 +108,14 @@ const multipleChoice: FieldType = {
 
 const filePicker: FieldType = {
   empty: null,
-  // In the page, expressions see a key instead of the files.
-  show: (variable) =>
-    (isList(variable) ? variable : [variable]).some((item) => item instanceof FeelContext) ? 'files::' : null,
-  problemOf(value, { field, feel, lookup }) {
+  show(variable) {
+    const documents = (itemsOf(variable) ?? [variable]).filter((item) => item instanceof FeelContext);
+    return documents.length === 0 ? null : documents;
+  },
+  problemOf(value, context) {
     if (value === null) return undefined;
     if (!isList(value) || !value.every(isStoredDocument)) return 'is not a list of stored documents';
-    return value.length > 1 && feel.evaluate(field.properties['multiple'], lookup) !== true
+    return value.length > 1 && context.evaluate(context.field.properties['multiple']) !== true
       ? 'takes only one document'
       : undefined;
   },
@@ -155,9 +155,15 @@ export function textOf(value: FeelValue): string {
   return isNumber(value) ? String(value) : '';
 }
 
+/** Computed options change while the form is filled in, so `OpenedForm.untouchedValue` decides about such a choice. */
+function shownChoice(variable: FeelValue, type: FieldType, context: FieldContext): FeelValue {
+  if (hasComputedOptions(context.field)) return variable;
+  return context.options() === undefined ? UNKNOWN : (type.offeredPart?.(variable, context) ?? null);
+}
+
 function offered(values: readonly FeelValue[], context: FieldContext): readonly FeelValue[] {
   const options = context.options();
-  return values.filter((value) => options.has(contentKey(value, context.feel.budget)));
+  return values.filter((value) => options?.has(contentKey(value, context.feel.budget)) ?? true);
 }
 
 const REFERENCE_STRINGS = ['camunda.document.type', 'storeId', 'documentId', 'contentHash'];

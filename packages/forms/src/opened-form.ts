@@ -3,8 +3,10 @@
  * a field may be filled in before it becomes read-only, and a forged value must not unlock its own field.
  */
 import type { FeelValue } from '@grevy/feel';
+import { hasComputedOptions } from './field-types.js';
 import { type FormFeel, memoized } from './form-feel.js';
 import type { FieldInstance, FormState } from './form-state.js';
+import { areEqual, isEmpty, Masked, MaskedPart } from './form-values.js';
 
 interface Traced<Result> {
   readonly result: Result;
@@ -45,10 +47,12 @@ export class OpenedForm implements FormState {
     };
     const { list } = instance.scope;
     const isReachable =
-      !instance.isDisabledByMask() &&
+      !(instance.variable instanceof (instance.binding.row === undefined ? MaskedPart : Masked)) &&
       (list === undefined || this.isReachable(list)) &&
       instance.binding.chain.every(
-        (field) => isLifted(() => instance.isHiddenBy(field)) && isLifted(() => instance.isReadOnlyBy(field)),
+        (field) =>
+          isLifted(() => instance.isHiddenBy(field) !== false) &&
+          isLifted(() => instance.isReadOnlyBy(field)),
       );
     if (isReachable) this.#reachable.add(instance);
     return isReachable;
@@ -56,6 +60,24 @@ export class OpenedForm implements FormState {
 
   canResize(list: FieldInstance): boolean {
     return list.field.properties['allowAddRemove'] !== false && this.isReachable(list);
+  }
+
+  isReadOnly(instance: FieldInstance): boolean {
+    return this.#trace(() => instance.isReadOnly()).result;
+  }
+
+  /**
+   * The value of a visible field that the person has not touched. A choice is removed when other entries take it out of the
+   * computed options. A variable that was not among them to begin with stays.
+   */
+  untouchedValue(old: FieldInstance, instance: FieldInstance, shown = old.shown): FeelValue {
+    if (!hasComputedOptions(old.field) || isEmpty(shown) || shown instanceof Masked || instance.isReadOnly())
+      return shown;
+    const { budget } = this.feel;
+    const offered = instance.offeredPart(shown);
+    if (old.variable === undefined || areEqual(offered, shown, budget)) return offered;
+    const atFirst = this.#trace(() => old.offeredPart(shown)).result;
+    return areEqual(instance.offeredPart(atFirst), atFirst, budget) ? shown : offered;
   }
 
   #canAnyChange(inputs: ReadonlySet<FieldInstance>): boolean {
@@ -84,7 +106,7 @@ export class OpenedForm implements FormState {
     this.#computed.set(instance, { result: instance.shown, inputs: new Set() });
     const { computeOn, expression } = instance.field.properties;
     const computed = this.#trace(() =>
-      computeOn === 'presubmit' || instance.isDisabledByMask() || instance.isHidden() || instance.isReadOnly()
+      computeOn === 'presubmit' || instance.isHidden() || instance.isReadOnly()
         ? instance.shown
         : this.feel.evaluate(expression, instance.lookup),
     );

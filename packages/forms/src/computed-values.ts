@@ -1,7 +1,7 @@
 /** Whether a value is the one that an expression field computes. */
 import { type FeelValue, resultType } from '@grevy/feel';
-import type { FieldContext } from './field-types.js';
 import { isExpression } from './form-feel.js';
+import type { FieldInstance } from './form-state.js';
 import { areEqual, contentKey } from './form-values.js';
 
 const UNREPEATABLE = /\b(?:now|uuid|random number)\s*\(/;
@@ -9,14 +9,15 @@ const TIMESTAMP = /^\d{4}-\d\d-\d\dT/;
 /** A day, an hour, a minute, a second and a millisecond, so that every part of a time differs. */
 const CLOCK_SHIFT_MS = 90_061_001;
 
-export function isComputedValue(value: FeelValue, { field, feel, lookup }: FieldContext): boolean {
+export function isComputedValue(value: FeelValue, instance: FieldInstance): boolean {
+  const { field, feel } = instance;
   const { expression } = field.properties;
-  const computed = feel.evaluate(expression, lookup);
+  const computed = instance.evaluate(expression);
   if (areEqual(value, computed, feel.budget)) return true;
   if (!isExpression(expression) || !UNREPEATABLE.test(expression)) return false;
   // The browser had another clock and other random numbers. Two more samples show whether the result depends on them.
-  const low = feel.evaluate(expression, lookup, { nowMs: feel.nowMs - CLOCK_SHIFT_MS, random: () => 0.001 });
-  const high = feel.evaluate(expression, lookup, { nowMs: feel.nowMs + CLOCK_SHIFT_MS, random: () => 0.999 });
+  const low = instance.evaluate(expression, { nowMs: feel.nowMs - CLOCK_SHIFT_MS, random: () => 0.001 });
+  const high = instance.evaluate(expression, { nowMs: feel.nowMs + CLOCK_SHIFT_MS, random: () => 0.999 });
   const samples = new Set([low, computed, high].map((sample) => contentKey(sample, feel.budget)));
   if (samples.size < 3) return samples.has(contentKey(value, feel.budget));
   if (typeof low === 'string' && typeof high === 'string' && TIMESTAMP.test(low))

@@ -1,23 +1,14 @@
 /** The form as it is submitted, compared field by field with the form as it was opened. */
 import { FeelContext, type FeelValue } from '@grevy/feel';
-import { MAX_FORM_VIOLATIONS } from '../limits.js';
+import { ChangedForm } from './changed-form.js';
 import { isComputedValue } from './computed-values.js';
-import { hasComputedOptions } from './field-types.js';
-import { type FormFeel, memoized } from './form-feel.js';
+import { revealed, verdictOn } from './field-verdict.js';
 import type { Branch } from './form-layout.js';
-import { type FieldInstance, type FormState, isListBranch, type Scope } from './form-state.js';
-import {
-  areEqual,
-  childOf,
-  isEmpty,
-  itemsOf,
-  Masked,
-  namesOf,
-  type Value,
-  visiblePartOf,
-} from './form-values.js';
+import { type FieldInstance, isListBranch, type Scope } from './form-state.js';
+import { areEqual, childOf, itemsOf, Masked, namesOf, type Value } from './form-values.js';
+import { MAX_FORM_VIOLATIONS } from './limits.js';
 import type { OpenedForm } from './opened-form.js';
-import { brokenRule } from './validation-rules.js';
+import { RULE_MESSAGES } from './validation-rules.js';
 
 export interface Violation {
   /** The path of the value, such as `items.0.amount`; empty for the submission as a whole. */
@@ -29,24 +20,12 @@ export interface Violation {
 const NOT_A_FIELD = 'is not a field of the form';
 const READ_ONLY = 'is read-only';
 
-export class SubmittedForm implements FormState {
-  readonly feel: FormFeel;
-  readonly isFilteredOut: FormState['isFilteredOut'] = memoized((instance) =>
-    instance.isHidden(instance.scope.unfilteredLookup),
-  );
-  /** The value of each field in the page, once it is known what the field was opened with. */
-  readonly #values = new Map<FieldInstance, FeelValue>();
-
+export class SubmittedForm extends ChangedForm {
   constructor(
     private readonly openedForm: OpenedForm,
-    readonly opened: Scope,
+    opened: Scope,
   ) {
-    this.feel = openedForm.feel;
-  }
-
-  read(instance: FieldInstance): FeelValue {
-    const value = this.#values.get(instance);
-    return value === undefined ? instance.shown : value;
+    super(opened);
   }
 
   /** @param prefix the path of the scope, with a dot at its end; empty for the form */
@@ -56,12 +35,12 @@ export class SubmittedForm implements FormState {
     const pairs = bindings.map((binding) => [before.instanceOf(binding), after.instanceOf(binding)] as const);
     const fields = pairs.filter(([{ binding }]) => binding.row === undefined);
     const lists = pairs.filter(([{ binding }]) => binding.row !== undefined);
-    for (const [old, field] of fields) this.#values.set(field, this.#valueOf(old, field));
+    for (const [old, field] of fields) this.values.set(field, this.#valueOf(old, field));
     for (const [old, field] of fields) {
       // The page would have sent the default. The process will not have it, so the rules must not count on it.
       const isOmitted = field.variable === undefined && field.field.properties['defaultValue'] !== undefined;
       if (isOmitted && !field.isHidden() && this.openedForm.isReachable(old))
-        this.#values.set(field, field.binding.type?.empty ?? null);
+        this.values.set(field, field.binding.type?.empty ?? null);
     }
     // Lists come first, so that expressions over their rows find the values.
     const ofBindings = [...lists, ...fields].flatMap(([old, field]) =>
@@ -76,53 +55,54 @@ export class SubmittedForm implements FormState {
   #valueOf(old: FieldInstance, instance: FieldInstance): FeelValue {
     const { field, variable } = instance;
     if (field.properties['computeOn'] === 'presubmit' || this.#isUntouched(old, instance)) return old.shown;
-    return field.type === 'filepicker' || variable === undefined ? instance.shown : variable;
+    return variable === undefined ? instance.shown : variable;
   }
 
   /** The page sends an untouched field with its variable, or with the value that it has shown instead. */
-  #isUntouched(old: FieldInstance, { variable, field }: FieldInstance): boolean {
-    if (this.#areEqual(old.variable, variable)) return true;
-    if (old.variable instanceof Masked || (field.type === 'filepicker' && variable !== null)) return false;
-    return this.#areEqual(old.shown, variable);
+  #isUntouched(old: FieldInstance, { variable }: FieldInstance): boolean {
+    return this.#areEqual(old.variable, variable) || this.#areEqual(old.shown, variable);
   }
 
   #ofBinding(old: FieldInstance, instance: FieldInstance, field: string): readonly Violation[] {
-    const isList = instance.binding.row !== undefined;
-    const isDisabled =
-      instance.isDisabledByMask() || (!isList && Boolean(instance.field.properties['disabled']));
+    const { binding, isDisabled, variable } = instance;
     let message: string | undefined;
     if (isDisabled || instance.isHidden()) {
-      if (!this.#areEqual(old.variable, instance.variable)) message = isDisabled ? READ_ONLY : 'is hidden';
-    } else if (instance.variable === undefined && old.variable !== undefined) message = 'is missing';
-    else if (isList) return this.#ofList(old, instance, field);
-    else message = this.#problemOf(old, instance);
+      if (!this.#areEqual(old.variable, variable)) message = isDisabled ? READ_ONLY : 'is hidden';
+    } else if (variable === undefined && old.variable !== undefined) message = 'is missing';
+    else if (binding.row === undefined) message = this.#problemOf(old, instance);
+    else if (old.variable instanceof Masked && !this.#areEqual(old.variable, variable)) message = READ_ONLY;
+    else if (verdictOn(instance, null, true) !== undefined) message = RULE_MESSAGES.masked;
+    else return this.#ofList(old, instance, field);
     return message === undefined ? [] : [{ field, message }];
   }
 
   #problemOf(old: FieldInstance, instance: FieldInstance): string | undefined {
-    const { field, variable = null, binding } = instance;
-    const value = this.read(instance);
     const isUntouched = this.#isUntouched(old, instance);
+    const problem = this.#whyNobodyCanSend(old, instance, isUntouched);
+    const value = instance.field.type === 'expression' ? instance.shown : this.read(instance);
+    const broken = verdictOn(instance, value, isUntouched);
+    return broken?.rule === 'masked'
+      ? RULE_MESSAGES.masked
+      : (problem ?? (broken && RULE_MESSAGES[broken.rule]));
+  }
+
+  #whyNobodyCanSend(old: FieldInstance, instance: FieldInstance, isUntouched: boolean): string | undefined {
+    const { field, variable = null, binding } = instance;
     if (!this.openedForm.isReachable(old)) {
       const isKept = old.variable === undefined ? isUntouched : this.#areEqual(old.variable, variable);
-      if (!isKept) return READ_ONLY;
-    } else if (field.type === 'expression') {
-      // An expression that reads its own field gets the old value, or a forged value could confirm itself.
-      this.#values.set(instance, old.shown);
-      const isComputed = isComputedValue(visiblePartOf(variable), instance);
-      this.#values.set(instance, value);
-      return isComputed || (isUntouched && instance.isReadOnly())
-        ? brokenRule(instance.shown, instance)
-        : 'is not the computed value';
-    } else if (
-      !isUntouched ||
-      (hasComputedOptions(field) && value && !isEmpty(value) && !instance.isReadOnly())
-    ) {
-      // The page also removes an untouched choice that is no longer among the computed options.
-      const problem = binding.type?.problemOf(isUntouched ? value : variable, instance);
-      if (problem !== undefined) return problem;
+      return isKept ? undefined : READ_ONLY;
     }
-    return variable instanceof Masked ? undefined : brokenRule(value, instance);
+    if (field.type === 'expression') {
+      if (isUntouched && instance.isReadOnly()) return undefined;
+      return this.computing(old, instance, () => isComputedValue(variable, instance))
+        ? undefined
+        : 'is not the computed value';
+    }
+    if (!isUntouched) return binding.type?.problemOf(variable, instance);
+    const value = revealed(this.read(instance), instance) ?? null;
+    return this.#areEqual(this.openedForm.untouchedValue(old, instance, value), value)
+      ? undefined
+      : 'is not one of the options';
   }
 
   /**

@@ -1,8 +1,8 @@
 /** A form that is filled with variables: the values of its fields, and what its expressions see, as in form-js. */
-import { type FormField, propertyOf } from '@grevy/bpmn';
-import { FeelContext, type FeelValue, type Lookup } from '@grevy/feel';
+import { FeelContext, type FeelRuntime, type FeelValue, type Lookup } from '@grevy/feel';
 import type { FieldContext } from './field-types.js';
 import { type FormFeel, isExpression, memoized } from './form-feel.js';
+import { type FormField, propertyOf } from './form-fields.js';
 import type { Binding, Branch, Layout } from './form-layout.js';
 import {
   childOf,
@@ -12,8 +12,9 @@ import {
   Masked,
   namesOf,
   type Value,
-  visiblePartOf,
+  UNKNOWN,
 } from './form-values.js';
+import { type Options, readOptions } from './options.js';
 
 export interface FormState {
   readonly feel: FormFeel;
@@ -28,6 +29,8 @@ export interface FormState {
 /** The form as a whole, or one row of a dynamic list. */
 export class Scope {
   readonly root: Scope;
+  /** The options of fields. The root has those that are the same in every row. */
+  readonly options = new Map<FormField, Options | undefined>();
   readonly instanceOf: (binding: Binding) => FieldInstance = memoized(
     (binding) => new FieldInstance(binding, this),
   );
@@ -86,7 +89,8 @@ export class Scope {
   #view(node: Branch | Binding | undefined, variable: Value, isFiltered: boolean): Value {
     const { budget } = this.state.feel;
     budget.spend('value');
-    if (node === undefined) return visiblePartOf(variable);
+    if (node === undefined || (variable instanceof Masked && (node instanceof Map || node.row !== undefined)))
+      return variable;
     if (!(node instanceof Map)) {
       const instance = this.instanceOf(node);
       const value = this.state.read(instance);
@@ -113,7 +117,7 @@ export class Scope {
 
   /** Whether the filter leaves anything. It reads no value, or a condition would seem to depend on the siblings of its operand. */
   #remains(node: Branch | Binding | undefined, variable: Value): boolean {
-    if (node === undefined) return true;
+    if (node === undefined || (node instanceof Map && variable instanceof Masked)) return true;
     if (node instanceof Map)
       return this.#namesIn(node, variable).some((name) =>
         this.#remains(node.get(name), childOf(variable, name)),
@@ -125,7 +129,7 @@ export class Scope {
   }
 
   #namesIn(branch: Branch, variable: Value): readonly string[] {
-    const names = [...namesOf(visiblePartOf(variable)), ...branch.keys()];
+    const names = [...namesOf(variable), ...branch.keys()];
     this.state.feel.budget.spend('value', names.length + 1);
     return [...new Set(names)];
   }
@@ -143,6 +147,10 @@ export class FieldInstance implements FieldContext {
   readonly lookup: Lookup;
   /** The variable, or the part of it, that the field is bound to. */
   readonly variable: Value;
+  /** Whether the field's path meets a value of another kind, such as a string. Only an entry may replace that value. */
+  readonly isObstructed: boolean;
+  readonly isDisabled: boolean;
+  #readsMaskedValue = false;
   #shown: Value;
   #rows: readonly Scope[] | undefined;
   readonly #rowData: Value[] = [];
@@ -155,7 +163,19 @@ export class FieldInstance implements FieldContext {
     this.feel = scope.state.feel;
     this.lookup = scope.lookup;
     this.feel.budget.spend('field', binding.path.length);
-    this.variable = binding.path.reduce(childOf, scope.variables);
+    this.isDisabled = binding.row === undefined && Boolean(this.field.properties['disabled']);
+    let variable = scope.variables;
+    let isObstructed = scope.list?.isObstructed ?? false;
+    const isNoList = (): boolean =>
+      variable !== undefined && variable !== null && itemsOf(variable) === undefined;
+    for (const name of binding.path) {
+      isObstructed ||= isNoList()
+        ? !(variable instanceof FeelContext)
+        : itemsOf(variable) !== undefined && !isIndex(name);
+      variable = childOf(variable, name);
+    }
+    this.variable = variable;
+    this.isObstructed = isObstructed || (binding.row !== undefined && isNoList());
   }
 
   /** The value that the field has for its variable. */
@@ -168,18 +188,25 @@ export class FieldInstance implements FieldContext {
     const { defaultValue } = this.field.properties;
     // The options of a field may come from its own variable, which must not lead back here for ever.
     this.#shown = type?.empty ?? null;
-    if (variable !== undefined) this.#shown = type?.show(visiblePartOf(variable), this) ?? null;
-    else if (defaultValue !== undefined) this.#shown = this.feel.constant(defaultValue);
+    if (variable instanceof Masked) this.#shown = variable;
+    else if (variable !== undefined) this.#shown = type?.show(variable, this) ?? null;
+    else if (defaultValue !== undefined && !this.isObstructed)
+      this.#shown = type?.show(this.feel.constant(defaultValue), this) ?? null;
     return this.#shown;
   }
 
   get rows(): readonly Scope[] {
     if (this.#rows !== undefined) return this.#rows;
-    const items = itemsOf(visiblePartOf(this.variable));
+    const items = this.variable instanceof Masked ? [] : itemsOf(this.variable);
     const count = items?.length ?? Number(this.field.properties['defaultRepetitions'] ?? 1);
     const rows: Scope[] = [];
     while (rows.length < count) rows.push(this.rowOf(items?.[rows.length], rows.length));
     return (this.#rows = rows);
+  }
+
+  /** For a list whose rows a person has removed or added. */
+  set rows(rows: readonly Scope[]) {
+    this.#rows = rows;
   }
 
   rowOf(variables: Value, index: number): Scope {
@@ -194,13 +221,14 @@ export class FieldInstance implements FieldContext {
 
   isHidden(lookup: Lookup = this.lookup): boolean {
     this.feel.budget.spend('value', this.binding.chain.length);
-    return this.binding.chain.some((field) => this.isHiddenBy(field, lookup));
+    return this.binding.chain.some((field) => this.isHiddenBy(field, lookup) === true);
   }
 
-  isHiddenBy(field: FormField, lookup: Lookup = this.lookup): boolean {
+  /** Undefined if the condition needs a masked value. */
+  isHiddenBy(field: FormField, lookup: Lookup = this.lookup): boolean | undefined {
     return (
       field.properties['conditional'] !== undefined &&
-      this.feel.isMet(propertyOf(field, 'conditional.hide'), lookup)
+      this.#isMet(propertyOf(field, 'conditional.hide'), lookup)
     );
   }
 
@@ -213,35 +241,57 @@ export class FieldInstance implements FieldContext {
   isReadOnlyBy({ properties: { disabled, readonly } }: FormField): boolean {
     return (
       Boolean(disabled) ||
-      (isExpression(readonly) ? this.feel.isMet(readonly, this.lookup) : Boolean(readonly))
+      (isExpression(readonly) ? this.#isMet(readonly, this.lookup) !== false : Boolean(readonly))
     );
   }
 
-  /** The page disables a field for a part of a masked variable, and one that is computed from a masked variable. */
-  isDisabledByMask(): boolean {
-    const { path, row } = this.binding;
-    const isMasked = (name = ''): boolean => childOf(this.#openedForm.variables, name) instanceof Masked;
-    if (this.scope.list === undefined && (row !== undefined || path.length > 1) && isMasked(path[0]))
-      return true;
-    return (
-      this.field.type === 'expression' &&
-      this.feel.namesIn(this.field.properties['expression']).some(isMasked)
-    );
+  evaluate(property: unknown, runtime?: Partial<FeelRuntime>): FeelValue {
+    const value = this.feel.evaluate(property, this.lookup, runtime);
+    this.#readsMaskedValue ||= value === UNKNOWN;
+    return value;
   }
 
-  options(): ReadonlySet<string> {
-    const { valuesKey, values, valuesExpression } = this.field.properties;
-    if (typeof valuesKey === 'string')
-      return this.feel.optionKeys(childOf(this.#openedForm.data(false), valuesKey) ?? null);
-    return this.feel.optionKeys(
-      this.feel.evaluate(values ?? valuesExpression ?? DEFAULT_OPTIONS, this.lookup),
-    );
+  /** Whether the field's options need a masked value, or one of its conditions and expressions that have been evaluated. */
+  needsMaskedValue(): boolean {
+    if (this.binding.type?.offeredPart !== undefined && this.options() === undefined) return true;
+    this.scope.state.isFilteredOut(this);
+    return this.#readsMaskedValue;
+  }
+
+  options(): Options | undefined {
+    const { field, feel } = this;
+    const { valuesKey, values, valuesExpression } = field.properties;
+    const { options } = feel.namesIn(valuesExpression).some((name) => ROW_NAME.test(name))
+      ? this.scope
+      : this.scope.root;
+    if (!options.has(field)) {
+      const source =
+        typeof valuesKey === 'string'
+          ? childOf(this.#openedForm.data(false), valuesKey)
+          : this.evaluate(values ?? valuesExpression ?? DEFAULT_OPTIONS);
+      options.set(field, readOptions(source ?? null, feel.budget));
+    }
+    return options.get(field);
+  }
+
+  /** The value without the choices that are not among the options. */
+  offeredPart(value: FeelValue): FeelValue {
+    const { type } = this.binding;
+    return type?.offeredPart === undefined ? value : type.offeredPart(value, this);
+  }
+
+  #isMet(condition: unknown, lookup: Lookup): boolean | undefined {
+    const isMet = this.feel.isMet(condition, lookup);
+    this.#readsMaskedValue ||= isMet === undefined;
+    return isMet;
   }
 
   get #openedForm(): Scope {
     return this.scope.state.opened ?? this.scope.root;
   }
 }
+
+const ROW_NAME = /^_?(?:this|parent|i)_?$/;
 
 /** form-js gives this option to a field that names no source of options. */
 const DEFAULT_OPTIONS = ['value'];

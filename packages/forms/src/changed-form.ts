@@ -1,0 +1,37 @@
+/** A form after its opening, whose fields have other values than their variables give them. */
+import type { FeelValue } from '@grevy/feel';
+import { type FormFeel, memoized } from './form-feel.js';
+import type { FieldInstance, FormState, Scope } from './form-state.js';
+
+export class ChangedForm implements FormState {
+  readonly feel: FormFeel;
+  readonly values = new Map<FieldInstance, FeelValue>();
+  #computing: { readonly old: FieldInstance; readonly instance: FieldInstance } | undefined;
+
+  readonly isFilteredOut: FormState['isFilteredOut'] = memoized((instance) => {
+    // The result is kept, so it must not depend on which expression has asked first.
+    const computing = this.#computing;
+    this.#computing = undefined;
+    const isHidden = instance.isHidden(instance.scope.unfilteredLookup);
+    this.#computing = computing;
+    return isHidden;
+  });
+
+  constructor(readonly opened: Scope) {
+    this.feel = opened.state.feel;
+  }
+
+  read(instance: FieldInstance): FeelValue {
+    if (instance === this.#computing?.instance) return this.#computing.old.shown;
+    const value = this.values.get(instance);
+    return value === undefined ? instance.shown : value;
+  }
+
+  /** An expression that reads its own field gets the old value. Otherwise a counter would never stop, and a forged value could confirm itself. */
+  computing<Result>(old: FieldInstance, instance: FieldInstance, compute: () => Result): Result {
+    this.#computing = { old, instance };
+    const result = compute();
+    this.#computing = undefined;
+    return result;
+  }
+}

@@ -1,0 +1,38 @@
+/** Whether a visible field keeps its form from being submitted. The page and the server's check both ask here. */
+import type { FeelValue } from '@grevy/feel';
+import { hasComputedOptions } from './field-types.js';
+import type { Binding } from './form-layout.js';
+import type { FieldInstance } from './form-state.js';
+import { Masked, MaskedPart, type Value } from './form-values.js';
+import { type BrokenRule, brokenRule, hasRules } from './validation-rules.js';
+
+export function verdictOn(
+  instance: FieldInstance,
+  value: FeelValue,
+  isUntouched: boolean,
+): BrokenRule | undefined {
+  const { binding, field, variable } = instance;
+  if (instance.isDisabled) return undefined;
+  if (variable instanceof Masked && isUntouched) {
+    // The value stays as it is, whatever the conditions of its field say.
+    if (!validatesOrComputes(binding)) return undefined;
+    if (binding.row !== undefined || (field.type === 'expression' && variable instanceof MaskedPart))
+      return { rule: 'masked' };
+  }
+  const isReadOnly = instance.isReadOnly();
+  let judged = binding.row === undefined ? revealed(value, instance) : undefined;
+  if (judged !== undefined && hasComputedOptions(field) && !isReadOnly) judged = instance.offeredPart(judged);
+  const broken = judged === undefined ? undefined : brokenRule(judged, instance, isUntouched);
+  return instance.needsMaskedValue() ? { rule: 'masked' } : broken;
+}
+
+/** The value that a field would have without its mask. Undefined in the page, which leaves such a field to the server. */
+export function revealed(value: FeelValue, instance: FieldInstance): Value {
+  if (!(value instanceof Masked)) return value;
+  const secret = value.secret instanceof Masked ? value.secret.secret : value.secret;
+  return secret === undefined ? undefined : instance.binding.type?.show(secret, instance);
+}
+
+function validatesOrComputes({ field, row }: Binding): boolean {
+  return row?.bindings.some(validatesOrComputes) ?? (field.type === 'expression' || hasRules(field));
+}

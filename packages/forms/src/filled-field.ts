@@ -1,0 +1,177 @@
+/** The fields and rows of an open form. They last while the form is filled in, whereas scopes and instances last for one round. */
+import type { FeelValue } from '@grevy/feel';
+import type { ChangedForm } from './changed-form.js';
+import { verdictOn } from './field-verdict.js';
+import type { FormField } from './form-fields.js';
+import type { FieldInstance, Scope } from './form-state.js';
+import { areEqual, isEmpty, itemsOf, Masked, type Value } from './form-values.js';
+import type { OpenedForm } from './opened-form.js';
+import type { BrokenRule } from './validation-rules.js';
+
+export interface FillingContext {
+  readonly openedForm: OpenedForm;
+  readonly random: () => number;
+}
+
+/** The form as a whole, or one row of a dynamic list. */
+export class FilledRow {
+  readonly fields: ReadonlyMap<FormField, FilledField>;
+  scope: Scope;
+
+  /** @param origin the index that the row had when the form opened; undefined for a new row */
+  constructor(
+    context: FillingContext,
+    readonly opened: Scope,
+    readonly origin?: number,
+  ) {
+    this.scope = opened;
+    this.fields = new Map(
+      opened.layout.bindings.map((binding) => [
+        binding.field,
+        new FilledField(context, opened.instanceOf(binding)),
+      ]),
+    );
+  }
+
+  /** Begins a round. @returns the fields of this row and of the rows in it, in document order */
+  moveTo(scope: Scope): readonly FilledField[] {
+    this.scope = scope;
+    return [...this.fields.values()].flatMap((field) => {
+      const instance = (field.instance = scope.instanceOf(field.opened.binding));
+      // The rows of a hidden list are those of its variable, because changes to them are not sent.
+      if (field.isHidden) return [field];
+      const inner = field.rows.flatMap((row, index) =>
+        row.moveTo(instance.rowOf(row.opened.variables, index)),
+      );
+      instance.rows = field.rows.map((row) => row.scope);
+      return [field, ...inner];
+    });
+  }
+}
+
+export class FilledField {
+  instance: FieldInstance;
+  rows: FilledRow[] = [];
+  /** The person's entry. It has no effect while the field is hidden. */
+  entry: Value;
+  /** The entered or computed value; undefined if the field leaves its variable as it is. */
+  change: Value;
+  isHidden = false;
+  /** The random numbers of an expression field, so that its `uuid()` stays the same. */
+  readonly #draws: number[] = [];
+
+  constructor(
+    private readonly context: FillingContext,
+    readonly opened: FieldInstance,
+  ) {
+    this.instance = opened;
+    this.discardEntries();
+  }
+
+  get isList(): boolean {
+    return this.opened.binding.row !== undefined;
+  }
+
+  get isComputed(): boolean {
+    return this.opened.field.type === 'expression';
+  }
+
+  /** With the indexes of the rows that the field is in. */
+  get path(): readonly string[] {
+    return pathOf(this.instance);
+  }
+
+  get value(): FeelValue {
+    return this.change === undefined ? this.opened.shown : this.change;
+  }
+
+  /** The value that expressions read. A field that is computed on submission has its old value until then. */
+  get readValue(): FeelValue {
+    return this.opened.field.properties['computeOn'] === 'presubmit' ? this.opened.shown : this.value;
+  }
+
+  /** The value that the person sees. */
+  get visibleValue(): FeelValue {
+    const { value, instance } = this;
+    return value instanceof Masked ? (instance.binding.type?.empty ?? null) : instance.offeredPart(value);
+  }
+
+  /** Whether the variable stays although the field does not show it, such as a value that is not among the options. */
+  get keepsInvisibleValue(): boolean {
+    const { variable } = this.opened;
+    if (this.change !== undefined || this.isComputed || isEmpty(variable)) return false;
+    if (this.isList) return itemsOf(variable) === undefined;
+    const visible = this.visibleValue;
+    if (isEmpty(visible) || visible === false) return variable !== visible;
+    return (itemsOf(visible)?.length ?? 1) < (itemsOf(variable)?.length ?? 1);
+  }
+
+  /** Whether any entries can make the field editable. */
+  get isReachable(): boolean {
+    return this.context.openedForm.isReachable(this.opened);
+  }
+
+  get isEditable(): boolean {
+    return !this.isHidden && !this.instance.isReadOnly() && this.isReachable;
+  }
+
+  get canResize(): boolean {
+    return this.context.openedForm.canResize(this.opened);
+  }
+
+  get isResized(): boolean {
+    return (
+      this.isList &&
+      (this.rows.length !== this.opened.rows.length || this.rows.some(({ origin }) => origin === undefined))
+    );
+  }
+
+  get brokenRule(): BrokenRule | undefined {
+    const { instance, value, opened } = this;
+    return this.isHidden
+      ? undefined
+      : verdictOn(instance, value, areEqual(value, opened.shown, opened.feel.budget));
+  }
+
+  /** A masked field looks empty from the start, so emptying it again takes the entry back. */
+  enter(value: FeelValue): void {
+    this.entry = this.opened.variable instanceof Masked && isEmpty(value) ? undefined : value;
+  }
+
+  discardEntries(): void {
+    this.entry = undefined;
+    if (this.isList)
+      this.rows = this.opened.rows.map((row, index) => new FilledRow(this.context, row, index));
+  }
+
+  /** @param row by default a new one */
+  addRow(row = new FilledRow(this.context, this.opened.rowOf(undefined, this.rows.length))): FilledRow {
+    this.rows.push(row);
+    return row;
+  }
+
+  /** Evaluates the field with the values that the other fields have by now. */
+  evaluate(form: ChangedForm): Value {
+    const { instance, opened, entry } = this;
+    const { openedForm, random } = this.context;
+    if (this.isHidden || this.isList || instance.isDisabled) return undefined;
+    if (entry !== undefined) return instance.offeredPart(entry);
+    if (!this.isComputed) {
+      const value = openedForm.untouchedValue(opened, instance);
+      return areEqual(value, opened.shown, form.feel.budget) ? undefined : value;
+    }
+    // A field that becomes read-only goes on computing, or it would be sent with an outdated result.
+    if (!this.isReachable || (instance.isReadOnly() && openedForm.isReadOnly(opened))) return undefined;
+    let count = 0;
+    const runtime = { random: () => (this.#draws[count++] ??= random()) };
+    return form.computing(opened, instance, () =>
+      instance.evaluate(opened.field.properties['expression'], runtime),
+    );
+  }
+}
+
+function pathOf({ binding, scope: { list, indexes } }: FieldInstance): readonly string[] {
+  return list === undefined
+    ? binding.path
+    : [...pathOf(list), String((indexes.at(-1) ?? 0) - 1), ...binding.path];
+}

@@ -1,0 +1,98 @@
+/** An open form: it takes a person's entries, and says what the form shows, computes and requires (ADR 300). */
+import type { FeelRuntime } from '@grevy/feel';
+import { ChangedForm } from './changed-form.js';
+import { type FilledField, FilledRow } from './filled-field.js';
+import { FormBudget } from './form-budget.js';
+import { FormFeel, memoized } from './form-feel.js';
+import { type FormField, hasRows, propertyOf } from './form-fields.js';
+import { readVariable } from './form-json.js';
+import { type FormLayout, layoutOf } from './form-layout.js';
+import { Scope } from './form-state.js';
+import { areEqual, LazyContext } from './form-values.js';
+import { FORM_UPDATE_STEPS } from './limits.js';
+import { OpenedForm } from './opened-form.js';
+
+/** The JSON text of each variable, without white space. Masked values are placeholders. */
+export type Variables = ReadonlyMap<string, string>;
+
+export class FilledForm {
+  readonly feel: FormFeel;
+  readonly layout: FormLayout;
+  readonly root: FilledRow;
+  /** In document order, without the rows of hidden lists. */
+  fields: readonly FilledField[] = [];
+
+  /** @throws Error for a form that is invalid or takes too long */
+  constructor(
+    json: string,
+    readonly variables: Variables,
+    runtime: FeelRuntime,
+  ) {
+    const budget = new FormBudget();
+    budget.steps = FORM_UPDATE_STEPS;
+    const layout = layoutOf(json, budget);
+    if (layout === undefined)
+      throw new Error('The form is no JSON object, is nested too deeply, or binds a variable twice');
+    this.layout = layout;
+    this.feel = new FormFeel(budget, runtime.nowMs, runtime.zone);
+    const read = memoized((name: string) => readVariable(name, variables.get(name), budget));
+    const openedForm = new OpenedForm(this.feel);
+    const opened = new Scope(openedForm, layout, new LazyContext(read, () => [...variables.keys()]));
+    this.root = new FilledRow({ openedForm, random: () => runtime.random() }, opened);
+    this.update();
+  }
+
+  /**
+   * Evaluates the form until no field changes. Call it after changing entries or rows.
+   * @throws Error if computed fields never settle, or take too long
+   */
+  update(nowMs = this.feel.nowMs): void {
+    this.feel.nowMs = nowMs;
+    this.feel.budget.steps = FORM_UPDATE_STEPS;
+    // A field that reads a later one needs up to two more rounds.
+    for (let round = 0; ; round++) {
+      const changed = this.#evaluateRound();
+      const enough = 2 * (this.fields.length + 1);
+      if (changed.length === 0) return;
+      // An entry that hides its own field would come and go for ever.
+      if (round > enough) for (const field of changed) if (field.isHidden) field.discardEntries();
+      if (round > 2 * enough)
+        throw new Error(`The field '${changed[0]?.path.join('.')}' depends on its own value`);
+    }
+  }
+
+  /**
+   * The row that a component is in, or the form as a whole.
+   * @param indexes of the rows around the component, from 1
+   */
+  rowOf(component: FormField, indexes: readonly number[]): FilledRow | undefined {
+    let list = component.parent;
+    while (list !== undefined && !hasRows(list)) list = list.parent;
+    if (list === undefined) return this.root;
+    return this.rowOf(list, indexes.slice(0, -1))?.fields.get(list)?.rows[(indexes.at(-1) ?? 1) - 1];
+  }
+
+  /** Whether a component's own condition hides it. This includes groups and texts. */
+  isHidden(component: FormField, indexes: readonly number[]): boolean {
+    const row = this.rowOf(component, indexes);
+    return (
+      row === undefined ||
+      this.feel.isMet(propertyOf(component, 'conditional.hide'), row.scope.lookup) === true
+    );
+  }
+
+  /** @returns the fields that have changed */
+  #evaluateRound(): readonly FilledField[] {
+    const { opened } = this.root;
+    const form = new ChangedForm(opened);
+    this.fields = this.root.moveTo(new Scope(form, this.layout, opened.variables));
+    for (const field of this.fields) form.values.set(field.instance, field.readValue);
+    return this.fields.filter((field) => {
+      const { instance, isHidden, readValue } = field;
+      field.isHidden = instance.isHidden();
+      field.change = field.evaluate(form);
+      form.values.set(instance, field.readValue);
+      return field.isHidden !== isHidden || !areEqual(field.readValue, readValue, this.feel.budget);
+    });
+  }
+}

@@ -1,0 +1,143 @@
+/** Evaluates the properties of a form in the FEEL of form-js, within a budget. */
+import {
+  compile,
+  deeper,
+  type Evaluation,
+  FeelContext,
+  type FeelRuntime,
+  type FeelValue,
+  isList,
+  type Lookup,
+  MapContext,
+} from '@grevy/feel';
+import { compileFormExpression, compileFormUnaryTests, formValueToJson } from '@grevy/feel/forms';
+import type { FormBudget } from './form-budget.js';
+import { readValue } from './form-json.js';
+import { Masked, UNKNOWN } from './form-values.js';
+import { GuardedContext, guardedLookup, MaskedRead } from './masked-reads.js';
+import { javaPatternOf, textForPattern } from './patterns.js';
+
+export function isExpression(property: unknown): property is string {
+  return typeof property === 'string' && property.startsWith('=');
+}
+
+export class FormFeel {
+  /** Whether an expression reads the clock, so that its result may differ in another time zone. */
+  readsClock = false;
+
+  readonly #expression = memoized((text: string) => compileFormExpression(this.#source(text)));
+  readonly #rule = memoized(compile);
+  readonly #tests = memoized((text: string) => compileFormUnaryTests(this.#source(text)));
+  readonly #pattern = memoized((pattern: string) => javaPatternOf(pattern, this.budget));
+  /** The value of a property that cannot be an expression. */
+  readonly constant: (property: unknown) => FeelValue = memoized((property) =>
+    readValue(JSON.stringify(property ?? null), this.budget),
+  );
+
+  constructor(
+    readonly budget: FormBudget,
+    public nowMs: number,
+    private readonly zone: string,
+  ) {}
+
+  /** The value as a variable would have it; null if the expression fails, and `UNKNOWN` if it needs a masked value. */
+  evaluate(property: unknown, lookup: Lookup, runtime?: Partial<FeelRuntime>): FeelValue {
+    if (!isExpression(property)) return this.constant(property);
+    const compiled = this.#expression(property);
+    if (!compiled.ok) return null;
+    return this.#resultOf(() =>
+      compiled.expression.evaluate(guardedLookup(lookup), { ...this.#runtime(property), ...runtime }),
+    );
+  }
+
+  /**
+   * "Hide if" and "read-only" are unary tests of null, so a condition that is null is met.
+   * @returns undefined if the condition needs a masked value
+   */
+  isMet(condition: unknown, lookup: Lookup): boolean | undefined {
+    if (!isExpression(condition) || condition.trim() === '=') return false;
+    let value = this.evaluate(condition, lookup);
+    const tests = typeof value === 'boolean' ? undefined : this.#tests(condition);
+    if (tests?.ok === true)
+      value = this.#resultOf(() =>
+        tests.expression.evaluate(guardedLookup(lookup), this.#runtime(condition), null),
+      );
+    return value === UNKNOWN ? undefined : value === true;
+  }
+
+  /** Evaluates one of the module's own formulas in the FEEL of processes. Its operands are `a` and `b`. */
+  calculate(formula: string, a: FeelValue, b: FeelValue = null): FeelValue {
+    const compiled = this.#rule(formula);
+    if (!compiled.ok) throw new SyntaxError(compiled.failure.message);
+    this.readsClock ||= formula.includes('today');
+    const operands: Lookup = (name) => (name === 'a' ? a : name === 'b' ? b : undefined);
+    return this.#resultOf(() => compiled.expression.evaluate(operands, this.#runtime(formula)));
+  }
+
+  test(formula: string, a: FeelValue, b: FeelValue): boolean {
+    return this.calculate(formula, a, b) === true;
+  }
+
+  /** False also if the pattern takes too long; undefined if it is no regular expression. */
+  matches(text: string, pattern: string): boolean | undefined {
+    const translated = this.#pattern(pattern);
+    return translated === null
+      ? undefined
+      : this.test('matches(a, b)', textForPattern(text, this.budget), translated);
+  }
+
+  namesIn(property: unknown): readonly string[] {
+    const compiled = isExpression(property) ? this.#expression(property) : undefined;
+    return compiled?.ok === true ? compiled.expression.freeNames : [];
+  }
+
+  #source(text: string): string {
+    this.budget.spend('field', text.length);
+    this.readsClock ||= /\b(?:now|today)\b/.test(text);
+    return text.slice(1);
+  }
+
+  /** A form lacks the engine's own functions, such as `started by`. */
+  #runtime(text: string): FeelRuntime {
+    const { nowMs, zone, budget } = this;
+    budget.spend('character', text.length);
+    return { nowMs, zone, budget, random: () => 0.5 };
+  }
+
+  #resultOf(evaluate: () => Evaluation): FeelValue {
+    try {
+      const evaluation = evaluate();
+      // This throws if the evaluation has spent the budget, which must not pass for a result of null.
+      this.budget.spend('field');
+      return evaluation.ok ? this.#stored(evaluation.value, 0) : null;
+    } catch (error) {
+      if (error instanceof MaskedRead) return UNKNOWN;
+      throw error;
+    }
+  }
+
+  /** An object that the expression has only passed on keeps its masked properties. */
+  #stored(value: FeelValue, depth: number): FeelValue {
+    const { budget } = this;
+    budget.spend('copiedValue');
+    if (value === UNKNOWN) throw new MaskedRead();
+    if (value === null || typeof value !== 'object' || value instanceof Masked) return value;
+    const store = (part: FeelValue): FeelValue => this.#stored(part, deeper(depth));
+    if (isList(value)) return value.map(store);
+    if (value instanceof FeelContext) {
+      const entries = (value instanceof GuardedContext ? value.unguarded : value).entries();
+      return new MapContext(new Map([...entries].map(([name, part]) => [name, store(part)])), 'itself');
+    }
+    const written = formValueToJson(value, { budget });
+    return readValue(written.ok ? written.json : 'null', budget);
+  }
+}
+
+export function memoized<Key, Result>(compute: (key: Key) => Result): (key: Key) => Result {
+  const known = new Map<Key, { readonly result: Result }>();
+  return (key) => {
+    const entry = known.get(key) ?? { result: compute(key) };
+    known.set(key, entry);
+    return entry.result;
+  };
+}

@@ -1,0 +1,118 @@
+/** Reads the variables of a form from JSON, and writes them. Masked values become `Masked`, and placeholders again. */
+import { deeper, FeelContext, FeelError, type FeelValue, fromJson, isList, MapContext } from '@grevy/feel';
+import { formValueToJson } from '@grevy/feel/forms';
+import type { FormBudget } from './form-budget.js';
+import { Masked, type Value } from './form-values.js';
+
+/** What the pages get in place of a masked value. */
+export const PLACEHOLDER = '(hidden)';
+
+/** A number as it was written, so that `1.50` and `5.0` are written back unchanged. */
+class NumberText extends FeelError {}
+
+export interface ReadOptions {
+  /** The JSON Pointer to the text in the variables; empty by default. */
+  readonly pointer?: string;
+  /** Is told a name that occurs twice in one object. */
+  readonly onDuplicate?: (name: string) => void;
+  /** Whether a property of this name is masked. */
+  readonly isMasked?: (name: string) => boolean;
+  /** The value that the placeholder at a JSON Pointer stands for. */
+  readonly onPlaceholder?: (pointer: string) => FeelValue;
+  /** For a value that is only copied and written again. */
+  readonly keepsNumberTexts?: boolean;
+}
+
+const SCALAR = /[^,\]}]+/y;
+
+/** Reads JSON without white space. Unlike `fromJson`, it reads each character once however deep the value is. */
+export function readValue(json: string, budget: FormBudget, options: ReadOptions = {}): FeelValue {
+  const { onDuplicate, isMasked, onPlaceholder, keepsNumberTexts = false } = options;
+  budget.spend('character', json.length);
+  let at = 0;
+  const take = (end: number): string => json.slice(at, (at = end));
+  const readString = (): string => {
+    let end = at + 1;
+    while (end < json.length && json[end] !== '"') end += json[end] === '\\' ? 2 : 1;
+    return String(JSON.parse(take(end + 1)));
+  };
+  const read = (depth: number, pointer: string): FeelValue => {
+    budget.spend('value');
+    const opening = json[at];
+    if (opening === '"') {
+      const text = readString();
+      return text === PLACEHOLDER && onPlaceholder !== undefined ? onPlaceholder(pointer) : text;
+    }
+    if (opening !== '[' && opening !== '{') {
+      SCALAR.lastIndex = at;
+      const text = take(SCALAR.test(json) ? SCALAR.lastIndex : at);
+      if (keepsNumberTexts && /\d/.test(text)) return new NumberText(text);
+      if (!text.includes('.')) return fromJson(text);
+      budget.spend('field');
+      // A form does not tell 5.0 from 5. A double holds every digit of so short a text.
+      return fromJson(text.length <= 16 ? String(Number(text)) : text);
+    }
+    const items: FeelValue[] = [];
+    const entries = new Map<string, FeelValue>();
+    for (at++; json[at] !== ']' && json[at] !== '}'; at += json[at] === ',' ? 1 : 0) {
+      if (opening === '[') items.push(read(deeper(depth), `${pointer}/${items.length}`));
+      else {
+        const name = readString();
+        if (entries.has(name)) onDuplicate?.(name);
+        at++;
+        const inner = pointerTo(name, pointer);
+        const value = read(deeper(depth), inner);
+        entries.set(name, isMasked?.(name) === true ? new Masked(inner, value) : value);
+      }
+    }
+    at++;
+    return opening === '[' ? items : new MapContext(entries, 'itself');
+  };
+  return read(0, options.pointer ?? '');
+}
+
+/** Reads a variable, in which masked names and placeholders become `Masked`. */
+export function readVariable(
+  name: string,
+  json: string | undefined,
+  budget: FormBudget,
+  options: ReadOptions = {},
+): Value {
+  if (json === undefined) return undefined;
+  const pointer = pointerTo(name);
+  const value = readValue(json, budget, { onPlaceholder: (at) => new Masked(at), ...options, pointer });
+  return options.isMasked?.(name) === true ? new Masked(pointer, value) : value;
+}
+
+/** @param onMasked is told the JSON Pointer to each placeholder that is written */
+export function writeValue(
+  value: FeelValue,
+  onMasked?: (masked: Masked, pointer: string) => void,
+  pointer = '',
+): string {
+  const write = (part: FeelValue, name: string | number): string =>
+    writeValue(part, onMasked, pointerTo(String(name), pointer));
+  if (value === null || typeof value !== 'object') return JSON.stringify(value);
+  if (value instanceof NumberText) return value.message;
+  if (isList(value)) return `[${value.map(write).join()}]`;
+  if (value instanceof FeelContext)
+    return `{${[...value.entries()].map(([name, part]) => `${JSON.stringify(name)}:${write(part, name)}`).join()}}`;
+  if (value instanceof Masked) {
+    onMasked?.(value, pointer);
+    return JSON.stringify(PLACEHOLDER);
+  }
+  const written = formValueToJson(value);
+  return written.ok ? written.json : 'null';
+}
+
+/** As RFC 6901 defines it. */
+export function pointerTo(name: string, parent = ''): string {
+  return `${parent}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`;
+}
+
+export function pathOfPointer(pointer: string): readonly string[] {
+  return pointer
+    .split('/')
+    .slice(1)
+    .map((name) => name.replaceAll('~1', '/').replaceAll('~0', '~'));
+}

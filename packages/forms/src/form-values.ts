@@ -1,0 +1,86 @@
+/** The values of a form's data, and how they are compared. */
+import { FeelContext, FeelError, type FeelValue, isList, isNumber } from '@grevy/feel';
+import type { FormBudget } from './form-budget.js';
+
+/** Undefined where a variable or a property does not exist. */
+export type Value = FeelValue | undefined;
+
+/** A masked value. It equals only itself and no expression can read it, so the check cannot confirm a guess. */
+export class Masked extends FeelError {
+  /**
+   * @param pointer the JSON Pointer to the value in the variables
+   * @param secret the value itself, which only the server has
+   */
+  constructor(
+    readonly pointer: string,
+    readonly secret?: Value,
+  ) {
+    super('masked');
+  }
+}
+
+/** A property of a masked object. No field can change it, because nobody can see what the entry would replace. */
+export class MaskedPart extends Masked {}
+
+/** The result of an expression that needs a masked value. */
+export const UNKNOWN = new Masked('');
+
+/** A text that equal values share, whatever the order of their properties. */
+export function contentKey(value: Value, budget: FormBudget): string {
+  const keyOf = (part: Value): string => contentKey(part, budget);
+  let key: string;
+  if (value === undefined) key = typeof value;
+  else if (value instanceof Masked) key = `masked ${JSON.stringify(value.pointer)}`;
+  else if (isList(value)) key = `[${value.map(keyOf).join()}]`;
+  else if (value instanceof FeelContext) key = `{${[...value.entries()].map(keyOf).sort().join()}}`;
+  else key = isNumber(value) ? String(value) : JSON.stringify(value);
+  budget.spend('character', key.length);
+  return key;
+}
+
+export function areEqual(one: Value, other: Value, budget: FormBudget): boolean {
+  return one === other || contentKey(one, budget) === contentKey(other, budget);
+}
+
+/** A key may lead into a list, as `lines.0.text` does. */
+export function childOf(value: Value, name: string): Value {
+  if (value instanceof Masked) {
+    const secret = value.secret === undefined ? undefined : (childOf(value.secret, name) ?? null);
+    return new MaskedPart(value.pointer, secret);
+  }
+  return value instanceof FeelContext
+    ? value.get(name)
+    : isIndex(name)
+      ? itemsOf(value)?.[Number(name)]
+      : undefined;
+}
+
+export function namesOf(value: Value): readonly string[] {
+  return value instanceof FeelContext ? value.keys() : Object.keys(itemsOf(value) ?? []);
+}
+
+export function itemsOf(value: Value): readonly FeelValue[] | undefined {
+  return value !== undefined && isList(value) ? value : undefined;
+}
+
+export function isIndex(name: string): boolean {
+  return /^\d+$/.test(name);
+}
+
+export function isEmpty(value: Value): boolean {
+  return value === undefined || value === null || value === '' || itemsOf(value)?.length === 0;
+}
+
+/** A context whose entries are looked up when they are read. */
+export class LazyContext extends FeelContext {
+  constructor(
+    override readonly get: (name: string) => Value,
+    override readonly keys: () => readonly string[],
+  ) {
+    super('itself');
+  }
+
+  override get size(): number {
+    return this.keys().length;
+  }
+}

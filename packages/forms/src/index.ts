@@ -1,0 +1,30 @@
+/** @grevy/forms: what a form shows, computes, requires and submits (ADR 300). */
+
+// Reading a form
+export { CONDITIONS, FEEL_PROPERTIES, feelIn } from './form-expressions.js';
+export {
+  fieldsOfForm,
+  FORM_FIELD_TYPES,
+  hasRows,
+  hasValue,
+  optionsOf,
+  parseForm,
+  propertiesOf,
+  propertyOf,
+  type FormField,
+  type FormProperties,
+} from './form-fields.js';
+export { formProblems, syntaxErrorOf } from './form-problems.js';
+
+// Filling it in
+export { fillIn } from './fill-in.js';
+export type { FilledField, FilledRow } from './filled-field.js';
+export { FilledForm, type Variables } from './filled-form.js';
+export { isExpression, memoized } from './form-feel.js';
+export { PLACEHOLDER, readValue, writeValue } from './form-json.js';
+export { contentKey, isEmpty, itemsOf, Masked } from './form-values.js';
+export { OutdatedForm, sentVariables, type SentVariables } from './sent-variables.js';
+export type { BrokenRule } from './validation-rules.js';
+
+// Checking a submission
+export { checkSubmission, formatViolations, withKeptValues, type Violation } from './check-submission.js';

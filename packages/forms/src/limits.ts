@@ -1,0 +1,27 @@
+/** The limits of forms. */
+
+/**
+ * What checking one submission against its form may cost, in steps of FEEL, and the steps of the work besides FEEL (ADR 139).
+ * A submission that costs more is rejected.
+ */
+export const FORM_CHECK_STEPS = {
+  total: 3_000_000,
+  copiedValue: 2,
+  value: 6,
+  field: 20,
+  characterClass: 2_000,
+  character: 1 / 16,
+};
+
+/** Names in the path of a form's field, and groups around it. With more, every submission is rejected. */
+export const MAX_FORM_DEPTH = 100;
+
+/** Violations of a form that a rejection names, and the characters of each one's path. The rest is left out. */
+export const MAX_FORM_VIOLATIONS = 20;
+export const MAX_VIOLATION_PATH_CHARACTERS = 200;
+
+/** Characters of expressions and keys that the warnings read of one form; the rest of it is not checked. */
+export const MAX_CHECKED_FORM_CHARACTERS = 200_000;
+
+/** What updating an open form after an entry may cost. An update evaluates every rule several times, and the check only once. */
+export const FORM_UPDATE_STEPS = 20 * FORM_CHECK_STEPS.total;

@@ -1,0 +1,137 @@
+/**
+ * The variables that an open form sends: its fields, merged into the latest variables. An editable field is sent even if it is
+ * untouched, because somebody else may have changed its variable, and the process has to get what this person saw.
+ */
+import { FeelContext, type FeelValue, MapContext } from '@grevy/feel';
+import type { FilledField, FilledRow } from './filled-field.js';
+import type { FilledForm, Variables } from './filled-form.js';
+import { readVariable, writeValue } from './form-json.js';
+import type { Binding, Branch } from './form-layout.js';
+import { isListBranch } from './form-state.js';
+import { childOf, isEmpty, itemsOf, Masked, namesOf, type Value } from './form-values.js';
+import { hasRules } from './validation-rules.js';
+
+export interface SentVariables {
+  /** A JSON object, with a placeholder for each masked value. */
+  readonly variables: string;
+  /** As in `Submission`. It also names the masked values that only the server can validate. */
+  readonly keptValues: Readonly<Record<string, string>>;
+}
+
+/** Sending the form would undo a change that somebody else has made, and that the form does not offer. */
+export class OutdatedForm extends Error {}
+
+interface Patch {
+  /**
+   * False for fields that are untouched and empty or unchanged. These are added to an existing variable only if it changes
+   * anyway, and never replace a value of another kind.
+   */
+  readonly isChange: boolean;
+  applyTo(value: Value): FeelValue;
+}
+
+/** @throws OutdatedForm */
+export function sentVariables(form: FilledForm, latestVariables: Variables = form.variables): SentVariables {
+  const sent = new Map<string, FeelValue>();
+  for (const [name, node] of form.layout.tree) {
+    const [original, latest] = [form.variables, latestVariables].map((variables) =>
+      readVariable(name, variables.get(name), form.feel.budget, { keepsNumberTexts: true }),
+    );
+    const patch = patchOf(node, form.root, original, latest);
+    if (patch !== undefined)
+      sent.set(name, !patch.isChange && latest !== undefined ? latest : patch.applyTo(latest));
+  }
+  const keptValues: Record<string, string> = {};
+  for (const { value, isHidden, opened } of form.fields)
+    if (value instanceof Masked && !isHidden && hasRules(opened.field))
+      keptValues[value.pointer] = value.pointer;
+  const variables = writeValue(
+    new MapContext(sent, 'itself'),
+    (masked, pointer) => (keptValues[pointer] = masked.pointer),
+  );
+  return { variables, keptValues };
+}
+
+/** @returns undefined if the form sends nothing here */
+function patchOf(node: Branch | Binding, row: FilledRow, original: Value, latest: Value): Patch | undefined {
+  const field = node instanceof Map ? undefined : row.fields.get(node.field);
+  if (field?.isHidden === true || field?.opened.isDisabled === true) return undefined;
+  if (field?.isList === false) return patchOfField(field, original, latest);
+  if (original instanceof Masked) return undefined;
+  const patch =
+    node instanceof Map
+      ? patchOfBranch(node, row, original, latest)
+      : field && patchOfList(field, original, latest);
+  if (patch !== undefined && latest instanceof Masked) throw new OutdatedForm();
+  return patch;
+}
+
+function patchOfField(field: FilledField, original: Value, latest: Value): Patch | undefined {
+  const { value, change, isEditable, opened } = field;
+  const write = (isChange: boolean, written = value): Patch => ({ isChange, applyTo: () => written });
+  if (change !== undefined) return write(true);
+  if (value instanceof Masked || latest instanceof Masked || (!isEditable && latest !== undefined))
+    return undefined;
+  if (opened.isObstructed) return write(false);
+  // An empty checkbox answers "no". Null is no answer, and is what the output element of parallel reviews begins with.
+  const isNo = opened.field.type === 'checkbox' && value === false;
+  if (latest === undefined || (latest === null && isNo)) return write(isNo ? isEditable : !isEmpty(value));
+  return isSame(original, latest) ? write(false, latest) : write(true);
+}
+
+function patchOfBranch(branch: Branch, row: FilledRow, original: Value, latest: Value): Patch | undefined {
+  const patches = new Map<string, Patch>();
+  for (const [name, node] of branch) {
+    const patch = patchOf(node, row, childOf(original, name), childOf(latest, name));
+    if (patch !== undefined) patches.set(name, patch);
+  }
+  if (patches.size === 0) return undefined;
+  const isChange = [...patches.values()].some((patch) => patch.isChange);
+  const applyTo = (value: Value): FeelValue => {
+    const isList = isListBranch(branch, value);
+    const fits = isList ? itemsOf(value) !== undefined : value instanceof FeelContext;
+    if (!fits && value !== undefined && !isChange) return value;
+    const entries = new Map(fits ? namesOf(value).map((name) => [name, childOf(value, name) ?? null]) : []);
+    for (const [name, patch] of patches) entries.set(name, patch.applyTo(entries.get(name)));
+    if (!isList) return new MapContext(entries, 'itself');
+    const length = [...entries.keys()].reduce((most, name) => Math.max(most, Number(name) + 1), 0);
+    row.opened.state.feel.budget.spend('value', length);
+    return Array.from({ length }, (_, index) => entries.get(String(index)) ?? null);
+  };
+  return { isChange, applyTo };
+}
+
+function patchOfList(list: FilledField, original: Value, latest: Value): Patch | undefined {
+  const itemOf = (rows: Value, { origin }: FilledRow): Value =>
+    origin === undefined ? undefined : itemsOf(rows)?.[origin];
+  const patches = list.rows.map((row) =>
+    patchOf(row.opened.layout.tree, row, itemOf(original, row), itemOf(latest, row)),
+  );
+  const canResize = list.canResize && list.isEditable;
+  if (!canResize && !list.isResized && patches.every((patch) => patch === undefined)) return undefined;
+  const rowsFrom = (rows: Value): FeelValue =>
+    list.rows.map((row, index) => {
+      const item = itemOf(rows, row) ?? itemOf(original, row);
+      const patched = patches[index] === undefined ? item : patches[index].applyTo(item);
+      return patched === undefined ? new MapContext(new Map(), 'itself') : patched;
+    });
+  const isUnchanged = isSame(original, latest);
+  if (!isUnchanged) {
+    // Rows have no identity. After other changes to them, an entry or a masked value could land in the wrong row.
+    const masked: Masked[] = [];
+    const sent = writeValue(rowsFrom(original), (value) => masked.push(value));
+    const isResized = itemsOf(latest)?.length !== list.opened.rows.length;
+    if (isResized && (masked.length > 0 || !canResize)) throw new OutdatedForm();
+    if (sent !== writeValue(rowsFrom(latest))) throw new OutdatedForm();
+  }
+  const isChange = list.isResized || !isUnchanged || patches.some((patch) => patch?.isChange === true);
+  return {
+    isChange,
+    applyTo: (value) =>
+      !isChange && value !== undefined && itemsOf(value) === undefined ? value : rowsFrom(value),
+  };
+}
+
+function isSame(one: Value, other: Value): boolean {
+  return one === undefined || other === undefined ? one === other : writeValue(one) === writeValue(other);
+}

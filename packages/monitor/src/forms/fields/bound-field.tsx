@@ -1,0 +1,125 @@
+/** Draws a field of form-js with the value, options and errors that `@grevy/forms` has for it, and passes entries back. */
+import { Label } from '@bpmn-io/form-js-viewer';
+import { type FilledField, isEmpty, isExpression, Masked } from '@grevy/forms';
+import type { ComponentChild } from 'preact';
+import { texts } from '../../texts/texts.js';
+import { drawnOptionsOf, hasOptions } from '../drawn-values.js';
+import { type FormEntries, isPicker } from '../form-entries.js';
+import { formatBrokenRule } from '../form-texts.js';
+import type { NamedPerson } from '../named-people.js';
+import { FieldFrame, type FieldProps } from './field.js';
+
+interface Settings {
+  /** Among all components of the form, in document order. */
+  readonly position: number;
+  readonly person?: NamedPerson;
+  readonly validate?: { readonly patternErrorMessage?: string };
+}
+
+interface Props extends FieldProps<Settings> {
+  /** `i` has the indexes of the rows around the field, from 1. */
+  readonly fieldInstance: { readonly expressionContextInfo: { readonly i: readonly number[] } };
+}
+
+export interface Field {
+  (props: Props): ComponentChild;
+  readonly config: object;
+}
+
+export interface FileRegistry {
+  setFiles(key: string, files: readonly File[]): void;
+  getFiles(key: unknown): readonly File[];
+}
+
+export interface FieldHost {
+  readonly entries: FormEntries;
+  readonly files: FileRegistry;
+  /** The fields that the person has left or has tried to submit. Other fields have errors only if they have a value. */
+  readonly visited: Set<FilledField>;
+  redraw(): void;
+  onEdit(): void;
+}
+
+export function boundField(Inner: Field, host: FieldHost): Field {
+  function BoundField(props: Props) {
+    const { form } = host.entries;
+    const component = form.layout.fields[props.field.position];
+    const filled =
+      component && form.rowOf(component, props.fieldInstance.expressionContextInfo.i)?.fields.get(component);
+    if (filled === undefined) return props.field.type === 'expression' ? null : <Inner {...props} />;
+    const bound = boundProps(props, filled, host);
+    const hasErrors = bound.errors.length > 0;
+    // form-js has no place for the messages of computed fields and lists.
+    if (filled.isComputed) return hasErrors && <Notice {...bound} label={filled.path.join('.')} />;
+    if (filled.isList && (hasErrors || filled.value instanceof Masked))
+      return <Notice {...bound} label={props.field.label} />;
+    return <Inner {...bound} />;
+  }
+  BoundField.config = Inner.config;
+  return BoundField;
+}
+
+function Notice(props: Props & { readonly label: string | undefined }) {
+  return (
+    <FieldFrame {...props}>
+      <Label label={props.label} />
+    </FieldFrame>
+  );
+}
+
+function boundProps(props: Props, filled: FilledField, host: FieldHost): Props {
+  const { field } = props;
+  const { entries, files, visited } = host;
+  const isLocked = props.readonly || !filled.isEditable;
+  const disabled = props.disabled || (filled.value instanceof Masked && !filled.isReachable);
+  const { brokenRule, value } = filled;
+  const showsErrors =
+    visited.has(filled) || brokenRule?.rule === 'masked' || !(isEmpty(value) || value === false);
+  return {
+    ...props,
+    field: {
+      ...field,
+      ...(filled.keepsInvisibleValue && { description: withHint(filled, field.description) }),
+      ...(hasOptions(filled) && { values: drawnOptionsOf(filled) }),
+    },
+    value: isPicker(filled)
+      ? registerFiles(filled, host)
+      : withName(entries.valueOf(filled), isLocked ? field.person : undefined),
+    errors:
+      brokenRule !== undefined && showsErrors
+        ? [formatBrokenRule(brokenRule, field.validate?.patternErrorMessage)]
+        : [],
+    disabled,
+    readonly: isLocked && !disabled,
+    onChange(update) {
+      // An update that names its field is form-js's own removal of a choice. Rows are changed by the events of their list.
+      if (isLocked || filled.isList || 'field' in update) return;
+      if (isPicker(filled)) entries.chooseFiles(filled, files.getFiles(update.value));
+      else entries.enter(filled, update.value);
+      visited.add(filled);
+      host.onEdit();
+    },
+    onBlur() {
+      if (isLocked || visited.has(filled)) return;
+      visited.add(filled);
+      host.redraw();
+    },
+  };
+}
+
+function withHint({ value, isEditable }: FilledField, description = ''): string {
+  const { masked, maskedPart, notShown } = texts.form;
+  const hint = value instanceof Masked ? (isEditable ? masked : maskedPart) : notShown;
+  return isExpression(description) ? hint : `${hint} ${description}`.trim();
+}
+
+function withName(value: unknown, person: NamedPerson | undefined): unknown {
+  return person !== undefined && person.username === value ? `${person.name} (${person.username})` : value;
+}
+
+/** @returns the key under which the file picker of form-js finds the files */
+function registerFiles(filled: FilledField, { entries, files }: FieldHost): string {
+  const key = `files::${filled.path.join('.')}`;
+  files.setFiles(key, entries.filesOf(filled));
+  return key;
+}

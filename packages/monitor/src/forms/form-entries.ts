@@ -1,0 +1,117 @@
+/** A person's entries, with the parts that only a page has: texts that a field cannot read, files, and drafts. */
+import type { FilledField, FilledForm, FilledRow } from '@grevy/forms';
+import { expectedReferenceOf, placeholderOf, referenceOf } from './documents.js';
+import { choiceOf, drawnChoiceOf, drawnValueOf, entryOf, hasOptions } from './drawn-values.js';
+import { type InvalidEntry, isInvalidEntry } from './form-values.js';
+import { type Data, isData, listOf, valueAt, withValueAt } from './schema.js';
+
+/** What a person has entered and not submitted. */
+export interface Draft {
+  /** In the shape of the variables. */
+  readonly data: Data;
+  /** Of the files that were chosen: a page cannot open them again by itself. */
+  readonly fileNames: readonly string[];
+}
+
+/** In a draft, each row has its original index, so that it is recognized after rows were removed. */
+const ROW = '__row';
+
+export class FormEntries {
+  readonly #invalid = new Map<FilledField, InvalidEntry>();
+  readonly #files = new Map<FilledField, readonly File[]>();
+
+  constructor(readonly form: FilledForm) {}
+
+  /** The value that form-js draws. */
+  valueOf(field: FilledField): unknown {
+    const value = hasOptions(field) ? drawnChoiceOf(field) : drawnValueOf(field.visibleValue);
+    const invalid = this.#invalid.get(field);
+    return invalid === undefined ? value : { ...invalid, ...(hasOptions(field) && { chosen: value }) };
+  }
+
+  enter(field: FilledField, drawn: unknown, read = hasOptions(field) ? choiceOf : entryOf): void {
+    if (isInvalidEntry(drawn)) this.#invalid.set(field, drawn);
+    else this.#invalid.delete(field);
+    field.enter(read(isInvalidEntry(drawn) ? drawn.chosen : drawn, field));
+  }
+
+  isValid(field: FilledField): boolean {
+    return field.isHidden || (!this.#invalid.has(field) && field.brokenRule === undefined);
+  }
+
+  filesOf(field: FilledField): readonly File[] {
+    const files =
+      this.#files.get(field) ?? listOf(drawnValueOf(field.visibleValue)).filter(isData).map(placeholderOf);
+    this.#files.set(field, files);
+    return files;
+  }
+
+  chooseFiles(field: FilledField, files: readonly File[]): void {
+    this.#files.set(field, files);
+    this.enter(field, files.length === 0 ? null : files.map(expectedReferenceOf));
+  }
+
+  /** @throws Error with a text for the person */
+  async uploadFiles(): Promise<void> {
+    for (const field of this.#changedPickers()) {
+      await Promise.all(this.filesOf(field).map(referenceOf));
+      this.chooseFiles(field, this.filesOf(field));
+    }
+  }
+
+  discard(): void {
+    this.#invalid.clear();
+    this.#files.clear();
+    for (const field of this.form.root.fields.values()) field.discardEntries();
+  }
+
+  get draft(): Draft {
+    const files = this.#changedPickers().flatMap((field) => this.filesOf(field));
+    const data = this.#draftOf(this.form.root);
+    return { data: isData(data) ? data : {}, fileNames: files.map(({ name }) => name) };
+  }
+
+  restore(data: unknown, row: FilledRow = this.form.root): void {
+    for (const field of row.fields.values()) {
+      const saved = valueAt(data, field.opened.binding.path);
+      if (saved === undefined || !field.isReachable || field.isComputed || isPicker(field)) continue;
+      if (!field.isList) this.enter(field, saved, entryOf);
+      else if (Array.isArray(saved)) {
+        const old = field.canResize ? field.rows.splice(0) : field.rows;
+        for (const item of saved) {
+          const known = old[Number(valueAt(item, [ROW]))];
+          const inner = field.canResize ? field.addRow(known) : known;
+          if (inner !== undefined) this.restore(item, inner);
+        }
+      }
+    }
+  }
+
+  /** Undefined for a row without entries. */
+  #draftOf(row: FilledRow): unknown {
+    return [...row.fields.values()].reduce<unknown>((data, field) => {
+      const saved = field.isList ? this.#draftOfList(field) : this.#draftOfField(field);
+      return saved === undefined ? data : withValueAt(data, field.opened.binding.path, saved);
+    }, undefined);
+  }
+
+  #draftOfList({ rows, isResized }: FilledField): unknown {
+    const drafts = rows.map((row) => this.#draftOf(row));
+    if (!isResized && drafts.every((draft) => draft === undefined)) return undefined;
+    return rows.map(({ origin }, index) => withValueAt(drafts[index], [ROW], origin));
+  }
+
+  #draftOfField(field: FilledField): unknown {
+    if (field.entry === undefined || isPicker(field)) return undefined;
+    const [value, invalid] = [drawnValueOf(field.entry), this.#invalid.get(field)];
+    return invalid === undefined ? value : { ...invalid, chosen: value };
+  }
+
+  #changedPickers(): readonly FilledField[] {
+    return this.form.fields.filter((field) => isPicker(field) && field.change !== undefined);
+  }
+}
+
+export function isPicker({ opened }: FilledField): boolean {
+  return opened.field.type === 'filepicker';
+}
