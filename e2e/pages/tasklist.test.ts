@@ -408,7 +408,6 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
       components: [
         { type: 'expression', key: 'total', expression: '=sum(amounts)', computeOn: 'change' },
         { type: 'expression', key: 'who', expression: '=get or else(nick, trim(name))', computeOn: 'change' },
-        { type: 'expression', key: 'copy', expression: '=get or else(pin, "none")', computeOn: 'change' },
         { type: 'text', text: 'Sum {{sum(amounts)}} for{{#loop names}} [{{trim(this)}}]{{/loop}}' },
         { ...text('extra', 'Extra'), conditional: { hide: '=is blank(" ")' } },
         { type: 'image', source: `${FORM_ORIGIN}/logo.png`, alt: 'Logo' },
@@ -420,7 +419,7 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     await mara.route(`${FORM_ORIGIN}/rules`, (route) =>
       route.fulfill({ contentType: 'text/html', body: 'Be fair' }),
     );
-    const variables = { amounts: [129.9, 912.2], name: ' Ann ', names: [' a '], pin: '4711' };
+    const variables = { amounts: [129.9, 912.2], name: ' Ann ', names: [' a '] };
     await office.openTask(mara, await office.start('computed', variables));
     await mara.getByText('Sum 1042.1 for [a]').waitFor();
     expect(await mara.getByLabel('Extra').count()).toBe(0);

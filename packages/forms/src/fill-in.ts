@@ -34,7 +34,7 @@ export function fillIn(form: FilledForm, json: string): readonly Violation[] {
     message === undefined ? [] : [{ field: path.join('.'), message }];
   const refused = [
     ...waiting.flatMap((entry) => violation(entry.path, obstacleTo(entry))),
-    ...entered.flatMap((entry) => violation(entry.path, whyLost(entry))),
+    ...entered.flatMap((entry) => violation(entry.path, isDiscarded(entry) ? 'is hidden by its own value' : whyLost(entry))),
   ];
   if (refused.length > 0) return refused;
   return form.fields.flatMap(({ path, brokenRule }) =>
@@ -71,6 +71,10 @@ function obstacleTo(entry: Entry): string | undefined {
 function whyLost({ field, value }: Entry): string | undefined {
   if (field === undefined) return 'is not a field of the form';
   return field.isHidden ? 'is hidden' : field.instance.binding.type?.problemOf(value, field.instance);
+}
+
+function isDiscarded({ field }: Entry): boolean {
+  return field?.isList === false && field.entry === undefined;
 }
 
 /** @returns the entries for the rows of a list */

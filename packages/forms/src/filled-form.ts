@@ -50,13 +50,14 @@ export class FilledForm {
     this.feel.nowMs = nowMs;
     this.feel.budget.steps = FORM_UPDATE_STEPS;
     // A field that reads a later one needs up to two more rounds.
+    const settlingRounds = 2 * (this.layout.fields.length + 1);
     for (let round = 0; ; round++) {
       const changed = this.#evaluateRound();
-      const enough = 2 * (this.fields.length + 1);
       if (changed.length === 0) return;
       // An entry that hides its own field would come and go for ever.
-      if (round > enough) for (const field of changed) if (field.isHidden) field.discardEntries();
-      if (round > 2 * enough)
+      if (round > settlingRounds) for (const field of changed) if (field.isHidden) field.discardEntries();
+      // Each row of a list may read the next one.
+      if (round > 2 * settlingRounds + this.fields.length)
         throw new Error(`The field '${changed[0]?.path.join('.')}' depends on its own value`);
     }
   }

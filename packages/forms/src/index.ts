@@ -19,11 +19,11 @@ export { formProblems, syntaxErrorOf } from './form-problems.js';
 // Filling it in
 export { fillIn } from './fill-in.js';
 export type { FilledField, FilledRow } from './filled-field.js';
-export { FilledForm, type Variables } from './filled-form.js';
+export { FilledForm } from './filled-form.js';
 export { isExpression, memoized } from './form-feel.js';
 export { PLACEHOLDER, readValue, writeValue } from './form-json.js';
 export { contentKey, isEmpty, itemsOf, Masked } from './form-values.js';
-export { OutdatedForm, sentVariables, type SentVariables } from './sent-variables.js';
+export { OutdatedForm, sentVariables } from './sent-variables.js';
 export type { BrokenRule } from './validation-rules.js';
 
 // Checking a submission

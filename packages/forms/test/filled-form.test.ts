@@ -199,6 +199,16 @@ it('takes only the entries that a person can make, in any order', () => {
   );
 });
 
+it('keeps an entry while its field is hidden, unless the entry itself hides the field', () => {
+  const form = task([field('textfield', 'why', hiddenIf('=ok')), field('checkbox', 'ok')]).open();
+  const sent = ['{"why":"a"}', '{"ok":true}', '{"ok":false}'].map((entries) => {
+    fillIn(form, entries);
+    return JSON.parse(sentVariables(form).variables).why;
+  });
+  expect(sent).toEqual(['a', undefined, 'a']);
+  expect(submit([list({}, field('checkbox', 'done', hiddenIf('=this.done')))], {}, { rows: [{ done: true }] })).toBe('rows.0.done is hidden by its own value');
+});
+
 it('does with the form of the guide what the guide says', () => {
   const guide = readFileSync(new URL('../../../docs/guides/forms.md', import.meta.url), 'utf8');
   const { components } = JSON.parse(/```json([^`]+)/.exec(guide)[1]);

@@ -19,7 +19,7 @@ const START: Allowed = [
   /^(processDefinition(Key|Id|Version)|bpmnProcessId|version|tenantId|request|awaitCompletion|fetchVariables|requestTimeout)$/,
   startsLatest,
 ];
-const COMPLETION: Allowed = [/^(userTaskKey|jobKey|variables|result)$/, onPeople(completes)];
+const COMPLETION: Allowed = [/^(userTaskKey|jobKey|variables|keptValues|result)$/, onPeople(completes)];
 
 /** No model has a start form, so a start has no variables. */
 const ALLOWED: Readonly<Record<string, Allowed>> = {
