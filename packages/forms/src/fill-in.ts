@@ -34,7 +34,9 @@ export function fillIn(form: FilledForm, json: string): readonly Violation[] {
     message === undefined ? [] : [{ field: path.join('.'), message }];
   const refused = [
     ...waiting.flatMap((entry) => violation(entry.path, obstacleTo(entry))),
-    ...entered.flatMap((entry) => violation(entry.path, isDiscarded(entry) ? 'is hidden by its own value' : whyLost(entry))),
+    ...entered.flatMap((entry) =>
+      violation(entry.path, isDiscarded(entry) ? 'is hidden by its own value' : whyLost(entry)),
+    ),
   ];
   if (refused.length > 0) return refused;
   return form.fields.flatMap(({ path, brokenRule }) =>

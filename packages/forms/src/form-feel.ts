@@ -17,7 +17,7 @@ import { Masked, UNKNOWN } from './form-values.js';
 import { GuardedContext, guardedLookup, MaskedRead } from './masked-reads.js';
 import { javaPatternOf, textForPattern } from './patterns.js';
 
-export function isExpression(property: unknown): property is string {
+export function isExpression(property: unknown): property is `=${string}` {
   return typeof property === 'string' && property.startsWith('=');
 }
 

@@ -206,7 +206,9 @@ it('keeps an entry while its field is hidden, unless the entry itself hides the 
     return JSON.parse(sentVariables(form).variables).why;
   });
   expect(sent).toEqual(['a', undefined, 'a']);
-  expect(submit([list({}, field('checkbox', 'done', hiddenIf('=this.done')))], {}, { rows: [{ done: true }] })).toBe('rows.0.done is hidden by its own value');
+  expect(
+    submit([list({}, field('checkbox', 'done', hiddenIf('=this.done')))], {}, { rows: [{ done: true }] }),
+  ).toBe('rows.0.done is hidden by its own value');
 });
 
 it('does with the form of the guide what the guide says', () => {

@@ -121,7 +121,7 @@ export class FormViewer {
       'repeatRenderManager.remove',
       onRows((list, index) => list.rows.splice(index, 1)),
     );
-    form.on('submit', () => void listeners.onSubmit());
+    form.on('submit', () => listeners.onSubmit());
     form.on('reset', () => {
       entries.discard();
       this.#visited.clear();
