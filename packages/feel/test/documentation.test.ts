@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { BUILTINS } from '../src/builtins/registry.js';
-import { textOf } from '../src/index.js';
-import { evaluate, test } from './evaluate.js';
+import { compileFormExpression, formValueToJson } from '../src/forms/index.js';
+import { compile, type CompileResult, textOf, toJson } from '../src/index.js';
+import { evaluate, RUNTIME, test } from './evaluate.js';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../../docs/reference/feel.md'), 'utf8');
 
@@ -47,6 +48,17 @@ describe('the page about FEEL', () => {
   it.each(rowsBelow('| expression | warnings |'))('says what %s warns of', (text, expected) => {
     const { warnings } = evaluate(code(text));
     expect(warnings.map(({ type, message }) => `\`[${type}] ${message}\``).join('<br>')).toBe(expected);
+  });
+
+  it.each(
+    rowsBelow('| rule | expression | in a form | in a process |').map((cells) => cells.slice(1).map(code)),
+  )('says how %s differs in a form', (text = '', inForm, inProcess) => {
+    const stored = (compiled: CompileResult, write: typeof toJson) => {
+      const evaluation = compiled.ok ? compiled.expression.evaluate(() => undefined, RUNTIME) : compiled;
+      return evaluation.ok ? write(evaluation.value) : { json: 'failure' };
+    };
+    expect(stored(compileFormExpression(text), formValueToJson)).toMatchObject({ json: inForm });
+    expect(stored(compile(text), toJson)).toMatchObject({ json: inProcess });
   });
 
   it('has an example of every built-in function', () => {

@@ -10,6 +10,7 @@ import {
   type FeelRuntime,
   type FeelValue,
 } from '../src/index.js';
+import { compileFormExpression, formDialectDifferences } from '../src/forms/index.js';
 import { RUNTIME } from './evaluate.js';
 import { factsOf, topics } from './facts.js';
 
@@ -174,6 +175,9 @@ function run(text: string): void {
     if (evaluation?.ok === true) toJson(evaluation.value);
     const tests = compileUnaryTests(text);
     if (tests.ok) tests.expression.evaluate(lookup, { ...runtime, budget: { steps: 20_000 } }, 5);
+    const inForm = compileFormExpression(text);
+    if (inForm.ok) inForm.expression.evaluate(lookup, { ...runtime, budget: { steps: 20_000 } });
+    formDialectDifferences(text);
   } catch (error) {
     throw new Error(`Exception for ${JSON.stringify(text)}`, { cause: error });
   }

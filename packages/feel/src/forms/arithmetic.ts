@@ -13,6 +13,7 @@ import { NANOS_PER_DAY } from '../temporal/clock.js';
 import {
   DaysTimeDuration,
   FeelDate,
+  FeelDateTime,
   type FeelDuration,
   FeelLocalDateTime,
   FeelTime,
@@ -21,10 +22,10 @@ import { type FeelValue, isNumber } from '../values/value.js';
 import { widened } from './conversions.js';
 
 const plus: Operation = (left, right, state) =>
-  addValues(keepingHours(left, right), keepingHours(right, left), state);
+  shifted(left, right) ?? shifted(right, left) ?? addValues(left, right, state);
 
 const minus: Operation = (left, right, state) => {
-  if (isDuration(right)) return subtractValues(keepingHours(left, right), right, state);
+  if (isDuration(right)) return shifted(left, right.negated()) ?? subtractValues(left, right, state);
   const [end, start] = [widened(left, right), widened(right, left)];
   // In a process, the difference between two times with offsets loses its sign.
   return end instanceof FeelTime && start instanceof FeelTime
@@ -55,10 +56,16 @@ export const FORM_OPERATIONS: Operations = {
   '/': surcharged(dividedBy),
 };
 
-/** A date that is moved by a part of a day becomes a date and time. */
-function keepingHours(value: FeelValue, shift: FeelValue): FeelValue {
-  const hasHours = shift instanceof DaysTimeDuration && shift.nanoseconds % BigInt(NANOS_PER_DAY) !== 0n;
-  return hasHours && value instanceof FeelDate ? FeelLocalDateTime.atStartOfDay(value) : value;
+/**
+ * A date that is moved by a part of a day becomes a date and time, and whole days keep the time of day when daylight saving
+ * time begins or ends. Undefined for all other sums.
+ */
+function shifted(point: FeelValue, shift: FeelValue): FeelValue | undefined {
+  if (!(shift instanceof DaysTimeDuration)) return undefined;
+  if (shift.nanoseconds % BigInt(NANOS_PER_DAY) !== 0n)
+    return point instanceof FeelDate ? FeelLocalDateTime.atStartOfDay(point).plus(shift) : undefined;
+  if (!(point instanceof FeelDateTime) || point.zone === undefined) return undefined;
+  return FeelDateTime.ofLocal(point.local.plus(shift), point.zone, point.offsetSeconds);
 }
 
 function lengthOf(duration: FeelDuration): FeelNumber {

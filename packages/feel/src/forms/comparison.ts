@@ -8,12 +8,13 @@ import type {
 } from '../ast.js';
 import type { Compile, Evaluator } from '../compiler/evaluator.js';
 import { readInput } from '../compiler/variable.js';
+import { parseNumber } from '../numbers/number.js';
 import { satisfies } from '../operators/comparison.js';
 import { FeelDateTime, isTemporal } from '../temporal/index.js';
 import { equal } from '../values/equality.js';
 import { order } from '../values/order.js';
 import { type FeelValue, isList, isNumber } from '../values/value.js';
-import { asItem, asNumber, widened } from './conversions.js';
+import { asItem, numberText, widened } from './conversions.js';
 
 type Bound = readonly [ComparisonOperator, Evaluator];
 
@@ -72,13 +73,13 @@ export function formEqual(left: FeelValue, right: FeelValue): boolean | null {
   return result === undefined ? equal(first, second, { report: () => undefined }) : result === 0;
 }
 
-function formOrder(left: FeelValue, right: FeelValue): number | undefined {
+export function formOrder(left: FeelValue, right: FeelValue): number | undefined {
   return order(comparable(left, right), comparable(right, left));
 }
 
 /** Converts a value so that the order of processes compares it with the other one as forms do. */
 export function comparable(value: FeelValue, other: FeelValue): FeelValue {
-  if (typeof value === 'string' && isNumber(other)) return asNumber(value) ?? value;
+  if (typeof value === 'string' && isNumber(other)) return parseNumber(numberText(value)) ?? value;
   const wide = widened(value, other);
   return wide instanceof FeelDateTime ? wide.withZone(0) : wide;
 }

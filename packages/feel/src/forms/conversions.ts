@@ -1,7 +1,6 @@
 /** The implicit conversions of forms. */
 import { STEPS } from '../costs.js';
 import { spend } from '../meter.js';
-import { type FeelNumber, parseNumber } from '../numbers/number.js';
 import { SECONDS_PER_DAY } from '../temporal/clock.js';
 import {
   DaysTimeDuration,
@@ -23,10 +22,10 @@ export function asItem(value: FeelValue): FeelValue {
   return isList(value) && value.length === 1 ? (value[0] ?? null) : value;
 }
 
-/** The number in a text field or a select. A blank field counts as 0. */
-export function asNumber(text: string): FeelNumber | undefined {
+/** The digits in a text field or a select. A blank field counts as 0. */
+export function numberText(text: string): string {
   spend(STEPS.decimal + text.length);
-  return parseNumber(text.trim() || '0');
+  return text.trim() || '0';
 }
 
 /**

@@ -23,10 +23,18 @@ const FORM_RULES: Rules = {
   powerOperators: ['**', '^'],
 };
 
+/** Likely keys of fields, which cannot be mistaken where a value has to stand. */
+const KEYWORDS_AS_NAMES = ['return', 'in', 'function'];
+
 /** Reads names with spaces, such as `row.unit price`, without back-ticks. */
 class FormParser extends Parser {
   override referenceName(): string | undefined {
-    return this.nameWithSpaces();
+    // `not paid` and `a AND b` stay syntax errors, instead of becoming variables that are always null.
+    const spaced = this.attempt(() => {
+      const name = this.nameWithSpaces();
+      return /^(?:not|if) | (?:and|or) /i.test(name ?? '') ? undefined : name;
+    });
+    return spaced ?? this.name() ?? KEYWORDS_AS_NAMES.find((word) => this.acceptWholeWord(word));
   }
 
   override nameWithSpaces(): string | undefined {
@@ -94,9 +102,14 @@ function parseUnicodeString(parser: Parser): Node | undefined {
   return value === undefined ? undefined : { kind: 'literal', value };
 }
 
-/** `duration("P2W")` is a call and no literal, because the functions of forms read more formats. */
+/** `duration("P2W")` and `@"P2W"` are calls and no literals, because the functions of forms read more formats. */
 function parseTemporalCall(parser: Parser): Node | undefined {
-  return lookAhead(parser, /date|time|duration/y) === undefined ? undefined : parseInvocation(parser);
+  if (lookAhead(parser, /date|time|duration/y) !== undefined) return parseInvocation(parser);
+  return parser.attempt((): Node | undefined => {
+    const isDuration = lookAhead(parser, /@"-?P/y) !== undefined && parser.accept('@');
+    const text = isDuration ? parseUnicodeString(parser) : undefined;
+    return text && { kind: 'call', name: 'duration', arguments: { kind: 'positional', values: [text] } };
+  });
 }
 
 /** `= 5` and `!= 5` */
@@ -104,7 +117,12 @@ function parseEqualityTest(parser: Parser): Node | undefined {
   return parser.attempt(() => {
     const operator = (['=', '!='] as const).find((candidate) => parser.accept(candidate));
     const right = operator && parser.arithmetic();
-    return operator && right && testOf({ kind: 'comparison', operator, left: { kind: 'input' }, right });
+    if (right === undefined) return undefined;
+    return testOf(
+      operator === '='
+        ? { kind: 'list', items: [right] }
+        : { kind: 'comparison', operator: '!=', left: { kind: 'input' }, right },
+    );
   });
 }
 

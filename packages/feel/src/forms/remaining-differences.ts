@@ -1,10 +1,11 @@
 /** The differences from form-js that the text of an expression shows. */
-import type { CallNode, Node } from '../ast.js';
+import type { CallNode, ChainStep, Node } from '../ast.js';
 import { freeCallsOf } from '../compiler/free-names.js';
 import { acceptsArguments } from '../compiler/invocation.js';
 import { isTemporal } from '../temporal/temporal.js';
 import { findFormFunction } from './functions.js';
 import { readFormUnaryTests } from './grammar.js';
+import { testsInput } from './unary-tests.js';
 
 const MISSING_IN_FORM_JS: ReadonlySet<string> = new Set([
   ...['and', 'or', 'assert', 'get or else', 'is defined', 'is blank', 'is empty', 'trim', 'extract', 'uuid'],
@@ -29,6 +30,7 @@ const TEMPORAL_FUNCTIONS = [
   'now',
   'today',
 ];
+const PREDICATES = ['not', 'contains', 'starts with', 'ends with', 'matches', 'list contains', 'odd', 'even'];
 const DURATION_PROPERTIES = ['years', 'months', 'days', 'hours', 'minutes', 'seconds'];
 const POINT_PROPERTIES = ['year', 'month', 'day', 'weekday', 'hour', 'minute', 'second'];
 
@@ -57,6 +59,12 @@ function differenceOfCall({ name, arguments: args }: CallNode): string | undefin
     return `The function '${name}' with ${values.length} arguments works in Grevy, but gives null in form-js.`;
   if (['min', 'max', 'abs'].includes(name) && values.some(isTemporalNode))
     return `The function '${name}' takes only numbers in form-js.`;
+  if (
+    ['date', 'time'].includes(name) &&
+    values.length === 3 &&
+    values.slice(1).some(({ kind }) => kind === 'arithmetic')
+  )
+    return `In Grevy, '${name}' gives null for a part that is out of range, which form-js carries over. Add a duration instead.`;
   if (name === 'date and time' && typeof second === 'string')
     return `The function 'date and time' takes no time zone in form-js.`;
   if (
@@ -77,7 +85,13 @@ function differenceOf(node: Node): string | undefined {
         node.rest.some(({ operator }) => operator === '*' || operator === '/') && isTemporalNode(node);
       return scales ? 'A duration that is multiplied or divided by a number is null in form-js.' : undefined;
     }
+    case 'context':
+      return node.entries.some(({ value }) => testsInput(value))
+        ? 'A range cannot be an entry of a context in Grevy. Write it where it is used.'
+        : undefined;
     case 'chain': {
+      if (node.steps.some(filtersByCall))
+        return `A filter that only calls a function works in Grevy, but finds nothing in form-js. Add '= true' to the call.`;
       const [step] = node.steps;
       return step?.kind === 'path' && isTemporalNode(node.base)
         ? differenceOfProperty(node.base, step.name)
@@ -86,6 +100,10 @@ function differenceOf(node: Node): string | undefined {
     default:
       return undefined;
   }
+}
+
+function filtersByCall(step: ChainStep): boolean {
+  return step.kind === 'filter' && step.filter.kind === 'call' && PREDICATES.includes(step.filter.name);
 }
 
 function differenceOfProperty(base: Node, name: string): string | undefined {
@@ -105,7 +123,10 @@ function isTemporalNode(node: Node): boolean {
   if (node.kind === 'literal') return isTemporal(node.value);
   if (node.kind !== 'arithmetic') return false;
   return node.rest.reduce(
-    (result, { operator, operand }) => (isTemporalNode(operand) ? operator !== '/' : result),
+    (result, { operator, operand }) =>
+      operator === '/'
+        ? result && ['literal', 'negation'].includes(operand.kind) && !isTemporalNode(operand)
+        : result || isTemporalNode(operand),
     isTemporalNode(node.first),
   );
 }
