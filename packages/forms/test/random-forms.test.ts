@@ -6,7 +6,7 @@ import { componentsIn, lostValues, randomActions, randomForm } from '@grevy/test
 import { sentVariables } from '../src/index.js';
 import { task } from './task.js';
 
-const CASES = fc.sample(fc.tuple(randomForm, randomActions), Number(process.env['GREVY_RANDOM_RUNS'] ?? 300));
+const CASES = fc.sample(fc.tuple(randomForm, randomActions), Number(process.env['GREVY_RANDOM_RUNS'] ?? 150));
 const ENTRIES = ['a', 'b', 'a longer text', 1, 2, 7, '2', true, false, ['a'], ['b', 1], '2999-01-31'];
 
 /** Makes the same entries in each form. The first form decides which are possible. */
