@@ -1,0 +1,95 @@
+/** Finds what keeps a task list from showing a form. The engine stores a form without reading its fields. */
+import { readFormExpression, readFormUnaryTests } from '@grevy/feel/forms';
+import { actorCalls } from '@grevy/feel/syntax';
+import { MAX_CHECKED_FORM_CHARACTERS } from './limits.js';
+import { CONDITIONS, FEEL_PROPERTIES, feelIn } from './form-expressions.js';
+import { fieldsOfForm, FORM_FIELD_TYPES, parseForm, propertyOf, type FormField } from './form-fields.js';
+
+export interface FormProblem {
+  /** Undefined for a problem of the whole form. */
+  readonly field: FormField | undefined;
+  readonly text: string;
+}
+
+export function* formProblems(json: string): Generator<FormProblem> {
+  const form = parseForm(json);
+  if (form === undefined) {
+    yield { field: undefined, text: 'the content is no JSON object, so the form cannot be shown' };
+    return;
+  }
+  if (form['components'] !== undefined && !Array.isArray(form['components'])) {
+    yield { field: undefined, text: 'components is no list, so the form cannot be shown' };
+  }
+  const checker = new FieldChecker();
+  for (const field of fieldsOfForm(form)) {
+    if (checker.isExhausted) return;
+    for (const text of checker.problemsOf(field)) yield { field, text: `${nameOf(field)} ${text}` };
+  }
+}
+
+class FieldChecker {
+  readonly #ids = new Set<string>();
+  /** The path of variables that each container adds to the keys of its fields. */
+  readonly #paths = new Map<FormField | undefined, string>();
+  readonly #values = new Set<string>();
+  readonly #objects = new Set<string>();
+  #charactersLeft = MAX_CHECKED_FORM_CHARACTERS;
+
+  get isExhausted(): boolean {
+    return this.#charactersLeft <= 0;
+  }
+
+  *problemsOf(field: FormField): Generator<string> {
+    const { type, id } = field;
+    const notShown = 'so the form cannot be shown';
+    if (!FORM_FIELD_TYPES.has(type)) {
+      yield `has ${type === '' ? 'no type' : `the unknown type '${type}'`}, ${notShown}`;
+    }
+    if (id !== undefined && this.#ids.has(id)) yield `has the id of another field, ${notShown}`;
+    if (id !== undefined) this.#ids.add(id);
+    if (!this.#bind(field))
+      yield `binds '${field.binding.join('.')}', which another field binds too, ${notShown}`;
+    for (const name of FEEL_PROPERTIES) {
+      for (const { expression } of feelIn(name, propertyOf(field, name))) {
+        this.#charactersLeft -= expression.length;
+        if (this.isExhausted) return;
+        const error = syntaxErrorOf(name, expression);
+        if (error !== undefined) yield `has a syntax error in ${name}: ${error}`;
+        const [call] = actorCalls(expression, 'expression');
+        if (call !== undefined)
+          yield `calls '${call.name}' in ${name}, which gives null in a form: give the task its result with an input mapping`;
+      }
+    }
+  }
+
+  /** @returns false if another field has the same variable, or a part of it */
+  #bind(field: FormField): boolean {
+    const isValue = FORM_FIELD_TYPES.get(field.type) === 'key';
+    let path = this.#paths.get(field.parent) ?? '';
+    let isFree = true;
+    for (const [index, name] of field.binding.entries()) {
+      path += `.${name}`;
+      this.#charactersLeft -= path.length;
+      if (this.isExhausted) return true;
+      const isLeaf = isValue && index === field.binding.length - 1;
+      if (this.#values.has(path) || (isLeaf && this.#objects.has(path))) isFree = false;
+      (isLeaf ? this.#values : this.#objects).add(path);
+    }
+    this.#paths.set(field, path);
+    return isFree;
+  }
+}
+
+/** @param name of the property that has the expression */
+export function syntaxErrorOf(name: string, expression: string): string | undefined {
+  // The Modeler leaves `=` in a property that was switched to FEEL and not filled in.
+  if (expression.trim() === '') return undefined;
+  const read = readFormExpression(expression);
+  if (read.ok || (CONDITIONS.includes(name) && readFormUnaryTests(expression).ok)) return undefined;
+  return `'${expression.trim()}' is not valid FEEL`;
+}
+
+function nameOf({ id, binding }: FormField): string {
+  const name = binding.length > 0 ? binding.join('.') : id;
+  return name === undefined ? 'a field' : `the field '${name}'`;
+}

@@ -1,0 +1,297 @@
+/** A form that is filled with variables: the values of its fields, and what its expressions see, as in form-js. */
+import { FeelContext, type FeelRuntime, type FeelValue, type Lookup } from '@grevy/feel';
+import type { FieldContext } from './field-types.js';
+import { type FormFeel, isExpression, memoized } from './form-feel.js';
+import { type FormField, propertyOf } from './form-fields.js';
+import type { Binding, Branch, Layout } from './form-layout.js';
+import {
+  childOf,
+  isIndex,
+  itemsOf,
+  LazyContext,
+  Masked,
+  namesOf,
+  type Value,
+  UNKNOWN,
+} from './form-values.js';
+import { type Options, readOptions } from './options.js';
+
+export interface FormState {
+  readonly feel: FormFeel;
+  /** The form as it was opened; undefined if this is the state of that form. */
+  readonly opened: Scope | undefined;
+  /** The value that an expression gets for a field. It is called for a list too, where the result is not used. */
+  read(instance: FieldInstance): FeelValue;
+  /** Whether the field is hidden by `unfilteredLookup`, so that expressions do not see it. */
+  isFilteredOut(instance: FieldInstance): boolean;
+}
+
+/** The form as a whole, or one row of a dynamic list. */
+export class Scope {
+  readonly root: Scope;
+  /** The options of fields. The root has those that are the same in every row. */
+  readonly options = new Map<FormField, Options | undefined>();
+  readonly instanceOf: (binding: Binding) => FieldInstance = memoized(
+    (binding) => new FieldInstance(binding, this),
+  );
+
+  /** @param indexes of this row and the rows around it, from 1 */
+  constructor(
+    readonly state: FormState,
+    readonly layout: Layout,
+    readonly variables: Value,
+    readonly list?: FieldInstance,
+    readonly indexes: readonly number[] = [],
+  ) {
+    state.feel.budget.spend('field');
+    this.root = list?.scope.root ?? this;
+  }
+
+  /** What an expression sees. Hidden fields are left out, except through `this` and `parent` of a row. */
+  readonly lookup: Lookup = (name) => this.#lookUp(name, this.root.#this(), true);
+
+  /** What form-js evaluates conditions with when it decides which fields to leave out of `lookup`. */
+  readonly unfilteredLookup: Lookup = (name) => this.#lookUp(name, this.root.data(false), false);
+
+  /** The variables, with the value of each field in its place. Undefined if the filter leaves nothing of a row. */
+  readonly data: (isFiltered: boolean) => Value = memoized((isFiltered) =>
+    this.#view(this.layout.tree, this.variables, isFiltered),
+  );
+
+  #this(): Value {
+    const { opened = this } = this.state;
+    if (this.list !== undefined) return this.data(false);
+    // A variable that the filter removes altogether has the value that the form was opened with.
+    const get = (name: string): Value => {
+      const value = childOf(this.data(true), name);
+      return value === undefined ? childOf(opened.data(false), name) : value;
+    };
+    return new LazyContext(get, () => namesOf(this.data(false)));
+  }
+
+  #lookUp(name: string, data: Value, isFiltered: boolean): Value {
+    const variable = childOf(data, name);
+    if (variable !== undefined) return variable;
+    if (name === 'this' || name === '_this_') return isFiltered ? this.#this() : this.data(false);
+    if (name === 'i' || name === '_i_') {
+      if (this.list !== undefined) this.state.read(this.list);
+      return this.indexes;
+    }
+    if (name !== 'parent' && name !== '_parent_') return undefined;
+    const parent = this.list?.scope;
+    if (parent === undefined || !isFiltered) return parent?.data(false) ?? null;
+    return new LazyContext(
+      (inner) => parent.#lookUp(inner, parent.#this(), true),
+      () => namesOf(parent.#this()),
+    );
+  }
+
+  #view(node: Branch | Binding | undefined, variable: Value, isFiltered: boolean): Value {
+    const { budget } = this.state.feel;
+    budget.spend('value');
+    if (node === undefined || (variable instanceof Masked && (node instanceof Map || node.row !== undefined)))
+      return variable;
+    if (!(node instanceof Map)) {
+      const instance = this.instanceOf(node);
+      const value = this.state.read(instance);
+      if (isFiltered && !this.#remains(node, variable)) return undefined;
+      return node.row === undefined ? value : instance.rowData(isFiltered);
+    }
+    const get = (name: string): Value => this.#view(node.get(name), childOf(variable, name), isFiltered);
+    if (isFiltered && node !== this.root.layout.tree && !this.#remains(node, variable)) {
+      // The fields count as read, because showing one of them would bring the object back.
+      for (const name of node.keys()) get(name);
+      return undefined;
+    }
+    const names = (): readonly string[] =>
+      this.#namesIn(node, variable).filter(
+        (name) => !isFiltered || this.#remains(node.get(name), childOf(variable, name)),
+      );
+    if (!isListBranch(node, variable)) return new LazyContext(get, names);
+    const length = this.#namesIn(node, variable)
+      .filter(isIndex)
+      .reduce((most, name) => Math.max(most, Number(name) + 1), 0);
+    budget.spend('value', length);
+    return Array.from({ length }, (_, index) => get(String(index)) ?? null);
+  }
+
+  /** Whether the filter leaves anything. It reads no value, or a condition would seem to depend on the siblings of its operand. */
+  #remains(node: Branch | Binding | undefined, variable: Value): boolean {
+    if (node === undefined || (node instanceof Map && variable instanceof Masked)) return true;
+    if (node instanceof Map)
+      return this.#namesIn(node, variable).some((name) =>
+        this.#remains(node.get(name), childOf(variable, name)),
+      );
+    const instance = this.instanceOf(node);
+    if (this.state.isFilteredOut(instance)) return false;
+    const rows = node.row === undefined ? [] : instance.rows;
+    return rows.length === 0 || rows.some((row) => row.#remains(row.layout.tree, row.variables));
+  }
+
+  #namesIn(branch: Branch, variable: Value): readonly string[] {
+    const names = [...namesOf(variable), ...branch.keys()];
+    this.state.feel.budget.spend('value', names.length + 1);
+    return [...new Set(names)];
+  }
+}
+
+/** Whether keys lead into a list here, as `lines.0` does. */
+export function isListBranch([first]: Branch, variable: Value): boolean {
+  return first !== undefined && isIndex(first[0]) && !(variable instanceof FeelContext);
+}
+
+/** A field or a list in one scope. */
+export class FieldInstance implements FieldContext {
+  readonly field: FormField;
+  readonly feel: FormFeel;
+  readonly lookup: Lookup;
+  /** The variable, or the part of it, that the field is bound to. */
+  readonly variable: Value;
+  /** Whether the field's path meets a value of another kind, such as a string. Only an entry may replace that value. */
+  readonly isObstructed: boolean;
+  readonly isDisabled: boolean;
+  #readsMaskedValue = false;
+  #shown: Value;
+  #rows: readonly Scope[] | undefined;
+  readonly #rowData: Value[] = [];
+
+  constructor(
+    readonly binding: Binding,
+    readonly scope: Scope,
+  ) {
+    this.field = binding.field;
+    this.feel = scope.state.feel;
+    this.lookup = scope.lookup;
+    this.feel.budget.spend('field', binding.path.length);
+    this.isDisabled = binding.row === undefined && Boolean(this.field.properties['disabled']);
+    let variable = scope.variables;
+    let isObstructed = scope.list?.isObstructed ?? false;
+    const isNoList = (): boolean =>
+      variable !== undefined && variable !== null && itemsOf(variable) === undefined;
+    for (const name of binding.path) {
+      isObstructed ||= isNoList()
+        ? !(variable instanceof FeelContext)
+        : itemsOf(variable) !== undefined && !isIndex(name);
+      variable = childOf(variable, name);
+    }
+    this.variable = variable;
+    this.isObstructed = isObstructed || (binding.row !== undefined && isNoList());
+  }
+
+  /** The value that the field has for its variable. */
+  get shown(): FeelValue {
+    if (this.#shown !== undefined) return this.#shown;
+    const {
+      variable,
+      binding: { type },
+    } = this;
+    const { defaultValue } = this.field.properties;
+    // The options of a field may come from its own variable, which must not lead back here for ever.
+    this.#shown = type?.empty ?? null;
+    if (variable instanceof Masked) this.#shown = variable;
+    else if (variable !== undefined) this.#shown = type?.show(variable, this) ?? null;
+    else if (defaultValue !== undefined && !this.isObstructed)
+      this.#shown = type?.show(this.feel.constant(defaultValue), this) ?? null;
+    return this.#shown;
+  }
+
+  get rows(): readonly Scope[] {
+    if (this.#rows !== undefined) return this.#rows;
+    const items = this.variable instanceof Masked ? [] : itemsOf(this.variable);
+    const count = items?.length ?? Number(this.field.properties['defaultRepetitions'] ?? 1);
+    const rows: Scope[] = [];
+    while (rows.length < count) rows.push(this.rowOf(items?.[rows.length], rows.length));
+    return (this.#rows = rows);
+  }
+
+  /** For a list whose rows a person has removed or added. */
+  set rows(rows: readonly Scope[]) {
+    this.#rows = rows;
+  }
+
+  rowOf(variables: Value, index: number): Scope {
+    const { state, indexes } = this.scope;
+    if (this.binding.row === undefined) throw new TypeError('Expected a dynamic list');
+    return new Scope(state, this.binding.row, variables, this, [...indexes, index + 1]);
+  }
+
+  rowData(isFiltered: boolean): FeelValue {
+    return (this.#rowData[Number(isFiltered)] ??= this.rows.map((row) => row.data(isFiltered) ?? null));
+  }
+
+  isHidden(lookup: Lookup = this.lookup): boolean {
+    this.feel.budget.spend('value', this.binding.chain.length);
+    return this.binding.chain.some((field) => this.isHiddenBy(field, lookup) === true);
+  }
+
+  /** Undefined if the condition needs a masked value. */
+  isHiddenBy(field: FormField, lookup: Lookup = this.lookup): boolean | undefined {
+    return (
+      field.properties['conditional'] !== undefined &&
+      this.#isMet(propertyOf(field, 'conditional.hide'), lookup)
+    );
+  }
+
+  isReadOnly(): boolean {
+    return (
+      this.binding.chain.some((field) => this.isReadOnlyBy(field)) || this.scope.list?.isReadOnly() === true
+    );
+  }
+
+  isReadOnlyBy({ properties: { disabled, readonly } }: FormField): boolean {
+    return (
+      Boolean(disabled) ||
+      (isExpression(readonly) ? this.#isMet(readonly, this.lookup) !== false : Boolean(readonly))
+    );
+  }
+
+  evaluate(property: unknown, runtime?: Partial<FeelRuntime>): FeelValue {
+    const value = this.feel.evaluate(property, this.lookup, runtime);
+    this.#readsMaskedValue ||= value === UNKNOWN;
+    return value;
+  }
+
+  /** Whether the field's options need a masked value, or one of its conditions and expressions that have been evaluated. */
+  needsMaskedValue(): boolean {
+    if (this.binding.type?.offeredPart !== undefined && this.options() === undefined) return true;
+    this.scope.state.isFilteredOut(this);
+    return this.#readsMaskedValue;
+  }
+
+  options(): Options | undefined {
+    const { field, feel } = this;
+    const { valuesKey, values, valuesExpression } = field.properties;
+    const { options } = feel.namesIn(valuesExpression).some((name) => ROW_NAME.test(name))
+      ? this.scope
+      : this.scope.root;
+    if (!options.has(field)) {
+      const source =
+        typeof valuesKey === 'string'
+          ? childOf(this.#openedForm.data(false), valuesKey)
+          : this.evaluate(values ?? valuesExpression ?? DEFAULT_OPTIONS);
+      options.set(field, readOptions(source ?? null, feel.budget));
+    }
+    return options.get(field);
+  }
+
+  /** The value without the choices that are not among the options. */
+  offeredPart(value: FeelValue): FeelValue {
+    const { type } = this.binding;
+    return type?.offeredPart === undefined ? value : type.offeredPart(value, this);
+  }
+
+  #isMet(condition: unknown, lookup: Lookup): boolean | undefined {
+    const isMet = this.feel.isMet(condition, lookup);
+    this.#readsMaskedValue ||= isMet === undefined;
+    return isMet;
+  }
+
+  get #openedForm(): Scope {
+    return this.scope.state.opened ?? this.scope.root;
+  }
+}
+
+const ROW_NAME = /^_?(?:this|parent|i)_?$/;
+
+/** form-js gives this option to a field that names no source of options. */
+const DEFAULT_OPTIONS = ['value'];

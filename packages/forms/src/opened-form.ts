@@ -1,0 +1,125 @@
+/**
+ * The form as it was opened, and which fields a person can reach from there. The submitted values cannot decide that:
+ * a field may be filled in before it becomes read-only, and a forged value must not unlock its own field.
+ */
+import type { FeelValue } from '@grevy/feel';
+import { hasComputedOptions } from './field-types.js';
+import { type FormFeel, memoized } from './form-feel.js';
+import type { FieldInstance, FormState } from './form-state.js';
+import { areEqual, isEmpty, Masked, MaskedPart } from './form-values.js';
+
+interface Traced<Result> {
+  readonly result: Result;
+  /** The fields that the result was computed from. */
+  readonly inputs: ReadonlySet<FieldInstance>;
+}
+
+export class OpenedForm implements FormState {
+  readonly opened = undefined;
+  readonly #computed = new Map<FieldInstance, Traced<FeelValue>>();
+  readonly #filter = memoized((instance: FieldInstance) =>
+    this.#trace(() => instance.isHidden(instance.scope.unfilteredLookup)),
+  );
+  readonly #reachable = new Set<FieldInstance>();
+  readonly #visiting = new Set<FieldInstance>();
+  #inputs: Set<FieldInstance> | undefined;
+
+  constructor(readonly feel: FormFeel) {}
+
+  /** Outside of a trace, the caller wants the initial data, in which nothing is computed yet. */
+  read(instance: FieldInstance): FeelValue {
+    this.#inputs?.add(instance);
+    return this.#inputs !== undefined && instance.field.type === 'expression'
+      ? this.#compute(instance).result
+      : instance.shown;
+  }
+
+  isFilteredOut(instance: FieldInstance): boolean {
+    return this.#filter(instance).result;
+  }
+
+  /** False if the field opens hidden or read-only, for a reason that depends on nothing that a person can change. */
+  isReachable(instance: FieldInstance): boolean {
+    if (this.#reachable.has(instance)) return true;
+    const isLifted = (applies: () => boolean): boolean => {
+      const { result, inputs } = this.#trace(applies);
+      return !result || this.#canAnyChange(inputs);
+    };
+    const { list } = instance.scope;
+    const isReachable =
+      !(instance.variable instanceof (instance.binding.row === undefined ? MaskedPart : Masked)) &&
+      (list === undefined || this.isReachable(list)) &&
+      instance.binding.chain.every(
+        (field) =>
+          isLifted(() => instance.isHiddenBy(field) !== false) &&
+          isLifted(() => instance.isReadOnlyBy(field)),
+      );
+    if (isReachable) this.#reachable.add(instance);
+    return isReachable;
+  }
+
+  canResize(list: FieldInstance): boolean {
+    return list.field.properties['allowAddRemove'] !== false && this.isReachable(list);
+  }
+
+  isReadOnly(instance: FieldInstance): boolean {
+    return this.#trace(() => instance.isReadOnly()).result;
+  }
+
+  /**
+   * The value of a visible field that the person has not touched. A choice is removed when other entries take it out of the
+   * computed options. A variable that was not among them to begin with stays.
+   */
+  untouchedValue(old: FieldInstance, instance: FieldInstance, shown = old.shown): FeelValue {
+    if (!hasComputedOptions(old.field) || isEmpty(shown) || shown instanceof Masked || instance.isReadOnly())
+      return shown;
+    const { budget } = this.feel;
+    const offered = instance.offeredPart(shown);
+    if (old.variable === undefined || areEqual(offered, shown, budget)) return offered;
+    const atFirst = this.#trace(() => old.offeredPart(shown)).result;
+    return areEqual(instance.offeredPart(atFirst), atFirst, budget) ? shown : offered;
+  }
+
+  #canAnyChange(inputs: ReadonlySet<FieldInstance>): boolean {
+    this.feel.budget.spend('value', inputs.size);
+    return [...inputs].some((input) => {
+      if (this.#visiting.has(input)) return false;
+      this.#visiting.add(input);
+      const canChange = this.#canChange(input);
+      this.#visiting.delete(input);
+      return canChange;
+    });
+  }
+
+  #canChange(instance: FieldInstance): boolean {
+    // For expressions, a part of a variable also changes by being hidden or shown.
+    const isPart = instance.scope.list === undefined && instance.binding.path.length > 1;
+    if (isPart && this.#canAnyChange(this.#filter(instance).inputs)) return true;
+    if (instance.field.type === 'expression') return this.#canAnyChange(this.#compute(instance).inputs);
+    return instance.binding.row === undefined ? this.isReachable(instance) : this.canResize(instance);
+  }
+
+  #compute(instance: FieldInstance): Traced<FeelValue> {
+    const known = this.#computed.get(instance);
+    if (known !== undefined) return known;
+    // An expression that reads its own field finds the initial value there.
+    this.#computed.set(instance, { result: instance.shown, inputs: new Set() });
+    const { computeOn, expression } = instance.field.properties;
+    const computed = this.#trace(() =>
+      computeOn === 'presubmit' || instance.isHidden() || instance.isReadOnly()
+        ? instance.shown
+        : this.feel.evaluate(expression, instance.lookup),
+    );
+    this.#computed.set(instance, computed);
+    return computed;
+  }
+
+  #trace<Result>(compute: () => Result): Traced<Result> {
+    this.feel.budget.spend('value');
+    const outer = this.#inputs;
+    const inputs = (this.#inputs = new Set<FieldInstance>());
+    const result = compute();
+    this.#inputs = outer;
+    return { result, inputs };
+  }
+}
