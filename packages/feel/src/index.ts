@@ -68,4 +68,4 @@ export {
   parseZone,
   type ZoneOrOffset,
 } from './temporal/index.js';
-export { isTemporal, type Temporal } from './temporal/temporal.js';
+export { isTemporal, variableText, variableTextWithSeconds, type Temporal } from './temporal/temporal.js';

@@ -1,10 +1,10 @@
 /** FEEL values as JSON text, which keeps all digits; never through JavaScript's numbers. */
-import { toJson, type FeelValue } from '@grevy/feel';
+import { toJson, variableTextWithSeconds, type FeelValue } from '@grevy/feel';
 import { CommandFailure } from '../terminal/failure.js';
 
 /** @throws CommandFailure for a value beyond the limits */
 export function jsonText(value: FeelValue): string {
-  const result = toJson(value);
+  const result = toJson(value, { temporalText: variableTextWithSeconds });
   if (result.ok) return result.json;
   throw new CommandFailure(`The result cannot be written as JSON: ${result.failure}`);
 }

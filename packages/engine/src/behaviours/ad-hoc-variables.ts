@@ -21,8 +21,9 @@ export function createAdHocVariables(context: ElementContext<AdHocSubProcess>): 
     setLocalVariable(processing, key, value, element.output.collection, EMPTY_LIST);
 }
 
-export function describeElements({ processing, element, key, value }: ElementContext<AdHocSubProcess>): void {
-  const descriptions = resultText(processing, element.elementDescriptions, 'EXTRACT_VALUE_ERROR');
+export function describeElements(context: ElementContext<AdHocSubProcess>): void {
+  const { processing, element, key, value } = context;
+  const descriptions = resultText(context, element.elementDescriptions, 'EXTRACT_VALUE_ERROR');
   invariant(!isFailure(descriptions), 'Expected the descriptions of the elements to fit into a variable');
   setLocalVariable(processing, key, value, ELEMENTS_VARIABLE, descriptions);
 }
@@ -45,7 +46,7 @@ export function nextOutput(
   const { collection } = element.output;
   const result = evaluate(processing, element.output.element, child.key);
   if (isFailure(result)) return result;
-  const item = resultText(processing, result.value, 'EXTRACT_VALUE_ERROR');
+  const item = resultText(context, result.value, 'EXTRACT_VALUE_ERROR');
   if (isFailure(item)) return item;
   const variable = processing.state.localVariable(key, collection);
   const list = variable && listOf(variable);

@@ -1,6 +1,6 @@
 /** Evaluates deployed decisions and writes DECISION_EVALUATION EVALUATED or FAILED (spec 14 §8, spec 03 §8.29). */
 import { evaluateDecision, type EvaluatedDecision as Audit, type DmnModel } from '@grevy/dmn';
-import { toJson, type FeelValue, type Lookup, metered } from '@grevy/feel';
+import { toJson, type FeelValue, type JsonResult, type Lookup, metered } from '@grevy/feel';
 import {
   EMPTY_DOCUMENT,
   JSON_NULL,
@@ -12,7 +12,7 @@ import {
   type ValueOf,
 } from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
-import { VARIABLE_TEXTS } from './result-text.js';
+import { storedText, VARIABLE_TEXTS } from './result-text.js';
 
 type EvaluationValue = ValueOf<'DECISION_EVALUATION'>;
 
@@ -95,7 +95,7 @@ function evaluateModel(
     return failed(decisionId, evaluation.failedDecisionId, evaluation.message, evaluatedDecisions);
   }
   // Decisions work on converted values, so a context of a variable keeps nothing of its text.
-  const output = toJson(evaluation.value, VARIABLE_TEXTS);
+  const output = jsonOf(processing, decision, evaluation.value);
   if (!output.ok) return failed(decisionId, decisionId, output.failure, evaluatedDecisions);
   return {
     decisionOutput: output.json as JsonText,
@@ -122,9 +122,15 @@ function failed(
 /** Invoked business knowledge models are among them; they have neither key nor version. */
 function evaluatedDecisionsOf(
   processing: Processing,
-  { decisionRequirementsKey, tenantId }: DecisionValue,
+  decision: DecisionValue,
   audit: readonly Audit[],
 ): readonly EvaluatedDecision[] {
+  const { decisionRequirementsKey, tenantId } = decision;
+  // The audit only informs: a value that is too deep or too long to be written is left out of it as null.
+  const auditText = (value: FeelValue): JsonText => {
+    const text = jsonOf(processing, decision, value);
+    return text.ok ? (text.json as JsonText) : JSON_NULL;
+  };
   const deployed = new Map(
     processing.state.decisionsOf(decisionRequirementsKey).map(({ value }) => [value.decisionId, value]),
   );
@@ -153,8 +159,13 @@ function evaluatedDecisionsOf(
   }));
 }
 
-/** The audit only informs: a value that is too deep or too long to be written is left out of it as null. */
-function auditText(value: FeelValue): JsonText {
-  const text = toJson(value, VARIABLE_TEXTS);
-  return text.ok ? (text.json as JsonText) : JSON_NULL;
+function jsonOf(
+  { state }: Processing,
+  { decisionRequirementsKey }: DecisionValue,
+  value: FeelValue,
+): JsonResult {
+  return toJson(value, {
+    ...VARIABLE_TEXTS,
+    temporalText: (time) => storedText(time, state.decisionRequirements.get(decisionRequirementsKey)?.value),
+  });
 }

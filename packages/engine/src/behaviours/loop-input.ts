@@ -4,7 +4,6 @@ import { type FeelValue, metered } from '@grevy/feel';
 import { JSON_NULL, type JsonText, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import { Failure, isFailure } from '../failure.js';
-import type { Processing } from '../kernel/processing.js';
 import { MAX_INPUT_COLLECTION_SHARE } from '../limits.js';
 import { evaluateList, type ListResult } from './expressions.js';
 import { resultText } from './result-text.js';
@@ -36,15 +35,16 @@ export function evaluateInputCollection(
 }
 
 function storedCollection(
-  { processing, value }: ElementContext<MultiInstanceBody>,
+  body: ElementContext<MultiInstanceBody>,
   list: ListResult,
 ): InputCollection | Failure {
+  const { processing, value } = body;
   const { length } = list.items;
   const owner = { processInstanceKey: value.processInstanceKey, tenantId: value.tenantId };
   const inputCollection: JsonText[] = [];
   let freeBytes = processing.environment.limits.maxBatchBytes * MAX_INPUT_COLLECTION_SHARE;
   for (const item of list.items) {
-    const text = itemText(processing, item);
+    const text = itemText(body, item);
     if (isFailure(text)) return text;
     inputCollection.push(text);
     freeBytes -= (text.length + 1) * MAX_BYTES_PER_CHARACTER;
@@ -65,10 +65,8 @@ interface Items {
  * The items at a step of the loop: the stored ones, or else those that the variables of the scope give at present. The state
  * decides and not the model, because a body may have been migrated.
  */
-export function itemsOf(
-  { processing, element, key }: ElementContext<MultiInstanceBody>,
-  scopeKey: Key,
-): Items | Failure {
+export function itemsOf(body: ElementContext<MultiInstanceBody>, scopeKey: Key): Items | Failure {
+  const { processing, element, key } = body;
   const stored = processing.state.inputCollections.get(key);
   if (stored?.isTooLarge === false) {
     // The items were written as JSON texts.
@@ -78,11 +76,11 @@ export function itemsOf(
     stored && ((name: string) => stored.sourceVariables.find((kept) => kept.name === name)?.value);
   const list = evaluateList(processing, element.loop.inputCollection, scopeKey, storedVariable);
   if (isFailure(list)) return list;
-  return { length: list.items.length, textAt: (index) => itemText(processing, list.items[index] ?? null) };
+  return { length: list.items.length, textAt: (index) => itemText(body, list.items[index] ?? null) };
 }
 
-function itemText(processing: Processing, item: FeelValue): JsonText | Failure {
-  return resultText(processing, item, 'EXTRACT_VALUE_ERROR');
+function itemText(body: ElementContext, item: FeelValue): JsonText | Failure {
+  return resultText(body, item, 'EXTRACT_VALUE_ERROR');
 }
 
 /** Gives an inner instance its item, the variable of its output, and its number. */

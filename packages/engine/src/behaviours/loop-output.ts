@@ -38,7 +38,7 @@ export function collectOutput(
   if (output === undefined) return undefined;
   const result = evaluate(body.processing, output.element, inner.key);
   if (isFailure(result)) return result;
-  const text = resultText(body.processing, result.value, 'EXTRACT_VALUE_ERROR');
+  const text = resultText(body, result.value, 'EXTRACT_VALUE_ERROR');
   return isFailure(text) ? text : replaceOutput(body, output, inner.key, text);
 }
 

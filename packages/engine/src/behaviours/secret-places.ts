@@ -20,11 +20,10 @@ import {
   stringAt,
   type JsonDocument,
   type JsonPath,
-  type Key,
   type SecretPlace,
 } from '@grevy/protocol';
 import { isFailure, Failure } from '../failure.js';
-import type { Processing } from '../kernel/processing.js';
+import type { ElementContext } from '../elements/element.js';
 import { variableOf } from '../state/variable-scopes.js';
 import { camundaOfScope } from './camunda-variable.js';
 import { evaluationContextOf } from './expressions.js';
@@ -36,18 +35,16 @@ const SEARCHED_CHARACTERS_PER_STEP = 32;
 
 /** The two evaluations of the input mappings of one element instance. */
 export class MappingWithSecrets {
-  readonly #processing: Processing;
+  readonly #context: ElementContext;
   readonly #mapping: VariableMapping;
-  readonly #scopeKey: Key;
   /** Both evaluations get the same random numbers, so that a string with `uuid()` in it is the same. */
   readonly #randomNumbers: number[] = [];
   /** The secrets that the mappings name, and those of the cluster variables that the first evaluation has read. */
   readonly #names = new Set<string>();
 
-  constructor(processing: Processing, mapping: VariableMapping, scopeKey: Key) {
-    this.#processing = processing;
+  constructor(context: ElementContext, mapping: VariableMapping) {
+    this.#context = context;
     this.#mapping = mapping;
-    this.#scopeKey = scopeKey;
   }
 
   /** Each secret is the text of its reference. */
@@ -65,7 +62,7 @@ export class MappingWithSecrets {
   placesIn(document: JsonDocument): readonly SecretPlace[] | Failure | undefined {
     if (this.#names.size === 0) return undefined;
     try {
-      return metered(this.#processing.expressionBudget, () => this.#markedPlaces(document));
+      return metered(this.#context.processing.expressionBudget, () => this.#markedPlaces(document));
     } catch (error) {
       if (!(error instanceof LimitExceeded)) throw error;
       return new Failure(
@@ -76,10 +73,10 @@ export class MappingWithSecrets {
   }
 
   #markedPlaces(document: JsonDocument): readonly SecretPlace[] {
-    const marker = `<${randomHex(this.#processing, MARKER_WORDS)}>`;
+    const marker = `<${randomHex(this.#context.processing, MARKER_WORDS)}>`;
     const evaluation = this.#evaluateWith((name) => marker + name + marker);
     const marked = evaluation.ok
-      ? resultText(this.#processing, evaluation.value, 'IO_MAPPING_ERROR')
+      ? resultText(this.#context, evaluation.value, 'IO_MAPPING_ERROR')
       : undefined;
     // This throws if the budget is spent, which must not pass for a result without secrets.
     spend(0);
@@ -96,9 +93,9 @@ export class MappingWithSecrets {
   }
 
   #evaluateWith(textOf: (name: string) => string): Evaluation {
-    const { state } = this.#processing;
-    const scopeKey = this.#scopeKey;
-    const { lookup, runtime } = evaluationContextOf(this.#processing, scopeKey);
+    const { state } = this.#context.processing;
+    const scopeKey = this.#context.key;
+    const { lookup, runtime } = evaluationContextOf(this.#context.processing, scopeKey);
     const { secretNames } = this.#mapping;
     const named =
       secretNames.length === 0 ? undefined : contextOf(secretNames.map((name) => [name, textOf(name)]));

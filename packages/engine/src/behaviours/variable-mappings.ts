@@ -4,7 +4,6 @@ import type { JsonDocument, Key } from '@grevy/protocol';
 import type { FlowNode, VariableMapping } from '@grevy/bpmn';
 import type { ElementContext } from '../elements/element.js';
 import { Failure, isFailure } from '../failure.js';
-import type { Processing } from '../kernel/processing.js';
 import { evaluateFeel, withWarnings } from './expressions.js';
 import { withoutOutputCollections } from './loop-output.js';
 import { resultText } from './result-text.js';
@@ -18,10 +17,10 @@ export function applyInputMappings(context: ElementContext<FlowNode>): Failure |
   if (mappings === undefined) return undefined;
   const { processing, key, value } = context;
   const withSecrets = mappings.compiled.freeNames.includes(CAMUNDA_VARIABLE)
-    ? new MappingWithSecrets(processing, mappings, key)
+    ? new MappingWithSecrets(context, mappings)
     : undefined;
   const document = documentOf(
-    processing,
+    context,
     mappings,
     withSecrets?.evaluate() ?? evaluateFeel(processing, mappings.compiled, key),
   );
@@ -43,7 +42,7 @@ export function applyOutputMappings(context: ElementContext<FlowNode>): Failure 
   const mappings = element.outputMappings;
   if (mappings !== undefined) {
     if (eventVariables !== undefined) mergeLocal(processing, key, value, eventVariables);
-    const document = documentOf(processing, mappings, evaluateFeel(processing, mappings.compiled, key));
+    const document = documentOf(context, mappings, evaluateFeel(processing, mappings.compiled, key));
     if (isFailure(document)) return document;
     mergePropagating(processing, outputScope(context), value, document);
   } else if (eventVariables !== undefined) {
@@ -87,7 +86,7 @@ function propagatesLocalVariables(context: ElementContext<FlowNode>): boolean {
 }
 
 function documentOf(
-  processing: Processing,
+  context: ElementContext,
   mappings: VariableMapping,
   evaluation: Evaluation,
 ): JsonDocument | Failure {
@@ -98,6 +97,6 @@ function documentOf(
     const message = `Expected result of the expression '${mappings.text}' to be 'OBJECT', but was '${resultType(evaluation.value)}'.`;
     return new Failure('IO_MAPPING_ERROR', withWarnings(message, evaluation.warnings));
   }
-  const document = resultText(processing, evaluation.value, 'IO_MAPPING_ERROR');
+  const document = resultText(context, evaluation.value, 'IO_MAPPING_ERROR');
   return isFailure(document) ? document : (document as JsonDocument);
 }

@@ -11,9 +11,10 @@ import { isFailure } from '../failure.js';
 import type { ElementProcessor } from './element.js';
 
 export const scriptTask: ElementProcessor<FeelScriptTask, JsonText> = {
-  evaluate({ processing, element, key }) {
+  evaluate(context) {
+    const { processing, element, key } = context;
     const result = evaluate(processing, element.script.expression, key);
-    return isFailure(result) ? result : resultText(processing, result.value, 'EXTRACT_VALUE_ERROR');
+    return isFailure(result) ? result : resultText(context, result.value, 'EXTRACT_VALUE_ERROR');
   },
 
   beforeActivated(context, result) {

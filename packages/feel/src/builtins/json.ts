@@ -7,9 +7,7 @@ import type { EvaluationState } from '../evaluation.js';
 import { UnexpectedFailure } from '../failures.js';
 import { readJson } from '../json/read-json.js';
 import { heldBytes, hold, release } from '../meter.js';
-import { FeelDateTime } from '../temporal/feel-date-time.js';
-import { FeelTime } from '../temporal/feel-time.js';
-import { isTemporal, type Temporal } from '../temporal/temporal.js';
+import { isoTextWithSeconds, isTemporal } from '../temporal/temporal.js';
 import { contextOf } from '../values/context.js';
 import { deeper } from '../values/depth.js';
 import { FeelError } from '../values/error.js';
@@ -32,7 +30,7 @@ function write(value: FeelValue, state: EvaluationState, depth: number): string 
   state.spend(isTemporal(value) ? STEPS.temporal : 1);
   if (value === null || typeof value === 'boolean' || isNumber(value)) return String(value);
   if (typeof value === 'string') return quoted(value, state);
-  if (isTemporal(value)) return quoted(temporalText(value), state);
+  if (isTemporal(value)) return quoted(isoTextWithSeconds(value), state);
   if (isList(value)) return `[${joinTexts(value, (item) => write(item, state, deeper(depth)), ',')}]`;
   if (!(value instanceof FeelContext)) return quoted(textOf(value), state);
   const entries = joinTexts(
@@ -51,25 +49,6 @@ function quoted(text: string, state: EvaluationState): string {
   return json.replace(/\\(?:u(\w{4})|.)/g, (escape, digits: string | undefined) =>
     digits === undefined ? escape : `\\u${digits.toUpperCase()}`,
   );
-}
-
-/** ISO 8601, always with seconds. A time loses its zone; a date and time has it in brackets after the offset. */
-function temporalText(value: Temporal): string {
-  switch (value.kind) {
-    case 'time':
-      return FeelTime.of(value.local, value.offsetSeconds).feelText();
-    case 'date and time': {
-      const text = FeelDateTime.ofOffset(value.local, value.offsetSeconds).feelText();
-      return value.zone === undefined ? text : `${text}[${value.zone.id}]`;
-    }
-    case 'local time':
-    case 'local date and time':
-      return value.feelText();
-    case 'date':
-    case 'days and time duration':
-    case 'years and months duration':
-      return value.isoText();
-  }
 }
 
 function read(text: string, state: EvaluationState): FeelValue {

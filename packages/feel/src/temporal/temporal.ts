@@ -32,3 +32,27 @@ export function isTemporal(value: unknown): value is Temporal {
 export function variableText(value: Temporal): string {
   return value.kind === 'time' ? value.feelText() : value.isoText();
 }
+
+/** As `variableText`, but zero seconds are kept, as RFC 3339 demands. */
+export function variableTextWithSeconds(value: Temporal): string {
+  return value.kind === 'time' ? value.feelText() : isoTextWithSeconds(value);
+}
+
+/** ISO 8601, always with seconds. A time loses its zone; a date and time has it in brackets after the offset. */
+export function isoTextWithSeconds(value: Temporal): string {
+  switch (value.kind) {
+    case 'time':
+      return FeelTime.of(value.local, value.offsetSeconds).feelText();
+    case 'date and time': {
+      const text = FeelDateTime.ofOffset(value.local, value.offsetSeconds).feelText();
+      return value.zone === undefined ? text : `${text}[${value.zone.id}]`;
+    }
+    case 'local time':
+    case 'local date and time':
+      return value.feelText();
+    case 'date':
+    case 'days and time duration':
+    case 'years and months duration':
+      return value.isoText();
+  }
+}

@@ -11,6 +11,7 @@ import {
   fromJson,
   processInstanceContext,
   toJson,
+  variableTextWithSeconds,
 } from '@grevy/feel';
 import { secretNamesOf } from '@grevy/feel/syntax';
 import { secretReferenceOf } from '@grevy/protocol';
@@ -69,7 +70,7 @@ export function evaluateExpression(
   const lookup = (name: string) => (name === CAMUNDA_VARIABLE && needsCamunda ? camunda : given(name));
   const evaluation = compiled.expression.evaluate(lookup, runtime);
   if (!evaluation.ok) return { kind: 'failure', message: evaluation.failure };
-  const result = toJson(evaluation.value, { budget: runtime.budget });
+  const result = toJson(evaluation.value, { budget: runtime.budget, temporalText: variableTextWithSeconds });
   if (!result.ok)
     return { kind: 'failure', message: `The result cannot be written as JSON: ${result.failure}` };
   const warnings = evaluation.warnings.map(({ message }) => message);

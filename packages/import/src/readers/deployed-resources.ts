@@ -1,5 +1,11 @@
 /** The definitions, decisions, forms and scripts that a source has, and the highest version of each id. */
-import { type ExecutableProcess, type FlowNode, readDeployedBpmn, type ReferenceKind } from '@grevy/bpmn';
+import {
+  computesTimes,
+  type ExecutableProcess,
+  type FlowNode,
+  readDeployedBpmn,
+  type ReferenceKind,
+} from '@grevy/bpmn';
 import { keyOfResource } from '@grevy/engine';
 import {
   type EntryOf,
@@ -78,7 +84,12 @@ export class DeployedResources {
   addDecisionRequirements(value: ValueOf<'DECISION_REQUIREMENTS'>, createdMs = 0): void {
     this.#add(value.decisionRequirementsKey, {
       type: 'DECISION_REQUIREMENTS',
-      value: { value, createdMs, decisions: [] },
+      // The decisions behave as a fresh deployment of their file would.
+      value: {
+        value: { ...value, keepsZeroSeconds: computesTimes(value.resource) },
+        createdMs,
+        decisions: [],
+      },
     });
   }
 

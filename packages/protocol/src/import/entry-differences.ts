@@ -47,6 +47,7 @@ const UNCOMPARED_FIELDS: Readonly<Record<ImportEntry['type'], readonly string[]>
     'value.checksum',
     'value.semanticsLevel',
     'value.runsUserTasksAsJobs',
+    'value.keepsZeroSeconds',
     'startTimers.createdMs',
   ],
   DECISION_REQUIREMENTS: [CREATED, 'value.checksum', 'decisions.duplicate'],

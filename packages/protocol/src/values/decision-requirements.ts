@@ -5,6 +5,7 @@ import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { NO_BYTES } from '../schema/no-bytes.js';
+import { STORED_ONLY_SINCE_1_2 } from '../schema/since.js';
 
 export const decisionRequirements = object(
   (field) => ({
@@ -20,6 +21,8 @@ export const decisionRequirements = object(
     /** DMN XML. */
     resource: field.bytes(NO_BYTES),
     tenantId: field.identifier(DEFAULT_TENANT_ID),
+    /** Whether the times in its results have seconds even if these are zero (ADR 119). */
+    keepsZeroSeconds: field.boolean(false, STORED_ONLY_SINCE_1_2),
   }),
   { duplicate: 'false' },
 );

@@ -6,7 +6,7 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { decision } from './decision.js';
 import { NO_BYTES } from '../schema/no-bytes.js';
-import { SINCE_8_9, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { SINCE_8_9, STORED_ONLY_SINCE_1_2, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
 
 /** An uploaded file. */
 export const deploymentResource = object((field) => ({
@@ -32,6 +32,8 @@ export const processMetadata = object((field) => ({
   deploymentKey: field.key(NO_KEY, SINCE_8_9),
   /** Whether its elements with `zeebe:userTask` run as jobs although its semantics level has native ones (spec 31 §9). */
   runsUserTasksAsJobs: field.boolean(false, STORED_ONLY_SINCE_8_9),
+  /** Whether the times in its results have seconds even if these are zero (ADR 119). */
+  keepsZeroSeconds: field.boolean(false, STORED_ONLY_SINCE_1_2),
 }));
 export type ProcessMetadata = Infer<typeof processMetadata>;
 
@@ -48,6 +50,8 @@ export const decisionRequirementsMetadata = object((field) => ({
   checksum: field.bytes(NO_BYTES),
   duplicate: field.boolean(false),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
+  /** Whether the times in its results have seconds even if these are zero (ADR 119). */
+  keepsZeroSeconds: field.boolean(false, STORED_ONLY_SINCE_1_2),
 }));
 export type DecisionRequirementsMetadata = Infer<typeof decisionRequirementsMetadata>;
 

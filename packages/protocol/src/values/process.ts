@@ -5,7 +5,7 @@ import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { NO_BYTES } from '../schema/no-bytes.js';
-import { SINCE_8_9, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { SINCE_8_9, STORED_ONLY_SINCE_1_2, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
 
 export const process = object(
   (field) => ({
@@ -26,6 +26,8 @@ export const process = object(
     deploymentKey: field.key(NO_KEY, SINCE_8_9),
     /** Whether its elements with `zeebe:userTask` run as jobs although its semantics level has native ones (spec 31 §9). */
     runsUserTasksAsJobs: field.boolean(false, STORED_ONLY_SINCE_8_9),
+    /** Whether the times in its results have seconds even if these are zero (ADR 119). */
+    keepsZeroSeconds: field.boolean(false, STORED_ONLY_SINCE_1_2),
   }),
   { duplicate: 'false' },
 );

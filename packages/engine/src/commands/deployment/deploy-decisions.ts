@@ -6,6 +6,7 @@ import type { DecisionRequirementsMetadata, DecisionValue } from '@grevy/protoco
 import type { Processing } from '../../kernel/processing.js';
 import { isSameFile, type DmnResource, type NewVersions } from './deployed-resource.js';
 import { checkVersionTag, lacksVersionTag } from './version-tags.js';
+import { keepsZeroSeconds } from './zero-seconds.js';
 
 export interface DeployedDecisions {
   readonly requirements: DecisionRequirementsMetadata;
@@ -43,9 +44,10 @@ export function createDecisions(
 
 function createRequirements(
   processing: Processing,
-  { model, resourceName, resource, checksum }: DmnResource,
+  file: DmnResource,
   tenantId: string,
 ): DecisionRequirementsMetadata {
+  const { model, resourceName, resource, checksum } = file;
   const latest = processing.state.latestDecisionRequirements(model.id, tenantId);
   const decisionRequirementsKey = processing.newKey();
   const requirements = {
@@ -57,6 +59,7 @@ function createRequirements(
     resourceName,
     checksum,
     tenantId,
+    keepsZeroSeconds: keepsZeroSeconds(processing.state, file),
   };
   processing.state.decisionModels.remember(decisionRequirementsKey, model);
   const created = { ...requirements, resource };
@@ -75,6 +78,7 @@ export function findDuplicateDecisions(
   if (latest === undefined || !isSameFile(file, latest.value.resourceName, latest.value.checksum)) {
     return undefined;
   }
+  if (!latest.value.keepsZeroSeconds && keepsZeroSeconds(state, file)) return undefined;
   const { resource: _, ...requirements } = latest.value;
   const decisions: DecisionValue[] = [];
   for (const { id, versionTag } of file.model.decisions) {

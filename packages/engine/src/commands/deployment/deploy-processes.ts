@@ -6,6 +6,7 @@ import { UpgradeNotFinishedError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 import { tenantScoped } from '../../state/process-definition.js';
 import { isSameFile, type BpmnResource, type NewVersions } from './deployed-resource.js';
+import { keepsZeroSeconds } from './zero-seconds.js';
 
 export function createProcess(
   processing: Processing,
@@ -26,6 +27,7 @@ export function createProcess(
     checksum: resource.checksum,
     tenantId,
     ...semanticsOf(resource),
+    keepsZeroSeconds: keepsZeroSeconds(processing.state, resource),
     versionTag: process.versionTag,
     deploymentKey,
   };
@@ -101,6 +103,7 @@ export function findDuplicateProcess(
   const hasNativeTasks = latest.value.semanticsLevel > SEMANTICS_LEVELS.ZEEBE_8_3 && !runsUserTasksAsJobs;
   if (resource.semantics.hasDeclinedUserTasks ? hasNativeTasks : runsUserTasksAsJobs) return undefined;
   if (!isSameFile(resource, latest.value.resourceName, versions.latestChecksum)) return undefined;
+  if (!latest.value.keepsZeroSeconds && keepsZeroSeconds(processing.state, resource)) return undefined;
   const { version, processDefinitionKey, checksum, versionTag, deploymentKey } = latest.value;
   return {
     bpmnProcessId,
@@ -114,5 +117,6 @@ export function findDuplicateProcess(
     versionTag,
     deploymentKey,
     runsUserTasksAsJobs,
+    keepsZeroSeconds: latest.value.keepsZeroSeconds,
   };
 }

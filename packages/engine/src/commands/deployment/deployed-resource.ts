@@ -24,11 +24,13 @@ export interface BpmnResource extends ResourceFile {
   /** Ids of all processes of the file, executable or not. */
   readonly allProcessIds: readonly string[];
   readonly semantics: Semantics;
+  readonly computesTimes: boolean;
 }
 
 export interface DmnResource extends ResourceFile {
   readonly kind: 'dmn';
   readonly model: DmnModel;
+  readonly computesTimes: boolean;
 }
 
 /** A form, or an RPA script, which records call a resource. */

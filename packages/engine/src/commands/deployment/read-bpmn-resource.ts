@@ -1,5 +1,5 @@
 /** Reads a BPMN resource: steps 1 to 6 of spec 10 §7.1. */
-import { checkStraightThroughLoops, readBpmn } from '@grevy/bpmn';
+import { checkStraightThroughLoops, computesTimes, readBpmn } from '@grevy/bpmn';
 import {
   RejectedResource,
   type BpmnResource,
@@ -25,5 +25,12 @@ export function readBpmnResource(file: ResourceFile, context: ReadContext): Bpmn
     ? undefined
     : checkStraightThroughLoops(name, processes, meter);
   if (loops !== undefined) return new RejectedResource(loops.block, loops.problems);
-  return { kind: 'bpmn', ...file, processes, allProcessIds, semantics };
+  return {
+    kind: 'bpmn',
+    ...file,
+    processes,
+    allProcessIds,
+    semantics,
+    computesTimes: computesTimes(file.resource),
+  };
 }

@@ -1,4 +1,5 @@
 /** Reads a DMN resource (spec 14 §2.1, §6). */
+import { computesTimes } from '@grevy/bpmn';
 import { readDmn, type DmnProblem } from '@grevy/dmn';
 import {
   RejectedResource,
@@ -16,7 +17,12 @@ export function readDmnResource(file: ResourceFile, context: ReadContext): DmnRe
     return new RejectedResource(named, problems);
   }
   meter.elements(read.model.decisions.length);
-  const resource: DmnResource = { kind: 'dmn', ...file, model: read.model };
+  const resource: DmnResource = {
+    kind: 'dmn',
+    ...file,
+    model: read.model,
+    computesTimes: computesTimes(file.resource),
+  };
   return findDuplicateId(resource, context) ?? resource;
 }
 

@@ -16,6 +16,7 @@ import type {
   DmnResource,
 } from '../../commands/deployment/deployed-resource.js';
 import { readEachResource, type ReadFile } from '../../commands/deployment/read-resources.js';
+import { keepsZeroSeconds } from '../../commands/deployment/zero-seconds.js';
 import type { Processing } from '../../kernel/processing.js';
 import { MAX_KEPT_CHARACTERS } from '../../limits.js';
 import type { EngineState } from '../../state/engine-state.js';
@@ -145,7 +146,9 @@ function completedProcess(
   const value = {
     ...entry.value,
     checksum: file.checksum,
-    ...(entry.keepsSemantics ? {} : semanticsOf(file)),
+    ...(entry.keepsSemantics
+      ? {}
+      : { ...semanticsOf(file), keepsZeroSeconds: keepsZeroSeconds(state, file) }),
   };
   const {
     semanticsLevel,

@@ -102,6 +102,7 @@ export class RecordedDefinitions {
         resourceName: file.name,
         resource: file.content,
         semanticsLevel: resource.semantics.requiredLevel,
+        keepsZeroSeconds: resource.computesTimes,
         versionTag: model.versionTag,
         deploymentKey: keyOf(file.deployment),
       });

@@ -108,7 +108,8 @@ export class UsedDefinitions {
     const { decisionRequirementsKey: key, decisionRequirementsId, tenantId } = evaluation;
     const { resource, deploymentKey } = this.#definitions.decisions(evaluation);
     const graph = { decisionRequirementsKey: key, decisionRequirementsId, tenantId };
-    engine.apply(draft('DECISION_REQUIREMENTS', 'CREATED', key, { ...graph, resource: resource.resource }));
+    const created = { ...graph, resource: resource.resource, keepsZeroSeconds: resource.computesTimes };
+    engine.apply(draft('DECISION_REQUIREMENTS', 'CREATED', key, created));
     engine.state.decisionModels.remember(key, resource.model);
     for (const [index, { id, name, versionTag }] of resource.model.decisions.entries()) {
       const decisionKey = makeKey(1, counterOfKey(key) + 1 + index);
