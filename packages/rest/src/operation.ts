@@ -2,7 +2,16 @@
  * What the API is made of: an operation says everything about a call, from its path to its response. Router, checks,
  * permissions and the OpenAPI description come from here.
  */
-import { type Fields, key, knownNames, Place, type ReadFields, type Schema, text } from '@grevy/api';
+import {
+  type Fields,
+  evaluatedDecisionKey,
+  key,
+  knownNames,
+  Place,
+  type ReadFields,
+  type Schema,
+  text,
+} from '@grevy/api';
 import { type Actor, type AuditReporter, leastRoleFor, type RequiredAccess, type Role } from '@grevy/gateway';
 import { isPerResource, jsonString, type RequiredPermission } from '@grevy/protocol';
 import {
@@ -165,9 +174,9 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
   };
 }
 
-/** Keys of evaluated decisions have a number behind them. */
 function pathParameter(name: string): Schema<string> {
-  return name.endsWith('Key') && name !== 'decisionEvaluationInstanceKey' ? key : text;
+  if (name === 'decisionEvaluationInstanceKey') return evaluatedDecisionKey;
+  return name.endsWith('Key') ? key : text;
 }
 
 /** `_` is what libraries add to get past caches. */

@@ -245,3 +245,8 @@ it('reports 8.10 only while every broker can read its records', async () => {
   onTestFinished(() => upgrading.mockRestore());
   expect((await get('/topology')).body.gatewayVersion).toBe('8.9.0');
 });
+
+it('tells a malformed key of a decision instance from an unknown one', async () => {
+  expect((await get('/decision-instances/abc')).status).toBe(400);
+  expect((await get('/decision-instances/2251799813600000-1')).status).toBe(404);
+});

@@ -75,6 +75,12 @@ export const key: Schema<string> = scalar(
   (value) => (KEY.test(value) ? value : undefined),
 );
 
+/** The key of an evaluation, and the number of one of its decisions. */
+export const evaluatedDecisionKey: Schema<string> = scalar(
+  { type: 'string', pattern: '^[0-9]+-[0-9]+$', maxLength: 36 },
+  (value) => (/^\d{1,25}-\d{1,10}$/.test(value) ? value : undefined),
+);
+
 export const integer: Schema<number> = scalar({ type: 'integer', format: 'int32' }, (value) => {
   const number = INTEGER.test(value) ? Number(value) : NaN;
   return Math.abs(number) < 2 ** 31 ? number : undefined;
