@@ -139,8 +139,8 @@ const CALLS: Readonly<Record<string, readonly string[]>> = {
     'deploy resource .',
     'deploy x y --resourceNames a,b,c',
     `deploy resource ${ORDER_FILE} --resourceNames a,b`,
-    'deploy text.txt',
-    'deploy resource text.txt',
+    'deploy text.bmpn',
+    'deploy resource text.bmpn',
     `deploy ${ORDER_FILE}`,
     `deploy resource ${ORDER_FILE}`,
     `deploy resource ${ORDER_FILE} --resourceNames other.bpmn`,
@@ -237,7 +237,7 @@ describe.skipIf(REAL === undefined)('zbctl and the real one say the same', () =>
     server = await startServer(['--ephemeral']);
     writeFileSync(join(folder, 'v.json'), '{"x":1}');
     writeFileSync(join(folder, 'array.json'), '[1]');
-    writeFileSync(join(folder, 'text.txt'), 'hi\n');
+    for (const name of ['text.txt', 'text.bmpn']) writeFileSync(join(folder, name), 'hi\n');
     writeFileSync(join(folder, 'discount.dmn'), discountDecision('discount'));
     writeFileSync(join(folder, 'empty.bpmn'), emptyProcess('empty'));
     writeFileSync(join(folder, 'charge.bpmn'), chargeProcess('charging'));

@@ -103,11 +103,11 @@ const BAD_CALLS: readonly BadCall[] = [
     text: /'broken\.bpmn'/,
   },
   {
-    what: 'an unknown kind of resource',
+    what: 'a mistyped extension',
     method: 'DeployResource',
-    request: deploy('x', 'x.txt'),
+    request: deploy('x', 'x.bmpn'),
     code: status.INVALID_ARGUMENT,
-    text: /\n\n'x\.txt': unknown resource type/,
+    text: /\n\n'x\.bmpn': unknown resource type/,
   },
   {
     what: 'no resource',

@@ -78,9 +78,9 @@ export function resourceTests(tests: SuiteTests): void {
       new RegExp(`^${intro}'broken\\.bpmn': `),
     );
     await refused(
-      scene.call('DeployResource', { resources: [{ name: 'notes.txt', content: 'Buy milk' }] }),
+      scene.call('DeployResource', { resources: [{ name: 'order.bmpn', content: 'Buy milk' }] }),
       'INVALID_ARGUMENT',
-      `${intro}\n'notes.txt': unknown resource type`,
+      `${intro}\n'order.bmpn': unknown resource type. The file looks like a .bpmn file, but its name does not end with .bpmn`,
     );
   });
 

@@ -256,7 +256,7 @@ function addGatewayCommands(program: Command): void {
     .command('deploy')
     .summary('Deploy files')
     .description(
-      'Deploy processes (.bpmn), decisions (.dmn), forms (.form) and RPA scripts (.rpa) together, all or none',
+      'Deploy processes (.bpmn), decisions (.dmn), forms (.form), RPA scripts (.rpa) and linked files together, all or none',
     )
     .argument(
       '<files...>',

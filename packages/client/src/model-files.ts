@@ -1,12 +1,12 @@
-/** The models that paths name: a file as it is named, and of a folder all processes, decisions, forms and RPA scripts below it. */
+/** The models that paths name: a file as it is named, and of a folder all processes, decisions, forms, RPA scripts and linked files. */
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { messageOf } from '@grevy/protocol/message-of';
-import { resourceNameOf } from '@grevy/protocol/resource-name';
+import { resourceNameOfFile } from '@grevy/protocol/resource-name';
 import { MAX_DEPLOYED_FILES } from './limits.js';
 
 export interface ModelFile {
-  /** The path, with its ending in lower case: servers know the kind of a resource by that. */
+  /** The path, with its ending in lower case: servers know the kind of a resource by that. A linked file has no folders. */
   readonly name: string;
   readonly content: Uint8Array;
 }
@@ -16,7 +16,7 @@ const MODEL = /\.(bpmn|dmn|form|rpa)$/i;
 const SKIPPED = /^(\.|node_modules$)/;
 
 /**
- * Reads files, and the models in folders, for a deployment.
+ * Reads files, and the models in folders with the files that their tasks link, for a deployment.
  * @throws Error when a file cannot be read, or a folder has no models or too many
  * @example
  * await client.deployResource({ resources: await readModelFiles('models') });
@@ -27,7 +27,7 @@ export async function readModelFiles(...paths: readonly string[]): Promise<Model
     const content = await readFile(path).catch((cause: unknown) => {
       throw new Error(`${path} cannot be read: ${messageOf(cause)}`, { cause });
     });
-    files.push({ name: resourceNameOf(path), content });
+    files.push({ name: resourceNameOfFile(path, content), content });
   }
   return files;
 }
@@ -53,6 +53,7 @@ export async function findModelFiles(...paths: readonly string[]): Promise<strin
 
 async function modelsIn(folder: string): Promise<readonly string[]> {
   const files: string[] = [];
+  const others: string[] = [];
   const folders = [folder];
   for (let next = folders.shift(); next !== undefined; next = folders.shift()) {
     const entries = await readdir(next, { withFileTypes: true });
@@ -61,6 +62,7 @@ async function modelsIn(folder: string): Promise<readonly string[]> {
       if (SKIPPED.test(entry.name)) continue;
       if (entry.isDirectory()) folders.push(path);
       else if (MODEL.test(entry.name)) files.push(path);
+      else others.push(path);
     }
     if (files.length > MAX_DEPLOYED_FILES) {
       throw new Error(
@@ -68,5 +70,17 @@ async function modelsIn(folder: string): Promise<readonly string[]> {
       );
     }
   }
-  return files;
+  const linked = await linkedNames(others.length === 0 ? [] : files);
+  return [...files, ...others.filter((path) => linked.has(basename(path)))];
+}
+
+/** The `resourceId`s in BPMN files. A file that cannot be read is reported when it is deployed. */
+async function linkedNames(models: readonly string[]): Promise<ReadonlySet<string>> {
+  const names = new Set<string>();
+  for (const path of models.filter((model) => /\.bpmn$/i.test(model))) {
+    const xml = await readFile(path, 'utf8').catch(() => '');
+    for (const [, , name = ''] of xml.matchAll(/\sresourceId\s*=\s*(["'])(.*?)\1/g))
+      names.add(name.replace(/&(?:amp|#(\d\d));/g, (_, code = '38') => String.fromCharCode(Number(code))));
+  }
+  return names;
 }

@@ -28,7 +28,7 @@ it('a refused deployment leaves no model behind', () => {
   const resources = [
     { resourceName: 'p.bpmn', resource: bytes(modelToXml('process p\nstart: startEvent')) },
     { resourceName: 'a.dmn', resource: bytes(DMN) },
-    { resourceName: 'notes.txt', resource: bytes('') },
+    { resourceName: 'order.bmpn', resource: bytes('') },
   ];
 
   // when they are deployed

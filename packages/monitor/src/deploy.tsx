@@ -59,7 +59,8 @@ export function useDroppedFiles(obstacle: string | undefined): void {
       if (!hasFiles(event)) return;
       event.preventDefault();
       const files = [...(event.dataTransfer?.files ?? [])];
-      const unknown = files.find(({ name }) => !DEPLOYED.test(name));
+      // Other files are deployed only beside a model, so that a document that is dropped by mistake is not stored.
+      const unknown = files.some(({ name }) => DEPLOYED.test(name)) ? undefined : files[0];
       if (refusal !== undefined) tell({ text: refusal });
       else if (unknown !== undefined)
         tell({ text: `‘${unknown.name}’ is not a BPMN, DMN, form or RPA file.` });

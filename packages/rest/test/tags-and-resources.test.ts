@@ -90,6 +90,38 @@ it('serves an RPA script until it is deleted', async () => {
   expect((await send(api, 'GET', path)).status).toBe(404);
 });
 
+it.each([
+  ['page.html', Buffer.from('<script>alert(1)</script>')],
+  ['logo.png', Buffer.from([0x89, 0x50, 0, 0xff, 0xfe])],
+  ['empty', Buffer.alloc(0)],
+])('gives a worker the linked file %s byte for byte, and never as a page', async (name, content) => {
+  const model = `process mail
+    start: startEvent
+    write: serviceTask type=write links.file=${name} binding=deployment
+    f: start -> write`;
+  await client.deployResource({
+    resources: [
+      { name: 'mail.bpmn', content: Buffer.from(modelToXml(model)) },
+      { name, content },
+    ],
+  });
+  await post('/process-instances', { processDefinitionId: 'mail' });
+  const { jobs } = await post('/jobs/activation', { type: 'write', timeout: 600_000, maxJobsToActivate: 1 });
+  const [{ resourceKey }] = JSON.parse(jobs[0].customHeaders.linkedResources);
+  await expect.poll(() => found({ resourceKey }, '/resources/search')).toMatchObject([{ resourceId: name }]);
+
+  const binary = await fetch(`http://${api.restAddress}/v2/resources/${resourceKey}/content/binary`);
+  const text = await fetch(`http://${api.restAddress}/v2/resources/${resourceKey}/content`);
+
+  expect(Buffer.from(await binary.arrayBuffer())).toEqual(content);
+  expect(binary.headers.get('content-type')).toBe('application/octet-stream');
+  expect(text.headers.get('content-type')).toMatch(/^text\/plain/);
+  for (const { headers } of [binary, text]) {
+    expect(headers.get('x-content-type-options')).toBe('nosniff');
+    expect(headers.get('content-security-policy')).toContain('sandbox');
+  }
+});
+
 it('makes a test of an instance that has not yet reached the target of its deployment binding', async () => {
   const caller = `process caller
     start: startEvent

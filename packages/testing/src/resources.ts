@@ -1,11 +1,12 @@
 /** What a test deploys: files and folders by their paths, or content that it has already. */
 import { findModelFiles, readModelFiles } from '@grevy/client';
+import { isGenericFile } from '@grevy/protocol/resource-name';
 import { basename, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /**
  * A file or a folder, by its path from the current directory or by a URL such as `new URL('./order.bpmn', import.meta.url)`,
- * or content. A folder stands for all processes, decisions, forms and RPA scripts below it.
+ * or content. A folder stands for all processes, decisions, forms and RPA scripts below it, and the files that they link.
  */
 export type TestResource = string | URL | { readonly name: string; readonly content: string | Uint8Array };
 
@@ -16,14 +17,18 @@ export interface ReadResource {
   readonly path?: string;
 }
 
-/** A file is named without its folders; the files of a folder are named by their paths within it. */
+/** A file is named without its folders; the models of a folder are named by their paths within it. */
 export async function readResources(resource: TestResource): Promise<readonly ReadResource[]> {
   if (typeof resource === 'string' || resource instanceof URL) {
     const path = resource instanceof URL ? fileURLToPath(resource) : resource;
     const files: ReadResource[] = [];
     for (const file of await findModelFiles(path)) {
       for (const { name, content } of await readModelFiles(file)) {
-        files.push({ name: file === path ? basename(name) : relative(path, name), content, path: file });
+        files.push({
+          name: file === path || isGenericFile(file, content) ? basename(name) : relative(path, name),
+          content,
+          path: file,
+        });
       }
     }
     return files;

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import { TestEngine } from '../src/index.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 
 const ORDER = await readFile(ORDER_FILE, 'utf8');
@@ -38,6 +39,24 @@ it.each([String, pathToFileURL])(
     expect(names).toEqual(['order.bpmn', join('returns', 'order.bpmn')]);
   },
 );
+
+it('deploys the files of a folder that a task links, without their folders', async () => {
+  const folder = await folderWith({
+    'mail.bpmn': modelToXml(`process mail
+      start: startEvent
+      write: serviceTask type=write links.letter=Q&A.md binding=deployment
+      f: start -> write`),
+    'templates/Q&A.md': 'Dear customer',
+    'notes.txt': 'not linked',
+  });
+  await using engine = await TestEngine.start();
+
+  await engine.deploy(folder);
+
+  expect(engine.records.filter(({ valueType }) => valueType === 'RESOURCE')).toMatchObject([
+    { value: { resourceId: 'Q&A.md' } },
+  ]);
+});
 
 it('rejects a folder without models', async () => {
   const folder = await folderWith({ 'notes.txt': 'no model' });

@@ -1,4 +1,4 @@
-/** Deployed files that are neither processes, decisions nor forms: the RPA scripts that service tasks link to. */
+/** Deployed files that are neither processes, decisions nor forms: the RPA scripts and generic files that service tasks link to. */
 import { integerComparisons, keyComparisons, textComparisons } from '../schema/comparisons.js';
 import { integer, key, text } from '../schema/scalars.js';
 import { nullable } from '../schema/schema.js';

@@ -1,4 +1,4 @@
-/** `grevy deploy FILE|FOLDER…`: deploys processes, decisions, forms and RPA scripts, all or none. */
+/** `grevy deploy FILE|FOLDER…`: deploys processes, decisions, forms and the files that tasks link, all or none. */
 import {
   findModelFiles,
   readModelFiles,
@@ -8,6 +8,7 @@ import {
   type ModelWarning,
 } from '@grevy/client';
 import { inPlainWords } from '@grevy/api/plain-words';
+import { isGenericFile } from '@grevy/protocol/resource-name';
 import { CommandFailure, isGatewayError } from '../terminal/failure.js';
 import { GREVY_CLIENT, withClient, type GatewayOptions } from '../terminal/gateway-options.js';
 import { printModelNotes } from '../terminal/model-notes.js';
@@ -41,9 +42,11 @@ export async function deploy(
   });
   if (omittedWarnings !== undefined) response.warnings = await warningsOf(resources);
   if (options.json !== true) printModelNotes(response);
-  // The gRPC response has no entry for an RPA script.
-  const scripts = resources.flatMap(({ name }) => (name.endsWith('.rpa') ? `RPA script ${name}` : []));
-  printResult(options, [...response.deployments.map(formatDeployment), ...scripts].join('\n'), response);
+  // The gRPC response has no entry for an RPA script or a generic file.
+  const linked = resources.flatMap(({ name, content }) =>
+    name.endsWith('.rpa') ? `RPA script ${name}` : isGenericFile(name, content) ? `file ${name}` : [],
+  );
+  printResult(options, [...response.deployments.map(formatDeployment), ...linked].join('\n'), response);
 }
 
 /** The places come last, so a long rejection may have lost them on its way. */

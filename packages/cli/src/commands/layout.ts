@@ -24,7 +24,7 @@ type Outcome = { readonly file: string } & (
 export async function layout(given: readonly string[], options: LayoutOptions): Promise<void> {
   const paths = await orDefaultFolder(given);
   const found = distinctPaths(await findModelFiles(...paths)).filter(
-    (file) => !/\.(dmn|form|rpa)$/i.test(file),
+    (file) => /\.bpmn$/i.test(file) || (paths.includes(file) && !/\.(dmn|form|rpa)$/i.test(file)),
   );
   if (found.length === 0) throw new CommandFailure(`There is no BPMN file in ${paths.join(', ')}.`);
   const files: Outcome[] = [];

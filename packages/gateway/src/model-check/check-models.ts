@@ -35,7 +35,8 @@ function distinct(findings: readonly Finding[]): Finding[] {
 }
 
 function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Finding> {
-  const parsed = model.isOverBudget ? undefined : parseXml(model.content);
+  const parsed =
+    model.isOverBudget || model.resource?.kind === 'resource' ? undefined : parseXml(model.content);
   const document = parsed?.ok === true ? parsed.document : undefined;
   const places = new ModelPlaces(document);
   for (const problem of model.problems) {

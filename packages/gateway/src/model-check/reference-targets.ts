@@ -8,7 +8,7 @@ const KIND_NAMES: Readonly<Record<ReferenceKind, string>> = {
   process: 'process',
   decision: 'decision',
   form: 'form',
-  resource: 'RPA script',
+  resource: 'file or RPA script',
 };
 
 export class ReferenceTargets {

@@ -2,7 +2,7 @@
  * The warnings of a deployment: what its files have that deploys but is not executed, or cannot work. The gateway finds them, so they are
  * in no record (ADR 185).
  */
-import { ignoredBpmnParts, type IgnoredPart } from '@grevy/bpmn';
+import { ignoredBpmnParts, type IgnoredPart, modelKindOf } from '@grevy/bpmn';
 import type { ModelWarning } from '@grevy/protocol';
 import { parseXml, type XmlDocument, type XmlElement } from '@grevy/xml';
 import { MAX_MODEL_WARNINGS } from '../limits.js';
@@ -46,6 +46,8 @@ function* warningsOf({ name, content }: ModelFile): Generator<ModelWarning> {
     }
     return;
   }
+  // A generic file may be XML too, and no budget has bounded its size.
+  if (modelKindOf(content) === undefined) return;
   const parsed = parseXml(content);
   if (!parsed.ok) return;
   for (const part of warnedParts(name, parsed.document)) yield warningOf(part, shortened(name));

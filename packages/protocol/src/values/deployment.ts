@@ -70,7 +70,7 @@ export const formMetadata = object((field) => ({
 }));
 export type FormMetadata = Infer<typeof formMetadata>;
 
-/** An RPA script of a deployment. */
+/** An RPA script or a generic file of a deployment. */
 export const resourceMetadata = object((field) => ({
   resourceId: field.identifier(),
   version: field.int(),

@@ -1,4 +1,4 @@
-/** RESOURCE (spec 30 §6.4): a deployed file that the engine does not execute and that tasks link to, an RPA script. */
+/** RESOURCE (spec 30 §6.4): a deployed file that the engine does not execute and that tasks link to, such as an RPA script. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
@@ -14,7 +14,6 @@ export const resource = object(
     resourceName: field.identifier(),
     /** MD5 of the resource; as `resource`, empty in DELETED. */
     checksum: field.bytes(NO_BYTES),
-    /** JSON. */
     resource: field.bytes(NO_BYTES),
     tenantId: field.identifier(DEFAULT_TENANT_ID),
     /** Empty if it has none. */

@@ -113,7 +113,7 @@ export const TOOLS: readonly Tool[] = [
     name: 'checkModels',
     description:
       'Check BPMN, DMN and form files without deploying them: what would be rejected or ignored, with line and element, ' +
-      'and which workers and connectors they need. Each name must end in .bpmn, .dmn, .form or .rpa. ' +
+      'and which workers and connectors they need. The name of a model must end in .bpmn, .dmn, .form or .rpa. ' +
       'It needs the permission to deploy.',
     operation: CHECK_MODELS_OPERATION,
     isRestricted: true,

@@ -30,7 +30,7 @@ export const RESOURCE_OPERATIONS = [
   operation({
     method: 'POST',
     path: '/deployments',
-    summary: 'Deploy processes, decisions, forms and RPA scripts',
+    summary: 'Deploy processes, decisions, forms, RPA scripts and other files',
     writes: true,
     permission: deployResources.permission,
     body: uploadBody,
@@ -44,7 +44,11 @@ export const RESOURCE_OPERATIONS = [
       return deploymentResultOf(deployed);
     },
   }),
-  search({ path: '/resources/search', summary: 'Search RPA scripts', kind: 'resources' }),
+  search({
+    path: '/resources/search',
+    summary: 'Search RPA scripts and other files that tasks link',
+    kind: 'resources',
+  }),
   operation({
     method: 'GET',
     path: '/resources/{resourceKey}',
@@ -95,7 +99,8 @@ export const RESOURCE_OPERATIONS = [
   operation({
     method: 'POST',
     path: '/resources/{resourceKey}/deletion',
-    summary: 'Delete a process definition, a decision requirements graph, a form or an RPA script',
+    summary:
+      'Delete a process definition, a decision requirements graph, a form, an RPA script or another file',
     writes: true,
     permission: deleteResource.permission,
     body: optionalJsonBody(deleteResourceRequest),

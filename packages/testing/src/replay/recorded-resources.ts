@@ -91,6 +91,7 @@ export class RecordedResources {
     const file = this.#files.findLast(
       (other) =>
         other.created.sourceRecordPosition === created.sourceRecordPosition &&
+        other.name === name &&
         Buffer.compare(other.content, content) === 0,
     ) ?? { name, content, created, ids: [] };
     if (file.ids.push(id) === 1) this.#files.push(file);

@@ -10,7 +10,7 @@ import {
   type Sender,
   type ValueType,
 } from '@grevy/protocol';
-import { resourceNameOf } from '@grevy/protocol/resource-name';
+import { resourceNameOfFile } from '@grevy/protocol/resource-name';
 import { seededRandom } from '@grevy/runtime';
 import { senderOf } from '../actor.js';
 import { jobEndRequest } from '../jobs/job-end-request.js';
@@ -99,7 +99,7 @@ export class ScenarioEngine {
   /** @throws RefusedStep with what is wrong in a model */
   deploy(resources: readonly ScenarioResource[]): void {
     const files = resources.map(({ name, content }) => ({
-      resourceName: resourceNameOf(name),
+      resourceName: resourceNameOfFile(name, content),
       resource: content,
     }));
     const value = VALUE_TYPES.DEPLOYMENT.value.create({ resources: files });

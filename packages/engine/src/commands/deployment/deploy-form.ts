@@ -1,13 +1,13 @@
 /** Writes a form: FORM CREATED for a new version (spec 14 §2.2, §3). */
 import type { FormMetadata } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
-import { isSameFile, type JsonResource, type NewVersions } from './deployed-resource.js';
+import { isSameFile, type NamedResource, type NewVersions } from './deployed-resource.js';
 import { checkVersionTag, lacksVersionTag } from './version-tags.js';
 
 /** The latest version, if it is the same file. */
 export function findDuplicateForm(
   processing: Processing,
-  file: JsonResource,
+  file: NamedResource,
   tenantId: string,
 ): FormMetadata | undefined {
   const latest = processing.state.latestForm(file.id, tenantId)?.value;
@@ -29,7 +29,7 @@ export function findDuplicateForm(
 
 export function createForm(
   processing: Processing,
-  { id: formId, resourceName, checksum, resource, versionTag }: JsonResource,
+  { id: formId, resourceName, checksum, resource, versionTag }: NamedResource,
   { tenantId, deploymentKey }: NewVersions,
 ): FormMetadata {
   checkVersionTag(processing, resourceName, versionTag);

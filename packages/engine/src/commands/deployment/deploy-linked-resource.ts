@@ -1,14 +1,14 @@
-/** Writes an RPA script: RESOURCE CREATED for a new version (spec 30 §6.4). */
+/** Writes an RPA script or a generic file: RESOURCE CREATED for a new version (spec 30 §6.4). */
 import type { ResourceMetadata } from '@grevy/protocol';
 import { UpgradeNotFinishedError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 import { tenantScoped } from '../../state/process-definition.js';
-import { isSameFile, type JsonResource, type NewVersions } from './deployed-resource.js';
+import { isSameFile, type NamedResource, type NewVersions } from './deployed-resource.js';
 
 /** The latest version, if it is the same file. */
 export function findDuplicateResource(
   { state }: Processing,
-  file: JsonResource,
+  file: NamedResource,
   tenantId: string,
 ): ResourceMetadata | undefined {
   const versions = state.resourceVersions.get(tenantScoped(tenantId, file.id));
@@ -20,10 +20,12 @@ export function findDuplicateResource(
 
 export function createResource(
   processing: Processing,
-  { id: resourceId, resourceName, checksum, resource, versionTag }: JsonResource,
+  { id: resourceId, resourceName, checksum, resource, versionTag }: NamedResource,
   { tenantId, deploymentKey }: NewVersions,
 ): ResourceMetadata {
   const { state } = processing;
+  if (!resourceName.endsWith('.rpa') && !state.featureLevel.has('GREVY_1_2'))
+    throw new UpgradeNotFinishedError(`The generic file '${resourceName}'`);
   if (!state.featureLevel.has('ENGINE_OF_8_9'))
     throw new UpgradeNotFinishedError(`The RPA script '${resourceName}'`);
   const resourceKey = processing.newKey();

@@ -33,15 +33,15 @@ export interface DmnResource extends ResourceFile {
   readonly computesTimes: boolean;
 }
 
-/** A form, or an RPA script, which records call a resource. */
-export interface JsonResource extends ResourceFile {
+/** A form, or what records call a resource: an RPA script or a generic file. */
+export interface NamedResource extends ResourceFile {
   readonly kind: 'form' | 'resource';
   readonly id: string;
   /** Empty if it has none. */
   readonly versionTag: string;
 }
 
-export type DeployedResource = BpmnResource | DmnResource | JsonResource;
+export type DeployedResource = BpmnResource | DmnResource | NamedResource;
 
 /** What all new versions of one deployment have in common. */
 export interface NewVersions {

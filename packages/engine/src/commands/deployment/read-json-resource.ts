@@ -13,7 +13,7 @@ import {
 } from '@grevy/protocol';
 import {
   RejectedResource,
-  type JsonResource,
+  type NamedResource,
   type ReadContext,
   type ResourceFile,
 } from './deployed-resource.js';
@@ -21,10 +21,10 @@ import {
 const BLANK = /^\s*$/;
 
 export function readJsonResource(
-  kind: JsonResource['kind'],
+  kind: NamedResource['kind'],
   file: ResourceFile,
   context: Pick<ReadContext, 'earlier'>,
-): JsonResource | RejectedResource {
+): NamedResource | RejectedResource {
   const { resourceName } = file;
   const unreadable = (problem: ModelProblem): RejectedResource =>
     new RejectedResource(
@@ -42,6 +42,15 @@ export function readJsonResource(
   if (typeof versionTag !== 'string') {
     return new RejectedResource(`'${resourceName}': Expected the property 'versionTag' to be a string`);
   }
+  return withUniqueId({ kind, ...file, id, versionTag }, context);
+}
+
+/** Rejects a file whose id an earlier one of the deployment has. */
+export function withUniqueId(
+  read: NamedResource,
+  context: Pick<ReadContext, 'earlier'>,
+): NamedResource | RejectedResource {
+  const { kind, id, resourceName } = read;
   for (const earlier of context.earlier) {
     if (earlier.kind === kind && earlier.id === id) {
       return new RejectedResource(
@@ -50,7 +59,7 @@ export function readJsonResource(
       );
     }
   }
-  return { kind, ...file, id, versionTag };
+  return read;
 }
 
 type ReadObject =

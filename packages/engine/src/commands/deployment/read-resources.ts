@@ -1,6 +1,6 @@
 /** Reads and checks every resource of a deployment; any error rejects the whole of it (spec 10 §7.1, spec 14 §2.1). */
 import { md5 } from '@noble/hashes/legacy.js';
-import type { ReadBpmnOptions } from '@grevy/bpmn';
+import { modelKindOf, type ReadBpmnOptions } from '@grevy/bpmn';
 import type { ValueOf } from '@grevy/protocol';
 import type { EngineEnvironment } from '../../kernel/environment.js';
 import {
@@ -14,6 +14,7 @@ import { missingBindingTargets } from './deployment-bindings.js';
 import { readBpmnResource } from './read-bpmn-resource.js';
 import { BudgetExceededError, ReadBudget, type ReadLimits } from './read-budget.js';
 import { readDmnResource } from './read-dmn-resource.js';
+import { readGenericResource } from './read-generic-resource.js';
 import { readJsonResource } from './read-json-resource.js';
 
 export type ReadResources =
@@ -97,11 +98,13 @@ export function readEachResource(
 /** The kind of a resource follows from its name's suffix, case-sensitively. */
 function readResource(file: ResourceFile, context: ReadContext): DeployedResource | RejectedResource {
   const { resourceName } = file;
-  if (resourceName.endsWith('.bpmn') || resourceName.endsWith('.xml')) return readBpmnResource(file, context);
+  if (
+    resourceName.endsWith('.bpmn') ||
+    (resourceName.endsWith('.xml') && modelKindOf(file.resource) === 'bpmn')
+  )
+    return readBpmnResource(file, context);
   if (resourceName.endsWith('.dmn')) return readDmnResource(file, context);
   if (resourceName.endsWith('.form')) return readJsonResource('form', file, context);
   if (resourceName.endsWith('.rpa')) return readJsonResource('resource', file, context);
-  return new RejectedResource(`\n'${resourceName}': unknown resource type`, [
-    { message: 'The name of the file must end with .bpmn, .dmn, .form or .rpa' },
-  ]);
+  return readGenericResource(file, context);
 }
