@@ -20,12 +20,6 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     fault: 'A partition that has missed a deployment accepts messages before it has caught up.',
   },
   {
-    file: 'packages/simulator/test/findings/modification-of-other-instance.test.ts',
-    test: 'a modification that names an element of another instance has the same outcome on any partitions',
-    fault:
-      'The element is terminated if both instances share a partition, and is not found otherwise. Rejecting it would break programs, because the manual of 1.0.0 offers it.',
-  },
-  {
     file: 'packages/simulator/test/findings/import-of-migrated-message-receipts.test.ts',
     test: 'a buffered message keeps the receipts that a migration has copied',
     fault: 'The events that copy the receipts are not exported, so the message may reach the instance again.',

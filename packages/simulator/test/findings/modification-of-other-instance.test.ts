@@ -1,7 +1,6 @@
 /** A finding of the explorer. */
 import { expect, test } from 'vitest';
-import { Summary } from '../../src/explorer/command/summary.js';
-import { crashedExploration, repeatScenario, runScenario } from '../../src/explorer/exploration.js';
+import { runScenario } from '../../src/explorer/exploration.js';
 
 const SCENARIO = {
   seed: 7310969,
@@ -58,17 +57,6 @@ const SCENARIO = {
   ],
 };
 
-test('a modification that names an element of another instance has the same outcome on any partitions', async () => {
+test('a modification may find an element of another instance only on its own partition', async () => {
   await expect(runScenario(SCENARIO)).resolves.toBeUndefined();
-});
-
-test('a run lists this fault as an expected failure, and still fails for any other', async () => {
-  const summary = new Summary();
-
-  summary.add(await repeatScenario(SCENARIO));
-  expect(summary.format(0)).toMatch(/failed: 1,.*\n {2}1 × expected failure: a modification/);
-  expect(summary.hasNewFindings).toBe(false);
-
-  summary.add(crashedExploration(1, new Error('No job')));
-  expect(summary.hasNewFindings).toBe(true);
 });

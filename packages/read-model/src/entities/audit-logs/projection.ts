@@ -22,6 +22,7 @@ import { namesForeignTenant } from '../commands/command-place.js';
 import { senderOf } from '../variables/authors.js';
 import { AUDIT_RULES, type AuditRule } from './audited-commands.js';
 import { AuditedBatchItems } from './batch-items.js';
+import { ForeignTerminations } from './foreign-terminations.js';
 import { subjectOfInitialEntry } from './initial-data.js';
 import { NotFoundLimit } from './not-found-limit.js';
 import { subjectOfReport } from './reported-subjects.js';
@@ -64,6 +65,7 @@ export class AuditLog {
   /** Commands of workers without a result, by their positions. */
   readonly #routine = new Map<number, AnyRecord>();
   readonly #batchItems: AuditedBatchItems;
+  readonly #foreignTerminations: ForeignTerminations;
   readonly #notFoundLimit: NotFoundLimit;
 
   constructor(
@@ -71,6 +73,7 @@ export class AuditLog {
     private readonly partitionId: number,
   ) {
     this.#batchItems = new AuditedBatchItems(tables);
+    this.#foreignTerminations = new ForeignTerminations(tables);
     this.#notFoundLimit = new NotFoundLimit(tables);
     const firstKey = makeKey(partitionId, 0);
     const open = tables.database
@@ -101,6 +104,9 @@ export class AuditLog {
       const subject = subjectOfInitialEntry(this.tables, record.value);
       if (subject !== undefined) this.#add(record, subject);
     }
+    if (record.valueType === 'PROCESS_INSTANCE_REPAIR') this.#foreignTerminations.remember(record);
+    if (record.valueType === 'PROCESS_INSTANCE_MODIFICATION')
+      for (const subject of this.#foreignTerminations.subjectsOf(record)) this.#add(record, subject);
     if (record.valueType === 'BATCH_OPERATION_CREATION') this.#batchItems.remember(record.key, record.value);
     if (record.valueType === 'BATCH_OPERATION_EXECUTION') {
       const subject = this.#batchItems.subjectOf(record);

@@ -15,4 +15,4 @@ console.log(`Exploring from seed ${options.firstSeed}.`);
 const summary = await exploreSeeds(options, console.log);
 const { user, system } = process.cpuUsage();
 console.log(`\n${summary.format((user + system) / 1000)}`);
-process.exitCode = summary.hasNewFindings ? 1 : 0;
+process.exitCode = summary.hasFindings ? 1 : 0;

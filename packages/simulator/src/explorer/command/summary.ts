@@ -1,6 +1,5 @@
 /** Adds up the explorations of a run. Findings that break the same rule count as one. */
 import type { Exploration } from '../exploration.js';
-import { isKnownFault } from '../known-faults.js';
 
 const LISTED_SEEDS = 5;
 
@@ -15,11 +14,11 @@ export class Summary {
   >();
   readonly #counts = { seeds: 0, failed: 0, abandoned: 0, steps: 0, records: 0 };
 
-  get hasNewFindings(): boolean {
-    return ![...this.#seedsByRule.keys()].every(isKnownFault);
+  get hasFindings(): boolean {
+    return this.#seedsByRule.size > 0;
   }
 
-  /** @returns whether the exploration is the first to break its rule, unless the fault is known */
+  /** @returns whether the exploration is the first to break its rule */
   add({ scenario, finding, isAbandoned, operations, recordCount, roundTrips }: Exploration): boolean {
     const counts = this.#counts;
     counts.seeds += 1;
@@ -42,7 +41,7 @@ export class Summary {
     counts.failed += 1;
     const seeds = this.#seedsByRule.get(finding.rule) ?? [];
     this.#seedsByRule.set(finding.rule, seeds);
-    return seeds.push(scenario.seed) === 1 && !isKnownFault(finding.rule);
+    return seeds.push(scenario.seed) === 1;
   }
 
   formatProgress(): string {

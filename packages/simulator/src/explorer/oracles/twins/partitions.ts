@@ -1,5 +1,5 @@
 /** A scenario has the same outcome on one partition and on several. */
-import type { AnyRecord, MessageSubscriptionValue } from '@grevy/protocol';
+import type { AnyRecord, MessageSubscriptionValue, RecordOf } from '@grevy/protocol';
 import { rowsOf } from '../../engine-rows.js';
 import type { Oracle } from '../../oracle.js';
 import type { Product } from '../../product.js';
@@ -23,6 +23,7 @@ export function hadChoice(outcome: Outcome): boolean {
     if (valueType === 'JOB_BATCH')
       return value.jobs.length >= value.maxJobsToActivate || isLimited(outcome, value.type);
     if (valueType === 'RESOURCE_DELETION') return rejectionType === 'INVALID_STATE';
+    if (valueType === 'PROCESS_INSTANCE_MODIFICATION') return missesElementOfOtherPartition(outcome, record);
     // Only the partition of a waiting instance rejects a signal for it (spec 32 §4.1). Every partition knows the start events.
     if (valueType === 'SIGNAL')
       return rejectionType === 'FORBIDDEN' && rejectionReason.includes("'UPDATE_PROCESS_INSTANCE'");
@@ -31,6 +32,21 @@ export function hadChoice(outcome: Outcome): boolean {
       hasRival(outcome, value) || startsAtEventSubProcess(outcome, value) || stopsMovingToken(outcome, record)
     );
   });
+}
+
+/** Whether a modification was rejected for an element instance that exists, but on another partition. */
+function missesElementOfOtherPartition(
+  { product }: Outcome,
+  { partitionId, rejectionReason, value }: RecordOf<'PROCESS_INSTANCE_MODIFICATION'>,
+): boolean {
+  return (
+    rejectionReason.includes('terminate instructions with an element instance that could not be found') &&
+    value.terminateInstructions.some(({ elementInstanceKey }) =>
+      product.partitionIds.some(
+        (id) => id !== partitionId && product.stateOf(id).elementInstances.has(elementInstanceKey),
+      ),
+    )
+  );
 }
 
 /** Under a limit, the partitions take turns. */

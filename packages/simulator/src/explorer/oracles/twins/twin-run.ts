@@ -1,7 +1,6 @@
 /** Runs the requests of a scenario against a second product that differs in one respect, and compares the outcomes after each step. */
 import type { AnyRecord } from '@grevy/protocol';
 import { deploymentRequest } from '../../deployment-request.js';
-import { FOREIGN_TERMINATION, missesElementOfOtherPartition } from '../../known-faults.js';
 import { type Oracle, Violation } from '../../oracle.js';
 import type { Installation, Product, Request, Response } from '../../product.js';
 import { startProduct } from '../../product/start-product.js';
@@ -65,11 +64,8 @@ export class TwinRun implements Oracle {
     if (differences.length === 0) return;
     this.#hasEnded = true;
     if ([original, twin].some((outcome) => this.variation.hadChoice(outcome))) return;
-    const isKnown = [original, twin].some(({ product, records }) =>
-      missesElementOfOtherPartition(product, records),
-    );
     throw new Violation(
-      isKnown ? FOREIGN_TERMINATION : `${this.variation.rule}, after ${cause}`,
+      `${this.variation.rule}, after ${cause}`,
       `the twin (+) differs\n${differences.join('\n')}`,
     );
   }

@@ -1,0 +1,71 @@
+/** A modification may terminate elements of other process instances. Each of these instances gets an audit entry of its own. */
+import {
+  type AnyRecord,
+  AUDITED_ENTITIES,
+  AUDITED_OPERATIONS,
+  keyToText,
+  makeKey,
+  type RecordOf,
+} from '@grevy/protocol';
+import type { Tables } from '../../projection/tables.js';
+import { tenantOfInstance } from '../commands/command-place.js';
+import { AuditResult, type AuditRow } from './row.js';
+import { type Subject, withinInstance } from './subjects.js';
+
+const MODIFICATION = {
+  entityType: AUDITED_ENTITIES.indexOf('PROCESS_INSTANCE'),
+  operationType: AUDITED_OPERATIONS.indexOf('MODIFY'),
+  result: AuditResult.SUCCESS,
+} as const;
+
+const LATEST_MODIFICATION = `SELECT actor FROM auditLog WHERE instance = ? AND operationType = ${MODIFICATION.operationType}
+  AND result = ${MODIFICATION.result} AND description IS NULL ORDER BY key DESC LIMIT 1`;
+
+export class ForeignTerminations {
+  /** The entries of the requests that are applied in parts, by instance. The parts do not name the sender (ADR 271). */
+  readonly #repairs = new Map<number, AuditRow>();
+
+  constructor(private readonly tables: Tables) {}
+
+  remember(event: RecordOf<'PROCESS_INSTANCE_REPAIR'>): void {
+    const entry = this.#entryOfCommand(event);
+    if (event.intent === 'ENDED') this.#repairs.delete(event.value.processInstanceKey);
+    else if (entry !== undefined) this.#repairs.set(event.value.processInstanceKey, entry);
+  }
+
+  /** The key of each entry is made of the position at which an element of its instance has ended. */
+  subjectsOf(event: RecordOf<'PROCESS_INSTANCE_MODIFICATION'>): Iterable<Subject> {
+    const { tables } = this;
+    const subjects = new Map<number, Subject>();
+    for (const { elementInstanceKey: key } of event.value.terminateInstructions) {
+      // The key may also be that of a whole process instance.
+      const element = tables.elementInstances.find(key);
+      const instance = element?.instance ?? key;
+      const until = (element ?? tables.processInstances.find(key))?.until ?? null;
+      if (until === null || instance === event.key || subjects.has(instance)) continue;
+      subjects.set(instance, {
+        ...MODIFICATION,
+        ...withinInstance(tables, instance, key),
+        key: makeKey(event.partitionId, until),
+        entityKey: instance,
+        tenantId: tenantOfInstance(tables, instance),
+        actor: this.#actorOf(event),
+        description: `Elements terminated by a modification of instance ${keyToText(event.key)}`,
+      });
+    }
+    return subjects.values();
+  }
+
+  #actorOf(event: AnyRecord): number | null {
+    const entry =
+      this.#entryOfCommand(event) ??
+      this.#repairs.get(event.key) ??
+      // The projection has restarted between two parts.
+      this.tables.statements.prepared<Pick<AuditRow, 'actor'>>(LATEST_MODIFICATION).get(event.key);
+    return entry?.actor ?? null;
+  }
+
+  #entryOfCommand({ partitionId, sourceRecordPosition }: AnyRecord): AuditRow | undefined {
+    return this.tables.auditLog.find(makeKey(partitionId, sourceRecordPosition));
+  }
+}
