@@ -14,7 +14,7 @@ export function formatErased(
 export function formatRemains({ kept, skipped }: ErasurePreview, counted: Counted): readonly string[] {
   const remains = [
     [kept.sharedMessages, 'message', 'that another case has also received'],
-    [kept.waitingMessages, 'waiting message', 'that a later case may need'],
+    [kept.waitingMessages, 'waiting message', 'that another case may need'],
     [kept.documents, 'document', 'that something else refers to or owns'],
   ] as const;
   const examples = new Map(skipped.map((each) => [each.reason, each]));

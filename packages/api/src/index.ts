@@ -3,6 +3,7 @@ export * from './calendar.js';
 export * from './grevy/actor.js';
 export * from './grevy/cluster.js';
 export * from './grevy/connectors.js';
+export * from './grevy/documents.js';
 export * from './grevy/erasure.js';
 export * from './grevy/audit-group.js';
 export * from './grevy/command-log.js';

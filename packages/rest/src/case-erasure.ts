@@ -18,6 +18,7 @@ import type { Call } from './call.js';
 import { CaseDocuments, type StoredDocument, uploadsFor } from './documents/case-documents.js';
 import { ERASURE_WAIT_MS, MAX_DOCUMENTS_ERASED_IN_REQUEST } from './limits.js';
 import { checkSelection } from './permissions.js';
+import { conflict, invalidArgument } from './problem.js';
 
 export interface ErasurePlan {
   readonly preview: ErasurePreview;
@@ -26,22 +27,29 @@ export interface ErasurePlan {
   readonly documents: readonly StoredDocument[];
 }
 
-/** @throws GrpcError if the cases have documents, and the caller may not delete documents */
+interface ErasureRequest {
+  readonly filter: Filter;
+  readonly includeWaitingMessages: boolean | undefined;
+  readonly maxCases?: number | undefined;
+}
+
+/** @throws Problem (409) beyond `maxCases`, GrpcError if the cases have documents and the caller may not delete documents */
 export async function planErasure(
   call: Call,
-  filter: Filter,
-  includesWaitingMessages = false,
+  { filter, includeWaitingMessages = false, maxCases = Infinity }: ErasureRequest,
 ): Promise<ErasurePlan> {
+  if (maxCases < 0) throw invalidArgument(`maxCases must not be negative, but is ${maxCases}.`);
   checkSelection('DELETE_PROCESS_INSTANCE', filter, call);
   const readModel = await call.currentReadModel();
   const nowMs = call.services.runtime.now();
-  const { caseKeys, instances, skipped } = await selectCases(readModel, filter, call.access);
+  const cases = await selectCases(readModel, filter, call.access);
+  const { caseKeys, instances, skipped } = cases;
+  if (caseKeys.length > maxCases)
+    throw conflict(
+      `The number of finished cases that match is ${caseKeys.length}, but maxCases is ${maxCases}. Nothing was erased.`,
+    );
   const instanceKeys = instances.map(({ itemKey }) => itemKey);
-  const { messages, ...keptMessages } = await selectMessages(
-    readModel,
-    instanceKeys,
-    includesWaitingMessages ? Infinity : nowMs,
-  );
+  const { messages, ...keptMessages } = await selectMessages(readModel, cases, nowMs, includeWaitingMessages);
   // Messages are found through their instances, so they go first.
   const items = [...messages, ...instances];
   const holders = items.flatMap(({ itemKey, messageType }) =>

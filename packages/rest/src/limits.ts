@@ -230,6 +230,10 @@ export const MAX_HELD_EXPORTED_VARIABLES = 2_000;
 /** Characters that an export collects before it sends them. */
 export const EXPORTED_CHUNK_LENGTH = 64 * 1024;
 
+/** The entries that one page of a list of documents reads, and how many at a time. That takes a few seconds on S3. */
+export const MAX_DOCUMENTS_READ_PER_PAGE = 2_000;
+export const DOCUMENT_READS_IN_FLIGHT = 16;
+
 /** How long the response to an erasure waits for its end, and how many documents the request deletes. The sweep deletes the rest. */
 export const ERASURE_WAIT_MS = 5_000;
 export const MAX_DOCUMENTS_ERASED_IN_REQUEST = 200;

@@ -107,9 +107,13 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
       ? definition.handle(request, call)
       : readOrRefuse(permission, call, (reader) => definition.handle(request, reader));
   const leastRole = leastRoleFor(definition, writes);
-  // A link to a document stores nothing, but needs the permission of a change. So does a dry run, which is not audited.
+  // A link to a document stores nothing, but needs the permission of a change. So do previews, which are not audited.
   const needsChangePermission = leastRole !== 'viewer' && method !== 'GET' && !isPerResource(permission);
-  const route = { method, path, isChange: (writes || needsChangePermission) && !path.endsWith('dry-run') };
+  const route = {
+    method,
+    path,
+    isChange: (writes || needsChangePermission) && !/(dry-run|documents\/search)$/.test(path),
+  };
 
   const read = async (request: RawRequest, call: Call): Promise<OperationRequest<P, Q, B>> => {
     const place = new Place('', [], clientOptions);

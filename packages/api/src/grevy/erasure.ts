@@ -1,4 +1,5 @@
 /** The erasure of finished cases, and its preview. */
+import { withCompleteValues } from '../schema/complete-values.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { choice, flag, int64, integer, key } from '../schema/scalars.js';
@@ -9,7 +10,11 @@ import { processInstanceResource } from '../resources/process-instances.js';
 const options = { includeWaitingMessages: optional(flag), operationReference: optional(int64) };
 
 export const caseErasureRequest = object(options);
-export const erasureRequest = object({ filter: targets(processInstanceResource.filter), ...options });
+export const erasureRequest = withCompleteValues(
+  object({ filter: targets(processInstanceResource.filter), maxCases: optional(integer), ...options }),
+  'filter',
+  'maxCases',
+);
 
 const skippedInstance = object({
   processInstanceKey: key,

@@ -2,6 +2,7 @@
 import { type HistoryDeletionValue, NO_KEY } from '@grevy/protocol';
 import { endItem } from '../entities/batch-operation-items/projection.js';
 import { releaseErasedReferences } from '../entities/document-references/retention.js';
+import { detachBufferedMessages } from '../entities/messages/retention.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { removeInstance } from '../retention/remove-instances.js';
 import type { Condition } from '../search/field.js';
@@ -34,6 +35,7 @@ export function deleteHistory(tables: Tables, deletion: HistoryDeletionValue, de
   if (resourceType === 'DEFINITION') tables.changes.touch(NO_KEY, resourceKey);
   if (resourceType !== 'PROCESS_INSTANCE') return true;
   tables.changes.touch(resourceKey, tables.processInstances.find(resourceKey)?.definition);
+  if (deletion.isErasure) detachBufferedMessages(tables, resourceKey, deletedMs);
   return removeInstance(tables, resourceKey, deletedMs, deletion.isErasure);
 }
 

@@ -1,5 +1,5 @@
-/** Selects the process instances and messages of an erasure. A case is a root instance with all that it has called (ADR 125). */
-import type { SkippedInstance } from '@grevy/api';
+/** Selects the process instances of an erasure. A case is a root instance with all that it has called (ADR 125). */
+import type { ProcessInstance, SkippedInstance } from '@grevy/api';
 import {
   type Access,
   type BatchOperationItem,
@@ -9,13 +9,11 @@ import {
   type Key,
   keyToText,
 } from '@grevy/protocol';
-import { receiversIn } from '../entities/messages/projection.js';
 import { MAX_ERASED_INSTANCES } from '../limits.js';
-import type { CaseInstance, CaseMessage } from '../queries/erasure/case-parts.js';
+import type { CaseInstance } from '../queries/erasure/case-parts.js';
 import { keyOf } from '../queries/result-rows.js';
 import { type Filter, QueryError } from '../query.js';
 import type { ReadModel } from '../read-model.js';
-import { existingInstances, inPages } from './in-pages.js';
 import { pagesOf } from './select-items.js';
 import { ITEM_PERMISSIONS, selectingAccess } from './selecting-access.js';
 
@@ -25,12 +23,8 @@ export interface SelectedCases {
   /** Called instances come before their callers, so that a canceled erasure can be repeated with the same filter. */
   readonly instances: readonly BatchOperationItem[];
   readonly skipped: readonly SkippedInstance[];
-}
-
-export interface SelectedMessages {
-  readonly messages: readonly BatchOperationItem[];
-  readonly sharedMessages: number;
-  readonly waitingMessages: number;
+  /** The tenants in which a skipped case is still running. */
+  readonly tenantsOfRunningCases: ReadonlySet<string>;
 }
 
 /** @throws {QueryError} as a search with the filter does, or if the filter selects too much */
@@ -42,8 +36,7 @@ export async function selectCases(
   const matching = new Set<number>();
   const found = new Set<number>();
   const cases = new Map<Key, CaseInstance[]>();
-  const selecting = selectingAccess(access, 'process-instances', 'DELETE_PROCESS_INSTANCE', filter);
-  for await (const rows of pagesOf(readModel, 'process-instances', filter, selecting)) {
+  for await (const rows of matchingPages(readModel, filter, access)) {
     const page = rows.map((row) => keyOf(row.processInstanceKey));
     for (const key of page) matching.add(key);
     const keys = page.filter((key) => !found.has(key));
@@ -62,6 +55,7 @@ export async function selectCases(
   const caseKeys = [];
   const instances = [];
   const skipped = [];
+  const tenantsOfRunningCases = new Set<string>();
   for (const [root, members] of cases) {
     members.sort((one, other) => other.key - one.key);
     const processInstanceKey = keyToText(members.findLast(({ key }) => matching.has(key))?.key ?? root);
@@ -69,13 +63,25 @@ export async function selectCases(
     const reason = found.has(root) && !matching.has(root) ? 'CALLED' : obstacleOf(members, access);
     if (reason !== undefined) {
       skipped.push({ processInstanceKey, rootProcessInstanceKey: keyToText(root), reason } as const);
+      for (const { isRunning, tenantId } of members) if (isRunning === 1) tenantsOfRunningCases.add(tenantId);
       continue;
     }
     caseKeys.push(processInstanceKey);
     for (const { key, tenantId } of members)
       instances.push(batchOperationItem.create({ itemKey: key, processInstanceKey: key, tenantId }));
   }
-  return { caseKeys, instances, skipped };
+  return { caseKeys, instances, skipped, tenantsOfRunningCases };
+}
+
+/** An instance that the caller can list but not delete matches too, so that it is reported as skipped. */
+async function* matchingPages(
+  readModel: ReadModel,
+  filter: Filter,
+  access: Access,
+): AsyncGenerator<readonly ProcessInstance[]> {
+  const selecting = selectingAccess(access, 'process-instances', 'DELETE_PROCESS_INSTANCE', filter);
+  yield* pagesOf(readModel, 'process-instances', filter, selecting);
+  if (selecting.permissions.kind !== 'all') yield* pagesOf(readModel, 'process-instances', filter, access);
 }
 
 function obstacleOf(
@@ -85,50 +91,4 @@ function obstacleOf(
   const permission = ITEM_PERMISSIONS.DELETE_PROCESS_INSTANCE;
   if (!members.every(({ processId }) => isPermitted(permissions, permission, processId))) return 'FORBIDDEN';
   return members.some(({ isRunning }) => isRunning === 1) ? 'RUNNING' : undefined;
-}
-
-/**
- * @param expiredByMs a message without a receiver is selected only if it has expired by then, because it may be meant for the next
- *   case with the same correlation key
- */
-export async function selectMessages(
-  readModel: ReadModel,
-  instances: readonly number[],
-  expiredByMs: number,
-): Promise<SelectedMessages> {
-  const addresses = await inPages(instances, (keys) =>
-    readModel.ask('case-addresses', { keys }, FULL_ACCESS),
-  );
-  const rows = await inPages(addresses, (page) =>
-    readModel.ask('case-messages', { addresses: page }, FULL_ACCESS),
-  );
-  // A buffered message has no row if an earlier receiver has taken the row with it.
-  const received = addresses.flatMap(({ message: key, tenantId }): CaseMessage[] =>
-    key !== null && key > 0 ? [{ key, tenantId, expiryMs: 0, receivers: '[]' }] : [],
-  );
-  const all = [...new Map([...received, ...rows].map((row) => [row.key, row])).values()];
-  const erased = new Set(instances);
-  const others = await existingInstances(
-    readModel,
-    all.flatMap(receiversOf).filter((key) => !erased.has(key)),
-  );
-  const own = all.filter((message) => !receiversOf(message).some((key) => others.has(key)));
-  const selected = own.filter(
-    ({ key, receivers, expiryMs }) => receivers !== null || key < 0 || expiryMs <= expiredByMs,
-  );
-  return {
-    messages: selected.map(({ key, tenantId }) =>
-      batchOperationItem.create({
-        itemKey: Math.abs(key) as Key,
-        tenantId,
-        messageType: key < 0 ? 'REJECTED_MESSAGE' : 'MESSAGE',
-      }),
-    ),
-    sharedMessages: all.length - own.length,
-    waitingMessages: own.length - selected.length,
-  };
-}
-
-function receiversOf({ receivers }: CaseMessage): readonly number[] {
-  return receiversIn(receivers).map(({ processInstanceKey }) => keyOf(processInstanceKey));
 }

@@ -40,6 +40,8 @@ export interface DocumentEntry {
   readonly charge?: { readonly owner: string; readonly bytes: number } | undefined;
   /** The tenants of the uploader, whose cases alone can take the document with them. Undefined for all tenants. */
   readonly tenantIds?: readonly string[] | undefined;
+  /** A username or a client ID. Entries that were written before 1.2 have none. */
+  readonly uploadedBy?: string | undefined;
   /** Of the other fields. Entries that were written before 1.1 have none. */
   readonly checksum?: string;
 }

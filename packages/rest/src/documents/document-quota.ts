@@ -2,7 +2,7 @@
  * Limits the bytes that one caller has in a storage (ADR 140). The names of the expiries say who is charged how much, so the usage
  * is wherever the documents are: on every gateway, after a restart and in a backup.
  */
-import { type Access, missingPermission, unlimitedPermissions } from '@grevy/protocol';
+import { type Access, missingPermission, type Sender, unlimitedPermissions } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { MIN_CHARGED_DOCUMENT_BYTES, QUOTA_LISTING_REUSE } from '../limits.js';
 import { contentTooLarge } from '../problem.js';
@@ -27,7 +27,11 @@ export function quotaOf(
   const kind = isOfTaskList ? 'taskListUser' : 'otherCaller';
   const maxBytes = quotas?.[kind] ?? Infinity;
   if (maxBytes === Infinity) return undefined;
-  return { owner: keyOf(JSON.stringify([sender?.kind, sender?.name])).slice(0, 16), kind, maxBytes };
+  return { owner: quotaOwnerOf(sender), kind, maxBytes };
+}
+
+export function quotaOwnerOf(sender: Sender | undefined): string {
+  return keyOf(JSON.stringify([sender?.kind, sender?.name])).slice(0, 16);
 }
 
 export function chargeOf(

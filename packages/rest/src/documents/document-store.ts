@@ -1,6 +1,6 @@
 /** The documents of one store, over any object storage. `document-entry.ts` has the layout. */
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
-import { REPEATABLE_ID_PREFIX, type Runtime, type TenantAccess } from '@grevy/protocol';
+import { type Access, REPEATABLE_ID_PREFIX, type Runtime } from '@grevy/protocol';
 import { notFound, Problem } from '../problem.js';
 import {
   chunkNames,
@@ -45,7 +45,7 @@ export class DocumentStore {
     upload: DocumentUpload,
     metadata: DocumentMetadata,
     quota?: Quota,
-    tenants?: TenantAccess,
+    { tenants, sender }: Partial<Access> = {},
   ): Promise<DocumentEntry> {
     const { documentId } = upload;
     const existing = await this.#find(documentId);
@@ -56,6 +56,7 @@ export class DocumentStore {
       metadata: { ...metadata, expiresAt: metadata.expiresAt ?? this.#defaultExpiry() },
       charge: quota && chargeOf(quota, upload.size, metadata),
       tenantIds: tenants?.kind === 'listed' ? tenants.tenantIds : undefined,
+      uploadedBy: sender?.name,
     });
     const expiry = expiryName(entry);
     for (const name of markerNames(entry))

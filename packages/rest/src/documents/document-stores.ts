@@ -24,7 +24,7 @@ export function storeOf({ stores, defaultStoreId }: DocumentStores, storeId?: st
   throw invalidArgument(`Document store with id '${storeId ?? ''}' does not exist; known are: ${known}`);
 }
 
-/** One store for each storage, because several ids may name the same one. */
+/** The first store of each storage, because several ids may name the same one. */
 export function distinctStores({ stores }: DocumentStores): readonly DocumentStore[] {
-  return [...new Map(stores.map((store) => [store.storage, store])).values()];
+  return stores.filter((store) => stores.find(({ storage }) => storage === store.storage) === store);
 }

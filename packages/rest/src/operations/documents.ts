@@ -7,7 +7,7 @@ import {
   optional,
   text,
 } from '@grevy/api';
-import type { TenantAccess } from '@grevy/protocol';
+import type { Access } from '@grevy/protocol';
 import type { DocumentEntry } from '../documents/document-entry.js';
 import {
   BATCH_FORM,
@@ -61,7 +61,7 @@ export const DOCUMENT_OPERATIONS = [
         const quota = quotaOf(call.access, documents.quotas);
         return referenceOf(
           store,
-          await store.create(file.upload, { ...metadata, fileName }, quota, call.access.tenants),
+          await store.create(file.upload, { ...metadata, fileName }, quota, call.access),
         );
       });
     },
@@ -78,7 +78,7 @@ export const DOCUMENT_OPERATIONS = [
     handle: ({ query, body }, { services: { documents }, access }) => {
       const store = storeOf(documents, query.storeId);
       return new DocumentForm(BATCH_FORM, store, documents).receive(body, (files) =>
-        createAll(store, files, quotaOf(access, documents.quotas), access.tenants),
+        createAll(store, files, quotaOf(access, documents.quotas), access),
       );
     },
   }),
@@ -152,7 +152,7 @@ async function createAll(
   store: DocumentStore,
   files: readonly ReceivedFile[],
   quota: Quota | undefined,
-  tenants: TenantAccess,
+  uploader: Access,
 ): Promise<object> {
   const createdDocuments: object[] = [];
   const failedDocuments: object[] = [];
@@ -162,7 +162,7 @@ async function createAll(
       const metadata = metadataOf(file);
       fileName = metadata.fileName;
       if (fileName === '') throw invalidArgument('The file has no name, in its part or in its metadata.');
-      createdDocuments.push(referenceOf(store, await store.create(file.upload, metadata, quota, tenants)));
+      createdDocuments.push(referenceOf(store, await store.create(file.upload, metadata, quota, uploader)));
     } catch (error) {
       const { status, title, message: detail } = problemOf(error);
       failedDocuments.push({ fileName, status, title, detail });

@@ -29,6 +29,7 @@ import { LIVE_OPERATIONS } from './grevy/live.js';
 import { MESSAGE_OVERVIEW_OPERATION } from './grevy/messages.js';
 import { MIGRATION_OPERATIONS } from './grevy/migration.js';
 import { BATCH_COUNT_OPERATIONS } from './grevy/batch-counts.js';
+import { DOCUMENT_ADMINISTRATION_OPERATIONS } from './grevy/documents.js';
 import { ERASURE_OPERATIONS } from './grevy/erasure.js';
 import { AUDIT_GROUP_OPERATIONS } from './grevy/audit-groups.js';
 import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
@@ -107,6 +108,7 @@ const SINGLE: readonly Operation[] = [
   ...AUDIT_GROUP_OPERATIONS,
   ...BATCH_COUNT_OPERATIONS,
   ...ERASURE_OPERATIONS,
+  ...DOCUMENT_ADMINISTRATION_OPERATIONS,
   ...HISTORY_EXPORT_OPERATIONS,
   ...IMPORT_OPERATIONS,
   ...HISTORY_IMPORT_OPERATIONS,

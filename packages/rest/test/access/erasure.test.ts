@@ -139,6 +139,74 @@ describe('an erasure', () => {
   });
 });
 
+describe('the filter of an erasure', () => {
+  it.each([
+    { businessId: null },
+    { businessId: {} },
+    { businessId: { $eq: null, $exists: false } },
+    { businessId: { $in: [], $exists: false } },
+    { businessId: { $notIn: [], $exists: false } },
+    { businessId: { $in: [null] } },
+    { tags: [] },
+    { variables: [] },
+    { variables: [{ name: 'total', value: { $eq: null, $exists: true } }] },
+    { values: [{ path: null, value: '1' }] },
+    { $or: [] },
+    { $or: [{ state: 'COMPLETED', businessId: null }] },
+  ])('is rejected with %j', async (condition) => {
+    const filter = { processDefinitionId: 'note', ...condition };
+    for (const path of ['erasure', 'erasure-dry-run'])
+      expect(await post(`${PATH}/${path}`, { filter })).toMatchObject({
+        status: 400,
+        body: { detail: expect.stringContaining(`filter.${Object.keys(condition)[0]}`) },
+      });
+  });
+
+  it.each([
+    { businessId: { $in: [] } },
+    { businessId: '' },
+    { errorMessage: '' },
+    { elementId: { $in: [] } },
+    { tags: [''] },
+    { variables: [{ name: '', value: '' }] },
+    { values: [{ value: { $in: [] } }] },
+  ])('matches nothing with %j', async (condition) => {
+    const filter = { processInstanceKey: await start('note'), ...condition };
+    expect((await post(`${PATH}/erasure`, { filter })).body.erased.cases).toBe(0);
+  });
+
+  it('erases nothing beyond maxCases', async () => {
+    const filter = { processInstanceKey: { $in: [await start('note'), await start('note')] } };
+    const upTo = (maxCases) => post(`${PATH}/erasure`, { filter, maxCases });
+
+    for (const [maxCases, status] of [
+      [null, 400],
+      [-1, 400],
+      [0, 409],
+      [1, 409],
+    ])
+      expect((await upTo(maxCases)).status).toBe(status);
+    expect((await post(`${PATH}/erasure-dry-run`, { filter: {} })).status).toBe(200);
+    expect((await upTo(2)).body.erased.cases).toBe(2);
+  });
+
+  it('reports a case that the caller can list but not delete', async () => {
+    const filter = { processInstanceKey: await start('note') };
+    const grants = { 'BATCH.CREATE': ['*'], 'PROCESS_DEFINITION.DELETE_PROCESS_INSTANCE': ['claim'] };
+    const skippedFor = async (readable) =>
+      (
+        await post(
+          `${PATH}/erasure`,
+          { filter },
+          caller('eve', { ...grants, 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': readable }, [], ['acme']),
+        )
+      ).body.skipped;
+
+    expect(await skippedFor(['note'])).toMatchObject([{ ...filter, reason: 'FORBIDDEN' }]);
+    expect(await skippedFor(['claim'])).toEqual([]);
+  });
+});
+
 describe('a message', () => {
   it('stays buffered until its last receiver is erased', async () => {
     const keys = [await finished('claim', 'both'), await finished('observer', 'both')];
@@ -227,4 +295,64 @@ describe('a document', () => {
 
     expect(await exists(scan)).toBe(false);
   });
+});
+
+describe('the list of documents', () => {
+  const [SEARCH, DELETION] = ['/grevy/documents/search', '/grevy/documents/deletion'];
+  const uploadAs = (name) => upload({}, caller(name, { 'DOCUMENT.CREATE': ['*'] }, [], ['acme']));
+  const idsIn = ({ body }) => body.items.map(({ documentId }) => documentId);
+
+  it('finds the document of a removed case, and a deletion takes only that', async () => {
+    const [left, used, foreign] = [await uploadAs('ana'), await uploadAs('ana'), await uploadAs('ben')];
+    await start('note', { used });
+    await post(`/process-instances/${await start('note', { left })}/deletion`);
+    const filter = { uploadedBy: 'ana', isReferenced: false };
+
+    const listed = await post(SEARCH, { filter });
+    expect(listed.body.items).toMatchObject([
+      { documentId: left.documentId, storeId: left.storeId, uploadedBy: 'ana' },
+    ]);
+    expect(JSON.stringify(listed.body)).not.toContain(left.contentHash);
+    expect(
+      idsIn(await post(DELETION, { filter: { ...filter, uploadedBefore: listed.body.items[0].uploadedAt } })),
+    ).toEqual([]);
+    expect((await post(DELETION, { filter })).body).toEqual(listed.body);
+
+    expect(await Promise.all([left, used, foreign].map(exists))).toEqual([false, true, true]);
+    await expect
+      .poll(() => found('audit-logs', { entityKey: left.documentId, operationType: 'DELETE' }), EVENTUALLY)
+      .toMatchObject([{ actorId: 'ann' }]);
+  });
+
+  it('has each document on one page', async () => {
+    const documents = [await uploadAs('cy'), await uploadAs('cy'), await uploadAs('cy')];
+    const filter = { uploadedBy: 'cy' };
+
+    const first = await post(SEARCH, { filter, page: { limit: 2 } });
+    const last = await post(SEARCH, { filter, page: { limit: 2, after: first.body.page.endCursor } });
+
+    expect([first, last].flatMap(idsIn).sort()).toEqual(documents.map(({ documentId }) => documentId).sort());
+    expect(last.body.page.endCursor).toBeNull();
+  });
+
+  it('is closed to connectors and to other tenants', async () => {
+    const scan = await uploadAs('di');
+    const body = { filter: { uploadedBy: 'di' } };
+    for (const path of [SEARCH, DELETION]) {
+      expect((await post(path, body, caller('bot', { 'DOCUMENT.DELETE': ['*'] }, [], ['acme']))).status).toBe(
+        403,
+      );
+      expect(idsIn(await post(path, body, ADMINS.globex))).toEqual([]);
+    }
+    expect(await exists(scan)).toBe(true);
+  });
+
+  it.each([
+    undefined,
+    {},
+    { isReferenced: false, uploadedBy: null },
+    { isReferenced: false, documentIds: [] },
+  ])('deletes nothing for the filter %j', async (filter) =>
+    expect((await post(DELETION, { filter })).status).toBe(400),
+  );
 });

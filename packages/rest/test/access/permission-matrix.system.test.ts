@@ -62,7 +62,8 @@ function permittedFor({ permission, path }: Pick<Operation, 'permission' | 'path
       'DOCUMENT.DELETE': ['*'],
     }),
   };
-  return caller('permitted', { [first]: ['*'], ...forItems });
+  const forLists = path.startsWith('/grevy/documents') && { 'AUDIT_LOG.READ': ['*'] };
+  return caller('permitted', { [first]: ['*'], ...forItems, ...forLists });
 }
 
 let server: Awaited<ReturnType<typeof startAuthorizedApi>>;

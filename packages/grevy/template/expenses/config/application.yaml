@@ -22,6 +22,10 @@ camunda:
         admin: { users: [admin] }
 
 grevy:
+  documents:
+    # A document is deleted when its last case has left the history, by default 30 days after the case's end.
+    deleteWithHistory: true
+
   security:
     readyRoles:
       - { role: requester, processes: [expense-claim], groups: [employees] }

@@ -1,4 +1,5 @@
 /** A message expires by itself. Its correlation key is often personal data, so it is also removed with its last receiver (ADR 125). */
+import type { Tables } from '../../projection/tables.js';
 import { partitionOf, type TableRules } from '../../retention/table-rule.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { MessageTables } from './row.js';
@@ -31,3 +32,16 @@ export const MESSAGE_RETENTION: TableRules<MessageTables> = {
     deletedWith: { MESSAGE: 'message = ?1', REJECTED_MESSAGE: 'message = -?1' },
   },
 };
+
+/**
+ * An erasure may keep a buffered message for another case. Such a message must not go with its last receiver, because its row
+ * keeps its documents. The messages that the erasure takes are items of their own.
+ */
+export function detachBufferedMessages({ statements }: Tables, instance: number, erasedMs = 0): void {
+  const isDetached = `expiryMs > ?2 AND NOT EXISTS (SELECT 1 FROM ${OTHER_RECEIVERS})`;
+  for (const sql of [
+    `UPDATE messages SET receivers = NULL WHERE ${IS_RECEIVED} AND ${isDetached}`,
+    `DELETE FROM correlations WHERE instance = ?1 AND EXISTS (SELECT 1 FROM messages m WHERE m.key = message AND ${isDetached})`,
+  ])
+    statements.add(sql, instance, erasedMs);
+}

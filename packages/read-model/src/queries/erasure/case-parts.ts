@@ -27,7 +27,10 @@ export interface AddressesQuery {
   readonly addresses: readonly MessageAddress[];
 }
 
-export type CaseMessage = Pick<MessageRow, 'key' | 'tenantId' | 'expiryMs' | 'receivers'>;
+export interface CaseMessage extends Pick<MessageRow, 'key' | 'tenantId' | 'expiryMs' | 'receivers'> {
+  /** A broker of 1.1 does not send it. */
+  readonly correlationKey?: string;
+}
 
 export const EXISTING_INSTANCES = internalQuery((database, { keys }: KeysQuery) =>
   database
@@ -70,8 +73,8 @@ export const CASE_MESSAGES = internalQuery((database, { addresses }: AddressesQu
   );
   return database
     .prepare<CaseMessage>(
-      `SELECT key, tenantId, expiryMs, receivers FROM messages WHERE key IN ${LISTED}
-       UNION SELECT m.key, tenantId, expiryMs, receivers FROM json_each(?2) a CROSS JOIN messages m INDEXED BY messagesByLooseKey
+      `SELECT key, tenantId, correlationKey, expiryMs, receivers FROM messages WHERE key IN ${LISTED}
+       UNION SELECT m.key, tenantId, correlationKey, expiryMs, receivers FROM json_each(?2) a CROSS JOIN messages m INDEXED BY messagesByLooseKey
        WHERE ${looseKey('correlationKey')} = ${looseKey('a.value ->> 2')} AND ${isReadFrom('m')} AND receivers IS NULL
          AND +tenantId = a.value ->> 0 AND +messageName = a.value ->> 1 AND +correlationKey = a.value ->> 2
          AND (correlationKey <> '' OR messageId IN (SELECT messageId FROM messages WHERE key IN ${LISTED} AND messageId <> ''))`,

@@ -23,8 +23,7 @@ export const ERASURE_OPERATIONS = [
     permission,
     body: jsonBody(erasureRequest),
     response: ok(erasurePreview),
-    handle: async ({ body }, call) =>
-      (await planErasure(call, body.filter, body.includeWaitingMessages)).preview,
+    handle: async ({ body }, call) => (await planErasure(call, body)).preview,
   }),
   operation({
     method: 'POST',
@@ -36,11 +35,7 @@ export const ERASURE_OPERATIONS = [
     body: jsonBody(erasureRequest),
     response: ok(erasureResult),
     handle: async ({ body }, call) =>
-      startErasure(
-        call,
-        await planErasure(call, body.filter, body.includeWaitingMessages),
-        body.operationReference,
-      ),
+      startErasure(call, await planErasure(call, body), body.operationReference),
   }),
   operation({
     method: 'POST',
@@ -54,7 +49,7 @@ export const ERASURE_OPERATIONS = [
       await call.currentReadModel(processInstanceKey);
       const instance = await entity('process-instances', processInstanceKey, call.withAllPermissions());
       authorize(call.access, ITEM_PERMISSIONS.DELETE_PROCESS_INSTANCE, instance.processDefinitionId);
-      const plan = await planErasure(call, only(processInstanceKey), body.includeWaitingMessages);
+      const plan = await planErasure(call, { ...body, filter: only(processInstanceKey) });
       const [skipped] = plan.preview.skipped;
       if (skipped !== undefined)
         throw (skipped.reason === 'FORBIDDEN' ? forbidden : conflict)(formatSkipped(skipped));

@@ -55,6 +55,11 @@ export const WITHOUT_COMMAND: Rules = {
   ),
   'POST /documents/{documentId}/links': needs('DOCUMENT', 'CREATE'),
   'DELETE /documents/{documentId}': needs('DOCUMENT', 'DELETE'),
+  ...each(
+    all(needs('DOCUMENT', 'DELETE'), needs('AUDIT_LOG', 'READ')),
+    'POST /grevy/documents/search',
+    'POST /grevy/documents/deletion',
+  ),
   'POST /grevy/connectors/reports': anywhere('PROCESS_DEFINITION', UPDATE),
   // Each reference is permitted or denied by itself, which `secrets.ts` judges.
   'POST /secrets/resolve': everybody,

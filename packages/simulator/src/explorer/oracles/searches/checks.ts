@@ -15,7 +15,7 @@ import { PROCESS_INSTANCES } from './entities/process-instances.js';
 import { RESOURCES } from './entities/resources.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { VARIABLES } from './entities/variables.js';
-import { erasurePreview } from './erasure.js';
+import { erasurePreview, listedDocuments } from './erasure.js';
 import { exportedEvents, exportedInstances, exportedUserTasks } from './history-exports.js';
 import { IDENTITY_CHECKS } from './identity-searches.js';
 import { inbox } from './inbox.js';
@@ -138,4 +138,5 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /grevy/process-instances/modification/count': countOf('MODIFY_PROCESS_INSTANCE'),
   'POST /grevy/process-instances/deletion/count': countOf('DELETE_PROCESS_INSTANCE'),
   'POST /grevy/process-instances/erasure-dry-run': erasurePreview,
+  'POST /grevy/documents/search': listedDocuments,
 };

@@ -1,14 +1,16 @@
 /** Which instances, messages and documents an erasure takes (docs/guides/erasure.md, "What belongs to a case"). */
-import { type AnyRecord, keyToText, makeKey } from '@grevy/protocol';
+import { type AnyRecord, type Key, keyToText, makeKey } from '@grevy/protocol';
 import { DOCUMENT_REFERENCE } from '../../models/names.js';
 import type { Exchange } from '../../oracle.js';
 import { ADMINISTRATOR, type Json, type Product } from '../../product.js';
 import { CLUSTER_VARIABLES } from './entities/cluster-variables.js';
 import { CORRELATED_MESSAGE_SUBSCRIPTIONS, MESSAGE_SUBSCRIPTIONS } from './entities/message-subscriptions.js';
+import { PROCESS_INSTANCES, RUNNING } from './entities/process-instances.js';
 import { ancestorsOf, scopesOf } from './entities/scopes.js';
 import { itemsOf } from './entity.js';
+import { matching } from './filter.js';
 import { History } from './history.js';
-import { type Check, expectFields, expectItems, type Inspection, read } from './inspection.js';
+import { type Check, expectFields, expectItems, type Inspection, read, readItems } from './inspection.js';
 import { groupsOf, type Item, itemIn, itemsIn, listIn, textIn } from './item.js';
 
 interface Message {
@@ -16,7 +18,9 @@ interface Message {
   readonly id: string;
   readonly address: string;
   readonly messageId: string;
-  readonly hasCorrelationKey: boolean;
+  readonly tenantId: string;
+  readonly correlationKey: string;
+  readonly mayBeBuffered: boolean;
   readonly isWaiting: boolean;
   readonly wasReceived: boolean;
   /** The instances that have received the message, and still exist. */
@@ -55,6 +59,32 @@ export const erasurePreview: Check = async (operation, inspection) => {
   expectFields(query, itemIn(kept), { ...parts.kept, documents: documents.kept });
 };
 
+/** The list has every stored upload, and says whether anything refers to it. */
+export const listedDocuments: Check = async (operation, inspection) => {
+  const { history, product } = inspection;
+  const [, values] = valuesOf(history, partsOf(history, product, [], false));
+  const existing = scopesOf(history).map(({ value }) => keyToText(value.processInstanceKey));
+  const stored = (await storedUploads(inspection)).map(({ documentId = null, contentHash, metadata }) => ({
+    documentId,
+    isReferenced:
+      existing.includes(textIn(itemIn(metadata)['processInstanceKey'])) ||
+      (documentId === DOCUMENT_REFERENCE.documentId &&
+        contentHash === DOCUMENT_REFERENCE.contentHash &&
+        hasReference(values)),
+  }));
+  const query = { operation, body: {} };
+  const listed = (await readItems(query, inspection)).map(({ documentId = null, isReferenced = null }) => ({
+    documentId,
+    isReferenced,
+  }));
+  // The uploader may have had a tenant that the administrator lacks.
+  const visible = stored.filter(
+    ({ documentId }) =>
+      !product.installation.hasTenants || listed.some((each) => each.documentId === documentId),
+  );
+  expectItems(query, listed, visible, ['documentId']);
+};
+
 /** Compares what a request has erased with the parts that its cases had before. */
 export function checkErasure({ request, response, records }: Exchange, product: Product): void {
   if (request.api !== 'rest' || !request.operation.endsWith('/erasure') || !response.isSuccess) return;
@@ -67,6 +97,7 @@ export function checkErasure({ request, response, records }: Exchange, product: 
     product,
     cases.flat(),
     itemIn(request.body)['includeWaitingMessages'] === true,
+    itemsIn(itemIn(response.body)['skipped']).map((each) => textIn(each['rootProcessInstanceKey'])),
   );
   const expected = [...parts.instances.map((key) => `NONE ${key}`), ...parts.erased.map(({ id }) => id)];
   const asItems = (ids: readonly string[]) => ids.map((id) => ({ id }));
@@ -86,6 +117,7 @@ function partsOf(
   product: Product,
   instances: readonly string[],
   includesWaiting: boolean,
+  skippedRoots: readonly string[] = [],
 ): Parts {
   const isOwn = (key: Json | undefined) => instances.includes(textIn(key));
   const addresses = [MESSAGE_SUBSCRIPTIONS, CORRELATED_MESSAGE_SUBSCRIPTIONS]
@@ -98,12 +130,17 @@ function partsOf(
   const received = all.filter(({ receivers }) => receivers.some(isOwn));
   const repeatsReceived = (id: string) => id !== '' && received.some(({ messageId }) => messageId === id);
   const missed = all.filter(
-    ({ wasReceived, address, hasCorrelationKey, messageId }) =>
-      !wasReceived && addresses.includes(address) && (hasCorrelationKey || repeatsReceived(messageId)),
+    ({ wasReceived, address, correlationKey, messageId }) =>
+      !wasReceived && addresses.includes(address) && (correlationKey !== '' || repeatsReceived(messageId)),
   );
   const shared = received.filter(({ receivers }) => !receivers.every(isOwn));
-  const waiting = missed.filter(({ isWaiting }) => isWaiting && !includesWaiting);
-  const erased = [...received, ...missed].filter((each) => !shared.includes(each) && !waiting.includes(each));
+  const own = [...received, ...missed].filter((each) => !shared.includes(each));
+  const waiting = own.filter(
+    (each) =>
+      (each.isWaiting && !includesWaiting) ||
+      (each.mayBeBuffered && mayBeNeeded(each, history, skippedRoots)),
+  );
+  const erased = own.filter((each) => !waiting.includes(each));
   const remaining = all.filter((each) => !erased.includes(each));
   return {
     instances,
@@ -113,14 +150,41 @@ function partsOf(
   };
 }
 
+function mayBeNeeded(
+  { tenantId, correlationKey }: Message,
+  history: History,
+  skippedRoots: readonly string[],
+): boolean {
+  const runs = (filter: Item) =>
+    matching(itemsOf(PROCESS_INSTANCES, history), { ...RUNNING, tenantId, ...filter }, PROCESS_INSTANCES)
+      .length > 0;
+  return (
+    runs({ processInstanceKey: { $in: skippedRoots } }) ||
+    (correlationKey !== '' && runs({ values: [{ value: correlationKey }] }))
+  );
+}
+
+/** A message leaves the history with its last receiver, unless that receiver is erased while the message is buffered. */
+function receiptsOf(
+  history: History,
+  messageKey: Key,
+  deadline: number,
+): { readonly receivers: readonly string[]; readonly hasLeftHistory: boolean } {
+  const receivers = new Set<Key>();
+  let hasLeftHistory = false;
+  for (const { valueType, intent, value, timestamp } of history.events) {
+    if (valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' || valueType === 'MESSAGE_START_EVENT_SUBSCRIPTION') {
+      if (intent === 'CORRELATED' && value.messageKey === messageKey) receivers.add(value.processInstanceKey);
+    } else if (valueType === 'HISTORY_DELETION' && value.resourceType === 'PROCESS_INSTANCE') {
+      if (receivers.delete(value.resourceKey) && receivers.size === 0)
+        hasLeftHistory ||= !value.isErasure || deadline <= timestamp;
+    }
+  }
+  return { receivers: [...receivers].map(keyToText), hasLeftHistory };
+}
+
 function messagesOf(history: History, { nowMs }: Product): readonly Message[] {
   const deleted = deletedIds(history);
-  const correlations = [
-    ...history.eventsOf('PROCESS_MESSAGE_SUBSCRIPTION'),
-    ...history.eventsOf('MESSAGE_START_EVENT_SUBSCRIPTION'),
-  ]
-    .filter(({ intent }) => intent === 'CORRELATED')
-    .map(({ value }) => value);
   return history.records.flatMap((record) => {
     if (record.valueType !== 'MESSAGE' && record.valueType !== 'MESSAGE_CORRELATION') return [];
     const isRejected = ['ALREADY_EXISTS', 'NOT_FOUND'].includes(record.rejectionType);
@@ -132,17 +196,20 @@ function messagesOf(history: History, { nowMs }: Product): readonly Message[] {
     const { tenantId, name, correlationKey } = record.value;
     const variants = record.valueType === 'MESSAGE' ? record.value.inbound.variants : [];
     const { messageId = '', deadline = 0 } = record.valueType === 'MESSAGE' ? record.value : {};
-    const receivers = correlations
-      .filter(({ messageKey }) => !isRejected && messageKey === record.key)
-      .map(({ processInstanceKey }) => processInstanceKey);
+    const { receivers, hasLeftHistory } = isRejected
+      ? { receivers: [], hasLeftHistory: false }
+      : receiptsOf(history, record.key, deadline);
+    const wasReceived = hasLeftHistory || receivers.length > 0;
     return {
       id,
       address: JSON.stringify([tenantId, name, correlationKey]),
       messageId,
-      hasCorrelationKey: correlationKey !== '',
-      isWaiting: !isRejected && receivers.length === 0 && deadline > nowMs,
-      wasReceived: receivers.length > 0,
-      receivers: receivers.filter((key) => !history.isDeleted(key)).map(keyToText),
+      tenantId,
+      correlationKey,
+      mayBeBuffered: !isRejected && (hasLeftHistory || deadline > nowMs),
+      isWaiting: !isRejected && !wasReceived && deadline > nowMs,
+      wasReceived,
+      receivers,
       variables: isRejected ? '' : [record.value, ...variants].map(({ variables }) => variables).join(),
     };
   });

@@ -26,7 +26,12 @@ export const ADMINISTRATION_INTENTIONS: readonly Intention[] = [
     weight: 2,
     draw: () => ({ name: 'limit' }),
   },
-  { operations: /\/documents/, weight: 2, draw: document },
+  { operations: / \/documents/, weight: 2, draw: document },
+  {
+    operations: /\/grevy\/documents/,
+    weight: 1,
+    draw: () => ({ filter: { isReferenced: false }, page: undefined }),
+  },
   {
     operations: /^POST \/tenants$|^DELETE \/tenants\/\{tenantId\}$/,
     weight: 0,

@@ -1,0 +1,94 @@
+/** Selects the messages of an erasure, without those that other cases have received or may still need (ADR 125). */
+import { type BatchOperationItem, batchOperationItem, FULL_ACCESS, type Key } from '@grevy/protocol';
+import { receiversIn } from '../entities/messages/projection.js';
+import type { CaseMessage } from '../queries/erasure/case-parts.js';
+import { keyOf } from '../queries/result-rows.js';
+import type { Filter } from '../query.js';
+import type { ReadModel } from '../read-model.js';
+import { existingInstances, inPages } from './in-pages.js';
+import type { SelectedCases } from './select-cases.js';
+import { equals, IS_RUNNING } from './select-items.js';
+
+export interface SelectedMessages {
+  readonly messages: readonly BatchOperationItem[];
+  readonly sharedMessages: number;
+  readonly waitingMessages: number;
+}
+
+/** @param includesWaiting also selects buffered messages without a receiver, which may be meant for the next case with their key */
+export async function selectMessages(
+  readModel: ReadModel,
+  cases: SelectedCases,
+  nowMs: number,
+  includesWaiting: boolean,
+): Promise<SelectedMessages> {
+  const instances: readonly number[] = cases.instances.map(({ itemKey }) => itemKey);
+  const addresses = await inPages(instances, (keys) =>
+    readModel.ask('case-addresses', { keys }, FULL_ACCESS),
+  );
+  const rows = await inPages(addresses, (page) =>
+    readModel.ask('case-messages', { addresses: page }, FULL_ACCESS),
+  );
+  // A buffered message has no row if an earlier receiver has taken the row with it.
+  const received = addresses.flatMap(({ message: key, tenantId, correlationKey }): CaseMessage[] =>
+    key !== null && key > 0 ? [{ key, tenantId, correlationKey, expiryMs: Infinity, receivers: '[]' }] : [],
+  );
+  const all = [...new Map([...received, ...rows].map((row) => [row.key, row])).values()];
+  const erased = new Set(instances);
+  const others = await existingInstances(
+    readModel,
+    all.flatMap(receiversOf).filter((key) => !erased.has(key)),
+  );
+  const own = all.filter((message) => !receiversOf(message).some((key) => others.has(key)));
+  const buffered = own.filter(({ key, expiryMs }) => key > 0 && expiryMs > nowMs);
+  const waiting = new Set(buffered.filter(({ receivers }) => receivers === null && !includesWaiting));
+  for (const tenantId of new Set(buffered.map((message) => message.tenantId))) {
+    const ofTenant = buffered.filter((message) => message.tenantId === tenantId && !waiting.has(message));
+    // Nobody knows which correlation keys a skipped case is going to compute.
+    const needed = cases.tenantsOfRunningCases.has(tenantId)
+      ? ofTenant
+      : await inPages(ofTenant, (page) => addressedToRunning(readModel, tenantId, page));
+    for (const message of needed) waiting.add(message);
+  }
+  const selected = own.filter((message) => !waiting.has(message));
+  return {
+    messages: selected.map(({ key, tenantId }) =>
+      batchOperationItem.create({
+        itemKey: Math.abs(key) as Key,
+        tenantId,
+        messageType: key < 0 ? 'REJECTED_MESSAGE' : 'MESSAGE',
+      }),
+    ),
+    sharedMessages: all.length - own.length,
+    waitingMessages: waiting.size,
+  };
+}
+
+/** The messages whose correlation key is a value of a running instance. They are rare, so a bisection finds them. */
+async function addressedToRunning(
+  readModel: ReadModel,
+  tenantId: string,
+  messages: readonly CaseMessage[],
+): Promise<readonly CaseMessage[]> {
+  const keys = messages.flatMap(({ correlationKey = '' }) => (correlationKey === '' ? [] : correlationKey));
+  if (keys.length === 0) return [];
+  const hasKey: Filter = { kind: 'value', comparison: { operator: '$in', value: keys } };
+  const filter: Filter = { kind: 'all', filters: [IS_RUNNING, equals('tenantId', tenantId), hasKey] };
+  const page = { kind: 'offset', from: 0, limit: 1 } as const;
+  const { items } = await readModel.search(
+    'process-instances',
+    { filter, sort: [], page, maxTotal: 0 },
+    FULL_ACCESS,
+  );
+  if (items.length === 0) return [];
+  if (messages.length === 1) return messages;
+  const middle = Math.floor(messages.length / 2);
+  return [
+    ...(await addressedToRunning(readModel, tenantId, messages.slice(0, middle))),
+    ...(await addressedToRunning(readModel, tenantId, messages.slice(middle))),
+  ];
+}
+
+function receiversOf({ receivers }: CaseMessage): readonly number[] {
+  return receiversIn(receivers).map(({ processInstanceKey }) => keyOf(processInstanceKey));
+}
