@@ -119,18 +119,19 @@ it('no words select nothing that is to be changed', () => {
   expect(() => selectionOf(['', ' '], INSTANCE_TERMS)).toThrow('process:* stands for all');
 });
 
-it.each([
-  ['var.a=1', '1'],
-  ['var.a=true', 'true'],
-  ['var.a="1"', '"1"'],
-  ['var.a=DE', '"DE"'],
-])('%s selects values of one type for a change', (term, value) => {
-  expect(selectionOf([term], INSTANCE_TERMS)).toEqual({ variables: [{ name: 'a', value }] });
+it.each(['var.a=1', 'var.a=true', 'var.a="1"', 'var.a=""', 'A-1'])('%s selects what it lists', (term) => {
+  expect(selectionOf([term], INSTANCE_TERMS)).toEqual(filterOf([term], INSTANCE_TERMS));
 });
 
-it('a word alone selects only a process for a change', () => {
-  expect(selectionOf(['A-1'], INSTANCE_TERMS)).toEqual({ processDefinitionId: 'A-1' });
-  expect(selectionOf(['find:A-1'], INSTANCE_TERMS)).toEqual(filterOf(['A-1'], INSTANCE_TERMS));
+it.each(['', ' ', 'var.a=', 'var.a!=', 'var.a.b!=,', 'businessId:', 'error:" "'])(
+  'a change rejects the empty term "%s"',
+  (term) => {
+    expect(() => selectionOf(['process:order', term], INSTANCE_TERMS)).toThrow(/is empty|needs a value/);
+  },
+);
+
+it('a variable is an unknown term for incidents', () => {
+  expect(() => filterOf(['var.a=1'], INCIDENT_TERMS)).toThrow('Unknown search term "var.a=1"');
 });
 
 it('writes terms as a line that has the same terms', () => {

@@ -106,5 +106,8 @@ export const MAX_DEMO_ORDERS = 1_000;
 /** How long `grevy demo` waits for a search to show an incident of its history, in ms. */
 export const DEMO_SEARCH_TIMEOUT_MS = 30_000;
 
+/** The documents that `grevy documents delete` sends in one request, so that each is answered within the request timeout. */
+export const DOCUMENTS_PER_DELETION = 20;
+
 /** The cases that `grevy erase` sends in one request, so that each response can confirm their erasure. */
 export const CASES_PER_ERASURE = 100;

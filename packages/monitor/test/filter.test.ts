@@ -34,3 +34,9 @@ describe('a search line', () => {
     expect(filter('process=order')).toBeUndefined();
   });
 });
+
+it('the page of a process does not drop a term that names another process', () => {
+  expect(parsedFilter('process:refund', { processDefinitionId: 'order' }).validationError).toContain(
+    'two values',
+  );
+});

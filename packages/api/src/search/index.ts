@@ -6,6 +6,7 @@ export * from './incident-terms.js';
 export * from './instance-order.js';
 export * from './instance-terms.js';
 export * from './job-terms.js';
+export * from './previewed-cases.js';
 export * from './search-error.js';
 export * from './search-line.js';
 export * from './terms.js';

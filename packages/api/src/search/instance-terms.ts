@@ -2,7 +2,7 @@
 import { containing, dateCondition, integerCondition, keyCondition, textCondition } from './conditions.js';
 import { SearchError } from './search-error.js';
 import { type Filter, FIND, type Terms } from './terms.js';
-import { anyValueFilter, typedVariableFilter, variableFilter } from './value-terms.js';
+import { anyValueFilter, variableFilter } from './value-terms.js';
 
 const STATES: Readonly<Record<string, Filter>> = {
   active: { state: 'ACTIVE' },
@@ -147,8 +147,6 @@ export const INSTANCE_TERMS: Terms = {
   variable: variableFilter,
   ofNumber: 'key',
   ofWord: FIND,
-  // A mistyped id of a process must not select instances by their values.
-  forChanges: { ofWord: 'process', variable: typedVariableFilter },
 };
 
 function tagFilter(value: string): Filter {

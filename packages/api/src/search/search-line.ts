@@ -2,6 +2,7 @@
  * The search line: terms such as `state:incident process:order var.country=DE`, which must all match. Each kind of entity has
  * a table of its terms; together they become the filter of a search of `/v2`.
  */
+import { valuesOf } from './conditions.js';
 import { SearchError } from './search-error.js';
 import { definitionOf, type Filter, FIND, type Term, type Terms, termsOf, VARIABLE_PREFIX } from './terms.js';
 
@@ -17,23 +18,25 @@ export function filterOf(words: readonly string[], terms: Terms): Filter {
 }
 
 /**
- * The filter of what is to be changed. No words at all would mean everything, and come from an empty variable of a shell.
+ * The filter of a list, for a change. An empty word or value usually comes from an unset variable of a shell, and would widen
+ * the selection.
  * @throws SearchError
  */
 export function selectionOf(words: readonly string[], terms: Terms): Filter {
   if (words.every((word) => word.trim() === '')) {
     throw new SearchError('Name a key or what to search for; process:* stands for all');
   }
-  const forChanges = { ...terms, ...terms.forChanges };
-  const inexact = words
-    .flatMap((word) => termsOf(word, forChanges))
-    .find(({ name }) => definitionOf(name, terms)?.isOnlyForLists === true);
-  if (inexact !== undefined) {
-    throw new SearchError(
-      `${inexact.name}: cannot select what is changed; list the matches, and name their keys`,
-    );
+  if (words.some((word) => word.trim() === '')) {
+    throw new SearchError('One of the search terms is empty; give it a value, or leave it out');
   }
-  return filterOf(words, forChanges);
+  const filter = filterOf(words, terms);
+  for (const { name, operator = ':', value } of words.flatMap((word) => termsOf(word, terms))) {
+    if (definitionOf(name, terms)?.isOnlyForLists === true)
+      throw new SearchError(`${name}: cannot select what is changed; list the matches, and name their keys`);
+    if (valuesOf(value).length === 0)
+      throw new SearchError(`The search term "${name}${operator}" needs a value`);
+  }
+  return filter;
 }
 
 function termFilter({ name, operator, value }: Term, terms: Terms): Filter {
@@ -48,7 +51,9 @@ function termFilter({ name, operator, value }: Term, terms: Terms): Filter {
       ...(variable === undefined ? [] : ['var.NAME=']),
     ];
     const asValue = terms.ofWord === FIND ? '. To search for this text, put it in double quotes.' : '';
-    throw new SearchError(`Unknown search term "${name}:${value}"; there are: ${known.join(' ')}${asValue}`);
+    throw new SearchError(
+      `Unknown search term "${name}${operator ?? ':'}${value}"; there are: ${known.join(' ')}${asValue}`,
+    );
   }
   if (value === '') {
     throw new SearchError(`The search term "${name}:" needs a value, such as ${name}:${definition.value}`);

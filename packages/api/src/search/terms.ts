@@ -37,8 +37,6 @@ export interface Terms {
   readonly ofNumber: string;
   /** The term that another word alone stands for. */
   readonly ofWord: string;
-  /** What differs where the line selects what is to be changed. */
-  readonly forChanges?: Pick<Terms, 'ofWord' | 'variable'>;
 }
 
 export const VARIABLE_PREFIX = 'var.';
@@ -99,9 +97,10 @@ function continues(previous: string, word: string, terms: Terms): boolean {
 
 function termOf(text: string, terms: Terms): Term {
   const { variable, ofNumber, ofWord } = terms;
-  if (variable !== undefined && (text.startsWith(VARIABLE_PREFIX) || SHORT_COMPARISON.test(text))) {
+  const [hasPrefix, compares] = [text.startsWith(VARIABLE_PREFIX), SHORT_COMPARISON.test(text)];
+  // Where there are no variables, `var.id=1` is an unknown term, and not an ID that matches nothing.
+  if (variable === undefined ? hasPrefix && compares : hasPrefix || compares)
     return comparisonOf(text, terms);
-  }
   const isNumber = ofWord === FIND ? looksLikeKey(text) : isInt64(text);
   const [, name = isNumber ? ofNumber : ofWord, value = text] = /^([a-zA-Z]\w*):([^]*)$/.exec(text) ?? [];
   return namedTerm(name, value.trim());

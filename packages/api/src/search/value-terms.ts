@@ -58,12 +58,6 @@ export function variableFilter(name: string, operator: Operator | undefined, val
   return { variables: [{ name, value: jsonCondition(operand, operator) }] };
 }
 
-/** As `variableFilter`, but `var.a=1` is only the number: scripts that cancel by it must not hit the string "1" too. */
-export function typedVariableFilter(name: string, operator: Operator | undefined, value: string): Filter {
-  const json = operator === '=' && !/[.[*?]/.test(name) ? jsonOf(value) : undefined;
-  return json === undefined ? variableFilter(name, operator, value) : { variables: [{ name, value: json }] };
-}
-
 function operandOf(value: string): Operand {
   const json = jsonOf(value);
   if (json !== undefined && /^["[{]/.test(json)) return { kind: 'json', json };

@@ -31,6 +31,8 @@ export interface Change<Row> {
   /** Of the search, below `/v2`. */
   readonly path: string;
   readonly filter: Filter;
+  /** For a change that does not apply to all rows of the search. The command names those that are left out, and fails. */
+  readonly narrow?: ((found: readonly Row[]) => Narrowed<Row>) | undefined;
   /** By which the rows are ordered and named. */
   readonly keyField: keyof Row & string;
   readonly columns: readonly Column<Row>[];
@@ -52,6 +54,11 @@ export interface Change<Row> {
   readonly report?: () => { readonly lines: readonly string[]; readonly fields: object };
 }
 
+export interface Narrowed<Row> {
+  readonly rows: readonly Row[];
+  readonly leftOut: readonly Failed[];
+}
+
 interface Failed {
   readonly key: string;
   readonly message: string;
@@ -65,7 +72,9 @@ export async function runBatchOperation<Row extends object>(
 ): Promise<void> {
   const { verb, done, noun, columns } = change;
   const isForPeople = options.json !== true;
-  const rows = await selected(rest, change);
+  const found = await selected(rest, change);
+  const { rows, leftOut } = change.narrow?.(found) ?? { rows: found, leftOut: [] };
+  const notes = leftOut.length === 0 ? [] : [reasons(leftOut, noun, 'would be left out')];
   const destination = change.destination === undefined ? '' : ` ${change.destination}`;
   const what = `${counted(rows.length, noun)}${destination}`;
   if (options.dryRun === true && change.preview !== undefined) return change.preview(rows);
@@ -74,19 +83,21 @@ export async function runBatchOperation<Row extends object>(
     const more =
       rows.length > shown.length ? `\n… and ${counted(rows.length - shown.length, noun)} more` : '';
     const table = rows.length === 0 ? '' : `${tableText(columns, shown, lineWidth())}${more}\n`;
-    printResult(options, `${table}This would ${verb.toLowerCase()} ${what}.`, { items: rows });
+    const text = [`${table}This would ${verb.toLowerCase()} ${what}.`, ...notes].join('\n');
+    printResult(options, text, { items: rows, ...(leftOut.length > 0 && { leftOut }) });
     return;
   }
   if (rows.length > 0 && options.yes !== true && !change.isCertain) {
-    const question = [...((await change.warnings?.(rows)) ?? []), `${verb} ${what}`].join('\n');
+    const question = [...notes, ...((await change.warnings?.(rows)) ?? []), `${verb} ${what}`].join('\n');
     await confirm(question, isForPeople, 'Confirm with --yes, or preview with --dry-run');
   }
-  const failed = await applied(rows, change, new ProgressLine(isForPeople));
-  const result = { selected: rows.length, changed: rows.length - failed.length, failed };
+  const failed = [...leftOut, ...(await applied(rows, change, new ProgressLine(isForPeople)))];
+  const count = rows.length + leftOut.length;
+  const result = { selected: count, changed: count - failed.length, failed };
   const { lines = [], fields = {} } = change.report?.() ?? {};
   const summary = `${done} ${counted(result.changed, noun)}${destination}.`;
   printResult(options, [summary, ...lines].join('\n'), { ...result, ...fields });
-  if (failed.length > 0) throw new CommandFailure(reasons(failed, noun));
+  if (failed.length > 0) throw new CommandFailure(reasons(failed, noun, 'could not be changed'));
 }
 
 async function selected<Row extends object>(
@@ -146,7 +157,7 @@ async function problemOf(send: () => Promise<unknown>): Promise<string | undefin
 }
 
 /** The most frequent first; keys differ in each message, so the first one stands for all alike. */
-function reasons(failed: readonly Failed[], noun: string): string {
+function reasons(failed: readonly Failed[], noun: string, outcome: string): string {
   const groups = new Map<string, { count: number; readonly first: Failed }>();
   for (const each of failed) {
     const kind = each.message.replaceAll(/\d{16,}/g, '#');
@@ -157,5 +168,5 @@ function reasons(failed: readonly Failed[], noun: string): string {
   const lines = [...groups.values()]
     .sort((left, right) => right.count - left.count)
     .map(({ count, first }) => `  ${count}, such as ${first.key}: ${first.message}`);
-  return [`${counted(failed.length, noun)} could not be changed:`, ...lines].join('\n');
+  return [`${counted(failed.length, noun)} ${outcome}:`, ...lines].join('\n');
 }

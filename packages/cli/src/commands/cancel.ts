@@ -1,12 +1,13 @@
 /** `grevy cancel`: ends one process instance, or all that a search finds. */
 import type { ProcessInstance } from '@grevy/api';
-import { both, INSTANCE_TERMS, RUNNING_INSTANCES, selectionOf } from '@grevy/api/search';
+import { both, RUNNING_INSTANCES } from '@grevy/api/search';
 import type { RestClient } from '../rest/rest-client.js';
 import { GREVY_CLIENT, withClient, type GatewayOptions } from '../terminal/gateway-options.js';
 import { keyArgument } from '../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../terminal/output.js';
+import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
-import { runBatchOperation, type BatchOptions } from './batch-operation.js';
+import { runBatchOperation, type BatchOptions, type Narrowed } from './batch-operation.js';
 
 export interface CancelOptions extends BatchOptions {
   readonly skipListeners?: boolean;
@@ -30,19 +31,18 @@ export async function cancelWithoutListeners(
   printResult(options, `Cancelled process instance ${key} without listeners`, { processInstanceKey });
 }
 
-/** Running ones that no other has called: called ones end with those. */
-export function cancelFound(
+export async function cancelFound(
   words: readonly string[],
   rest: RestClient,
   options: CancelOptions,
 ): Promise<void> {
-  const isRoot = { ...RUNNING_INSTANCES, parentProcessInstanceKey: { $exists: false } };
   const body = options.skipListeners === true ? { skipListeners: true } : undefined;
   return runBatchOperation<ProcessInstance>(
     rest,
     {
       path: '/process-instances/search',
-      filter: both(selectionOf(words, INSTANCE_TERMS), isRoot),
+      filter: both(await selectInstances(words, rest), RUNNING_INSTANCES),
+      narrow: rootInstances,
       keyField: 'processInstanceKey',
       columns: INSTANCE_COLUMNS,
       verb: 'Cancel',
@@ -55,4 +55,21 @@ export function cancelFound(
     },
     options,
   );
+}
+
+/** A called instance ends only with its caller. */
+function rootInstances(found: readonly ProcessInstance[]): Narrowed<ProcessInstance> {
+  const keys = new Set<string | null>(found.map((row) => row.processInstanceKey));
+  return {
+    rows: found.filter((row) => row.parentProcessInstanceKey === null),
+    leftOut: found.flatMap(
+      ({ processInstanceKey: key, parentProcessInstanceKey: parent, rootProcessInstanceKey: root }) =>
+        parent === null || keys.has(parent) || keys.has(root)
+          ? []
+          : {
+              key,
+              message: `It was called by another instance. Cancel its root instance ${root ?? parent}.`,
+            },
+    ),
+  };
 }

@@ -11,6 +11,7 @@ import type {
   Variable,
   WaitState,
 } from '@grevy/api';
+import { isOutOfRetries } from '@grevy/api/plain-words';
 import { linesOf } from '@grevy/api/error-messages';
 import type { RestClient } from '../rest/rest-client.js';
 import { formatError, formatReason } from '../rest/wait-state.js';
@@ -93,6 +94,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
   const width = lineWidth();
   const elsewhere = incidents.filter(({ processInstanceKey }) => processInstanceKey !== key);
   const traced = incidents.find(({ errorMessage }) => linesOf(errorMessage).length > 1);
+  const remedy = incidents.every(({ errorType }) => isOutOfRetries(errorType)) ? 'retry' : 'resolve';
   const sections = [
     [
       `Process instance ${key} of ${instance.processDefinitionId}, version ${instance.processDefinitionVersion}`,
@@ -135,7 +137,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
     ),
     traced === undefined ? '' : `The whole message: grevy incidents --trace key:${traced.incidentKey}`,
     instance.state === 'SUSPENDED' ? `To let it go on: grevy resume ${key}` : '',
-    incidents.length === 0 ? '' : `When the cause is fixed: grevy retry ${key}`,
+    incidents.length === 0 ? '' : `When the cause is fixed: grevy ${remedy} ${key}`,
   ];
   return sections.filter((section) => section !== '').join('\n\n');
 }

@@ -18,7 +18,7 @@ import {
   RECREATED_JOB_WARNING,
   resubscribableIds,
 } from '@grevy/api/changed-event-words';
-import { both, type Filter, INSTANCE_TERMS, RUNNING_INSTANCES, selectionOf } from '@grevy/api/search';
+import { both, type Filter, RUNNING_INSTANCES } from '@grevy/api/search';
 import { messageOf } from '@grevy/protocol/message-of';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../limits.js';
 import type { RestClient } from '../rest/rest-client.js';
@@ -28,6 +28,7 @@ import { printResult } from '../terminal/output.js';
 import { ProgressLine } from '../terminal/progress-line.js';
 import { counted } from '../terminal/counted.js';
 import { runBatchOperation, type BatchOptions } from './batch-operation.js';
+import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
 
 export interface MigrateOptions extends BatchOptions {
@@ -64,7 +65,7 @@ export async function migrate(
   options: MigrateOptions,
 ): Promise<void> {
   const mappingInstructions = (options.map ?? []).flatMap((each) => each.split(',')).map(instructionOf);
-  const running = both(selectionOf(words, INSTANCE_TERMS), RUNNING_INSTANCES);
+  const running = both(await selectInstances(words, rest), RUNNING_INSTANCES);
   const target = await targetOf(await sourceOf(running, rest), options.to, rest);
   const resubscribeElementIds = idsOf(options.resubscribe);
   const recreateJobElementIds = idsOf(options.recreateJob);

@@ -193,6 +193,7 @@ function eraseCommand(program: Command): Command {
       '--with-waiting-messages',
       'also erase buffered messages for these cases that no case has received',
     )
+    .option('--max-cases <number>', 'erase nothing if more finished cases match')
     .option('--dry-run', 'only show what would be done')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')

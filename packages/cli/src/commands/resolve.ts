@@ -1,7 +1,6 @@
 /** `grevy resolve` and `grevy retry`: what stands still gets another try. */
 import type { Incident } from '@grevy/api';
 import { both, type Filter, INCIDENT_TERMS, selectionOf } from '@grevy/api/search';
-import { NO_RETRIES_ERROR_TYPES } from '@grevy/protocol';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import type { RestClient } from '../rest/rest-client.js';
 import { UsageFailure } from '../terminal/failure.js';
@@ -9,7 +8,7 @@ import { jsonObjectArgument } from '../terminal/json-argument.js';
 import { isInt64 } from '../terminal/key-argument.js';
 import { entityOf } from './entity.js';
 import { INCIDENT_COLUMNS } from './incidents.js';
-import { runBatchOperation, type BatchOptions } from './batch-operation.js';
+import { runBatchOperation, type BatchOptions, type Narrowed } from './batch-operation.js';
 
 export interface ResolveOptions extends BatchOptions {
   /** JSON, `@FILE` or `-`. */
@@ -22,7 +21,7 @@ export interface RetryOptions extends ResolveOptions {
 
 /** Every incident that is found. A failed job gets one more try: without it the incident would be back at once. */
 export function resolve(words: readonly string[], rest: RestClient, options: ResolveOptions): Promise<void> {
-  return again(words, rest, options, {}, 1);
+  return again(words, rest, options, undefined, 1);
 }
 
 /** Only incidents of failed jobs, with as many tries as are asked for. */
@@ -31,20 +30,14 @@ export function retry(words: readonly string[], rest: RestClient, options: Retry
   if (!/^[1-9]\d{0,8}$/.test(retries)) {
     throw new UsageFailure(`--retries needs a number of at least 1, but got "${retries}"`);
   }
-  return again(
-    words,
-    rest,
-    options,
-    { errorType: { $in: Object.values(NO_RETRIES_ERROR_TYPES) } },
-    Number(retries),
-  );
+  return again(words, rest, options, ofFailedJobs, Number(retries));
 }
 
 async function again(
   words: readonly string[],
   rest: RestClient,
   options: ResolveOptions,
-  only: Filter,
+  narrow: typeof ofFailedJobs | undefined,
   retries: number,
 ): Promise<void> {
   const variables =
@@ -54,7 +47,8 @@ async function again(
     rest,
     {
       path,
-      filter: both(filter, { state: 'ACTIVE', ...only }),
+      filter: both(filter, { state: 'ACTIVE' }),
+      narrow,
       keyField: 'incidentKey',
       columns: INCIDENT_COLUMNS,
       verb: 'Resolve',
@@ -77,6 +71,16 @@ async function again(
     },
     options,
   );
+}
+
+function ofFailedJobs(found: readonly Incident[]): Narrowed<Incident> {
+  const message = 'It is not the incident of a failed job. Use "grevy resolve" for it.';
+  return {
+    rows: found.filter(({ errorType }) => isOutOfRetries(errorType)),
+    leftOut: found.flatMap(({ errorType, incidentKey: key }) =>
+      isOutOfRetries(errorType) ? [] : { key, message },
+    ),
+  };
 }
 
 function isOneKey([first = '', second]: readonly string[]): boolean {

@@ -1,9 +1,10 @@
 /** `grevy suspend` and `grevy resume`: stop one process instance or all that a search finds, and let them go on. */
 import type { ProcessInstance } from '@grevy/api';
-import { both, INSTANCE_TERMS, selectionOf } from '@grevy/api/search';
+import { both } from '@grevy/api/search';
 import type { RestClient } from '../rest/rest-client.js';
 import { printResult } from '../terminal/output.js';
 import { type BatchOptions, runBatchOperation } from './batch-operation.js';
+import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
 
 export interface SuspensionOptions extends BatchOptions {
@@ -36,7 +37,7 @@ export async function changeSuspension(
     rest,
     {
       path: '/process-instances/search',
-      filter: both(selectionOf(words, INSTANCE_TERMS), { state: from }),
+      filter: both(await selectInstances(words, rest), { state: from }),
       keyField: 'processInstanceKey',
       columns: INSTANCE_COLUMNS,
       verb,

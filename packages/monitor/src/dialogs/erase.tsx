@@ -1,6 +1,7 @@
 /** Erases finished cases, after it has shown what goes and what stays. */
 import type { ErasurePreview, ErasureResult } from '@grevy/api';
 import { formatErased, formatRemains } from '@grevy/api/erasure-words';
+import { previewedCases } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
 import { callText } from '../format/commands.js';
 import { counted } from '../format/numbers.js';
@@ -24,8 +25,9 @@ export function EraseCases({ filter, onErased }: { filter: object; onErased?: ()
   );
   const action = `Erase ${preview === undefined ? 'cases' : counted(preview.erased.cases, 'case')}`;
   const isReady = preview !== undefined && preview.erased.cases > 0;
+  const shown = previewedCases(preview ?? { processInstanceKeys: [], skipped: [] });
   const send = async () => {
-    const { erased, isComplete } = await post<ErasureResult>(PATH, body);
+    const { erased, isComplete } = await post<ErasureResult>(PATH, { ...shown, includeWaitingMessages });
     onErased?.();
     return { text: `${isComplete ? 'Erased' : 'Erasing'} ${formatErased(erased, counted)}.` };
   };
@@ -52,7 +54,10 @@ export function EraseCases({ filter, onErased }: { filter: object; onErased?: ()
           Also erase waiting messages
         </label>
       )}
-      <SameAs command={undefined} call={callText('POST', PATH, jsonOf(body, 2))} />
+      <SameAs
+        command={undefined}
+        call={callText('POST', PATH, jsonOf({ ...body, maxCases: shown.maxCases }, 2))}
+      />
     </Dialog>
   );
 }

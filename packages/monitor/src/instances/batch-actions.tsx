@@ -40,7 +40,7 @@ export function BatchActions({ count, selection, within }: BatchActionsProps) {
           </WriteButton>
           <WriteButton
             needs={NEEDS.batchMigrate(processDefinitionId)}
-            onClick={() => openDialog(<Migrate scope={scope} selection={selection} />)}
+            onClick={() => openDialog(<Migrate scope={scope} count={count} selection={selection} />)}
           >
             Migrate…
           </WriteButton>

@@ -1,5 +1,6 @@
 /** The filter line of a list of instances, and how it stands in the address. `@grevy/api/search` has its language. */
 import {
+  both,
   type Filter,
   INSTANCE_TERMS,
   instanceSearchOf,
@@ -63,10 +64,11 @@ export function withElement(text: string, elementId: string | undefined): string
   return `${others} ${lineOf([{ name, value: elementId }])}`.trim();
 }
 
-export function parsedFilter(text: string): ParsedFilter {
+/** @param within the conditions that the page adds */
+export function parsedFilter(text: string, within: Filter = {}): ParsedFilter {
   const terms = termsOf(text, INSTANCE_TERMS);
   try {
-    return { terms, filter: instanceSearchOf([text]).filter, validationError: undefined };
+    return { terms, filter: both(instanceSearchOf([text]).filter, within), validationError: undefined };
   } catch (error) {
     if (!(error instanceof SearchError)) throw error;
     return { terms, filter: {}, validationError: error.message };

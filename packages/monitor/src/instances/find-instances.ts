@@ -2,6 +2,7 @@
 import type { CaseSearch, FirstWaitingReason, ListedInstance, SearchPage } from '@grevy/api';
 import {
   asCaseSearch,
+  both,
   type Filter,
   type InstanceOrder,
   instanceSearchOf,
@@ -47,7 +48,7 @@ async function listOf(
     SearchPage<ListedInstance> & Pick<InstanceList, 'reasons' | 'caseSearch'>
   >(
     '/grevy/process-instances/search',
-    { filter: { ...filter, ...within }, caseName, sort: [order], page: { limit }, reasonsOf },
+    { filter: both(filter, within), caseName, sort: [order], page: { limit }, reasonsOf },
     signal,
   );
   return { reasons, caseSearch, rows: items, total: page.totalItems, isTotalExact: !page.hasMoreTotalItems };

@@ -71,8 +71,7 @@ export function InstanceTable({
   tokens = 0,
 }: InstanceTableProps) {
   const line = text ?? DEFAULT_FILTER;
-  const { terms, filter, validationError } = parsedFilter(line);
-  const whole: Readonly<Record<string, unknown>> = { ...filter, ...within };
+  const { terms, filter: whole, validationError } = parsedFilter(line, within);
   const address = useAddress();
   const order = chosenOrder(address.query) ?? orderOf(whole['state'] ?? whole['$or'], showsProcess);
   const [limit, setLimit] = useState(ROWS_PER_PAGE);

@@ -29,13 +29,15 @@ interface MigrateProps {
   /** Without this and `selection`, all running instances of the source version. */
   readonly processInstanceKey?: string;
   readonly selection?: Selection;
+  /** The number of selected instances. */
+  readonly count?: number;
 }
 
 const NO_PROPOSALS: ReadonlyMap<string, Proposal> = new Map();
 const NO_CHOICES: Mapping = new Map();
 const NO_IDS: readonly string[] = [];
 
-export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) {
+export function Migrate({ scope, processInstanceKey, selection, count = 0 }: MigrateProps) {
   const ownId = scope.processDefinitionId;
   const { source, target, choice } = useVersionChoice(scope);
   const [sourceKey, targetKey] = [source?.processDefinitionKey, target?.processDefinitionKey];
@@ -129,6 +131,12 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
             <section aria-label="Dry run" class="dry-run">
               <h3>Dry run</h3>
               <DryRun dryRun={dryRun} />
+              {!isIncomplete && checked < count && (
+                <p class="soft">
+                  Skips {numberText(count - checked)} of the {numberText(count)} selected. Only running
+                  instances of version {source.version} are migrated.
+                </p>
+              )}
               <ChangedEvents
                 events={changedEvents}
                 resubscribedIds={resubscribedIds}

@@ -1,0 +1,116 @@
+// A change takes what the list shows, or says what it has left out and fails.
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import { download, uploaded } from '@grevy/test-support/rest/document-calls';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { afterAll, expect, it } from 'vitest';
+
+const EVENTUALLY = { timeout: 30_000 };
+const PAID = 'receiveTask message=paid correlationKey="=order.id"';
+const STEPS = {
+  note: 'task',
+  work: 'serviceTask type=work',
+  caller: 'callActivity calls=work',
+  broken: 'callActivity calls=missing',
+  invoicing: PAID,
+  shipping: `serviceTask type=pack\n paid: ${PAID}\n g: t -> paid`,
+};
+const server = await startEmbeddedApi({ partitionCount: 3 });
+afterAll(() => server.stop());
+for (const [id, step] of Object.entries(STEPS))
+  await deployed(server, modelToXml(`process ${id}\n s: startEvent\n t: ${step}\n f: s -> t`));
+
+const grevy = (...words: string[]) =>
+  run('grevy', words, { env: { ZEEBE_REST_ADDRESS: `http://${server.restAddress}` } });
+const post = async (path: string, body = {}) => (await send(server, 'POST', path, { body })).body;
+const stateOf = async (key: string) => (await send(server, 'GET', `/process-instances/${key}`)).body.state;
+const failure = (text: string, exitCode = 1) => ({ exitCode, stderr: expect.stringContaining(text) });
+
+async function start(processDefinitionId: string, variables = {}, state = 'ACTIVE'): Promise<string> {
+  const { processInstanceKey } = await post('/process-instances', { processDefinitionId, variables });
+  await expect.poll(() => stateOf(processInstanceKey), EVENTUALLY).toBe(state);
+  return processInstanceKey;
+}
+
+it.each([
+  ['erase', 'note', 'COMPLETED', 'Erased 2 cases'],
+  ['cancel', 'work', 'ACTIVE', 'Cancelled 2 process instances'],
+])('%s takes the string and the number, but not by a word on its own', async (verb, id, state, result) => {
+  for (const customerId of ['771042', 771042, 7]) await start(id, { customerId }, state);
+
+  expect(await grevy(verb, '771042', `process:${id}`, '--yes')).toMatchObject(failure('write find:771042'));
+  expect(await grevy(verb, id, '', '--yes')).toMatchObject(failure('is empty', 2));
+  expect((await grevy(verb, id, 'var.customerId=771042', '--yes')).stdout).toContain(result);
+});
+
+it('cancel names a called instance whose caller is not selected', async () => {
+  const key = await start('caller', { id: 'called' });
+
+  expect((await grevy('cancel', 'work', 'var.id=called', '--dry-run')).stdout).toContain(
+    '1 process instance would be left out',
+  );
+  expect(await grevy('cancel', 'work', 'var.id=called', '--yes')).toMatchObject(
+    failure(`root instance ${key}`),
+  );
+  expect(await grevy('cancel', 'var.id=called', '--yes')).toMatchObject({
+    exitCode: 0,
+    stdout: 'Cancelled 1 process instance.\n',
+  });
+});
+
+it('retry names an incident that has no failed job', async () => {
+  const key = await start('broken');
+
+  expect(await grevy('retry', 'broken', '--yes')).toMatchObject(failure('grevy resolve'));
+  expect((await grevy('instance', key)).stdout).toContain(`grevy resolve ${key}`);
+});
+
+it('erase stops at --max-cases', async () => {
+  for (const _ of [1, 2]) await start('note', { id: 'twice' }, 'COMPLETED');
+
+  expect(await grevy('erase', 'var.id=twice', '--max-cases', '1', '--yes')).toMatchObject(
+    failure('Nothing was erased'),
+  );
+  expect((await grevy('erase', 'var.id=twice', '--max-cases', '2', '--yes')).stdout).toContain(
+    'Erased 2 cases',
+  );
+});
+
+it.each([
+  ['is skipped', 'A-1', {}, ['--with-waiting-messages']],
+  ['has the correlation key as a value', 'A-2', { orderId: 'A-2' }, ['process:invoicing']],
+])('erase keeps a buffered message and its document for a case that %s', async (_name, id, values, words) => {
+  const receipt = await uploaded(server, id);
+  const message = { name: 'paid', correlationKey: id, messageId: id, timeToLive: 3_600_000 };
+  await post('/messages/publication', { ...message, variables: { receipt } });
+  await start('invoicing', { order: { id } }, 'COMPLETED');
+  const shipping = await start('shipping', { order: { id }, ...values });
+
+  const { stdout } = await grevy('erase', `var.order.id=${id}`, ...words, '--yes');
+
+  expect(stdout).toMatch(/^Erased 1 case .* 0 messages and 0 documents.\nKeeps 1 waiting message/);
+  expect((await download(server, receipt)).status).toBe(200);
+  const { jobs } = await post('/jobs/activation', { type: 'pack', timeout: 60_000, maxJobsToActivate: 1 });
+  await post(`/jobs/${jobs[0].jobKey}/completion`);
+  await expect.poll(() => stateOf(shipping), EVENTUALLY).toBe('COMPLETED');
+  expect((await grevy('erase', shipping, '--yes')).stdout).toContain('1 message and 1 document.');
+  expect(await post('/messages/publication', message)).toHaveProperty('messageKey');
+});
+
+it('erase points to documents without a case, which grevy documents lists and deletes', async () => {
+  const [left, used] = [await uploaded(server, 'left'), await uploaded(server, 'used')];
+  await start('work', { used });
+  const erased = async () => (await grevy('erase', 'var.id=gone', '--yes')).stdout;
+  const deletion = (...words: string[]) => grevy('documents', 'delete', ...words, '--yes');
+
+  expect(await erased()).toContain('There are documents that no case refers to');
+  expect((await grevy('documents', '--unreferenced')).stdout).toContain(left.documentId);
+  expect(await deletion()).toMatchObject(failure('Name the IDs', 2));
+  expect(await deletion(used.documentId, '--unreferenced')).toMatchObject(failure('did not match'));
+  expect((await deletion('--older-than', '1d')).stdout).toBe('Deleted 0 documents.\n');
+  expect((await deletion('--unreferenced')).stdout).toBe('Deleted 1 document.\n');
+
+  expect(await erased()).toBe('Found no finished case that you may erase.\n');
+  expect((await download(server, used)).status).toBe(200);
+});
