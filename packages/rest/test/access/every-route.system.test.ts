@@ -43,6 +43,8 @@ const WITHOUT_TENANT_DATA = [
   ...['/global-task-listeners/search', '/global-task-listeners/{id}'],
   // Documents have no tenant. `documents.test.ts` shows that their hash protects them.
   ...['/documents/{documentId}', '/documents/{documentId}/links'],
+  // The scene has no documents. `erasure.test.ts` shows that another tenant does not find them.
+  '/grevy/documents/search',
 ];
 
 /** It belongs to no tenant. `identity.test.ts` shows who may read and change it. */

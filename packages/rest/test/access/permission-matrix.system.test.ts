@@ -62,7 +62,7 @@ function permittedFor({ permission, path }: Pick<Operation, 'permission' | 'path
       'DOCUMENT.DELETE': ['*'],
     }),
   };
-  const forLists = path.startsWith('/grevy/documents') && { 'AUDIT_LOG.READ': ['*'] };
+  const forLists = path?.startsWith('/grevy/documents') && { 'AUDIT_LOG.READ': ['*'] };
   return caller('permitted', { [first]: ['*'], ...forItems, ...forLists });
 }
 

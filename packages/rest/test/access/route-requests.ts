@@ -67,6 +67,7 @@ export const NEUTRAL: Known = {
   ...{ runtimeId: 'any', webhookId: 'any', host: 'any', isStopping: true, listeners: [] },
   variableNames: ['iban', 'account'],
   documentId: 'any',
+  documentIds: ['any'],
   businessId: 'any',
   references: 'camunda.secrets.any',
   priority: 1,
@@ -132,7 +133,7 @@ export function requestsFor(operation: Operation, tenantValues: Known): readonly
     const full = objectOf(shape, Object.keys(shape.properties ?? {}).filter(isWanted));
     const filter = resolved(shape.properties?.filter ?? {});
     const filtered = Object.keys(filter.properties ?? {})
-      .filter((name) => name in known && /Key$|^tenantId$/.test(name))
+      .filter((name) => name in known && /Key$|^tenantId$|^documentIds$/.test(name))
       .map((name) => ({ ...plain, filter: objectOf(filter, [name]) }));
     return [plain, full, ...filtered];
   };

@@ -21,6 +21,7 @@ export const DOCUMENT_ADMINISTRATION_OPERATIONS = [
     summary: 'List documents by uploader, age and whether anything refers to them',
     writes: false,
     permission: 'DOCUMENT.DELETE',
+    leastRole: 'admin',
     body: optionalJsonBody(documentSelection),
     response: ok(documentPage),
     handle: async ({ body }, call) => {
@@ -33,6 +34,7 @@ export const DOCUMENT_ADMINISTRATION_OPERATIONS = [
     summary: 'Delete the page of documents that a search with the same request lists',
     writes: true,
     permission: 'DOCUMENT.DELETE',
+    leastRole: 'admin',
     body: jsonBody(documentSelection),
     response: ok(documentPage),
     handle: async ({ body }, call) => {
