@@ -19,6 +19,8 @@ export interface Installation {
   /** 4 MB by default. */
   readonly maxMessageBytes?: number;
   readonly maxLoopSteps?: number;
+  /** Further settings, as environment variables. */
+  readonly environment?: Readonly<Record<string, string>> | undefined;
 }
 
 export interface RestRequest {

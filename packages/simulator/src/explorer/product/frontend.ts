@@ -8,7 +8,7 @@ import type { StartedBroker } from '../../simulated-brokers.js';
 import { SECRET_NAME, SECRET_VALUE_PREFIX } from '../models/names.js';
 import type { Request } from '../product.js';
 import { sendGrpc } from './grpc-call.js';
-import type { OpenCall } from './open-call.js';
+import type { MessageReader, OpenCall } from './open-call.js';
 import type { ProductSettings } from './product-settings.js';
 import { sendRest } from './rest-call.js';
 
@@ -23,7 +23,7 @@ export interface FrontendOptions {
 
 export interface Frontend {
   /** @param username undefined sends no credentials */
-  send(request: Request, username: string | undefined): OpenCall;
+  send(request: Request, username: string | undefined, reader?: MessageReader): OpenCall;
   close(): Promise<void>;
 }
 
@@ -77,9 +77,9 @@ export async function openFrontend(options: FrontendOptions): Promise<Frontend> 
     portlessFrontend(gatewayOptions, settings.rest, logger),
   );
   return {
-    send(request, username) {
+    send(request, username, reader) {
       const authorization = username && `Basic ${Buffer.from(`${username}:${username}`).toString('base64')}`;
-      if (request.api === 'grpc') return sendGrpc(server.grpcMethods, request, authorization);
+      if (request.api === 'grpc') return sendGrpc(server.grpcMethods, request, authorization, reader);
       return sendRest(server.accept, request, authorization);
     },
     close: () => server.stop(),

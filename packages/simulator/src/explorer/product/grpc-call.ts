@@ -3,7 +3,7 @@ import { GrpcError, type GuardedMethod, type ResponseStream, statusName } from '
 import { GATEWAY_CONTRACT } from '@grevy/protocol/gateway-messages/contract';
 import protobuf from 'protobufjs';
 import type { GrpcRequest, Json, Response } from '../product.js';
-import { CLIENT_ADDRESS, type OpenCall } from './open-call.js';
+import { CLIENT_ADDRESS, type MessageReader, type OpenCall } from './open-call.js';
 
 const SERVICE = protobuf.Root.fromJSON(GATEWAY_CONTRACT)
   .resolveAll()
@@ -15,13 +15,14 @@ export function sendGrpc(
   methods: readonly GuardedMethod[],
   { operation, body }: GrpcRequest,
   authorization: string | undefined,
+  reader?: MessageReader,
 ): OpenCall {
   const contract = SERVICE.methods[operation];
   const method = methods.find(({ path }) => path.endsWith(`/${operation}`));
   if (contract === undefined || method === undefined) throw new Error(`There is no RPC ${operation}.`);
   const requestType = SERVICE.lookupType(contract.requestType);
   const bytes = requestType.encode(requestType.fromObject(messageOf(requestType, body))).finish();
-  const call = new MemoryCall(SERVICE.lookupType(contract.responseType), authorization);
+  const call = new MemoryCall(SERVICE.lookupType(contract.responseType), authorization, reader);
   const serve = async (): Promise<Response | undefined> => {
     const handler = await method.admit(call);
     if (handler.kind === 'unary') return success(call.decode(await handler.handle(bytes, call)));
@@ -46,7 +47,6 @@ function messageOf(type: protobuf.Type, body: Json): Record<string, unknown> {
 
 class MemoryCall implements ResponseStream {
   readonly peer = { address: CLIENT_ADDRESS, connection: {} };
-  readonly unreadBytes = 0;
   readonly ended: Promise<Response>;
   cancelled = false;
   readonly #messages: Json[] = [];
@@ -57,8 +57,13 @@ class MemoryCall implements ResponseStream {
   constructor(
     private readonly responseType: protobuf.Type,
     private readonly authorization: string | undefined,
+    private readonly reader: MessageReader | undefined,
   ) {
     this.ended = new Promise((resolve) => (this.#resolve = resolve));
+  }
+
+  get unreadBytes(): number {
+    return this.reader?.unreadBytes ?? 0;
   }
 
   decode(bytes: Uint8Array): Json {
@@ -84,11 +89,12 @@ class MemoryCall implements ResponseStream {
   }
 
   send(message: Uint8Array): void {
-    if (this.#outcome === undefined) this.#messages.push(this.decode(message));
+    void this.deliver(message);
   }
 
   deliver(message: Uint8Array): Promise<boolean> {
-    this.send(message);
+    if (this.reader !== undefined) return this.reader.receive(this.decode(message), message.length);
+    if (this.#outcome === undefined) this.#messages.push(this.decode(message));
     return Promise.resolve(!this.cancelled);
   }
 

@@ -8,7 +8,7 @@ export type ProductSettings = LoadedConfiguration['server'];
 const loaded = new Map<string, ProductSettings>();
 
 export function productSettings(installation: Installation): ProductSettings {
-  const environment = environmentOf(installation);
+  const environment = { ...environmentOf(installation), ...installation.environment };
   const name = JSON.stringify(environment);
   const settings = loaded.get(name) ?? loadConfiguration({ environment }).server;
   loaded.set(name, settings);

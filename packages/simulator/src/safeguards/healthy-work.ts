@@ -1,0 +1,98 @@
+/**
+ * The oracle of all safeguards: healthy work ends alike with and without one. It may end later, but with no further incident, no
+ * second run, and no idle worker beside a job that it may take.
+ */
+import { seededRandom } from '@grevy/runtime';
+import { Dice } from '../explorer/dice.js';
+import { Violation } from '../explorer/oracle.js';
+import { LiveProduct } from './live-product.js';
+import type { WorkerKind } from './ordinary-worker.js';
+import { ONE_TASK, type Safeguard } from './safeguards.js';
+import { Trial } from './trial.js';
+
+const SAMPLE_MS = 100;
+/** Longer than the backoff of a client between two polls. */
+const MAX_IDLE_MS = 6000;
+const MAX_TRIAL_MS = 300_000;
+
+interface Outcome {
+  readonly harm: Readonly<Record<(typeof HARMS)[number], number>>;
+  readonly longestIdleMs: number;
+  readonly hasPolicy: boolean;
+}
+
+const HARMS = ['incidents', 'second runs', 'unfinished instances'] as const;
+
+/** @throws Violation */
+export async function checkHealthyWork(safeguard: Safeguard, kind: WorkerKind, seed: number): Promise<void> {
+  const guarded = await outcomeOf(safeguard, kind, seed, true);
+  // No run without the safeguard could be better than a flawless one.
+  if (HARMS.every((harm) => guarded.harm[harm] === 0) && guarded.longestIdleMs <= MAX_IDLE_MS) return;
+  const plain = await outcomeOf(safeguard, kind, seed, false);
+  for (const harm of HARMS) {
+    if (guarded.harm[harm] > plain.harm[harm])
+      throw new Violation(
+        `a safeguard adds no ${harm}`,
+        `${guarded.harm[harm]} instead of ${plain.harm[harm]}`,
+      );
+  }
+  // Without a policy, new jobs may wait in the stream of a busy worker. That does not excuse a policy (ADR 28).
+  if (guarded.longestIdleMs > MAX_IDLE_MS + (guarded.hasPolicy ? 0 : plain.longestIdleMs))
+    throw new Violation('no worker is idle beside a job that it may take', `for ${guarded.longestIdleMs} ms`);
+}
+
+async function outcomeOf(
+  safeguard: Safeguard,
+  kind: WorkerKind,
+  seed: number,
+  isGuarded: boolean,
+): Promise<Outcome> {
+  const { partitions = 3, model = ONE_TASK, needsHistory = false } = safeguard;
+  const environment = isGuarded ? safeguard.settings : safeguard.settingsWithout;
+  const brokers = seed % 3 === 0 ? 3 : 1;
+  const product = new LiveProduct(
+    { brokers, partitions, hasAuthorizations: false, hasTenants: false, environment },
+    seed,
+  );
+  const trial = new Trial(product, isGuarded, kind);
+  try {
+    await product.start((record) => {
+      trial.read(record);
+      if (needsHistory) product.brokers.project(record);
+    });
+    const workload = trial.deploy(model).then(() => safeguard.run(trial, new Dice(seededRandom(seed))));
+    const longestIdleMs = await runToEnd(trial, workload);
+    return { harm: harmOf(trial), longestIdleMs, hasPolicy: trial.hasPolicy };
+  } finally {
+    await product.close();
+  }
+}
+
+/** @returns the longest time for which a worker was wasted */
+async function runToEnd(trial: Trial, workload: Promise<void>): Promise<number> {
+  const { product, healthy, completed, withIncident } = trial;
+  let isStarted = false;
+  workload.then(() => (isStarted = true), product.fail);
+  const hasEnded = () =>
+    isStarted && [...healthy].every((key) => completed.has(key) || withIncident.has(key));
+  let idleMs = 0;
+  let longestIdleMs = 0;
+  while (!hasEnded() && product.time.monotonicMs() < MAX_TRIAL_MS) {
+    await product.time.runFor(SAMPLE_MS);
+    idleMs = trial.wastesWorker ? idleMs + SAMPLE_MS : 0;
+    longestIdleMs = Math.max(longestIdleMs, idleMs);
+  }
+  if (!isStarted || healthy.size === 0) throw new Error('The workload has not run to its end.');
+  // A second copy of a job may still wait in a buffer.
+  await product.time.runFor(MAX_IDLE_MS);
+  return longestIdleMs;
+}
+
+function harmOf({ healthy, completed, withIncident, runs }: Trial): Outcome['harm'] {
+  const whole = runs.filter(({ instanceKey, state }) => healthy.has(instanceKey) && state !== 'killed');
+  return {
+    incidents: [...healthy].filter((key) => withIncident.has(key)).length,
+    'second runs': whole.length - new Set(whole.map(({ instanceKey }) => instanceKey)).size,
+    'unfinished instances': [...healthy].filter((key) => !completed.has(key)).length,
+  };
+}

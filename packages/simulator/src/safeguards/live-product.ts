@@ -1,0 +1,71 @@
+/** The explorer's product with a wall clock that runs, and without resting points, so that requests overlap and leases end. */
+import type { AnyRecord } from '@grevy/protocol';
+import { REST_TIMEOUT_MS } from '../explorer/limits.js';
+import type { Installation, Json, Request, Response } from '../explorer/product.js';
+import { CommittedLogs } from '../explorer/product/committed-logs.js';
+import { InstalledBrokers } from '../explorer/product/installed-brokers.js';
+import type { MessageReader, OpenCall } from '../explorer/product/open-call.js';
+import { ProductTime } from '../explorer/product/product-time.js';
+import { SimulatedProcess } from '../simulated-process.js';
+
+class RunningTime extends ProductTime {
+  override now(): number {
+    return super.now() + Math.floor(this.monotonicMs());
+  }
+}
+
+export class LiveProduct {
+  readonly time: ProductTime;
+  readonly brokers: InstalledBrokers;
+  readonly #errors: unknown[] = [];
+
+  constructor(
+    private readonly installation: Installation,
+    seed: number,
+  ) {
+    this.time = new RunningTime(seed, () => {
+      if (this.#errors.length > 0) throw this.#errors[0];
+    });
+    this.brokers = new InstalledBrokers(installation, this.time, this.fail);
+  }
+
+  /** Ends the simulation with the error of a background task. */
+  readonly fail = (error: unknown): void => void this.#errors.push(error);
+
+  async start(onRecord: (record: AnyRecord) => void): Promise<void> {
+    const { brokers, time } = this;
+    const ids = Array.from({ length: this.installation.partitions }, (_, index) => index + 1);
+    const logs = new CommittedLogs(onRecord);
+    for (const id of ids) logs.follow(brokers.simulated.log(id, new SimulatedProcess(time))).catch(this.fail);
+    const isServing = () => brokers.frontend !== undefined && ids.every((id) => brokers.isRouted(id));
+    if (!(await time.runUntil(isServing, REST_TIMEOUT_MS))) throw new Error('The brokers do not start.');
+    // A new leader still has to raise the feature level.
+    await time.runFor(1200);
+  }
+
+  open(request: Request, reader?: MessageReader): OpenCall {
+    const { frontend } = this.brokers;
+    if (frontend === undefined) throw new Error('The gateway is not running.');
+    return frontend.send(request, undefined, reader);
+  }
+
+  async send(request: Request): Promise<Response> {
+    const call = this.open(request);
+    return (await call.ended) ?? call.cancel();
+  }
+
+  /** @throws Error unless the request succeeds */
+  async require(request: Request): Promise<Json> {
+    const { isSuccess, body } = await this.send(request);
+    if (!isSuccess) throw new Error(`${request.operation} has failed: ${JSON.stringify(body)}`);
+    return body;
+  }
+
+  sleep(durationMs: number): Promise<void> {
+    return new Promise((resolve) => this.time.after(durationMs, resolve));
+  }
+
+  async close(): Promise<void> {
+    for (const readModel of this.brokers.readModels) await readModel.close();
+  }
+}

@@ -1,0 +1,129 @@
+/** A worker as users run it: small, slow, and sometimes hanging or crashing. A supervisor restarts it after a crash. */
+import { JobWorker, type ActivatedJob, type JobGateway } from '@grevy/client';
+import { SimulatedProcess } from '../simulated-process.js';
+import type { LiveProduct } from './live-product.js';
+import { connectWorker } from './worker-connection.js';
+
+export const JOB_TYPE = 'charge';
+const RESTART_MS = 500;
+
+/** The first two are Grevy's own worker. The others read their stream without a limit, as foreign clients do. */
+export const WORKER_KINDS = ['polls', 'streams and polls', 'streams and long-polls', 'only streams'] as const;
+export type WorkerKind = (typeof WORKER_KINDS)[number];
+
+export interface WorkerPlan {
+  readonly capacity: number;
+  readonly handlerMs: number;
+  readonly timeoutMs: number;
+}
+
+/** The variable `fault` of an instance says what its job does to a worker. */
+export type JobFault = 'hangs' | 'crashes';
+
+export interface HandlerRun {
+  readonly instanceKey: string;
+  readonly startMs: number;
+  state: 'running' | 'finished' | 'killed';
+}
+
+type Handler = (job: ActivatedJob) => Promise<void>;
+
+export class OrdinaryWorker {
+  readonly runs: HandlerRun[] = [];
+
+  constructor(
+    private readonly product: LiveProduct,
+    private readonly kind: WorkerKind,
+    private readonly plan: WorkerPlan,
+  ) {
+    this.#start();
+  }
+
+  get running(): readonly HandlerRun[] {
+    return this.runs.filter(({ state }) => state === 'running');
+  }
+
+  #start(): JobWorker | ForeignWorker {
+    const { product, kind, plan } = this;
+    const process = new SimulatedProcess(product.time);
+    process.onKill(() => {
+      for (const run of this.running) run.state = 'killed';
+      product.time.after(RESTART_MS, () => this.#start());
+    });
+    const gateway = connectWorker(product, process);
+    const handler: Handler = (job) => this.#handle(job, process);
+    if (kind === 'polls' || kind === 'streams and polls') {
+      const limits = { maxJobsActive: plan.capacity, timeoutMs: plan.timeoutMs };
+      const options = { type: JOB_TYPE, stream: kind !== 'polls', autoComplete: true, onError: ignore };
+      return new JobWorker(gateway, { ...limits, ...options, handler });
+    }
+    const worker = new ForeignWorker(gateway, plan, handler);
+    worker.stream().catch(product.fail);
+    if (kind === 'streams and long-polls') void worker.poll(process);
+    return worker;
+  }
+
+  async #handle({ processInstanceKey, variables }: ActivatedJob, process: SimulatedProcess): Promise<void> {
+    await process.sleep(0);
+    const run: HandlerRun = {
+      instanceKey: processInstanceKey,
+      startMs: process.monotonicMs(),
+      state: 'running',
+    };
+    this.runs.push(run);
+    const { fault } = JSON.parse(variables) as { readonly fault?: JobFault };
+    if (fault === 'crashes') process.kill();
+    if (fault === 'hangs') await new Promise(ignore);
+    await process.sleep(this.plan.handlerMs * (0.8 + 0.4 * process.random()));
+    run.state = 'finished';
+  }
+}
+
+/** Queues every job in front of its handlers, and never checks a lease. */
+class ForeignWorker {
+  readonly #waiting: ActivatedJob[] = [];
+  #running = 0;
+
+  constructor(
+    private readonly gateway: JobGateway,
+    private readonly plan: WorkerPlan,
+    private readonly handler: Handler,
+  ) {}
+
+  get #request(): { type: string; worker: string; timeout: number } {
+    return { type: JOB_TYPE, worker: 'default', timeout: this.plan.timeoutMs };
+  }
+
+  async stream(): Promise<void> {
+    for await (const job of this.gateway.streamActivatedJobs(this.#request, {})) void this.#accept(job);
+  }
+
+  async poll(process: SimulatedProcess): Promise<never> {
+    for (;;) {
+      await process.sleep(100);
+      if (this.#running < this.plan.capacity) await this.#pollOnce().catch(ignore);
+    }
+  }
+
+  async #pollOnce(): Promise<void> {
+    const request = { ...this.#request, maxJobsToActivate: this.plan.capacity - this.#running };
+    for await (const { jobs } of this.gateway.activateJobs(request, {}))
+      for (const job of jobs) void this.#accept(job);
+  }
+
+  async #accept(job: ActivatedJob): Promise<void> {
+    this.#waiting.push(job);
+    if (this.#running === this.plan.capacity) return;
+    this.#running += 1;
+    for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
+      await this.handler(next);
+      await this.gateway.completeJob({ jobKey: next.key }, {}).catch(ignore);
+    }
+    this.#running -= 1;
+  }
+}
+
+/** The oracle judges what a failed call leads to. */
+function ignore(): void {
+  return undefined;
+}

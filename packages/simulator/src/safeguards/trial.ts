@@ -1,0 +1,109 @@
+/** One run of a workload, with or without its safeguard. It observes only what users see: responses, handlers and records. */
+import { type AnyRecord, keyToText } from '@grevy/protocol';
+import { deploymentRequest } from '../explorer/deployment-request.js';
+import type { Json } from '../explorer/product.js';
+import type { LiveProduct } from './live-product.js';
+import {
+  type HandlerRun,
+  JOB_TYPE,
+  type JobFault,
+  OrdinaryWorker,
+  type WorkerKind,
+  type WorkerPlan,
+} from './ordinary-worker.js';
+
+export type Variables = Readonly<Record<string, Json>> & { readonly fault?: JobFault };
+
+export interface Policy {
+  readonly paused?: boolean;
+  readonly maxActive?: number;
+  readonly maxTimeouts?: number;
+  readonly rate?: { readonly activations: number; readonly periodMs: number };
+}
+
+export class Trial {
+  /** These sets have the keys of process instances. */
+  readonly healthy = new Set<string>();
+  readonly completed = new Set<string>();
+  readonly withIncident = new Set<string>();
+  readonly #withJob = new Set<string>();
+  readonly #workers: OrdinaryWorker[] = [];
+  #policy: Policy | undefined;
+
+  constructor(
+    readonly product: LiveProduct,
+    readonly isGuarded: boolean,
+    private readonly workerKind: WorkerKind,
+  ) {}
+
+  get runs(): readonly HandlerRun[] {
+    return this.#workers.flatMap(({ runs }) => runs);
+  }
+
+  get hasPolicy(): boolean {
+    return this.#policy !== undefined;
+  }
+
+  /** Whether a worker is idle beside a job that no handler has begun. Only handlers count for the policy, and buffers do not. */
+  get wastesWorker(): boolean {
+    const { paused = false, maxActive = Infinity, rate } = this.#policy ?? {};
+    const { runs } = this;
+    const periodStartMs = this.product.time.monotonicMs() - (rate?.periodMs ?? 0);
+    const begun = new Set(runs.map(({ instanceKey }) => instanceKey));
+    return (
+      !paused &&
+      runs.filter(({ state }) => state === 'running').length < maxActive &&
+      runs.filter(({ startMs }) => startMs > periodStartMs).length < (rate?.activations ?? Infinity) &&
+      this.#workers.some(({ running }) => running.length === 0) &&
+      [...this.#withJob].some((key) => !begun.has(key) && !this.withIncident.has(key))
+    );
+  }
+
+  read({ valueType, intent, value }: AnyRecord): void {
+    if (valueType === 'JOB' && intent === 'CREATED') this.#withJob.add(keyToText(value.processInstanceKey));
+    if (valueType === 'INCIDENT' && intent === 'CREATED')
+      this.withIncident.add(keyToText(value.processInstanceKey));
+    if (
+      valueType === 'PROCESS_INSTANCE' &&
+      intent === 'ELEMENT_COMPLETED' &&
+      value.bpmnElementType === 'PROCESS'
+    )
+      this.completed.add(keyToText(value.processInstanceKey));
+  }
+
+  async deploy(text: string): Promise<void> {
+    const files = [{ name: 'model.bpmn', text }];
+    await this.product.require(deploymentRequest({ kind: 'deploy', caller: '', api: 'grpc', files }));
+  }
+
+  /** Does nothing in the run without the safeguard. */
+  async setPolicy(policy: Policy): Promise<void> {
+    if (!this.isGuarded) return;
+    const body = { jobType: JOB_TYPE, ...policy };
+    await this.product.require({ api: 'rest', operation: 'PUT /grevy/job-policies', body });
+    this.#policy = policy;
+  }
+
+  async openWorkers(...plans: readonly WorkerPlan[]): Promise<void> {
+    for (const plan of plans) this.#workers.push(new OrdinaryWorker(this.product, this.workerKind, plan));
+    await this.product.sleep(200);
+  }
+
+  /** Starts instances of the process `order` at a fixed pace. A start that back-pressure rejects is no accepted work. */
+  async start(count: number, intervalMs = 0, variables: Variables = {}): Promise<void> {
+    const request = { bpmnProcessId: 'order', version: -1, variables: JSON.stringify(variables) };
+    const startOne = async (_: unknown, index: number): Promise<void> => {
+      await this.product.sleep(index * intervalMs);
+      const { status, body } = await this.product.send({
+        api: 'grpc',
+        operation: 'CreateProcessInstance',
+        body: request,
+      });
+      if (status === 'RESOURCE_EXHAUSTED') return;
+      if (status !== 'OK') throw new Error(`A start has failed: ${JSON.stringify(body)}`);
+      if (variables.fault === undefined)
+        this.healthy.add((body as { processInstanceKey: string }).processInstanceKey);
+    };
+    await Promise.all(Array.from({ length: count }, startOne));
+  }
+}

@@ -1,0 +1,17 @@
+// Healthy work ends alike with and without a safeguard. GREVY_RANDOM_RUNS sets how many seeds are tried.
+import { expect, test } from 'vitest';
+import { checkHealthyWork } from '../src/safeguards/healthy-work.js';
+import { WORKER_KINDS } from '../src/safeguards/ordinary-worker.js';
+import { SAFEGUARDS } from '../src/safeguards/safeguards.js';
+
+const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 1);
+
+for (const [name, safeguard] of Object.entries(SAFEGUARDS)) {
+  for (const kind of WORKER_KINDS.slice(0, safeguard.isJobless ? 1 : undefined)) {
+    test.each(Array.from({ length: RUNS }, (_, index) => index + 1))(
+      `${name}${safeguard.isJobless ? '' : `, with a worker that ${kind}`} (seed %i)`,
+      (seed) => expect(checkHealthyWork(safeguard, kind, seed)).resolves.toBeUndefined(),
+      300_000,
+    );
+  }
+}
