@@ -282,8 +282,5 @@ export const SLOW_SYNC_MS = 250;
 export const SYNC_PROBE_TICK_MS = 50;
 export const SLOW_SYNC_WARNING_PERIOD_MS = 60_000;
 
-/** Jobs that a job queue pushes to streams with one command, and the pause after a full page. */
-export const JOB_QUEUE_PUSHES = { firstPage: 32, maxPage: 256, pauseMs: 50 } as const;
-
-/** The pause of a job queue after a stream has yielded a job, or after its command has failed. */
+/** The pause of a job queue after its command has failed. */
 export const JOB_QUEUE_RETRY_MS = 1_000;

@@ -1,5 +1,5 @@
 /**
- * The open job streams of the gateways: the engine picks one when a job becomes available, the push follows after the
+ * The open job streams of the gateways: the engine picks one when a job is created, the push follows after the
  * commit (spec 13 §5). The thread of a partition has such a register of its own, filled by that of its broker.
  */
 import type { DueCommand, JobPush, JobStreamRegistry, OpenJobStream } from '@grevy/engine';
@@ -18,7 +18,6 @@ export interface JobStreamListener {
 export class OpenJobStreams implements JobStreamRegistry {
   readonly #streams = new StreamTurns<RegisteredStream>();
   readonly #listeners = new Set<JobStreamListener>();
-  readonly #changeListeners = new Set<() => void>();
   #lastId = 0;
   #pushed = 0;
   #notTaken = 0;
@@ -58,32 +57,16 @@ export class OpenJobStreams implements JobStreamRegistry {
     };
     this.#streams.add(stream);
     for (const listener of this.#listeners) listener.opened(stream);
-    for (const listener of this.#changeListeners) listener();
     return {
       close: () => {
         this.#streams.remove(stream.streamId);
         for (const listener of this.#listeners) listener.closed(stream.streamId);
-        for (const listener of this.#changeListeners) listener();
       },
     };
   }
 
-  onChange(listener: () => void): () => void {
-    this.#changeListeners.add(listener);
-    return () => this.#changeListeners.delete(listener);
-  }
-
-  streamsOf(jobType: string, tenantId: string): readonly RegisteredStream[] {
-    return this.#streams.ofType(jobType).filter(({ tenantIds }) => tenantIds.includes(tenantId));
-  }
-
-  streamFor(
-    jobType: string,
-    tenantId: string,
-    processId: string,
-    isLeased: boolean,
-  ): OpenJobStream | undefined {
-    return this.#streams.next(jobType, tenantId, processId, isLeased);
+  streamFor(jobType: string, tenantId: string, processId: string): OpenJobStream | undefined {
+    return this.#streams.next(jobType, tenantId, processId);
   }
 
   /** Jobs that a stream has taken so far. */

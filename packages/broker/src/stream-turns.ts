@@ -5,7 +5,6 @@ interface Stream {
   readonly jobType: string;
   readonly tenantIds: readonly string[];
   readonly processIds?: readonly string[] | undefined;
-  readonly withLease?: boolean | undefined;
 }
 
 export class StreamTurns<S extends Stream> {
@@ -35,24 +34,16 @@ export class StreamTurns<S extends Stream> {
     else this.#byType.set(stream.jobType, rest);
   }
 
-  ofType(jobType: string): readonly S[] {
-    return this.#byType.get(jobType) ?? [];
-  }
-
   get(streamId: number): S | undefined {
     return this.#byId.get(streamId);
   }
 
-  /**
-   * The stream whose turn it is, or undefined when none may see the jobs of this tenant and process.
-   * @param isLeased whether the job is only for a stream with leases
-   */
-  next(jobType: string, tenantId: string, processId: string, isLeased: boolean): S | undefined {
+  /** The stream whose turn it is, or undefined when none may see the jobs of this tenant and process. */
+  next(jobType: string, tenantId: string, processId: string): S | undefined {
     const streams = this.#byType.get(jobType) ?? [];
     for (let tried = 0; tried < streams.length; tried += 1) {
       this.#turn = (this.#turn + 1) % streams.length;
       const stream = streams[this.#turn];
-      if (isLeased && stream?.withLease !== true) continue;
       if (stream?.tenantIds.includes(tenantId) === true && stream.processIds?.includes(processId) !== false)
         return stream;
     }

@@ -61,6 +61,18 @@ export const DEFAULT_STREAM_LIFETIME_MS = 8 * 60 * 60 * 1000;
 /** A stream that lived so long, in ms, counts as a success: the next one is opened without a grown pause. */
 export const STABLE_STREAM_MS = 5_000;
 
+/**
+ * Shares of its lease that a job may have spent waiting for a handler. Beyond the first, the lease is renewed before the handler
+ * starts. Beyond the second, a renewal could arrive after another worker has got the job, so the job is left to its timeout.
+ */
+export const WAITED_LEASE_SHARE = { renewed: 0.1, abandoned: 0.95 } as const;
+
+/** A worker that has waited for its stream during most of such an interval, in ms, has emptied the stream's buffers. */
+export const BUFFER_CHECK_MS = 250;
+
+/** A job that a stream brings after so long without one, in ms, may be the first of a backlog, so the worker polls. */
+export const QUIET_STREAM_MS = 1_000;
+
 /** How long a worker that ends by its deadline takes to yield jobs that it has not begun, in ms. */
 export const YIELD_TIMEOUT_MS = 1_000;
 

@@ -312,5 +312,8 @@ export const MAX_UNUSED_PERMITS = 256;
 /** Once a rate remembers so many reports, it merges those within this fraction of its period. Their permits return with the last. */
 export const RATE_BUCKETS = 32;
 
+/** Activations under a rate that a leader remembers. An older one that turns out to be undelivered still counts for the rate. */
+export const MAX_REFUNDABLE_ACTIVATIONS = 10_000;
+
 /** How long a poll counts as a worker that waits for permits. A gateway repeats a long poll every 10 s. */
 export const POLL_MEMORY_MS = 20_000;

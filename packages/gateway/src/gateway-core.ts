@@ -108,6 +108,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     bus,
     runtime,
     jobSecrets,
+    longPolling.feeds,
     observer,
     traceContextAdder(settings.tracing),
   );

@@ -110,6 +110,27 @@ export const MAX_UNREPORTED_MS = 1_000;
 /** Jobs for which a gateway remembers to which worker behind a proxy they were pushed. */
 export const MAX_TRACKED_PUSHED_JOBS = 100_000;
 
+/** The most unfinished jobs that a gateway has polled for one stream. Most workers have this capacity by default. */
+export const MAX_STREAM_WINDOW = 32;
+
+/** The window of a stream is as large as lets its worker finish each job within this share of the lease. */
+export const STREAM_WINDOW_LEASE_SHARE = 0.5;
+
+/** The only worker of a type gets one more job after each such silence, up to so many, because its jobs may be long or hang. */
+export const SILENT_STREAM = { silenceMs: 1_000, maxJobs: 4 } as const;
+
+/** How long a gateway waits for the next poll of a worker before it polls for the worker's stream, in ms. */
+export const NEXT_POLL_WAIT_MS = 500;
+
+/** A poll may have been sent before its worker saw the jobs that its stream was sent within this time, in ms. */
+export const CROSSING_POLL_MS = 100;
+
+/** While other jobs wait for the end of a job, the gateway asks the job's partition about it so often, in ms. */
+export const HELD_JOB_CHECK_MS = 250;
+
+/** The longest time for which a job's last attempt keeps all other jobs from its worker, in ms. */
+export const LAST_ATTEMPT_HEAD_START_MS = 1_000;
+
 /** Commands that wait at one gateway for a leader, or for capacity at one partition; further ones get RESOURCE_EXHAUSTED. */
 export const MAX_WAITING_COMMANDS = 10_000;
 

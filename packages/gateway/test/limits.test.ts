@@ -68,7 +68,8 @@ describe('open polls', () => {
 
 describe('open job streams', () => {
   test('one more than the limit is refused', () => {
-    const streams = new ClientJobStreams(new ScriptedBus(), SYSTEM_RUNTIME, NO_SECRETS);
+    const feeds = { add: () => () => undefined, reported: () => undefined };
+    const streams = new ClientJobStreams(new ScriptedBus(), SYSTEM_RUNTIME, NO_SECRETS, feeds);
     const errors: GrpcError[] = [];
     const spec = { jobType: 'work', worker: 'w', timeoutMs: 1, fetchVariables: [], tenantIds: [] };
     const newClient = () => ({

@@ -40,7 +40,8 @@ function newClient() {
 function given(timeoutMs = 60_000) {
   const runtime = new VirtualRuntime();
   const bus = new ScriptedBus();
-  const streams = new ClientJobStreams(bus, runtime, { inject: async (job) => job });
+  const feeds = { add: () => () => undefined, reported: () => undefined };
+  const streams = new ClientJobStreams(bus, runtime, { inject: async (job) => job }, feeds);
   const join = () => {
     const client = newClient();
     streams.serve({ jobType: 'work', worker: 'w', timeoutMs, fetchVariables: [], tenantIds: [] }, client);

@@ -73,6 +73,11 @@ export class DriverProcess implements Client {
     return { close: async () => void (await this.call('CloseWorker', { worker })) };
   }
 
+  /** Ends the client as a crash would. */
+  kill(): void {
+    this.child.kill('SIGKILL');
+  }
+
   async close(): Promise<void> {
     if (this.child.exitCode !== null) return;
     const closed = once(this.child, 'close');

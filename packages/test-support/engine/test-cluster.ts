@@ -46,10 +46,7 @@ export class TestCluster {
             partitionCount,
             isClockAdjustable: true,
             jobStreams: {
-              streamFor: (jobType, tenantId, _processId, isLeased) => {
-                const stream = this.jobStreams.get(`${jobType} ${tenantId}`);
-                return isLeased && stream?.withLease !== true ? undefined : stream;
-              },
+              streamFor: (jobType, tenantId) => this.jobStreams.get(`${jobType} ${tenantId}`),
             },
           },
           onRecord: (record) => this.journal.push(record),

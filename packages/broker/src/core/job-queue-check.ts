@@ -1,12 +1,10 @@
 /**
  * Writes JOB_QUEUE DISPATCH for the job queues that have work (spec 38 §3). A queue is checked only after a change or at its due
  * date, and has at most one command on the log.
- *
- * A backlog goes to streams in pages. The page grows while the streams take all jobs, and starts again at one job after a yield.
  */
-import { jobQueueWork, queueIdOf, type Engine } from '@grevy/engine';
+import { jobQueueDueDate, queueIdOf, type Engine } from '@grevy/engine';
 import { NO_KEY, VALUE_TYPES, type AnyRecord } from '@grevy/protocol';
-import { JOB_QUEUE_PUSHES, JOB_QUEUE_RETRY_MS } from '../limits.js';
+import { JOB_QUEUE_RETRY_MS } from '../limits.js';
 import type { CheckOutlet } from './check-outlet.js';
 import type { Moment } from './moment.js';
 import { Period } from './period.js';
@@ -15,13 +13,9 @@ interface Schedule {
   isDispatching: boolean;
   isFirstOfLeader: boolean;
   dueDate: number;
-  pageSize: number;
-  /** The pause after a yield begins with the next permit. Otherwise a blocked stream would use up a rate before any poll. */
-  hasYielded: boolean;
-  pause: { readonly of: 'pushes' | 'commands'; readonly period: Period } | undefined;
+  /** After a command has failed. */
+  pause: Period | undefined;
 }
-
-const NO_WORK = { dueDate: Infinity, canPush: false };
 
 export class JobQueueCheck {
   readonly #schedules = new Map<string, Schedule>();
@@ -32,7 +26,6 @@ export class JobQueueCheck {
   constructor(
     private readonly engine: Engine,
     private readonly outlet: CheckOutlet,
-    private readonly pagePauseMs: number,
   ) {
     const { changedQueueIds, queues } = engine.state.jobPolicies;
     this.#changed = changedQueueIds;
@@ -55,7 +48,7 @@ export class JobQueueCheck {
     this.#changed.clear();
   }
 
-  /** For a change that the queues do not notice: of a ban, a hold, a stream or the clock. */
+  /** For a change that the queues do not notice: of a ban, a hold or the clock. */
   checkAll(): void {
     for (const id of this.#schedules.keys()) this.#changed.add(id);
   }
@@ -69,19 +62,8 @@ export class JobQueueCheck {
       const schedule = this.#scheduleOf(id);
       schedule.isDispatching = false;
       this.#changed.add(id);
-      if (first?.recordType !== 'EVENT' && first?.rejectionType !== 'NOT_FOUND') {
-        schedule.pause = { of: 'commands', period: new Period(JOB_QUEUE_RETRY_MS, at) };
-      } else if (records.filter(({ valueType }) => valueType === 'JOB_BATCH').length === schedule.pageSize) {
-        schedule.pageSize = Math.min(schedule.pageSize + 1, JOB_QUEUE_PUSHES.maxPage);
-        schedule.pause ??= { of: 'pushes', period: new Period(this.pagePauseMs, at) };
-      }
-    } else if (first?.valueType === 'JOB' && first.intent === 'YIELDED') {
-      const schedule = this.#schedules.get(
-        queueIdOf({ jobType: first.value.type, tenantId: first.value.tenantId }),
-      );
-      if (schedule === undefined) return;
-      schedule.pageSize = 1;
-      schedule.hasYielded = true;
+      if (first?.recordType !== 'EVENT' && first?.rejectionType !== 'NOT_FOUND')
+        schedule.pause = new Period(JOB_QUEUE_RETRY_MS, at);
     } else if (
       records.some(affectsAllQueues) ||
       (command.intent === 'TIME_OUT' && first?.recordType !== 'EVENT')
@@ -101,19 +83,12 @@ export class JobQueueCheck {
     }
     const schedule = this.#scheduleOf(id);
     if (schedule.isDispatching) return;
-    if (schedule.pause?.period.restMs(at) === 0) schedule.pause = undefined;
-    const isResting = schedule.pause?.of === 'commands';
-    const { dueDate, canPush } = isResting ? NO_WORK : jobQueueWork(this.engine, queue, at.nowMs);
-    if (canPush && schedule.hasYielded) {
-      schedule.hasYielded = false;
-      schedule.pause = { of: 'pushes', period: new Period(JOB_QUEUE_RETRY_MS, at) };
-    }
-    const { pause, hasYielded, isFirstOfLeader, pageSize } = schedule;
-    const maxPushes = pause === undefined && !hasYielded ? pageSize : 0;
-    schedule.dueDate = dueDate;
-    if (isFirstOfLeader || dueDate <= at.nowMs || (canPush && maxPushes > 0)) {
+    if (schedule.pause?.restMs(at) === 0) schedule.pause = undefined;
+    const { pause, isFirstOfLeader } = schedule;
+    schedule.dueDate = pause === undefined ? jobQueueDueDate(this.engine.state, queue, at.nowMs) : Infinity;
+    if (isFirstOfLeader || schedule.dueDate <= at.nowMs) {
       const { tenantId, jobType } = queue;
-      const value = VALUE_TYPES.JOB_QUEUE.value.create({ tenantId, jobType, maxPushes, isFirstOfLeader });
+      const value = VALUE_TYPES.JOB_QUEUE.value.create({ tenantId, jobType, isFirstOfLeader });
       this.outlet.write([{ valueType: 'JOB_QUEUE', intent: 'DISPATCH', key: NO_KEY, value }]);
       schedule.isDispatching = true;
       schedule.isFirstOfLeader = false;
@@ -127,8 +102,6 @@ export class JobQueueCheck {
       isDispatching: false,
       isFirstOfLeader: false,
       dueDate: Infinity,
-      pageSize: JOB_QUEUE_PUSHES.firstPage,
-      hasYielded: false,
       pause: undefined,
     };
     this.#schedules.set(id, schedule);
@@ -137,7 +110,7 @@ export class JobQueueCheck {
 }
 
 function restOf({ dueDate, pause }: Schedule, at: Moment): number {
-  return Math.min(Math.max(dueDate - at.nowMs, 0), pause?.period.restMs(at) ?? Infinity);
+  return Math.min(Math.max(dueDate - at.nowMs, 0), pause?.restMs(at) ?? Infinity);
 }
 
 const AFFECTING_ALL_QUEUES: ReadonlySet<AnyRecord['valueType']> = new Set([

@@ -12,6 +12,7 @@ import {
   currentPartitionCount,
   holdViolation,
   isRemedy,
+  queryActivatedJobs,
   queryIdentities,
   queryImport,
   querySignOut,
@@ -33,6 +34,7 @@ import {
   type CommandSequence,
   type IdentityQueryValue,
   type ImportQueryValue,
+  type JobQueueValue,
   type Key,
   type ResponseRecord,
   type SignOutValue,
@@ -228,11 +230,6 @@ export class PartitionCore {
     }
   }
 
-  /** A job stream has opened or closed. */
-  jobStreamsChanged(): void {
-    this.#checks.jobQueues.checkAll();
-  }
-
   /** Drops the commands of a process instance from now on. */
   ban(processInstanceKey: Key): void {
     this.#bans.push(processInstanceKey);
@@ -401,6 +398,10 @@ export class PartitionCore {
       const log = { position: this.#lastPosition, isIdle: this.#isIdle };
       const value = queryImport(this.engine, request.value as ImportQueryValue, log);
       return { valueType: 'IMPORT_QUERY', intent: 'QUERIED', key: NO_KEY, value };
+    }
+    if (request.valueType === 'JOB_QUEUE') {
+      const value = queryActivatedJobs(state, request.value as JobQueueValue);
+      return { valueType: 'JOB_QUEUE', intent: 'QUERIED', key: NO_KEY, value };
     }
     if (request.valueType === 'SIGN_OUT') {
       const value = querySignOut(state, request.value as SignOutValue);

@@ -17,12 +17,7 @@ import {
   type EngineState,
 } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
-import {
-  COMMANDS_PER_CHECK,
-  DISTRIBUTION_CHECK_MS,
-  DUE_DATE_RESOLUTION_MS,
-  JOB_QUEUE_PUSHES,
-} from '../limits.js';
+import { COMMANDS_PER_CHECK, DISTRIBUTION_CHECK_MS, DUE_DATE_RESOLUTION_MS } from '../limits.js';
 import { BatchOperationScheduler } from './batch-operation-scheduler.js';
 import type { CheckOutlet } from './check-outlet.js';
 import { DEFAULT_CHECKS, type CheckSettings } from './check-settings.js';
@@ -85,8 +80,7 @@ export class ScheduledChecks {
     this.#repeater = new SubscriptionRepeater(state, outlet, at);
     this.#batchOperations = new BatchOperationScheduler(state, outlet, at);
     this.#draining = new DrainingCheck(state, outlet, at);
-    const pagePauseMs = Math.min(JOB_QUEUE_PUSHES.pauseMs, settings.dueDateResolutionMs ?? Infinity);
-    this.jobQueues = new JobQueueCheck(engine, outlet, pagePauseMs);
+    this.jobQueues = new JobQueueCheck(engine, outlet);
     this.dueAt(earlier(state.jobBackoffs.earliest, state.timers.dueDates.earliest), at);
   }
 

@@ -73,7 +73,6 @@ export class Partition {
   readonly #distributionWait: DistributionWait;
   readonly #pipeline: CommitPipeline;
   readonly #checkpoints: CheckpointSchedule | undefined;
-  readonly #stopWatchingStreams: (() => void) | undefined;
   #definitionScan: OutdatedDefinitionScan | undefined;
   #isDead = false;
   #isTurnScheduled = false;
@@ -124,10 +123,6 @@ export class Partition {
     { writer, checkpoint, checkpointTaken }: Recovered,
   ) {
     const { runtime, checkpoints } = options;
-    this.#stopWatchingStreams = options.environment.jobStreams.onChange?.(() => {
-      core.jobStreamsChanged();
-      this.#wake();
-    });
     this.#distributionWait = new DistributionWait(core.engine.state, runtime, {
       respond: (response, position) => this.#requests.answer(response, position),
       timedOut: (receiverId) => options.listener.distributionTimedOut?.(receiverId),
@@ -454,7 +449,6 @@ export class Partition {
   /** @param lastPosition of the last record that is on the log, or may be */
   #end(lastPosition: number): void {
     this.#isDead = true;
-    this.#stopWatchingStreams?.();
     this.#definitionScan?.stop();
     this.#alarm?.timer.cancel();
     this.#checkpoints?.stop();

@@ -52,6 +52,11 @@ export class JobPoller {
   /** There may be jobs that the stream does not bring: polls come quickly again. */
   nudge(): void {
     this.#pauseMs = this.settings.pollIntervalMs;
+    this.wake();
+  }
+
+  /** Ends the current pause, without shortening the later ones. */
+  wake(): void {
     this.#resting.abort();
   }
 

@@ -7,14 +7,14 @@
 import { GatewayError } from '../gateway-error.js';
 import type { JobOutcome, JobSource } from '../instrumentation.js';
 import type { JsonObject, Variables } from '../json-mapper.js';
-import { YIELD_TIMEOUT_MS } from '../limits.js';
+import { WAITED_LEASE_SHARE, YIELD_TIMEOUT_MS } from '../limits.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { DEFAULT_RETRY_POLICY, type RetryPolicy } from '../retry-policy.js';
 import { failureOf, JobContext, type JobFailure } from './job-context.js';
 import { type JobGateway, referenceTo } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 import { LazyAbort } from './lazy-abort.js';
-import { renewLease } from './lease-renewal.js';
+import { renewLease, restartLease } from './lease-renewal.js';
 import { validated, type StandardSchema } from './standard-schema.js';
 import { unreportedJobKeys, unreportedWarning } from './unreported-jobs.js';
 import type { WorkerCapacity } from './worker-capacity.js';
@@ -25,6 +25,10 @@ interface HeldJob {
   /** Among the running ones. */
   place: number;
   readonly job: ActivatedJob;
+  /** The monotonic time of the activation or the last renewal. */
+  leaseStartMs: number;
+  /** Whether the periodic renewal has begun. */
+  isRenewed?: true;
   /** Aborted when the job is done, however. */
   readonly done: LazyAbort;
   /** Aborted when the handler's result is of no use any more. */
@@ -59,13 +63,15 @@ export class JobRunner {
     };
   }
 
-  /** Takes jobs that the capacity counts already. */
-  accept(jobs: readonly ActivatedJob[], source: JobSource): void {
+  /** Takes jobs that the capacity counts already. @param ageMs how long they have waited in a stream's buffer */
+  accept(jobs: readonly ActivatedJob[], source: JobSource, ageMs = 0): void {
+    const { runtime } = this.settings;
     this.settings.metrics.jobsActivated?.(jobs.length, source);
     for (const job of jobs) {
       const held: HeldJob = {
         place: -1,
         job,
+        leaseStartMs: runtime.monotonicMs() - ageMs,
         done: new LazyAbort(),
         useless: new LazyAbort(),
         validation: { outputSchema: this.settings.output },
@@ -75,11 +81,8 @@ export class JobRunner {
         continue;
       }
       this.#waiting.push(held);
-      if (this.settings.renewLeaseForMs > 0) {
-        void renewLease(job, this.gateway, this.settings, held.done.signal, (error) =>
-          held.useless.abort(error),
-        );
-      }
+      // The first renewal comes after half a lease. By then, an older job may belong to another worker.
+      if (ageMs < this.settings.timeoutMs / 2) this.#keepLease(held);
     }
     this.#startHandlers();
   }
@@ -98,6 +101,19 @@ export class JobRunner {
     }
     await Promise.all(waiting.map((held) => this.#yieldJob(held, reason)));
     return [...waiting, ...running].map(({ job }) => job);
+  }
+
+  #keepLease(held: HeldJob): void {
+    if (this.settings.renewLeaseForMs <= 0 || held.isRenewed === true) return;
+    held.isRenewed = true;
+    void renewLease(
+      held.job,
+      this.gateway,
+      this.settings,
+      held.done.signal,
+      (error) => held.useless.abort(error),
+      () => (held.leaseStartMs = this.settings.runtime.monotonicMs()),
+    );
   }
 
   #startHandlers(): void {
@@ -142,7 +158,12 @@ export class JobRunner {
   }
 
   async #outcomeOf(held: HeldJob): Promise<JobOutcome> {
-    const { job, useless } = held;
+    const { job, useless, leaseStartMs } = held;
+    const { runtime, timeoutMs } = this.settings;
+    if (!useless.aborted && runtime.monotonicMs() - leaseStartMs > timeoutMs * WAITED_LEASE_SHARE.renewed) {
+      if (!(await restartLease(job, this.gateway, this.settings, leaseStartMs))) return 'lost';
+      this.#keepLease(held);
+    }
     // The lease was lost before the handler began: another worker has the job.
     if (useless.aborted) return 'lost';
     let hasReturned = false;

@@ -6,9 +6,10 @@
  * gives further jobs to other workers once that is full.
  */
 import { GatewayError } from '../gateway-error.js';
-import { READ_AHEAD_MS, STABLE_STREAM_MS } from '../limits.js';
+import { QUIET_STREAM_MS, READ_AHEAD_MS, STABLE_STREAM_MS } from '../limits.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { pause } from '../pause.js';
+import { BufferAge } from './buffer-age.js';
 import type { JobGateway } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 import type { WorkerCapacity } from './worker-capacity.js';
@@ -23,9 +24,10 @@ export class JobStream {
     private readonly settings: JobWorkerSettings,
     private readonly capacity: WorkerCapacity,
     private readonly stopped: AbortSignal,
-    private readonly accept: (job: ActivatedJob) => void,
+    private readonly accept: (job: ActivatedJob, ageMs: number) => void,
     /** There may be jobs now that no stream brings. */
     private readonly onGap: () => void,
+    private readonly onEndOfQuiet: () => void,
   ) {}
 
   /** False once the gateway said that it has no streams. */
@@ -85,13 +87,16 @@ export class JobStream {
       },
       { signal: this.stopped, timeoutMs: streamLifetimeMs, readAhead: this.#readAhead },
     );
-    for await (const job of jobs) {
+    const { runtime } = this.settings;
+    const age = new BufferAge(runtime);
+    for await (const job of age.observe(jobs)) {
       // Checked and taken without a pause in between, in which a poll could reserve the last place.
       while (this.capacity.free < 1) await this.capacity.changed();
       this.capacity.take();
-      const atMs = this.settings.runtime.monotonicMs();
+      const atMs = runtime.monotonicMs();
+      if (atMs - this.#recent.atMs > QUIET_STREAM_MS) this.onEndOfQuiet();
       this.#recent = { jobs: this.#recentJobs(atMs) + 1, atMs };
-      this.accept(job);
+      this.accept(job, age.ofLastJobMs);
       if (this.capacity.free > 0) continue;
       while (this.capacity.free < 1) await this.capacity.changed();
       // While nothing was read, jobs may have been left to the polls.

@@ -108,8 +108,9 @@ export class JobWorker<
           this.#settings,
           this.#capacity,
           signal,
-          (job) => runner.accept([job], 'stream'),
+          (job, ageMs) => runner.accept([job], 'stream', ageMs),
           () => poller.nudge(),
+          () => poller.wake(),
         )
       : undefined;
     const poller = new JobPoller(
@@ -120,7 +121,7 @@ export class JobWorker<
       () => stream?.isSupported ?? false,
       (jobs) => runner.accept(jobs, 'poll'),
     );
-    await Promise.all([poller.run(), stream?.run()]);
+    await Promise.all([stream?.run(), poller.run()]);
     while (this.#capacity.active > 0) await this.#capacity.changed();
   }
 }

@@ -6,6 +6,7 @@
  */
 import { GatewayError } from '../gateway-error.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
+import { WAITED_LEASE_SHARE } from '../limits.js';
 import { pause } from '../pause.js';
 import { type JobGateway, referenceTo } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
@@ -17,6 +18,7 @@ export async function renewLease(
   settings: JobWorkerSettings,
   stopped: AbortSignal,
   onLost: (error: GatewayError) => void,
+  onRenewed: () => void,
 ): Promise<void> {
   const { timeoutMs, renewLeaseForMs, metrics, onError, runtime } = settings;
   const intervalMs = timeoutMs / 2;
@@ -28,6 +30,7 @@ export async function renewLease(
         { ...referenceTo(job), timeout: timeoutMs },
         { signal: stopped, timeoutMs: Math.max(1, intervalMs), retry: false },
       );
+      onRenewed();
       metrics.leaseRenewed?.();
     } catch (error) {
       if (stopped.aborted) return;
@@ -35,6 +38,27 @@ export async function renewLease(
       onError(error, job);
       if (error instanceof GatewayError && error.code === 'UNIMPLEMENTED') return;
     }
+  }
+}
+
+/** Gives a job that has waited for its handler a whole lease again. @returns false if the job is lost, or may be */
+export async function restartLease(
+  job: ActivatedJob,
+  gateway: JobGateway,
+  { timeoutMs, metrics, runtime }: JobWorkerSettings,
+  leaseStartMs: number,
+): Promise<boolean> {
+  const leftMs = () =>
+    Math.floor(leaseStartMs + timeoutMs * WAITED_LEASE_SHARE.abandoned - runtime.monotonicMs());
+  const options = { timeoutMs: leftMs() };
+  if (options.timeoutMs <= 0) return false;
+  try {
+    await gateway.updateJobTimeout({ ...referenceTo(job), timeout: timeoutMs }, options);
+    metrics.leaseRenewed?.();
+    return true;
+  } catch (error) {
+    // Zeebe 8.3 cannot renew a lease, so the handler gets the rest of it.
+    return !isLost(error) && leftMs() > 0;
   }
 }
 

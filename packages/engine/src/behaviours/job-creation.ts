@@ -15,7 +15,7 @@ import {
 import type { ElementContext } from '../elements/element.js';
 import { Failure, isFailure } from '../failure.js';
 import { evaluateString, evaluateTo, type EvaluationContext } from './expressions.js';
-import { publishWork } from './jobs.js';
+import { publishNewJob } from './jobs.js';
 import { linkedResourcesHeader } from './linked-resources.js';
 import { evaluateUserTaskHeaders } from './user-task-properties.js';
 
@@ -132,5 +132,5 @@ export function createJob(
     businessId: '',
   };
   const jobKey = processing.newEvent('JOB', 'CREATED', jobValue);
-  publishWork(processing, jobKey, jobValue);
+  publishNewJob(processing, jobKey, jobValue);
 }

@@ -31,28 +31,32 @@ export function cancelJobOf(context: ElementContext): void {
   resolveJobIncident(processing, jobKey);
 }
 
-/**
- * Hands an activatable job out: to an open job stream at once, else to workers that poll (spec 13 §2.3).
- */
-export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
+/** Announces an activatable job to polls, which include those that gateways make for streams with room (ADR 28). */
+export function publishWork(processing: Processing, job: ValueOf<'JOB'>): void {
   const { state } = processing;
-  if (isSuspended(state, job) || state.isBanned(job.processInstanceKey)) return;
+  if (isWithheld(state, job)) return;
   const policies = state.jobPolicies.governing(job);
-  if (!policies.some(restrictsActivation)) pushOrNotify(processing, jobKey, job);
-  // Streams get the job from its queue, so that it does not overtake the waiting ones.
-  else if (new PermitBudget(state.jobPolicies).available(policies) > 0)
+  if (policies.length === 0 || new PermitBudget(state.jobPolicies).available(policies) > 0)
     notifyJobsAvailable(processing, job.type);
 }
 
-/** For a job that nothing holds back. */
-export function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
+/** Pushes the job to a stream, unless a policy would count its time in the stream's buffer against it (spec 13 §2.3). */
+export function publishNewJob(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
+  const { state } = processing;
+  const isLimited = state.jobPolicies
+    .governing(job)
+    .some((policy) => restrictsActivation(policy) || policy.maxTimeouts > 0);
+  if (isLimited) publishWork(processing, job);
+  else if (!isWithheld(state, job)) pushOrNotify(processing, jobKey, job);
+}
+
+function isWithheld(state: EngineState, job: ValueOf<'JOB'>): boolean {
+  return isSuspended(state, job) || state.isBanned(job.processInstanceKey);
+}
+
+function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
   const { state, environment } = processing;
-  const stream = environment.jobStreams.streamFor(
-    job.type,
-    job.tenantId,
-    job.bpmnProcessId,
-    job.leaseToken !== '',
-  );
+  const stream = environment.jobStreams.streamFor(job.type, job.tenantId, job.bpmnProcessId);
   const withLease = stream?.withLease === true;
   if (
     stream === undefined ||

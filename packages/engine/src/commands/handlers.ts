@@ -165,7 +165,8 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     DELETE: changeJobPolicy('DELETE'),
     CONFIGURE: configureJobPolicy,
   },
-  JOB_QUEUE: { DISPATCH: dispatchJobQueue },
+  // The partition answers QUERY without a record.
+  JOB_QUEUE: { DISPATCH: dispatchJobQueue, QUERY: SKIPPED },
   JOB_PERMIT: { REPORT: reportPermits, GRANT: grantPermits },
   CLOCK: {
     PIN: changeClock('PIN'),

@@ -220,7 +220,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     DELETED: [jobPolicyDeleted],
     CONFIGURED: [jobPolicyConfigured],
   },
-  JOB_QUEUE: { FILLED: [jobQueueFilled], CLOSED: [jobQueueClosed] },
+  JOB_QUEUE: { FILLED: [jobQueueFilled], CLOSED: [jobQueueClosed], QUERIED: [noChange] },
   JOB_PERMIT: { REPORTED: [permitsReported], GRANTED: [permitsGranted], ALLOCATED: [permitsAllocated] },
   AD_HOC_SUB_PROCESS_INSTRUCTION: { ACTIVATED: [noChange], COMPLETED: [adHocCompletionDecided] },
   MULTI_INSTANCE: { INPUT_COLLECTION_EVALUATED: [inputCollectionEvaluated] },

@@ -1,6 +1,7 @@
 /** The backoff that a policy gives to a failure that names none (spec 38 §2). */
-import { UNDELIVERED_JOB_MESSAGES, type JobValue, type Key } from '@grevy/protocol';
+import type { JobValue, Key } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
+import { isUndelivered } from './undelivered.js';
 
 const JITTER = 1.2;
 /** Its multiples spread evenly between two integers, also for keys at regular distances. */
@@ -8,14 +9,11 @@ const GOLDEN_RATIO = 0.618_033_988_749_895;
 
 /** Clients cannot tell a backoff of 0 from none, so the policy replaces both. */
 export function backoffOfFailure(state: EngineState, key: Key, failure: JobValue): number {
-  const { retries, retryBackoff, errorMessage } = failure;
+  const { retries, retryBackoff } = failure;
   if (!state.jobPolicies.isInUse || retryBackoff > 0 || retries <= 0) return retryBackoff;
   const { value, policyState } = state.jobs.getOrThrow(key);
   const policy = state.jobPolicies.governing(value).find(({ initialBackoffMs }) => initialBackoffMs > 0);
-  const isUndelivered =
-    retries === value.retries &&
-    Object.values(UNDELIVERED_JOB_MESSAGES).some((start) => errorMessage.startsWith(start));
-  if (policy === undefined || isUndelivered) return retryBackoff;
+  if (policy === undefined || isUndelivered(value, failure)) return retryBackoff;
   const { initialBackoffMs, backoffFactorPercent, maxBackoffMs } = policy;
   const nominalMs = initialBackoffMs * (backoffFactorPercent / 100) ** policyState.failures;
   // Jitter lengthens the delay. At the maximum it shortens it instead, so that the retries stay spread.

@@ -33,6 +33,21 @@ export function withReport(
   return { ...ledger, balances, activations: [...activations, { reportedMs: nowMs, count }] };
 }
 
+/** The activation was counted by the first report after it. Once its period is over, there is nothing left to refund. */
+export function withRefund(
+  ledger: PermitLedger,
+  policy: JobPolicyValue,
+  activationMs: number,
+  nowMs: number,
+): PermitLedger {
+  if (activationMs < 0 || activationMs + policy.ratePeriodMs <= nowMs) return ledger;
+  const counted = ledger.activations.find(({ reportedMs }) => reportedMs >= activationMs);
+  const activations = ledger.activations
+    .map((each) => (each === counted ? { ...each, count: each.count - 1 } : each))
+    .filter(({ count }) => count > 0);
+  return { ...ledger, activations };
+}
+
 /** Grants the free permits round-robin to the partitions with demand. */
 export function allocated(ledger: PermitLedger, policy: JobPolicyValue, nowMs: number): PermitLedger {
   const activations = ledger.activations

@@ -1,9 +1,8 @@
 /**
- * A job queue at one moment: which jobs streams can get, and what the coordinator has to be told (spec 38 §3, §4). All of it follows
+ * A job queue at one moment: what the coordinator has to be told (spec 38 §3, §4). All of it follows
  * from the jobs as they are, so no command that ends, suspends or migrates a job has to return a permit.
  */
-import { isKey, type JobPolicyValue, type JobValue, type Key, type PermitBalance } from '@grevy/protocol';
-import type { Processing } from '../kernel/processing.js';
+import type { JobPolicyValue, PermitBalance } from '@grevy/protocol';
 import { MAX_UNUSED_PERMITS } from '../limits.js';
 import type { EngineState } from '../state/engine-state.js';
 import { hasLimit, queueIdOf, unusedPermits, type JobQueue } from '../state/job-policies.js';
@@ -11,6 +10,7 @@ import type { Job } from '../state/job.js';
 import { activatedGroup } from '../state/ranked-jobs.js';
 import type { WorkerScope } from '../state/recent-polls.js';
 import { PermitBudget } from './permit-budget.js';
+import { isOnLastAttempt } from './timeouts.js';
 
 /** Jobs that have the same policies, narrowest first. */
 interface JobCount {
@@ -23,21 +23,19 @@ export class QueueView {
   readonly limits: readonly JobPolicyValue[];
   readonly #state: EngineState;
   readonly #id: string;
-  readonly #streams: readonly WorkerScope[];
   #counts: { readonly waiting: readonly JobCount[]; readonly active: readonly JobCount[] } | undefined;
 
   constructor(
-    { state, environment }: Pick<Processing, 'state' | 'environment'>,
+    state: EngineState,
     private readonly queue: JobQueue,
     private readonly nowMs: number,
   ) {
     this.#state = state;
     this.#id = queueIdOf(queue);
-    this.#streams = environment.jobStreams.streamsOf?.(queue.jobType, queue.tenantId) ?? [];
     this.limits = queue.isFilled ? state.jobPolicies.ofType(this.#id).filter(hasLimit) : [];
   }
 
-  /** An activated job keeps the queue open, because its stream may still yield it. */
+  /** An activated job keeps the queue open, because it may still return to it. */
   get canClose(): boolean {
     const groups = [this.#id, activatedGroup(this.#id)];
     return (
@@ -45,28 +43,6 @@ export class QueueView {
       !this.queue.isRestricted &&
       groups.every((each) => this.#heads(each).length === 0)
     );
-  }
-
-  /** The next jobs for which there are permits and a stream, in the order of a poll. */
-  pushableKeys(maxCount: number): readonly Key[] {
-    const state = this.#state;
-    if (maxCount === 0 || this.#streams.length === 0 || state.imports.isOnHold) return [];
-    const budget = new PermitBudget(state.jobPolicies);
-    const admits = (job: Job) =>
-      job.policyState.isQueued && canTake(this.#streams, job.value) && budget.admits(job);
-    const keys: Key[] = [];
-    for (const key of state.activatableJobs.keysFor(
-      this.queue.jobType,
-      [this.queue.tenantId],
-      true,
-      admits,
-    )) {
-      const { value } = state.jobs.getOrThrow(key);
-      if (!isKey(key) || state.isBanned(value.processInstanceKey)) continue;
-      budget.take(budget.governing(value));
-      if (keys.push(key) === maxCount) break;
-    }
-    return keys;
   }
 
   /** Undefined if the coordinator knows it all. The report returns the permits that exceed the demand. */
@@ -109,9 +85,9 @@ export class QueueView {
   /** Leaves out the jobs that no known worker can take. While no worker is known, permits are kept ready for the first poll. */
   #countWaiting(): readonly JobCount[] {
     if (this.#state.imports.isOnHold) return [];
-    const workers = [...this.#streams, ...this.#state.jobPolicies.recentPolls.of(this.#id, this.nowMs)];
+    const workers = this.#state.jobPolicies.recentPolls.of(this.#id, this.nowMs);
     const heads = this.#heads(this.#id).filter(
-      ({ value }) => workers.length === 0 || canTake(workers, value),
+      (head) => workers.length === 0 || workers.some((worker) => canTake(this.#state, worker, head)),
     );
     return this.#counted(heads.filter((head) => !this.#areAllBanned(head)));
   }
@@ -149,9 +125,10 @@ export class QueueView {
   }
 }
 
-function canTake(workers: readonly WorkerScope[], { bpmnProcessId, leaseToken }: JobValue): boolean {
-  return workers.some(
-    ({ processIds, withLease }) =>
-      processIds?.includes(bpmnProcessId) !== false && (leaseToken === '' || withLease === true),
+function canTake(state: EngineState, worker: WorkerScope, job: Job): boolean {
+  return (
+    worker.processIds?.includes(job.value.bpmnProcessId) !== false &&
+    (job.value.leaseToken === '' || worker.withLease) &&
+    !(worker.skipsLastAttempts && isOnLastAttempt(state, job))
   );
 }

@@ -2,7 +2,7 @@
  * The jobs that a poll can get, in the order in which it gets them: higher priorities first, and within one priority the lower
  * keys (spec 36 §3, §4; ADR 4).
  *
- * A job without a priority, a lease or a job queue is in the plain index alone, so a model without these features pays nothing.
+ * A job without a priority, a lease, a counted timeout or a job queue is in the plain index alone, so a model without these features pays nothing.
  */
 import { activatableGroup, type Job } from './job.js';
 import { isRanked, RankedJobs } from './ranked-jobs.js';

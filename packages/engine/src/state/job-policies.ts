@@ -17,6 +17,7 @@ import {
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import { activatableGroup } from './job.js';
+import { RecentActivations } from './recent-activations.js';
 import { RecentPolls } from './recent-polls.js';
 import { GroupIndex } from './table/group-index.js';
 import type { StringTable } from './table/string-table.js';
@@ -26,7 +27,7 @@ import type { Table } from './table/table.js';
 export const jobQueue = object((field) => ({
   tenantId: field.identifier(),
   jobType: field.identifier(),
-  /** Whether a policy pauses or limits jobs of the type. Afterwards the queue stays until streams or polls have emptied it. */
+  /** Whether a policy pauses or limits jobs of the type. Afterwards the queue stays until polls have emptied it. */
   isRestricted: field.boolean(true),
   /** As in the last JOB_QUEUE FILLED. */
   lastDeadline: field.long(-1),
@@ -108,6 +109,7 @@ export class JobPolicies {
   /** Not stored: the queues that the leader has to check. A new leader checks all. */
   readonly changedQueueIds = new Set<string>();
   readonly recentPolls = new RecentPolls();
+  readonly recentActivations = new RecentActivations();
 
   constructor(tables: TableSet) {
     this.table = tables.table('job-policies', entityCodec(VALUE_TYPES.JOB_POLICY.value), [

@@ -1,12 +1,13 @@
 /**
  * The index of the jobs that have a priority or a lease, or are in a job queue (spec 36 §3, spec 38 §3). A queue has a subgroup for
  * each element, so a poll skips all jobs that a policy holds back there in one step. It also indexes its activated jobs.
+ * Jobs with counted timeouts have such subgroups too, so that a poll can skip the last attempts (spec 38 §2).
  */
 import { activatableGroup, type Job } from './job.js';
 import { GroupHeadsIndex, type GroupPlace } from './table/group-heads-index.js';
 
 export function isRanked({ value, policyState }: Job): boolean {
-  return value.priority !== 0 || value.leaseToken !== '' || policyState.isQueued;
+  return value.priority !== 0 || value.leaseToken !== '' || policyState.isQueued || policyState.timeouts > 0;
 }
 
 /** No tenant ID begins with this character, so no poll can name the group. */
@@ -17,9 +18,13 @@ export function activatedGroup(queueId: string): string {
 function placeOf({ state, value, policyState }: Job): GroupPlace {
   const group = activatableGroup(value.type, value.tenantId);
   const lease = value.leaseToken === '' ? 'unleased' : 'leased';
+  const { isQueued, timeouts } = policyState;
   return {
     group: state === 'ACTIVATED' ? activatedGroup(group) : group,
-    subgroup: policyState.isQueued ? `${lease}\u0000${value.bpmnProcessId}\u0000${value.elementId}` : lease,
+    subgroup:
+      isQueued || timeouts > 0
+        ? [lease, isQueued, timeouts, value.bpmnProcessId, value.elementId].join('\u0000')
+        : lease,
     order: 0 - value.priority,
   };
 }

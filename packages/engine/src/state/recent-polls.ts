@@ -1,11 +1,12 @@
 /** Which workers have polled a job queue lately (spec 38 §4). Only the leader knows that, and it is not stored. */
 import { POLL_MEMORY_MS } from '../limits.js';
 
-/** Decides which jobs of its type and tenant a poll or a stream can get. */
+/** Decides which jobs of its type and tenant a poll can get. */
 export interface WorkerScope {
   /** Undefined for all. */
   readonly processIds?: readonly string[] | undefined;
-  readonly withLease?: boolean | undefined;
+  readonly withLease: boolean;
+  readonly skipsLastAttempts: boolean;
 }
 
 interface RecentPoll extends WorkerScope {

@@ -11,6 +11,8 @@ import type { TenantSelection } from '../tenants.js';
 export interface ActivateJobs extends TenantSelection {
   readonly jobType: string;
   readonly worker: string;
+  /** Of the client; undefined in the same process. */
+  readonly address?: string | undefined;
   /** How long the jobs are locked. */
   readonly timeoutMs: number;
   readonly maxJobs: number;
@@ -34,6 +36,7 @@ export const activateJobs: GatewayCommand<ActivateJobs, () => void> = {
         jobType: request.jobType,
         worker: request.worker,
         callerName: caller.access.sender?.name,
+        address: request.address,
         timeoutMs: saturatedDurationMs(request.timeoutMs),
         maxJobs: request.maxJobs,
         fetchVariables: request.fetchVariables,

@@ -23,6 +23,7 @@ import { type PartitionTable, eligiblePartitionsFrom } from '../routing/partitio
 import { type JobSecrets, needsSecrets } from '../secrets/job-secrets.js';
 import type { GatewaySettings } from '../settings.js';
 import type { UndeliveredJobs } from './undelivered-jobs.js';
+import type { HoldAlone } from './last-attempts.js';
 import type { Poll, PolledJob, PollRequest } from './poll.js';
 import { fitIntoMessage } from './response-size.js';
 import type { StartPartitions } from './start-partitions.js';
@@ -39,6 +40,8 @@ export type RoundResult =
   | { readonly kind: 'failed'; readonly error: GrpcError }
   | { readonly kind: 'client-gone' };
 
+type LastAttemptMode = ValueOf<'JOB_BATCH'>['lastAttempts'];
+
 export class ActivationRounds {
   readonly #addTraceContext: AddTraceContext;
 
@@ -53,7 +56,8 @@ export class ActivationRounds {
     this.#addTraceContext = traceContextAdder(settings.tracing);
   }
 
-  async run(poll: Poll, table: PartitionTable): Promise<RoundResult> {
+  /** @param holdAlone undefined if the worker may not get a last attempt now */
+  async run(poll: Poll, table: PartitionTable, holdAlone: HoldAlone | undefined): Promise<RoundResult> {
     const { jobType, maxJobs } = poll.request;
     let remaining = maxJobs;
     let delivered = false;
@@ -65,27 +69,11 @@ export class ActivationRounds {
       let truncated = true;
       while (truncated && remaining > 0) {
         if (poll.client.gone) return { kind: 'client-gone' };
-        let outcome = await this.#activate(poll.request, partitionId, remaining);
-        // Until every broker is upgraded, the worker gets its jobs without business ids.
-        if (
-          poll.request.fetchesBusinessIds === true &&
-          outcome.kind === 'failed' &&
-          outcome.code === 'UPGRADE_NOT_FINISHED'
-        ) {
-          outcome = await this.#activate(
-            { ...poll.request, fetchesBusinessIds: false },
-            partitionId,
-            remaining,
-          );
-        }
+        const mode = holdAlone === undefined || delivered ? 'SKIPPED' : 'ALONE';
+        const outcome = await this.#activate(poll.request, partitionId, remaining, mode);
         truncated = false;
         if (outcome.kind === 'rejected') return { kind: 'failed', error: rejected(outcome) };
-        if (
-          outcome.kind === 'failed' &&
-          outcome.code === 'UPGRADE_NOT_FINISHED' &&
-          poll.request.withLease === true &&
-          !delivered
-        )
+        if (needsUpgrade(outcome) && poll.request.withLease === true && !delivered)
           return {
             kind: 'failed',
             error: new UpgradeNotFinishedError(upgradeNotFinishedMessage('A job lease')),
@@ -103,10 +91,15 @@ export class ActivationRounds {
           const hasWithheld = jobs.length < batch.jobs.length;
           if (hasWithheld) repeats += 1;
           truncated = hasWithheld ? repeats <= MAX_REPEATS_FOR_SECRETS : batch.truncated;
-          if (jobs.length > 0) {
+          const [first] = jobs;
+          if (first !== undefined) {
             const sent = this.#deliver(poll, jobs);
             if (sent === 'client-gone') return { kind: 'client-gone' };
             if (sent === 'sent') delivered = true;
+            if (sent === 'sent' && batch.isLastAttempt) {
+              holdAlone?.(first.key);
+              return { kind: 'delivered', satisfied: true, drained: false };
+            }
           }
         }
       }
@@ -118,8 +111,20 @@ export class ActivationRounds {
     return { kind: 'delivered', satisfied: remaining < 1, drained: remaining > 0 && allResponded };
   }
 
-  #activate(request: PollRequest, partitionId: number, maxJobs: number): Promise<CommandOutcome> {
-    return this.bus.send(activation(request, partitionId, maxJobs), this.settings.requestTimeoutMs);
+  /** Until every broker is upgraded, last attempts come with other jobs, and at a still lower level without business ids. */
+  async #activate(
+    request: PollRequest,
+    partitionId: number,
+    maxJobs: number,
+    mode: LastAttemptMode,
+  ): Promise<CommandOutcome> {
+    const send = (sent: PollRequest, lastAttempts: LastAttemptMode) =>
+      this.bus.send(activation(sent, partitionId, maxJobs, lastAttempts), this.settings.requestTimeoutMs);
+    let outcome = await send(request, mode);
+    if (needsUpgrade(outcome)) outcome = await send(request, 'MIXED');
+    if (needsUpgrade(outcome) && request.fetchesBusinessIds === true)
+      outcome = await send({ ...request, fetchesBusinessIds: false }, 'MIXED');
+    return outcome;
   }
 
   #jobsOf({
@@ -167,7 +172,16 @@ export class ActivationRounds {
   }
 }
 
-function activation(request: PollRequest, partitionId: number, maxJobs: number): CommandRequest<'JOB_BATCH'> {
+function needsUpgrade(outcome: CommandOutcome): boolean {
+  return outcome.kind === 'failed' && outcome.code === 'UPGRADE_NOT_FINISHED';
+}
+
+function activation(
+  request: PollRequest,
+  partitionId: number,
+  maxJobs: number,
+  lastAttempts: LastAttemptMode,
+): CommandRequest<'JOB_BATCH'> {
   return {
     partitionId,
     valueType: 'JOB_BATCH',
@@ -182,6 +196,7 @@ function activation(request: PollRequest, partitionId: number, maxJobs: number):
       fetchesBusinessIds: request.fetchesBusinessIds ?? false,
       withLease: request.withLease ?? false,
       tenantIds: request.tenantIds,
+      lastAttempts,
       jobKeys: [],
       jobs: [],
     }),

@@ -18,10 +18,14 @@ import {
 } from '../limits.js';
 import { type JobSecrets, needsSecrets } from '../secrets/job-secrets.js';
 import { activatedJob } from './activated-job.js';
+import type { PolledJob, PollRequest } from './poll.js';
 import { PushQueue } from './push-queue.js';
+import type { StreamFeeds } from './stream-feeds.js';
 import { StreamedClient, type JobStreamClient } from './streamed-client.js';
 import { traceContextAdder } from './trace-context.js';
 import { UnreportedJobs } from './unreported-jobs.js';
+
+type StreamRequest = Omit<PollRequest, 'maxJobs' | 'waitMs'>;
 
 interface SharedStream {
   readonly spec: JobStreamSpec;
@@ -45,6 +49,7 @@ export class ClientJobStreams {
     private readonly bus: Bus,
     private readonly runtime: Runtime,
     private readonly secrets: Pick<JobSecrets, 'inject'>,
+    private readonly feeds: Pick<StreamFeeds, 'add' | 'reported'>,
     private readonly observer?: GatewayObserver,
     private readonly addTraceContext = traceContextAdder(undefined),
   ) {}
@@ -65,7 +70,7 @@ export class ClientJobStreams {
   }
 
   /** Pushes jobs to the client until it goes away. Returns what to call when it does. */
-  serve(spec: JobStreamSpec, client: JobStreamClient): () => void {
+  serve(request: StreamRequest, client: JobStreamClient): () => void {
     if (this.#closed) {
       client.fail(shuttingDown());
       return nothingToDo;
@@ -74,25 +79,36 @@ export class ClientJobStreams {
       client.fail(tooManyJobStreams());
       return nothingToDo;
     }
+    const spec = specOf(request);
     const identity = identityOf(spec);
+    const unreported =
+      client.isProxied === true ? new UnreportedJobs(spec.timeoutMs, this.runtime) : undefined;
+    const streamed = new StreamedClient(client, this.runtime, unreported);
     try {
       const { clients } = this.#streamOf(identity, spec);
-      const unreported =
-        client.isProxied === true ? new UnreportedJobs(spec.timeoutMs, this.runtime) : undefined;
-      clients.push(new StreamedClient(client, this.runtime, unreported));
+      clients.push(streamed);
       this.observer?.jobStreamChanged(clients.length);
     } catch (error) {
       client.fail(streamRegistrationFailed(messageOf(error)));
       return nothingToDo;
     }
     this.#open += 1;
-    return () => this.#leave(identity, client);
+    const stopFeeding = this.feeds.add({
+      request: { ...request, fetchesBusinessIds: true, maxJobs: 0, waitMs: 0 },
+      streamed,
+      deliver: (job) => this.#deliverPolled(streamed, job, spec.timeoutMs),
+    });
+    return () => {
+      stopFeeding();
+      this.#leave(identity, client);
+    };
   }
 
   /** The worker of a job has shown that it is alive. */
   reported(jobKey: GivenKey): void {
     this.#unreported.get(jobKey)?.reported();
     this.#unreported.delete(jobKey);
+    this.feeds.reported(jobKey);
   }
 
   /** Ends every stream and takes no more. */
@@ -144,6 +160,20 @@ export class ClientJobStreams {
       queue.add({ deadlineMs, assign });
     });
     queue.drain();
+    return this.#isTaken(isDelivered, startMs, leaseMs);
+  }
+
+  async #deliverPolled(
+    client: StreamedClient,
+    { key, job, businessId }: PolledJob,
+    leaseMs: number,
+  ): Promise<boolean> {
+    const startMs = this.runtime.monotonicMs();
+    if (client.unreported !== undefined) this.#unreported.set(key, client.unreported);
+    return this.#isTaken(await client.deliver(activatedJob(key, job, businessId)), startMs, leaseMs);
+  }
+
+  #isTaken(isDelivered: boolean, startMs: number, leaseMs: number): boolean {
     // A job that is yielded so late could already belong to another worker.
     const isTaken = isDelivered || this.runtime.monotonicMs() - startMs > leaseMs * LATEST_YIELD;
     this.observer?.jobPushed(isTaken);
@@ -161,6 +191,19 @@ export class ClientJobStreams {
     this.#shared.delete(identity);
     stream.handle.close();
   }
+}
+
+function specOf(request: StreamRequest): JobStreamSpec {
+  const { jobType, worker, timeoutMs, fetchVariables, tenantIds, restriction, withLease } = request;
+  return {
+    jobType,
+    worker,
+    timeoutMs,
+    fetchVariables,
+    tenantIds,
+    processIds: restriction?.processIds,
+    withLease,
+  };
 }
 
 /** Equal for streams that may be shared: same type, worker, timeout, variables, tenants, processes and leases. */

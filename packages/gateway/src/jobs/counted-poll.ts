@@ -2,12 +2,18 @@
 import type { GrpcError } from '../grpc/status.js';
 import type { Poll, PollClient, PolledJob, PollRequest } from './poll.js';
 
+export interface PollListener {
+  delivered(request: PollRequest, jobs: readonly PolledJob[]): void;
+  ended(request: PollRequest, hasJobs: boolean): void;
+}
+
 export class CountedPoll implements Poll, PollClient {
   #ended = false;
+  #hasJobs = false;
 
   constructor(
     private readonly poll: Poll,
-    private readonly onEnd: () => void,
+    private readonly listener: PollListener,
   ) {}
 
   get request(): PollRequest {
@@ -24,6 +30,8 @@ export class CountedPoll implements Poll, PollClient {
 
   send(jobs: readonly PolledJob[]): void {
     this.poll.client.send(jobs);
+    this.#hasJobs = true;
+    this.listener.delivered(this.request, jobs);
   }
 
   complete(): void {
@@ -37,7 +45,7 @@ export class CountedPoll implements Poll, PollClient {
   }
 
   #end(): void {
-    if (!this.#ended) this.onEnd();
+    if (!this.#ended) this.listener.ended(this.request, this.#hasJobs);
     this.#ended = true;
   }
 }

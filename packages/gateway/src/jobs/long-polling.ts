@@ -12,15 +12,20 @@ import type { Partitions, PartitionTable } from '../routing/partitions.js';
 import type { JobSecrets } from '../secrets/job-secrets.js';
 import type { GatewaySettings } from '../settings.js';
 import { ActivationRounds, type RoundResult } from './activation-round.js';
-import { CountedPoll } from './counted-poll.js';
+import { CountedPoll, type PollListener } from './counted-poll.js';
+import { HeldJobs } from './held-jobs.js';
+import { LastAttempts } from './last-attempts.js';
 import type { UndeliveredJobs } from './undelivered-jobs.js';
 import type { Poll } from './poll.js';
 import { PollQueue } from './poll-queue.js';
 import { SeenWorkers } from './seen-workers.js';
 import { StartPartitions } from './start-partitions.js';
+import { StreamFeeds } from './stream-feeds.js';
 
 export class LongPolling {
   readonly workers = new SeenWorkers();
+  readonly feeds: StreamFeeds;
+  readonly #lastAttempts: LastAttempts;
   readonly #rounds: ActivationRounds;
   readonly #queues = new Map<string, PollQueue[]>();
   /** Requests that came before the cluster was known; they run as soon as it is. */
@@ -30,8 +35,12 @@ export class LongPolling {
   #table: PartitionTable | undefined;
   #open = 0;
   #closed = false;
-  readonly #pollEnded = (): void => {
-    this.#open -= 1;
+  readonly #listener: PollListener = {
+    delivered: (request, jobs) => this.feeds.pollDelivered(request, jobs),
+    ended: (request, hasJobs) => {
+      this.#open -= 1;
+      this.feeds.pollEnded(request, hasJobs);
+    },
   };
 
   constructor(
@@ -44,6 +53,15 @@ export class LongPolling {
     private readonly runtime: Runtime,
   ) {
     this.#rounds = new ActivationRounds(bus, new StartPartitions(), undelivered, secrets, settings, logger);
+    const heldJobs = new HeldJobs(bus, settings.requestTimeoutMs, runtime);
+    this.#lastAttempts = new LastAttempts(heldJobs, runtime, (jobType) => this.#jobsAvailable(jobType));
+    this.feeds = new StreamFeeds({
+      heldJobs,
+      undelivered,
+      runtime,
+      probeMs: settings.longPolling.probeTimeoutMs,
+      runRound: (poll) => this.#runRound(poll),
+    });
     this.#table = partitions.current();
     this.#unsubscribe = [
       bus.onJobsAvailable((jobType) => this.#jobsAvailable(jobType)),
@@ -94,6 +112,8 @@ export class LongPolling {
   /** Ends every waiting request and takes no more. Running rounds end by themselves. */
   close(): void {
     this.#closed = true;
+    this.feeds.close();
+    this.#lastAttempts.close();
     for (const stop of this.#unsubscribe) stop();
     for (const poll of this.#awaitingTopology.keys()) poll.client.fail(shuttingDown());
     this.#awaitingTopology.clear();
@@ -102,7 +122,8 @@ export class LongPolling {
 
   #counted(poll: Poll): CountedPoll {
     this.#open += 1;
-    return new CountedPoll(poll, this.#pollEnded);
+    this.feeds.pollOpened(poll.request);
+    return new CountedPoll(poll, this.#listener);
   }
 
   #queueOf({ request }: Poll): PollQueue {
@@ -120,7 +141,7 @@ export class LongPolling {
       queue = new PollQueue(
         { tenantIds, processIds, withLease },
         this.settings.longPolling,
-        (poll) => this.#runRound(poll),
+        (poll) => this.feeds.runBesideStreams(poll),
         (emptied) => this.#drop(jobType, emptied),
         this.runtime,
       );
@@ -140,7 +161,9 @@ export class LongPolling {
     const table = this.partitions.current();
     if (table === undefined) return { kind: 'empty', exhausted: false };
     try {
-      return await this.#rounds.run(poll, table);
+      return await this.#lastAttempts.during(poll.request, (holdAlone) =>
+        this.#rounds.run(poll, table, holdAlone),
+      );
     } catch (error) {
       this.logger.error({ error, jobType: poll.request.jobType }, 'A round of job activation failed');
       return { kind: 'failed', error: unexpected(messageOf(error)) };
@@ -149,6 +172,7 @@ export class LongPolling {
 
   #jobsAvailable(jobType: string): void {
     for (const queue of this.#queues.get(jobType) ?? []) queue.jobsAvailable();
+    this.feeds.jobsAvailable(jobType);
   }
 
   #topologyChanged(): void {
@@ -157,7 +181,8 @@ export class LongPolling {
     if (table === undefined) return;
     // Rounds have passed such a partition over, whatever it has announced.
     if (table.ids.some((id) => table.isEligible(id) && before?.isEligible(id) === false)) {
-      for (const jobType of [...this.#queues.keys()]) this.#jobsAvailable(jobType);
+      for (const jobType of new Set([...this.#queues.keys(), ...this.feeds.jobTypes]))
+        this.#jobsAvailable(jobType);
     }
     const begin = [...this.#awaitingTopology.values()];
     this.#awaitingTopology.clear();

@@ -13,6 +13,8 @@ export interface PollRequest {
   readonly jobType: string;
   readonly worker: string;
   readonly callerName?: string | undefined;
+  /** Tells apart the workers that have the same name. */
+  readonly address?: string | undefined;
   /** How long the jobs are locked, in ms. */
   readonly timeoutMs: number;
   readonly maxJobs: number;
@@ -27,6 +29,16 @@ export interface PollRequest {
   readonly restriction?: JobRestriction | undefined;
   /** How long to wait for jobs if there are none, in ms; 0 for not at all. */
   readonly waitMs: number;
+}
+
+/** Equal for the requests that can get the same jobs. */
+export function scopeIdOf({ jobType, tenantIds, restriction, withLease }: PollRequest): string {
+  return JSON.stringify([jobType, tenantIds, restriction?.processIds, withLease === true]);
+}
+
+/** Equal for the polls and streams of one worker, and of workers that a gateway cannot tell apart. */
+export function workerIdOf(request: PollRequest): string {
+  return JSON.stringify([request.worker, request.callerName, request.address]) + scopeIdOf(request);
 }
 
 export interface PolledJob extends PushedJob {

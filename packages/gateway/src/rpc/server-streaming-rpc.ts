@@ -7,6 +7,8 @@ import type { GrpcError } from '../grpc/status.js';
 
 /** The client's end of a stream of responses. */
 export interface Responses<Response> {
+  /** Of the client; undefined in the same process. */
+  readonly address?: string | undefined;
   /** Whether the client has gone away. */
   readonly gone: boolean;
   /** Bytes that the client has not read yet. */

@@ -27,7 +27,10 @@ export const streamActivatedJobsRpc: ServerStreamingRpc<'StreamActivatedJobs', D
         fetchVariables: request.fetchVariable,
         withLease: request.withLease,
         tenantIds,
-        processIds: jobRestrictionOf(caller.access)?.processIds,
+        authorizedTenants: tenants.authorizedFor(caller.access),
+        restriction: jobRestrictionOf(caller.access),
+        callerName: caller.access.sender?.name,
+        address: responses.address,
       },
       {
         get gone() {

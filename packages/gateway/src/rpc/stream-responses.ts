@@ -10,6 +10,10 @@ export class StreamResponses<Response, Message = Uint8Array> implements Deliveri
     private readonly onEnd?: () => void,
   ) {}
 
+  get address(): string | undefined {
+    return this.stream.peer?.address;
+  }
+
   get gone(): boolean {
     return this.stream.cancelled;
   }

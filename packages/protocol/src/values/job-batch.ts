@@ -2,7 +2,12 @@
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
+import {
+  STORED_ONLY,
+  STORED_ONLY_SINCE_1_2,
+  STORED_ONLY_SINCE_8_10,
+  STORED_ONLY_SINCE_HARDENING,
+} from '../schema/since.js';
 import { job } from './job.js';
 
 export const jobBatch = object((field) => ({
@@ -29,6 +34,10 @@ export const jobBatch = object((field) => ({
   rootProcessInstanceKeys: field.keys(STORED_ONLY_SINCE_HARDENING),
   /** Whether each job gets a new lease token. */
   withLease: field.boolean(false, STORED_ONLY_SINCE_8_10),
+  /** How the poll takes jobs whose next timeout raises an incident (spec 38 §2). Only an older gateway has them `MIXED` with others. */
+  lastAttempts: field.enumeration(['MIXED', 'ALONE', 'SKIPPED'] as const, 'MIXED', STORED_ONLY_SINCE_1_2),
+  /** Whether the batch is one such job, which was activated `ALONE`. */
+  isLastAttempt: field.boolean(false, STORED_ONLY_SINCE_1_2),
 }));
 export type JobBatchValue = Infer<typeof jobBatch>;
 

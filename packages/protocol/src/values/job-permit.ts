@@ -2,6 +2,7 @@
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_1_2 } from '../schema/since.js';
 
 /** The permits of one partition. The three totals only grow, so a repeated report or grant changes nothing. */
 export const permitBalance = object((field) => ({
@@ -39,6 +40,8 @@ export const jobPermit = object((field) => ({
   requestsReply: field.boolean(false),
   /** Only in ALLOCATED. */
   ledger: field.object(permitLedger, EMPTY_PERMIT_LEDGER),
+  /** In a report: the time of an activation that has reached no worker, and so does not count for the rate. */
+  refundedActivationMs: field.long(-1, STORED_ONLY_SINCE_1_2),
 }));
 export type JobPermitValue = Infer<typeof jobPermit>;
 

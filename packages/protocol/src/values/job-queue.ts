@@ -3,15 +3,16 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_1_2 } from '../schema/since.js';
 
 export const jobQueue = object((field) => ({
   tenantId: field.identifier(),
   jobType: field.identifier(),
-  /** In DISPATCH: how many jobs may be pushed to streams. */
+  /** Only release 1.1 has used it. */
   maxPushes: field.int(0),
   /** In DISPATCH: the first one of a new leader. */
   isFirstOfLeader: field.boolean(false),
-  /** In FILLED: jobs from before the policy that join the queue. */
+  /** In FILLED: jobs from before the policy that join the queue. In QUERY: any jobs, of which QUERIED has the activated ones. */
   jobKeys: field.keys(),
   /** In FILLED: the last activated job that was examined, and whether all jobs have been. */
   lastDeadline: field.long(-1),
@@ -24,4 +25,6 @@ export const jobQueueIntents = {
   DISPATCH: command(0),
   FILLED: event(1),
   CLOSED: event(2),
+  QUERY: command(3, STORED_ONLY_SINCE_1_2),
+  QUERIED: event(4, STORED_ONLY_SINCE_1_2),
 } as const;

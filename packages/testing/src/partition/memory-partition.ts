@@ -82,7 +82,6 @@ export class MemoryPartition implements CommandTarget {
   readonly #log: RecordLog;
   readonly #core: PartitionCore;
   readonly #waiting = new Map<RequestId, Respond>();
-  readonly #stopWatchingStreams: () => void;
   #isRunning = false;
   #recordsWithoutRest = 0;
   #failure: Error | undefined;
@@ -112,11 +111,6 @@ export class MemoryPartition implements CommandTarget {
     if (origin !== undefined) this.#follow(origin, replay);
     const checks = { ...WITHOUT_PAUSES, messageExpiryPeriodMs: options.messageExpiryPeriodMs ?? 0 };
     this.#core = replay.becomeLeader({ flowControl: 'none', checks }, this.#at);
-    this.#stopWatchingStreams = options.jobStreams.onChange(() => {
-      this.#core.jobStreamsChanged();
-      // The gateway has to finish opening the stream before it gets jobs.
-      if (this.state.jobPolicies.isInUse) queueMicrotask(() => this.run());
-    });
   }
 
   /** Everything that is on the log, in order. The list grows. */
@@ -214,7 +208,6 @@ export class MemoryPartition implements CommandTarget {
 
   /** Takes no more commands. */
   close(): void {
-    this.#stopWatchingStreams();
     this.#core.close();
     const outcomeOf = this.#core.end(this.#core.lastPosition);
     for (const [requestId, respond] of [...this.#waiting]) respond(outcomeOf(requestId));

@@ -53,7 +53,7 @@ export const resolveIncident = guarded<'INCIDENT', Incident & { readonly key: Ke
     processing.respond('INCIDENT', 'RESOLVED', key, incident.value);
     if (jobKey > 0) {
       const activatable = state.jobs.get(jobKey);
-      if (activatable !== undefined) publishWork(processing, jobKey, activatable.value);
+      if (activatable !== undefined) publishWork(processing, activatable.value);
       return;
     }
     if (isLoopIncident(incident.value)) resumeLoop(processing, incident.value);

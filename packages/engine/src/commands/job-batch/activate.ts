@@ -5,6 +5,7 @@ import { raiseJobIncident } from '../../behaviours/incidents.js';
 import { newLeaseToken } from '../../behaviours/job-leases.js';
 import { secretPlacesOfJob, variablesOfJob } from '../../behaviours/jobs.js';
 import { PermitBudget } from '../../job-policies/permit-budget.js';
+import { isOnLastAttempt } from '../../job-policies/timeouts.js';
 import type { Processing } from '../../kernel/processing.js';
 import { MAX_COUNTED_SKIPPED_JOBS } from '../../limits.js';
 import { activatableGroup, type Job } from '../../state/job.js';
@@ -34,6 +35,7 @@ export const activateJobs: CommandHandler<'JOB_BATCH'> = {
       businessIds: collected.businessIds.some((each) => each !== '') ? collected.businessIds : [],
       rootProcessInstanceKeys: value.fetchesBusinessIds ? rootsOf(processing, collected.jobs) : [],
       truncated: collected.tooLarge !== undefined,
+      isLastAttempt: collected.isLastAttempt === true,
     };
     processing.event('JOB_BATCH', 'ACTIVATED', key, activated);
     processing.respond('JOB_BATCH', 'ACTIVATED', key, activated);
@@ -81,6 +83,7 @@ interface CollectedJobs {
   readonly businessIds: readonly string[];
   /** The job at which collecting stopped because the batch would have become too large. */
   readonly tooLarge: LargeJob | undefined;
+  readonly isLastAttempt?: true;
 }
 
 /** By priority, and then by key; a job that became activatable again is back at its old place. */
@@ -93,17 +96,17 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
   if (processIds?.length === 0) return { keys, jobs, businessIds, tooLarge: undefined };
   const size = new JobBatchSize(request, batch.freeBytes, environment.limits.maxBatchBytes);
   const budget = state.jobPolicies.isInUse ? pollQueues(processing, request, processIds) : undefined;
-  // The queued jobs of a subgroup belong to one process, so a missing permission skips them all.
-  const admits =
-    budget &&
-    ((job: Job) =>
-      budget.admits(job) &&
-      !(job.policyState.isQueued && processIds?.includes(job.value.bpmnProcessId) === false));
+  const goesAlone = (job: Job) => request.lastAttempts !== 'MIXED' && isOnLastAttempt(state, job);
+  const admits = (job: Job) =>
+    budget?.admits(job) !== false &&
+    // The queued jobs of a subgroup belong to one process, so a missing permission skips them all.
+    !(job.policyState.isQueued && processIds?.includes(job.value.bpmnProcessId) === false) &&
+    (!goesAlone(job) || (request.lastAttempts === 'ALONE' && jobs.length === 0));
   for (const key of state.activatableJobs.keysFor(
     request.type,
     tenantsOf(request),
     request.withLease,
-    admits,
+    state.jobPolicies.isInUse ? admits : undefined,
   )) {
     if (jobs.length >= request.maxJobsToActivate) return { keys, jobs, businessIds, tooLarge: undefined };
     const job = isKey(key) ? state.jobs.get(key) : undefined;
@@ -119,10 +122,15 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
     };
     const businessId = request.fetchesBusinessIds ? businessIdOfJob(state, key, value) : undefined;
     if (!size.take(value, businessId)) return { keys, jobs, businessIds, tooLarge: { key, job: value } };
-    budget?.take(budget.governing(value));
+    if (budget !== undefined) {
+      const policies = budget.governing(value);
+      budget.take(policies);
+      state.jobPolicies.recentActivations.add(key, policies, processing.now);
+    }
     keys.push(key);
     jobs.push(value);
     if (businessId !== undefined) businessIds.push(businessId);
+    if (goesAlone(job)) return { keys, jobs, businessIds, tooLarge: undefined, isLastAttempt: true };
   }
   return { keys, jobs, businessIds, tooLarge: undefined };
 }
@@ -136,8 +144,9 @@ function pollQueues(
   const queueIds = tenantsOf(request)
     .map((tenantId) => activatableGroup(request.type, tenantId))
     .filter((id) => jobPolicies.queues.has(id));
+  const skipsLastAttempts = request.lastAttempts === 'SKIPPED';
   for (const id of queueIds) {
-    jobPolicies.recentPolls.add(id, { processIds, withLease: request.withLease }, now);
+    jobPolicies.recentPolls.add(id, { processIds, withLease: request.withLease, skipsLastAttempts }, now);
     jobPolicies.changedQueueIds.add(id);
   }
   return queueIds.length === 0 ? undefined : new PermitBudget(jobPolicies);

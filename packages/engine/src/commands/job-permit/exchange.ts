@@ -7,6 +7,8 @@ import {
   VALUE_TYPES,
   type JobPermitValue,
   type JobPolicyValue,
+  type JobValue,
+  type Key,
   type PermitBalance,
   type PermitLedger,
 } from '@grevy/protocol';
@@ -14,7 +16,15 @@ import { otherPartitions } from '../../behaviours/command-distribution.js';
 import { notifyJobsAvailable } from '../../behaviours/jobs.js';
 import { currentPartitionCount } from '../../behaviours/partitions.js';
 import { sendAfterBatch } from '../../delivery/addressed-command.js';
-import { allocated, balanceOf, freeSlots, nextAllocationMs, withReport } from '../../job-policies/ledger.js';
+import {
+  allocated,
+  balanceOf,
+  freeSlots,
+  nextAllocationMs,
+  withRefund,
+  withReport,
+} from '../../job-policies/ledger.js';
+import { QueueView } from '../../job-policies/queue-view.js';
 import type { Processing } from '../../kernel/processing.js';
 import { queueIdOf, unusedPermits } from '../../state/job-policies.js';
 import type { CommandHandler } from '../handler.js';
@@ -43,19 +53,32 @@ function handlerOf(receive: typeof receiveReport): CommandHandler<'JOB_PERMIT'> 
 export function sendReport(
   processing: Processing,
   policy: JobPolicyValue,
-  balance: PermitBalance,
-  requestsReply: boolean,
+  report: Pick<JobPermitValue, 'balance'> & Partial<JobPermitValue>,
 ): void {
-  const value = permitValue.create({ limitKey: policy.limitKey, balance, requestsReply });
+  const value = permitValue.create({ ...report, limitKey: policy.limitKey });
   processing.event('JOB_PERMIT', 'REPORTED', NO_KEY, value);
   const partitionId = JOB_POLICY_PARTITION_ID;
   if (processing.environment.partitionId !== partitionId)
     return sendAfterBatch(processing, { partitionId, valueType: 'JOB_PERMIT', intent: 'REPORT', value });
   receiveReport(processing, policy, value);
-  for (const other of requestsReply ? otherPartitions(processing) : []) {
+  for (const other of value.requestsReply ? otherPartitions(processing) : []) {
     const known =
       balanceOf(ledgerOf(processing, policy), other) ?? permitBalance.create({ partitionId: other });
     sendGrant(processing, policy, known, true);
+  }
+}
+
+/** Takes the last activation of a job that has reached no worker out of the rates that have counted it. */
+export function refundActivation(processing: Processing, jobKey: Key, job: JobValue): void {
+  const { state, now } = processing;
+  const activation = state.jobPolicies.recentActivations.take(jobKey);
+  const queue = state.jobPolicies.queueOf(job);
+  if (activation === undefined || queue === undefined || !state.featureLevel.has('GREVY_1_2')) return;
+  const view = new QueueView(state, queue, now);
+  for (const policy of view.limits.filter(({ limitKey }) => activation.limitKeys.includes(limitKey))) {
+    const balance = view.reportOf(policy, true);
+    if (balance !== undefined)
+      sendReport(processing, policy, { balance, refundedActivationMs: activation.timeMs });
   }
 }
 
@@ -68,9 +91,10 @@ export function allocateIfDue(processing: Processing, policy: JobPolicyValue): v
 function receiveReport(
   processing: Processing,
   policy: JobPolicyValue,
-  { balance, requestsReply }: JobPermitValue,
+  { balance, requestsReply, refundedActivationMs }: JobPermitValue,
 ): void {
-  const ledger = withReport(ledgerOf(processing, policy), policy, balance, processing.now);
+  const reported = withReport(ledgerOf(processing, policy), policy, balance, processing.now);
+  const ledger = withRefund(reported, policy, refundedActivationMs, processing.now);
   const isComplete = ledger.isComplete || ledger.balances.length >= currentPartitionCount(processing);
   allocate(processing, policy, { ...ledger, isComplete }, requestsReply ? balance.partitionId : undefined);
 }

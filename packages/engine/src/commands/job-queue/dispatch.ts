@@ -1,13 +1,6 @@
 /** JOB_QUEUE DISPATCH: one bounded step of a queue's work. The leader writes it whenever checks/job-queues.ts finds some (spec 38 §3). */
-import {
-  estimateRecordSize,
-  isKey,
-  NO_KEY,
-  VALUE_TYPES,
-  type JobQueueValue,
-  type Key,
-} from '@grevy/protocol';
-import { notifyJobsAvailable, pushOrNotify } from '../../behaviours/jobs.js';
+import { isKey, NO_KEY, VALUE_TYPES, type JobQueueValue, type Key } from '@grevy/protocol';
+import { notifyJobsAvailable } from '../../behaviours/jobs.js';
 import { QueueView } from '../../job-policies/queue-view.js';
 import type { Processing } from '../../kernel/processing.js';
 import { JOB_QUEUE_PAGE_KEYS } from '../../limits.js';
@@ -34,20 +27,12 @@ export const dispatchJobQueue: CommandHandler<'JOB_QUEUE'> = {
 };
 
 function dispatch(processing: Processing, queue: JobQueue, command: JobQueueValue): void {
-  const { state, batch, now } = processing;
-  const view = new QueueView(processing, queue, now);
+  const view = new QueueView(processing.state, queue, processing.now);
   if (view.canClose) return processing.event('JOB_QUEUE', 'CLOSED', NO_KEY, command);
   for (const policy of view.limits) {
     const report = view.reportOf(policy, command.isFirstOfLeader);
     if (report === undefined) allocateIfDue(processing, policy);
-    else sendReport(processing, policy, report, command.isFirstOfLeader);
-  }
-  for (const key of view.pushableKeys(command.maxPushes)) {
-    const { value } = state.jobs.getOrThrow(key);
-    const bytes = estimateRecordSize({ valueType: 'JOB', value, rejectionReason: '' });
-    // The factor leaves room for the JOB_BATCH around the job.
-    if (batch.records.length > 0 && !batch.hasCapacityFor(2 * bytes)) return;
-    pushOrNotify(processing, key, value);
+    else sendReport(processing, policy, { balance: report, requestsReply: command.isFirstOfLeader });
   }
 }
 

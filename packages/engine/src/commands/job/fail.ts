@@ -5,7 +5,9 @@ import { checkLease } from '../../behaviours/job-leases.js';
 import { publishWork } from '../../behaviours/jobs.js';
 import { mergeLocal } from '../../behaviours/variables.js';
 import { backoffOfFailure } from '../../job-policies/backoff.js';
+import { isUndelivered } from '../../job-policies/undelivered.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
+import { refundActivation } from '../job-permit/exchange.js';
 import { limitedErrorMessage } from './error-message.js';
 import { checkState, findJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
 
@@ -29,6 +31,7 @@ export const failJob = guarded<'JOB', KeyedJob>({
     };
     processing.event('JOB', 'FAILED', key, failed);
     processing.respond('JOB', 'FAILED', key, failed);
+    if (isUndelivered(job.value, value)) refundActivation(processing, key, job.value);
     mergeLocal(processing, failed.elementInstanceKey, failed, variables);
     if (retries <= 0) {
       const message = failed.errorMessage === '' ? 'No more retries left.' : failed.errorMessage;
@@ -36,7 +39,7 @@ export const failJob = guarded<'JOB', KeyedJob>({
     } else if (backsOff) {
       processing.afterCommit({ kind: 'due-date', dueDate: failed.recurringTime });
     } else {
-      publishWork(processing, key, { ...failed, variables: job.value.variables });
+      publishWork(processing, failed);
     }
   },
 });

@@ -15,7 +15,7 @@ export const recurJobAfterBackoff: CommandHandler<'JOB'> = {
       return;
     }
     processing.event('JOB', 'RECURRED_AFTER_BACKOFF', key, job.value);
-    publishWork(processing, key, job.value);
+    publishWork(processing, job.value);
   },
 };
 

@@ -2,6 +2,7 @@
 import { jobPolicyName, keyToText, NO_RETRIES_ERROR_TYPES } from '@grevy/protocol';
 import { raiseJobIncident } from '../../behaviours/incidents.js';
 import { publishWork } from '../../behaviours/jobs.js';
+import { timeoutPolicyOf } from '../../job-policies/timeouts.js';
 import type { Job } from '../../state/job.js';
 import type { CommandHandler } from '../handler.js';
 
@@ -16,12 +17,10 @@ export const timeOutJob: CommandHandler<'JOB'> = {
       return;
     }
     processing.event('JOB', 'TIMED_OUT', key, job.value);
-    const policy = processing.state.jobPolicies
-      .governing(job.value)
-      .find(({ maxTimeouts }) => maxTimeouts > 0);
+    const policy = timeoutPolicyOf(processing.state, job.value);
     const { state, policyState } = processing.state.jobs.getOrThrow(key);
     if (policy === undefined || state === 'SUSPENDED' || policyState.timeouts < policy.maxTimeouts)
-      return publishWork(processing, key, job.value);
+      return publishWork(processing, job.value);
     // A failure without retries is the incident that every tool can resolve (spec 38 §2).
     const errorMessage =
       `The job has timed out as often as the job policy '${jobPolicyName(policy)}' allows (maxTimeouts: ${policy.maxTimeouts}). ` +

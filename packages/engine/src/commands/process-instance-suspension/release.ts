@@ -31,7 +31,7 @@ export const releaseSuspendedWork: CommandHandler<'PROCESS_INSTANCE_SUSPENSION'>
       if (!isKey(key) || isSuspended(state, job)) continue;
       if (isFull()) return continueLater(processing, { ...value, nextJobKey: key });
       processing.event('PROCESS_INSTANCE_SUSPENSION', 'JOB_RELEASED', key, released);
-      publishWork(processing, key, job);
+      publishWork(processing, job);
       count += 1;
     }
     // The instance is being canceled, or has been suspended again.

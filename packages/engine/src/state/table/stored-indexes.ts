@@ -12,7 +12,7 @@ import type { TableChange, TableChanges } from './table-change.js';
  * Raise it when an index of a released table changes its meaning, its place among those of the table, or its stored form. The next
  * start then builds all indexes anew. New tables, and more or fewer indexes of a table, are noticed without it.
  */
-const INDEX_VERSION = 1;
+const INDEX_VERSION = 2;
 
 /** The store knows tables of indexes by this first character. */
 const LAYOUT_TABLE = '#';

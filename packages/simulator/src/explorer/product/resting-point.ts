@@ -1,6 +1,6 @@
 /** Whether a partition has anything left to do at the present time of the wall clock. */
 import type { Partition } from '@grevy/broker';
-import { drainedDefinitions, jobQueueWork, pendingSubscriptions, SCHEDULED_KINDS } from '@grevy/engine';
+import { drainedDefinitions, jobQueueDueDate, pendingSubscriptions, SCHEDULED_KINDS } from '@grevy/engine';
 import { isKey } from '@grevy/protocol';
 
 export interface PartitionView {
@@ -29,7 +29,7 @@ export function pendingWork(view: PartitionView): string | undefined {
   if (state.batchOperations.hasAny('execute')) return 'a batch operation is running';
   if (drainedDefinitions(state).length > 0) return 'a definition has drained';
   for (const [, queue] of state.jobPolicies.queues.entries())
-    if (jobQueueWork(leader.engine, queue, nowMs).dueDate <= nowMs) return 'a job queue has work';
+    if (jobQueueDueDate(leader.engine.state, queue, nowMs) <= nowMs) return 'a job queue has work';
   // A hold postpones due work until the release, after which the next resting point demands it.
   if (state.imports.isOnHold) return undefined;
   for (const [intent, { findDue, workOf }] of Object.entries(SCHEDULED_KINDS)) {

@@ -12,9 +12,11 @@ import os
 import re
 import sys
 import tempfile
+import urllib.request
 
 import grpc
 from pyzeebe import (
+    Job,
     JobController,
     ZeebeClient,
     ZeebeTaskRouter,
@@ -230,10 +232,15 @@ class Driver:
         @router.task(
             task_type=request["type"],
             timeout_ms=request["timeoutMs"],
+            max_running_jobs=request.get("maxJobsActive", 32),
             after=[after],
             exception_handler=fail if "fail" in outcome else None,
         )
-        async def handle() -> dict:
+        async def handle(job: Job) -> dict:
+            if "call" in outcome:
+                direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+                await asyncio.to_thread(lambda: direct.open(f"{outcome['call']}/?job={job.key}").close())
+                return {}
             if "throwError" in outcome:
                 raise BusinessError(outcome["throwError"]["errorCode"], outcome["throwError"]["errorMessage"])
             if "complete" not in outcome:

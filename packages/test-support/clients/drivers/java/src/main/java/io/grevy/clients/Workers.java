@@ -32,6 +32,7 @@ final class Workers {
             .handler(handler(request.get("outcome")))
             .name(request.get("name").textValue())
             .timeout(Duration.ofMillis(request.get("timeoutMs").longValue()))
+            .maxJobsActive(request.path("maxJobsActive").asInt(32))
             .requestTimeout(POLL)
             .streamEnabled(request.get("stream").booleanValue())
             .open();
@@ -54,9 +55,9 @@ final class Workers {
       return (jobs, job) -> jobs.newCompleteCommand(job).variables(variables).send();
     }
     if (outcome.has("call")) {
-      final URI target = URI.create(outcome.get("call").textValue());
+      final String target = outcome.get("call").textValue();
       return (jobs, job) -> {
-        target.toURL().openStream().close();
+        URI.create(target + "/?job=" + job.getKey()).toURL().openStream().close();
         jobs.newCompleteCommand(job).send();
       };
     }

@@ -1,0 +1,28 @@
+/** The latest activations that rates have counted, in case they reach no worker (spec 38 §4). They are not stored. */
+import type { JobPolicyValue, Key } from '@grevy/protocol';
+import { MAX_REFUNDABLE_ACTIVATIONS } from '../limits.js';
+
+interface CountedActivation {
+  readonly timeMs: number;
+  readonly limitKeys: readonly Key[];
+}
+
+export class RecentActivations {
+  /** Oldest first. */
+  readonly #byJob = new Map<Key, CountedActivation>();
+
+  add(jobKey: Key, policies: readonly JobPolicyValue[], timeMs: number): void {
+    const limitKeys = policies.filter((each) => each.rateActivations > 0).map((each) => each.limitKey);
+    this.#byJob.delete(jobKey);
+    if (limitKeys.length > 0) this.#byJob.set(jobKey, { timeMs, limitKeys });
+    if (this.#byJob.size <= MAX_REFUNDABLE_ACTIVATIONS) return;
+    const [oldest = jobKey] = this.#byJob.keys();
+    this.#byJob.delete(oldest);
+  }
+
+  take(jobKey: Key): CountedActivation | undefined {
+    const activation = this.#byJob.get(jobKey);
+    this.#byJob.delete(jobKey);
+    return activation;
+  }
+}

@@ -1,0 +1,68 @@
+/**
+ * Notices the end of the jobs that a gateway watches (ADR 28). Most end with a report to this gateway. The partitions are asked
+ * about the others, which may have timed out, been cancelled, or been reported to another gateway.
+ */
+import { type Bus, type Key, NO_KEY, partitionOfKey, type Runtime, VALUE_TYPES } from '@grevy/protocol';
+import type { GivenKey } from '../given-key.js';
+
+export interface HeldJob {
+  readonly key: Key;
+  /** In monotonic time. */
+  readonly sinceMs: number;
+  readonly leaseMs: number;
+  readonly onEnd: (isReported: boolean) => void;
+}
+
+export class HeldJobs {
+  readonly #byKey = new Map<GivenKey, readonly HeldJob[]>();
+
+  constructor(
+    private readonly bus: Bus,
+    private readonly requestTimeoutMs: number,
+    private readonly runtime: Runtime,
+  ) {}
+
+  /** The caller has to `check` the job until it ends, or to `end` it. */
+  watch(key: Key, leaseMs: number, onEnd: HeldJob['onEnd']): HeldJob {
+    const job = { key, leaseMs, onEnd, sinceMs: this.runtime.monotonicMs() };
+    this.#byKey.set(key, [...(this.#byKey.get(key) ?? []), job]);
+    return job;
+  }
+
+  /** @param isReported false if the job has been activated again, so that its last worker has lost it */
+  endAll(key: GivenKey, isReported: boolean): void {
+    if (this.#byKey.size > 0) for (const job of this.#byKey.get(key) ?? []) this.end(job, isReported);
+  }
+
+  end(job: HeldJob, isReported = false): void {
+    const watched = this.#byKey.get(job.key);
+    if (watched?.includes(job) !== true) return;
+    const others = watched.filter((each) => each !== job);
+    if (others.length === 0) this.#byKey.delete(job.key);
+    else this.#byKey.set(job.key, others);
+    job.onEnd(isReported);
+  }
+
+  /** Ends those of the jobs that are no longer activated. */
+  async check(jobs: readonly HeldJob[]): Promise<void> {
+    const partitionIds = new Set(jobs.map(({ key }) => partitionOfKey(key)));
+    const jobsOf = (id: number) => jobs.filter(({ key }) => partitionOfKey(key) === id);
+    await Promise.all(Array.from(partitionIds, (id) => this.#checkPartition(id, jobsOf(id))));
+  }
+
+  async #checkPartition(partitionId: number, jobs: readonly HeldJob[]): Promise<void> {
+    const jobKeys = jobs.map(({ key }) => key);
+    const value = VALUE_TYPES.JOB_QUEUE.value.create({ tenantId: '', jobType: '', jobKeys });
+    const outcome = await this.bus.send(
+      { partitionId, valueType: 'JOB_QUEUE', intent: 'QUERY', key: NO_KEY, value, authorizedTenants: [] },
+      this.requestTimeoutMs,
+    );
+    const record = outcome.kind === 'accepted' ? outcome.record : undefined;
+    const activated = record?.valueType === 'JOB_QUEUE' ? new Set(record.value.jobKeys) : undefined;
+    for (const job of jobs) {
+      // A partition that is down or runs an older version gives no result, so the lease decides.
+      const isHeld = activated?.has(job.key) ?? this.runtime.monotonicMs() - job.sinceMs < job.leaseMs;
+      if (!isHeld) this.end(job);
+    }
+  }
+}

@@ -1,0 +1,244 @@
+/**
+ * Polls for the streams that can get the same jobs, each time for the one with the least load (spec 01 §4.4).
+ *
+ * Invariants: one round runs at a time, and never beside a poll of its own worker. A timer runs while there are streams.
+ */
+import type { Runtime, Timer } from '@grevy/protocol';
+import { CLIENT_GONE } from '../errors.js';
+import { CROSSING_POLL_MS, HELD_JOB_CHECK_MS, NEXT_POLL_WAIT_MS } from '../limits.js';
+import type { RoundResult } from './activation-round.js';
+import type { HeldJob, HeldJobs } from './held-jobs.js';
+import { type Poll, type PollClient, type PolledJob, type PollRequest, workerIdOf } from './poll.js';
+import type { RunRound } from './poll-queue.js';
+import { StreamRoom, type WorkerPolls } from './stream-room.js';
+import type { StreamedClient } from './streamed-client.js';
+import type { UndeliveredJobs } from './undelivered-jobs.js';
+
+export interface FedStream {
+  readonly request: PollRequest;
+  readonly streamed: StreamedClient;
+  /** Resolves to false if the job has to be yielded. */
+  deliver(job: PolledJob): Promise<boolean>;
+}
+
+export interface FeedDependencies {
+  readonly heldJobs: HeldJobs;
+  readonly undelivered: UndeliveredJobs;
+  readonly runtime: Runtime;
+  /** How often to poll without a notification, which may have been lost. */
+  readonly probeMs: number;
+  readonly runRound: RunRound;
+}
+
+interface Worker extends WorkerPolls {
+  readonly id: string;
+  readonly rooms: Set<StreamRoom>;
+  /** Until then, the worker is expected to poll again. Undefined if it has backed off, or never polls. */
+  nextPollMs?: number | undefined;
+  round?: Promise<RoundResult> | undefined;
+}
+
+interface Member {
+  readonly stream: FedStream;
+  readonly worker: Worker;
+  readonly room: StreamRoom;
+}
+
+export class StreamFeed {
+  /** The one that was fed last comes last. */
+  readonly #members = new Map<FedStream, Member>();
+  readonly #workers = new Map<string, Worker>();
+  #mayHaveJobs = false;
+  #isRunning = false;
+  #isChecking = false;
+  #lastPollMs = Number.NEGATIVE_INFINITY;
+  #probeTimer: Timer;
+  #retryTimer: Timer | undefined;
+
+  constructor(
+    private readonly scopeId: string,
+    private readonly openPolls: ReadonlyMap<string, number>,
+    private readonly dependencies: FeedDependencies,
+  ) {
+    this.#probeTimer = this.#probeIn(NEXT_POLL_WAIT_MS);
+  }
+
+  get isEmpty(): boolean {
+    return this.#members.size === 0;
+  }
+
+  add(stream: FedStream): void {
+    const id = workerIdOf(stream.request);
+    const worker: Worker = this.#workers.get(id) ?? {
+      id,
+      rooms: new Set(),
+      jobs: new Set(),
+      maxJobs: Infinity,
+    };
+    const room = new StreamRoom(worker);
+    worker.rooms.add(room);
+    this.#workers.set(id, worker);
+    this.#members.set(stream, { stream, worker, room });
+  }
+
+  /** Returns false if the stream was removed before. */
+  remove(stream: FedStream): boolean {
+    const member = this.#members.get(stream);
+    if (member === undefined) return false;
+    const { worker, room } = member;
+    this.#members.delete(stream);
+    worker.rooms.delete(room);
+    if (worker.rooms.size === 0) this.#workers.delete(worker.id);
+    for (const job of [...room.jobs.keys(), ...(worker.rooms.size === 0 ? worker.jobs : [])])
+      this.dependencies.heldJobs.end(job);
+    if (this.isEmpty) for (const timer of [this.#probeTimer, this.#retryTimer]) timer?.cancel();
+    return true;
+  }
+
+  close(): void {
+    for (const stream of this.#members.keys()) this.remove(stream);
+  }
+
+  jobsAvailable(): void {
+    this.#mayHaveJobs = true;
+    void this.#run(true);
+  }
+
+  /** The jobs that have crossed the poll on their way to the worker take some of the room that the poll states. */
+  async runOwnPoll({ request, client }: Poll): Promise<RoundResult> {
+    const worker = this.#workers.get(workerIdOf(request));
+    await worker?.round;
+    const crossing = [...(worker?.rooms ?? [])]
+      .flatMap(({ jobs }) => [...jobs.keys()])
+      .filter(({ sinceMs }) => this.#nowMs - sinceMs < CROSSING_POLL_MS);
+    const maxJobs = request.maxJobs - crossing.length;
+    if (crossing.length > 0 && maxJobs < 1) return { kind: 'delivered', satisfied: true, drained: false };
+    return this.dependencies.runRound({ request: { ...request, maxJobs }, client });
+  }
+
+  pollDelivered(request: PollRequest, jobs: readonly PolledJob[]): void {
+    const worker = this.#workers.get(workerIdOf(request));
+    if (worker === undefined) return;
+    for (const { key } of jobs) {
+      const job = this.dependencies.heldJobs.watch(key, request.timeoutMs, (isReported) => {
+        worker.jobs.delete(job);
+        if (isReported && worker.nextPollMs !== undefined)
+          worker.nextPollMs = this.#nowMs + NEXT_POLL_WAIT_MS;
+        for (const room of worker.rooms) room.ended(job, isReported, this.#nowMs);
+        if (worker.nextPollMs === undefined) void this.#run(false);
+      });
+      worker.jobs.add(job);
+    }
+  }
+
+  pollEnded(request: PollRequest, hasJobs: boolean): void {
+    this.#lastPollMs = this.#nowMs;
+    const worker = this.#workers.get(workerIdOf(request));
+    if (worker === undefined) return;
+    worker.maxJobs = Math.max(request.maxJobs, 1);
+    worker.nextPollMs = hasJobs || request.waitMs > 0 ? this.#nowMs + NEXT_POLL_WAIT_MS : undefined;
+    if (worker.nextPollMs === undefined) void this.#run(false);
+  }
+
+  get #nowMs(): number {
+    return this.dependencies.runtime.monotonicMs();
+  }
+
+  /** The streams whose workers leave the polling to the gateway now. */
+  get #candidates(): readonly Member[] {
+    const nowMs = this.#nowMs;
+    return [...this.#members.values()].filter(
+      ({ stream, worker: { id, nextPollMs = 0 } }) =>
+        nextPollMs <= nowMs && !this.openPolls.has(id) && stream.streamed.takesJobs,
+    );
+  }
+
+  #probeIn(delayMs: number): Timer {
+    const { runtime, heldJobs, probeMs } = this.dependencies;
+    return runtime.after(delayMs, () => {
+      this.#probeTimer = this.#probeIn(probeMs);
+      void heldJobs.check(jobsOf([...this.#members.values()]));
+      this.jobsAvailable();
+    });
+  }
+
+  /** @param checksJobs whether to ask the partitions about the jobs that leave no room */
+  async #run(checksJobs: boolean): Promise<void> {
+    if (this.#isRunning || !this.#mayHaveJobs) return;
+    this.#isRunning = true;
+    // A report that has made room goes to its partition first.
+    await Promise.resolve();
+    for (let next = this.#next(); next !== undefined; next = this.#next()) {
+      this.#mayHaveJobs = false;
+      const result = await this.#feed(next.member, next.maxJobs);
+      const isExhausted = result.kind === 'empty' && result.exhausted;
+      this.#mayHaveJobs ||= isExhausted || result.kind === 'delivered' || result.kind === 'client-gone';
+      if (isExhausted) break;
+    }
+    this.#isRunning = false;
+    if (!this.#mayHaveJobs || this.isEmpty) return;
+    this.#retryTimer ??= this.dependencies.runtime.after(HELD_JOB_CHECK_MS, () => {
+      this.#retryTimer = undefined;
+      void this.#run(true);
+    });
+    if (!checksJobs || this.#isChecking) return;
+    this.#isChecking = true;
+    await this.dependencies.heldJobs.check(jobsOf(this.#candidates));
+    this.#isChecking = false;
+  }
+
+  #next(): { readonly member: Member; readonly maxJobs: number } | undefined {
+    if (!this.#mayHaveJobs) return undefined;
+    const nowMs = this.#nowMs;
+    const isPollOpen = this.openPolls.has(this.scopeId);
+    const isPolled = isPollOpen || nowMs - this.#lastPollMs < this.dependencies.probeMs;
+    const skipsSuspects = isPolled || [...this.#members.values()].some(({ room }) => !room.isSuspect(nowMs));
+    // An open poll proves that another worker has room, so only an idle stream competes with it.
+    const freeOf = ({ room }: Member) =>
+      isPollOpen ? 1 - room.load : room.free(nowMs, !isPolled && this.#members.size === 1);
+    const ready = this.#candidates.filter(
+      (each) => freeOf(each) > 0 && !(skipsSuspects && each.room.isSuspect(nowMs)),
+    );
+    if (ready.length === 0) return undefined;
+    const member = ready.reduce((least, each) => (each.room.load < least.room.load ? each : least));
+    return { member, maxJobs: Math.ceil(freeOf(member) / ready.length) };
+  }
+
+  async #feed(member: Member, maxJobs: number): Promise<RoundResult> {
+    const { stream, worker } = member;
+    const members = this.#members;
+    const client: PollClient = {
+      get gone() {
+        return !members.has(stream) || stream.streamed.client.gone;
+      },
+      send: (jobs) => {
+        members.delete(stream);
+        members.set(stream, member);
+        for (const job of jobs) void this.#deliver(member, job);
+      },
+      complete: () => undefined,
+      fail: () => undefined,
+    };
+    worker.round = this.dependencies.runRound({ request: { ...stream.request, maxJobs }, client });
+    return worker.round;
+  }
+
+  async #deliver({ stream, room }: Member, polled: PolledJob): Promise<void> {
+    const { heldJobs, undelivered } = this.dependencies;
+    heldJobs.endAll(polled.key, false);
+    const job = heldJobs.watch(polled.key, stream.request.timeoutMs, (isReported) => {
+      room.ended(job, isReported, this.#nowMs);
+      void this.#run(false);
+    });
+    room.add(job);
+    if (!(await stream.deliver(polled).catch(() => false))) undelivered.yieldJobs([polled], CLIENT_GONE);
+  }
+}
+
+function jobsOf(members: readonly Member[]): readonly HeldJob[] {
+  const workers = new Set(members.map(({ worker }) => worker));
+  return [
+    ...members.flatMap(({ room }) => [...room.jobs.keys()]),
+    ...[...workers].flatMap(({ jobs }) => [...jobs]),
+  ];
+}
