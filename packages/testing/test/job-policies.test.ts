@@ -1,4 +1,5 @@
 // Job policies as the test of a process meets them (spec 38 §1).
+import { keyFromInt64 } from '@grevy/protocol';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { expect, it, onTestFinished } from 'vitest';
 import { TestEngine } from '../src/index.js';
@@ -97,14 +98,39 @@ it('gives a worker its jobs at the rate, as time passes', async () => {
   expect(handled).toBe(6);
 });
 
-it('pushes the backlog of a pause to a worker that only streams', async () => {
+it.each([
+  ['its gateway', (engine, jobKey) => engine.client.completeJob({ jobKey })],
+  [
+    'another gateway',
+    (engine, key) =>
+      engine.write({ valueType: 'JOB', intent: 'COMPLETE', key: keyFromInt64(BigInt(key)), value: {} }),
+  ],
+])('brings the backlog of a pause to a worker that only streams, and reports to %s', async (_, complete) => {
   const engine = await engineWith([{ paused: true }], { partitions: 2 });
-  await create(engine, 100);
+  await create(engine, 20);
   await engine.setJobPolicy({ jobType: 'work', paused: false });
   const keys = new Set();
-  for await (const { key } of engine.client.streamActivatedJobs({ type: 'work', timeout: 60_000 }))
-    if (keys.add(key).size === 100) break;
-  expect(keys.size).toBe(100);
+  for await (const { key } of engine.client.streamActivatedJobs({ type: 'work', timeout: 3_600_000 })) {
+    await complete(engine, key);
+    if (keys.add(key).size === 20) break;
+  }
+  expect(valuesOf(engine, 'JOB', 'COMPLETED')).toHaveLength(20);
+});
+
+it('brings a job back to a streaming worker after each timeout on the clock of the test', async () => {
+  const engine = await engineWith([]);
+  let handled = 0;
+  const handler = async () => void (handled += 1);
+  engine.client.openWorker({
+    type: 'work',
+    stream: true,
+    timeoutMs: 60_000,
+    warnIfUnreported: false,
+    handler,
+  });
+  await create(engine, 1);
+  await engine.advance('PT3M30S');
+  expect(handled).toBe(4);
 });
 
 it('takes over a backlog and its active jobs in pages', async () => {

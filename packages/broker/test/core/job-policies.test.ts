@@ -1,5 +1,5 @@
 // Pauses and limits across partitions (spec 38 §4). GREVY_RANDOM_RUNS sets how many seeds are tried.
-import { NO_KEY, partitionOfKey } from '@grevy/protocol';
+import { NO_KEY, partitionOfKey, UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { expect, it } from 'vitest';
@@ -224,29 +224,41 @@ it('does not count the timeout of a job whose instance is suspended', () => {
   expect(poll()).toEqual([key]);
 });
 
-it('pushes only what a stream may take, and pushes a yielded job again after a pause', () => {
-  const stream = { streamId: 1, worker: 'w', timeoutMs: 60_000, fetchVariables: [], processIds: ['a'] };
-  const jobStreams = { streamFor: () => stream, streamsOf: () => [stream] };
-  const { cluster, set, create, active, byKey } = sceneOf(3, 1, { jobStreams });
-  set({ maxActive: 1 });
-  create(2, 'b');
-  const [first] = [create(3), create(3)];
-  expect(active()).toEqual([first]);
-  byKey('JOB', 'YIELD', first);
-  expect(active()).toEqual([]);
-  cluster.pass(1000);
-  expect(active()).toEqual([first]);
+it.each([{ maxActive: 1 }, { maxTimeouts: 2 }])('leaves a new job under %o to polls', (policy) => {
+  const stream = { streamId: 1, worker: 'w', timeoutMs: 60_000, fetchVariables: [] };
+  const { set, create, poll } = sceneOf(3, 1, { jobStreams: { streamFor: () => stream } });
+  set(policy);
+  const key = create(3);
+  expect(poll()).toEqual([key]);
 });
 
-it('lets a poll have the next permit of a rate after a stream has yielded', () => {
-  const stream = { streamId: 1, worker: 'w', timeoutMs: 60_000, fetchVariables: [] };
-  const jobStreams = { streamFor: () => stream, streamsOf: () => [stream] };
-  const { cluster, set, create, poll, byKey } = sceneOf(1, 1, { jobStreams });
+it.each([1, 2])('spends no rate on a job of partition %i that has reached no worker', (id) => {
+  const { cluster, set, create, poll, byKey } = sceneOf(2);
+  const undelivered = { retries: 3, errorMessage: UNDELIVERED_JOB_MESSAGES.clientGone };
   set({ rateActivations: 1, ratePeriodMs: 5000 });
-  const key = create(1);
-  byKey('JOB', 'YIELD', key);
+  const [first, second] = [create(id), create(id)];
+  poll();
+  byKey('JOB', 'FAIL', first, undelivered);
+  expect(poll()).toEqual([first]);
   cluster.pass(5000);
-  expect(poll()).toEqual([key]);
+  expect(poll()).toEqual([second]);
+  // Neither a yield after its period nor a worker's failure frees the permit of the second job.
+  byKey('JOB', 'FAIL', first, undelivered);
+  byKey('JOB', 'FAIL', second, { retries: 3 });
+  expect(poll()).toEqual([]);
+  expect(cluster.partitions.flatMap(({ differences }) => differences)).toEqual([]);
+});
+
+it('hands out a last attempt alone, and lets other jobs pass it', () => {
+  const { cluster, set, create, poll } = sceneOf(1);
+  set({ maxTimeouts: 2 });
+  const [first, second] = [create(1), create(1)];
+  poll({ timeout: 1000 });
+  cluster.pass(60_000);
+  const fresh = create(1);
+  expect(poll({ lastAttempts: 'ALONE' })).toEqual([first]);
+  expect(poll({ lastAttempts: 'SKIPPED' })).toEqual([fresh]);
+  expect(poll({ lastAttempts: 'ALONE' })).toEqual([second]);
 });
 
 it.each([1, 2])('loses no slot when partition %i loses the end of its log', (id) => {

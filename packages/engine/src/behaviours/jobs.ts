@@ -86,6 +86,8 @@ function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>):
     businessIds: [],
     rootProcessInstanceKeys: [],
     withLease,
+    lastAttempts: 'MIXED',
+    isLastAttempt: false,
   });
   const variables = variablesOfJob(state, job, stream.fetchVariables);
   const secretPlaces = secretPlacesOfJob(state, job, stream.fetchVariables);
