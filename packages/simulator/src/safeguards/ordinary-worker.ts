@@ -30,6 +30,7 @@ type Handler = (job: ActivatedJob) => Promise<void>;
 
 export class OrdinaryWorker {
   readonly runs: HandlerRun[] = [];
+  #isUp = false;
 
   constructor(
     private readonly product: LiveProduct,
@@ -39,15 +40,21 @@ export class OrdinaryWorker {
     this.#start();
   }
 
-  get running(): readonly HandlerRun[] {
+  get isIdle(): boolean {
+    return this.#isUp && this.#running.length === 0;
+  }
+
+  get #running(): readonly HandlerRun[] {
     return this.runs.filter(({ state }) => state === 'running');
   }
 
   #start(): JobWorker | ForeignWorker {
     const { product, kind, plan } = this;
     const process = new SimulatedProcess(product.time);
+    this.#isUp = true;
     process.onKill(() => {
-      for (const run of this.running) run.state = 'killed';
+      this.#isUp = false;
+      for (const run of this.#running) run.state = 'killed';
       product.time.after(RESTART_MS, () => this.#start());
     });
     const gateway = connectWorker(product, process);

@@ -54,7 +54,7 @@ export class Trial {
       !paused &&
       runs.filter(({ state }) => state === 'running').length < maxActive &&
       runs.filter(({ startMs }) => startMs > periodStartMs).length < (rate?.activations ?? Infinity) &&
-      this.#workers.some(({ running }) => running.length === 0) &&
+      this.#workers.some(({ isIdle }) => isIdle) &&
       [...this.#withJob].some((key) => !begun.has(key) && !this.withIncident.has(key))
     );
   }
