@@ -1,6 +1,7 @@
 /** Gives a worker jobs of a type, and waits for them if there are none (long polling). */
 import { type Access, permittedIds, perResource, senderOfCommand } from '@grevy/protocol';
 import { tokenTimeLeftMs } from '../auth/open-calls.js';
+import type { Peer } from '../caller.js';
 import type { GatewayCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import type { JobRestriction, PollClient } from '../jobs/poll.js';
@@ -11,8 +12,8 @@ import type { TenantSelection } from '../tenants.js';
 export interface ActivateJobs extends TenantSelection {
   readonly jobType: string;
   readonly worker: string;
-  /** Of the client; undefined in the same process. */
-  readonly address?: string | undefined;
+  /** Undefined for a client in the same process. */
+  readonly peer?: Peer | undefined;
   /** How long the jobs are locked. */
   readonly timeoutMs: number;
   readonly maxJobs: number;
@@ -36,7 +37,7 @@ export const activateJobs: GatewayCommand<ActivateJobs, () => void> = {
         jobType: request.jobType,
         worker: request.worker,
         callerName: caller.access.sender?.name,
-        address: request.address,
+        peer: request.peer,
         timeoutMs: saturatedDurationMs(request.timeoutMs),
         maxJobs: request.maxJobs,
         fetchVariables: request.fetchVariables,

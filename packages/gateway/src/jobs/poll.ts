@@ -1,5 +1,6 @@
 /** One ActivateJobs request while it is open. */
 import type { Key, PushedJob, Sender } from '@grevy/protocol';
+import type { Peer } from '../caller.js';
 import type { GrpcError } from '../grpc/status.js';
 
 export interface JobRestriction {
@@ -14,7 +15,7 @@ export interface PollRequest {
   readonly worker: string;
   readonly callerName?: string | undefined;
   /** Tells apart the workers that have the same name. */
-  readonly address?: string | undefined;
+  readonly peer?: Peer | undefined;
   /** How long the jobs are locked, in ms. */
   readonly timeoutMs: number;
   readonly maxJobs: number;
@@ -38,7 +39,7 @@ export function scopeIdOf({ jobType, tenantIds, restriction, withLease }: PollRe
 
 /** Equal for the polls and streams of one worker, and of workers that a gateway cannot tell apart. */
 export function workerIdOf(request: PollRequest): string {
-  return JSON.stringify([request.worker, request.callerName, request.address]) + scopeIdOf(request);
+  return JSON.stringify([request.worker, request.callerName, request.peer?.address]) + scopeIdOf(request);
 }
 
 export interface PolledJob extends PushedJob {

@@ -10,7 +10,7 @@ import type { RoundResult } from './activation-round.js';
 import type { HeldJob, HeldJobs } from './held-jobs.js';
 import { type Poll, type PollClient, type PolledJob, type PollRequest, workerIdOf } from './poll.js';
 import type { RunRound } from './poll-queue.js';
-import { StreamRoom, type WorkerPolls } from './stream-room.js';
+import { StreamRoom } from './stream-room.js';
 import type { StreamedClient } from './streamed-client.js';
 import type { UndeliveredJobs } from './undelivered-jobs.js';
 
@@ -30,9 +30,11 @@ export interface FeedDependencies {
   readonly runRound: RunRound;
 }
 
-interface Worker extends WorkerPolls {
+interface Worker {
   readonly id: string;
   readonly rooms: Set<StreamRoom>;
+  /** The unfinished jobs of its own polls. */
+  readonly jobs: Set<HeldJob>;
   /** Until then, the worker is expected to poll again. Undefined if it has backed off, or never polls. */
   nextPollMs?: number | undefined;
   round?: Promise<RoundResult> | undefined;
@@ -69,13 +71,8 @@ export class StreamFeed {
 
   add(stream: FedStream): void {
     const id = workerIdOf(stream.request);
-    const worker: Worker = this.#workers.get(id) ?? {
-      id,
-      rooms: new Set(),
-      jobs: new Set(),
-      maxJobs: Infinity,
-    };
-    const room = new StreamRoom(worker);
+    const worker: Worker = this.#workers.get(id) ?? { id, rooms: new Set(), jobs: new Set() };
+    const room = new StreamRoom(stream.request.peer?.connection);
     worker.rooms.add(room);
     this.#workers.set(id, worker);
     this.#members.set(stream, { stream, worker, room });
@@ -108,7 +105,7 @@ export class StreamFeed {
   async runOwnPoll({ request, client }: Poll): Promise<RoundResult> {
     const worker = this.#workers.get(workerIdOf(request));
     await worker?.round;
-    const crossing = [...(worker?.rooms ?? [])]
+    const crossing = roomsBeside(request, worker)
       .flatMap(({ jobs }) => [...jobs.keys()])
       .filter(({ sinceMs }) => this.#nowMs - sinceMs < CROSSING_POLL_MS);
     const maxJobs = request.maxJobs - crossing.length;
@@ -119,12 +116,14 @@ export class StreamFeed {
   pollDelivered(request: PollRequest, jobs: readonly PolledJob[]): void {
     const worker = this.#workers.get(workerIdOf(request));
     if (worker === undefined) return;
+    const rooms = roomsBeside(request, worker);
+    for (const room of rooms) room.polledJobs += jobs.length;
     for (const { key } of jobs) {
       const job = this.dependencies.heldJobs.watch(key, request.timeoutMs, (isReported) => {
         worker.jobs.delete(job);
         if (isReported && worker.nextPollMs !== undefined)
           worker.nextPollMs = this.#nowMs + NEXT_POLL_WAIT_MS;
-        for (const room of worker.rooms) room.ended(job, isReported, this.#nowMs);
+        for (const room of rooms) room.ended(job, isReported, this.#nowMs);
         if (worker.nextPollMs === undefined) void this.#run(false);
       });
       worker.jobs.add(job);
@@ -135,7 +134,7 @@ export class StreamFeed {
     this.#lastPollMs = this.#nowMs;
     const worker = this.#workers.get(workerIdOf(request));
     if (worker === undefined) return;
-    worker.maxJobs = Math.max(request.maxJobs, 1);
+    for (const room of roomsBeside(request, worker)) room.maxJobs = Math.max(request.maxJobs, 1);
     worker.nextPollMs = hasJobs || request.waitMs > 0 ? this.#nowMs + NEXT_POLL_WAIT_MS : undefined;
     if (worker.nextPollMs === undefined) void this.#run(false);
   }
@@ -233,6 +232,13 @@ export class StreamFeed {
     room.add(job);
     if (!(await stream.deliver(polled).catch(() => false))) undelivered.yieldJobs([polled], CLIENT_GONE);
   }
+}
+
+/** The streams that may belong to the sender of a poll. One that polls over REST shares its connection with none. */
+function roomsBeside({ peer }: PollRequest, worker: Worker | undefined): readonly StreamRoom[] {
+  const rooms = [...(worker?.rooms ?? [])];
+  const connected = rooms.filter(({ connection }) => connection === peer?.connection);
+  return connected.length > 0 ? connected : rooms;
 }
 
 function jobsOf(members: readonly Member[]): readonly HeldJob[] {

@@ -2,26 +2,23 @@
 import { MAX_STREAM_WINDOW, SILENT_STREAM, STREAM_WINDOW_LEASE_SHARE } from '../limits.js';
 import type { HeldJob } from './held-jobs.js';
 
-/** What the polls of a streaming worker have shown. Streams that cannot be told apart share it. */
-export interface WorkerPolls {
-  readonly jobs: Set<HeldJob>;
-  /** Of the last poll; infinite for a worker that only streams. */
-  maxJobs: number;
-}
-
 export class StreamRoom {
   /** The unfinished jobs that the gateway has polled for the stream, each with the load that it has brought the worker to. */
   readonly jobs = new Map<HeldJob, number>();
+  /** How many unfinished jobs the worker has from its own polls. */
+  polledJobs = 0;
+  /** What the worker's last poll has asked for. */
+  maxJobs = Infinity;
   #window = 1;
   /** How many jobs the worker would finish in time at its last pace, even if it ran them one after the other. */
   #timelyJobs = Infinity;
   #lastChangeMs = 0;
   #suspectUntilMs = 0;
 
-  constructor(private readonly polls: WorkerPolls) {}
+  constructor(readonly connection: object | undefined) {}
 
   get load(): number {
-    return this.jobs.size + this.polls.jobs.size;
+    return this.jobs.size + this.polledJobs;
   }
 
   /** Whether the worker has lately let a job time out, and so may hang. */
@@ -32,7 +29,7 @@ export class StreamRoom {
   free(nowMs: number, isOnlyWorker: boolean): number {
     const isSilent = isOnlyWorker && nowMs - this.#lastChangeMs >= SILENT_STREAM.silenceMs;
     const probed = isSilent ? Math.min(this.load + 1, SILENT_STREAM.maxJobs, this.#timelyJobs) : 0;
-    return Math.min(Math.max(this.#window, probed), this.polls.maxJobs) - this.load;
+    return Math.min(Math.max(this.#window, probed), this.maxJobs) - this.load;
   }
 
   add(job: HeldJob): void {
@@ -44,7 +41,7 @@ export class StreamRoom {
   ended(job: HeldJob, isReported: boolean, nowMs: number): void {
     const heldMs = Math.max(nowMs - job.sinceMs, 1);
     const load = this.jobs.get(job);
-    this.jobs.delete(job);
+    if (!this.jobs.delete(job)) this.polledJobs -= 1;
     this.#lastChangeMs = nowMs;
     const allowedMs = job.leaseMs * STREAM_WINDOW_LEASE_SHARE;
     if (!isReported && heldMs > allowedMs) {

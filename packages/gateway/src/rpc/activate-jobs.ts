@@ -15,7 +15,7 @@ export const activateJobsRpc: ServerStreamingRpc<'ActivateJobs'> = {
     const activation = {
       jobType: request.type,
       worker: request.worker,
-      address: responses.address,
+      peer: responses.peer,
       timeoutMs: durationMs(request.timeout),
       maxJobs: request.maxJobsToActivate,
       fetchVariables: request.fetchVariable,

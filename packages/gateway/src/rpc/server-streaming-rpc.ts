@@ -1,14 +1,14 @@
 /** What every server-streaming call of the gateway is made of. */
 import type { RequiredAccess } from '../auth/role-permissions.js';
-import type { Caller } from '../caller.js';
+import type { Caller, Peer } from '../caller.js';
 import type { CommandServices } from '../command.js';
 import type { ServerStreamingCalls } from '../grpc/messages.js';
 import type { GrpcError } from '../grpc/status.js';
 
 /** The client's end of a stream of responses. */
 export interface Responses<Response> {
-  /** Of the client; undefined in the same process. */
-  readonly address?: string | undefined;
+  /** Undefined for a client in the same process. */
+  readonly peer?: Peer | undefined;
   /** Whether the client has gone away. */
   readonly gone: boolean;
   /** Bytes that the client has not read yet. */

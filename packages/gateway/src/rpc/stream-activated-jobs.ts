@@ -30,7 +30,7 @@ export const streamActivatedJobsRpc: ServerStreamingRpc<'StreamActivatedJobs', D
         authorizedTenants: tenants.authorizedFor(caller.access),
         restriction: jobRestrictionOf(caller.access),
         callerName: caller.access.sender?.name,
-        address: responses.address,
+        peer: responses.peer,
       },
       {
         get gone() {

@@ -1,4 +1,5 @@
 /** The responses of a server-streaming call, in the form of what carries them. A class, because thousands of calls wait at the same time. */
+import type { Peer } from '../caller.js';
 import type { GrpcError } from '../grpc/status.js';
 import type { ResponseStream } from '../grpc/transport.js';
 import type { Deliveries } from './server-streaming-rpc.js';
@@ -10,8 +11,8 @@ export class StreamResponses<Response, Message = Uint8Array> implements Deliveri
     private readonly onEnd?: () => void,
   ) {}
 
-  get address(): string | undefined {
-    return this.stream.peer?.address;
+  get peer(): Peer | undefined {
+    return this.stream.peer;
   }
 
   get gone(): boolean {

@@ -28,7 +28,7 @@ export async function activateJobs(
     const stop = call.send(activate, {
       jobType: request.type,
       worker: request.worker ?? '',
-      address: call.peer.address,
+      peer: call.peer,
       timeoutMs: Number(request.timeout),
       maxJobs: request.maxJobsToActivate,
       fetchVariables: request.fetchVariable ?? [],
