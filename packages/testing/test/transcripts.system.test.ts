@@ -60,9 +60,12 @@ const WITHOUT_CALL = /^(task|listener|as) /;
 const WITH_LEASE = / lease=true/;
 /** These play the gateway's part too, which in a test engine resolves the secrets; job-features.test.ts covers that. */
 const WITH_SECRETS = /^commands\/job-secret-/;
+/** In a test engine, the gateway polls for the stream when a job comes back; job-policies.test.ts covers that. */
+const WITH_RETURNING_JOBS = 'commands/job-stream';
 const playable = transcripts.filter(
   ([name, { steps }]) =>
     !WITH_SECRETS.test(name) &&
+    name !== WITH_RETURNING_JOBS &&
     !steps.some(
       ({ command }) =>
         NOT_IN_A_TEST_ENGINE.test(command) || WITHOUT_CALL.test(command) || WITH_LEASE.test(command),
@@ -131,7 +134,8 @@ function effectsOf(isCall: boolean, lines: readonly string[]): readonly string[]
 
 const OF_THE_GATEWAY: ReadonlySet<string> = new Set(['processDefinitionKey=0', 'decisionKey=0', '<default>']);
 /** A gateway asks for these with every poll. */
-const BESIDE_POLLED_JOBS = / (fetchesBusinessIds=true|(businessIds|rootProcessInstanceKeys)=\[[^\]]*\])/g;
+const BESIDE_POLLED_JOBS =
+  / (fetchesBusinessIds=true|lastAttempts=ALONE|(businessIds|rootProcessInstanceKeys)=\[[^\]]*\])/g;
 
 /** What was on a log has its fields in another order than what never was. */
 function withoutOrder(line: string): string {
