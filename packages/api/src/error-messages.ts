@@ -70,12 +70,26 @@ const VARYING_PARTS: readonly (readonly [RegExp, string])[] = [
   [MONTH_OR_WEEKDAY, '#'],
 ];
 
+/** An HTTP status code of a failure: at the start, in brackets, or after a word that announces it. */
+const STATUS_CODE =
+  /(?:30[0-8]|4[0-3]\d|451|499|5[0-3]\d)(?<=(?:^|[[(]|(?:status|code|http(?:\/[\d.]{1,3})?|error|exception|response|returned|responded|(?:responded|failed) with)[\s"'\\:=]{1,6})\d{3})(?!\w|[.,:/-]\d| ?ms\b)/i;
+/** A private-use character, which keeps the place of the status code while the other numbers are replaced. */
+const STATUS_PLACE = '\ue000';
+
 /**
- * What the messages of one cause have in common: no stack frames, `#` for numbers, ids and dates, and `…` for quoted text
- * and addresses. The read model stores it, so a change needs a migration of its table `causes`.
+ * What the messages of one cause have in common: no stack frames, `#` for ids, dates and numbers other than a status code, and `…`
+ * for quoted text and addresses. The read model stores it, so an incident keeps the cause and the ID that it was created with.
  */
 export function causeOf(message: string): string {
   const text = statementsOf(message).join('\n').slice(0, MAX_CAUSE_LENGTH);
+  const [status] = STATUS_CODE.exec(text) ?? [];
+  if (status === undefined) return withPlaceholders(text);
+  const cause = withPlaceholders(text.replace(STATUS_CODE, STATUS_PLACE));
+  // The status code may have been part of a quoted text.
+  return cause.includes(STATUS_PLACE) ? cause.replace(STATUS_PLACE, status) : `${cause} (${status})`;
+}
+
+function withPlaceholders(text: string): string {
   return VARYING_PARTS.reduce((rest, [part, placeholder]) => rest.replace(part, placeholder), text)
     .replace(/\w+(?:-\w+)*/g, (word) => (isId(word) ? '#' : word))
     .replace(/\s+/g, ' ')

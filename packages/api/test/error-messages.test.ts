@@ -15,6 +15,8 @@ describe('the cause of a message', () => {
     ['no route to fe80::1ff:fe23:4567:890a', 'no route to 10.0.0.7:443'],
     ['cannot read /tmp/upload/a.pdf', 'cannot read C:\\Temp\\b.pdf'],
     ['expired on Mon Jan  5 10:00:00 CET 2026', 'expired on Sat Jul 18 09:12:44 CEST 2026'],
+    ['Order 404 got status 503 after 500 ms', 'Order 502 got status 503 after 404 ms'],
+    ['Too slow (404 ms): 500.25', 'Too slow (503 ms): 404.10'],
     ['items [1, 2, 3] are gone, balance -4.5', 'items [7] are gone, balance 12'],
     ['400: {"id":7,"name":"a \\"b\\""}', '400: {"id":"x"}'],
     ['注文12が見つかりません', '注文345が見つかりません'],
@@ -27,6 +29,15 @@ describe('the cause of a message', () => {
 
   it.each([
     ["Can't connect, it's down", "Can't parse, it's down"],
+    ...[
+      'Request failed with status code N',
+      'HTTP/1.1 N',
+      'N: no body',
+      '[N] during [GET]',
+      '{"statusCode":N}',
+      'Got "status=N"',
+      'The API returned N.',
+    ].map((text) => ['404', '503'].map((status) => text.replace('N', status))),
     ['AmazonS3Exception: denied', 'AmazonEC2Exception: denied'],
     ['注文12が見つかりません', '注文12は取消済みです'],
     ['Failed\n\tat a.B.c(B.java:1)\nCaused by: timeout', 'Failed\n\tat a.B.c(B.java:1)\nCaused by: refused'],
