@@ -4,6 +4,7 @@ import { SILENT, startGateway } from '../../packages/gateway/dist/index.js';
 import { startReadModel } from '../../packages/read-model/dist/index.js';
 import { startRestApi } from '../../packages/rest/dist/index.js';
 import { SYSTEM_RUNTIME as runtime } from '../../packages/runtime/dist/index.js';
+import { listProblems } from '../../packages/server/dist/problems/list-problems.js';
 import { AnsweringBus } from '../gateway/answering-bus.mjs';
 
 /** A request that has failed would be measured as a fast one. */
@@ -15,7 +16,10 @@ function fail(fields, message) {
 /** @param directory has the `read-model.db` */
 export async function serveHistory(directory) {
   const history = await startReadModel({ directory, runtime });
-  const gateway = await startGateway({ bus: new AnsweringBus(), host: '127.0.0.1', port: 0 });
+  const bus = new AnsweringBus();
+  const state = { partitions: async () => [{ partitionId: 1, position: 0 }] };
+  const survey = { workers: async () => [] };
+  const gateway = await startGateway({ bus, host: '127.0.0.1', port: 0 });
   const api = await startRestApi({
     host: '127.0.0.1',
     port: 0,
@@ -24,6 +28,8 @@ export async function serveHistory(directory) {
     hostNames: [],
     pagesDirectory: fileURLToPath(new URL('../../packages/grevy/dist/monitor', import.meta.url)),
     readModel: history.readModel,
+    listProblems: (readModel, access) =>
+      listProblems({ readModel, bus, state, clock: runtime, survey }, access),
     gateway: gateway.services,
     runtime,
     logger: { ...SILENT, warn: console.error, error: fail },

@@ -8,6 +8,7 @@ export * from './grevy/audit-group.js';
 export * from './grevy/command-log.js';
 export * from './grevy/definitions.js';
 export * from './grevy/performance.js';
+export * from './grevy/problems.js';
 export * from './grevy/found-entity.js';
 export * from './grevy/history-export.js';
 export * from './grevy/identity.js';

@@ -37,7 +37,11 @@ export function unservedIn(
   );
 }
 
-export function formatUnserved({ missingPermission, processDefinitionId, tenantId }: UnservedJobs): string {
+export function formatUnserved({
+  missingPermission,
+  processDefinitionId,
+  tenantId,
+}: ProcessOfJob & Pick<UnservedJobs, 'missingPermission'>): string {
   return missingPermission === null
     ? `No worker is polling for the tenant ${tenantId}.`
     : `The worker needs the permission ${missingPermission} on PROCESS_DEFINITION ${processDefinitionId}.`;

@@ -26,7 +26,7 @@ export default class AlertExporter implements Exporter {
       channel: await loadChannel(settings.channel, runtime),
       openSource: (signal) => {
         const linked = linkedSource<AlertSource>(settings.sourceName, runtime, signal);
-        return { conditions: linked('conditions'), incidentMessage: linked('incidentMessage') };
+        return { conditions: linked('conditions'), errorMessage: linked('errorMessage') };
       },
       controller,
       report: new DeliveryReport(settings.channel.kind, metrics, logger, 'alerts'),

@@ -51,7 +51,13 @@ export const CLOSE_GRACE_MS = 2_000;
 export const MAX_NAME_LENGTH = 200;
 
 /** The alerts of one tenant and kind that may fire in a period, and be firing at once. Further conditions share a summary. */
-export const ALERT_QUOTA = { periodMs: 3_600_000, perPeriod: 20, atOnce: 100 } as const;
+export const ALERT_QUOTA = { periodMs: 3_600_000, perPeriod: 20, atOnce: 100, perElement: 6 } as const;
+
+/** An element with more causes of incidents gets one alert for them. */
+export const MAX_CAUSES_PER_ELEMENT = 3;
+
+/** An alert fires again when its count has grown by this factor. */
+export const ALERT_GROWTH_FACTOR = 10;
 
 /** The stored alerts of all tenants, as JSON. Above the first size only summaries fire, and above the second nothing does. */
 export const MAX_FIRING_ALERTS_BYTES = { ofConditions: 160 * 1024, withSummaries: 224 * 1024 } as const;

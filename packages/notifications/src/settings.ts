@@ -1,4 +1,5 @@
 /** The checked settings of notifications. They are plain data, because exporters run on other threads. */
+import type { ProblemKind } from '@grevy/protocol';
 
 export type NotificationKind = 'new' | 'assigned' | 'overdue';
 
@@ -66,7 +67,7 @@ export interface NotificationExporterArguments extends MessageSettings {
   readonly taskSourceName: string;
 }
 
-export type AlertKind = 'incidents' | 'unserved-jobs' | 'stopped-loops' | 'deadlines';
+export type AlertKind = ProblemKind;
 
 export interface AlertTiming {
   readonly checkIntervalMs: number;

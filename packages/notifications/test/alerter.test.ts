@@ -85,7 +85,7 @@ class Cluster {
           if (!this.isReachable) throw new Error('no response');
           return [{ kind, conditions: this.conditions, problem: this.problem }];
         },
-        incidentMessage: async () => this.error,
+        errorMessage: async () => this.error,
       }),
       channel: {
         messagesOf: (notice, { mailboxes }) =>

@@ -91,6 +91,7 @@ export {
   type Since,
 } from './schema/since.js';
 export { JsonDemand, StoredRecords } from './stored-records.js';
+export { PROBLEM_KINDS, type ProblemKind } from './problem-kinds.js';
 export { subscriptionPartition } from './subscription-partition.js';
 export {
   ACTOR_SOURCES,

@@ -317,8 +317,11 @@ export const RELEASED_REFERENCE_GRACE_MS = { wallClock: 30 * 60_000, controlledC
 /** Milliseconds to wait for the read model before a resource's history is selected, and until a batch operation is shown. */
 export const SELECTION_WAIT_MS = 10_000;
 
-/** Versions of processes whose deadline a query thread remembers, so that it need not parse their files for each check of alerts. */
+/** Versions of processes whose deadline a query thread remembers, so that it need not parse their files for each check of problems. */
 export const MAX_CACHED_DEADLINES = 100_000;
+
+/** The oldest and the newest retried jobs of an element that a check of problems reads, and how far it looks for the next job of each. */
+export const RETRIED_JOB_SAMPLE = { atEachEnd: 20, followingJobs: 100 } as const;
 
 /** Pause between two checks whether every partition shows a new or changed batch operation, in ms. */
 export const BATCH_OPERATION_POLL_MS = 20;

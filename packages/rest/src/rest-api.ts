@@ -14,6 +14,7 @@ export interface RestApiOptions extends RestServerSettings {
   readonly gateway: GatewayServices;
   /** Undefined for a server that only takes commands. */
   readonly readModel: ReadModel | undefined;
+  readonly listProblems: RestServices['listProblems'];
   readonly documents: DocumentStores;
   /** A random one by default. */
   readonly installationSecret?: ReadSecret;
@@ -51,6 +52,7 @@ function servicesOf(options: RestApiOptions): RestServices {
   return {
     gateway,
     readModel,
+    listProblems: options.listProblems,
     documents: options.documents,
     installationSecret: options.installationSecret ?? secretInMemory(),
     notifications,

@@ -1,7 +1,7 @@
 /** What the operations of the API work with. */
-import type { Backup, HoldPurpose, PartitionExporter } from '@grevy/api';
+import type { Backup, HoldPurpose, PartitionExporter, ProblemList } from '@grevy/api';
 import type { GatewayServices, Logger } from '@grevy/gateway';
-import type { Runtime } from '@grevy/protocol';
+import type { Access, Runtime } from '@grevy/protocol';
 import type { ReadModel, Retention } from '@grevy/read-model';
 import type { ChangeNotifications } from './change-notifications.js';
 import type { ConnectorReportStore } from './connectors/connector-reports.js';
@@ -66,6 +66,7 @@ export interface RestServices {
   /** With the read model. */
   readonly notifications: ChangeNotifications | undefined;
   readonly responseCache: ResponseCache | undefined;
+  readonly listProblems: (readModel: ReadModel, access: Access) => Promise<ProblemList>;
   readonly documents: DocumentStores;
   /** Seals sessions unless the settings have a secret. */
   readonly installationSecret: ReadSecret;

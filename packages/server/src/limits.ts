@@ -182,11 +182,17 @@ export const USER_TASK_SEARCH_CATCH_UP_MS = 5_000;
 /** How long a notification waits for the read model to show its task. It is retried after that. */
 export const NOTIFICATION_CATCH_UP_MS = 10_000;
 
-/** Groups of incidents, jobs or instances that a check of alerts reads from each shard. With so many, no alert of the kind clears. */
-export const MAX_ALERT_GROUPS = 20_000;
+/** Groups of incidents, jobs or instances that a check of problems reads from each shard. With so many, the kind is unchecked. */
+export const MAX_PROBLEM_GROUPS = 20_000;
 
-/** Surveys for which a gateway's report of a worker counts. */
-export const KEPT_WORKER_SURVEYS = 3;
+/** Problems of each kind that the REST API lists. Its totals, the alerts and the metrics count the others too. */
+export const MAX_LISTED_PROBLEMS = 200;
+
+/** Time that a check of problems waits for the read model to catch up. */
+export const MAX_PROBLEM_LAG_MS = 10_000;
+
+/** How long a survey of workers waits for the other gateways, how long it serves further callers, and how long a response counts. */
+export const WORKER_SURVEY = { waitMs: 250, reusedMs: 2_000, keptMs: 45_000 } as const;
 
 /**
  * Records that the log keeps for an exporter of notifications before it is disabled. The exporter gives up its oldest

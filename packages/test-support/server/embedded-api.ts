@@ -9,6 +9,7 @@ import { assemble } from '../../server/src/assembly/assemble.js';
 import { BrokerBackend } from '../../server/src/assembly/broker-backend.js';
 import { ListeningFrontend } from '../../server/src/assembly/listening-frontend.js';
 import type { RunningServedBackend } from '../../server/src/assembly/served-backend.js';
+import { WorkerSurvey } from '../../server/src/cluster/worker-survey.js';
 import type { RunningGateways } from '../../server/src/gateways/running-gateways.js';
 import { StepTimes } from '../../server/src/metrics/step-times.js';
 
@@ -120,7 +121,12 @@ export async function startEmbeddedApi(options: Options = {}): Promise<EmbeddedA
   const backend = new BrokerBackend(serverOptions(options), new StepTimes(logger));
   let running: RunningServedBackend;
   const own = { start: async () => (running = await backend.start()), close: () => backend.close() };
-  const borrowed = { start: async () => ({ ...running, registry: new Registry() }), close: async () => {} };
+  const observeGateways = ({ services }: RunningGateways) =>
+    new WorkerSurvey({ gateway: services, runtime: running.clock });
+  const borrowed = {
+    start: async () => ({ ...running, registry: new Registry(), observeGateways }),
+    close: async () => {},
+  };
   const apis = [await serve(backend, own, options)];
   return {
     ...apis[0],

@@ -19,6 +19,17 @@ import type { SuspensionOptions } from './suspend.js';
 import type { CompleteTaskOptions, TasksOptions } from './tasks.js';
 
 export function addMonitoringCommands(program: Command): void {
+  const problems = program
+    .command('problems')
+    .summary('Show what needs attention')
+    .description(
+      'Show incidents by cause, failing jobs and the other problems. Fails if a kind could not be checked.',
+    )
+    .option('--json', 'print JSON')
+    .action(async (options: OutputOptions, self: Command) => {
+      const command = await import('./problems.js');
+      await onRest(self, (rest) => command.listProblems(rest, options));
+    });
   const processes = listing(program, 'processes', 'Show processes and their running instances')
     .description(
       'Show the latest version of each process, or all versions of one, and how many instances run',
@@ -159,6 +170,7 @@ export function addMonitoringCommands(program: Command): void {
       await onRest(self, (rest) => command.migrate(words, rest, options));
     });
   for (const command of [
+    problems,
     processes,
     instances,
     instance,

@@ -1,7 +1,6 @@
 /** Notifications of user tasks and alerts, by e-mail and by webhook. Each channel is switched on by its URL. */
+import { PROBLEM_KINDS } from '@grevy/protocol';
 import { choice, choices, duration, list, optionalText } from '../values/setting-types.js';
-
-const ALERT_KINDS = ['incidents', 'unserved-jobs', 'stopped-loops', 'deadlines'] as const;
 
 export const NOTIFICATION_SETTINGS = {
   'grevy.notifications.events': choices(['new', 'assigned', 'overdue'], {
@@ -74,18 +73,17 @@ export const NOTIFICATION_SETTINGS = {
     topic: 'notifications',
     documentation: 'Value of the `Authorization` header in the requests of the webhook.',
   }),
-  'grevy.notifications.email.alerts': choices(ALERT_KINDS, {
+  'grevy.notifications.email.alerts': choices(PROBLEM_KINDS, {
     topic: 'notifications',
     isOffByDefault: true,
-    documentation:
-      'The alerts that are sent by e-mail: `all`, or some of `incidents`, `unserved-jobs`, `stopped-loops` and `deadlines`.',
+    documentation: `The alerts that are sent by e-mail: \`all\`, or some of \`${PROBLEM_KINDS.join('`, `')}\`.`,
   }),
   'grevy.notifications.email.alertRecipients': list({
     topic: 'notifications',
     documentation:
       'Who gets the alerts: `address` for those of all tenants, `tenantId=address` for those of one.',
   }),
-  'grevy.notifications.webhook.alerts': choices(ALERT_KINDS, {
+  'grevy.notifications.webhook.alerts': choices(PROBLEM_KINDS, {
     topic: 'notifications',
     isOffByDefault: true,
     documentation:

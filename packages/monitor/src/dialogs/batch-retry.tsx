@@ -1,5 +1,5 @@
 /** The dialog that retries the incidents of one cause, or those of the selected instances. */
-import type { IncidentGroup } from '@grevy/api';
+import type { ListedProblem } from '@grevy/api';
 import { incidentInPlainWords } from '@grevy/api/plain-words';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
@@ -11,17 +11,28 @@ import { counted } from '../format/numbers.js';
 import { ActionFoot } from './action-foot.js';
 import { useItemCount } from './use-item-count.js';
 
-export function BatchRetry({ group, causeId }: { group: IncidentGroup; causeId: string }) {
-  const { processDefinitionKey, processDefinitionName, processDefinitionId, processDefinitionVersion } =
-    group;
+interface BatchRetryProps {
+  readonly problem: ListedProblem;
+  readonly causeId: string;
+  readonly definitionKeys: readonly string[];
+}
+
+export function BatchRetry({ problem, causeId, definitionKeys }: BatchRetryProps) {
+  const {
+    processDefinitionName,
+    processDefinitionId,
+    elementId = '',
+    errorType = '',
+    errorMessage = '',
+  } = problem;
   return (
     <RetryInstances
-      count={group.activeInstances}
-      filter={{ processDefinitionKey, incidentCauseId: causeId }}
-      where={`${processDefinitionName ?? processDefinitionId} v${processDefinitionVersion} › ${group.elementName}`}
-      message={incidentInPlainWords(group.errorType, group.errorMessage)}
+      count={problem.instances ?? problem.count}
+      filter={{ processDefinitionKey: { $in: definitionKeys }, incidentCauseId: causeId }}
+      where={`${processDefinitionName ?? processDefinitionId} › ${problem.elementName ?? elementId}`}
+      message={incidentInPlainWords(errorType, errorMessage)}
       command={searchCommand('resolve', [
-        { name: 'definition', value: processDefinitionKey },
+        { name: 'definition', value: definitionKeys.join() },
         { name: 'cause', value: causeId },
       ])}
     />

@@ -8,13 +8,14 @@ import { STATE_WORDS } from '../format/states.js';
 import { SUSPENDED_FILTER, useSuspendedCount } from '../instances/suspended-count.js';
 import { State } from '../parts/icon.js';
 import { get, post } from '../server/request.js';
+import { useProblems } from '../server/use-problems.js';
 import { useQuery, useNewDefinitions } from '../server/use-query.js';
 import { counted, numberText } from '../format/numbers.js';
 import { PausedJobs } from '../job-types/paused-jobs.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { useMissingPermission } from '../sign-in/permissions.js';
 import { BusiestInstances } from './busiest-instances.js';
-import { latestIncidentsAndIdleJobs, Needs } from './needs.js';
+import { NOT_CHECKED, Problems } from './problems.js';
 import { Spark } from './spark.js';
 
 const MAX_PROCESSES = 5_000;
@@ -26,10 +27,7 @@ const FIRST_PROCESSES = 40;
 /** Each part is shown as soon as it is there: with thousands of processes, their list takes longest, so it is asked for first. */
 export function Home() {
   const { value: processes, rejection: processesRejection } = useQuery('processes', runningProcesses);
-  const { value: findings, rejection = processesRejection } = useQuery(
-    'troubles',
-    latestIncidentsAndIdleJobs,
-  );
+  const { value: problems, rejection = processesRejection } = useProblems();
   const suspended = useSuspendedCount(processes && {});
   const newDefinitions = useNewDefinitions();
   // Only versions come from them: the list does not wait for these.
@@ -47,29 +45,27 @@ export function Home() {
   if (seesAll && isUnused === true && hasStarted === false && definitions !== undefined) {
     return <FirstStart definition={definitions.items.at(-1)} />;
   }
-  const hasFindings = findings !== undefined && findings.incidents.length + findings.idle.length > 0;
+  const needsAttention = problems !== undefined && problems.items.length + problems.unchecked.length > 0;
   // An instance counts here even if its incident is in a called process that the person may not read.
   const blocked = processes?.reduce((sum, process) => sum + process.activeInstancesWithIncidentCount, 0);
   const isQuiet =
-    findings !== undefined &&
-    !hasFindings &&
-    blocked === 0 &&
+    problems !== undefined &&
+    !needsAttention &&
+    processes !== undefined &&
     (isUnused === false || hasStarted === true || !seesAll);
   return (
     <main class="start">
       <div class={`columns${isQuiet ? ' quiet' : ''}`}>
         <section class="needs">
-          {hasFindings ? (
-            <Needs {...findings} />
+          {needsAttention ? (
+            <Problems list={problems} />
           ) : rejection !== undefined ? (
             <>
-              <h1>Incidents and jobs could not be checked</h1>
+              <h1>{NOT_CHECKED}</h1>
               <p class="soft lead">{formatRejection(rejection)}</p>
             </>
-          ) : findings !== undefined && blocked !== undefined && blocked > 0 ? (
-            <h1>{counted(blocked, 'instance is', 'instances are')} blocked by an incident</h1>
           ) : isQuiet ? (
-            <Quiet processes={processes ?? []} readsAllInstances={readsAllInstances} />
+            <Quiet processes={processes} readsAllInstances={readsAllInstances} />
           ) : (
             <Loading />
           )}
@@ -170,7 +166,8 @@ function Quiet({
     <>
       <h1>Nothing needs attention{!readsAllInstances && ' in the processes that you may read'}</h1>
       <p class="soft lead">
-        No incidents, and every job has a worker. {counted(running, 'instance is', 'instances are')} active.
+        No incidents, no failing jobs, and every job has a worker.{' '}
+        {counted(running, 'instance is', 'instances are')} active.
       </p>
     </>
   );

@@ -168,7 +168,8 @@ function needsOf(reason: WaitState['reason'], processId: string | undefined): Ne
 function isInGroup({ elementId, reason }: WaitState, group: IncidentGroup): boolean {
   if (reason.kind !== 'INCIDENT' || group.elementId !== elementId || group.errorType !== reason.errorType)
     return false;
-  return group.cause === causeOf(reason.errorMessage);
+  // The causes that 1.1.0 has stored have no status code.
+  return group.cause === causeOf(reason.errorMessage) || group.errorMessage === reason.errorMessage;
 }
 
 function openAction(action: ActionName, place: WaitState, tenantId: string, model: Model | undefined): void {

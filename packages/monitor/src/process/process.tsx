@@ -24,7 +24,7 @@ import { get } from '../server/request.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { type Concerns, never, ofDefinition, useQuery, useNewDefinitions } from '../server/use-query.js';
 import { numberText } from '../format/numbers.js';
-import { idleJobsOf } from '../format/reasons.js';
+import { useProblems } from '../server/use-problems.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { countsOf } from './counts.js';
@@ -83,7 +83,7 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
     concerns,
   ).value;
   const jobTypes = useJobTypes(concerns);
-  const now = Date.now();
+  const problems = useProblems(concerns).value?.items ?? [];
   const mayReadInstances = useDeniedText(NEEDS.readInstances(processDefinitionId)) === undefined;
   const suspended = useSuspendedCount(
     mayReadInstances && chosenKeys.length > 0 ? { processDefinitionKey: { $in: chosenKeys } } : undefined,
@@ -91,10 +91,10 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
   );
   const numbers = counts && {
     ...counts,
-    idleElementIds: (jobTypes ?? [])
-      .flatMap((status) => idleJobsOf(status, now))
-      .filter((status) => status.processDefinitionId === processDefinitionId)
-      .map(({ elementId }) => elementId),
+    idleElementIds: problems
+      .filter(({ kind, tenantId }) => kind === 'unserved-jobs' && tenantId === definition?.tenantId)
+      .filter((problem) => problem.processDefinitionId === processDefinitionId)
+      .flatMap(({ elementId }) => elementId ?? []),
     heat: heat?.elements ?? [],
     flows: flows?.items ?? [],
   };

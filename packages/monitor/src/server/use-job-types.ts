@@ -4,8 +4,8 @@ import { get } from './request.js';
 import { type Concerns, useQuery } from './use-query.js';
 
 /** Undefined until they are known. */
-export function useJobTypes(concerns: Concerns): readonly JobType[] | undefined {
-  return useQuery('job types', latestJobTypes, concerns).value;
+export function useJobTypes(concerns: Concerns, isNeeded = true): readonly JobType[] | undefined {
+  return useQuery(isNeeded ? 'job types' : undefined, latestJobTypes, concerns).value;
 }
 
 async function latestJobTypes(signal: AbortSignal): Promise<readonly JobType[]> {

@@ -2,29 +2,32 @@
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { labelled, type Notice, oneLine } from '../channels/notice.js';
 import type { AlertExporterArguments } from '../settings.js';
-import type { AlertSubject, Condition, IncidentMessage } from './alert-source.js';
+import type { AlertSubject, Condition, ErrorMessage } from './alert-source.js';
 import { ALERT_TEXTS } from './alert-texts.js';
 import { type AlertEvent, idOfAlertEvent } from './alert.js';
 
 export function alertNotice(
   event: AlertEvent,
-  error: IncidentMessage | undefined,
+  error: ErrorMessage | undefined,
   { language, monitorUrl }: Pick<AlertExporterArguments, 'language' | 'monitorUrl'>,
 ): Notice {
   const {
     state,
     atMs,
-    alert: { id, kind, tenantId, condition, count },
+    alert: { id, kind, tenantId, condition, count, repetitions },
   } = event;
-  const { states, kinds, summary, labels, openMonitor } = ALERT_TEXTS[language];
+  const { states, kinds, summary, manyCauses, grown, labels, openMonitor } = ALERT_TEXTS[language];
   const texts = condition ? kinds[kind] : summary;
   const subject: Partial<AlertSubject> = condition?.subject ?? {};
   const process = subject.processName || subject.processDefinitionId;
   const element = subject.elementName || subject.elementId;
   const names = condition ? [process ?? [], subject.jobType ?? element ?? []].flat() : [summary.title];
   const isFiring = state === 'firing';
+  const hasGrown = isFiring && condition !== undefined && repetitions !== undefined;
+  const sentence = hasGrown ? grown : (subject.causes === undefined ? texts : manyCauses)[state];
   const facts = [
     ...labelled(texts.counted, isFiring ? count.toLocaleString(language) : undefined),
+    ...labelled(manyCauses.counted, isFiring ? subject.causes?.toLocaleString(language) : undefined),
     ...labelled(labels.process, process),
     ...labelled(labels.element, element),
     ...labelled(labels.error, error?.text || subject.errorType),
@@ -39,8 +42,8 @@ export function alertNotice(
     type: `grevy.alert.${state}`,
     atMs,
     headline: `${states[state]}: ${[kinds[kind].title, ...names.map(oneLine)].join(' – ')}`,
-    emailLines: [texts[state], '', ...facts],
-    chatLines: [texts[state], ...facts],
+    emailLines: [sentence, '', ...facts],
+    chatLines: [sentence, ...facts],
     link: { label: openMonitor, url: monitorUrl + (condition ? pathOf(condition, error) : '') },
     data: {
       alert: {
@@ -57,10 +60,7 @@ export function alertNotice(
 }
 
 /** The ID of a cause is a hash of the error message, so it is withheld unless the message is known to have no masked value. */
-function pathOf(
-  { tenantId, subject, search, incident }: Condition,
-  error: IncidentMessage | undefined,
-): string {
+function pathOf({ tenantId, subject, search, incident }: Condition, error: ErrorMessage | undefined): string {
   const query = new URLSearchParams({
     process: subject.processDefinitionId,
     ...(tenantId !== DEFAULT_TENANT_ID && { tenant: tenantId }),

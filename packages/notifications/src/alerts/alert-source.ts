@@ -13,8 +13,11 @@ export interface AlertSubject {
   readonly missingPermission?: string | null;
   /** As the model has it. */
   readonly deadline?: string;
+  /** The number of causes, if the alert stands for many causes at one element. */
+  readonly causes?: number;
 }
 
+/** A problem of the server's list, in the form in which alerts store it. */
 export interface Condition {
   /** Identifies the condition within its kind. It may be a hash of a masked value, so it is never sent. */
   readonly key: string;
@@ -28,6 +31,8 @@ export interface Condition {
   readonly search: string;
   /** One of the incidents, whose message stands for all. */
   readonly incident?: { readonly key: string; readonly causeId: string | null };
+  /** One of the failing jobs, whose message stands for all. */
+  readonly jobKey?: string;
   /** The condition may or may not hold, so it neither raises an alert nor lets one clear. */
   readonly isUncertain?: boolean;
 }
@@ -36,10 +41,10 @@ export interface ConditionReading {
   readonly kind: AlertKind;
   readonly conditions: readonly Condition[];
   /** Why further conditions may hold; undefined if the list is complete. */
-  readonly problem?: string | undefined;
+  readonly unchecked?: string | undefined;
 }
 
-export interface IncidentMessage {
+export interface ErrorMessage {
   readonly text: string;
   /** Whether the value of a masked variable was removed from the message. */
   readonly isMasked: boolean;
@@ -48,6 +53,6 @@ export interface IncidentMessage {
 export interface AlertSource {
   /** One reading for each of the kinds. */
   conditions(kinds: readonly AlertKind[]): Promise<readonly ConditionReading[]>;
-  /** Undefined if the incident has been deleted. */
-  incidentMessage(incidentKey: string): Promise<IncidentMessage | undefined>;
+  /** Undefined if the condition has no message, or if its incident or job has been deleted. */
+  errorMessage(condition: Condition): Promise<ErrorMessage | undefined>;
 }

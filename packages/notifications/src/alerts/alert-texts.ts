@@ -9,6 +9,8 @@ interface AlertTexts {
   readonly states: Readonly<Record<AlertEvent['state'], string>>;
   readonly kinds: Readonly<Record<AlertKind, KindTexts>>;
   readonly summary: KindTexts;
+  readonly manyCauses: Omit<KindTexts, 'title'>;
+  readonly grown: string;
   readonly labels: Readonly<
     Record<'process' | 'element' | 'error' | 'jobType' | 'missingPermission' | 'deadline' | 'tenant', string>
   >;
@@ -25,11 +27,23 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         firing: 'There are incidents with a new cause.',
         cleared: 'No incident with this cause is open any more.',
       },
+      'failing-jobs': {
+        title: 'Failing jobs',
+        counted: 'Jobs so far',
+        firing: 'Jobs keep failing or timing out.',
+        cleared: 'These jobs have stopped failing. Any that ran out of retries have an incident.',
+      },
       'unserved-jobs': {
         title: 'Jobs without a worker',
         counted: 'Waiting jobs',
         firing: 'Jobs are waiting, and no worker that may take them asks for them.',
         cleared: 'These jobs have a worker now, or no longer wait for one.',
+      },
+      'growing-backlogs': {
+        title: 'Growing backlog',
+        counted: 'Waiting jobs',
+        firing: 'Jobs are piling up under a pause or a limit of a job policy.',
+        cleared: 'This backlog is no longer growing under a job policy.',
       },
       'stopped-loops': {
         title: 'Loop stopped',
@@ -50,6 +64,12 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       firing: 'There are too many causes to send an alert for each.',
       cleared: 'Each of the further causes has ended, or has an alert of its own by now.',
     },
+    manyCauses: {
+      counted: 'Causes',
+      firing: 'This element has incidents with many causes. The error below is one of them.',
+      cleared: 'Each of these causes has ended, or has an alert of its own by now.',
+    },
+    grown: 'This problem has grown at least tenfold.',
     labels: {
       process: 'Process',
       element: 'Element',
@@ -70,11 +90,23 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         firing: 'Es gibt Incidents mit einer neuen Ursache.',
         cleared: 'Kein Incident mit dieser Ursache ist mehr offen.',
       },
+      'failing-jobs': {
+        title: 'Fehlschlagende Jobs',
+        counted: 'Jobs bisher',
+        firing: 'Jobs schlagen wiederholt fehl oder überschreiten ihr Timeout.',
+        cleared: 'Diese Jobs schlagen nicht mehr fehl. Jobs ohne verbleibende Versuche haben einen Incident.',
+      },
       'unserved-jobs': {
         title: 'Jobs ohne Worker',
         counted: 'Wartende Jobs',
         firing: 'Jobs warten, und kein berechtigter Worker fragt nach ihnen.',
         cleared: 'Diese Jobs haben jetzt einen Worker oder warten nicht mehr auf einen.',
+      },
+      'growing-backlogs': {
+        title: 'Wachsender Rückstau',
+        counted: 'Wartende Jobs',
+        firing: 'Jobs stauen sich, während eine Job-Policy sie pausiert oder begrenzt.',
+        cleared: 'Dieser Rückstau wächst nicht mehr wegen einer Job-Policy.',
       },
       'stopped-loops': {
         title: 'Schleife angehalten',
@@ -95,6 +127,12 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       firing: 'Es gibt zu viele Ursachen, um für jede einen Alarm zu senden.',
       cleared: 'Jede der weiteren Ursachen ist behoben oder hat inzwischen einen eigenen Alarm.',
     },
+    manyCauses: {
+      counted: 'Ursachen',
+      firing: 'Dieses Element hat Incidents mit vielen Ursachen. Der Fehler unten ist eine davon.',
+      cleared: 'Jede dieser Ursachen ist behoben oder hat inzwischen einen eigenen Alarm.',
+    },
+    grown: 'Dieses Problem ist mindestens auf das Zehnfache gewachsen.',
     labels: {
       process: 'Prozess',
       element: 'Element',

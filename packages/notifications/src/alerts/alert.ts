@@ -11,8 +11,10 @@ export interface Alert {
   readonly condition?: Condition | undefined;
   /** Of incidents, jobs or instances; in a summary, of conditions. */
   readonly count: number;
-  /** How often a summary has fired again because it had grown. */
+  /** How often the alert has fired again because it had grown. */
   readonly repetitions?: number;
+  /** When it fired last. 1.1.0 did not store this. */
+  readonly firedMs?: number;
 }
 
 export interface AlertEvent {

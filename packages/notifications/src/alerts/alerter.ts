@@ -80,11 +80,13 @@ export class Alerter {
 
   async #check(): Promise<void> {
     const { settings, report, runtime } = this.options;
-    const readings = await this.#source
-      .conditions(settings.kinds)
-      .catch((error: unknown) =>
-        settings.kinds.map((kind): ConditionReading => ({ kind, conditions: [], problem: messageOf(error) })),
-      );
+    const readings = await this.#source.conditions(settings.kinds).catch((error: unknown) =>
+      settings.kinds.map((kind): ConditionReading => ({
+        kind,
+        conditions: [],
+        unchecked: messageOf(error),
+      })),
+    );
     if (this.#loop.isStopping) return;
     this.#nextCheckMs = runtime.monotonicMs() + settings.checkIntervalMs;
     const events = readings.flatMap((reading) => this.#firing.update(reading));
@@ -92,7 +94,7 @@ export class Alerter {
     if (events.length > 0) this.#save();
     report.checkedAlerts(
       this.#firing.state.alerts.length,
-      readings.find(({ problem }) => problem !== undefined)?.problem,
+      readings.find(({ unchecked }) => unchecked !== undefined)?.unchecked,
     );
   }
 
@@ -100,9 +102,9 @@ export class Alerter {
   async #attempt(entry: Entry): Promise<void> {
     const { channel, settings, runtime } = this.options;
     const { event, remaining } = entry;
-    const incident = event.alert.condition?.incident;
+    const { condition } = event.alert;
     // An alert without its error message is better than one that waits for the read model.
-    const error = incident && (await this.#source.incidentMessage(incident.key).catch(() => undefined));
+    const error = condition && (await this.#source.errorMessage(condition).catch(() => undefined));
     const recipients = settings.recipients.filter(
       ({ tenantId }) => tenantId === undefined || tenantId === event.alert.tenantId,
     );

@@ -5,19 +5,23 @@
  *  1. An alert changes only after consecutive readings have contradicted it for a while. An unknown condition restarts that wait,
  *     and so does a new leader, because the waits are not stored.
  *  2. Each tenant and kind has a quota of alerts. The conditions beyond the quota share one summary until they get their turn.
+ *  3. A process gets a further alert only while it has had fewer than the quota has left, so it cannot use up the alerts of others.
  */
 import { createHash } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';
-import { ALERT_QUOTA, MAX_ALERT_BYTES, MAX_FIRING_ALERTS_BYTES } from '../limits.js';
+import { ALERT_GROWTH_FACTOR, ALERT_QUOTA, MAX_ALERT_BYTES, MAX_FIRING_ALERTS_BYTES } from '../limits.js';
 import type { AlertKind, AlertTiming } from '../settings.js';
 import type { Condition, ConditionReading } from './alert-source.js';
 import type { Alert, AlertEvent } from './alert.js';
+import { foldCauses, placeKey } from './folded-causes.js';
 
 type Scope = Pick<Alert, 'kind' | 'tenantId'>;
 
 interface QuotaUse extends Scope {
   readonly sinceMs: number;
   fired: number;
+  /** For each process and element, by `placeKey`. 1.1.0 did not store this. */
+  firedByPlace?: Record<string, number>;
   hasSummary: boolean;
 }
 
@@ -44,22 +48,24 @@ export class FiringAlerts {
 
   update(reading: ConditionReading): readonly AlertEvent[] {
     const { state, timing } = this;
-    const { kind, conditions } = reading;
+    const { kind } = reading;
     const atMs = this.runtime.now();
     const hasLasted = this.#nextReading(kind);
     // The clock may have been set back.
     state.quotas = state.quotas.filter(({ sinceMs }) => Math.abs(atMs - sinceMs) < ALERT_QUOTA.periodMs);
     const firing = state.alerts.filter((alert) => alert.kind === kind);
     const firingKeys = new Set(firing.map(({ condition }) => condition?.key));
+    const conditions = kind === 'incidents' ? foldCauses(reading.conditions, firingKeys) : reading.conditions;
     const unreported = conditions.filter(({ key }) => !firingKeys.has(key));
 
-    const holdingKeys = new Set(conditions.map(({ key }) => key));
+    const holding = new Map<string | undefined, Condition>(conditions.map((each) => [each.key, each]));
     const summarizedTenants = new Set(unreported.map(({ tenantId }) => tenantId));
     const mayHold = ({ condition, tenantId }: Alert) =>
-      reading.problem !== undefined ||
-      (condition ? holdingKeys.has(condition.key) : summarizedTenants.has(tenantId));
+      reading.unchecked !== undefined ||
+      (condition ? holding.has(condition.key) : summarizedTenants.has(tenantId));
     const cleared = firing.filter((alert) => !mayHold(alert) && hasLasted(alert.id, timing.clearAfterMs));
     state.alerts = state.alerts.filter((alert) => !cleared.includes(alert));
+    const grown = firing.flatMap((alert) => this.#repeatIfGrown(alert, holding.get(alert.condition?.key)));
 
     const delayMs = kind === 'unserved-jobs' ? timing.unservedAfterMs : 0;
     const due = unreported.filter(({ key, isUncertain }) => isUncertain !== true && hasLasted(key, delayMs));
@@ -68,7 +74,7 @@ export class FiringAlerts {
       this.#fireWithinQuota({ kind, tenantId }, ofTenant),
     );
     return [
-      ...fired.map((alert): AlertEvent => ({ state: 'firing', alert, atMs })),
+      ...[...grown, ...fired].map((alert): AlertEvent => ({ state: 'firing', alert, atMs })),
       ...cleared.map((alert): AlertEvent => ({ state: 'cleared', alert, atMs })),
     ];
   }
@@ -86,22 +92,44 @@ export class FiringAlerts {
     };
   }
 
+  /** After a quiet period, growth is measured from the lowest count, so that the remains of an outage cannot hide the next one. */
+  #repeatIfGrown(alert: Alert, condition: Condition | undefined): readonly Alert[] {
+    if (condition === undefined || condition.isUncertain === true) return [];
+    const { count } = condition;
+    const isQuiet = Math.abs(this.runtime.now() - (alert.firedMs ?? 0)) >= ALERT_QUOTA.periodMs;
+    if (isQuiet && count < alert.count) this.#change(alert, { count });
+    if (count < alert.count * ALERT_GROWTH_FACTOR || bytesOf(condition) > MAX_ALERT_BYTES) return [];
+    return [this.#repeat(alert, { condition, count })];
+  }
+
+  #repeat(alert: Alert, changes: Partial<Alert>): Alert {
+    return this.#change(alert, {
+      ...changes,
+      repetitions: (alert.repetitions ?? 0) + 1,
+      firedMs: this.runtime.now(),
+    });
+  }
+
+  #change(alert: Alert, changes: Partial<Alert>): Alert {
+    const changed = { ...alert, ...changes };
+    this.state.alerts = this.state.alerts.map((each) => (each === alert ? changed : each));
+    return changed;
+  }
+
   #fireWithinQuota(scope: Scope, due: readonly Condition[]): readonly Alert[] {
     if (this.#storedBytes >= MAX_FIRING_ALERTS_BYTES.withSummaries) return [];
     const quota = this.#quotaOf(scope);
     const firing = this.state.alerts.filter((alert) => isIn(scope, alert));
     const summary = firing.find(({ condition }) => condition === undefined);
-    const allowed = Math.min(
-      ALERT_QUOTA.perPeriod - quota.fired,
-      ALERT_QUOTA.atOnce - firing.length + (summary ? 1 : 0),
-    );
+    const reported = firing.flatMap(({ condition }) => condition ?? []);
     const fired: Alert[] = [];
     for (const condition of due) {
-      if (fired.length >= allowed || this.#storedBytes >= MAX_FIRING_ALERTS_BYTES.ofConditions) break;
-      if (bytesOf(condition) > MAX_ALERT_BYTES) continue;
+      if (quota.fired >= ALERT_QUOTA.perPeriod || this.#storedBytes >= MAX_FIRING_ALERTS_BYTES.ofConditions)
+        break;
+      if (bytesOf(condition) > MAX_ALERT_BYTES || !takeFromQuota(quota, condition, reported)) continue;
+      reported.push(condition);
       fired.push(this.#fire({ ...scope, condition, count: condition.count }, condition));
     }
-    quota.fired += fired.length;
     return [...fired, ...this.#summarize({ ...scope, count: due.length - fired.length }, summary, due[0])];
   }
 
@@ -111,17 +139,13 @@ export class FiringAlerts {
     summary: Alert | undefined,
     origin: Condition | undefined,
   ): readonly Alert[] {
-    const replace = (changed: Alert): Alert => {
-      this.state.alerts = this.state.alerts.map((alert) => (alert === summary ? changed : alert));
-      return changed;
-    };
     const { count } = content;
     const quota = this.#quotaOf(content);
-    if (summary !== undefined && count < summary.count) replace({ ...summary, count });
+    if (summary !== undefined && count < summary.count) this.#change(summary, { count });
     if (quota.hasSummary || count <= (summary?.count ?? 0)) return [];
     quota.hasSummary = true;
     if (summary === undefined) return [this.#fire(content, origin)];
-    return [replace({ ...summary, count, repetitions: (summary.repetitions ?? 0) + 1 })];
+    return [this.#repeat(summary, { count })];
   }
 
   #quotaOf(scope: Scope): QuotaUse {
@@ -139,11 +163,30 @@ export class FiringAlerts {
     state.firedCount += 1;
     const identity = JSON.stringify([state.firedCount, content.tenantId, origin?.subject, origin?.oldestMs]);
     const hash = createHash('sha256').update(identity).digest('hex').slice(0, 16);
-    const alert = { id: `${content.kind}-${hash}`, ...content };
+    const alert = { id: `${content.kind}-${hash}`, ...content, firedMs: this.runtime.now() };
     state.alerts = [...state.alerts, alert];
     this.#storedBytes += bytesOf(alert);
     return alert;
   }
+}
+
+/** Returns false if the process or the element has had its share (invariant 3). */
+function takeFromQuota(
+  quota: QuotaUse,
+  { tenantId, subject }: Condition,
+  firing: readonly Condition[],
+): boolean {
+  const { processDefinitionId, elementId } = subject;
+  const ofProcess = firing.filter((each) => each.subject.processDefinitionId === processDefinitionId);
+  if (ofProcess.length >= ALERT_QUOTA.atOnce - firing.length) return false;
+  const shares = new Map([[placeKey(tenantId, processDefinitionId), ALERT_QUOTA.perPeriod - quota.fired]]);
+  if (elementId !== undefined)
+    shares.set(placeKey(tenantId, processDefinitionId, elementId), ALERT_QUOTA.perElement);
+  const used = (quota.firedByPlace ??= {});
+  if ([...shares].some(([place, share]) => (used[place] ?? 0) >= share)) return false;
+  for (const place of shares.keys()) used[place] = (used[place] ?? 0) + 1;
+  quota.fired += 1;
+  return true;
 }
 
 function largestFirstByTenant(conditions: readonly Condition[]): ReadonlyMap<string, readonly Condition[]> {

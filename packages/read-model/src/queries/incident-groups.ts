@@ -1,10 +1,9 @@
 /** Active incidents by cause: definition, element, type and message, without the parts that vary. */
 import type { IncidentGroup } from '@grevy/api';
 import { type Access, ERROR_TYPES } from '@grevy/protocol';
-import { causeOf } from '@grevy/api/error-messages';
 import type { CauseRow, IncidentRow } from '../entities/incidents/row.js';
 import { ofProcess } from '../entities/shared-fields.js';
-import { HIDDEN_TEXT } from '../masking/masked-names.js';
+import { causeOfMasked, isCauseMasked } from '../masking/masked-cause.js';
 import { combined, EVERY_ROW } from '../merging/combined-rows.js';
 import { processCondition, READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
@@ -91,12 +90,9 @@ export function incidentGroups(
     }));
 }
 
-/** The id is a hash of the cause, so it is withheld if a masked value is a part of that cause. */
 function withMaskedCause(group: IncidentGroup): IncidentGroup {
-  const cause = causeOf(group.errorMessage.replaceAll(HIDDEN_TEXT, '…'));
-  const wordsOf = (text: string) => text.replace(/[^\p{L}]/gu, '');
-  const causeId = wordsOf(cause) === wordsOf(group.cause) ? group.causeId : null;
-  return { ...group, hasOneMessage: false, cause, causeId };
+  const causeId = isCauseMasked(group.cause, group.errorMessage) ? null : group.causeId;
+  return { ...group, hasOneMessage: false, cause: causeOfMasked(group.errorMessage), causeId };
 }
 
 function groupKeyOf({ processDefinitionKey, elementId, errorType, cause }: IncidentGroup): string {

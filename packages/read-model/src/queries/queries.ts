@@ -21,10 +21,12 @@ import type {
   StartTimer,
 } from '@grevy/api';
 import type { Page } from '../query.js';
-import type { AlertGroupsQuery } from './alerts/alert-group.js';
-import type { IncidentCause } from './alerts/incident-causes.js';
-import type { JobQueue } from './alerts/job-queues.js';
-import type { DeadlinesQuery, MissedDeadline } from './alerts/missed-deadlines.js';
+import type { ProblemGroupsQuery } from './problems/problem-group.js';
+import type { IncidentCause } from './problems/incident-causes.js';
+import type { HeldJobs, HeldJobsQuery } from './problems/held-jobs.js';
+import type { RetriedJobs } from './problems/retried-jobs.js';
+import type { JobQueue } from './problems/job-queues.js';
+import type { DeadlinesQuery, MissedDeadline } from './problems/missed-deadlines.js';
 import type { BusiestInstancesQuery } from './busiest-instances.js';
 import type { MessageOverviewQuery } from './messages/message-overview.js';
 import type { Candidates, CandidatesQuery } from './messages/near-miss-candidates.js';
@@ -142,8 +144,10 @@ export interface Queries {
   readonly 'case-messages': QueryType<AddressesQuery, readonly CaseMessage[]>;
   readonly 'existing-instances': QueryType<KeysQuery, readonly number[]>;
   readonly 'held-documents': QueryType<HeldDocumentsQuery, readonly number[]>;
-  readonly 'incident-causes': QueryType<AlertGroupsQuery, readonly IncidentCause[]>;
-  readonly 'job-queues': QueryType<AlertGroupsQuery, readonly JobQueue[]>;
+  readonly 'incident-causes': QueryType<ProblemGroupsQuery, readonly IncidentCause[]>;
+  readonly 'held-jobs': QueryType<HeldJobsQuery, readonly HeldJobs[]>;
+  readonly 'retried-jobs': QueryType<ProblemGroupsQuery, readonly RetriedJobs[]>;
+  readonly 'job-queues': QueryType<ProblemGroupsQuery, readonly JobQueue[]>;
   readonly 'missed-deadlines': QueryType<DeadlinesQuery, readonly MissedDeadline[]>;
   readonly 'references-of-holders': QueryType<KeysQuery, readonly DocumentReference[]>;
   readonly 'released-references': QueryType<ReleasedReferencesQuery, readonly DocumentReference[]>;

@@ -1,8 +1,10 @@
 /** The definition of each query by its name. A query in `Queries` does not compile until it has one. */
 import type { Access } from '@grevy/protocol';
-import { INCIDENT_CAUSES } from './alerts/incident-causes.js';
-import { JOB_QUEUES } from './alerts/job-queues.js';
-import { MISSED_DEADLINES } from './alerts/missed-deadlines.js';
+import { INCIDENT_CAUSES } from './problems/incident-causes.js';
+import { HELD_JOBS } from './problems/held-jobs.js';
+import { RETRIED_JOBS } from './problems/retried-jobs.js';
+import { JOB_QUEUES } from './problems/job-queues.js';
+import { MISSED_DEADLINES } from './problems/missed-deadlines.js';
 import { BUSIEST_ROOT_INSTANCES } from './busiest-instances.js';
 import { MESSAGE_OVERVIEW } from './messages/message-overview.js';
 import { NEAR_MISS_CANDIDATES } from './messages/near-miss-candidates.js';
@@ -111,6 +113,8 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'existing-instances': EXISTING_INSTANCES,
   'held-documents': HELD_DOCUMENTS,
   'incident-causes': INCIDENT_CAUSES,
+  'held-jobs': HELD_JOBS,
+  'retried-jobs': RETRIED_JOBS,
   'job-queues': JOB_QUEUES,
   'missed-deadlines': MISSED_DEADLINES,
   'references-of-holders': REFERENCES_OF_HOLDERS,

@@ -1,5 +1,5 @@
 /**
- * Caches the results of the queries that metrics and alerts repeat, until an instance, a definition or a job policy changes. These
+ * Caches the results of the queries that metrics and problems need, until an instance, a definition or a job policy changes. These
  * queries count every open job or incident, so a large backlog would otherwise keep an idle server busy.
  */
 import type { Request } from '../requests/request.js';

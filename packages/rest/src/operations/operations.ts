@@ -18,6 +18,7 @@ import { DEFINITION_OPERATIONS } from './grevy/definitions.js';
 import { HISTORY_EXPORT_OPERATIONS } from './grevy/history-export.js';
 import { HISTORY_IMPORT_OPERATIONS } from './grevy/import-history.js';
 import { IMPORT_OPERATIONS } from './grevy/import.js';
+import { PROBLEMS_OPERATION } from './grevy/problems.js';
 import { PERFORMANCE_OPERATIONS } from './grevy/performance.js';
 import { IDENTITY_OVERVIEW_OPERATIONS } from './grevy/identity.js';
 import { PASSWORD_OPERATIONS } from './grevy/password.js';
@@ -102,6 +103,7 @@ const SINGLE: readonly Operation[] = [
   ...JOB_POLICY_CHANGE_OPERATIONS,
   MESSAGE_OVERVIEW_OPERATION,
   ...DEFINITION_OPERATIONS,
+  PROBLEMS_OPERATION,
   ...PERFORMANCE_OPERATIONS,
   ...INCIDENT_JOB_AND_COMMAND_OPERATIONS,
   ...AUDIT_GROUP_OPERATIONS,

@@ -8,6 +8,8 @@ import type {
   RestServerSettings,
   ServerState,
 } from '@grevy/rest';
+import type { WorkerSurvey } from '../cluster/worker-survey.js';
+import { listProblems } from '../problems/list-problems.js';
 import { gatewayResourceHistory } from '../read-model/resource-history.js';
 import { userTaskSearch } from '../read-model/user-task-search.js';
 import type { RunningBackend } from './assemble.js';
@@ -33,15 +35,17 @@ export function gatewayOptionsOf(
 }
 
 export function restOptionsOf(
-  { readModel, documents, installationSecret, state, clock }: RestBackend,
+  { bus, readModel, documents, installationSecret, state, clock }: RestBackend,
   settings: RestServerSettings,
   gateway: GatewayServices,
+  survey: WorkerSurvey,
   logger: Logger,
 ): RestApiOptions {
   return {
     ...settings,
     gateway,
     readModel,
+    listProblems: (readModel, access) => listProblems({ readModel, bus, state, clock, survey }, access),
     documents,
     installationSecret,
     server: state,

@@ -13,7 +13,7 @@ import { refuseUnfinishedRestore } from '../backup/restore-progress.js';
 import { handleRequests } from '../cluster/handle-requests.js';
 import { operatedCluster } from '../cluster/operated-cluster.js';
 import { replicaProgram } from '../cluster/replica-program.js';
-import { respondToWorkerSurveys } from '../cluster/worker-survey.js';
+import { WorkerSurvey } from '../cluster/worker-survey.js';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
 import { sharesLogs } from '../configuration/cluster-options.js';
 import { brokerStorage } from '../documents/broker-storage.js';
@@ -30,6 +30,7 @@ import { storageMetrics } from '../metrics/storage-metrics.js';
 import { registerClusterMetrics } from '../metrics/cluster-metrics.js';
 import { registerJobMetrics } from '../metrics/job-metrics.js';
 import { registerMissingHistoryMetrics } from '../metrics/missing-history-metrics.js';
+import { registerProblemMetrics } from '../metrics/problem-metrics.js';
 import { registerQuarantineMetrics } from '../metrics/quarantine-metrics.js';
 import { registerReadModelMetrics } from '../metrics/read-model-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
@@ -99,6 +100,9 @@ export class BrokerBackend implements ServedBackend {
     this.#broker = broker;
     const { bus, metrics } = broker;
     const history = this.#history;
+    const clock = broker.adjustableClock ?? SYSTEM_RUNTIME;
+    const isReporting = () =>
+      broker.partitions.some(({ partitionId, status }) => partitionId === 1 && status.isFollower !== true);
     this.steps.register(metrics.registry);
     registerClusterMetrics(broker, this.#cluster);
     const storage = storageMetrics(this.#cluster);
@@ -107,14 +111,7 @@ export class BrokerBackend implements ServedBackend {
     if (history !== undefined) {
       registerReadModelMetrics(broker, history, () => SYSTEM_RUNTIME.now());
       registerMissingHistoryMetrics(broker, history);
-      registerJobMetrics(metrics.registry, {
-        readModel: history.readModel,
-        isReporting: () =>
-          broker.partitions.some(
-            ({ partitionId, status }) => partitionId === 1 && status.isFollower !== true,
-          ),
-        clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
-      });
+      registerJobMetrics(metrics.registry, { readModel: history.readModel, isReporting, clock });
     }
     const { dataDirectory, logger } = this.options;
     if (dataDirectory !== undefined) {
@@ -128,32 +125,31 @@ export class BrokerBackend implements ServedBackend {
       const erased = { broker, history, dataDirectory, startedMs, cluster: this.#cluster };
       this.#erasure = await startErasure({ ...erased, reservedBytes: this.#neededDiskBytes }, this.options);
     }
+    const state = restServerState(
+      this.#reporting(broker),
+      this.#cluster?.requests,
+      this.#backups,
+      this.#connectors,
+    );
     return {
       bus,
       readModel: history?.readModel,
-      state: {
-        ...restServerState(this.#reporting(broker), this.#cluster?.requests, this.#backups, this.#connectors),
-        retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
-      },
+      state: { ...state, retention: this.options.readModel?.retention ?? DEFAULT_RETENTION },
       documents: documents.stores,
       installationSecret: () => this.#sharedSecret?.current() ?? secret.read(),
       scaling: new ScalingClient({ bus, requests: this.#cluster?.requests, own: this.#scaling }),
-      clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
+      clock,
       registry: metrics.registry,
       observeGateways: (gateways) => {
         metrics.include(() => gateways.metrics());
         const [gateway, cluster] = [gateways.services, this.#cluster?.requests];
-        if (cluster !== undefined) respondToWorkerSurveys(cluster, gateway);
-        if (history === undefined) return;
-        const logEnds = () => this.#logEnds(broker);
-        this.#notifications?.start({
-          broker,
-          history,
-          readModel: history.readModel,
-          logEnds,
-          gateway,
-          cluster,
-        });
+        const survey = new WorkerSurvey({ gateway, broker, cluster, runtime: SYSTEM_RUNTIME });
+        if (history !== undefined) {
+          const problems = { readModel: history.readModel, bus, state, clock, survey };
+          registerProblemMetrics(metrics.registry, problems, isReporting);
+          this.#notifications?.start({ broker, history, gateway, problems });
+        }
+        return survey;
       },
     };
   }

@@ -55,6 +55,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     const gateway = (this.#gateway = await this.steps.starting('gateway', () =>
       this.#startGateways(backend),
     ));
+    const survey = backend.observeGateways(gateway);
     const purge = (this.#purge = new ServerPurge({
       gateway: gateway.services,
       readModel,
@@ -66,7 +67,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     if (rest !== undefined) {
       this.#rest = await this.steps.starting('rest', () =>
         startRestApi({
-          ...restOptionsOf(backend, rest, gateway.services, gatewayLogger),
+          ...restOptionsOf(backend, rest, gateway.services, survey, gatewayLogger),
           server: { ...state, lastCompletedChangeId: () => purge.lastCompletedChangeId() },
         }),
       );
@@ -115,7 +116,6 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     );
     registerGatewayLoad(registry, gateways.load);
     registerTopology(registry, bus);
-    backend.observeGateways(gateways);
     loggers?.onChange(() => gateways.logLevelsChanged());
     return gateways;
   }

@@ -9,6 +9,7 @@ import {
   openGateway,
 } from '@grevy/gateway';
 import { openRestApi, type RestApi, type RestServerSettings } from '@grevy/rest';
+import { WorkerSurvey } from '../cluster/worker-survey.js';
 import { STOP_GRACE_MS } from '../limits.js';
 import { gatewayOptionsOf, type RestBackend, restOptionsOf } from './api-options.js';
 import type { Frontend } from './assemble.js';
@@ -33,7 +34,8 @@ export function portlessFrontend(
         logger,
         ...options,
       }));
-      const api = (rest = await openRestApi(restOptionsOf(backend, restSettings, services, logger)));
+      const survey = new WorkerSurvey({ gateway: services, runtime: options.runtime ?? backend.clock });
+      const api = (rest = await openRestApi(restOptionsOf(backend, restSettings, services, survey, logger)));
       return { grpcMethods: gatewayMethods(services), accept: (connection) => api.accept(connection) };
     },
     async stopServing() {

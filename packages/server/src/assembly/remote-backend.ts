@@ -9,7 +9,7 @@ import { clusterReadModel } from '../cluster/cluster-read-model.js';
 import { partitionsOfCluster, reportsOfBrokers } from '../cluster/cluster-state.js';
 import { connectorReportsOfBrokers } from '../cluster/connector-reports-of-brokers.js';
 import { operatedCluster } from '../cluster/operated-cluster.js';
-import { respondToWorkerSurveys } from '../cluster/worker-survey.js';
+import { WorkerSurvey } from '../cluster/worker-survey.js';
 import type { StandaloneGatewaySettings } from '../configuration/cluster-options.js';
 import { ServerDocuments } from '../documents/server-documents.js';
 import { brokersOfCluster, CoordinatedRefusedRecords } from '../exporters/coordinated-refused-records.js';
@@ -82,7 +82,7 @@ export class RemoteBackend implements ServedBackend {
       registry: this.#registry,
       observeGateways: (gateways) => {
         this.#gateway = gateways;
-        respondToWorkerSurveys(requests, gateways.services);
+        return new WorkerSurvey({ gateway: gateways.services, cluster: requests, runtime: SYSTEM_RUNTIME });
       },
     };
   }

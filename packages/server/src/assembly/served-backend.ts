@@ -1,6 +1,7 @@
 /** What a frontend with ports needs of its backend besides the bus: it also has management endpoints and the REST API. */
 import type { managementEndpoints } from '@grevy/management';
 import type { Registry } from 'prom-client';
+import type { WorkerSurvey } from '../cluster/worker-survey.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
 import type { ScalingClient } from '../scaling/scaling-client.js';
 import type { RestBackend } from './api-options.js';
@@ -13,7 +14,7 @@ export interface RunningServedBackend extends RestBackend {
   /** Where the gateway registers its metrics. */
   readonly registry: Registry;
   /** The management endpoints show the metrics and job streams of these gateways from now on, and notifications use their identity data. */
-  observeGateways(gateways: RunningGateways): void;
+  observeGateways(gateways: RunningGateways): WorkerSurvey;
 }
 
 export interface ServedBackend extends Backend<RunningServedBackend> {

@@ -1,67 +1,95 @@
 /**
  * Finds the workers of all gateways, which no log knows. A cluster has no list of its standalone gateways, so a survey is published
- * to everybody and awaits nobody: its responses count from the next survey on.
+ * to everybody and waits for a fixed time. A response that comes later counts for the next surveys.
  */
 import { WORKER_GONE_MS } from '@grevy/api/worker-presence';
 import type { BrokerRequests } from '@grevy/cluster';
 import type { GatewayServices, SeenWorker } from '@grevy/gateway';
-import { FULL_ACCESS } from '@grevy/protocol';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { KEPT_WORKER_SURVEYS } from '../limits.js';
+import { FULL_ACCESS, type JobStreamSpec, type Runtime } from '@grevy/protocol';
+import { WORKER_SURVEY } from '../limits.js';
 
 export interface SurveyedWorker extends Pick<SeenWorker, 'jobType' | 'worker' | 'tenantIds' | 'processIds'> {
   /** By the clock of its gateway. A worker that is full does not poll. */
   readonly isPolling?: boolean;
+  readonly isStream?: true;
 }
 
-type Gateway = Pick<GatewayServices, 'longPolling'>;
-type Cluster = Pick<BrokerRequests, 'publish' | 'onNotification' | 'member'>;
+interface WorkerSurveyOptions {
+  readonly gateway: Pick<GatewayServices, 'longPolling' | 'jobStreams'>;
+  /** Every gateway opens its streams at every broker. */
+  readonly broker?: { readonly jobStreams: Iterable<JobStreamSpec> };
+  readonly cluster?: Pick<BrokerRequests, 'publish' | 'onNotification' | 'member'> | undefined;
+  readonly runtime: Runtime;
+}
 
 interface Survey {
   readonly jobTypes: readonly string[];
   readonly asker: string;
 }
 
-/** Each worker is a message of its own, so that no response exceeds the size limit of NATS. */
-export function respondToWorkerSurveys(cluster: Cluster, gateway: Gateway): void {
-  cluster.onNotification((survey) => {
-    const { jobTypes, asker } = survey as Survey;
-    if (asker === cluster.member) return;
-    for (const worker of workersOf(gateway, jobTypes)) cluster.publish(worker, `workers.${asker}`);
-  }, 'workers');
-}
-
+/** Also responds to the surveys of the other members, so a server has only one. */
 export class WorkerSurvey {
-  /** The responses to the latest surveys, newest first. A gateway that misses one survey therefore keeps its workers. */
-  #responses: readonly SurveyedWorker[][] = [];
+  /** By the JSON of the worker. All times are monotonic. */
+  readonly #responses = new Map<string, { readonly worker: SurveyedWorker; readonly atMs: number }>();
+  #latest:
+    | { readonly jobTypes: ReadonlySet<string>; readonly atMs: number; readonly ended: Promise<void> }
+    | undefined;
 
-  constructor(
-    private readonly gateway: Gateway,
-    private readonly cluster: Cluster | undefined,
-  ) {
+  constructor(private readonly options: WorkerSurveyOptions) {
+    const { cluster, runtime } = options;
+    cluster?.onNotification((survey) => {
+      const { jobTypes, asker } = survey as Survey;
+      if (asker === cluster.member) return;
+      // Each worker is a message of its own, so that no response exceeds the size limit of NATS.
+      for (const worker of this.#ownWorkers(new Set(jobTypes))) cluster.publish(worker, `workers.${asker}`);
+    }, 'workers');
     cluster?.onNotification(
-      (worker) => this.#responses[0]?.push(worker as SurveyedWorker),
+      (worker) =>
+        this.#responses.set(JSON.stringify(worker), {
+          worker: worker as SurveyedWorker,
+          atMs: runtime.monotonicMs(),
+        }),
       `workers.${cluster.member}`,
     );
   }
 
-  workers(jobTypes: readonly string[]): readonly SurveyedWorker[] {
-    const { cluster, gateway } = this;
-    this.#responses = [[], ...this.#responses.slice(0, KEPT_WORKER_SURVEYS)];
-    if (jobTypes.length > 0)
-      cluster?.publish({ jobTypes, asker: cluster.member } satisfies Survey, 'workers');
-    return [...workersOf(gateway, jobTypes), ...this.#responses.flat()];
+  async workers(jobTypes: readonly string[]): Promise<readonly SurveyedWorker[]> {
+    await this.#survey(jobTypes);
+    const wanted = new Set(jobTypes);
+    const others = [...this.#responses.values()].map(({ worker }) => worker);
+    return [...this.#ownWorkers(wanted), ...others.filter(({ jobType }) => wanted.has(jobType))];
+  }
+
+  async #survey(jobTypes: readonly string[]): Promise<void> {
+    const { cluster, runtime } = this.options;
+    if (cluster === undefined) return;
+    const [latest, nowMs] = [this.#latest, runtime.monotonicMs()];
+    if (
+      latest &&
+      nowMs - latest.atMs < WORKER_SURVEY.reusedMs &&
+      jobTypes.every((type) => latest.jobTypes.has(type))
+    )
+      return latest.ended;
+    for (const [id, { atMs }] of this.#responses)
+      if (nowMs - atMs > WORKER_SURVEY.keptMs) this.#responses.delete(id);
+    cluster.publish({ jobTypes, asker: cluster.member } satisfies Survey, 'workers');
+    const ended = new Promise<void>((resolve) => runtime.after(WORKER_SURVEY.waitMs, resolve));
+    this.#latest = { jobTypes: new Set(jobTypes), atMs: nowMs, ended };
+    return ended;
+  }
+
+  #ownWorkers(jobTypes: ReadonlySet<string>): readonly SurveyedWorker[] {
+    const { gateway, broker, runtime } = this.options;
+    const polls = gateway.longPolling.workers.of(FULL_ACCESS).map((seen) => ({
+      ...reachOf(seen),
+      isPolling: Math.max(seen.waitsUntilMs, seen.lastAskedMs + WORKER_GONE_MS) > runtime.now(),
+    }));
+    const specs = broker?.jobStreams ?? gateway.jobStreams.all().map(({ spec }) => spec);
+    const streams = [...specs].map((spec): SurveyedWorker => ({ ...reachOf(spec), isStream: true }));
+    return [...polls, ...streams].filter(({ jobType }) => jobTypes.has(jobType));
   }
 }
 
-function workersOf({ longPolling }: Gateway, jobTypes: readonly string[]): readonly SurveyedWorker[] {
-  const wanted = new Set(jobTypes);
-  const nowMs = SYSTEM_RUNTIME.now();
-  return longPolling.workers
-    .of(FULL_ACCESS)
-    .filter(({ jobType }) => wanted.has(jobType))
-    .map(({ jobType, worker, tenantIds, processIds, lastAskedMs, waitsUntilMs }) => {
-      const isPolling = Math.max(waitsUntilMs, lastAskedMs + WORKER_GONE_MS) > nowMs;
-      return { jobType, worker, tenantIds, processIds, isPolling };
-    });
+function reachOf({ jobType, worker, tenantIds, processIds }: SurveyedWorker): SurveyedWorker {
+  return { jobType, worker, tenantIds, processIds };
 }

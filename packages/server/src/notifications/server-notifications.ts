@@ -1,8 +1,6 @@
 /** The notifications of a server: for each channel an exporter of tasks and one of alerts, and the sources that they read (ADR 210). */
 import { randomUUID } from 'node:crypto';
-import type { Broker, ExporterSpec } from '@grevy/broker';
-import type { BrokerRequests } from '@grevy/cluster';
-import type { GatewayServices } from '@grevy/gateway';
+import type { ExporterSpec } from '@grevy/broker';
 import {
   type AlertExporterArguments,
   type AlertSource,
@@ -10,19 +8,15 @@ import {
   serveSource,
   type TaskSource,
 } from '@grevy/notifications';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import type { AlertSourceDependencies } from '../alerts/server-alert-source.js';
-import { WorkerSurvey } from '../cluster/worker-survey.js';
 import { builtInExporter } from '../exporters/built-in-exporters.js';
 import { MAX_NOTIFICATION_EXPORTER_LAG } from '../limits.js';
+import type { ProblemSources } from '../problems/check-problems.js';
 import type { NotificationSettings } from './notification-settings.js';
+import { ServerAlertSource } from './server-alert-source.js';
 import { ServerTaskSource, type TaskSourceDependencies } from './server-task-source.js';
 
-interface Dependencies
-  extends TaskSourceDependencies, Pick<AlertSourceDependencies, 'readModel' | 'logEnds'> {
-  readonly broker: Broker;
-  readonly gateway: GatewayServices;
-  readonly cluster: BrokerRequests | undefined;
+interface Dependencies extends TaskSourceDependencies {
+  readonly problems: ProblemSources;
 }
 
 /** The settings of other exporters do not apply: these must never stop commands, and they set no records aside. */
@@ -44,7 +38,9 @@ export class ServerNotifications {
     const tasks = started.then((dependencies): TaskSource => new ServerTaskSource(dependencies, settings));
     this.#stopServing.push(serveSource(this.#taskSourceName, tasks));
     if (settings.alerts === undefined) return;
-    const alerts = started.then((dependencies) => this.#openAlertSource(dependencies));
+    const alerts = started.then(
+      ({ problems }): AlertSource => new ServerAlertSource(problems, settings.maskedVariables),
+    );
     this.#stopServing.push(serveSource(this.#alertSourceName, alerts));
   }
 
@@ -100,26 +96,5 @@ export class ServerNotifications {
         partitionId: 1,
         ...POLICIES,
       }));
-  }
-
-  async #openAlertSource({
-    readModel,
-    logEnds,
-    gateway,
-    cluster,
-    broker,
-  }: Dependencies): Promise<AlertSource> {
-    const survey = new WorkerSurvey(gateway, cluster);
-    const { ServerAlertSource } = await import('../alerts/server-alert-source.js');
-    const { maskedVariables } = this.settings;
-    const clock = broker.adjustableClock ?? SYSTEM_RUNTIME;
-    return new ServerAlertSource({
-      readModel,
-      logEnds,
-      survey,
-      streams: broker.jobStreams,
-      clock,
-      maskedVariables,
-    });
   }
 }

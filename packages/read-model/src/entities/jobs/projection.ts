@@ -28,6 +28,7 @@ export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
       break;
     case 'TIMED_OUT':
       change('TIMED_OUT', JobPhase.WAITING);
+      noteTimeout(tables, event);
       break;
     case 'FAILED':
       change('FAILED', phaseAfterFailure(value));
@@ -99,6 +100,14 @@ function noteFailure(tables: Tables, { key, value, position, timestamp }: Projec
     value.retries,
     value.worker,
     value.errorMessage.slice(0, MAX_FAILURE_MESSAGE_LENGTH),
+  );
+}
+
+function noteTimeout(tables: Tables, { key, timestamp }: ProjectedEvent<'JOB'>): void {
+  tables.statements.add(
+    'INSERT INTO jobTimeouts (job, count, firstMs) VALUES (?, 1, ?) ON CONFLICT (job) DO UPDATE SET count = count + 1',
+    key,
+    timestamp,
   );
 }
 

@@ -23,6 +23,7 @@ export const JOB_RESTORING: Restoring<JobTables> = {
   fromState: restoreJobs,
   olderRows: {
     jobFailures: HISTORY,
+    jobTimeouts: HISTORY,
     jobPriorities: HISTORY,
     leasedJobs: HISTORY,
     listenerResults: HISTORY,

@@ -22,6 +22,7 @@ const ADDED_TO_JOB: TableRule = { ...OF_JOB, expired: 'NOT EXISTS (SELECT 1 FROM
 
 export const JOB_RETENTION: TableRules<JobTables> = {
   jobFailures: { ...OF_JOB, trimmed: `${IS_OF_INSTANCE} AND (failedMs < ?2 OR ${IS_OF_TRIMMED})` },
+  jobTimeouts: ADDED_TO_JOB,
   jobPriorities: OF_JOB,
   leasedJobs: OF_JOB,
   listenerResults: ADDED_TO_JOB,

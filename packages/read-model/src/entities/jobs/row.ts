@@ -3,6 +3,7 @@ import type { TableDescription } from '../../storage/row-table.js';
 
 export interface JobTables {
   readonly jobFailures: JobFailureRow;
+  readonly jobTimeouts: JobTimeoutRow;
   readonly listenerResults: ListenerResultRow;
   readonly uncaughtErrors: UncaughtErrorRow;
   readonly jobPriorities: JobPriorityRow;
@@ -31,6 +32,16 @@ export const JobPhase = { WAITING: 0, ACTIVATED: 1, BACKING_OFF: 2, BLOCKED: 3, 
 
 /** The condition of the partial indexes of open jobs. */
 export const IS_OPEN_JOB = `phase < ${JobPhase.ENDED}`;
+
+const stateIn = (...states: readonly JobState[]) =>
+  `state IN (${states.map((state) => JOB_STATES.indexOf(state)).join(', ')})`;
+
+/**
+ * The condition of the index `retriedJobs`, so a change needs a new index: the job has failed or timed out, and will be retried.
+ * A job keeps its error message after its backoff. A job whose incident has been resolved starts afresh.
+ */
+export const IS_RETRIED_JOB = `(phase = ${JobPhase.BACKING_OFF} OR phase < ${JobPhase.BACKING_OFF} AND (
+  ${stateIn('FAILED', 'TIMED_OUT')} OR errorMessage IS NOT NULL AND NOT ${stateIn('RETRIES_UPDATED', 'ERROR_THROWN')}))`;
 
 export interface JobRow {
   readonly key: number;
@@ -93,6 +104,12 @@ export interface JobFailureRow {
   readonly retries: number;
   readonly worker: string;
   readonly message: string;
+}
+
+export interface JobTimeoutRow {
+  readonly job: number;
+  readonly count: number;
+  readonly firstMs: number;
 }
 
 /** The result of the completed job of a task listener. */

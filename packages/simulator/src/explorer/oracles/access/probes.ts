@@ -29,7 +29,7 @@ const KEY_SOURCES: Readonly<Record<string, Fits>> = {
 /** Identity data is the same in every scenario, and the other reads are about the server. */
 const PROBED = Object.keys(READ_RULES).filter(
   (operation) =>
-    /\{\w+Key\}|^POST .*\/search$|\/statistics\/|^GET \/grevy\/(incidents|job-types|commands|audit-groups|startable-processes|workload|process-definitions)/.test(
+    /\{\w+Key\}|^POST .*\/search$|\/statistics\/|^GET \/grevy\/(incidents|problems|job-types|commands|audit-groups|startable-processes|workload|process-definitions)/.test(
       operation,
     ) && parametersOf(operation).every((name) => name in KEY_SOURCES),
 );

@@ -1,4 +1,4 @@
-/** What the queries of alerts have in common. They run periodically, so they return counts and names, and no messages. */
+/** What the queries of problems have in common. They run periodically, so they return counts and names, and no messages. */
 import type { Access } from '@grevy/protocol';
 import { processCondition, READ_INSTANCES } from '../../search/permissions.js';
 import { ofProcess } from '../../entities/shared-fields.js';
@@ -6,13 +6,13 @@ import type { Condition } from '../../search/field.js';
 import type { Database } from '../../storage/sqlite.js';
 import { hasNoValues, type PeriodicQuery, type QueryDefinition } from '../query-definition.js';
 
-export interface AlertGroupsQuery extends PeriodicQuery {
+export interface ProblemGroupsQuery extends PeriodicQuery {
   /** Of each shard. */
   readonly limit: number;
 }
 
 /** Incidents, jobs or instances of one version of a process in one shard. The caller adds up the groups. */
-export interface AlertGroup {
+export interface ProblemGroup {
   readonly tenantId: string;
   readonly processDefinitionId: string;
   readonly processName: string | null;
@@ -23,7 +23,7 @@ export interface AlertGroup {
 /** For a statement that joins `definitions d` and `processes p`. */
 export const PROCESS_COLUMNS = 'p.tenantId, p.processId AS processDefinitionId, d.name AS processName';
 
-export function alertGroupsQuery<Group extends AlertGroup, Query = AlertGroupsQuery>(
+export function problemGroupsQuery<Group extends ProblemGroup, Query = ProblemGroupsQuery>(
   run: (database: Database, query: Query, visible: Condition) => readonly Group[],
 ): QueryDefinition<Query, readonly Group[]> {
   return {

@@ -1,9 +1,9 @@
 /** Counts the active incidents of each cause, beginning with the newest cause. */
 import { ERROR_TYPES } from '@grevy/protocol';
 import { keyTextOf } from '../result-rows.js';
-import { type AlertGroup, alertGroupsQuery, PROCESS_COLUMNS } from './alert-group.js';
+import { type ProblemGroup, problemGroupsQuery, PROCESS_COLUMNS } from './problem-group.js';
 
-export interface IncidentCause extends AlertGroup {
+export interface IncidentCause extends ProblemGroup {
   readonly elementId: string;
   readonly elementName: string | null;
   readonly errorType: (typeof ERROR_TYPES)[number];
@@ -12,17 +12,24 @@ export interface IncidentCause extends AlertGroup {
   readonly causeBeginning: string;
   /** Of the newest incident. */
   readonly incidentKey: string;
+  /** A broker of 1.1.0 sends none of the following. */
+  readonly processDefinitionKey?: string;
+  readonly instances?: number;
+  readonly newestMs?: number;
+  /** Null if the messages differ. */
+  readonly messageHash?: number | null;
 }
 
-type NumberColumn = 'errorType' | 'incidentKey';
+type NumberColumn = 'errorType' | 'incidentKey' | 'processDefinitionKey';
 
-export const INCIDENT_CAUSES = alertGroupsQuery<IncidentCause>((database, { limit }, visible) =>
+export const INCIDENT_CAUSES = problemGroupsQuery<IncidentCause>((database, { limit }, visible) =>
   database
     .prepare<Omit<IncidentCause, NumberColumn> & Record<NumberColumn, number>>(
       `SELECT ${PROCESS_COLUMNS}, elementId, e.name AS elementName, c.errorType, causeId, substr(c.cause, 1, 50) AS causeBeginning,
-         count, incidentKey, (SELECT createdMs FROM incidents WHERE key = oldestKey) AS oldestMs
+         d.key AS processDefinitionKey, count, incidentKey, instances, oldestMs, newestMs, messageHash
        FROM (
-         SELECT cause, count(*) AS count, min(key) AS oldestKey, max(key) AS incidentKey
+         SELECT cause, count(*) AS count, count(DISTINCT instance) AS instances, max(key) AS incidentKey,
+           min(createdMs) AS oldestMs, max(createdMs) AS newestMs, iif(min(messageHash) = max(messageHash), messageHash, NULL) AS messageHash
          FROM incidents INDEXED BY activeIncidentsByCause WHERE state = 0 GROUP BY cause) i
        JOIN causes c ON c.id = i.cause JOIN elements e ON e.id = c.element
        JOIN definitions d ON d.key = c.definition JOIN processes p ON p.id = d.process
@@ -32,6 +39,7 @@ export const INCIDENT_CAUSES = alertGroupsQuery<IncidentCause>((database, { limi
     .map((row) => ({
       ...row,
       errorType: ERROR_TYPES[row.errorType] ?? 'UNKNOWN',
+      processDefinitionKey: keyTextOf(row.processDefinitionKey),
       incidentKey: keyTextOf(row.incidentKey),
     })),
 );

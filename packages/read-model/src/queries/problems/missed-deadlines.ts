@@ -7,15 +7,20 @@ import { propertyOfProcess } from '../../entities/process-definitions/model-desc
 import type { ResourceRow } from '../../entities/resources/row.js';
 import { MAX_CACHED_DEADLINES } from '../../limits.js';
 import type { Database } from '../../storage/sqlite.js';
-import { type AlertGroup, alertGroupsQuery, type AlertGroupsQuery, PROCESS_COLUMNS } from './alert-group.js';
+import {
+  type ProblemGroup,
+  problemGroupsQuery,
+  type ProblemGroupsQuery,
+  PROCESS_COLUMNS,
+} from './problem-group.js';
 
-export interface DeadlinesQuery extends Pick<AlertGroupsQuery, 'limit'> {
+export interface DeadlinesQuery extends Pick<ProblemGroupsQuery, 'limit'> {
   /** The engine's time. */
   readonly nowMs: number;
 }
 
 /** The count is 0 if there are only instances whose start time is unknown, as after a gap in the history. */
-export interface MissedDeadline extends AlertGroup {
+export interface MissedDeadline extends ProblemGroup {
   /** As the model has it. */
   readonly deadline: string;
   readonly deadlineMs: number;
@@ -23,26 +28,27 @@ export interface MissedDeadline extends AlertGroup {
 
 const RUNNING = 'processInstances INDEXED BY runningInstancesByDefinition WHERE state = 0';
 
-export const MISSED_DEADLINES = alertGroupsQuery<MissedDeadline, DeadlinesQuery>((database, query, visible) =>
-  database
-    .prepare<Omit<AlertGroup, 'count' | 'oldestMs'> & { key: number }>(
-      `SELECT d.key, ${PROCESS_COLUMNS} FROM definitions d JOIN processes p ON p.id = d.process
+export const MISSED_DEADLINES = problemGroupsQuery<MissedDeadline, DeadlinesQuery>(
+  (database, query, visible) =>
+    database
+      .prepare<Omit<ProblemGroup, 'count' | 'oldestMs'> & { key: number }>(
+        `SELECT d.key, ${PROCESS_COLUMNS} FROM definitions d JOIN processes p ON p.id = d.process
        WHERE ${visible.sql} AND EXISTS (SELECT 1 FROM ${RUNNING} AND definition = d.key)`,
-    )
-    .all(...visible.parameters)
-    .flatMap(({ key, ...process }) => {
-      const deadline = deadlineOf(database, key, process.processDefinitionId);
-      const deadlineMs = deadlineMsOf(deadline);
-      if (deadlineMs === undefined) return [];
-      return database
-        .prepare<Pick<AlertGroup, 'count' | 'oldestMs'>>(
-          `SELECT sum(startedMs > 0) AS count, min(startedMs) AS oldestMs
+      )
+      .all(...visible.parameters)
+      .flatMap(({ key, ...process }) => {
+        const deadline = deadlineOf(database, key, process.processDefinitionId);
+        const deadlineMs = deadlineMsOf(deadline);
+        if (deadlineMs === undefined) return [];
+        return database
+          .prepare<Pick<ProblemGroup, 'count' | 'oldestMs'>>(
+            `SELECT sum(startedMs > 0) AS count, min(startedMs) AS oldestMs
            FROM ${RUNNING} AND definition = ? AND startedMs < ? GROUP BY definition`,
-        )
-        .all(key, query.nowMs - deadlineMs)
-        .map((late) => ({ ...process, ...late, deadline, deadlineMs }));
-    })
-    .slice(0, query.limit),
+          )
+          .all(key, query.nowMs - deadlineMs)
+          .map((late) => ({ ...process, ...late, deadline, deadlineMs }));
+      })
+      .slice(0, query.limit),
 );
 
 /** By a hash of the file, because the read models of one thread may use the same key for different files. */

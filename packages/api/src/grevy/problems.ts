@@ -1,0 +1,69 @@
+/** The list of problems that need an operator. */
+import { PROBLEM_KINDS } from '@grevy/protocol';
+import { listOf, object } from '../schema/composites.js';
+import { type Result, typedAs } from '../schema/result.js';
+import { choice, date, flag, int64, key, text } from '../schema/scalars.js';
+import { nullable, optional } from '../schema/schema.js';
+
+const kind = choice(...PROBLEM_KINDS);
+
+const common = object({
+  kind,
+  tenantId: text,
+  processDefinitionId: text,
+  processDefinitionName: nullable(text),
+  /** Of incidents, jobs or instances. */
+  count: int64,
+  /** When the oldest of them was created, or failed first. */
+  sinceDate: date,
+  /** The search that lists the affected instances of the process. */
+  search: text,
+});
+
+/** These are present where the kind has them. */
+const details = object({
+  /** If the jobs are at several elements, the element with the most jobs. */
+  elementId: optional(text),
+  elementName: optional(text),
+  jobType: optional(text),
+  /** The type of the incidents; for failing jobs, FAILED or TIMED_OUT. */
+  errorType: optional(text),
+  /** Of the newest incident, or the commonest error of the jobs. */
+  errorMessage: optional(text),
+  /** The instance that has this message. */
+  processInstanceKey: optional(key),
+  /** Whether all incidents have this very message. */
+  hasOneMessage: optional(flag),
+  /** Absent if it could give away the value of a masked variable. */
+  causeId: optional(text),
+  /** The versions that have the incidents. */
+  processDefinitionKeys: optional(listOf(key)),
+  /** The number of instances with the incidents. */
+  instances: optional(int64),
+  /** When the newest incident was created. */
+  lastDate: optional(date),
+  /** The number of failing jobs that wait for the end of a backoff. */
+  backingOff: optional(int64),
+  /** The permission that the workers lack on the process. */
+  missingPermission: optional(text),
+  /** Whether a pause holds the backlog, rather than a limit. */
+  isPaused: optional(flag),
+  /** As the model has it. */
+  deadline: optional(text),
+});
+
+/** A problem concerns one process of one tenant, with all its versions on all partitions. */
+export type ListedProblem = Result<typeof common> & Partial<Result<typeof details>>;
+
+export const problemList = object({
+  /** The largest problems of each kind. */
+  items: listOf(typedAs<ListedProblem>(object({ ...common.fields, ...details.fields }))),
+  /** For each kind, the number of all its problems and the sum of their counts. */
+  totals: listOf(object({ kind, problems: int64, count: int64 })),
+  /** The kinds that may have further problems. All is well only if both this list and `items` are empty. */
+  unchecked: listOf(object({ kind, reason: text })),
+});
+
+export type ProblemList = Result<typeof problemList>;
+
+export type ProblemKind = ListedProblem['kind'];

@@ -1,0 +1,235 @@
+/** The rows of the list of problems, each with the action that helps. */
+import type { JobType, ListedProblem, ProblemKind, SearchPage } from '@grevy/api';
+import { connectorAdvice } from '@grevy/api/connector-types';
+import { isOutOfRetries } from '@grevy/api/plain-words';
+import { PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { isThere } from '@grevy/api/worker-presence';
+import type { ComponentChildren, FunctionComponent } from 'preact';
+import { useContext, useEffect } from 'preact/hooks';
+import { DEFAULT_TENANT, toInstance, toJobTypes, toProcess } from '../address.js';
+import { BatchRetry } from '../dialogs/batch-retry.js';
+import { counted, numberText } from '../format/numbers.js';
+import { lastWorkerOf } from '../format/reasons.js';
+import { agoText, between, clockText, durationText } from '../format/times.js';
+import { RetryNowButton } from '../job-types/retry-now-button.js';
+import { State } from '../parts/icon.js';
+import { openDialog } from '../parts/stage.js';
+import { CanWrite, WriteButton } from '../parts/write-button.js';
+import { post } from '../server/request.js';
+import { useJobTypes } from '../server/use-job-types.js';
+import { anyChange, never, useQuery } from '../server/use-query.js';
+import { useDeniedText } from '../sign-in/denial.js';
+import { NEEDS } from '../sign-in/needs.js';
+
+interface KindProps {
+  readonly problem: ListedProblem;
+  /** Explains why jobs have no worker. */
+  readonly status?: JobType | undefined;
+}
+
+const ROWS: Readonly<Record<ProblemKind, FunctionComponent<KindProps>>> = {
+  incidents: Incidents,
+  'failing-jobs': FailingJobs,
+  'unserved-jobs': UnservedJobs,
+  'growing-backlogs': GrowingBacklog,
+  'stopped-loops': Incidents,
+  deadlines: Row,
+};
+
+export function ProblemRows({ problems }: { problems: readonly ListedProblem[] }) {
+  const jobTypes = useJobTypes(
+    anyChange,
+    problems.some(({ kind }) => kind === 'unserved-jobs'),
+  );
+  return (
+    <ul class="group">
+      {problems.map((problem, index) => {
+        const { kind, tenantId, processDefinitionId, jobType, causeId, deadline } = problem;
+        const OfKind = ROWS[kind];
+        const key = JSON.stringify([tenantId, processDefinitionId, jobType ?? causeId ?? deadline ?? index]);
+        return <OfKind key={key} problem={problem} status={jobTypes?.find(({ type }) => type === jobType)} />;
+      })}
+    </ul>
+  );
+}
+
+interface RowProps extends Pick<KindProps, 'problem'> {
+  readonly sign?: 'incident' | 'idle';
+  readonly description?: string | undefined;
+  readonly instances?: number | undefined;
+  readonly when?: ComponentChildren;
+  /** The action. */
+  readonly children?: ComponentChildren;
+}
+
+function Row({
+  problem,
+  sign = 'idle',
+  description = PROBLEM_WORDS[problem.kind].describe(problem),
+  instances = problem.instances,
+  when = <p>Since {clockText(problem.sinceDate)}</p>,
+  children,
+}: RowProps) {
+  const { processDefinitionId, tenantId, elementId, jobType, count } = problem;
+  const to = toProcess(processDefinitionId, problem.search, undefined, tenantId);
+  return (
+    <li class={`need n-${sign}`} data-row tabIndex={-1} data-open={to}>
+      <span class="need-count num">
+        <State name={sign} size={14} label="" />
+        {numberText(count)}
+      </span>
+      <div class="need-text">
+        <a class="title" href={to} title={description}>
+          {jobType === undefined ? (
+            description
+          ) : (
+            <>
+              Job type <span class="code-word">{jobType}</span>
+            </>
+          )}
+        </a>
+        {jobType !== undefined && <p class="description">{description}</p>}
+        <p>
+          {problem.processDefinitionName ?? processDefinitionId}
+          {elementId !== undefined && ` › ${problem.elementName ?? elementId}`}
+          {tenantId !== DEFAULT_TENANT && ` · ${tenantId}`}
+          {instances !== undefined && instances < count && ` · in ${counted(instances, 'instance')}`}
+          {problem.hasOneMessage === false && ' · messages vary'}
+        </p>
+      </div>
+      <div class="need-when">{when}</div>
+      {children !== undefined && <div class="need-act">{children}</div>}
+    </li>
+  );
+}
+
+function Incidents({ problem }: KindProps) {
+  const { count, sinceDate, lastDate } = problem;
+  const when = (
+    <>
+      <p>First seen {clockText(sinceDate)}</p>
+      {count > 1 && lastDate !== undefined && <p>Last seen {agoText(lastDate)}</p>}
+    </>
+  );
+  return (
+    <Row problem={problem} sign="incident" when={when}>
+      <IncidentAction problem={problem} />
+    </Row>
+  );
+}
+
+function IncidentAction({ problem }: KindProps) {
+  const {
+    processDefinitionId,
+    processDefinitionKeys,
+    elementId: element,
+    count,
+    causeId,
+    errorType = '',
+    processInstanceKey,
+  } = problem;
+  const canWrite = useContext(CanWrite);
+  const mayFix = useDeniedText(NEEDS.updateInstance(processDefinitionId)) === undefined && canWrite;
+  // A retry helps if a worker has failed; other incidents come back until data is changed.
+  const helpsToRetry = isOutOfRetries(errorType) || errorType === 'UNKNOWN';
+  if (helpsToRetry && count > 1 && causeId !== undefined && processDefinitionKeys !== undefined) {
+    const dialog = <BatchRetry problem={problem} causeId={causeId} definitionKeys={processDefinitionKeys} />;
+    return (
+      <WriteButton
+        needs={NEEDS.batchRetry(processDefinitionId)}
+        data-retry
+        onClick={() => openDialog(dialog)}
+      >
+        Retry {numberText(count)}…
+      </WriteButton>
+    );
+  }
+  if (processInstanceKey === undefined) return null;
+  return mayFix && element !== undefined ? (
+    <a class="button" data-retry href={toInstance(processInstanceKey, { element, do: 'fix' })}>
+      Fix and retry…
+    </a>
+  ) : (
+    <a class="button" href={toInstance(processInstanceKey, { element: element ?? '' })}>
+      View instance
+    </a>
+  );
+}
+
+function FailingJobs({ problem }: KindProps) {
+  const { jobType, processDefinitionId, tenantId, backingOff } = problem;
+  return (
+    <Row problem={problem} sign="incident">
+      {jobType !== undefined && backingOff !== 0 && (
+        <RetryNowButton jobType={jobType} processDefinitionId={processDefinitionId} tenantId={tenantId} />
+      )}
+    </Row>
+  );
+}
+
+function GrowingBacklog({ problem }: KindProps) {
+  return (
+    <Row problem={problem}>
+      <a class="button" href={toJobTypes(problem.jobType)}>
+        View policies
+      </a>
+    </Row>
+  );
+}
+
+function UnservedJobs({ problem, status }: KindProps) {
+  const { jobType = '', missingPermission } = problem;
+  const instances = useInstanceCount(problem);
+  // The last poll says nothing while other processes or tenants are served.
+  const isAbandoned = status?.workers.every((worker) => !isThere(worker, Date.now())) === true;
+  if (missingPermission !== undefined) return <Row problem={problem} instances={instances} />;
+  return (
+    <Row
+      problem={problem}
+      instances={instances}
+      description={connectorAdvice(jobType)}
+      when={isAbandoned ? <AskedLast status={status} /> : undefined}
+    />
+  );
+}
+
+/** One instance may have several of the jobs. Undefined if there are too many instances to count them. */
+function useInstanceCount({
+  jobType,
+  processDefinitionId,
+  tenantId,
+  count,
+}: ListedProblem): number | undefined {
+  const filter = { state: 'ACTIVE', waitingJobType: jobType, processDefinitionId, tenantId };
+  const { value, reload } = useQuery(
+    count > 1 ? jobType : undefined,
+    (signal) =>
+      post<SearchPage<unknown>>('/process-instances/search', { filter, page: { limit: 1 } }, signal),
+    never,
+  );
+  useEffect(reload, [count]);
+  return value?.page.hasMoreTotalItems === false ? value.page.totalItems : undefined;
+}
+
+function AskedLast({ status }: { status: JobType }) {
+  const { similarType, similarWorkers, oldestWaitingDate, lastActivationDate } = status;
+  const last = lastWorkerOf(status);
+  const date = last?.lastAskedDate ?? lastActivationDate;
+  const since = oldestWaitingDate === null ? undefined : `Since ${clockText(oldestWaitingDate)}`;
+  return (
+    <>
+      <p>
+        {date === null
+          ? 'No worker has polled yet'
+          : `No worker has polled for ${durationText(between(date, null))}`}
+      </p>
+      <p>
+        {similarType !== null
+          ? `Possible typo: ‘${similarType}’ has ${counted(similarWorkers, 'worker')}`
+          : last === undefined || last.name === ''
+            ? since
+            : `Last worker: ${last.name}, at ${clockText(last.lastAskedDate)}`}
+      </p>
+    </>
+  );
+}

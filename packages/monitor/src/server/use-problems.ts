@@ -1,0 +1,11 @@
+/** The server's list of problems. It is polled too, because a deadline passes and a worker leaves without a change notification. */
+import type { ProblemList } from '@grevy/api';
+import { get } from './request.js';
+import { usePolledQuery } from './use-polled-query.js';
+import { anyChange, type Concerns, type QueryState } from './use-query.js';
+
+const POLL_INTERVAL_MS = 5_000;
+
+export function useProblems(concerns: Concerns = anyChange): QueryState<ProblemList> {
+  return usePolledQuery('problems', (signal) => get('/grevy/problems', signal), POLL_INTERVAL_MS, concerns);
+}

@@ -1,0 +1,33 @@
+/** The SQL that the queries of problems with jobs share. Each has a subquery `j` with a row for each job type and element. */
+import { SUSPENDED_KEYS } from '../../entities/process-instances/suspension.js';
+import type { Database } from '../../storage/sqlite.js';
+import { PROCESS_COLUMNS, type ProblemGroup } from './problem-group.js';
+
+export interface JobGroup extends ProblemGroup {
+  readonly jobType: string;
+  /** A broker of 1.1.0 does not send the element. */
+  readonly elementId?: string;
+  readonly elementName?: string | null;
+}
+
+export const JOB_COLUMNS = `${PROCESS_COLUMNS}, n.name AS jobType, e.elementId, e.name AS elementName`;
+
+export const JOB_JOINS = `CROSS JOIN names n ON n.id = j.type CROSS JOIN elements e ON e.id = j.element
+  CROSS JOIN definitions d ON d.key = e.definition CROSS JOIN processes p ON p.id = d.process`;
+
+const hasPolicy = (condition: string) => `EXISTS (
+  SELECT 1 FROM jobPolicies y WHERE y.jobType = n.name AND y.tenantId = p.tenantId AND y.bpmnProcessId IN ('', p.processId)
+    AND y.elementId IN ('', e.elementId) AND ${condition})`;
+
+export const IS_PAUSED = hasPolicy("policy ->> 'paused'");
+
+/** By a pause, a limit or a rate. */
+export const IS_RESTRICTED = hasPolicy('isRestricting');
+
+const STOPPED_INSTANCES = `(SELECT instance FROM ${SUSPENDED_KEYS} UNION ALL SELECT key FROM bannedInstances)`;
+
+/** The condition for jobs whose instance is neither suspended nor banned. It costs a look-up for each job, which is rarely needed. */
+export function canRun(database: Database): string {
+  const hasStopped = database.prepare(`SELECT 1 FROM ${STOPPED_INSTANCES} LIMIT 1`).get() !== undefined;
+  return hasStopped ? `instance NOT IN ${STOPPED_INSTANCES}` : 'true';
+}

@@ -1,0 +1,77 @@
+/** Counts the open jobs that have failed or timed out and will be retried, and describes the oldest and the newest of each element. */
+import { causeOf } from '@grevy/api/error-messages';
+import { causeIdOf } from '../../entities/incidents/cause.js';
+import { IS_RETRIED_JOB, JOB_STATES, JobPhase } from '../../entities/jobs/row.js';
+import { MAX_FAILURE_MESSAGE_LENGTH, RETRIED_JOB_SAMPLE } from '../../limits.js';
+import { partitionOf } from '../../retention/table-rule.js';
+import { keyTextOf } from '../result-rows.js';
+import { canRun, JOB_COLUMNS, JOB_JOINS, type JobGroup } from './job-group.js';
+import { problemGroupsQuery } from './problem-group.js';
+
+export interface RetriedJob {
+  readonly key: string;
+  /** Failures and timeouts. */
+  readonly failures: number;
+  readonly isBackingOff: boolean;
+  /** Whether the next job of this type and element is failing too, or there is no next job. */
+  readonly isInStreak: boolean;
+  /** Null after a timeout. It is not masked, and must not leave the server. */
+  readonly causeHash: string | null;
+}
+
+/** `oldestMs` is the time of the first failure in the sample. */
+export interface RetriedJobs extends JobGroup {
+  readonly backingOff: number;
+  readonly sample: readonly RetriedJob[];
+}
+
+type GroupRow = Omit<RetriedJobs, 'sample' | 'oldestMs'> & Record<'type' | 'element', number>;
+type JobRow = Record<'key' | 'phase' | 'failures' | 'firstMs' | 'isInStreak', number> & {
+  message: string | null;
+};
+
+/** An element may have jobs of several types, from its listeners or from an expression. */
+const IS_NEXT_FAILING = `(
+  SELECT ${IS_RETRIED_JOB} OR phase = ${JobPhase.BLOCKED} FROM (
+    SELECT key, type, phase, state, errorMessage FROM jobs INDEXED BY jobsByElement
+    WHERE element = ?2 AND key > j.key ORDER BY key LIMIT ${RETRIED_JOB_SAMPLE.followingJobs})
+  WHERE type = ?1 AND ${partitionOf('key')} = ${partitionOf('j.key')})`;
+
+export const RETRIED_JOBS = problemGroupsQuery<RetriedJobs>((database, { limit }, visible) => {
+  const retried = `jobs INDEXED BY retriedJobs WHERE ${IS_RETRIED_JOB} AND ${canRun(database)}`;
+  const keysAtEnd = (order: 'ASC' | 'DESC') => `SELECT key FROM (
+    SELECT key FROM ${retried} AND type = ?1 AND element = ?2 ORDER BY createdMs ${order} LIMIT ${RETRIED_JOB_SAMPLE.atEachEnd})`;
+  const sampled = database.prepare<JobRow>(
+    `SELECT key, phase, coalesce(${IS_NEXT_FAILING}, true) AS isInStreak,
+       (SELECT count(*) FROM jobFailures WHERE job = j.key) + coalesce(t.count, 0) AS failures,
+       coalesce((SELECT failedMs FROM jobFailures WHERE job = j.key ORDER BY since), t.firstMs, updatedMs) AS firstMs,
+       iif(state = ${JOB_STATES.indexOf('TIMED_OUT')}, NULL, substr(coalesce(errorMessage, ''), 1, ${MAX_FAILURE_MESSAGE_LENGTH})) AS message
+     FROM jobs j LEFT JOIN jobTimeouts t ON t.job = j.key WHERE key IN (${keysAtEnd('ASC')} UNION ${keysAtEnd('DESC')})`,
+  );
+  return database
+    .prepare<GroupRow>(
+      `SELECT ${JOB_COLUMNS}, j.*
+       FROM (SELECT type, element, count(*) AS count, sum(phase = ${JobPhase.BACKING_OFF}) AS backingOff FROM ${retried} GROUP BY 1, 2) j
+       ${JOB_JOINS} WHERE ${visible.sql} ORDER BY count DESC LIMIT ?`,
+    )
+    .all(...visible.parameters, limit)
+    .map(({ type, element, ...group }) => {
+      const rows = sampled.all(type, element);
+      return {
+        ...group,
+        oldestMs: Math.min(...rows.map(({ firstMs }) => firstMs)),
+        sample: rows.map(retriedJobOf),
+      };
+    });
+});
+
+function retriedJobOf({ key, phase, failures, isInStreak, message }: JobRow): RetriedJob {
+  return {
+    key: keyTextOf(key),
+    // A job that was restored after a gap in the history has no rows of failures.
+    failures: Math.max(1, failures),
+    isBackingOff: phase === JobPhase.BACKING_OFF,
+    isInStreak: isInStreak === 1,
+    causeHash: message === null ? null : causeIdOf(causeOf(message)),
+  };
+}

@@ -1,0 +1,104 @@
+/** Finds the problems of the whole cluster. The REST API, the alerts and the metrics all start from this result (ADR 301). */
+import {
+  type Access,
+  type Bus,
+  FULL_ACCESS,
+  partitionsInUse,
+  type ProblemKind,
+  type Runtime,
+} from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
+import type { Queries, ReadModel } from '@grevy/read-model';
+import type { ServerState } from '@grevy/rest';
+import { MAX_PROBLEM_GROUPS, MAX_PROBLEM_LAG_MS } from '../limits.js';
+import { DEADLINES } from './kinds/deadlines.js';
+import { FAILING_JOBS } from './kinds/failing-jobs.js';
+import { GROWING_BACKLOGS } from './kinds/growing-backlogs.js';
+import { INCIDENTS } from './kinds/incidents.js';
+import { STOPPED_LOOPS } from './kinds/stopped-loops.js';
+import { UNSERVED_JOBS } from './kinds/unserved-jobs.js';
+import type { CheckContext, Finding, ProblemCheck } from './problem-check.js';
+
+const CHECKS: Readonly<Record<ProblemKind, ProblemCheck>> = {
+  incidents: INCIDENTS,
+  'failing-jobs': FAILING_JOBS,
+  'unserved-jobs': UNSERVED_JOBS,
+  'growing-backlogs': GROWING_BACKLOGS,
+  'stopped-loops': STOPPED_LOOPS,
+  deadlines: DEADLINES,
+};
+
+export interface ProblemSources extends Pick<CheckContext, 'survey'> {
+  readonly readModel: ReadModel;
+  readonly bus: Pick<Bus, 'topology'>;
+  readonly state: Pick<ServerState, 'partitions'>;
+  /** The engine's clock, which may be controlled. */
+  readonly clock: Pick<Runtime, 'now'>;
+}
+
+export interface CheckedKind {
+  readonly kind: ProblemKind;
+  readonly findings: readonly Finding[];
+  /** Why there may be further problems; undefined if the findings are complete. */
+  readonly unchecked: string | undefined;
+}
+
+/**
+ * Never rejects: a kind whose check fails is unchecked.
+ * @param sender the caller whose turn the queries take, unless their results are cached for everybody
+ */
+export async function checkProblems(
+  sources: ProblemSources,
+  kinds: readonly ProblemKind[],
+  sender?: Access['sender'],
+): Promise<readonly CheckedKind[]> {
+  const { readModel, bus, clock, survey } = sources;
+  const nowMs = clock.now();
+  const lag = await lagOf(sources).catch(messageOf);
+  const checkKind = async (kind: ProblemKind): Promise<CheckedKind> => {
+    const { featureLevel = 0, toleratesLag = false, find } = CHECKS[kind];
+    if (lag !== undefined && !toleratesLag) return { kind, findings: [], unchecked: lag };
+    if (featureLevel > (bus.topology()?.lowerFeatureLevel ?? Infinity))
+      return { kind, findings: [], unchecked: 'Not all brokers are known to have been upgraded.' };
+    let unchecked = lag;
+    const ask: CheckContext['ask'] = async (name, fields) => {
+      const query = { ...fields, limit: MAX_PROBLEM_GROUPS } as Queries[typeof name]['query'];
+      const groups = await readModel.ask(
+        name,
+        query,
+        'isPeriodic' in fields ? FULL_ACCESS : { ...FULL_ACCESS, sender },
+      );
+      if (groups.length >= MAX_PROBLEM_GROUPS)
+        unchecked = `There are ${MAX_PROBLEM_GROUPS} causes or more (MAX_PROBLEM_GROUPS).`;
+      return groups;
+    };
+    const findings = await find({ nowMs, kinds, ask, survey }).catch((error: unknown) => {
+      unchecked ??= messageOf(error);
+      return [];
+    });
+    return { kind, findings, unchecked };
+  };
+  return Promise.all(kinds.map(checkKind));
+}
+
+/** Says why the read model does not show the present state. */
+async function lagOf({ readModel, bus, state }: ProblemSources): Promise<string | undefined> {
+  const topology = bus.topology();
+  if (topology === undefined) return 'No broker is reachable.';
+  const led = (await state.partitions()).filter(({ health }) => health !== 'DEAD');
+  const down = partitionsInUse(topology).find((id) => led.every(({ partitionId }) => partitionId !== id));
+  if (down !== undefined) return `Partition ${down} has no leader at present.`;
+  const reached = await Promise.all(
+    led.map(({ partitionId, position }) => readModel.reached(partitionId, position, MAX_PROBLEM_LAG_MS)),
+  );
+  return reached.every(Boolean) ? undefined : 'The read model has not caught up in time.';
+}
+
+/** For lists and metrics, a doubtful finding is not a problem, but it leaves its kind unchecked. */
+export function withoutDoubts({ kind, findings, unchecked }: CheckedKind): CheckedKind {
+  return {
+    kind,
+    findings: findings.filter(({ doubt }) => doubt === undefined),
+    unchecked: unchecked ?? findings.find(({ doubt }) => doubt !== undefined)?.doubt,
+  };
+}

@@ -1,0 +1,32 @@
+/** Open incidents, by element and cause. */
+import type { ProblemCheck } from '../problem-check.js';
+import { maxBy, RUNNING, searchOf, summed, sumOf } from '../summed-groups.js';
+import { isLoop } from './stopped-loops.js';
+
+export const INCIDENTS: ProblemCheck = {
+  toleratesLag: true,
+  async find({ ask, kinds }) {
+    const all = await ask('incident-causes', { isPeriodic: true });
+    const causes = kinds.includes('stopped-loops') ? all.filter((cause) => !isLoop(cause)) : all;
+    return summed(causes, ({ elementId, causeId }) => [elementId, causeId]).map(({ finding, groups }) => {
+      const newest = maxBy(groups, ({ newestMs, oldestMs }) => newestMs ?? oldestMs);
+      const { elementId, errorType, incidentKey } = newest;
+      const versions = groups.flatMap(({ processDefinitionKey }) => processDefinitionKey ?? []);
+      return {
+        ...finding,
+        search: searchOf({ state: RUNNING, blocked: elementId }),
+        elementId,
+        elementName: newest.elementName ?? undefined,
+        errorType,
+        incidentKey,
+        causeId: newest.causeId ?? undefined,
+        processDefinitionKeys: versions.length === groups.length ? [...new Set(versions)] : undefined,
+        instances: sumOf(groups, ({ instances, count }) => instances ?? count),
+        lastDate: newest.newestMs === undefined ? undefined : new Date(newest.newestMs).toISOString(),
+        hasOneMessage: groups.every(
+          ({ messageHash = null }) => messageHash !== null && messageHash === newest.messageHash,
+        ),
+      };
+    });
+  },
+};

@@ -1,0 +1,57 @@
+/** Jobs without a worker. Jobs are served while a worker that may take them polls, or holds jobs of their type and may be full. */
+import type { JobQueue } from '@grevy/read-model';
+import type { SurveyedWorker } from '../../cluster/worker-survey.js';
+import type { Finding, ProblemCheck } from '../problem-check.js';
+import { findingOfJobs, groupBy, processOf, summed } from '../summed-groups.js';
+
+export const UNSERVED_JOBS: ProblemCheck = {
+  async find({ ask, survey }) {
+    const queues = await ask('job-queues', { isPeriodic: true });
+    const waiting = [...groupBy(queues, ({ jobType }) => jobType)].filter(([, ofType]) =>
+      ofType.some(({ holder }) => holder === null),
+    );
+    if (waiting.length === 0) return [];
+    const workersByType = groupBy(
+      await survey.workers(waiting.map(([jobType]) => jobType)),
+      ({ jobType }) => jobType,
+    );
+    return waiting.flatMap(([jobType, ofType]) => unservedAmong(ofType, workersByType.get(jobType) ?? []));
+  },
+};
+
+/** The queues and the workers are those of one job type. */
+function unservedAmong(queues: readonly JobQueue[], known: readonly SurveyedWorker[]): readonly Finding[] {
+  const byName = groupBy<SurveyedWorker, string | null>(known, ({ worker }) => worker);
+  const held = queues.filter(({ holder }) => holder !== null);
+  // Clients have default names, so the workers of different tenants may share one.
+  const holders = held.map(
+    (jobs) => byName.get(jobs.holder)?.filter((worker) => mayTake(worker, jobs)) ?? [],
+  );
+  const present = [...new Set([...known.filter(({ isPolling }) => isPolling), ...holders.flat()])];
+  // A gateway that has restarted does not know the tenants and permissions of a worker that has been full since.
+  const isUncertain = holders.some((candidates) => candidates.length === 0);
+  const busyProcesses = new Set(held.map(processOf));
+  const streams = known.filter(({ isStream }) => isStream);
+  // A stream gets a job that waits already only if a policy has held the job back.
+  const isStreamed = (jobs: JobQueue) =>
+    jobs.isLimited === 1 && streams.some((stream) => mayTake(stream, jobs));
+  const waiting = queues.filter((jobs) => !busyProcesses.has(processOf(jobs)) && !isStreamed(jobs));
+  return summed(waiting, ({ jobType }) => [jobType]).flatMap((sum) => {
+    const jobs = sum.largest;
+    if (present.some((worker) => mayTake(worker, jobs))) return [];
+    const isDenied = [...present, ...streams].some(
+      (worker) => worker.tenantIds.includes(jobs.tenantId) && !mayTake(worker, jobs),
+    );
+    return {
+      ...findingOfJobs(sum),
+      missingPermission: isDenied ? 'UPDATE_PROCESS_INSTANCE' : undefined,
+      doubt: isUncertain
+        ? `A busy worker of '${jobs.jobType}' has not polled since its gateway started.`
+        : undefined,
+    };
+  });
+}
+
+function mayTake({ tenantIds, processIds }: SurveyedWorker, jobs: JobQueue): boolean {
+  return tenantIds.includes(jobs.tenantId) && processIds?.includes(jobs.processDefinitionId) !== false;
+}

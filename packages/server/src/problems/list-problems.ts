@@ -1,0 +1,117 @@
+/** The problems as one caller may see them: those of the caller's tenants and processes, with masked error messages. */
+import type { ListedProblem, ProblemList } from '@grevy/api';
+import { causeOf } from '@grevy/api/error-messages';
+import {
+  type Access,
+  hasAccessToTenant,
+  isPermitted,
+  isPermittedAnywhere,
+  PROBLEM_KINDS,
+  withoutMasks,
+} from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
+import { type Filter, isCauseMasked, type Query, type ReadModel } from '@grevy/read-model';
+import { MAX_LISTED_PROBLEMS } from '../limits.js';
+import { type CheckedKind, checkProblems, type ProblemSources, withoutDoubts } from './check-problems.js';
+import type { Finding } from './problem-check.js';
+import { sumOf } from './summed-groups.js';
+
+const READ = 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE';
+
+export async function listProblems(sources: ProblemSources, access: Access): Promise<ProblemList> {
+  const kinds = await visibleKinds(sources, access);
+  const items = await Promise.all(kinds.map((checked) => itemsOf(checked, sources.readModel, access)));
+  return {
+    items: items.flat(),
+    totals: kinds.map(({ kind, findings }) => ({
+      kind,
+      problems: findings.length,
+      count: sumOf(findings, ({ count }) => count),
+    })),
+    unchecked: kinds.flatMap(({ kind, unchecked: reason }) => (reason === undefined ? [] : { kind, reason })),
+  };
+}
+
+/** The findings are filtered rather than the queries, because a worker may be busy with a process that the caller cannot read. */
+async function visibleKinds(sources: ProblemSources, access: Access): Promise<readonly CheckedKind[]> {
+  const { permissions, sender } = access;
+  const readsAll = isPermitted(permissions, READ);
+  if (!readsAll && !isPermittedAnywhere(permissions, READ)) {
+    const unchecked = 'This needs the permission READ_PROCESS_INSTANCE on a process.';
+    return PROBLEM_KINDS.map((kind) => ({ kind, findings: [], unchecked }));
+  }
+  const isVisible = ({ tenantId, processDefinitionId }: Finding) =>
+    hasAccessToTenant(access, tenantId) && isPermitted(permissions, READ, processDefinitionId);
+  const kinds = (await checkProblems(sources, PROBLEM_KINDS, sender)).map((checked) =>
+    withoutDoubts({ ...checked, findings: checked.findings.filter(isVisible) }),
+  );
+  if (readsAll || kinds.some(({ findings }) => findings.some(({ incidentKey }) => incidentKey !== undefined)))
+    return kinds;
+  const hidden = await hiddenIncidents(sources.readModel, access).catch(messageOf);
+  return kinds.map((each) =>
+    each.kind === 'incidents' ? { ...each, unchecked: each.unchecked ?? hidden } : each,
+  );
+}
+
+/** For a caller who sees no incident. */
+async function hiddenIncidents(readModel: ReadModel, access: Access): Promise<string | undefined> {
+  const filter: Filter = {
+    kind: 'field',
+    field: 'hasIncident',
+    comparison: { operator: '$eq', value: true },
+  };
+  const { items } = await readModel.search('process-instances', firstRows(1, filter), access);
+  return items.length === 0
+    ? undefined
+    : 'An instance is blocked in a called process on which you lack the permission READ_PROCESS_INSTANCE.';
+}
+
+async function itemsOf(
+  { kind, findings }: CheckedKind,
+  readModel: ReadModel,
+  access: Access,
+): Promise<readonly ListedProblem[]> {
+  const largest = findings
+    .toSorted(
+      (one, other) => other.count - one.count || Date.parse(one.sinceDate) - Date.parse(other.sinceDate),
+    )
+    .slice(0, MAX_LISTED_PROBLEMS);
+  const rowsOf = async <Entity extends 'incidents' | 'jobs'>(
+    entity: Entity,
+    field: 'incidentKey' | 'jobKey',
+    reader = access,
+  ) => {
+    const values = largest.flatMap((finding) => finding[field] ?? []);
+    if (values.length === 0) return [];
+    const query = firstRows(values.length, {
+      kind: 'field',
+      field,
+      comparison: { operator: '$in', value: values },
+    });
+    // A problem without its error message is better than no list.
+    return (await readModel.search(entity, query, reader).catch(() => undefined))?.items ?? [];
+  };
+  const [incidents, jobs] = await Promise.all([rowsOf('incidents', 'incidentKey'), rowsOf('jobs', 'jobKey')]);
+  const unmasked =
+    access.maskedVariables.length === 0
+      ? incidents
+      : await rowsOf('incidents', 'incidentKey', withoutMasks(access));
+  return largest.map(
+    ({ key: _key, doubt: _doubt, incidentKey, jobKey, causeId, hasOneMessage, ...finding }) => {
+      const row =
+        incidents.find((each) => each.incidentKey === incidentKey) ??
+        jobs.find((each) => each.jobKey === jobKey);
+      const errorMessage = row?.errorMessage ?? undefined;
+      const problem = { kind, ...finding, errorMessage, processInstanceKey: row?.processInstanceKey };
+      const whole = unmasked.find((each) => each.incidentKey === incidentKey)?.errorMessage;
+      if (causeId === undefined || errorMessage === undefined || whole === undefined) return problem;
+      const withCause = { ...problem, causeId, search: `${finding.search} cause:${causeId}` };
+      if (errorMessage === whole) return { ...withCause, hasOneMessage };
+      return isCauseMasked(causeOf(whole), errorMessage) ? problem : withCause;
+    },
+  );
+}
+
+function firstRows(limit: number, filter: Filter): Query {
+  return { filter, sort: [], page: { kind: 'offset', from: 0, limit }, maxTotal: limit };
+}

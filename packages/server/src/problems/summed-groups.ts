@@ -1,0 +1,77 @@
+/** Adds up the groups that the read model returns for each partition and version, so that each problem is one finding. */
+import { createHash } from 'node:crypto';
+import { lineOf } from '@grevy/api/search';
+import type { JobGroup, ProblemGroup } from '@grevy/read-model';
+import type { Finding } from './problem-check.js';
+
+/** For the term `state` of a search. */
+export const RUNNING = 'active,suspended';
+
+/** The groups of one problem, from all partitions and versions. */
+interface Summed<Group> {
+  readonly finding: Omit<Finding, 'search'>;
+  readonly groups: readonly Group[];
+  readonly largest: Group;
+  readonly oldestMs: number;
+}
+
+/** @param identityOf tells apart the problems of one process */
+export function summed<Group extends ProblemGroup>(
+  all: readonly Group[],
+  identityOf: (group: Group) => readonly unknown[],
+): readonly Summed<Group>[] {
+  return [...groupBy(all, (group) => processOf(group) + JSON.stringify(identityOf(group)))].map(
+    ([identity, groups]) => {
+      const largest = maxBy(groups, ({ count }) => count);
+      const { oldestMs } = maxBy(groups, (group) => -group.oldestMs);
+      const finding = {
+        key: createHash('sha256').update(identity).digest('base64').slice(0, 22),
+        tenantId: largest.tenantId,
+        processDefinitionId: largest.processDefinitionId,
+        processDefinitionName: largest.processName,
+        count: sumOf(groups, ({ count }) => count),
+        sinceDate: new Date(oldestMs).toISOString(),
+      };
+      return { finding, groups, largest, oldestMs };
+    },
+  );
+}
+
+export function findingOfJobs({
+  finding,
+  largest: { jobType, elementId, elementName },
+}: Summed<JobGroup>): Finding {
+  return {
+    ...finding,
+    jobType,
+    elementId,
+    elementName: elementName ?? undefined,
+    search: searchOf({ state: 'active', jobType }),
+  };
+}
+
+export function searchOf(terms: Readonly<Record<string, string>>): string {
+  return lineOf(Object.entries(terms).map(([name, value]) => ({ name, value })));
+}
+
+export function processOf({ tenantId, processDefinitionId }: ProblemGroup): string {
+  return JSON.stringify([tenantId, processDefinitionId]);
+}
+
+export function groupBy<Item, Key>(
+  items: readonly Item[],
+  keyOf: (item: Item) => Key,
+): ReadonlyMap<Key, readonly Item[]> {
+  const groups = new Map<Key, Item[]>(items.map((item) => [keyOf(item), []]));
+  for (const item of items) groups.get(keyOf(item))?.push(item);
+  return groups;
+}
+
+export function sumOf<Item>(items: readonly Item[], valueOf: (item: Item) => number): number {
+  return items.reduce((sum, item) => sum + valueOf(item), 0);
+}
+
+/** @param items at least one */
+export function maxBy<Item>(items: readonly Item[], valueOf: (item: Item) => number): Item {
+  return items.reduce((max, item) => (valueOf(item) > valueOf(max) ? item : max));
+}
