@@ -306,6 +306,9 @@ export const MAX_JOB_POLICIES_PER_PROCESS = 100;
 /** Jobs that one command examines while it fills a new job queue. */
 export const JOB_QUEUE_PAGE_KEYS = 500;
 
+/** Jobs that one step of a retry or a release examines, and how many of them it changes. */
+export const JOB_RECOVERY_STEP = { examinedJobs: 2_000, changedJobs: 500 } as const;
+
 /** Unused permits of one policy that a partition holds, and so the most jobs that one poll gets from it under a limit. */
 export const MAX_UNUSED_PERMITS = 256;
 

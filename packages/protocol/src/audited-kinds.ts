@@ -18,6 +18,8 @@ export const AUDITED_KINDS = [
   'Job error',
   'Job failure',
   'Job policy',
+  'Job release',
+  'Job retry',
   'Message',
   'Password',
   'Ready role',

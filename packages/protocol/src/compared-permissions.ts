@@ -47,6 +47,7 @@ const COMPARED_PERMISSIONS: Readonly<Partial<Record<ValueType, Compared>>> = {
   INCIDENT: { needed: [UPDATE] },
   JOB: { needed: [UPDATE] },
   JOB_BATCH: { needed: [UPDATE] },
+  JOB_RECOVERY: { needed: [UPDATE] },
   MESSAGE_CORRELATION: { needed: [CREATE, UPDATE] },
   PROCESS_INSTANCE: { needed: ['PROCESS_DEFINITION.CANCEL_PROCESS_INSTANCE'] },
   PROCESS_INSTANCE_BUSINESS_ID: { needed: [UPDATE] },

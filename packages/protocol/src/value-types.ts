@@ -11,6 +11,7 @@ import {
   SINCE_8_9,
   SINCE_8_10,
   STORED_ONLY_SINCE_1_1,
+  STORED_ONLY_SINCE_1_2,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
@@ -86,6 +87,7 @@ import { jobBatch, jobBatchIntents } from './values/job-batch.js';
 import { jobPermit, jobPermitIntents } from './values/job-permit.js';
 import { jobPolicy, jobPolicyIntents } from './values/job-policy.js';
 import { jobQueue, jobQueueIntents } from './values/job-queue.js';
+import { jobRecovery, jobRecoveryIntents } from './values/job-recovery.js';
 import { lowestKey, lowestKeyIntents } from './values/lowest-key.js';
 import { compactionPoint, compactionPointIntents } from './values/compaction-point.js';
 import { messageQueue, messageQueueIntents } from './values/message-queue.js';
@@ -788,6 +790,14 @@ export const VALUE_TYPES = {
     since: STORED_ONLY_SINCE_1_1,
     owner: 'none',
     consumers: ['read model'],
+  },
+  JOB_RECOVERY: {
+    id: 253,
+    value: jobRecovery,
+    intents: jobRecoveryIntents,
+    since: STORED_ONLY_SINCE_1_2,
+    owner: 'none',
+    consumers: [],
   },
   USER_TASK_ACTOR: {
     id: 243,

@@ -18,8 +18,8 @@ export function misrouted(engine: Engine, command: DueCommand): Failure | undefi
       `The gateway does not know that partitions were added: upgrade it to the version of the brokers.`;
     return { kind: 'failed', code: 'INTERNAL_ERROR', message };
   }
-  // Workers poll all partitions, and simply find no job here.
-  if (isReadyPartition(engine) || command.valueType === 'JOB_BATCH') return undefined;
+  // Polls and recoveries go to all partitions, and simply find no job here.
+  if (isReadyPartition(engine) || ['JOB_BATCH', 'JOB_RECOVERY'].includes(command.valueType)) return undefined;
   return { kind: 'failed', code: 'NOT_SENT', message: `Partition ${partitionId} is still being added` };
 }
 

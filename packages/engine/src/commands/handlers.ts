@@ -69,6 +69,7 @@ import { grantPermits, reportPermits } from './job-permit/exchange.js';
 import { changeJobPolicy } from './job-policy/change.js';
 import { configureJobPolicy } from './job-policy/configure.js';
 import { dispatchJobQueue } from './job-queue/dispatch.js';
+import { continueJobRecovery, startJobRecovery } from './job-recovery/recover.js';
 import { cancelJob } from './job/cancel.js';
 import { completeJob } from './job/complete.js';
 import { failJob } from './job/fail.js';
@@ -250,6 +251,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     CANCEL: cancelJob,
   },
   JOB_BATCH: { ACTIVATE: activateJobs },
+  JOB_RECOVERY: { RETRY: startJobRecovery, RELEASE: startJobRecovery, CONTINUE: continueJobRecovery },
   MESSAGE: { PUBLISH: publishMessage, EXPIRE: expireMessage },
   MESSAGE_BATCH: { EXPIRE: expireMessages },
   MESSAGE_CORRELATION: { CORRELATE: correlateMessageWithResult },

@@ -225,6 +225,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
   AD_HOC_SUB_PROCESS_INSTRUCTION: { ACTIVATED: [noChange], COMPLETED: [adHocCompletionDecided] },
   MULTI_INSTANCE: { INPUT_COLLECTION_EVALUATED: [inputCollectionEvaluated] },
   JOB_BATCH: { ACTIVATED: [jobBatchActivated] },
+  JOB_RECOVERY: { FINISHED: [noChange] },
   DEPLOYMENT: {
     CREATED: [undefined, noChange],
     DISTRIBUTED: NEVER_WRITTEN,

@@ -53,6 +53,7 @@ const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
   INCIDENT: false,
   JOB: false,
   JOB_BATCH: false,
+  JOB_RECOVERY: false,
   MESSAGE: false,
   MESSAGE_BATCH: false,
   MESSAGE_CORRELATION: false,

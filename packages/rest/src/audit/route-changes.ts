@@ -45,7 +45,7 @@ const COLLECTIONS: Readonly<Record<string, Collection>> = {
   import: { entityType: 'RESOURCE', kind: 'Import', idNames: ['bundleId'] },
   incidents: { entityType: 'INCIDENT' },
   'job-policies': { entityType: 'RESOURCE', kind: 'Job policy', idNames: ['jobType'] },
-  jobs: { entityType: 'JOB', idNames: ['type'] },
+  jobs: { entityType: 'JOB', idNames: ['type', 'jobKey', 'processInstanceKey', 'worker', 'jobType'] },
   'mapping-rules': { entityType: 'MAPPING_RULE', idNames: ['mappingRuleId'] },
   messages: { entityType: 'RESOURCE', kind: 'Message', idNames: ['name'] },
   password: { entityType: 'USER', kind: 'Password' },
@@ -71,6 +71,8 @@ type Action = Partial<Subject> & { readonly operationType?: AuditedOperation };
 const ACTIONS: Readonly<Record<string, Action>> = {
   'jobs/activation': { operationType: 'UPDATE', kind: 'Job activation' },
   'jobs/batch-update': { entityType: 'BATCH', operationType: 'CREATE' },
+  'jobs/release': { operationType: 'UPDATE', kind: 'Job release' },
+  'jobs/retry-now': { operationType: 'UPDATE', kind: 'Job retry' },
   'secrets/resolve': { operationType: 'EVALUATE' },
   'conditionals/evaluation': { operationType: 'CREATE' },
   'import/history': { operationType: 'UPDATE' },

@@ -3,6 +3,7 @@ import {
   type AuditedEntity,
   type AuditedKind,
   type AuditedOperation,
+  FIRST_JOB_RECOVERY_PARTITION_ID,
   NO_KEY,
   partitionOfKey,
   type CommandIntentOf,
@@ -135,6 +136,11 @@ export const AUDIT_RULES: {
     kind: 'Job policy',
     operations: { SET: 'UPDATE', CONFIGURE: 'UPDATE', PAUSE: 'SUSPEND', RESUME: 'RESUME', DELETE: 'DELETE' },
     isAudited: ({ key }) => key === NO_KEY,
+  },
+  JOB_RECOVERY: {
+    entityType: 'JOB',
+    operations: { RETRY: 'UPDATE', RELEASE: 'UPDATE' },
+    isAudited: ({ key, partitionId }) => key !== NO_KEY || partitionId === FIRST_JOB_RECOVERY_PARTITION_ID,
   },
   GLOBAL_LISTENER: {
     entityType: 'RESOURCE',

@@ -10,6 +10,8 @@ import {
   GROUP_ASSIGNMENT_ACTION,
   jobPolicyName,
   type Key,
+  NO_KEY,
+  type RecordOf,
   tenantForAudit,
   type UserTaskValue,
 } from '@grevy/protocol';
@@ -83,6 +85,8 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       return named('Cluster variable', value.name, value.tenantId || DEFAULT_TENANT_ID);
     case 'JOB_POLICY':
       return named('Job policy', jobPolicyName(value), value.tenantId);
+    case 'JOB_RECOVERY':
+      return subjectOfJobRecovery(tables, command);
     case 'GLOBAL_LISTENER':
       return named('Global task listener', value.id, DEFAULT_TENANT_ID);
     case 'HISTORY':
@@ -110,6 +114,25 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       return { tenantId, entityKey, ...withinInstance(tables, instance, entityKey) };
     }
   }
+}
+
+function subjectOfJobRecovery(tables: Tables, command: RecordOf<'JOB_RECOVERY'>): Subject {
+  const { intent, key, value, authorizedTenants } = command;
+  if (key === NO_KEY) {
+    const jobs = jobPolicyName({ ...value, jobType: value.jobType || 'all jobs', elementId: '' });
+    const tenantId = value.tenantId || tenantForAudit(authorizedTenants);
+    return intent === 'RETRY'
+      ? named('Job retry', jobs, tenantId)
+      : named('Job release', `${jobs} of worker '${value.worker}'`, tenantId);
+  }
+  const { instance, tenantId } = placeOf(tables, command);
+  return {
+    tenantId,
+    entityKey: key,
+    entityType: AUDITED_ENTITIES.indexOf(value.jobKey === NO_KEY ? 'PROCESS_INSTANCE' : 'JOB'),
+    description: formatAuditDescription({ kind: 'Job retry', detail: '' }),
+    ...withinInstance(tables, instance, key),
+  };
 }
 
 function named(kind: AuditedKind, name: string, tenantId: string): Subject {

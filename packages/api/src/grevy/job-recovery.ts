@@ -1,0 +1,19 @@
+/** The requests that end the backoffs of jobs or release the jobs of a worker, and their result (spec 38 §5). */
+import { object } from '../schema/composites.js';
+import type { Result } from '../schema/result.js';
+import { int64, key, text } from '../schema/scalars.js';
+import { optional } from '../schema/schema.js';
+
+const FILTER = { jobType: optional(text), processDefinitionId: optional(text), tenantId: optional(text) };
+
+// A misspelled field is refused even if it is empty, because leaving a field out selects more jobs.
+export const retryNowRequest = object(
+  { jobKey: optional(key), processInstanceKey: optional(key), ...FILTER },
+  'refused',
+);
+
+export const releaseJobsRequest = object({ worker: text, ...FILTER }, 'refused');
+
+export const recoveredJobs = object({ count: int64 });
+
+export type RecoveredJobs = Result<typeof recoveredJobs>;

@@ -1,0 +1,88 @@
+/** Ends the backoffs of jobs, or releases the jobs of a dead worker (spec 38 §5). Each command returns the number of these jobs. */
+import {
+  FIRST_JOB_RECOVERY_PARTITION_ID,
+  isPermittedAnywhere,
+  NO_KEY,
+  perResource,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import { authorize } from '../authorize.js';
+import type { Caller } from '../caller.js';
+import type { CommandServices, UnaryCommand } from '../command.js';
+import { invalidArgument } from '../errors.js';
+import type { GivenKey } from '../given-key.js';
+
+/** A field that is left out stands for all jobs that the caller may update. */
+export interface JobFilter {
+  readonly jobType?: string | undefined;
+  readonly processDefinitionId?: string | undefined;
+  readonly tenantId?: string | undefined;
+}
+
+export interface RetryJobsNow extends JobFilter {
+  readonly jobKey?: GivenKey | undefined;
+  readonly processInstanceKey?: GivenKey | undefined;
+}
+
+const PERMISSION = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
+
+export const retryJobsNow: UnaryCommand<RetryJobsNow, number> = {
+  permission: perResource(PERMISSION),
+  execute: async (request, caller, services) => {
+    const { jobKey, processInstanceKey, jobType, processDefinitionId, tenantId } = request;
+    if ([jobKey, processInstanceKey, jobType].filter((each) => each !== undefined).length !== 1)
+      throw invalidArgument('Expected exactly one of jobKey, processInstanceKey and jobType');
+    const givenKey = jobKey ?? processInstanceKey;
+    if (givenKey === undefined) return onAllPartitions('RETRY', request, caller, services);
+    if ((processDefinitionId ?? tenantId) !== undefined)
+      throw invalidArgument('Expected processDefinitionId and tenantId only with a jobType');
+    const noun = jobKey === undefined ? 'process instance' : 'job';
+    const { value } = await services.commands.sendByKey(
+      {
+        valueType: 'JOB_RECOVERY',
+        intent: 'RETRY',
+        keyOfRecord: 'entity',
+        valueFor: (key) =>
+          VALUE_TYPES.JOB_RECOVERY.value.create(
+            jobKey === undefined ? { processInstanceKey: key } : { jobKey: key },
+          ),
+        unknownKey: (key) => ({
+          rejectionType: 'NOT_FOUND',
+          reason: `Expected to retry ${noun} with key '${key}', but no such ${noun} was found`,
+        }),
+      },
+      givenKey,
+      caller,
+    );
+    return value.count;
+  },
+};
+
+export const releaseJobs: UnaryCommand<JobFilter & { readonly worker: string }, number> = {
+  permission: perResource(PERMISSION),
+  execute: (request, caller, services) => onAllPartitions('RELEASE', request, caller, services),
+};
+
+/** The command is not distributed: a partition that got a release late would take the jobs of the restarted worker. */
+async function onAllPartitions(
+  intent: 'RETRY' | 'RELEASE',
+  request: JobFilter & { readonly worker?: string },
+  caller: Caller,
+  { commands, partitions, tenants }: CommandServices,
+): Promise<number> {
+  for (const name of ['jobType', 'processDefinitionId', 'tenantId'] as const) {
+    // An empty variable in a script must not widen the selection.
+    if (request[name]?.trim() === '') throw invalidArgument(`Expected ${name} not to be blank`);
+  }
+  const { jobType = '', processDefinitionId: bpmnProcessId = '', tenantId = '', worker = '' } = request;
+  if (bpmnProcessId !== '') authorize(caller.access, PERMISSION, bpmnProcessId);
+  else if (!isPermittedAnywhere(caller.access.permissions, PERMISSION)) authorize(caller.access, PERMISSION);
+  if (tenantId !== '') tenants.ofRequest('RecoverJobs', tenantId, caller.access);
+  const value = VALUE_TYPES.JOB_RECOVERY.value.create({ jobType, bpmnProcessId, tenantId, worker });
+  const countOn = async (partitionId: number): Promise<number> =>
+    (await commands.sendTo(partitionId, { valueType: 'JOB_RECOVERY', intent, key: NO_KEY, value }, caller))
+      .value.count;
+  const first = await countOn(FIRST_JOB_RECOVERY_PARTITION_ID);
+  const otherIds = partitions.current()?.ids.filter((id) => id !== FIRST_JOB_RECOVERY_PARTITION_ID) ?? [];
+  return (await Promise.all(otherIds.map(countOn))).reduce((sum, count) => sum + count, first);
+}

@@ -1,0 +1,38 @@
+/** JOB_RECOVERY (spec 38 §5): an operator ends the backoffs of jobs, or releases the jobs of a dead worker. */
+import { NO_KEY } from '../key.js';
+import type { Infer } from '../schema/description.js';
+import { command, event } from '../schema/intents.js';
+import { object } from '../schema/object.js';
+
+/** A recovery without a key reaches the other partitions only after this one, whose command is the audited one. */
+export const FIRST_JOB_RECOVERY_PARTITION_ID = 1;
+
+export const jobRecovery = object((field) => ({
+  jobKey: field.key(NO_KEY),
+  /** Selects the jobs of this instance and of the instances that it has called. */
+  processInstanceKey: field.key(NO_KEY),
+  /** Each of these three is empty for all. */
+  jobType: field.identifier(''),
+  bpmnProcessId: field.identifier(''),
+  tenantId: field.identifier(''),
+  /** In a release. An empty name selects the workers that gave none. */
+  worker: field.identifier(''),
+
+  // The engine sets the remaining fields, because CONTINUE has neither the intent nor the sender of the first command.
+  isRelease: field.boolean(false),
+  permittedTenantIds: field.identifiers(),
+  permitsAllProcesses: field.boolean(false),
+  permittedProcessIds: field.identifiers(),
+  /** The next job to examine or, within a process instance, the path to the next element instance. */
+  cursor: field.keys(),
+  /** The number of jobs that have been made available so far. */
+  count: field.int(0),
+}));
+export type JobRecoveryValue = Infer<typeof jobRecovery>;
+
+export const jobRecoveryIntents = {
+  RETRY: command(0),
+  RELEASE: command(1),
+  CONTINUE: command(2),
+  FINISHED: event(3),
+} as const;

@@ -1,0 +1,103 @@
+// Whose jobs a retry and a release reach, on three partitions (spec 38 §5).
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { ADMIN, caller, startAuthorizedApi } from './authorized-api.js';
+
+const OPERATOR = caller('olga', {
+  'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE': ['order'],
+  'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': ['order'],
+});
+const READER = caller('rita', { 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': ['*'] });
+
+let server: Awaited<ReturnType<typeof startAuthorizedApi>>;
+let jobs;
+beforeAll(async () => void (server = await startAuthorizedApi({ partitionCount: 3 })), 60_000);
+afterAll(() => server.stop());
+
+const post = (path: string, body: object, headers = ADMIN) => send(server, 'POST', path, { headers, body });
+const outcomeOf =
+  (action: string) =>
+  async (body: object, headers = ADMIN) => {
+    const response = await post(`/grevy/jobs/${action}`, body, headers);
+    return response.status === 200 ? response.body : response.status;
+  };
+const [retry, release] = ['retry-now', 'release'].map(outcomeOf);
+const failAll = async (messageOf = (_job) => 'Declined') => {
+  for (const job of jobs)
+    await post(`/jobs/${job.jobKey}/failure`, {
+      retries: 1,
+      retryBackOff: 600_000,
+      errorMessage: messageOf(job),
+    });
+};
+const audited = async () => {
+  const { items } = (await post('/audit-logs/search', { filter: { actorId: 'olga', result: 'SUCCESS' } }))
+    .body;
+  return items.map((entry) => `${entry.entityType} ${entry.entityDescription}`).sort();
+};
+
+beforeEach(async () => {
+  await server.purge();
+  for (const id of ['order', 'other']) {
+    const model = `process ${id}\n start: startEvent\n pay: serviceTask type=charge\n f: start -> pay`;
+    await deployed(server, modelToXml(model), `${id}.bpmn`, ADMIN);
+    for (let count = 0; count < 6; count += 1) await post('/process-instances', { processDefinitionId: id });
+  }
+  ({ jobs } = (
+    await post('/jobs/activation', {
+      type: 'charge',
+      worker: 'north',
+      timeout: 600_000,
+      maxJobsToActivate: 99,
+    })
+  ).body);
+});
+
+it('retries only the jobs that the caller may update, and audits each request once', async () => {
+  await failAll();
+  const [first, second] = jobs.filter((job) => job.processDefinitionId === 'order');
+  const { jobKey, processInstanceKey } = jobs.find((job) => job.processDefinitionId === 'other');
+  for (const body of [
+    { jobKey },
+    { processInstanceKey },
+    { jobType: 'charge', processDefinitionId: 'other' },
+  ])
+    expect(await retry(body, OPERATOR)).toBe(403);
+  expect(await retry({ jobType: 'charge' }, READER)).toBe(403);
+  expect([await retry({ jobKey: processInstanceKey }), await retry({ processInstanceKey: jobKey })]).toEqual([
+    404, 404,
+  ]);
+
+  expect(await retry({ jobKey: first.jobKey }, OPERATOR)).toEqual({ count: 1 });
+  expect(await retry({ jobKey: first.jobKey })).toEqual({ count: 0 });
+  expect(await retry({ processInstanceKey: second.processInstanceKey }, OPERATOR)).toEqual({ count: 1 });
+  expect(await retry({ jobType: 'charge' }, OPERATOR)).toEqual({ count: 4 });
+  expect(await retry({ jobType: 'charge' })).toEqual({ count: 6 });
+  await expect
+    .poll(audited)
+    .toEqual(['JOB Job retry', 'JOB Job retry: charge', 'PROCESS_INSTANCE Job retry']);
+});
+
+it('releases only the jobs that the caller may update', async () => {
+  expect(await release({ worker: 'north' }, READER)).toBe(403);
+  expect(await release({ worker: '' })).toEqual({ count: 0 });
+  expect(await release({ worker: 'north', jobType: 'ship' })).toEqual({ count: 0 });
+  expect(await release({ worker: 'north' }, OPERATOR)).toEqual({ count: 6 });
+  expect(await release({ worker: 'north' })).toEqual({ count: 6 });
+  await expect.poll(audited).toEqual(["JOB Job release: all jobs of worker 'north'"]);
+});
+
+it('rejects a selection that is missing, blank, misspelled or ambiguous', async () => {
+  const [{ jobKey }] = jobs;
+  for (const body of [
+    {},
+    { jobType: '' },
+    { jobType: 'charge', processDefinitionId: '' },
+    { jobType: 'charge', processId: 'order' },
+    { jobType: 'charge', jobKey },
+    { jobKey, processDefinitionId: 'order' },
+  ])
+    expect(await retry(body), JSON.stringify(body)).toBe(400);
+  expect(await release({ jobType: 'charge' })).toBe(400);
+});
