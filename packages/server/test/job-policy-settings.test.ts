@@ -1,17 +1,21 @@
-// The setting `grevy.jobs.policies`.
+// The settings below `grevy.jobs`.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { loadConfiguration } from '../src/configuration/load-configuration.js';
 
-function policiesOf(entries: string, environment = {}) {
+function load(yaml: string, environment = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'grevy-policies-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'application.yaml');
-  writeFileSync(file, `grevy.jobs.policies: [${entries}]`);
-  return loadConfiguration({ file, environment }).server.broker.partitions.engine.jobPolicies;
+  writeFileSync(file, `grevy.jobs.${yaml}`);
+  const { server, notices } = loadConfiguration({ file, environment });
+  return { ...server.broker.partitions.engine, notices };
 }
+
+const policiesOf = (entries: string, environment = {}) =>
+  load(`policies: [${entries}]`, environment).jobPolicies;
 
 it('reads a file, which variables override and extend', () => {
   const policies = policiesOf(
@@ -42,4 +46,26 @@ it.each([
   ['{ jobType: a, maxActive: 1 }, { jobType: a, maxTimeouts: 1 }', 'policies.1: Another entry'],
 ])('refuses %s', (entries, message) => {
   expect(() => policiesOf(entries)).toThrow(message);
+});
+
+it('has a default backoff only if it is set', () => {
+  expect(load('policies: []').defaultJobBackoff).toBeUndefined();
+  expect(
+    load('defaultBackoff: { initialDelay: 30s, maxDelay: 1m }', {
+      GREVY_JOBS_DEFAULTBACKOFF_MAX_DELAY: '2m',
+    }),
+  ).toMatchObject({
+    defaultJobBackoff: { initialBackoffMs: 30_000, backoffFactorPercent: 200, maxBackoffMs: 120_000 },
+    notices: [],
+  });
+  expect(() => load('defaultBackoff: { factor: 3 }')).toThrow('defaultBackoff: initialDelay is missing');
+  expect(() => load('defaultBackoff: { delay: 3s }')).toThrow('Expected the fields initialDelay');
+  expect(() => load('defaultBackoff: 30s')).toThrow('defaultBackoff');
+});
+
+it.each([
+  'policies: [{ jobType: a, rate: { activations: 5, period: 60 } }]',
+  'defaultBackoff: { initialDelay: 60 }',
+])('warns of the duration without a unit in %s', (yaml) => {
+  expect(load(yaml).notices).toEqual([expect.stringContaining('60 has no unit, and means 60 milliseconds')]);
 });

@@ -41,7 +41,6 @@ function sceneOf(settings = {}) {
   };
   send('DEPLOYMENT', 'CREATE', { resources: MODELS });
   return {
-    cluster,
     partition,
     send,
     poll,
@@ -117,4 +116,19 @@ it('releases the jobs of one worker, frees their slots and counts no timeout', (
   expect(release()).toBe(3);
   expect(poll('south')).toEqual(lost);
   expect(release()).toBe(0);
+});
+
+it('grows the default backoff like that of a policy, and lets workers and policies override it', () => {
+  const backoff = { initialBackoffMs: 10_000, backoffFactorPercent: 400, maxBackoffMs: 300_000 };
+  const { send, create, failAll, retry } = sceneOf({ defaultJobBackoff: backoff });
+  const nextSeconds = (retryBackoff = 0) => {
+    retry();
+    return Math.round(failAll({ retryBackoff })[0].retryBackoff / 1_000);
+  };
+  const series = () => Array.from({ length: 5 }, () => nextSeconds());
+  create(1);
+  expect(nextSeconds(1_000)).toBe(1);
+  const byDefault = series();
+  send('JOB_POLICY', 'SET', { jobType: 'work', ...backoff });
+  expect(byDefault).toEqual(series());
 });

@@ -312,6 +312,11 @@ export const PROCESSING_SETTINGS = {
     documentation:
       'A list of task listeners for all native user tasks, each with `id`, `type`, `event-types`, and optionally `retries`, `after-non-global` and `priority`. Give all brokers the same list.',
   }),
+  'grevy.jobs.defaultBackoff': tree({
+    topic: 'engine',
+    documentation:
+      'The backoff of failed jobs of all types, unless their worker or a job policy sets one: `initialDelay`, and optionally `factor` and `maxDelay`. Without it, these jobs are retried at once. Give all brokers the same values.',
+  }),
   'grevy.jobs.policies': tree({
     topic: 'engine',
     documentation:

@@ -1,25 +1,32 @@
-/** The backoff that a policy gives to a failure that names none (spec 38 §2). */
+/** The backoff that a policy or the settings give to a failure that names none (spec 38 §2). */
 import { UNDELIVERED_JOB_MESSAGES, type JobValue, type Key } from '@grevy/protocol';
-import type { EngineState } from '../state/engine-state.js';
+import type { Processing } from '../kernel/processing.js';
 
 const JITTER = 1.2;
 /** Its multiples spread evenly between two integers, also for keys at regular distances. */
 const GOLDEN_RATIO = 0.618_033_988_749_895;
 
-/** Clients cannot tell a backoff of 0 from none, so the policy replaces both. */
-export function backoffOfFailure(state: EngineState, key: Key, failure: JobValue): number {
+/** Clients cannot tell a backoff of 0 from none, so both are replaced. */
+export function backoffOfFailure({ state, environment }: Processing, key: Key, failure: JobValue): number {
   const { retries, retryBackoff, errorMessage } = failure;
-  if (!state.jobPolicies.isInUse || retryBackoff > 0 || retries <= 0) return retryBackoff;
+  if (retryBackoff > 0 || retries <= 0) return retryBackoff;
   const { value, policyState } = state.jobs.getOrThrow(key);
   const policy = state.jobPolicies.governing(value).find(({ initialBackoffMs }) => initialBackoffMs > 0);
+  const backoff = policy ?? environment.defaultJobBackoff;
   const isUndelivered =
     retries === value.retries &&
     Object.values(UNDELIVERED_JOB_MESSAGES).some((start) => errorMessage.startsWith(start));
-  if (policy === undefined || isUndelivered) return retryBackoff;
-  const { initialBackoffMs, backoffFactorPercent, maxBackoffMs } = policy;
-  const nominalMs = initialBackoffMs * (backoffFactorPercent / 100) ** policyState.failures;
+  if (backoff === undefined || isUndelivered) return retryBackoff;
+  const { initialBackoffMs, backoffFactorPercent, maxBackoffMs } = backoff;
+  const factor = backoffFactorPercent / 100;
+  const jitterShare = ((key % 2 ** 31) * GOLDEN_RATIO) % 1;
+  // Failures are only counted under a policy, so the default grows from the job's previous backoff, without its jitter.
+  const nominalMs =
+    policy === undefined
+      ? Math.max(initialBackoffMs, (factor * value.retryBackoff) / (1 + (JITTER - 1) * jitterShare))
+      : initialBackoffMs * factor ** policyState.failures;
   // Jitter lengthens the delay. At the maximum it shortens it instead, so that the retries stay spread.
   const longestMs = Math.min(nominalMs * JITTER, maxBackoffMs);
   const shortestMs = Math.max(longestMs / JITTER, initialBackoffMs);
-  return Math.round(shortestMs + (longestMs - shortestMs) * (((key % 2 ** 31) * GOLDEN_RATIO) % 1));
+  return Math.round(shortestMs + (longestMs - shortestMs) * jitterShare);
 }

@@ -24,6 +24,10 @@ export interface EngineSettings {
   readonly globalListeners?: readonly InputOf<'GLOBAL_LISTENER'>[];
   /** The job policies of the configuration (spec 38 §1). */
   readonly jobPolicies?: readonly InputOf<'JOB_POLICY'>[];
+  /** For failures whose backoff neither the worker nor a policy sets (spec 38 §2). */
+  readonly defaultJobBackoff?: Readonly<
+    Record<'initialBackoffMs' | 'backoffFactorPercent' | 'maxBackoffMs', number>
+  >;
 }
 
 export interface EngineEnvironment extends EngineSettings {

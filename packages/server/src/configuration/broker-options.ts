@@ -3,7 +3,7 @@ import type { CommonPartitionSettings, DiskWatermarks, FlowControlSettings } fro
 import { sectionsOf, SETTINGS, type Configuration, type Sections } from '@grevy/configuration';
 import { diskWatermarks } from './disk-options.js';
 import { configuredGlobalListeners } from './global-listeners.js';
-import { configuredJobPolicies } from './job-policies.js';
+import { configuredDefaultBackoff, configuredJobPolicies } from './job-policies.js';
 
 /** Spelled out, because picking from `BrokerOptions` would make all of the broker's types public. */
 export interface ConfiguredBroker {
@@ -22,6 +22,7 @@ export function brokerOptions(configuration: Configuration): ConfiguredBroker {
   const isLimited = configuration.value(SETTINGS['zeebe.broker.backpressure.enabled']);
   const { listeners } = configuredGlobalListeners(configuration);
   const jobPolicies = configuredJobPolicies(configuration);
+  const defaultJobBackoff = configuredDefaultBackoff(configuration);
   return {
     ...broker,
     diskWatermarks: diskWatermarks(configuration),
@@ -32,6 +33,7 @@ export function brokerOptions(configuration: Configuration): ConfiguredBroker {
         allowsStraightThroughLoops: !refusesLoops,
         ...(listeners.length > 0 && { globalListeners: listeners }),
         ...(jobPolicies.length > 0 && { jobPolicies }),
+        ...(defaultJobBackoff && { defaultJobBackoff }),
       },
       processing: {
         ...partitions.processing,

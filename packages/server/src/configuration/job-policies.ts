@@ -1,4 +1,4 @@
-/** The setting `grevy.jobs.policies`. A faulty entry prevents the start, because skipping it would lift a limit. */
+/** The settings below `grevy.jobs`. A faulty entry prevents the start, because skipping it would lift a limit. */
 import {
   type Configuration,
   ConfigurationError,
@@ -6,6 +6,7 @@ import {
   relaxed,
   SETTINGS,
 } from '@grevy/configuration';
+import type { EngineSettings } from '@grevy/engine';
 import { MAX_JOB_POLICIES_PER_TYPE } from '@grevy/engine/limits';
 import {
   DEFAULT_TENANT_ID,
@@ -19,6 +20,8 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { MAX_CONFIGURED_JOB_POLICIES } from '../limits.js';
 
 const PATH = 'grevy.jobs.policies';
+const DEFAULT_PATH = 'grevy.jobs.defaultBackoff';
+const BACKOFF_FIELDS = ['initialDelay', 'factor', 'maxDelay'] as const;
 const FIELDS = [
   'jobType',
   'tenantId',
@@ -44,11 +47,7 @@ export function configuredJobPolicies(configuration: Configuration): readonly Jo
     refuse(PATH, `Expected at most ${MAX_CONFIGURED_JOB_POLICIES} entries`);
   const policies: JobPolicyValue[] = [];
   for (const [path, entry] of entries) {
-    const definition = definitionOf(path, entry);
-    const violation = jobPolicyViolation(definition);
-    // The settings take durations with a unit, so their names do not end in "Ms".
-    if (violation !== undefined) refuse(path, violation.replace(/Ms\b/, ' (in ms)'));
-    const policy = jobPolicyValue(definition, entry.tenantId ?? DEFAULT_TENANT_ID);
+    const policy = policyOf(path, entry);
     const ofType = policies.filter(
       (each) => each.jobType === policy.jobType && each.tenantId === policy.tenantId,
     );
@@ -61,13 +60,39 @@ export function configuredJobPolicies(configuration: Configuration): readonly Jo
   return policies;
 }
 
+/** The default backoff is checked and completed like the backoff of a policy. @throws ConfigurationError */
+export function configuredDefaultBackoff(configuration: Configuration): EngineSettings['defaultJobBackoff'] {
+  const entry: Entry = {};
+  for (const { name, raw } of leavesOf(configuration, DEFAULT_PATH)) {
+    const field = BACKOFF_FIELDS.find((each) => relaxed(each) === relaxed(name.replaceAll('.', '')));
+    if (field === undefined || typeof raw !== 'string')
+      refuse(`${DEFAULT_PATH}.${name}`, `Expected the fields ${BACKOFF_FIELDS.join(', ')}`);
+    entry[`backoff.${field}`] = raw.trim();
+  }
+  return Object.keys(entry).length === 0 ? undefined : policyOf(DEFAULT_PATH, { ...entry, jobType: '*' });
+}
+
+/** A number alone means milliseconds, as in all settings, but people think of these durations in seconds. */
+export function jobDurationNotices(configuration: Configuration): readonly string[] {
+  return ([PATH, DEFAULT_PATH] as const).flatMap((path) =>
+    leavesOf(configuration, path).flatMap(({ name, raw }) =>
+      /(delay|period)$/i.test(name) && typeof raw === 'string' && /^\d+$/.test(raw.trim())
+        ? `${path}.${name}: ${raw} has no unit, and means ${raw} milliseconds. Write ${raw}s for seconds, or ${raw}ms.`
+        : [],
+    ),
+  );
+}
+
 /** An environment variable splits `maxActive` into two names, so it has to override the file here. */
+function leavesOf(configuration: Configuration, path: typeof PATH | typeof DEFAULT_PATH) {
+  return configuration
+    .givenLeaves(SETTINGS[path])
+    .toSorted((a, b) => Number(a.origin.kind !== 'file') - Number(b.origin.kind !== 'file'));
+}
+
 function entriesOf(configuration: Configuration): ReadonlyMap<string, Entry> {
   const entries = new Map<string, Entry>();
-  const leaves = configuration
-    .givenLeaves(SETTINGS[PATH])
-    .toSorted((a, b) => Number(a.origin.kind !== 'file') - Number(b.origin.kind !== 'file'));
-  for (const { name, raw } of leaves) {
+  for (const { name, raw } of leavesOf(configuration, PATH)) {
     const [index = '', ...words] = name.split('.');
     const field = FIELDS.find((each) => relaxed(each.replace('.', '')) === relaxed(words.join('')));
     if (field === undefined || !/^\d+$/.test(index))
@@ -77,6 +102,14 @@ function entriesOf(configuration: Configuration): ReadonlyMap<string, Entry> {
     entries.set(path, { ...entries.get(path), [field]: raw.trim() });
   }
   return entries;
+}
+
+function policyOf(path: string, entry: Entry): JobPolicyValue {
+  const definition = definitionOf(path, entry);
+  const violation = jobPolicyViolation(definition);
+  // The settings take durations with a unit, so their names do not end in "Ms".
+  if (violation !== undefined) refuse(path, violation.replace(/Ms\b/, ' (in ms)'));
+  return jobPolicyValue(definition, entry.tenantId ?? DEFAULT_TENANT_ID);
 }
 
 function definitionOf(path: string, entry: Entry): JobPolicyDefinition {
@@ -117,5 +150,9 @@ function definitionOf(path: string, entry: Entry): JobPolicyDefinition {
 }
 
 function refuse(path: string, problem: string): never {
-  throw new ConfigurationError([`${path}: ${problem}.`]);
+  const message = `${path}: ${problem}.`;
+  // The fields of the default backoff are not nested in a policy.
+  throw new ConfigurationError([
+    path.startsWith(DEFAULT_PATH) ? message.replace(/backoff\.| of a job policy/g, '') : message,
+  ]);
 }

@@ -25,6 +25,7 @@ import { chooseDataDirectory } from './data-directory.js';
 import { documentOptions, sharedDirectoryNotices } from './document-options.js';
 import { exporterNotices, exporterSpecs } from './exporter-specs.js';
 import { authenticationNotices, gatewayOptions } from './gateway-options.js';
+import { jobDurationNotices } from './job-policies.js';
 import { unknownGroupNotices } from './unknown-groups.js';
 import { configuredGlobalListeners } from './global-listeners.js';
 import { hostFlag } from './listen-hosts.js';
@@ -72,6 +73,7 @@ export function loadConfiguration(sources: ServerSources): LoadedConfiguration {
       ...data.notices,
       ...unknownLeafNotices(configuration),
       ...configuredGlobalListeners(configuration).notices,
+      ...jobDurationNotices(configuration),
       ...(isAlone ? [] : sharedDirectoryNotices(documentOptions(configuration))),
       ...zoneNotices(sources.environment?.['TZ']),
     ],

@@ -17,7 +17,7 @@ export const failJob = guarded<'JOB', KeyedJob>({
     if (!checkLease(processing, job, 'fail', value)) return;
     const { key } = job;
     const { retries, variables } = value;
-    const retryBackoff = backoffOfFailure(processing.state, key, value);
+    const retryBackoff = backoffOfFailure(processing, key, value);
     const backsOff = retries > 0 && retryBackoff > 0;
     const failed = {
       ...job.value,

@@ -31,9 +31,8 @@ grevy:
       - { role: deployer, users: [application] }
 
   jobs:
-    policies:
-      # A job that fails is retried after 30 seconds, and again after two minutes, instead of at once.
-      - { jobType: pay-claim, backoff: { initialDelay: 30s, factor: 4, maxDelay: 10m } }
+    # A job that fails is retried after 30 seconds, and again after two minutes, instead of at once.
+    defaultBackoff: { initialDelay: 30s, factor: 4, maxDelay: 10m }
 
   # To tell people of new, assigned and overdue tasks, name your mail server and the address for the links.
   # notifications:

@@ -1,6 +1,5 @@
 # The settings of a server that is started in the project's folder.
 grevy:
   jobs:
-    policies:
-      # A job that fails is retried after 30 seconds, and again after two minutes, instead of at once.
-      - { jobType: charge-card, backoff: { initialDelay: 30s, factor: 4, maxDelay: 10m } }
+    # A job that fails is retried after 30 seconds, and again after two minutes, instead of at once.
+    defaultBackoff: { initialDelay: 30s, factor: 4, maxDelay: 10m }
