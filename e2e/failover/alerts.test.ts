@@ -98,16 +98,18 @@ test.skipIf(NATS_SERVER === undefined || process.env['GREVY_RELEASE_TEST'] !== '
     const incidents = async () => (await api.call('GET', '/grevy/incidents/groups')).items[0].activeIncidents;
     await expect.poll(incidents, { ...EVENTUALLY, interval: 500 }).toBeGreaterThanOrEqual(INCIDENTS);
     expect(new Set(orders.map((key) => BigInt(key) >> 51n)).size).toBe(3);
-    await expect.poll(() => mailServer.about(''), EVENTUALLY).toEqual(mails('Alert'));
+    // The alert of the incidents is repeated if it fired before a tenth of them existed.
+    await expect.poll(() => [...new Set(mailServer.about(''))], EVENTUALLY).toEqual(mails('Alert'));
+    const leader = await passChecks();
+    const fired = mailServer.about('');
+    expect(fired.length).toBeLessThanOrEqual(2 + Math.log10(INCIDENTS));
 
-    await cluster.kill(await passChecks(), { withServer: true });
+    await cluster.kill(leader, { withServer: true });
     await passChecks();
-    expect(mailServer.about('')).toEqual(mails('Alert'));
+    expect(mailServer.about('')).toEqual(fired);
 
     await api.call('POST', '/process-instances/cancellation', { filter: { state: 'ACTIVE' } });
-    await expect
-      .poll(() => mailServer.about(''), EVENTUALLY)
-      .toEqual([...mails('Alert'), ...mails('Cleared')]);
+    await expect.poll(() => mailServer.about(''), EVENTUALLY).toEqual([...fired, ...mails('Cleared')]);
   },
   240_000,
 );

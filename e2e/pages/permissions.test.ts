@@ -160,7 +160,9 @@ process payout
       '',
     );
     const textOf = (selector: string) => expect.poll(() => page.locator(selector).innerText(), WAIT);
-    await textOf('.needs').toMatch(/^1 instance is blocked by an incident.*READ_PROCESS_INSTANCE/s);
+    await textOf('.needs').toMatch(
+      /^Not everything could be checked.*blocked in a called process.*READ_PROCESS_INSTANCE/s,
+    );
 
     const body = { type: 'payout', timeout: 1000, maxJobsToActivate: 1, requestTimeout: -1 };
     await send(server, 'POST', '/jobs/activation', { headers: basic('Flo', 'secret'), body });
@@ -171,11 +173,11 @@ process payout
     await navigation(page).getByRole('link', { name: 'Instances' }).click();
     await textOf('main').toMatch(/Incident in a called process.*No worker can activate ‘payout’/s);
 
-    await page.route(/job-types|answers/, (route) =>
+    await page.route(/grevy\/(problems|answers)/, (route) =>
       route.fulfill({ status: 503, json: { detail: 'Partition 2 is down.' } }),
     );
     await open(page, '');
-    await textOf('.needs').toMatch(/^Incidents and jobs could not be checked/);
+    await textOf('.needs').toMatch(/^Not everything could be checked/);
     await page.close();
   });
 

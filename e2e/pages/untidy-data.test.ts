@@ -181,7 +181,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
     for (const { href, text } of links) await expectLinkToListOf(numberIn(text), href);
   });
 
-  it('has one row with one line for each cause and version', async () => {
+  it('has one row with one line for each cause, across versions', async () => {
     page = await browser.open('', NARROW, 'dark');
     await page.getByText('Incidents by cause').waitFor();
     const titles = await page.locator('.n-incident .title').allTextContents();
@@ -193,7 +193,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
       'KeyError',
       'Überweisung',
     ];
-    expect(starts.map(rowsOf)).toEqual([2, 2, 2, 1, 1]);
+    expect(starts.map(rowsOf)).toEqual([1, 1, 1, 1, 1]);
     expect(titles.filter((title) => title.includes('\n'))).toEqual([]);
     expect(await widerThanScreen(page)).toEqual([]);
   });

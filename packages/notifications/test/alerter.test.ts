@@ -27,7 +27,7 @@ class Cluster {
   readonly metrics = new RecordedMetrics();
   readonly sent = [];
   conditions = [];
-  problem: string | undefined;
+  unchecked: string | undefined;
   isReachable = true;
   error = { text: 'declined', isMasked: false };
   metadata: Uint8Array | undefined;
@@ -83,7 +83,7 @@ class Cluster {
       openSource: () => ({
         conditions: async ([kind]) => {
           if (!this.isReachable) throw new Error('no response');
-          return [{ kind, conditions: this.conditions, problem: this.problem }];
+          return [{ kind, conditions: this.conditions, unchecked: this.unchecked }];
         },
         errorMessage: async () => this.error,
       }),
@@ -134,7 +134,7 @@ test('a message that a crash repeats has the same ID', async () => {
 });
 
 test.each([
-  ['an incomplete reading', { problem: 'lagging' }],
+  ['an incomplete reading', { unchecked: 'lagging' }],
   ['a source that does not respond', { isReachable: false }],
   ['an uncertain condition', { conditions: ['a', 'b'].map((key) => cause(key, { isUncertain: true })) }],
 ])('%s changes no alert, and restarts the wait', async (_, fault) => {
@@ -142,7 +142,7 @@ test.each([
   await cluster.pass(2, [cause('a')]);
   await cluster.pass(4, []);
   expect(await Object.assign(cluster, fault).pass(30)).toEqual([]);
-  Object.assign(cluster, { problem: undefined, isReachable: true });
+  Object.assign(cluster, { unchecked: undefined, isReachable: true });
   expect(await cluster.pass(5, [])).toEqual([]);
   expect(await cluster.pass(1)).toEqual([CLEARED]);
 });
@@ -180,6 +180,56 @@ test('thousands of causes share a summary, which hides neither a new cause nor a
   expect(await cluster.pass(6, [])).toHaveLength(102);
   expect(cluster.metrics.value('grevy_alerts_email_firing')).toBe(0);
 });
+
+test('a cause that has grown tenfold fires again, also from the remains of an earlier outage', async () => {
+  const cluster = new Cluster();
+  for (const count of [1, 9, 10, 99, 150, 1, 150, 1]) {
+    await cluster.pass(2, [cause('a', { count })]);
+    await cluster.failOver();
+  }
+  await cluster.pass(60);
+  await cluster.pass(2, [cause('a', { count: 20 })]);
+  expect(cluster.sent.map(({ data }) => data.alert.count)).toEqual([1, 10, 150, 20]);
+  expect(new Set(cluster.sent.map(({ data }) => data.alert.id)).size).toBe(1);
+  expect(new Set(cluster.sent.map(({ id }) => id)).size).toBe(4);
+});
+
+const inOrder = (index: number, elementId = 'pay', count = 1) =>
+  cause(`c${index}`, { subject: { processDefinitionId: 'order', elementId }, count });
+const customers = (length: number) => Array.from({ length }, (_, index) => inOrder(index));
+const AT_PAY = 'ops Alert: Incidents – order – pay';
+
+test('many causes at one element are one alert, which hides neither another process nor an outage', async () => {
+  const cluster = new Cluster();
+  expect(await cluster.pass(9, customers(25))).toEqual([AT_PAY]);
+  expect(cluster.sent[0].data.alert).toMatchObject({ count: 25, causes: 25 });
+  const later = [cause('a'), inOrder(99, 'pay', 150)];
+  expect(await cluster.pass(2, [...customers(25), ...later])).toEqual([AT_PAY, FIRING]);
+  expect(await cluster.pass(9, [...customers(1), ...later])).toEqual([]);
+  expect(await cluster.pass(9, later)).toEqual(['ops Cleared: Incidents – order – pay']);
+});
+
+test('causes that trickle in are folded from the fourth on, and the earlier alerts do not clear', async () => {
+  const cluster = new Cluster();
+  for (let count = 1; count <= 12; count++) await cluster.pass(2, customers(count));
+  expect(cluster.sent.map(({ headline }) => `ops ${headline}`)).toEqual(Array(4).fill(AT_PAY));
+});
+
+test('an element whose causes come and go leaves alerts for the other elements', async () => {
+  const cluster = new Cluster({ clearAfterMs: 0 });
+  for (let index = 0; index < 25; index++) await cluster.pass(2, [inOrder(index)]);
+  expect(await cluster.pass(2, [inOrder(99, 'ship')])).toContain('ops Alert: Incidents – order – ship');
+});
+
+test.each([2, 900])(
+  'a process that has failed everywhere for %i minutes leaves alerts for the others',
+  async (minutes) => {
+    const cluster = new Cluster();
+    const many = Array.from({ length: 110 }, (_, index) => inOrder(index, `task${index}`));
+    await cluster.pass(minutes, many);
+    expect(await cluster.pass(2, [...many, cause('a')])).toEqual([FIRING]);
+  },
+);
 
 test('the alerts of thousands of tenants fit into the metadata of an exporter', async () => {
   const cluster = new Cluster();

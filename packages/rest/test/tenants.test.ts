@@ -76,12 +76,15 @@ describe('two tenants at one API', () => {
     }
   });
 
-  it.each(['incidents/groups', 'job-types', 'commands'])('only the owner is shown %s', async (list) => {
-    const itemsFor = async (headers: typeof OWNER): Promise<readonly unknown[]> =>
-      ((await ask(headers, 'GET', `/grevy/${list}`)).body as { items: readonly unknown[] }).items;
-    expect(await itemsFor(OWNER)).not.toEqual([]);
-    expect(await itemsFor(OTHER)).toEqual([]);
-  });
+  it.each(['incidents/groups', 'job-types', 'problems', 'commands'])(
+    'only the owner is shown %s',
+    async (list) => {
+      const itemsFor = async (headers: typeof OWNER): Promise<readonly unknown[]> =>
+        ((await ask(headers, 'GET', `/grevy/${list}`)).body as { items: readonly unknown[] }).items;
+      expect(await itemsFor(OWNER)).not.toEqual([]);
+      expect(await itemsFor(OTHER)).toEqual([]);
+    },
+  );
 
   it.each([
     ['/messages/publication', { name: 'go' }],

@@ -150,6 +150,30 @@ test('an alert has neither a masked value nor its hash', async () => {
   expect(JSON.stringify(post)).not.toContain('Okafor');
 });
 
+test('a new status code is a new alert, and errors that name customers share one', async () => {
+  const failAll = async (id: string, messages: readonly string[]) => {
+    await poll(id);
+    await start(id, STEPS.job, messages.length);
+    const jobs = [];
+    await expect.poll(async () => jobs.push(...(await poll(id)).jobs), EVENTUALLY).toBe(messages.length);
+    await Promise.all(
+      jobs.map(({ jobKey }, index) =>
+        api.call('POST', `/jobs/${jobKey}/failure`, { retries: 0, errorMessage: messages[index] }),
+      ),
+    );
+  };
+  await failAll(
+    'account',
+    [...'ABCDEFGHIJKLMNOPQRSTUVWXY'].map((initial) => `No account for ${initial}. Berg`),
+  );
+  await expect.poll(() => posts.some(({ alert }) => alert.causes !== undefined), EVENTUALLY).toBe(true);
+  await failAll('charge', ['Request failed with status code 404']);
+  await expectAlerts('charge', 'incidents firing');
+  await failAll('charge', ['Request failed with status code 503']);
+  const [, post] = await expectAlerts('charge', 'incidents firing', 'incidents firing');
+  expect(post.alert.errorMessage).toContain('503');
+});
+
 test('jobs are unserved until a worker of their tenant asks, unless their instance is suspended', async () => {
   await poll('ship', ['south']);
   const keys = await start('ship', STEPS.job);

@@ -5,7 +5,7 @@
  *
  * An older release may have written the file in the meantime. Each addition says how it stays right in that case.
  */
-import { IS_OPEN_JOB, IS_RETRIED_JOB } from '../entities/jobs/row.js';
+import { IS_RUNNABLE_JOB, IS_RETRIED_JOB } from '../entities/jobs/row.js';
 import { INDEXED_VALUE_LENGTH } from '../limits.js';
 
 export const SCHEMA_ADDITIONS = `
@@ -37,7 +37,7 @@ CREATE TABLE IF NOT EXISTS rateWindows (limitKey INTEGER PRIMARY KEY, activation
 CREATE TABLE IF NOT EXISTS jobTimeouts (job INTEGER PRIMARY KEY, count INTEGER NOT NULL, firstMs INTEGER NOT NULL);
 
 -- The list of problems counts jobs without reading or sorting their rows. SQLite maintains the indexes under every release.
-CREATE INDEX IF NOT EXISTS openJobsByPhase ON jobs (phase, type, element, key, createdMs, instance) WHERE ${IS_OPEN_JOB};
+CREATE INDEX IF NOT EXISTS runnableJobs ON jobs (phase, type, element, key, createdMs, instance) WHERE ${IS_RUNNABLE_JOB};
 CREATE INDEX IF NOT EXISTS retriedJobs ON jobs (type, element, createdMs, phase, instance) WHERE ${IS_RETRIED_JOB};
 
 -- Each error that a worker has thrown and nothing has caught. The job stays open then, so its own row later loses the error. The

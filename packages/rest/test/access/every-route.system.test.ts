@@ -213,6 +213,7 @@ describe('the owner', { timeout: 120_000 }, () => {
           '/jobs/search',
           '/user-tasks/search',
           '/grevy/incidents/groups',
+          '/grevy/problems',
         ],
         ...['/message-subscriptions/search', '/decision-instances/{decisionEvaluationInstanceKey}'],
         '/grevy/process-instances/{processInstanceKey}/records',

@@ -33,6 +33,9 @@ export const JobPhase = { WAITING: 0, ACTIVATED: 1, BACKING_OFF: 2, BLOCKED: 3, 
 /** The condition of the partial indexes of open jobs. */
 export const IS_OPEN_JOB = `phase < ${JobPhase.ENDED}`;
 
+/** The condition of the index `runnableJobs`. It differs from `IS_OPEN_JOB`, so that SQLite does not choose that index for searches. */
+export const IS_RUNNABLE_JOB = `phase <= ${JobPhase.ACTIVATED}`;
+
 const stateIn = (...states: readonly JobState[]) =>
   `state IN (${states.map((state) => JOB_STATES.indexOf(state)).join(', ')})`;
 

@@ -1,6 +1,6 @@
 /** Counts the jobs that wait under a pause or a limit, and how many have lately joined and left each queue. */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
-import { IS_OPEN_JOB, JobPhase } from '../../entities/jobs/row.js';
+import { IS_RUNNABLE_JOB, JobPhase } from '../../entities/jobs/row.js';
 import { canRun, IS_PAUSED, IS_RESTRICTED, JOB_COLUMNS, JOB_JOINS, type JobGroup } from './job-group.js';
 import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js';
 
@@ -33,8 +33,8 @@ export const HELD_JOBS = problemGroupsQuery<HeldJobs, HeldJobsQuery>(
      FROM (
        SELECT type, element, count(*) AS count, min(key) AS head, min(createdMs) AS oldestMs, max(createdMs) AS newestMs,
          sum(createdMs >= ?1) AS joined
-       FROM jobs INDEXED BY openJobsByPhase
-       WHERE ${IS_OPEN_JOB} AND phase = ${JobPhase.WAITING} AND key BETWEEN ?2 AND ?3 AND ${canRun(database)}
+       FROM jobs INDEXED BY runnableJobs
+       WHERE ${IS_RUNNABLE_JOB} AND phase = ${JobPhase.WAITING} AND key BETWEEN ?2 AND ?3 AND ${canRun(database)}
          AND type IN (SELECT id FROM jobPolicies JOIN names ON name = jobType WHERE isRestricting)
        GROUP BY 1, 2) j
      ${JOB_JOINS} WHERE ${IS_RESTRICTED} AND ${visible.sql}`,

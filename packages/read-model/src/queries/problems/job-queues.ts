@@ -1,6 +1,6 @@
 /** Counts the jobs that wait for a worker, and those that each worker holds, by job type and element. */
 import { USER_TASK_JOB_TYPE } from '@grevy/protocol';
-import { IS_OPEN_JOB, JobPhase } from '../../entities/jobs/row.js';
+import { IS_RUNNABLE_JOB, JobPhase } from '../../entities/jobs/row.js';
 import { canRun, IS_PAUSED, IS_RESTRICTED, JOB_COLUMNS, JOB_JOINS, type JobGroup } from './job-group.js';
 import { problemGroupsQuery } from './problem-group.js';
 
@@ -11,7 +11,7 @@ export interface JobQueue extends JobGroup {
   readonly isLimited: number;
 }
 
-const COUNTS = `count(*) AS count, min(createdMs) AS oldestMs FROM jobs INDEXED BY openJobsByPhase WHERE ${IS_OPEN_JOB}`;
+const COUNTS = `count(*) AS count, min(createdMs) AS oldestMs FROM jobs INDEXED BY runnableJobs WHERE ${IS_RUNNABLE_JOB}`;
 
 /** The activated jobs come first, so that the limit cannot hide a busy worker. */
 export const JOB_QUEUES = problemGroupsQuery<JobQueue>((database, { limit }, visible) =>

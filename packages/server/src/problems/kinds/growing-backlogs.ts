@@ -4,8 +4,8 @@ import type { HeldJobs } from '@grevy/read-model';
 import type { ProblemCheck } from '../problem-check.js';
 import { findingOfJobs, summed, sumOf } from '../summed-groups.js';
 
-/** The least wait of the oldest job, and the time over which growth is measured. */
-const PERIOD_MS = 5 * 60_000;
+/** The time over which growth is measured. It begins after the burst of the oldest job. */
+const PERIOD_MS = 4 * 60_000;
 /** Jobs that arrive within this time are one burst. */
 const BURST_MS = 60_000;
 /** A queue of constant length must not come and go by chance. */
@@ -16,7 +16,7 @@ export const GROWING_BACKLOGS: ProblemCheck = {
   async find({ ask, nowMs }) {
     const sinceMs = nowMs - PERIOD_MS;
     return summed(await ask('held-jobs', { sinceMs }), ({ jobType }) => [jobType])
-      .filter(({ groups, oldestMs }) => oldestMs <= sinceMs && keepsGrowing(groups, oldestMs))
+      .filter(({ groups, oldestMs }) => oldestMs < sinceMs - BURST_MS && keepsGrowing(groups, oldestMs))
       .map((jobs) => ({ ...findingOfJobs(jobs), isPaused: hasPause(jobs.groups) }));
   },
 };

@@ -1,0 +1,148 @@
+// When failures and backlogs of jobs are problems: three engines with their read models, in virtual time.
+import { FULL_ACCESS, NO_KEY, PROBLEM_KINDS } from '@grevy/protocol';
+import { VirtualRuntime } from '@grevy/runtime';
+import { expect, test } from 'vitest';
+import { Scenario } from '@grevy/test-support/read-model/scenario';
+import { runQuery } from '../../read-model/src/queries/run-query.js';
+import { checkProblems } from '../src/problems/check-problems.js';
+
+const STEP_MS = 15_000;
+const STEPS_PER_MINUTE = 4;
+
+type Outcome = 'complete' | 'fail' | 'hang';
+
+class Shop {
+  readonly partitions = [1, 2, 3].map(() => new Scenario());
+  failures = 0;
+  readonly #projected = new Map<Scenario, number>();
+  #started = 0;
+
+  constructor(private readonly retryBackoff = 60_000) {
+    for (const each of this.partitions)
+      each.deploy('process order\n  start: startEvent\n  pay: serviceTask type=charge\n  f: start -> pay');
+  }
+
+  start(count: number): void {
+    for (let left = count; left > 0; left--) this.partitions[this.#started++ % 3].create('order');
+  }
+
+  /** Each partition is a cluster of its own, so a limit applies to each. */
+  setPolicy(policy: object): void {
+    for (const { engine } of this.partitions)
+      engine.send('JOB_POLICY', 'SET', NO_KEY, { jobType: 'charge', ...policy });
+  }
+
+  /** In each step, instances start, a worker polls once, and time passes. Returns the problems after each step. */
+  async run(steps: number, starts: number, outcome: () => Outcome, timeout = 1_000) {
+    const seen = [];
+    while (seen.length < steps) {
+      this.start(starts);
+      for (const partition of this.partitions) this.#work(partition, outcome, timeout);
+      seen.push(await this.#problems());
+    }
+    return seen;
+  }
+
+  #work(partition: Scenario, outcome: () => Outcome, timeout: number): void {
+    const { engine } = partition;
+    const projected = this.#projected.get(partition);
+    const poll = { type: 'charge', timeout, maxJobsToActivate: 100, tenantIds: ['<default>'] };
+    for (const key of engine.send('JOB_BATCH', 'ACTIVATE', NO_KEY, poll).record.value.jobKeys) {
+      const result = outcome();
+      if (result === 'complete') engine.send('JOB', 'COMPLETE', key, {});
+      if (result !== 'fail') continue;
+      engine.send('JOB', 'FAIL', key, {
+        retries: 9,
+        retryBackoff: this.retryBackoff,
+        errorMessage: 'status 503',
+      });
+      this.failures += 1;
+    }
+    engine.advance(STEP_MS);
+    partition.catchUp(engine.records.slice(projected));
+    this.#projected.set(partition, engine.records.length);
+  }
+
+  async #problems() {
+    const sources = {
+      readModel: {
+        ask: async (name, query) =>
+          this.partitions.flatMap(({ database }) => runQuery(database, name, query, FULL_ACCESS)),
+        reached: async () => true,
+      },
+      bus: { topology: () => ({ partitionsCount: 1 }) },
+      state: { partitions: async () => [{ partitionId: 1 }] },
+      clock: { now: () => this.partitions[0].engine.now },
+      survey: { workers: async () => [{ jobType: 'charge', tenantIds: ['<default>'], isPolling: true }] },
+    };
+    const kinds = await checkProblems(sources, PROBLEM_KINDS);
+    expect(kinds.flatMap(({ unchecked }) => unchecked ?? [])).toEqual([]);
+    return kinds.flatMap(({ kind, findings }) => findings.map((finding) => ({ kind, ...finding })));
+  }
+}
+
+const [complete, fail, hang] = (['complete', 'fail', 'hang'] as const).map((outcome) => () => outcome);
+
+function failing(rate: number): () => Outcome {
+  const runtime = new VirtualRuntime({ seed: 1 });
+  return () => (runtime.random() < rate ? 'fail' : 'complete');
+}
+
+test.each([
+  [15, 600_000],
+  [2, 30_000],
+])(
+  'an hour with 2 percent of transient failures raises nothing (%i jobs a step, backoff of %i ms)',
+  async (starts, backoffMs) => {
+    const shop = new Shop(backoffMs);
+    expect((await shop.run(60 * STEPS_PER_MINUTE, starts, failing(0.02))).flat()).toEqual([]);
+    expect(shop.failures).toBeGreaterThan(2 * starts);
+    expect((await shop.run(3, starts, fail)).at(-1)).toMatchObject([{ kind: 'failing-jobs' }]);
+  },
+  120_000,
+);
+
+test('an outage is a problem at once, and stays one after the recovery until its jobs are retried', async () => {
+  const shop = new Shop(120_000);
+  await shop.run(2, 90, complete);
+  const outage = [
+    { kind: 'failing-jobs', jobType: 'charge', count: 90, backingOff: 90, errorType: 'FAILED' },
+  ];
+  expect(await shop.run(1, 90, fail)).toMatchObject([outage]);
+  expect(await shop.run(3, 90, complete)).toMatchObject([outage, outage, outage]);
+  expect((await shop.run(6, 0, complete)).at(-1)).toEqual([]);
+});
+
+test('a target that fails half of the calls is a problem', async () => {
+  expect((await new Shop().run(3, 60, failing(0.5))).at(-1)).toMatchObject([{ kind: 'failing-jobs' }]);
+});
+
+test('a single job among successes is a problem from its fifth failure', async () => {
+  const shop = new Shop(0);
+  let calls = 0;
+  await shop.run(1, 9, () => (calls++ === 0 ? 'fail' : 'complete'));
+  expect(await shop.run(4, 0, fail)).toMatchObject([[], [], [], [{ count: 1 }]]);
+});
+
+test('jobs that time out are a problem from the second time, also while a worker holds them', async () => {
+  const shop = new Shop();
+  shop.start(12);
+  const problem = [{ count: 12, errorType: 'TIMED_OUT', search: 'state:active at:pay' }];
+  expect(await shop.run(2, 0, hang)).toMatchObject([[], problem]);
+  expect(await shop.run(1, 0, hang, 600_000)).toMatchObject([problem]);
+});
+
+test.each([
+  ['a pause with new jobs', { paused: true }, 0, 3, [{ count: 72, isPaused: true }]],
+  ['a pause without new jobs', { paused: true }, 9, 0, []],
+  ['a limit below the demand', { maxActive: 1 }, 90, 6, [{ count: 162, isPaused: false }]],
+  ['a limit that equals the demand', { maxActive: 1 }, 90, 3, []],
+  ['a limit that works off a burst', { maxActive: 2 }, 180, 3, []],
+])('the backlog after six minutes of %s', async (_, policy, burst, starts, expected) => {
+  const shop = new Shop();
+  shop.setPolicy(policy);
+  shop.start(burst);
+  const seen = await shop.run(6 * STEPS_PER_MINUTE, starts, complete);
+  expect(seen.at(-1)).toMatchObject(expected.map((each) => ({ kind: 'growing-backlogs', ...each })));
+  expect((expected.length === 0 ? seen : seen.slice(0, 4 * STEPS_PER_MINUTE)).flat()).toEqual([]);
+});

@@ -1,0 +1,114 @@
+// Which jobs count as unserved, and which kinds of problems are unchecked when the server cannot know.
+import { EventEmitter } from 'node:events';
+import { VirtualRuntime } from '@grevy/runtime';
+import { expect, test } from 'vitest';
+import { WorkerSurvey } from '../src/cluster/worker-survey.js';
+import { MAX_PROBLEM_GROUPS, WORKER_SURVEY } from '../src/limits.js';
+import { checkProblems } from '../src/problems/check-problems.js';
+import { UNSERVED_JOBS } from '../src/problems/kinds/unserved-jobs.js';
+
+const GROUP = { tenantId: 'north', processDefinitionId: 'claim', elementId: 'pay', count: 2, oldestMs: 1 };
+const JOBS = { ...GROUP, jobType: 'pay', holder: null };
+const POLLING = { jobType: 'pay', worker: 'default', tenantIds: ['north'], isPolling: true };
+const SILENT = { ...POLLING, isPolling: false };
+const HELD = { ...JOBS, holder: 'default' };
+const HELD_ORDER = { ...HELD, processDefinitionId: 'order' };
+const STREAM = { ...SILENT, isStream: true };
+const UNSERVED = { count: 4, doubt: undefined, missingPermission: undefined };
+const DENIED = { ...UNSERVED, missingPermission: 'UPDATE_PROCESS_INSTANCE' };
+
+const unserved = (queues, workers) =>
+  UNSERVED_JOBS.find({ ask: async () => queues, survey: { workers: async () => workers } });
+
+test.each([
+  ['no worker', [], [], [UNSERVED]],
+  ['a polling worker', [POLLING], [], []],
+  ['a worker that has gone', [SILENT], [], [UNSERVED]],
+  ['a worker of another type', [{ ...POLLING, jobType: 'ship' }], [], [UNSERVED]],
+  ['a worker of another tenant', [{ ...POLLING, tenantIds: ['south'] }], [], [UNSERVED]],
+  ['a busy worker without permission', [{ ...POLLING, processIds: ['order'] }], [HELD_ORDER], [DENIED]],
+  ['a stream without permission', [{ ...STREAM, processIds: ['order'] }], [], [DENIED]],
+  ['a full worker that no gateway knows', [], [HELD], []],
+  ['a worker that is full with another process', [SILENT], [HELD_ORDER], []],
+  ['an unknown worker that is full with another process', [], [HELD_ORDER], [{ doubt: expect.any(String) }]],
+  [
+    'a busy namesake in another tenant',
+    [SILENT, { ...POLLING, tenantIds: ['south'] }],
+    [{ ...HELD, tenantId: 'south' }],
+    [UNSERVED],
+  ],
+])('the jobs of two partitions with %s', async (_, workers, held, expected) => {
+  expect(await unserved([JOBS, JOBS, ...held], workers)).toMatchObject(expected);
+});
+
+test('a stream serves the waiting jobs that a policy limits, and no others', async () => {
+  const limited = { ...JOBS, isLimited: 1 };
+  expect(await unserved([JOBS, limited, { ...limited, tenantId: 'south' }], [STREAM])).toMatchObject([
+    { tenantId: 'north', count: 2 },
+    { tenantId: 'south' },
+  ]);
+});
+
+test('the workers of another gateway count from the first survey until that gateway has been silent for a while', async () => {
+  const runtime = new VirtualRuntime({ startMs: 1_000_000 });
+  const subjects = new EventEmitter();
+  const memberOf = (member: string) => ({
+    member,
+    publish: (message, subject) => runtime.after(1, () => subjects.emit(subject, message)),
+    onNotification: (listener, subject) => subjects.on(subject, listener),
+  });
+  const gatewayOf = (waitsUntilMs: number) => ({
+    jobStreams: { all: () => [] },
+    longPolling: { workers: { of: () => [{ ...SILENT, lastAskedMs: 0, waitsUntilMs }] } },
+  });
+  new WorkerSurvey({ cluster: memberOf('other'), gateway: gatewayOf(Infinity), runtime });
+  const survey = new WorkerSurvey({ cluster: memberOf('own'), gateway: gatewayOf(0), runtime });
+  const workers = (jobType: string, afterMs = 0) => {
+    runtime.advance(afterMs);
+    const found = survey.workers([jobType]);
+    runtime.advance(WORKER_SURVEY.waitMs);
+    return found;
+  };
+  expect(await workers('ship')).toEqual([]);
+  expect(await workers('pay')).toEqual([SILENT, POLLING]);
+  subjects.removeAllListeners('workers');
+  expect(await workers('pay', 30_000)).toEqual([SILENT, POLLING]);
+  expect(await workers('pay', 30_000)).toEqual([SILENT]);
+});
+
+const ROW = { ...JOBS, causeId: 'c', deadlineMs: 1 };
+
+const sourcesWith = ({ partitionsCount = 1, lowerFeatureLevel, health, ...readModel }) => ({
+  readModel: { reached: async () => true, ask: async () => [ROW], ...readModel },
+  bus: { topology: () => ({ partitionsCount, lowerFeatureLevel }) },
+  state: { partitions: async () => [{ partitionId: 1, position: 9, health }] },
+  survey: { workers: async () => [] },
+  clock: { now: () => 5 },
+});
+
+test.each([
+  ['nothing is wrong', {}, [1, 1, 1], undefined],
+  ['a partition has no leader', { partitionsCount: 2 }, [1, 0, 0], 'no leader'],
+  ['a partition is dead', { health: 'DEAD' }, [1, 0, 0], 'no leader'],
+  ['the read model lags', { reached: async () => false }, [1, 0, 0], 'not caught up'],
+  ['a query fails', { ask: () => Promise.reject(new Error('unreachable')) }, [0, 0, 0], 'unreachable'],
+  [
+    'there are too many groups',
+    { ask: async () => Array(MAX_PROBLEM_GROUPS).fill(ROW) },
+    [1, 1, 1],
+    'MAX_PROBLEM_GROUPS',
+  ],
+])('the findings when %s', async (_, fault, counts, reason) => {
+  const kinds = await checkProblems(sourcesWith(fault), ['incidents', 'unserved-jobs', 'deadlines']);
+  expect(kinds.map(({ findings }) => findings.length)).toEqual(counts);
+  for (const { unchecked } of kinds) expect(unchecked).toEqual(reason && expect.stringContaining(reason));
+});
+
+test('beside a broker of 1.1, only the newer kinds are unchecked', async () => {
+  const kinds = await checkProblems(sourcesWith({ lowerFeatureLevel: 6 }), [
+    'incidents',
+    'failing-jobs',
+    'growing-backlogs',
+  ]);
+  expect(kinds.map(({ unchecked }) => unchecked?.includes('upgraded'))).toEqual([undefined, true, true]);
+});
