@@ -43,6 +43,10 @@ export const jobResource = resource(
     lastUpdateTime: { result: nullable(date), filter: dateComparisons },
     customHeaders: { result: mapOf(text) },
     failedAttempts: { result: integer },
+    /** When the job's backoff ends; null without one. */
+    retryDate: { result: nullable(date) },
+    /** Whether a worker has the job now. Otherwise, `worker` and `deadline` are those of its last activation. */
+    isActivated: { result: nullable(flag) },
     rootProcessInstanceKey: { result: nullable(key) },
     businessId: { result: nullable(text) },
     priority: { result: integer, filter: integerComparisons, sort: true },

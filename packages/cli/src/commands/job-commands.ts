@@ -1,6 +1,7 @@
 /** The commands that change jobs, and the one that lists the secrets which jobs can be given. */
 import { Option, type Command } from 'commander';
 import type { RestClient } from '../rest/rest-client.js';
+import type { RecoveryOptions } from './job-recovery.js';
 import type { EndJobOptions, PrioritizeOptions } from './jobs.js';
 import type { SecretsOptions } from './secrets.js';
 
@@ -35,6 +36,25 @@ export function jobCommands(program: Command, onRest: OnRest): readonly Command[
       const command = await import('./jobs.js');
       await onRest(self, (rest) => command.endJob(key, rest, options));
     });
+  const recovery = (name: string, action: 'retryNow' | 'release') =>
+    program
+      .command(name)
+      .option('--process <id>', 'only the jobs of this process')
+      .option('--tenant <id>', 'only the jobs of this tenant')
+      .option('--json', 'print JSON')
+      .action(async (subject: string, options: RecoveryOptions, self: Command) => {
+        const command = await import('./job-recovery.js');
+        await onRest(self, (rest) => command[action](subject, rest, options));
+      });
+  const retryNow = recovery('retry-now', 'retryNow')
+    .description('End the backoff of failed jobs')
+    .argument('<type>', 'a job type, or the key of a job or an instance');
+  const release = recovery('release', 'release')
+    .summary('Release the jobs of a dead worker')
+    .description('Make the jobs of a dead worker available again, without waiting for their timeout')
+    .argument('<worker>', 'the name of the worker, as "grevy jobs" shows it')
+    .option('--type <type>', 'only the jobs of this type')
+    .option('--yes', 'do not ask for confirmation');
   const secrets = program
     .command('secrets')
     .description('Show the secrets that models can refer to, without their values')
@@ -44,5 +64,5 @@ export function jobCommands(program: Command, onRest: OnRest): readonly Command[
       const command = await import('./secrets.js');
       await onRest(self, (rest) => command.secrets(rest, options));
     });
-  return [prioritize, endJob, secrets];
+  return [prioritize, endJob, retryNow, release, secrets];
 }

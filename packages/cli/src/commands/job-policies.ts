@@ -2,7 +2,7 @@
 import type { Items, JobPolicy, SearchPage } from '@grevy/api';
 import { formatPolicy, formatPolicyName, hasSameScope, type PolicyScope } from '@grevy/api/job-policy-words';
 import { DEFAULT_TENANT_ID, type JobPolicyDefinition } from '@grevy/protocol';
-import type { RestClient } from '../rest/rest-client.js';
+import { type RestClient, RestFailure } from '../rest/rest-client.js';
 import { parseDuration } from '../terminal/duration.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { type OutputOptions, printResult } from '../terminal/output.js';
@@ -46,13 +46,15 @@ export async function setPolicy(type: string, rest: RestClient, options: PolicyO
   const scope = scopeOf(type, options);
   const { items } = await rest.send<Items<JobPolicy>>('GET', PATH);
   const stored = items.find((each) => hasSameScope(each, scope));
-  const policy = await rest.send<JobPolicy>('PUT', PATH, {
-    ...scope,
-    backoff: backoffOf(options, stored),
-    maxTimeouts: edited(stored?.maxTimeouts, options.maxTimeouts, numberOf),
-    maxActive: edited(stored?.maxActive, options.maxActive, numberOf),
-    rate: edited(stored?.rate, options.rate, rateOf),
-  });
+  const policy = await rest
+    .send<JobPolicy>('PUT', PATH, {
+      ...scope,
+      backoff: backoffOf(options, stored),
+      maxTimeouts: edited(stored?.maxTimeouts, options.maxTimeouts, numberOf),
+      maxActive: edited(stored?.maxActive, options.maxActive, numberOf),
+      rate: edited(stored?.rate, options.rate, rateOf),
+    })
+    .catch(suggestProcess(scope));
   printResult(options, `${formatPolicyName(policy)}: ${formatPolicy(policy) || 'no policy'}`, policy);
   if (options.json !== true) await warnOfTypo(scope, rest);
 }
@@ -65,9 +67,22 @@ export async function changePolicy(
 ): Promise<void> {
   const { pathEnd, done } = CHANGES[change];
   const scope = scopeOf(type, options);
-  const policy = await rest.send<JobPolicy>('POST', `${PATH}/${pathEnd}`, scope);
+  const policy = await rest.send<JobPolicy>('POST', `${PATH}/${pathEnd}`, scope).catch(suggestProcess(scope));
   printResult(options, `${done} ${formatPolicyName(policy)}`, policy);
   if (options.json !== true) await (change === 'pause' ? warnOfTypo : warnOfOtherPauses)(scope, rest);
+}
+
+function suggestProcess({ processDefinitionId }: PolicyScope): (error: unknown) => never {
+  return (error) => {
+    if (
+      error instanceof RestFailure &&
+      processDefinitionId === null &&
+      error.message.includes('SUSPEND_PROCESS_INSTANCE')
+    )
+      error.message +=
+        '\nA whole job type needs this permission on all processes. Name your process with --process ID.';
+    throw error;
+  };
 }
 
 /** The change has succeeded, so a failure of this search is no failure of the command. */

@@ -21,7 +21,7 @@ const COLUMNS: readonly Column<Job>[] = [
   { title: 'INSTANCE', cell: (row) => row.processInstanceKey },
   { title: 'ELEMENT', cell: (row) => row.elementId ?? '', canBeCut: true },
   { title: 'WORKER', cell: (row) => row.worker, canBeCut: true },
-  { title: 'UNTIL', cell: (row) => formatDate(row.deadline) },
+  { title: 'UNTIL', cell: (row) => formatDate(row.isActivated === false ? row.retryDate : row.deadline) },
   { title: 'ERROR', cell: (row) => summaryOf(row.errorMessage ?? ''), canBeCut: true },
 ];
 

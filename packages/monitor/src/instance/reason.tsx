@@ -8,6 +8,7 @@ import { openTask } from '../dialogs/complete-task.js';
 import { BroadcastSignal, MeetCondition, PublishMessage } from '../dialogs/event-dialogs.js';
 import { ChangePriority, CompleteJob, FailJob, ThrowError } from '../dialogs/job-dialogs.js';
 import { FireTimer, RescheduleTimer } from '../dialogs/timer-dialogs.js';
+import { RetryNowButton } from '../job-types/retry-now-button.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { MissedMessages } from '../messages/near-misses.js';
 import { State } from '../parts/icon.js';
@@ -116,6 +117,9 @@ export function Reason({
               {LABELS[action]}
             </WriteButton>
           ))}
+          {reason.kind === 'JOB_BACKOFF' && (
+            <RetryNowButton jobKey={reason.jobKey} processDefinitionId={processId} />
+          )}
           {'policies' in reason && (
             <a class="button" href={toJobTypes(reason.jobType)}>
               View policy

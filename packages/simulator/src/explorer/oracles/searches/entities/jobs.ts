@@ -49,6 +49,8 @@ function jobOf(history: History, events: Group<JobEvent>): Item {
     state,
     phase,
     isBackingOff: phase === 'WAITING' && isBackingOff(events),
+    retryDate: phase === 'WAITING' && isBackingOff(events) ? dateOf(value.recurringTime) : null,
+    isActivated: phase === 'ACTIVATED',
     retries: value.retries,
     worker,
     deadline: deadline > 0 ? dateOf(deadline) : null,
