@@ -40,7 +40,7 @@ export function badgesByElement(
 }
 
 /** The element itself, and every collapsed sub-process around it. */
-function placesOf(elementId: string, registry: RegistryService): readonly string[] {
+export function placesOf(elementId: string, registry: RegistryService): readonly string[] {
   const places: string[] = [];
   let shape = registry.get(elementId);
   while (shape !== undefined) {

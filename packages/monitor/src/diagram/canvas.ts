@@ -1,6 +1,6 @@
 /** bpmn-js with our colours. They are custom properties, so a change of theme needs no new picture. */
 import NavigatedViewer from 'bpmn-js/lib/NavigatedViewer';
-import { type Badge, badgeElement, badgePosition, badgesByElement } from './badges.js';
+import { type Badge, badgeElement, badgePosition, badgesByElement, placesOf } from './badges.js';
 import { fit, type Framing } from './fit.js';
 import { keepWordsWhole, type TextRendererService, textStyles } from './labels.js';
 import { withCompleteDiagram } from './layout.js';
@@ -40,6 +40,8 @@ export class Canvas {
   /** What is at each element, and its text. */
   readonly #badges = new Map<string, { readonly text: string; readonly html: HTMLElement }>();
   #focus: string | undefined;
+  /** The elements that had tokens last. They stay after the end of an instance, so that the view does not jump. */
+  #tokenElementIds: readonly string[] = [];
   #framing: Framing = 'overview';
 
   private constructor(box: HTMLElement, onPick: (elementId: string | undefined) => void) {
@@ -101,8 +103,15 @@ export class Canvas {
   }
 
   fit(): void {
-    if (this.#canvas.getRootElement() !== undefined)
-      fit(this.#canvas, this.#registry, this.#focus, this.#framing);
+    const root = this.#canvas.getRootElement();
+    if (root === undefined) return;
+    // The elements of a collapsed sub-process have the coordinates of another plane, and the root and the flows have none.
+    const subjects = [this.#focus ?? [], this.#tokenElementIds]
+      .flat()
+      .flatMap((id) => placesOf(id, this.#registry))
+      .flatMap((id) => this.#registry.get(id) ?? [])
+      .filter(({ id, width }) => width > 0 && this.#canvas.findRoot(id) === root);
+    fit(this.#canvas, subjects, this.#framing);
   }
 
   showWhole(): void {
@@ -119,6 +128,11 @@ export class Canvas {
   show(marks: Marks, badges: readonly Badge[]): void {
     this.#showMarks(marks);
     this.#showBadges(badgesByElement(badges, this.#registry));
+    const tokens = badges.filter(({ kind }) => kind !== 'plain');
+    if (tokens.length === 0 || this.#framing !== 'overview') return;
+    const areFirst = this.#tokenElementIds.length === 0;
+    this.#tokenElementIds = tokens.map(({ elementId }) => elementId);
+    if (areFirst) this.fit();
   }
 
   #showMarks(marks: Marks): void {

@@ -239,6 +239,6 @@ function tokensAt(element: string | undefined, numbers: Numbers | undefined): nu
 }
 
 function busiestOf(numbers: Numbers | undefined): string | undefined {
-  const elements = [...(numbers?.elements ?? [])];
+  const elements = numbers?.elements.filter(({ incidents, active }) => incidents + active > 0) ?? [];
   return elements.sort((a, b) => b.incidents - a.incidents || b.active - a.active)[0]?.elementId;
 }
