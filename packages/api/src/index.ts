@@ -27,6 +27,7 @@ export * from './grevy/messages.js';
 export * from './grevy/migration.js';
 export * from './grevy/modification.js';
 export * from './grevy/requests.js';
+export * from './grevy/job-activity.js';
 export * from './grevy/job-policies.js';
 export * from './grevy/job-recovery.js';
 export * from './grevy/timers.js';

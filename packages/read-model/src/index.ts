@@ -85,6 +85,7 @@ export type * from './queries/instance-at.js';
 export type * from './queries/instance-history.js';
 export type * from './queries/instance-records.js';
 export type * from './queries/instance-steps.js';
+export type * from './queries/job-activity.js';
 export type * from './queries/job-failures.js';
 export type * from './queries/job-statistics.js';
 export type * from './queries/job-types.js';

@@ -233,3 +233,6 @@ export const EXPORTED_CHUNK_LENGTH = 64 * 1024;
 /** How long the response to an erasure waits for its end, and how many documents the request deletes. The sweep deletes the rest. */
 export const ERASURE_WAIT_MS = 5_000;
 export const MAX_DOCUMENTS_ERASED_IN_REQUEST = 200;
+
+/** The minutes for which the completions and failures of job types are counted. */
+export const JOB_ACTIVITY_MINUTES = 30;

@@ -15,6 +15,7 @@ export interface RestApiOptions extends RestServerSettings {
   /** Undefined for a server that only takes commands. */
   readonly readModel: ReadModel | undefined;
   readonly listProblems: RestServices['listProblems'];
+  readonly listWorkers: RestServices['listWorkers'];
   readonly documents: DocumentStores;
   /** A random one by default. */
   readonly installationSecret?: ReadSecret;
@@ -53,6 +54,7 @@ function servicesOf(options: RestApiOptions): RestServices {
     gateway,
     readModel,
     listProblems: options.listProblems,
+    listWorkers: options.listWorkers,
     documents: options.documents,
     installationSecret: options.installationSecret ?? secretInMemory(),
     notifications,

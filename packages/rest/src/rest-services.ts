@@ -67,6 +67,8 @@ export interface RestServices {
   readonly notifications: ChangeNotifications | undefined;
   readonly responseCache: ResponseCache | undefined;
   readonly listProblems: (readModel: ReadModel, access: Access) => Promise<ProblemList>;
+  /** Of all gateways and tenants. */
+  readonly listWorkers: () => Promise<readonly ConnectedWorker[]>;
   readonly documents: DocumentStores;
   /** Seals sessions unless the settings have a secret. */
   readonly installationSecret: ReadSecret;
@@ -80,4 +82,12 @@ export interface RestServices {
   readonly listsStartEventsOnce: boolean;
   /** The level of the API that `GET /topology` reports; clients offer functions by it. */
   readonly apiVersion: string;
+}
+
+export interface ConnectedWorker {
+  readonly jobType: string;
+  readonly worker: string;
+  readonly tenantIds: readonly string[];
+  readonly isPolling?: boolean;
+  readonly isStream?: true;
 }

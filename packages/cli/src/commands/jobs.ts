@@ -2,6 +2,8 @@
 import type { Job, SearchPage } from '@grevy/api';
 import { both, filterOf, JOB_TERMS, OPEN_JOB_STATES, selectionOf } from '@grevy/api/search';
 import { summaryOf } from '@grevy/api/error-messages';
+import { formatProblemCounts, problemsOfJob } from '@grevy/api/job-problems';
+import { listedProblems } from '../rest/listed-problems.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { formatDate } from '../terminal/format-date.js';
@@ -25,15 +27,28 @@ const COLUMNS: readonly Column<Job>[] = [
   { title: 'ERROR', cell: (row) => summaryOf(row.errorMessage ?? ''), canBeCut: true },
 ];
 
-export function jobs(words: readonly string[], rest: RestClient, options: ListingOptions): Promise<void> {
+export async function jobs(
+  words: readonly string[],
+  rest: RestClient,
+  options: ListingOptions,
+): Promise<void> {
+  const filter = { state: { $in: OPEN_JOB_STATES }, ...filterOf(words, JOB_TERMS) };
+  const problems = await listedProblems(rest, options);
   return printListing(
     rest,
     {
       path: '/jobs/search',
-      filter: { state: { $in: OPEN_JOB_STATES }, ...filterOf(words, JOB_TERMS) },
+      filter,
       sort: [{ field: 'jobKey', order: 'DESC' }],
       plural: 'jobs',
-      columns: COLUMNS,
+      columns: [
+        ...COLUMNS,
+        {
+          title: 'PROBLEM',
+          cell: (row) => formatProblemCounts(problemsOfJob(problems, row)),
+          canBeCut: true,
+        },
+      ],
     },
     options,
   );

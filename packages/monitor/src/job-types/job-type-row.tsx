@@ -1,20 +1,25 @@
-/** One job type with its counts, and a line with buttons for each of its policies. */
-import type { JobPolicy, JobType } from '@grevy/api';
+/** One job type with its problems, counts and workers, and a line with buttons for each of its policies. */
+import type { JobActivity, JobPolicy, JobType, ListedProblem } from '@grevy/api';
 import { formatBacklog, formatPolicy, hasSameScope, type PolicyScope } from '@grevy/api/job-policy-words';
+import { formatProblemCounts } from '@grevy/api/job-problems';
+import { PROBLEM_WORDS } from '@grevy/api/problem-words';
 import { lineOf } from '@grevy/api/search';
 import { formatWorkers } from '@grevy/api/worker-presence';
 import { DEFAULT_TENANT, toInstances } from '../address.js';
 import { numberText } from '../format/numbers.js';
-import { idleJobsOf } from '../format/reasons.js';
-import { between, roughDurationText } from '../format/times.js';
+import { between, roughDurationText, timeText } from '../format/times.js';
 import { State } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import { NEEDS } from '../sign-in/needs.js';
 import type { Needs } from '../sign-in/permissions.js';
+import { ActivityPlot } from './activity-plot.js';
+import { CommonestError } from './commonest-error.js';
 import { ChangePolicy, EditPolicy } from './policy-dialogs.js';
 import { needsToChange } from './policy-requests.js';
+import { RetryNowButton } from './retry-now-button.js';
+import { Workers } from './workers.js';
 
 export function useMayChange(needs: Needs): boolean {
   return useDeniedText([...needs, { role: 'operator' }]) === undefined;
@@ -24,12 +29,14 @@ interface JobTypeRowProps {
   readonly type: string;
   /** Undefined without open jobs. */
   readonly status: JobType | undefined;
+  readonly activity: JobActivity | undefined;
+  readonly problems: readonly ListedProblem[];
+  readonly onChange: () => void;
   /** Those of all types. */
   readonly policies: readonly JobPolicy[];
 }
 
-export function JobTypeRow({ type, status, policies }: JobTypeRowProps) {
-  const now = Date.now();
+export function JobTypeRow({ type, status, activity, problems, policies, onChange }: JobTypeRowProps) {
   const { waiting = 0, activated = 0, failed = 0, oldestWaitingDate = null, backlog = [] } = status ?? {};
   const backingOff = backlog.find(({ reason }) => reason === 'BACKOFF')?.count ?? 0;
   const own = policies.filter(({ jobType }) => jobType === type);
@@ -43,11 +50,34 @@ export function JobTypeRow({ type, status, policies }: JobTypeRowProps) {
     elementId: null,
   };
   const scopes = own.some((each) => hasSameScope(each, proposed)) ? own : [proposed, ...own];
+  const mayUpdate = useMayChange(NEEDS.updateInstance(undefined));
+  const isFailing = problems.some(({ errorType }) => errorType !== undefined);
+  const sign = isFailing ? 'incident' : 'idle';
+  // The error messages of the other problems are summed up by the commonest one.
+  const descriptions = problems
+    .filter(({ errorMessage }) => !errorMessage)
+    .map((each) => PROBLEM_WORDS[each.kind].describe(each));
   return (
-    <tr>
+    <tr class={problems.length > 0 ? `has-${sign}` : ''}>
       <td class="c-type">
         <b>{type}</b>
-        <p class="soft">{formatBacklog({ backlog })}</p>
+        {problems.length > 0 && (
+          <p class="problem-counts">
+            <State name={sign} label="" /> {formatProblemCounts(problems)}
+          </p>
+        )}
+        {[...new Set(descriptions)].map((description) => (
+          <p key={description}>{description}</p>
+        ))}
+        {(isFailing || failed + backingOff > 0) && <CommonestError type={type} />}
+        <p class="soft">
+          {formatBacklog({ backlog })}
+          {backingOff > 0 && activity?.nextRetryDate && `, next retry ${timeText(activity.nextRetryDate)}`}
+        </p>
+        {backingOff > 0 && mayUpdate && <RetryNowButton jobType={type} onDone={onChange} />}
+      </td>
+      <td class="c-activity" data-label="Last 30 minutes">
+        {activity === undefined ? '–' : <ActivityPlot activity={activity} />}
       </td>
       <td class="r num" data-label="Waiting">
         {waiting === 0 ? (
@@ -80,8 +110,11 @@ export function JobTypeRow({ type, status, policies }: JobTypeRowProps) {
         {numberText(failed + backingOff)}
       </td>
       <td class="c-workers" data-label="Workers">
-        {status !== undefined && idleJobsOf(status, now).length > 0 && <State name="idle" />}
-        {status === undefined ? '–' : formatWorkers(status, now) || 'None'}
+        {activity === undefined ? (
+          formatWorkers(status ?? {}, Date.now()) || '–'
+        ) : (
+          <Workers activity={activity} mayRelease={mayUpdate} onChange={onChange} />
+        )}
       </td>
       <td class="c-policy" data-label="Policy">
         {scopes.map((scope) => (

@@ -1,5 +1,7 @@
-/** The page of job types: their open jobs, their workers and their policies. */
-import type { Items, JobPolicy, JobType } from '@grevy/api';
+/** The page of job types: their problems, recent activity, open jobs, workers and policies. */
+import type { Items, JobActivity, JobPolicy, JobType, ListedProblem } from '@grevy/api';
+import { problemsOfJobType } from '@grevy/api/job-problems';
+import { formatUnchecked } from '@grevy/api/problem-words';
 import { useEffect, useState } from 'preact/hooks';
 import { DEFAULT_TENANT } from '../address.js';
 import { counted } from '../format/numbers.js';
@@ -8,6 +10,8 @@ import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
+import { useProblems } from '../server/use-problems.js';
+import { never } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { JobTypeRow, useMayChange } from './job-type-row.js';
 import { EditPolicy } from './policy-dialogs.js';
@@ -15,6 +19,7 @@ import { useJobPolicies } from './policy-requests.js';
 
 /** Workers come and go without a change notification. Polling also keeps the cost the same on a busy server. */
 const POLL_INTERVAL_MS = 3_000;
+const ACTIVITY_POLL_INTERVAL_MS = 6_000;
 /** The filter finds the others. */
 const SHOWN_TYPES = 200;
 const NEW_SCOPE = { tenantId: DEFAULT_TENANT, jobType: '', processDefinitionId: null, elementId: null };
@@ -26,11 +31,23 @@ export function JobTypes({ query }: { query: URLSearchParams }) {
     (signal) => get<Items<JobType>>('/grevy/job-types', signal),
     POLL_INTERVAL_MS,
   );
+  const activity = usePolledQuery(
+    'job activity',
+    (signal) => get<Items<JobActivity>>('/grevy/job-activity', signal),
+    ACTIVITY_POLL_INTERVAL_MS,
+  );
+  const problems = useProblems(never);
   const { value: policies, rejection = open.rejection } = useJobPolicies();
   useEffect(() => {
     if (open.value !== undefined) open.reload();
   }, [JSON.stringify(policies)]);
   const mayAdd = useMayChange(NEEDS.suspendInstance(undefined));
+  const warnings = new Set([
+    ...[rejection, activity.rejection, problems.rejection].flatMap((each) =>
+      each === undefined ? [] : formatRejection(each),
+    ),
+    ...(problems.value === undefined ? [] : formatUnchecked(problems.value)),
+  ]);
   return (
     <main class="operations job-types">
       <section>
@@ -52,13 +69,20 @@ export function JobTypes({ query }: { query: URLSearchParams }) {
             </WriteButton>
           )}
         </div>
-        {rejection !== undefined && (
-          <p class="nothing" role="alert">
-            {formatRejection(rejection)}
+        {[...warnings].map((warning) => (
+          <p class="nothing" role="alert" key={warning}>
+            {warning}
           </p>
-        )}
+        ))}
         {open.value !== undefined && policies !== undefined && (
-          <Table open={open.value.items} policies={policies} filter={filter} />
+          <Table
+            open={open.value.items}
+            activity={activity.value?.items ?? []}
+            problems={problems.value?.items ?? []}
+            policies={policies}
+            filter={filter}
+            onChange={() => [open, activity, problems].forEach((each) => each.reload())}
+          />
         )}
       </section>
     </main>
@@ -67,20 +91,28 @@ export function JobTypes({ query }: { query: URLSearchParams }) {
 
 interface TableProps {
   readonly open: readonly JobType[];
+  readonly activity: readonly JobActivity[];
+  readonly problems: readonly ListedProblem[];
+  readonly onChange: () => void;
   readonly policies: readonly JobPolicy[];
   readonly filter: string;
 }
 
-/** Sorted by name, so that a button does not move away while the counts change. */
-function Table({ open, policies, filter }: TableProps) {
+/** The types with problems come first. Otherwise they are sorted by name, so that a button does not move away while the counts change. */
+function Table({ open, activity, problems, policies, filter, onChange }: TableProps) {
   const statuses = new Map(open.map((status) => [status.type, status]));
-  const types = [...new Set([...policies.map(({ jobType }) => jobType), ...statuses.keys()])].filter((type) =>
-    type.toLowerCase().includes(filter.toLowerCase()),
-  );
+  const activities = new Map(activity.map((each) => [each.type, each]));
+  const problemsByType = new Map(open.map((status) => [status.type, problemsOfJobType(problems, status)]));
+  const rankOf = (type: string) => (problemsByType.get(type)?.length ? 0 : 1);
+  const types = [
+    ...new Set([...policies.map(({ jobType }) => jobType), ...statuses.keys(), ...activities.keys()]),
+  ]
+    .filter((type) => type.toLowerCase().includes(filter.toLowerCase()))
+    .sort((one, other) => rankOf(one) - rankOf(other));
   if (types.length === 0)
     return (
       <p class="nothing">
-        {filter === '' ? 'There are no open jobs and no policies.' : 'No job type matches.'}
+        {filter === '' ? 'There are no recent jobs, workers or policies.' : 'No job type matches.'}
       </p>
     );
   return (
@@ -89,21 +121,30 @@ function Table({ open, policies, filter }: TableProps) {
         <thead>
           <tr>
             <th>Type</th>
+            <th>Last 30 minutes</th>
             {['Waiting', 'Active', 'Oldest', 'Failing'].map((title) => (
               <th key={title} class="r">
                 {title}
               </th>
             ))}
-            <th title="The workers that are connected to the server of this page">Workers</th>
+            <th>Workers</th>
             <th>Policy</th>
           </tr>
         </thead>
         <tbody>
           {types
             .slice(0, SHOWN_TYPES)
-            .sort()
+            .sort((one, other) => rankOf(one) - rankOf(other) || one.localeCompare(other))
             .map((type) => (
-              <JobTypeRow key={type} type={type} status={statuses.get(type)} policies={policies} />
+              <JobTypeRow
+                key={type}
+                type={type}
+                status={statuses.get(type)}
+                activity={activities.get(type)}
+                problems={problemsByType.get(type) ?? []}
+                onChange={onChange}
+                policies={policies}
+              />
             ))}
         </tbody>
       </table>

@@ -60,6 +60,7 @@ import type { InstanceAtQuery } from './instance-at.js';
 import type { InstanceHistoryQuery } from './instance-history.js';
 import type { InstanceRecords, InstanceRecordsQuery } from './instance-records.js';
 import type { InstanceStepsQuery } from './instance-steps.js';
+import type { JobActivityQuery, JobActivityRow } from './job-activity.js';
 import type { JobFailuresQuery } from './job-failures.js';
 import type { JobEventCount, JobStatisticsQuery } from './job-statistics.js';
 import type { JobPoliciesQuery, ListedJobPolicy } from './job-policies.js';
@@ -111,6 +112,7 @@ export interface Queries {
   readonly 'instance-history': QueryType<InstanceHistoryQuery, HistoryPage>;
   readonly 'instance-records': QueryType<InstanceRecordsQuery, InstanceRecords | undefined>;
   readonly 'instance-steps': QueryType<InstanceStepsQuery, InstanceSteps>;
+  readonly 'job-activity': QueryType<JobActivityQuery, readonly JobActivityRow[]>;
   readonly 'job-failures': QueryType<JobFailuresQuery, readonly JobFailure[]>;
   readonly 'job-statistics': QueryType<JobStatisticsQuery, readonly JobEventCount[]>;
   readonly 'task-workload': QueryType<TaskWorkloadQuery, WorkloadCounts>;

@@ -31,6 +31,7 @@ import { INSTANCE_AT } from './instance-at.js';
 import { INSTANCE_HISTORY } from './instance-history.js';
 import { INSTANCE_RECORDS } from './instance-records.js';
 import { INSTANCE_STEPS } from './instance-steps.js';
+import { JOB_ACTIVITY } from './job-activity.js';
 import { JOB_FAILURES } from './job-failures.js';
 import { JOB_POLICY_LIST } from './job-policies.js';
 import { JOB_STATISTICS } from './job-statistics.js';
@@ -84,6 +85,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'instance-history': INSTANCE_HISTORY,
   'instance-records': INSTANCE_RECORDS,
   'instance-steps': INSTANCE_STEPS,
+  'job-activity': JOB_ACTIVITY,
   'job-failures': JOB_FAILURES,
   'job-policies': JOB_POLICY_LIST,
   'job-statistics': JOB_STATISTICS,

@@ -5,7 +5,7 @@
  *
  * An older release may have written the file in the meantime. Each addition says how it stays right in that case.
  */
-import { IS_OPEN_JOB, IS_RETRIED_JOB } from '../entities/jobs/row.js';
+import { IS_COMPLETED_JOB, IS_OPEN_JOB, IS_RETRIED_JOB } from '../entities/jobs/row.js';
 import { INDEXED_VALUE_LENGTH } from '../limits.js';
 
 export const SCHEMA_ADDITIONS = `
@@ -39,6 +39,10 @@ CREATE TABLE IF NOT EXISTS jobTimeouts (job INTEGER PRIMARY KEY, count INTEGER N
 -- The list of problems counts jobs without reading or sorting their rows. SQLite maintains the indexes under every release.
 CREATE INDEX IF NOT EXISTS openJobsByPhase ON jobs (phase, type, element, key, createdMs, instance) WHERE ${IS_OPEN_JOB};
 CREATE INDEX IF NOT EXISTS retriedJobs ON jobs (type, element, createdMs, phase, instance) WHERE ${IS_RETRIED_JOB};
+
+-- The page of job types plots the completions and failures of the last minutes.
+CREATE INDEX IF NOT EXISTS completedJobs ON jobs (type, endedMs, element) WHERE ${IS_COMPLETED_JOB};
+CREATE INDEX IF NOT EXISTS jobFailuresByTime ON jobFailures (failedMs);
 
 -- Each error that a worker has thrown and nothing has caught. The job stays open then, so its own row later loses the error. The
 -- errors that an older release has projected are missing. Retention removes the rows whose jobs an older release has removed.

@@ -45,6 +45,7 @@ export function restOptionsOf(
     ...settings,
     gateway,
     readModel,
+    listWorkers: () => survey.workers(),
     listProblems: (readModel, access) => listProblems({ readModel, bus, state, clock, survey }, access),
     documents,
     installationSecret,

@@ -23,7 +23,8 @@ interface WorkerSurveyOptions {
 }
 
 interface Survey {
-  readonly jobTypes: readonly string[];
+  /** Undefined for all types, to which a gateway of 1.1.0 responds with no worker. */
+  readonly jobTypes: readonly string[] | undefined;
   readonly asker: string;
 }
 
@@ -32,7 +33,11 @@ export class WorkerSurvey {
   /** By the JSON of the worker. All times are monotonic. */
   readonly #responses = new Map<string, { readonly worker: SurveyedWorker; readonly atMs: number }>();
   #latest:
-    | { readonly jobTypes: ReadonlySet<string>; readonly atMs: number; readonly ended: Promise<void> }
+    | {
+        readonly jobTypes: ReadonlySet<string> | undefined;
+        readonly atMs: number;
+        readonly ended: Promise<void>;
+      }
     | undefined;
 
   constructor(private readonly options: WorkerSurveyOptions) {
@@ -41,7 +46,7 @@ export class WorkerSurvey {
       const { jobTypes, asker } = survey as Survey;
       if (asker === cluster.member) return;
       // Each worker is a message of its own, so that no response exceeds the size limit of NATS.
-      for (const worker of this.#ownWorkers(new Set(jobTypes))) cluster.publish(worker, `workers.${asker}`);
+      for (const worker of ofTypes(this.#ownWorkers(), jobTypes)) cluster.publish(worker, `workers.${asker}`);
     }, 'workers');
     cluster?.onNotification(
       (worker) =>
@@ -53,32 +58,31 @@ export class WorkerSurvey {
     );
   }
 
-  async workers(jobTypes: readonly string[]): Promise<readonly SurveyedWorker[]> {
+  async workers(jobTypes?: readonly string[]): Promise<readonly SurveyedWorker[]> {
     await this.#survey(jobTypes);
-    const wanted = new Set(jobTypes);
     const others = [...this.#responses.values()].map(({ worker }) => worker);
-    return [...this.#ownWorkers(wanted), ...others.filter(({ jobType }) => wanted.has(jobType))];
+    return ofTypes([...this.#ownWorkers(), ...others], jobTypes);
   }
 
-  async #survey(jobTypes: readonly string[]): Promise<void> {
+  async #survey(jobTypes: Survey['jobTypes']): Promise<void> {
     const { cluster, runtime } = this.options;
     if (cluster === undefined) return;
     const [latest, nowMs] = [this.#latest, runtime.monotonicMs()];
     if (
       latest &&
       nowMs - latest.atMs < WORKER_SURVEY.reusedMs &&
-      jobTypes.every((type) => latest.jobTypes.has(type))
+      (jobTypes?.every((type) => latest.jobTypes?.has(type)) ?? latest.jobTypes === undefined)
     )
       return latest.ended;
     for (const [id, { atMs }] of this.#responses)
       if (nowMs - atMs > WORKER_SURVEY.keptMs) this.#responses.delete(id);
     cluster.publish({ jobTypes, asker: cluster.member } satisfies Survey, 'workers');
     const ended = new Promise<void>((resolve) => runtime.after(WORKER_SURVEY.waitMs, resolve));
-    this.#latest = { jobTypes: new Set(jobTypes), atMs: nowMs, ended };
+    this.#latest = { jobTypes: jobTypes && new Set(jobTypes), atMs: nowMs, ended };
     return ended;
   }
 
-  #ownWorkers(jobTypes: ReadonlySet<string>): readonly SurveyedWorker[] {
+  #ownWorkers(): readonly SurveyedWorker[] {
     const { gateway, broker, runtime } = this.options;
     const polls = gateway.longPolling.workers.of(FULL_ACCESS).map((seen) => ({
       ...reachOf(seen),
@@ -86,8 +90,16 @@ export class WorkerSurvey {
     }));
     const specs = broker?.jobStreams ?? gateway.jobStreams.all().map(({ spec }) => spec);
     const streams = [...specs].map((spec): SurveyedWorker => ({ ...reachOf(spec), isStream: true }));
-    return [...polls, ...streams].filter(({ jobType }) => jobTypes.has(jobType));
+    return [...polls, ...streams];
   }
+}
+
+function ofTypes(
+  workers: readonly SurveyedWorker[],
+  jobTypes: Survey['jobTypes'],
+): readonly SurveyedWorker[] {
+  const wanted = new Set(jobTypes);
+  return jobTypes === undefined ? workers : workers.filter(({ jobType }) => wanted.has(jobType));
 }
 
 function reachOf({ jobType, worker, tenantIds, processIds }: SurveyedWorker): SurveyedWorker {

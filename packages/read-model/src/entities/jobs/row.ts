@@ -139,6 +139,9 @@ export interface LeasedJobRow {
   readonly job: number;
 }
 
+/** The condition of the index `completedJobs`. The redundant phase keeps searches by state from choosing that index. */
+export const IS_COMPLETED_JOB = `state = ${JOB_STATES.indexOf('COMPLETED')} AND phase = ${JobPhase.ENDED}`;
+
 /** @param job SQL for the key of the job */
 export function priorityOfJob(job: string): string {
   return `coalesce((SELECT priority FROM jobPriorities WHERE job = ${job}), 0)`;

@@ -4,6 +4,7 @@ import {
   date,
   incidentGroup,
   incidentTrendEntry,
+  jobActivity,
   jobFailure,
   jobPolicy,
   jobType,
@@ -14,6 +15,7 @@ import {
   pageLimit,
   text,
 } from '@grevy/api';
+import { recentJobActivity } from '../../job-activity.js';
 import { visibleJobPolicies } from '../../job-policies.js';
 import { jobTypesWithWorkers } from '../../job-types.js';
 import { ok } from '../../response.js';
@@ -59,6 +61,17 @@ export const INCIDENT_JOB_AND_COMMAND_OPERATIONS = [
     isShared: true,
     response: ok(object({ items: listOf(jobType) })),
     handle: async (_request, call) => ({ items: await jobTypesWithWorkers(call) }),
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/job-activity',
+    summary:
+      'For each job type: recent completions and failures by minute, the next retry, and the workers on all gateways',
+    writes: false,
+    permission: READS_INSTANCES,
+    isShared: true,
+    response: ok(object({ items: listOf(jobActivity) })),
+    handle: async (_request, call) => ({ items: await recentJobActivity(call) }),
   }),
   operation({
     method: 'GET',

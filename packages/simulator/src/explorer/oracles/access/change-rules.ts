@@ -42,6 +42,14 @@ const MEMBER_ID_FIELDS = {
 } as const;
 
 const updatesJob = onKey('jobKey', ['job'], onProcess(UPDATE));
+/** Without a key or a process, the effects show whether only the permitted jobs were changed. */
+const recoversJobs = firstOf(updatesJob, onInstance(UPDATE), ({ rights, fields }) => {
+  if ((fields['jobKey'] ?? fields['processInstanceKey']) !== undefined) return undefined;
+  const processId = textOf(fields['processDefinitionId']);
+  return processId === ''
+    ? rights.hasAnywhere('PROCESS_DEFINITION', UPDATE)
+    : rights.onProcess(UPDATE, processId);
+});
 const createsAnywhere = needs('PROCESS_DEFINITION', CREATE);
 
 /** These may succeed without writing a command. Every other change has one that names its caller. */
@@ -98,6 +106,7 @@ export const CHANGE_RULES: Rules = {
     `POST ${INSTANCE}/migration`,
     `POST /grevy${INSTANCE}/migration`,
   ),
+  ...each(recoversJobs, 'POST /grevy/jobs/retry-now', 'POST /grevy/jobs/release'),
   ...each(onInstance(UPDATE), 'AssignProcessInstanceBusinessId', `POST ${INSTANCE}/business-id-assignment`),
   [`POST ${INSTANCE}/deletion`]: onInstance('DELETE_PROCESS_INSTANCE'),
   [`POST ${INSTANCE}/incident-resolution`]: all(batch('RESOLVE_INCIDENT'), sufficient(onInstance(UPDATE))),

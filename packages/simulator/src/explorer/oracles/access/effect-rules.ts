@@ -77,6 +77,14 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
         (job) => rights.hasTenant(job.tenantId) && rights.onProcess(UPDATE, job.bpmnProcessId),
       ),
   },
+  JOB_RECOVERY: {
+    FINISHED: ({ partitionId, sourceRecordPosition }, context) =>
+      context.events
+        .filter(
+          (each) => each.partitionId === partitionId && each.sourceRecordPosition === sourceRecordPosition,
+        )
+        .every((each) => each.valueType !== 'JOB' || updatesItsProcess(each, context)),
+  },
   USER_TASK: {
     COMPLETING: onTask('COMPLETE'),
     ASSIGNING: assigns,

@@ -21,8 +21,13 @@ const CONTINUING_COMMANDS = [
   'BATCH_OPERATION_LIFECYCLE_MANAGEMENT FAIL',
 ];
 
-/** The `tenantId` of these is the ID of an entity, or is judged by their own rule. */
-const ACROSS_TENANTS: readonly ValueType[] = ['TENANT', 'CLUSTER_VARIABLE', 'HISTORY_DELETION'];
+/** The `tenantId` of these is the ID of an entity or a filter, or is judged by their own rule. */
+const ACROSS_TENANTS: readonly ValueType[] = [
+  'TENANT',
+  'CLUSTER_VARIABLE',
+  'HISTORY_DELETION',
+  'JOB_RECOVERY',
+];
 
 export function checkEffects(exchange: Exchange, rights: Rights, entities: Entities): void {
   const { request, response, records } = exchange;

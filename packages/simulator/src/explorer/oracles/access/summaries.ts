@@ -21,6 +21,7 @@ export const SUMMARIES: Readonly<Record<string, string>> = {
   'GET /grevy/incidents/groups': READ,
   'GET /grevy/incidents/trend': READ,
   'GET /grevy/problems': READ,
+  'GET /grevy/job-activity': READ,
   'GET /grevy/job-types': READ,
   'GET /grevy/commands': READ,
   'POST /grevy/process-instances/cancellation/count': 'CANCEL_PROCESS_INSTANCE',

@@ -120,6 +120,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /jobs/statistics/by-workers': jobs.jobsByWorker,
   'POST /jobs/statistics/time-series': jobs.jobsByMinute,
   'POST /jobs/statistics/errors': jobs.jobsByError,
+  'GET /grevy/job-activity': jobs.activeJobsByWorker,
   'GET /grevy/job-policies': jobs.jobPolicies,
   'GET /grevy/job-types': jobs.openJobsByType,
   'GET /system/usage-metrics': usageMetrics,

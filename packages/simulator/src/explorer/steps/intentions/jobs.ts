@@ -34,6 +34,8 @@ export const JOB_INTENTIONS: readonly Intention[] = [
   },
   { operations: /^PUT \/grevy\/job-policies$|\/job-policies\/pause$/, weight: 3, draw: onJob(setPolicy) },
   { operations: /\/job-policies\/(resumption|deletion)$/, weight: 1, draw: liftPolicy },
+  { operations: /\/jobs\/retry-now$/, weight: 2, draw: onJob(retryNow, /FAILED/) },
+  { operations: /\/jobs\/release$/, weight: 1, draw: onJob(release, /ACTIVATED/) },
 ];
 
 function onJob(draw: (situation: Situation, job: Job) => Fields, states = /ACTIVAT/): Intention['draw'] {
@@ -118,6 +120,36 @@ function update({ dice }: Situation): Fields {
 
 function updateMany(situation: Situation, { type }: Job): Fields {
   return { ...update(situation), filter: { type } };
+}
+
+function retryNow(situation: Situation, job: Job): Fields {
+  const ofJob = {
+    processInstanceKey: undefined,
+    jobType: undefined,
+    processDefinitionId: undefined,
+    tenantId: undefined,
+  };
+  return situation.dice.oneOf<Fields>([
+    ofJob,
+    {
+      ...ofJob,
+      jobKey: undefined,
+      processInstanceKey: situation.placeholder('processInstance', job.processInstanceKey),
+    },
+    { ...ofJob, jobKey: undefined, ...drawFilter(situation, job) },
+  ]);
+}
+
+function release(situation: Situation, job: Job): Fields {
+  return { worker: job.worker, ...drawFilter(situation, job) };
+}
+
+function drawFilter({ dice }: Situation, { type, bpmnProcessId, tenantId }: Job): Fields {
+  return {
+    jobType: type,
+    processDefinitionId: dice.chance(0.3) ? bpmnProcessId : undefined,
+    tenantId: dice.chance(0.3) ? tenantId : undefined,
+  };
 }
 
 function setPolicy({ dice }: Situation, { type, tenantId, bpmnProcessId, elementId }: Job): Fields {

@@ -20,6 +20,7 @@ import {
   groupsOf,
   type Item,
   itemIn,
+  itemsIn,
   textIn,
   withFields,
 } from '../item.js';
@@ -128,6 +129,21 @@ export const openJobsByType: Check = async (operation, inspection) => {
   });
   const actual = await readItems({ operation }, inspection);
   expectCounts({ operation }, actual, expected, ['type'], ['waiting', 'activated', 'failed']);
+};
+
+/** Compares the workers that have jobs. No record shows the idle ones. */
+export const activeJobsByWorker: Check = async (operation, inspection) => {
+  const active = itemsOf(JOBS, inspection.history).filter(({ phase }) => phase === 'ACTIVATED');
+  const expected = groupsOf(active, (job) => withFields(job, ['type', 'worker'])).map((jobs) => ({
+    ...jobs[0],
+    name: jobs[0]['worker'] ?? null,
+    activeJobs: jobs.length,
+  }));
+  const actual = (await readItems({ operation }, inspection)).flatMap(({ type = null, workers }) =>
+    itemsIn(workers).map((worker): Item => ({ ...worker, type })),
+  );
+  const busy = actual.filter(({ activeJobs }) => Number(activeJobs) > 0);
+  expectCounts({ operation }, busy, expected, ['type', 'name'], ['activeJobs']);
 };
 
 export const jobPolicies: Check = async (operation, inspection) => {

@@ -1,0 +1,22 @@
+/** The server's list of problems, for listings that mark their rows with it. */
+import type { ListedProblem, ProblemList } from '@grevy/api';
+import { formatUnchecked } from '@grevy/api/problem-words';
+import type { OutputOptions } from '../terminal/output.js';
+import { type RestClient, RestFailure } from './rest-client.js';
+
+/** A listing goes on without the marks, but says so, unless the server is too old to have the list. */
+export async function listedProblems(
+  rest: RestClient,
+  { json }: OutputOptions,
+): Promise<readonly ListedProblem[]> {
+  if (json === true) return [];
+  try {
+    const list = await rest.send<ProblemList>('GET', '/grevy/problems');
+    for (const line of formatUnchecked(list)) process.stderr.write(`${line}\n`);
+    return list.items;
+  } catch (error) {
+    if (!(error instanceof RestFailure)) throw error;
+    if (error.status >= 500) process.stderr.write(`Could not check for problems: ${error.message}\n`);
+    return [];
+  }
+}

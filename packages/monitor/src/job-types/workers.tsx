@@ -1,0 +1,96 @@
+/** The workers of a job type, and the dialog that releases the jobs of a dead one. */
+import type { JobActivity, RecoveredJobs } from '@grevy/api';
+import { useState } from 'preact/hooks';
+import { ActionFoot } from '../dialogs/action-foot.js';
+import { callText, commandLine } from '../format/commands.js';
+import { counted, numberText } from '../format/numbers.js';
+import { SameAs } from '../parts/copy.js';
+import { Dialog } from '../parts/dialog.js';
+import { openDialog } from '../parts/stage.js';
+import { WriteButton } from '../parts/write-button.js';
+import { jsonOf } from '../server/json-text.js';
+import { post } from '../server/request.js';
+
+type Worker = JobActivity['workers'][number];
+
+const FIRST_WORKERS = 3;
+const RELEASE_PATH = '/grevy/jobs/release';
+
+interface WorkersProps {
+  readonly activity: JobActivity;
+  readonly mayRelease: boolean;
+  readonly onChange: () => void;
+}
+
+/** The workers that may be dead come first. */
+export function Workers({ activity: { type, workers }, mayRelease, onChange }: WorkersProps) {
+  const [limit, setLimit] = useState(FIRST_WORKERS);
+  const sorted = [...workers].sort((one, other) => Number(isSilent(other)) - Number(isSilent(one)));
+  if (workers.length === 0) return <>None</>;
+  return (
+    <>
+      {sorted.slice(0, limit).map((worker) => (
+        <p key={worker.name}>
+          {worker.name || 'unnamed'} <span class="soft">{formatState(worker)}</span>{' '}
+          {mayRelease && worker.activeJobs > 0 && (
+            <WriteButton
+              class="link"
+              needs={[]}
+              onClick={() => openDialog(<Release jobType={type} worker={worker} onDone={onChange} />)}
+            >
+              Release…
+            </WriteButton>
+          )}
+        </p>
+      ))}
+      {workers.length > limit && (
+        <button type="button" class="link" onClick={() => setLimit(Infinity)}>
+          Show {numberText(workers.length - limit)} more
+        </button>
+      )}
+    </>
+  );
+}
+
+function isSilent({ isPolling, isStreaming }: Worker): boolean {
+  return !isPolling && !isStreaming;
+}
+
+function formatState(worker: Worker): string {
+  const work = worker.activeJobs === 0 ? 'idle' : `${numberText(worker.activeJobs)} active`;
+  return [work, worker.isStreaming && 'streaming', isSilent(worker) && 'not polling']
+    .filter(Boolean)
+    .join(', ');
+}
+
+function Release({ jobType, worker, onDone }: { jobType: string; worker: Worker; onDone: () => void }) {
+  const body = { worker: worker.name, jobType };
+  const release = async () => {
+    const { count } = await post<RecoveredJobs>(RELEASE_PATH, body);
+    onDone();
+    return { text: `Released ${counted(count, 'job')}.` };
+  };
+  return (
+    <Dialog
+      title="Release jobs"
+      foot={
+        <ActionFoot
+          effect="Other workers can take the jobs at once."
+          action="Release jobs"
+          isDangerous
+          send={release}
+        />
+      }
+    >
+      <p class="policy-scope">
+        <b>{worker.name || 'An unnamed worker'}</b> has {counted(worker.activeJobs, 'job')} of the type{' '}
+        <b>{jobType}</b>. If any worker with this name is still running, its jobs will run twice.
+        {!isSilent(worker) && ' One was connected within the last minute.'}
+      </p>
+      <SameAs
+        command={commandLine('release', worker.name, '--type', jobType)}
+        call={callText('POST', RELEASE_PATH, jsonOf(body))}
+      />
+    </Dialog>
+  );
+}

@@ -1,0 +1,78 @@
+/** Combines the recent outcomes of each job type with the workers that the gateways know. */
+import type { JobActivity } from '@grevy/api';
+import { GrpcError, StatusCode } from '@grevy/gateway';
+import { FEATURE_LEVELS, hasAccessToTenant, isPermitted, upgradeNotFinishedMessage } from '@grevy/protocol';
+import type { JobActivityRow } from '@grevy/read-model';
+import type { Call } from './call.js';
+import { JOB_ACTIVITY_MINUTES } from './limits.js';
+import type { ConnectedWorker } from './rest-services.js';
+
+export async function recentJobActivity(call: Call): Promise<readonly JobActivity[]> {
+  const { access, services } = call;
+  // A broker of 1.1.0 does not know the query.
+  if ((services.gateway.bus.topology()?.lowerFeatureLevel ?? Infinity) < FEATURE_LEVELS.GREVY_1_2)
+    throw new GrpcError(
+      StatusCode.FAILED_PRECONDITION,
+      upgradeNotFinishedMessage('The activity of job types'),
+    );
+  const firstMinute = Math.floor(services.runtime.now() / 60_000) - JOB_ACTIVITY_MINUTES + 1;
+  const minutes = Array.from({ length: JOB_ACTIVITY_MINUTES }, (_, index) => firstMinute + index);
+  const readModel = await call.readModel();
+  const [rows, workers] = await Promise.all([
+    readModel.ask('job-activity', { minutes }, access),
+    services.listWorkers(),
+  ]);
+
+  const types = new Map<string, { readonly rows: JobActivityRow[]; readonly workers: ConnectedWorker[] }>();
+  const entryOf = (type: string) => {
+    const entry = types.get(type) ?? { rows: [], workers: [] };
+    types.set(type, entry);
+    return entry;
+  };
+  for (const row of rows) entryOf(row.type).rows.push(row);
+  // Idle workers would disclose the job types of other people's processes.
+  const seesAllTypes = isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE');
+  for (const worker of workers) {
+    const { jobType, tenantIds, isPolling, isStream } = worker;
+    const isVisible =
+      (seesAllTypes || types.has(jobType)) && tenantIds.some((id) => hasAccessToTenant(access, id));
+    if (isVisible && (isPolling === true || isStream === true)) entryOf(jobType).workers.push(worker);
+  }
+  return [...types.keys()].sort().map((type) => {
+    const entry = entryOf(type);
+    return { type, ...outcomesOf(entry.rows, minutes), workers: workersOf(entry.rows, entry.workers) };
+  });
+}
+
+function outcomesOf(
+  rows: readonly JobActivityRow[],
+  minutes: readonly number[],
+): Omit<JobActivity, 'type' | 'workers'> {
+  const countsOf = (kind: 'completed' | 'failed') =>
+    minutes.map((minute) =>
+      rows.reduce((sum, row) => sum + (row.kind === kind && row.minute === minute ? row.count : 0), 0),
+    );
+  const retriesMs = rows.flatMap((row) => (row.kind === 'open' ? (row.retryMs ?? []) : []));
+  return {
+    completed: countsOf('completed'),
+    failed: countsOf('failed'),
+    nextRetryDate: retriesMs.length === 0 ? null : new Date(Math.min(...retriesMs)).toISOString(),
+  };
+}
+
+function workersOf(
+  rows: readonly JobActivityRow[],
+  connected: readonly ConnectedWorker[],
+): JobActivity['workers'] {
+  const activeJobs = new Map<string, number>();
+  for (const row of rows)
+    if (row.kind === 'active') activeJobs.set(row.worker, (activeJobs.get(row.worker) ?? 0) + row.count);
+  const polling = new Set(connected.filter(({ isPolling }) => isPolling).map(({ worker }) => worker));
+  const streaming = new Set(connected.filter(({ isStream }) => isStream).map(({ worker }) => worker));
+  return [...new Set([...activeJobs.keys(), ...polling, ...streaming])].sort().map((name) => ({
+    name,
+    activeJobs: activeJobs.get(name) ?? 0,
+    isPolling: polling.has(name),
+    isStreaming: streaming.has(name),
+  }));
+}
