@@ -1,4 +1,5 @@
 // What few and many jobs cost that wait behind a limit: other polls, a turn of the limit itself, an idle hour, and changing the policy.
+// Afterwards, all of them are released from a worker, and retried after a failure.
 import { Replay } from '@grevy/broker/core';
 import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { cpuMsDuring } from '../harness/cpu-time.mjs';
@@ -39,13 +40,21 @@ function measure(waitingJobs) {
     };
     return Math.round(Math.min(...[1, 2, 3, 4].map(() => 1_000 * cpuMsDuring(polls))) / POLLS);
   };
-  const change = (intent) => {
+  const costOf = (...command) => {
     turns = 0;
-    const cpuMs = cpuMsDuring(() =>
-      send('JOB_POLICY', intent, { jobType: 'work', bpmnProcessId: 'limited', maxActive: 1 }),
-    );
-    return { cpuMs, turns };
+    let response;
+    const cpuMs = cpuMsDuring(() => (response = send(...command)));
+    return { cpuMs, turns, jobs: response.count };
   };
+  const change = (intent) =>
+    costOf('JOB_POLICY', intent, { jobType: 'work', bpmnProcessId: 'limited', maxActive: 1 });
+  const activateAll = () =>
+    Array.from(
+      { length: Math.ceil(waitingJobs / 100) },
+      () =>
+        send('JOB_BATCH', 'ACTIVATE', { type: 'work', worker: 'w', timeout: HOUR_MS, maxJobsToActivate: 100 })
+          .jobKeys,
+    ).flat();
 
   for (const id of Object.keys(TYPES)) {
     send('DEPLOYMENT', 'CREATE', {
@@ -61,7 +70,12 @@ function measure(waitingJobs) {
   const { lastPosition } = core;
   for (turns = 0; at.monotonicMs < HOUR_MS; at.monotonicMs += 1000, at.nowMs += 1000) run();
   const idleHour = { turns, records: core.lastPosition - lastPosition };
-  return { waitingJobs, cpuMicrosecondsPerPoll, idleHour, set, delete: change('DELETE') };
+  const deletion = change('DELETE');
+  activateAll();
+  const release = costOf('JOB_RECOVERY', 'RELEASE', { worker: 'w' });
+  for (const key of activateAll()) send('JOB', 'FAIL', { retries: 1, retryBackoff: HOUR_MS }, key);
+  const retryNow = costOf('JOB_RECOVERY', 'RETRY', { jobType: 'work' });
+  return { waitingJobs, cpuMicrosecondsPerPoll, idleHour, set, delete: deletion, release, retryNow };
 }
 
 print({ results: SIZES.map(measure) });

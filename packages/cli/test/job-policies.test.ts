@@ -69,6 +69,35 @@ it('blames a limit, a rate and a backoff only while they hold the job', async ()
   await printed('job-types').toContain('1 held by a rate, 1 backing off');
 });
 
+it('shows when a backoff ends, ends it, and releases the job of a worker', async () => {
+  const instanceKey = await start('pack');
+  for (const command of [
+    `retry ${instanceKey}`,
+    'retry JOB',
+    'retry-now JOB',
+    'retry-now pack --process order',
+  ]) {
+    const { jobKey } = await activate('pack');
+    await post(`/jobs/${jobKey}/failure`, {
+      retries: 2,
+      retryBackOff: Date.parse('2200-06-15') - Date.now(),
+    });
+    await printed('jobs pack').toContain('2200-06-1');
+    await grevy(`retry ${instanceKey} --dry-run`);
+    expect((await grevy(command.replace('JOB', jobKey))).stdout).toContain('Ended the backoff of 1 job.');
+    await printed('jobs pack').not.toContain('UNTIL');
+  }
+  await activate('pack');
+  expect((await grevy('release w --type pack')).stdout).toBe('Released 1 job.\n');
+});
+
+it('marks jobs and types from the list of problems', async () => {
+  await start('print');
+  await printed('jobs print').toContain('1 job without a worker');
+  await post(`/jobs/${(await activate('print')).jobKey}/failure`, { retries: 0 });
+  await printed('job-types').toMatch(/print .* w +1 incident/);
+});
+
 it.each([
   ['set a', 'Name a field'],
   ['set a --backoff 10', 'Expected a duration'],

@@ -60,7 +60,7 @@ it('has a default backoff only if it is set', () => {
   });
   expect(() => load('defaultBackoff: { factor: 3 }')).toThrow('defaultBackoff: initialDelay is missing');
   expect(() => load('defaultBackoff: { delay: 3s }')).toThrow('Expected the fields initialDelay');
-  expect(() => load('defaultBackoff: 30s')).toThrow('defaultBackoff');
+  expect(load('defaultBackoff: 30s').notices).toEqual([expect.stringContaining('is ignored')]);
 });
 
 it.each([

@@ -7,10 +7,22 @@ import { optional } from '../schema/schema.js';
 const FILTER = { jobType: optional(text), processDefinitionId: optional(text), tenantId: optional(text) };
 
 // A misspelled field is refused even if it is empty, because leaving a field out selects more jobs.
-export const retryNowRequest = object(
+const retryNowFields = object(
   { jobKey: optional(key), processInstanceKey: optional(key), ...FILTER },
   'refused',
 );
+
+const RETRY_NOW_FORMS = [
+  object({ jobKey: key }),
+  object({ processInstanceKey: key }),
+  object({ ...FILTER, jobType: text }),
+];
+
+/** The command checks that a request has exactly one of the described forms. */
+export const retryNowRequest: typeof retryNowFields = {
+  ...retryNowFields,
+  shape: (components) => ({ oneOf: RETRY_NOW_FORMS.map((form) => form.shape(components)) }),
+};
 
 export const releaseJobsRequest = object({ worker: text, ...FILTER }, 'refused');
 

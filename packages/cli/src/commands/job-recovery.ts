@@ -5,6 +5,7 @@ import { confirmOnTerminal } from '../terminal/confirm.js';
 import { counted } from '../terminal/counted.js';
 import { isInt64 } from '../terminal/key-argument.js';
 import { type OutputOptions, printResult } from '../terminal/output.js';
+import type { BatchOptions } from './batch-operation.js';
 import { entityOf } from './entity.js';
 
 export interface RecoveryOptions extends OutputOptions {
@@ -35,10 +36,19 @@ export async function release(worker: string, rest: RestClient, options: Recover
 }
 
 /** Returns the number of backoffs. A rejection, as by an older server, must not keep `grevy retry` from resolving incidents. */
-export async function endBackoffsOf(key: string, rest: RestClient): Promise<number> {
+export async function endBackoffsOf(
+  key: string,
+  rest: RestClient,
+  { dryRun }: BatchOptions,
+): Promise<number> {
   const jobs = await jobsOfKey(key, rest);
+  if (jobs === undefined) return 0;
+  if (dryRun === true) {
+    process.stderr.write('Jobs that are backing off would be retried too.\n');
+    return 0;
+  }
   try {
-    return jobs === undefined ? 0 : (await rest.send<RecoveredJobs>('POST', RETRY_PATH, jobs)).count;
+    return (await rest.send<RecoveredJobs>('POST', RETRY_PATH, jobs)).count;
   } catch (error) {
     if (!(error instanceof RestFailure)) throw error;
     if (error.status !== 404) process.stderr.write(`Could not end backoffs: ${error.message}\n`);

@@ -8,6 +8,7 @@ import { jsonObjectArgument } from '../terminal/json-argument.js';
 import { isInt64 } from '../terminal/key-argument.js';
 import { entityOf } from './entity.js';
 import { INCIDENT_COLUMNS } from './incidents.js';
+import { endBackoffsOf, formatEndedBackoffs } from './job-recovery.js';
 import { runBatchOperation, type BatchOptions, type Narrowed } from './batch-operation.js';
 
 export interface ResolveOptions extends BatchOptions {
@@ -24,13 +25,20 @@ export function resolve(words: readonly string[], rest: RestClient, options: Res
   return again(words, rest, options, undefined, 1);
 }
 
-/** Only incidents of failed jobs, with as many tries as are asked for. */
-export function retry(words: readonly string[], rest: RestClient, options: RetryOptions): Promise<void> {
+/** Only incidents of failed jobs, with as many tries as are asked for. A key also ends the backoffs of its jobs. */
+export async function retry(
+  words: readonly string[],
+  rest: RestClient,
+  options: RetryOptions,
+): Promise<void> {
   const retries = options.retries ?? '1';
   if (!/^[1-9]\d{0,8}$/.test(retries)) {
     throw new UsageFailure(`--retries needs a number of at least 1, but got "${retries}"`);
   }
-  return again(words, rest, options, ofFailedJobs, Number(retries));
+  // Variables are only set for incidents, and a job that backs off would use up a retry without them.
+  const key = isOneKey(words) && options.variables === undefined ? words[0] : undefined;
+  const endedBackoffs = key === undefined ? 0 : await endBackoffsOf(key, rest, options);
+  return again(words, rest, options, ofFailedJobs, Number(retries), endedBackoffs);
 }
 
 async function again(
@@ -39,6 +47,7 @@ async function again(
   options: ResolveOptions,
   narrow: typeof ofFailedJobs | undefined,
   retries: number,
+  endedBackoffs = 0,
 ): Promise<void> {
   const variables =
     options.variables === undefined ? undefined : await jsonObjectArgument(options.variables, '--variables');
@@ -55,6 +64,9 @@ async function again(
       done: 'Resolved',
       noun: 'incident',
       isCertain: isOneKey(words),
+      ...(endedBackoffs > 0 && {
+        report: () => ({ lines: [formatEndedBackoffs(endedBackoffs)], fields: { endedBackoffs } }),
+      }),
       apply: async ({ incidentKey, errorType, jobKey, processInstanceKey }) => {
         if (variables !== undefined) {
           await rest.sendText(

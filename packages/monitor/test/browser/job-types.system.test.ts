@@ -87,4 +87,33 @@ describe.skipIf(CHROMIUM === undefined)('the page of job types', () => {
     const page = await openAs('rita');
     expect(await page.getByRole('main').getByRole('button').count()).toBe(0);
   });
+
+  it('lets an operator find the jobs of an error, retry them, and release those of a worker', async () => {
+    const post = async (path, body) => (await send(server, 'POST', path, { headers: ROOT, body })).body;
+    const poll = { type: 'charge', worker: 'north', timeout: 600_000, maxJobsToActivate: 1 };
+    await post('/grevy/job-policies/deletion', { jobType: 'charge', processDefinitionId: 'order' });
+    const [{ jobKey, processInstanceKey }] = (await post('/jobs/activation', poll)).jobs;
+    await post(`/jobs/${jobKey}/failure`, { retries: 2, retryBackOff: 600_000, errorMessage: '<b>Down</b>' });
+
+    const page = await openAs('olga');
+    const click = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
+    for (const text of [
+      'Commonest error: <b>Down</b>',
+      '1 backing off, next retry',
+      '0 completed, 1 failed',
+      'north idle',
+    ])
+      await page.getByText(text).waitFor();
+    expect(await widerThanScreen(page)).toEqual([]);
+    await click('Show 1 job');
+    expect(await page.getByRole('dialog').getByRole('link').getAttribute('href')).toContain(
+      processInstanceKey,
+    );
+    await click('Close');
+    await click('Retry now');
+    expect((await post('/jobs/activation', poll)).jobs).toMatchObject([{ jobKey }]);
+    await click('Release…');
+    await click('Release jobs');
+    await page.getByText('Released 1 job.').waitFor();
+  });
 });

@@ -43,14 +43,16 @@ function jobActivity(
     (column) => ofElement(ofDefinition('definition', ofProcess(column))),
     access,
   );
+  // SQLite folds a condition that is always false, and then refuses the partial indexes.
+  const isVisible = `coalesce(${visible.sql}, false)`;
   const fromMs = Math.min(...minutes) * 60_000;
   // The tables are not materialized, so each statement reads them through their indexes.
   const select = (sql: string, ...parameters: readonly SqlValue[]) =>
     database
       .prepare<JobActivityRow>(
         `WITH ${TYPES},
-           completed AS NOT MATERIALIZED (SELECT * FROM jobs INDEXED BY completedJobs WHERE ${IS_COMPLETED_JOB} AND ${visible.sql}),
-           open AS NOT MATERIALIZED (SELECT * FROM jobs INDEXED BY openJobsByPhase WHERE ${IS_OPEN_JOB} AND ${visible.sql})
+           completed AS NOT MATERIALIZED (SELECT * FROM jobs INDEXED BY completedJobs WHERE ${IS_COMPLETED_JOB} AND ${isVisible}),
+           open AS NOT MATERIALIZED (SELECT * FROM jobs INDEXED BY openJobsByType WHERE ${IS_OPEN_JOB} AND ${isVisible})
          ${sql}`,
       )
       .all(...visible.parameters, ...visible.parameters, ...parameters);
@@ -65,7 +67,7 @@ function jobActivity(
     ...select(
       `SELECT 'failed' AS kind, (SELECT name FROM names WHERE id = j.type) AS type, failedMs / 60000 AS minute, count(*) AS count
        FROM jobFailures INDEXED BY jobFailuresByTime CROSS JOIN jobs j NOT INDEXED ON j.key = job
-       WHERE failedMs >= ? AND ${visible.sql} GROUP BY j.type, minute`,
+       WHERE failedMs >= ? AND ${isVisible} GROUP BY j.type, minute`,
       fromMs,
       ...visible.parameters,
     ),
@@ -75,7 +77,7 @@ function jobActivity(
     ),
     ...select(
       `SELECT 'open' AS kind, t.name AS type, (SELECT min(retryMs) FROM open WHERE phase = ${JobPhase.BACKING_OFF} AND type = t.id) AS retryMs
-       FROM types t WHERE EXISTS (SELECT 1 FROM open WHERE phase IN (${Object.values(JobPhase).join()}) AND type = t.id)`,
+       FROM types t WHERE EXISTS (SELECT 1 FROM open WHERE type = t.id)`,
     ),
   ];
 }

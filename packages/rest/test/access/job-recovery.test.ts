@@ -23,12 +23,12 @@ const outcomeOf =
     return response.status === 200 ? response.body : response.status;
   };
 const [retry, release] = ['retry-now', 'release'].map(outcomeOf);
-const failAll = async (messageOf = (_job) => 'Declined') => {
+const failAll = async () => {
   for (const job of jobs)
     await post(`/jobs/${job.jobKey}/failure`, {
       retries: 1,
       retryBackOff: 600_000,
-      errorMessage: messageOf(job),
+      errorMessage: 'Declined',
     });
 };
 const audited = async () => {
@@ -100,4 +100,39 @@ it('rejects a selection that is missing, blank, misspelled or ambiguous', async 
   ])
     expect(await retry(body), JSON.stringify(body)).toBe(400);
   expect(await release({ jobType: 'charge' })).toBe(400);
+});
+
+it('shows the activity of the caller’s processes, and unused types only to readers of all processes', async () => {
+  const [completed, active] = jobs.filter((job) => job.processDefinitionId === 'order');
+  await post(`/jobs/${completed.jobKey}/completion`, {});
+  jobs = jobs.filter((job) => job !== completed && job !== active);
+  await failAll();
+  await post('/jobs/activation', {
+    type: 'ship',
+    worker: 'idle',
+    timeout: 1,
+    maxJobsToActivate: 1,
+    requestTimeout: -1,
+  });
+  const sum = (counts) => counts.reduce((total, count) => total + count);
+  const activity = async (headers) =>
+    (await send(server, 'GET', '/grevy/job-activity', { headers })).body.items.map((item) => ({
+      ...item,
+      completed: sum(item.completed),
+      failed: sum(item.failed),
+    }));
+  const charge = {
+    type: 'charge',
+    completed: 1,
+    nextRetryDate: expect.any(String),
+    workers: [{ name: 'north', activeJobs: 1 }],
+  };
+  await expect
+    .poll(() => activity(READER))
+    .toMatchObject([
+      { ...charge, failed: 10 },
+      { type: 'ship', nextRetryDate: null, workers: [{ name: 'idle', activeJobs: 0, isPolling: true }] },
+    ]);
+  expect(await activity(OPERATOR)).toMatchObject([{ ...charge, failed: 4 }]);
+  expect(await activity(caller('nobody', {}))).toEqual([]);
 });

@@ -67,6 +67,7 @@ export const NEUTRAL: Known = {
   ...{ runtimeId: 'any', webhookId: 'any', host: 'any', isStopping: true, listeners: [] },
   variableNames: ['iban', 'account'],
   documentId: 'any',
+  worker: 'any',
   businessId: 'any',
   references: 'camunda.secrets.any',
   priority: 1,
