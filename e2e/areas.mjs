@@ -37,7 +37,7 @@ export const AREAS = {
     ...inPackage('gateway', 'routing'),
     ...inPackage('log', 'stream'),
     ...inPackage('notifications', 'alerts', 'delivery'),
-    ...inPackage('server', 'alerts'),
+    ...inPackage('server', 'problems'),
   ],
   gateway: [
     'packages/gateway',
@@ -74,6 +74,7 @@ export const AREAS = {
     ...inPackage('engine', 'forms'),
     'packages/monitor',
     ...inPackage('rest', 'http', 'inbox', 'operations', 'people', 'requests', 'sign-in'),
+    ...inPackage('server', 'problems'),
   ],
   released: [
     'packages/cli',

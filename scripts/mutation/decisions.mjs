@@ -47,7 +47,8 @@ const TABLE = {
     ['runtime', 'http/other-sites', 'other-sites'],
   ],
   verdicts: [
-    ['notifications', 'alerts/firing-alerts', 'alerter'],
+    ['notifications', 'alerts/firing-alerts alerts/folded-causes', 'alerter'],
+    ['server', 'problems/check-problems problems/kinds/unserved-jobs', 'problem-checks'],
     ['feel', 'numbers/rounding', 'rounding'],
     ['testing', 'replay/replayer/compared-events', 'compared-events'],
     ['import', 'completeness/completeness-check completeness/model-needs', 'completeness'],

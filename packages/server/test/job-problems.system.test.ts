@@ -46,6 +46,7 @@ class Shop {
   #work(partition: Scenario, outcome: () => Outcome, timeout: number): void {
     const { engine } = partition;
     const projected = this.#projected.get(partition);
+    engine.send('JOB_QUEUE', 'DISPATCH', NO_KEY, { jobType: 'charge', tenantId: '<default>' });
     const poll = { type: 'charge', timeout, maxJobsToActivate: 100, tenantIds: ['<default>'] };
     for (const key of engine.send('JOB_BATCH', 'ACTIVATE', NO_KEY, poll).record.value.jobKeys) {
       const result = outcome();
@@ -97,7 +98,7 @@ test.each([
     const shop = new Shop(backoffMs);
     expect((await shop.run(60 * STEPS_PER_MINUTE, starts, failing(0.02))).flat()).toEqual([]);
     expect(shop.failures).toBeGreaterThan(2 * starts);
-    expect((await shop.run(3, starts, fail)).at(-1)).toMatchObject([{ kind: 'failing-jobs' }]);
+    expect((await shop.run(1, 30, fail)).at(-1)).toMatchObject([{ kind: 'failing-jobs' }]);
   },
   120_000,
 );

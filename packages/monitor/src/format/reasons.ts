@@ -357,18 +357,6 @@ function job(
   };
 }
 
-/** The jobs of this type that wait while nobody takes them: all of them, or one entry for each process that no worker reaches. */
-export function idleJobsOf(status: JobType, now: number): readonly JobType[] {
-  const { type, waiting, workers, unserved } = status;
-  if (waiting === 0 || type === USER_TASK) return [];
-  if (isHeldByPolicies(status, now)) return [];
-  if (unserved.length > 0) return unserved.map((jobs) => ({ ...status, ...jobs, unserved: [jobs] }));
-  return workers.some((worker) => isThere(worker, now)) ? [] : [status];
-}
-
-/** People take these, not workers. */
-const USER_TASK = 'io.camunda.zeebe:userTask';
-
 /** Workers are known since the server's start only. */
 export function lastWorkerOf(status: JobType | undefined): Worker | undefined {
   return [...(status?.workers ?? [])].sort((a, b) => a.lastAskedDate.localeCompare(b.lastAskedDate)).at(-1);

@@ -187,7 +187,7 @@ function UnservedJobs({ problem, status }: KindProps) {
     <Row
       problem={problem}
       instances={instances}
-      description={connectorAdvice(jobType)}
+      description={connectorAdvice(jobType) ?? ''}
       when={isAbandoned ? <AskedLast status={status} /> : undefined}
     />
   );

@@ -37,7 +37,7 @@ CREATE TABLE IF NOT EXISTS rateWindows (limitKey INTEGER PRIMARY KEY, activation
 CREATE TABLE IF NOT EXISTS jobTimeouts (job INTEGER PRIMARY KEY, count INTEGER NOT NULL, firstMs INTEGER NOT NULL);
 
 -- The list of problems counts jobs without reading or sorting their rows. SQLite maintains the indexes under every release.
-CREATE INDEX IF NOT EXISTS runnableJobs ON jobs (phase, type, element, key, createdMs, instance) WHERE ${IS_RUNNABLE_JOB};
+CREATE INDEX IF NOT EXISTS runnableJobs ON jobs (phase, type, element, createdMs, instance) WHERE ${IS_RUNNABLE_JOB};
 CREATE INDEX IF NOT EXISTS retriedJobs ON jobs (type, element, createdMs, phase, instance) WHERE ${IS_RETRIED_JOB};
 
 -- The page of job types plots the completions and failures of the last minutes.

@@ -1,5 +1,5 @@
 // The list of problems for callers with few rights, and with a masked variable.
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { oneStepProcess, STEPS } from '@grevy/test-support/server/alerted-processes';
 import { ADMIN, caller, startAuthorizedApi } from './authorized-api.js';
@@ -30,9 +30,10 @@ beforeAll(async () => {
     await fail('order', message);
   for (const message of [...Array(5).fill('Okafor got status 503'), 'Rare']) await fail('order', message, 1);
   await send(server, 'PUT', '/clock', { headers: ADMIN, body: { timestamp: Date.now() + 20_000 } });
-  await expect
-    .poll(async () => (await problemsOf(ADMIN)).items.map(({ count }) => count), { timeout: 20_000 })
-    .toEqual([2, 1, 1, 6]);
+  await vi.waitFor(
+    async () => expect((await problemsOf(ADMIN)).items.map(({ count }) => count)).toEqual([2, 1, 1, 6]),
+    20_000,
+  );
 }, 60_000);
 afterAll(() => server.stop());
 
