@@ -371,16 +371,17 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
 
   it('retries the incidents of one cause and no others, though the page is left at once', async () => {
     const before = await totalOf('incidents', { state: 'ACTIVE' });
+    const count = await totalOf('incidents', { state: 'ACTIVE', errorMessage: { $like: 'java.lang*' } });
     page = await browser.open('');
     await page
       .locator('.need', { hasText: 'java.lang' })
       .first()
-      .getByRole('button', { name: 'Retry 4…' })
+      .getByRole('button', { name: `Retry ${count}…` })
       .click();
-    await page.getByRole('button', { name: 'Retry 4 incidents' }).click();
+    await page.getByRole('button', { name: `Retry ${count} incidents` }).click();
     await page.getByRole('button', { name: 'Undo' }).waitFor();
     await page.goto('about:blank');
-    await expect.poll(() => totalOf('incidents', { state: 'ACTIVE' }), WAIT).toBe(before - 4);
+    await expect.poll(() => totalOf('incidents', { state: 'ACTIVE' }), WAIT).toBe(before - count);
   });
 
   it('cancels an instance though the tab is closed at once', async () => {

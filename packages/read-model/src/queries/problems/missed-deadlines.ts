@@ -61,11 +61,14 @@ function deadlineOf(database: Database, key: number, processId: string): string 
     .get(key);
   if (file === undefined) return '';
   const hash = createHash('sha256').update(file.content).update(processId).digest('base64');
-  const value =
-    cachedDeadlines.get(hash) ??
-    propertyOfProcess(inflateRawSync(file.content), processId, DEADLINE_PROPERTY) ??
-    '';
+  const value = cachedDeadlines.get(hash) ?? deadlineIn(inflateRawSync(file.content), processId);
   const deadline = deadlineMsOf(value) === undefined ? '' : value.trim();
   cachedDeadlines.set(hash, deadline);
   return deadline;
+}
+
+/** The home page waits for this, so a file without the property's name is not parsed. A file with a zero byte may be UTF-16. */
+function deadlineIn(xml: Buffer, processId: string): string {
+  if (!xml.includes(DEADLINE_PROPERTY) && !xml.includes(0)) return '';
+  return propertyOfProcess(xml, processId, DEADLINE_PROPERTY) ?? '';
 }
