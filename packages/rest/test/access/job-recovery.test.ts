@@ -1,14 +1,18 @@
 // Whose jobs a retry and a release reach, on three partitions (spec 38 §5).
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { ADMIN, caller, startAuthorizedApi } from './authorized-api.js';
+import { ADMIN, caller, EVERY_PERMISSION, onAll, startAuthorizedApi } from './authorized-api.js';
+import { upload } from './tenant-scene.js';
 
 const OPERATOR = caller('olga', {
   'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE': ['order'],
   'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': ['order'],
 });
 const READER = caller('rita', { 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': ['*'] });
+const POLL = { type: 'charge', worker: 'north', timeout: 600_000, maxJobsToActivate: 99 };
+const modelOf = (id: string) =>
+  modelToXml(`process ${id}\n start: startEvent\n pay: serviceTask type=charge\n f: start -> pay`);
 
 let server: Awaited<ReturnType<typeof startAuthorizedApi>>;
 let jobs;
@@ -40,18 +44,10 @@ const audited = async () => {
 beforeEach(async () => {
   await server.purge();
   for (const id of ['order', 'other']) {
-    const model = `process ${id}\n start: startEvent\n pay: serviceTask type=charge\n f: start -> pay`;
-    await deployed(server, modelToXml(model), `${id}.bpmn`, ADMIN);
+    await deployed(server, modelOf(id), `${id}.bpmn`, ADMIN);
     for (let count = 0; count < 6; count += 1) await post('/process-instances', { processDefinitionId: id });
   }
-  ({ jobs } = (
-    await post('/jobs/activation', {
-      type: 'charge',
-      worker: 'north',
-      timeout: 600_000,
-      maxJobsToActivate: 99,
-    })
-  ).body);
+  jobs = (await post('/jobs/activation', POLL)).body.jobs;
 });
 
 it('retries only the jobs that the caller may update, and audits each request once', async () => {
@@ -135,4 +131,26 @@ it('shows the activity of the caller’s processes, and unused types only to rea
     ]);
   expect(await activity(OPERATOR)).toMatchObject([{ ...charge, failed: 4 }]);
   expect(await activity(caller('nobody', {}))).toEqual([]);
+});
+
+it('stays within the tenants of the caller, and within the one that is named', async () => {
+  const shared = await startAuthorizedApi({ settings: { multiTenancyEnabled: true } });
+  onTestFinished(() => shared.stop());
+  const tenantIds = ['red', 'green', 'blue'];
+  const memberOf = (ids) => caller('tom', onAll(EVERY_PERMISSION, ['*']), [], ids);
+  const postAs = (ids, path, body) => send(shared, 'POST', path, { headers: memberOf(ids), body });
+  for (const tenantId of tenantIds) {
+    const body = upload({ 'order.bpmn': modelOf('order') }, tenantId);
+    await fetch(`http://${shared.restAddress}/v2/deployments`, {
+      method: 'POST',
+      headers: memberOf(tenantIds),
+      body,
+    });
+    await postAs(tenantIds, '/process-instances', { processDefinitionId: 'order', tenantId });
+  }
+  await postAs(tenantIds, '/jobs/activation', { ...POLL, tenantIds });
+  const releaseAs = (ids, tenantId?) => postAs(ids, '/grevy/jobs/release', { worker: 'north', tenantId });
+  expect((await releaseAs(['red'], 'blue')).status).toBe(403);
+  for (const [ids, tenantId] of [[['red']], [tenantIds, 'green'], [tenantIds]])
+    expect((await releaseAs(ids, tenantId)).body).toEqual({ count: 1 });
 });
