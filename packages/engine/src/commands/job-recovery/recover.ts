@@ -1,6 +1,6 @@
 /** JOB_RECOVERY RETRY, RELEASE and CONTINUE: make jobs available before their backoff or their timeout has passed (spec 38 §5). */
 import { estimateRecordSize, type JobRecoveryValue, type Key, keyToText, NO_KEY } from '@grevy/protocol';
-import { notifyJobsAvailable, publishWork } from '../../behaviours/jobs.js';
+import { notifyJobsAvailable } from '../../behaviours/jobs.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { JOB_RECOVERY_STEP } from '../../limits.js';
@@ -58,9 +58,7 @@ function step(processing: Processing, key: Key, recovery: JobRecoveryValue): voi
     if (!isChanged) continue;
     processing.event('JOB', recovery.isRelease ? 'YIELDED' : 'RECURRED_AFTER_BACKOFF', jobKey, job.value);
     count += 1;
-    // A backlog is only announced, because pushed jobs would time out in the buffer of a slow or dead worker.
-    if (recovery.jobKey !== NO_KEY) publishWork(processing, jobKey, job.value);
-    else if (!announcedTypes.has(job.value.type)) notifyJobsAvailable(processing, job.value.type);
+    if (!announcedTypes.has(job.value.type)) notifyJobsAvailable(processing, job.value.type);
     announcedTypes.add(job.value.type);
   }
   const finished = { ...recovery, cursor: [], count };
