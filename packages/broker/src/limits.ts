@@ -7,9 +7,8 @@ export const STEPS_PER_POSTPONED_STEP = 3;
 export const POSTPONED_REST_SHARE = 1 / 2;
 export const MAX_POSTPONED_REST_MS = 250;
 
-/** With more postponed commands in a partition, each loop that has multiplied its commands beyond the second limit is stopped early. */
+/** With more postponed commands in a partition, each loop that has multiplied its tokens is stopped early. */
 export const MAX_POSTPONED_COMMANDS = 100_000;
-export const MULTIPLYING_CHAIN_COMMANDS = 200;
 
 /** Bytes that a partition writes for cancellations and suspensions while its disk is below the threshold. Then it refuses them too. */
 export const MAX_REMEDY_BYTES = 128 * 1024 * 1024;
@@ -282,8 +281,5 @@ export const SLOW_SYNC_MS = 250;
 export const SYNC_PROBE_TICK_MS = 50;
 export const SLOW_SYNC_WARNING_PERIOD_MS = 60_000;
 
-/** Jobs that a job queue pushes to streams with one command, and the pause after a full page. */
-export const JOB_QUEUE_PUSHES = { firstPage: 32, maxPage: 256, pauseMs: 50 } as const;
-
-/** The pause of a job queue after a stream has yielded a job, or after its command has failed. */
+/** The pause of a job queue after its command has failed. */
 export const JOB_QUEUE_RETRY_MS = 1_000;

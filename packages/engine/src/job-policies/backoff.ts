@@ -1,6 +1,7 @@
 /** The backoff that a policy or the settings give to a failure that names none (spec 38 §2). */
-import { UNDELIVERED_JOB_MESSAGES, type JobValue, type Key } from '@grevy/protocol';
+import type { JobValue, Key } from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
+import { isUndelivered } from './undelivered.js';
 
 const JITTER = 1.2;
 /** Its multiples spread evenly between two integers, also for keys at regular distances. */
@@ -8,15 +9,12 @@ const GOLDEN_RATIO = 0.618_033_988_749_895;
 
 /** Clients cannot tell a backoff of 0 from none, so both are replaced. */
 export function backoffOfFailure({ state, environment }: Processing, key: Key, failure: JobValue): number {
-  const { retries, retryBackoff, errorMessage } = failure;
+  const { retries, retryBackoff } = failure;
   if (retryBackoff > 0 || retries <= 0) return retryBackoff;
   const { value, policyState } = state.jobs.getOrThrow(key);
   const policy = state.jobPolicies.governing(value).find(({ initialBackoffMs }) => initialBackoffMs > 0);
   const backoff = policy ?? environment.defaultJobBackoff;
-  const isUndelivered =
-    retries === value.retries &&
-    Object.values(UNDELIVERED_JOB_MESSAGES).some((start) => errorMessage.startsWith(start));
-  if (backoff === undefined || isUndelivered) return retryBackoff;
+  if (backoff === undefined || isUndelivered(value, failure)) return retryBackoff;
   const { initialBackoffMs, backoffFactorPercent, maxBackoffMs } = backoff;
   const factor = backoffFactorPercent / 100;
   const jitterShare = ((key % 2 ** 31) * GOLDEN_RATIO) % 1;
