@@ -55,7 +55,7 @@ describe('the command line shows', () => {
 
   it('jobs that wait, and those of other states when asked', async () => {
     const { stdout } = await scene.grevy('jobs', `instance:${waiting}`);
-    expect(rows(stdout)[1]?.slice(1)).toEqual(['work', 'created', '3', '0', waiting, 'work']);
+    expect(rows(stdout)[1]?.slice(1, 7)).toEqual(['work', 'created', '3', '0', waiting, 'work']);
     const completed = await scene.grevy('jobs', 'work', 'state:completed');
     expect(completed).toEqual({ exitCode: 0, stdout: '', stderr: 'No jobs.\n' });
   });

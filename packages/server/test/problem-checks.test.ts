@@ -63,13 +63,14 @@ test('the workers of another gateway count from the first survey until that gate
   });
   new WorkerSurvey({ cluster: memberOf('other'), gateway: gatewayOf(Infinity), runtime });
   const survey = new WorkerSurvey({ cluster: memberOf('own'), gateway: gatewayOf(0), runtime });
-  const workers = (jobType: string, afterMs = 0) => {
+  const workers = (jobType?: string, afterMs = 0) => {
     runtime.advance(afterMs);
-    const found = survey.workers([jobType]);
+    const found = survey.workers(jobType && [jobType]);
     runtime.advance(WORKER_SURVEY.waitMs);
     return found;
   };
   expect(await workers('ship')).toEqual([]);
+  expect(await workers()).toEqual([SILENT, POLLING]);
   expect(await workers('pay')).toEqual([SILENT, POLLING]);
   subjects.removeAllListeners('workers');
   expect(await workers('pay', 30_000)).toEqual([SILENT, POLLING]);

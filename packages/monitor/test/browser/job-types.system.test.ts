@@ -3,6 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CHROMIUM, MonitorBrowser, NARROW, widerThanScreen } from '@grevy/test-support/browser/browser';
 import { modelToXml } from '@grevy/test-support/models/model-language';
+import { run } from '@grevy/test-support/processes/run-in-process';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { type RunningServer, startServer } from '@grevy/test-support/server/running-server';
 
@@ -73,6 +74,15 @@ describe.skipIf(CHROMIUM === undefined)('the page of job types', () => {
     await page.getByRole('link', { name: 'Home', exact: true }).click();
     await page.getByText('Jobs of 1 type are paused').waitFor();
     await page.locator('.columns.quiet').waitFor();
+  });
+
+  it('tells the same operator on the command line to name their process', async () => {
+    const env = {
+      ZEEBE_REST_ADDRESS: `http://${server.restAddress}`,
+      CAMUNDA_BASIC_AUTH_USERNAME: 'olga',
+      CAMUNDA_BASIC_AUTH_PASSWORD: 'secret',
+    };
+    expect((await run('grevy', ['job-policy', 'pause', 'charge'], { env })).stderr).toContain('--process');
   });
 
   it('shows a reader no buttons', async () => {

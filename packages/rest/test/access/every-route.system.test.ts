@@ -160,9 +160,16 @@ const isEmpty = ({ text }: Visit) =>
   /^\[\]|"(items|entries|steps)":\[\]/.test(text) && !/"items":\[\{/.test(text);
 /** The scene reports its connectors once, so they count as stopped from some moment of the run on. */
 const LIVENESS_OF_CONNECTORS = /"isRunning":\w+|"state":"(UP|DOWN)","problems":\[.*?\](?=,"events")/g;
+/** The minutes of the job activity move with the clock, so their sums are compared. The scene's workers poll only once. */
+const withSteadyActivity = (text: string) =>
+  text
+    .replace(/(?<="(completed|failed)":)\[[\d,]+\]/g, (counts) => JSON.parse(counts).reduce((a, b) => a + b))
+    .replace(/,?\{"name":"[^"]*","activeJobs":0,[^}]*\}|"isPolling":\w+/g, '')
+    .replaceAll('"workers":[,', '"workers":[');
 const summary = (visits: readonly Visit[]) =>
   visits.map(
-    ({ request, status, text }) => `${request} ${status} ${text.replace(LIVENESS_OF_CONNECTORS, '')}`,
+    ({ request, status, text }) =>
+      `${request} ${status} ${withSteadyActivity(text).replace(LIVENESS_OF_CONNECTORS, '')}`,
   );
 
 /** Opens an event stream; `text` grows until the stream ends. */
