@@ -43,6 +43,8 @@ const WITHOUT_TENANT_DATA = [
   ...['/global-task-listeners/search', '/global-task-listeners/{id}'],
   // Documents have no tenant. `documents.test.ts` shows that their hash protects them.
   ...['/documents/{documentId}', '/documents/{documentId}/links'],
+  // The scene has no documents. `erasure.test.ts` shows that another tenant does not find them.
+  '/grevy/documents/search',
 ];
 
 /** It belongs to no tenant. `identity.test.ts` shows who may read and change it. */
@@ -160,9 +162,16 @@ const isEmpty = ({ text }: Visit) =>
   /^\[\]|"(items|entries|steps)":\[\]/.test(text) && !/"items":\[\{/.test(text);
 /** The scene reports its connectors once, so they count as stopped from some moment of the run on. */
 const LIVENESS_OF_CONNECTORS = /"isRunning":\w+|"state":"(UP|DOWN)","problems":\[.*?\](?=,"events")/g;
+/** The minutes of the job activity move with the clock, so their sums are compared. The scene's workers poll only once. */
+const withSteadyActivity = (text: string) =>
+  text
+    .replace(/(?<="(completed|failed)":)\[[\d,]+\]/g, (counts) => JSON.parse(counts).reduce((a, b) => a + b))
+    .replace(/,?\{"name":"[^"]*","activeJobs":0,[^}]*\}|"isPolling":\w+/g, '')
+    .replaceAll('"workers":[,', '"workers":[');
 const summary = (visits: readonly Visit[]) =>
   visits.map(
-    ({ request, status, text }) => `${request} ${status} ${text.replace(LIVENESS_OF_CONNECTORS, '')}`,
+    ({ request, status, text }) =>
+      `${request} ${status} ${withSteadyActivity(text).replace(LIVENESS_OF_CONNECTORS, '')}`,
   );
 
 /** Opens an event stream; `text` grows until the stream ends. */
