@@ -8,7 +8,11 @@ export const BENCHMARKS = {
   engine: { file: 'engine/engine-alone.mjs', quick: { INSTANCES: 100 } },
   dimensions: { file: 'engine/dimensions.mjs', quick: { SIZE: 10 }, isSlow: true },
   'job-policies': { file: 'engine/job-policies.mjs', quick: { WAITING: 200, CALLS: 10 } },
-  problems: { file: 'read-model/problems.mjs', quick: { WAITING: 200 } },
+  problems: {
+    file: 'read-model/problems.mjs',
+    flags: ['--expose-gc', '--single-threaded-gc'],
+    quick: { WAITING: 200 },
+  },
   feel: { file: 'feel/expressions.mjs', quick: { CALLS: 1_000 } },
   'feel-budget': {
     file: 'feel/budget.mjs',

@@ -26,10 +26,15 @@ const projection = new Projection(openDatabase(join(directory, READ_MODEL_FILE))
 const partition = new BenchPartition();
 let nowMs = START_TIME;
 partition.encodes = false;
-partition.onRecord = (record) => projection.apply({ ...record, timestamp: nowMs });
+partition.onRecord = (record) => {
+  projection.apply({ ...record, timestamp: nowMs });
+  if (record.position % 10_000 === 0) projection.write();
+};
 
 async function medianCpuMs(kind) {
   projection.write();
+  // Collecting the garbage of the engine must not count towards the list.
+  globalThis.gc();
   const history = await startReadModel({ directory, runtime });
   const sources = {
     readModel: {

@@ -38,7 +38,6 @@ export { runningPurge } from './commands/purge/purge.js';
 export { queryActivatedJobs } from './commands/job-queue/query.js';
 export { querySignOut } from './commands/sign-out.js';
 export { startImportDryRun, type DryRunTarget, type ImportDryRun } from './import/dry-run.js';
-export { isLoopIncident } from './chains/loop-incident.js';
 export { holdViolation } from './import/hold.js';
 export { queryImport } from './import/query.js';
 export { keyOfResource } from './import/validation/check-resource.js';

@@ -27,6 +27,8 @@ test.each([
   ['a worker of another type', [{ ...POLLING, jobType: 'ship' }], [], [UNSERVED]],
   ['a worker of another tenant', [{ ...POLLING, tenantIds: ['south'] }], [], [UNSERVED]],
   ['a busy worker without permission', [{ ...POLLING, processIds: ['order'] }], [HELD_ORDER], [DENIED]],
+  ['a stream', [STREAM], [], []],
+  ['a stream of another tenant', [{ ...STREAM, tenantIds: ['south'] }], [], [UNSERVED]],
   ['a stream without permission', [{ ...STREAM, processIds: ['order'] }], [], [DENIED]],
   ['a full worker that no gateway knows', [], [HELD], []],
   ['a worker that is full with another process', [SILENT], [HELD_ORDER], []],
@@ -39,14 +41,6 @@ test.each([
   ],
 ])('the jobs of two partitions with %s', async (_, workers, held, expected) => {
   expect(await unserved([JOBS, JOBS, ...held], workers)).toMatchObject(expected);
-});
-
-test('a stream serves the waiting jobs that a policy limits, and no others', async () => {
-  const limited = { ...JOBS, isLimited: 1 };
-  expect(await unserved([JOBS, limited, { ...limited, tenantId: 'south' }], [STREAM])).toMatchObject([
-    { tenantId: 'north', count: 2 },
-    { tenantId: 'south' },
-  ]);
 });
 
 test('the workers of another gateway count from the first survey until that gateway has been silent for a while', async () => {

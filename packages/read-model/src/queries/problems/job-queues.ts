@@ -7,7 +7,7 @@ import { problemGroupsQuery } from './problem-group.js';
 export interface JobQueue extends JobGroup {
   /** The name of the worker that has activated the jobs; null for waiting jobs. */
   readonly holder: string | null;
-  /** 1 if a policy limits the activations of the jobs. */
+  /** 1 if a policy limits the activations of the jobs. The alerts of a broker of 1.1.0 need it. */
   readonly isLimited: number;
 }
 

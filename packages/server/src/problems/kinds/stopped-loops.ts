@@ -1,8 +1,10 @@
 /** The incidents with which the engine has stopped runaway loops. */
-import { isLoopIncident } from '@grevy/engine';
 import type { IncidentCause } from '@grevy/read-model';
 import type { ProblemCheck } from '../problem-check.js';
 import { RUNNING, searchOf, summed } from '../summed-groups.js';
+
+/** As in engine/src/chains/loop-incident.ts. The main thread of a server must not load the engine. */
+const BEGINNING = 'Stopped a loop';
 
 export const STOPPED_LOOPS: ProblemCheck = {
   toleratesLag: true,
@@ -11,12 +13,12 @@ export const STOPPED_LOOPS: ProblemCheck = {
     // A loop may be stopped at any of its elements, so the element does not tell problems apart.
     return summed(causes.filter(isLoop), () => []).map(({ finding, largest }) => ({
       ...finding,
-      search: searchOf({ state: RUNNING, error: 'Stopped a loop' }),
+      search: searchOf({ state: RUNNING, error: BEGINNING }),
       incidentKey: largest.incidentKey,
     }));
   },
 };
 
 export function isLoop({ errorType, causeBeginning }: IncidentCause): boolean {
-  return isLoopIncident({ errorType, errorMessage: causeBeginning });
+  return errorType === 'UNKNOWN' && causeBeginning.startsWith(BEGINNING);
 }

@@ -1,4 +1,4 @@
-/** Jobs without a worker. Jobs are served while a worker that may take them polls, or holds jobs of their type and may be full. */
+/** Jobs without a worker. Jobs are served while a worker that may take them polls, streams, or holds jobs of their type and may be full. */
 import type { JobQueue } from '@grevy/read-model';
 import type { SurveyedWorker } from '../../cluster/worker-survey.js';
 import type { Finding, ProblemCheck } from '../problem-check.js';
@@ -27,21 +27,17 @@ function unservedAmong(queues: readonly JobQueue[], known: readonly SurveyedWork
   const holders = held.map(
     (jobs) => byName.get(jobs.holder)?.filter((worker) => mayTake(worker, jobs)) ?? [],
   );
-  const present = [...new Set([...known.filter(({ isPolling }) => isPolling), ...holders.flat()])];
+  const present = [
+    ...new Set([...known.filter(({ isPolling, isStream }) => isStream ?? isPolling), ...holders.flat()]),
+  ];
   // A gateway that has restarted does not know the tenants and permissions of a worker that has been full since.
   const isUncertain = holders.some((candidates) => candidates.length === 0);
   const busyProcesses = new Set(held.map(processOf));
-  const streams = known.filter(({ isStream }) => isStream);
-  // A stream gets a job that waits already only if a policy has held the job back.
-  const isStreamed = (jobs: JobQueue) =>
-    jobs.isLimited === 1 && streams.some((stream) => mayTake(stream, jobs));
-  const waiting = queues.filter((jobs) => !busyProcesses.has(processOf(jobs)) && !isStreamed(jobs));
+  const waiting = queues.filter((jobs) => !busyProcesses.has(processOf(jobs)));
   return summed(waiting, ({ jobType }) => [jobType]).flatMap((sum) => {
     const jobs = sum.largest;
     if (present.some((worker) => mayTake(worker, jobs))) return [];
-    const isDenied = [...present, ...streams].some(
-      (worker) => worker.tenantIds.includes(jobs.tenantId) && !mayTake(worker, jobs),
-    );
+    const isDenied = present.some(({ tenantIds }) => tenantIds.includes(jobs.tenantId));
     return {
       ...findingOfJobs(sum),
       missingPermission: isDenied ? 'UPDATE_PROCESS_INSTANCE' : undefined,
