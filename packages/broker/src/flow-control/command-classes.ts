@@ -58,6 +58,7 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   IDENTITY_SETUP: ['repair'],
   IMPORT_QUERY: ['repair'],
   INCIDENT: ['repair'],
+  JOB_RECOVERY: ['repair'],
   LOWEST_KEY: ['repair'],
   MAPPING_RULE: ['repair'],
   PASSWORD: ['repair'],
