@@ -115,6 +115,8 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
     });
 
     it('colours the diagram by time or number, counts its flows, and zooms', async () => {
+      // A diagram without tokens opens whole.
+      if (viewport === NARROW) await shop.start('order', { orderId: 'B-5', total: 10 });
       const page = await browser.open('/processes?process=order', viewport);
       await drawn(page);
       await page.getByRole('radio', { name: 'Heat map' }).click();
