@@ -97,6 +97,7 @@ export {
   type Since,
 } from './schema/since.js';
 export { JsonDemand, StoredRecords } from './stored-records.js';
+export { PROBLEM_KINDS, type ProblemKind } from './problem-kinds.js';
 export { subscriptionPartition } from './subscription-partition.js';
 export {
   ACTOR_SOURCES,
@@ -196,6 +197,7 @@ export {
 } from './values/job-permit.js';
 export { JOB_POLICY_PARTITION_ID, type JobPolicyValue } from './values/job-policy.js';
 export type { JobQueueValue } from './values/job-queue.js';
+export { FIRST_JOB_RECOVERY_PARTITION_ID, type JobRecoveryValue } from './values/job-recovery.js';
 export * from './job-policies.js';
 export type * from './values/job.js';
 export { listenerResult, NO_JOB_RESULT } from './values/job.js';

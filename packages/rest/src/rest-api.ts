@@ -14,6 +14,8 @@ export interface RestApiOptions extends RestServerSettings {
   readonly gateway: GatewayServices;
   /** Undefined for a server that only takes commands. */
   readonly readModel: ReadModel | undefined;
+  readonly listProblems: RestServices['listProblems'];
+  readonly listWorkers: RestServices['listWorkers'];
   readonly documents: DocumentStores;
   /** A random one by default. */
   readonly installationSecret?: ReadSecret;
@@ -51,6 +53,8 @@ function servicesOf(options: RestApiOptions): RestServices {
   return {
     gateway,
     readModel,
+    listProblems: options.listProblems,
+    listWorkers: options.listWorkers,
     documents: options.documents,
     installationSecret: options.installationSecret ?? secretInMemory(),
     notifications,

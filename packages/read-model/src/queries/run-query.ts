@@ -1,8 +1,10 @@
 /** The definition of each query by its name. A query in `Queries` does not compile until it has one. */
 import type { Access } from '@grevy/protocol';
-import { INCIDENT_CAUSES } from './alerts/incident-causes.js';
-import { JOB_QUEUES } from './alerts/job-queues.js';
-import { MISSED_DEADLINES } from './alerts/missed-deadlines.js';
+import { INCIDENT_CAUSES } from './problems/incident-causes.js';
+import { HELD_JOBS } from './problems/held-jobs.js';
+import { RETRIED_JOBS } from './problems/retried-jobs.js';
+import { JOB_QUEUES } from './problems/job-queues.js';
+import { MISSED_DEADLINES } from './problems/missed-deadlines.js';
 import { BUSIEST_ROOT_INSTANCES } from './busiest-instances.js';
 import { MESSAGE_OVERVIEW } from './messages/message-overview.js';
 import { NEAR_MISS_CANDIDATES } from './messages/near-miss-candidates.js';
@@ -29,6 +31,7 @@ import { INSTANCE_AT } from './instance-at.js';
 import { INSTANCE_HISTORY } from './instance-history.js';
 import { INSTANCE_RECORDS } from './instance-records.js';
 import { INSTANCE_STEPS } from './instance-steps.js';
+import { JOB_ACTIVITY } from './job-activity.js';
 import { JOB_FAILURES } from './job-failures.js';
 import { JOB_POLICY_LIST } from './job-policies.js';
 import { JOB_STATISTICS } from './job-statistics.js';
@@ -82,6 +85,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'instance-history': INSTANCE_HISTORY,
   'instance-records': INSTANCE_RECORDS,
   'instance-steps': INSTANCE_STEPS,
+  'job-activity': JOB_ACTIVITY,
   'job-failures': JOB_FAILURES,
   'job-policies': JOB_POLICY_LIST,
   'job-statistics': JOB_STATISTICS,
@@ -111,6 +115,8 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'existing-instances': EXISTING_INSTANCES,
   'held-documents': HELD_DOCUMENTS,
   'incident-causes': INCIDENT_CAUSES,
+  'held-jobs': HELD_JOBS,
+  'retried-jobs': RETRIED_JOBS,
   'job-queues': JOB_QUEUES,
   'missed-deadlines': MISSED_DEADLINES,
   'references-of-holders': REFERENCES_OF_HOLDERS,

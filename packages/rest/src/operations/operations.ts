@@ -18,6 +18,7 @@ import { DEFINITION_OPERATIONS } from './grevy/definitions.js';
 import { HISTORY_EXPORT_OPERATIONS } from './grevy/history-export.js';
 import { HISTORY_IMPORT_OPERATIONS } from './grevy/import-history.js';
 import { IMPORT_OPERATIONS } from './grevy/import.js';
+import { PROBLEMS_OPERATION } from './grevy/problems.js';
 import { PERFORMANCE_OPERATIONS } from './grevy/performance.js';
 import { IDENTITY_OVERVIEW_OPERATIONS } from './grevy/identity.js';
 import { PASSWORD_OPERATIONS } from './grevy/password.js';
@@ -34,6 +35,7 @@ import { ERASURE_OPERATIONS } from './grevy/erasure.js';
 import { AUDIT_GROUP_OPERATIONS } from './grevy/audit-groups.js';
 import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
 import { JOB_POLICY_CHANGE_OPERATIONS } from './grevy/job-policy-changes.js';
+import { JOB_RECOVERY_OPERATIONS } from './grevy/job-recovery.js';
 import { REQUEST_OPERATIONS } from './grevy/requests.js';
 import { TIMER_OPERATIONS } from './grevy/timers.js';
 import { AUTHORIZATION_OPERATIONS } from './identity/authorizations.js';
@@ -101,8 +103,10 @@ const SINGLE: readonly Operation[] = [
   ...REQUEST_OPERATIONS,
   ...TIMER_OPERATIONS,
   ...JOB_POLICY_CHANGE_OPERATIONS,
+  ...JOB_RECOVERY_OPERATIONS,
   MESSAGE_OVERVIEW_OPERATION,
   ...DEFINITION_OPERATIONS,
+  PROBLEMS_OPERATION,
   ...PERFORMANCE_OPERATIONS,
   ...INCIDENT_JOB_AND_COMMAND_OPERATIONS,
   ...AUDIT_GROUP_OPERATIONS,

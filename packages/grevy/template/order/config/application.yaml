@@ -5,6 +5,5 @@ grevy:
     deleteWithHistory: true
 
   jobs:
-    policies:
-      # A job that fails is retried after 30 seconds, and again after two minutes, instead of at once.
-      - { jobType: charge-card, backoff: { initialDelay: 30s, factor: 4, maxDelay: 10m } }
+    # A job that fails is retried after 30 seconds, and again after two minutes, instead of at once.
+    defaultBackoff: { initialDelay: 30s, factor: 4, maxDelay: 10m }

@@ -3,6 +3,7 @@ import type { TableDescription } from '../../storage/row-table.js';
 
 export interface JobTables {
   readonly jobFailures: JobFailureRow;
+  readonly jobTimeouts: JobTimeoutRow;
   readonly listenerResults: ListenerResultRow;
   readonly uncaughtErrors: UncaughtErrorRow;
   readonly jobPriorities: JobPriorityRow;
@@ -31,6 +32,19 @@ export const JobPhase = { WAITING: 0, ACTIVATED: 1, BACKING_OFF: 2, BLOCKED: 3, 
 
 /** The condition of the partial indexes of open jobs. */
 export const IS_OPEN_JOB = `phase < ${JobPhase.ENDED}`;
+
+/** The condition of the index `runnableJobs`. It differs from `IS_OPEN_JOB`, so that SQLite does not choose that index for searches. */
+export const IS_RUNNABLE_JOB = `phase <= ${JobPhase.ACTIVATED}`;
+
+const stateIn = (...states: readonly JobState[]) =>
+  `state IN (${states.map((state) => JOB_STATES.indexOf(state)).join(', ')})`;
+
+/**
+ * The condition of the index `retriedJobs`, so a change needs a new index: the job has failed or timed out, and will be retried.
+ * A job keeps its error message after its backoff. A job whose incident has been resolved starts afresh.
+ */
+export const IS_RETRIED_JOB = `(phase = ${JobPhase.BACKING_OFF} OR phase < ${JobPhase.BACKING_OFF} AND (
+  ${stateIn('FAILED', 'TIMED_OUT')} OR errorMessage IS NOT NULL AND NOT ${stateIn('RETRIES_UPDATED', 'ERROR_THROWN')}))`;
 
 export interface JobRow {
   readonly key: number;
@@ -95,6 +109,12 @@ export interface JobFailureRow {
   readonly message: string;
 }
 
+export interface JobTimeoutRow {
+  readonly job: number;
+  readonly count: number;
+  readonly firstMs: number;
+}
+
 /** The result of the completed job of a task listener. */
 export interface ListenerResultRow {
   readonly job: number;
@@ -121,6 +141,9 @@ export interface JobPriorityRow {
 export interface LeasedJobRow {
   readonly job: number;
 }
+
+/** The condition of the index `completedJobs`. The redundant phase keeps searches by state from choosing that index. */
+export const IS_COMPLETED_JOB = `state = ${JOB_STATES.indexOf('COMPLETED')} AND phase = ${JobPhase.ENDED}`;
 
 /** @param job SQL for the key of the job */
 export function priorityOfJob(job: string): string {
