@@ -16,7 +16,7 @@ export { TooManyAttemptsError } from './auth/errors.js';
 export { issuerNamesOf } from './auth/issuer-names.js';
 export { warningsOfOidc } from './auth/oidc-warnings.js';
 export { onAccessEnd } from './auth/open-calls.js';
-export { holdingsOf, holdingsOfCaller, resolveCaller } from './auth/resolve-caller.js';
+export { holdingsOf, holdingsOfCaller, knownTenantsOf, resolveCaller } from './auth/resolve-caller.js';
 export { knownGroupsOfUsers } from './auth/task-list-grants.js';
 export { leastRoleFor, type RequiredAccess } from './auth/role-permissions.js';
 export { refusalOfRole, type Role, roleOf, type RoleSettings } from './auth/roles.js';

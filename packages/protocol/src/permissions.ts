@@ -94,6 +94,8 @@ export interface TaskListLimit {
   readonly maskedVariables?: readonly string[];
   /** In an assignment: the groups of the new assignee. */
   readonly groupsOfAssignee?: readonly string[];
+  /** In an assignment with multi-tenancy: the tenants of the new assignee, if the gateway can know them. */
+  readonly tenantsOfAssignee?: readonly string[];
 }
 
 /** Plain data, so that it can be passed to other threads and brokers. */

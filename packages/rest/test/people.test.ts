@@ -160,3 +160,21 @@ it('hands a task over to a group for a clerk who may update it only as its candi
     { operationType: 'ASSIGN', actorId: 'clerk', relatedEntityType: 'GROUP', relatedEntityKey: 'empty' },
   ]);
 });
+
+it('lets a clerk hand a task over only to a candidate who has its tenant', async () => {
+  const task = `/user-tasks/${userTaskKeys[0]}`;
+  await manage('PUT', '/groups/abroad/users/guest');
+  await manage('POST', '/grevy/ready-roles', { role: 'clerk', ownerType: 'GROUP', ownerId: 'abroad' });
+  await manage('PATCH', task, { changeset: { candidateGroups: ['abroad'] } });
+  const assign = () => call('guest', 'POST', `${task}/assignment`, { assignee: 'far' });
+
+  expect((await assign()).body).toMatchObject({
+    status: 403,
+    detail: expect.stringContaining("the tenant '<default>'"),
+  });
+  expect((await recipients('guest', 'far')).body.items).toEqual([]);
+
+  await manage('PUT', '/tenants/<default>/users/far');
+  expect((await recipients('guest', 'far')).body.items).toMatchObject([{ id: 'far' }]);
+  expect((await assign()).status).toBe(204);
+});

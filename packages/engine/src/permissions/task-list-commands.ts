@@ -97,9 +97,11 @@ export function assignmentRejection(
 ): Rejection | undefined {
   if (assignee === '' || assignee === task.assignee) return undefined;
   const groupIds = assignee === username ? groups : (taskList?.groupsOfAssignee ?? []);
-  return clerkMayAssign(task, { username: assignee, groupIds })
-    ? undefined
-    : refuse(`set 'assignee' to '${assignee}', who is not known to be a candidate of the task`);
+  if (!clerkMayAssign(task, { username: assignee, groupIds }))
+    return refuse(`set 'assignee' to '${assignee}', who is not known to be a candidate of the task`);
+  return taskList?.tenantsOfAssignee?.includes(task.tenantId) === false
+    ? refuse(`set 'assignee' to '${assignee}', who is not known to have the tenant '${task.tenantId}'`)
+    : undefined;
 }
 
 export function updateRejection(task: UserTaskValue, update: UserTaskValue): Rejection | undefined {

@@ -1,6 +1,7 @@
 /** From who a caller is to what it has: groups, roles, tenants and permissions (spec 32 §3). */
 import type { Authorization, Container, IdentityData, MappingRule, Membership } from '@grevy/identity';
 import type { ContainerType, Grants, OwnerType, Permissions, Sender } from '@grevy/protocol';
+import type { GatewaySettings } from '../settings.js';
 import { valuesInClaim } from './claim-path.js';
 import { taskListAuthorizations } from './task-list-grants.js';
 
@@ -71,6 +72,19 @@ export function holdingsOf(
   const owners = new Owners();
   owners.add(type, [id]);
   return holdingsOfAll(data, owners, claimedGroupIds);
+}
+
+/** Undefined without multi-tenancy, and where the user's token could give further tenants. */
+export function knownTenantsOf(
+  username: string,
+  data: IdentityData,
+  { authentication, multiTenancyEnabled }: GatewaySettings,
+): readonly string[] | undefined {
+  const dependsOnToken =
+    authentication.mode === 'oidc' &&
+    (authentication.oidc.groupsClaim !== undefined || data.mappingRules.length > 0);
+  if (!multiTenancyEnabled || dependsOnToken) return undefined;
+  return containerIdsOf(holdingsOf(data, 'USER', username, undefined).memberships, 'TENANT');
 }
 
 function holdingsOfAll(

@@ -8,6 +8,7 @@ import {
   perResource,
   VALUE_TYPES,
 } from '@grevy/protocol';
+import { knownTenantsOf } from '../auth/resolve-caller.js';
 import { knownGroupsOfUsers } from '../auth/task-list-grants.js';
 import type { Caller } from '../caller.js';
 import type { UnaryCommand } from '../command.js';
@@ -46,15 +47,25 @@ const assign = userTaskCommand(({ assignee, allowOverride }: AssignUserTask) => 
   return { intent: allowOverride ? 'ASSIGN' : 'CLAIM', value: { assignee } };
 });
 
-/** A clerk hands a task over only to its candidates. The partition knows those, but not the groups of the assignee. */
+/** A clerk hands a task over only to its candidates. The partition knows those, but not the groups and tenants of the assignee. */
 export const assignUserTask: UnaryCommand<AssignUserTask> = {
   permission: assign.permission,
   execute: async (request, caller, services) => {
     const { permissions } = caller.access;
-    if (permissions.kind === 'all' || permissions.taskList === undefined)
+    if (
+      permissions.kind === 'all' ||
+      permissions.taskList === undefined ||
+      request.assignee === permissions.username
+    )
       return assign.execute(request, caller, services);
-    const groups = knownGroupsOfUsers(await services.identity.current(), services.settings.authentication);
-    const taskList = { ...permissions.taskList, groupsOfAssignee: groups.get(request.assignee) ?? [] };
+    const data = await services.identity.current();
+    const groups = knownGroupsOfUsers(data, services.settings.authentication);
+    const tenantsOfAssignee = knownTenantsOf(request.assignee, data, services.settings);
+    const taskList = {
+      ...permissions.taskList,
+      groupsOfAssignee: groups.get(request.assignee) ?? [],
+      ...(tenantsOfAssignee && { tenantsOfAssignee }),
+    };
     const clerk: Caller = {
       access: { ...caller.access, permissions: { ...permissions, taskList } },
       get gone() {

@@ -7,7 +7,7 @@ import {
   storedNames,
   type UserTask,
 } from '@grevy/api';
-import { givenKey, knownGroupsOfUsers } from '@grevy/gateway';
+import { givenKey, knownGroupsOfUsers, knownTenantsOf } from '@grevy/gateway';
 import { assignUserTaskToGroup } from '@grevy/gateway/commands/user-tasks';
 import {
   type Access,
@@ -71,11 +71,18 @@ export const PEOPLE_OPERATIONS = [
       const people = isComplete
         ? storedPeople(directory, data)
         : knownPeople(directory, [...tasks, ...(await newestTasks(call))]);
-      const limited = await limitedToCandidates(tasks, call);
+      const limited = await updatableOnlyAsClerk(tasks, call);
       const groupsOfUsers = new Map(knownGroupsOfUsers(data, authentication));
       if (access.permissions.kind === 'granted' && access.permissions.username !== undefined)
         groupsOfUsers.set(access.permissions.username, access.permissions.groups);
-      const found = matching(candidatesAmong(people, limited, groupsOfUsers), body.search);
+      const found = matching(candidatesAmong(people, limited, groupsOfUsers), body.search).filter(
+        ({ type, id }) =>
+          type === 'GROUP' ||
+          limited.every(
+            ({ tenantId }) =>
+              knownTenantsOf(id, data, services.gateway.settings)?.includes(tenantId) !== false,
+          ),
+      );
       const readers = new TaskReaders(data, {
         checksPermissions: access.permissions.kind === 'granted',
         checksTenants: multiTenancyEnabled,
@@ -84,7 +91,10 @@ export const PEOPLE_OPERATIONS = [
         ...person,
         canOpen: isComplete ? readers.canOpenAll(person.type, person.id, tasks) : null,
       }));
-      return { items, hasMore: found.length > MAX_RECIPIENTS, isComplete: isComplete || limited.length > 0 };
+      const hasCandidates = limited.some(
+        (task) => task.candidateUsers.length + task.candidateGroups.length > 0,
+      );
+      return { items, hasMore: found.length > MAX_RECIPIENTS, isComplete: isComplete || hasCandidates };
     },
   }),
   operation({
@@ -128,17 +138,13 @@ async function updatableTasks(keys: readonly string[], call: Call): Promise<read
   return items;
 }
 
-/** The tasks that have candidates, and that the caller may update only as a clerk. */
-async function limitedToCandidates(tasks: readonly UserTask[], call: Call): Promise<readonly UserTask[]> {
+async function updatableOnlyAsClerk(tasks: readonly UserTask[], call: Call): Promise<readonly UserTask[]> {
   const permissions = unlimitedPermissions(call.access.permissions);
   if (permissions === call.access.permissions) return [];
   const keys = tasks.map(({ userTaskKey }) => userTaskKey);
   const unlimited = await findUpdatable(keys, call, { ...call.access, permissions });
   const unlimitedKeys = new Set(unlimited.map(({ userTaskKey }) => userTaskKey));
-  return tasks.filter(
-    (task) =>
-      !unlimitedKeys.has(task.userTaskKey) && task.candidateUsers.length + task.candidateGroups.length > 0,
-  );
+  return tasks.filter(({ userTaskKey }) => !unlimitedKeys.has(userTaskKey));
 }
 
 async function findUpdatable(

@@ -89,9 +89,13 @@ function completes({ assignee }: TaskPeople, { rights, fields }: Context): Verdi
   return assignee !== '' && isAbsent(fields['variables']) && isAbsent(fields['result']) ? true : undefined;
 }
 
-function handsOver(people: TaskPeople, { fields, directory }: Context): boolean {
+function handsOver(people: TaskPeople, { fields, directory, entities }: Context): boolean {
+  const assignee = textOf(fields['assignee']);
+  const tenantId = entities.get(textOf(fields['userTaskKey']))?.tenantId ?? '';
+  const isNewAssignee = !['', people.assignee].includes(assignee);
+  if (isNewAssignee && !directory.rightsOf(assignee).hasTenant(tenantId)) return false;
   const { candidateUsers, candidateGroups } = people;
   if (candidateUsers.length + candidateGroups.length === 0) return true;
   if ('groupId' in fields) return candidateGroups.includes(textOf(fields['groupId']));
-  return directory.rightsOf(textOf(fields['assignee'])).isNamedBy(people);
+  return directory.rightsOf(assignee).isNamedBy(people);
 }
