@@ -255,6 +255,12 @@ export const MAX_IDENTITY_ENTRIES = 250_000;
 /** A gateway gets the identity data in pages of about this size. */
 export const IDENTITY_PAGE_BYTES = 256 * 1024;
 
+/** People whose sign-in at a provider is remembered. Every gateway holds them in memory. */
+export const MAX_REMEMBERED_PEOPLE = 250_000;
+
+/** Expired people that one command deletes. The gateway sends another one for the rest. */
+export const MAX_EXPIRED_PEOPLE_PER_COMMAND = 1_000;
+
 /** Expired sign-outs that one new sign-out removes. The next one removes the rest. */
 export const MAX_EXPIRED_SIGN_OUTS_PER_COMMAND = 100;
 

@@ -11,6 +11,7 @@ import type { PasswordHashing } from './identity/passwords.js';
 import type { ClientJobStreams } from './jobs/client-job-streams.js';
 import type { LongPolling } from './jobs/long-polling.js';
 import type { Logger } from './logger.js';
+import type { People } from './people/people.js';
 import type { Reader } from './reader/reader.js';
 import type { CommandSender } from './routing/command-sender.js';
 import type { Partitions } from './routing/partitions.js';
@@ -33,6 +34,7 @@ export interface CommandServices {
   readonly reader: Reader;
   readonly tenants: Tenants;
   readonly identity: IdentityDirectory;
+  readonly people: People;
   readonly passwords: PasswordHashing;
   readonly settings: GatewaySettings;
   readonly runtime: Runtime;

@@ -42,3 +42,5 @@ export const DEFAULT_IDENTITY: Omit<IdentitySettings, 'issuerBackendUrl'> = {
 };
 
 export const DEFAULT_SECRET_CACHE_TTL_MS = 20_000;
+
+export const DEFAULT_PEOPLE_RETENTION_MS = 180 * 86_400_000;

@@ -16,6 +16,7 @@ import { UndeliveredJobs } from './jobs/undelivered-jobs.js';
 import { type Logger, SILENT } from './logger.js';
 import { observedBus } from './observed-bus.js';
 import type { GatewayObserver } from './observer.js';
+import { People } from './people/people.js';
 import type { CreateReaderThread } from './reader/reader-thread.js';
 import { Reader } from './reader/reader.js';
 import { CommandSender } from './routing/command-sender.js';
@@ -122,6 +123,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     runtime,
     logger,
   });
+  const people = new People({ bus: options.bus, identity, settings, runtime, logger });
   const signOuts = new SignOuts(options.bus, logger, runtime);
   const reader = new Reader({
     runtime,
@@ -139,6 +141,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     reader,
     tenants,
     identity,
+    people,
     passwords,
     signOuts,
     settings,
@@ -180,6 +183,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
       await audit.close();
       commands.close();
       identity.close();
+      people.close();
       signOuts.close();
       await Promise.all([undelivered.settled(), reader.close()]);
     },

@@ -308,6 +308,21 @@ export const IDENTITY_REQUEST_TIMEOUT_MS = 5_000;
 /** A copy of the identity data that partition 1 has not confirmed for so long is not used, in ms. A failover takes less. */
 export const MAX_IDENTITY_AGE_MS = 30_000;
 
+/** How long a reader of the directory of people waits for its newest version, before it takes the last one. */
+export const PEOPLE_WAIT_MS = 2_000;
+
+/** The backoff after an entry of the directory could not be written. */
+export const PEOPLE_RETRY_MS = 2_000;
+
+/** Sign-ins whose entries wait to be written. The oldest is dropped, and written with its person's next token. */
+export const MAX_PENDING_SIGN_INS = 10_000;
+
+/** A sign-in writes an unchanged entry again once this share of the retention has passed. */
+export const PERSON_RENEWAL_SHARE = 0.1;
+
+/** A longer name in a token is cut off, and a longer e-mail address is ignored. */
+export const MAX_PERSON_TEXT_LENGTH = 256;
+
 /** Characters in a password that is chosen on the pages or by its owner, unless a setting gives a minimum for all passwords. */
 export const MIN_CHOSEN_PASSWORD_LENGTH = 8;
 

@@ -18,6 +18,7 @@ export function detailsOf({
 } = {}) {
   return {
     caseName,
+    addresseeNames: task.assignee ? [task.assignee] : (task.candidateGroups ?? ['sales']),
     recipients: { mailboxes, unreachable: [] },
     task: {
       userTaskKey: EVENT.taskKey,

@@ -8,6 +8,7 @@ export const AUDITED_KINDS = [
   'Cluster variable',
   'Conditional start',
   'Connector report',
+  'Directory entry',
   'Document link',
   'Document',
   'Export',

@@ -11,6 +11,7 @@ import {
   SINCE_8_9,
   SINCE_8_10,
   STORED_ONLY_SINCE_1_1,
+  STORED_ONLY_SINCE_1_2,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
@@ -132,6 +133,7 @@ import {
 import { resourceDeletion, resourceDeletionIntents } from './values/resource-deletion.js';
 import { purge, purgeIntents } from './values/purge.js';
 import { password, passwordIntents } from './values/password.js';
+import { peopleQuery, peopleQueryIntents, person, personIntents } from './values/person.js';
 import { readyRole, readyRoleIntents } from './values/ready-role.js';
 import { signOut, signOutIntents } from './values/sign-out.js';
 import { webhookClaim, webhookClaimIntents } from './values/webhook-claim.js';
@@ -618,6 +620,22 @@ export const VALUE_TYPES = {
     value: role,
     intents: containerIntents,
     since: SINCE_8_9,
+    owner: 'none',
+    consumers: [],
+  },
+  PERSON: {
+    id: 200,
+    value: person,
+    intents: personIntents,
+    since: STORED_ONLY_SINCE_1_2,
+    owner: 'none',
+    consumers: [],
+  },
+  PEOPLE_QUERY: {
+    id: 201,
+    value: peopleQuery,
+    intents: peopleQueryIntents,
+    since: STORED_ONLY_SINCE_1_2,
     owner: 'none',
     consumers: [],
   },

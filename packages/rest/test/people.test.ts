@@ -4,7 +4,7 @@ import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { apiForTest, basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
 import { FULL_ACCESS, withScopes } from '@grevy/protocol';
-import { directoryFor } from '../src/people/directory.js';
+import { PeopleDirectory } from '@grevy/gateway';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
 const MODEL = modelToXml(`process review
@@ -85,12 +85,26 @@ it('gives a signed-in person the names of those who share a tenant, and nothing 
 
 it('gives a client only the names that it may read', () => {
   const users = ['one', 'two'].map((username) => ({ username, name: username.toUpperCase() }));
-  const data = { users, groups: [{ id: 'sales', name: 'Sales' }], memberships: [], authorizations: [] };
+  const data = {
+    users,
+    groups: [{ id: 'sales', name: 'Sales' }],
+    memberships: [],
+    authorizations: [],
+    mappingRules: [],
+  };
   const permissions = withScopes({ kind: 'granted', grants: {}, username: undefined, groups: [] }, [
     ['USER.READ', { resourceIds: ['two'], properties: [] }],
   ]);
   const access = { ...FULL_ACCESS, sender: { kind: 'client', name: 'robot' }, permissions };
-  expect(directoryFor(data, access, [])).toEqual({ USER: new Map([['two', 'TWO']]), GROUP: new Map() });
+  const isVisible = new PeopleDirectory(data, new Map(), { authentication: { mode: 'basic' } }).visibilityFor(
+    access,
+    [],
+  );
+  expect([isVisible('USER', 'one'), isVisible('USER', 'two'), isVisible('GROUP', 'sales')]).toEqual([
+    false,
+    true,
+    false,
+  ]);
 });
 
 it('offers a clerk everybody of their tenants, and says who could open the task', async () => {

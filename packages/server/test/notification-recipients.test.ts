@@ -1,7 +1,9 @@
 // Who gets the e-mail about a task.
+import { PeopleDirectory } from '@grevy/gateway';
 import { MAX_RECIPIENTS } from '@grevy/notifications';
+import { VALUE_TYPES } from '@grevy/protocol';
 import { expect, test } from 'vitest';
-import { recipientsOf } from '../src/notifications/recipients.js';
+import { addresseeNamesOf, recipientsOf } from '../src/notifications/recipients.js';
 
 const OIDC = { mode: 'oidc', oidc: { groupsClaim: 'groups' } };
 const user = (username: string, email = `${username}@example.com`) => ({ username, name: username, email });
@@ -21,22 +23,23 @@ const DATA = {
     member('GROUP', 'leads', 'USER', 'ben'),
     member('TENANT', 'north', 'GROUP', 'leads'),
   ],
+  groups: [],
+  mappingRules: [],
   authorizations: [],
   roleAssignments: [],
 };
+
+function directoryOf({ remembered = [], ...settings } = {}, data = DATA) {
+  const entries = remembered.map((each) => [each.username, VALUE_TYPES.PERSON.value.create(each)]);
+  return new PeopleDirectory(data, new Map(entries), { authentication: { mode: 'basic' }, ...settings });
+}
 
 function notified(task: object, rules = {}, data = DATA): readonly string[] {
   const { mailboxes, unreachable } = recipientsOf(
     { assignee: null, candidateUsers: [], candidateGroups: [], tenantId: 'north', ...task },
     undefined,
-    data,
-    {
-      authentication: { mode: 'basic' },
-      multiTenancyEnabled: false,
-      userAddresses: [],
-      groupAddresses: [],
-      ...rules,
-    },
+    directoryOf(rules, data),
+    { userAddresses: [], groupAddresses: [], ...rules },
   );
   return [...mailboxes.map(({ address }) => address), ...unreachable.map(({ reason }) => reason)];
 }
@@ -56,14 +59,14 @@ test('the reasons name nobody who comes from a masked variable', () => {
     tenantId: 'north',
   };
   const shown = { ...task, candidateUsers: ['(hidden)', 'cleo'], candidateGroups: ['(hidden)'] };
-  const rules = { authentication: { mode: 'basic' }, userAddresses: [], groupAddresses: [] };
+  const rules = { userAddresses: [], groupAddresses: [] };
 
-  expect(recipientsOf(task, undefined, DATA, rules, shown)).toMatchObject({
+  expect(recipientsOf(task, undefined, directoryOf(), rules, shown)).toMatchObject({
     areMasked: true,
     unreachable: [
       { reason: "user '(hidden)' has no e-mail address" },
       { reason: "user 'cleo' has no e-mail address" },
-      { reason: "group '(hidden)' has neither an address nor stored members" },
+      { reason: "group '(hidden)' has neither an address nor known members" },
     ],
   });
 });
@@ -74,7 +77,7 @@ test('those without a usable address are named', () => {
       "user 'cleo' has no e-mail address",
       "user 'dan' has no e-mail address",
       "user 'eve@example.org' has no e-mail address",
-      "group 'typo' has neither an address nor stored members",
+      "group 'typo' has neither an address nor known members",
     ],
   );
 });
@@ -88,8 +91,47 @@ test('with tokens, addresses are usernames or come from the settings, and stored
     'eve@example.org',
     'finn@example.com',
     'sales@example.com',
-    "group 'leads' has neither an address nor stored members",
+    "group 'leads' has neither an address nor known members",
   ]);
+});
+
+test('the address from a provider is used if it is verified, or if the settings trust it', () => {
+  const remembered = [
+    { username: 'u-1', email: 'verified@example.com', emailStatus: 'VERIFIED' },
+    { username: 'u-2', email: 'unknown@example.com' },
+    { username: 'typed@example.com', email: 'Typed@example.com', emailStatus: 'UNVERIFIED' },
+    { username: 'chosen@example.com' },
+  ].map((each) => ({ ...each, groupIds: ['sales'] }));
+  const task = { candidateUsers: ['typed@example.com'], candidateGroups: ['sales'] };
+  const rules = { authentication: OIDC, remembered };
+  const withoutAddress = "user 'chosen@example.com' has no e-mail address";
+
+  expect(notified(task, rules)).toEqual([
+    'verified@example.com',
+    expect.stringMatching(/'typed@example.com' .* not verified/),
+    expect.stringMatching(/'u-2' .*trustUnverifiedEmail/),
+    withoutAddress,
+  ]);
+  expect(notified(task, { ...rules, identityData: { trustsUnverifiedEmail: true } })).toEqual([
+    'Typed@example.com',
+    'verified@example.com',
+    'unknown@example.com',
+    withoutAddress,
+  ]);
+});
+
+test('a chat gets the names of those who have the tenant, and IDs without the directory', () => {
+  const remembered = [
+    { username: 'u-1', name: 'Rita', groupIds: ['leads'] },
+    { username: 'u-2', name: 'Far' },
+  ];
+  const task = { assignee: null, candidateUsers: ['u-1', 'u-2'], candidateGroups: [], tenantId: 'north' };
+
+  expect(addresseeNamesOf(task, directoryOf({ authentication: OIDC, remembered }), true)).toEqual([
+    'Rita',
+    'u-2',
+  ]);
+  expect(addresseeNamesOf(task, undefined, true)).toEqual(['u-1', 'u-2']);
 });
 
 test('with multi-tenancy, only those who have the tenant are notified', () => {

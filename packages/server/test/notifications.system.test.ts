@@ -111,7 +111,7 @@ test('a new task is mailed to each member of its group, and posted to the webhoo
   expect(JSON.parse(post.text)).toMatchObject({
     id: post.headers['webhook-id'],
     type: 'grevy.task.new',
-    text: expect.stringContaining('Offered to: sales'),
+    text: expect.stringContaining('Offered to: Sales'),
     link,
     caseName: 'Lisbon',
     task: { userTaskKey: task.userTaskKey, name: 'Approve', dueDate: '2300-03-04T12:00:00.000Z' },

@@ -14,6 +14,7 @@ import {
   isRemedy,
   queryIdentities,
   queryImport,
+  queryPeople,
   querySignOut,
   runningPurge,
   scalingProgress,
@@ -35,6 +36,7 @@ import {
   type ImportQueryValue,
   type Key,
   type ResponseRecord,
+  type PeopleQueryValue,
   type SignOutValue,
   type ValueType,
 } from '@grevy/protocol';
@@ -407,6 +409,10 @@ export class PartitionCore {
       return { valueType: 'SIGN_OUT', intent: 'QUERIED', key: NO_KEY, value };
     }
     this.#leadership ??= `${this.#startedAt.nowMs}/${environment.random()}`;
+    if (request.valueType === 'PEOPLE_QUERY') {
+      const value = queryPeople(state, this.#leadership, request.value as PeopleQueryValue);
+      return { valueType: 'PEOPLE_QUERY', intent: 'QUERIED', key: NO_KEY, value };
+    }
     const value = queryIdentities(state, this.#leadership, request.value as IdentityQueryValue);
     return { valueType: 'IDENTITY_QUERY', intent: 'QUERIED', key: NO_KEY, value };
   }

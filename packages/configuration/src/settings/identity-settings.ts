@@ -1,6 +1,7 @@
 /** The stored users, groups, roles, tenants, mapping rules and authorizations (spec 32 §1). */
+import { DEFAULT_PEOPLE_RETENTION_MS } from '@grevy/gateway/default-settings';
 import { tree } from '../values/setting-tree.js';
-import { optionalInteger, optionalText, toggle } from '../values/setting-types.js';
+import { duration, optionalInteger, optionalText, toggle } from '../values/setting-types.js';
 
 export const IDENTITY_SETTINGS = {
   'camunda.security.initialization': tree({
@@ -30,6 +31,19 @@ export const IDENTITY_SETTINGS = {
     max: 64,
     documentation:
       "The minimum length of every new password, including those of initial users. By default, the pages and a change of one's own password demand 8 characters, and all other ways take any length.",
+  }),
+  'grevy.security.people.retention': duration({
+    topic: 'oidc',
+    default: DEFAULT_PEOPLE_RETENTION_MS,
+    min: 1_000,
+    documentation:
+      'How long the directory of people keeps the name, address and groups of somebody who no longer signs in.',
+  }),
+  'grevy.security.people.trustUnverifiedEmail': toggle({
+    topic: 'oidc',
+    default: false,
+    documentation:
+      'Whether notifications go to the claim `email` even without `email_verified: true`. Set it only if people cannot change their own addresses.',
   }),
   'grevy.security.allowRemoteSetup': toggle({
     topic: 'access',

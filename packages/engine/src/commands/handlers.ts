@@ -112,6 +112,7 @@ import {
   copyStartEvents,
   finishScaleUp,
 } from './scale/receive-steps.js';
+import { deleteExpiredPeople, deletePerson, rememberPerson } from './person.js';
 import { createSignOut } from './sign-out.js';
 import { claimWebhook } from './webhook-claim.js';
 import { scaleUp } from './scale/scale-up.js';
@@ -226,6 +227,8 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   // The partition answers it without a record: see import/query.ts.
   IMPORT_QUERY: { QUERY: SKIPPED },
   WEBHOOK_CLAIM: { CLAIM: claimWebhook, MOVE: claimWebhook },
+  PERSON: { REMEMBER: rememberPerson, DELETE: deletePerson, DELETE_EXPIRED: deleteExpiredPeople },
+  PEOPLE_QUERY: { QUERY: SKIPPED },
   SIGN_OUT: { CREATE: createSignOut, QUERY: SKIPPED },
   SCALE: {
     SCALE_UP: scaleUp,

@@ -471,6 +471,11 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     QUERIED: [noChange],
   },
   WEBHOOK_CLAIM: { CLAIMED: [(state, key, value) => state.webhookClaims.put(key, value)] },
+  PERSON: {
+    REMEMBERED: [(state, key, value) => state.people.put(key, value)],
+    DELETED: [(state, key, { username }) => state.people.delete(key, username)],
+  },
+  PEOPLE_QUERY: { QUERIED: [noChange] },
   SIGN_OUT: {
     CREATED: [(state, key, value) => state.signOuts.add(key, value)],
     EXPIRED: [(state, key) => state.signOuts.delete(key)],

@@ -27,6 +27,8 @@ const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
   LOWEST_KEY: true,
   MAPPING_RULE: true,
   PASSWORD: true,
+  PEOPLE_QUERY: true,
+  PERSON: true,
   PURGE: true,
   READY_ROLE: true,
   ROLE: true,

@@ -98,6 +98,8 @@ export const IMPORT_RULES = {
   'pending-distributions': 'untouched',
   purges: 'untouched',
   scaling: 'untouched',
+  people: 'untouched',
+  'people-summary': 'untouched',
   'sign-outs': 'untouched',
   'webhook-claims': 'untouched',
 } as const satisfies Readonly<Record<TableName, ImportRule>>;

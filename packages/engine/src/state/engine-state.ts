@@ -68,6 +68,7 @@ import { Purges } from './purges.js';
 import { resource } from './resource.js';
 import { runtimeInstructions } from './runtime-instructions.js';
 import { Scaling } from './scaling.js';
+import { People } from './people.js';
 import { SignOuts } from './sign-outs.js';
 import { WebhookClaims } from './webhook-claims.js';
 import { SignalSubscriptions } from './signal-subscriptions.js';
@@ -180,6 +181,7 @@ export class EngineState {
   readonly clock: Clock;
   readonly purges: Purges;
   readonly imports: Imports;
+  readonly people: People;
   readonly signOuts: SignOuts;
   readonly webhookClaims: WebhookClaims;
   readonly scaling: Scaling;
@@ -248,6 +250,7 @@ export class EngineState {
     this.catchUps = new CatchUps(tables);
     this.businessIdClaims = new BusinessIdClaims(tables);
     this.clock = new Clock(tables);
+    this.people = new People(tables);
     this.signOuts = new SignOuts(tables);
     this.webhookClaims = new WebhookClaims(tables);
     this.featureLevel = new FeatureLevel(tables);

@@ -46,6 +46,8 @@ export const TABLE_SCOPES = {
   'identity-entries': 'local',
   'identity-summary': 'local',
   'initial-entries': 'local',
+  people: 'local',
+  'people-summary': 'local',
   'sign-outs': 'local',
   'webhook-claims': 'local',
   'compaction-point': 'local',

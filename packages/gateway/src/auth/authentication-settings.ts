@@ -58,6 +58,13 @@ export function checksPermissions(settings: AuthenticationSettings): boolean {
   return isApiProtected(settings) && settings.authorizationsEnabled !== false;
 }
 
+/** Whether tokens name the groups of their callers, instead of the stored memberships (spec 32 §3). */
+export function areGroupsClaimed(settings: AuthenticationSettings): boolean {
+  return (
+    settings.mode === 'identity' || (settings.mode === 'oidc' && settings.oidc.groupsClaim !== undefined)
+  );
+}
+
 export interface IdentitySettings {
   /** Address of the issuer, below which its discovery document is found (OpenID Connect Discovery 1.0, §4). */
   readonly issuerBackendUrl: string;

@@ -49,7 +49,7 @@ const CLIENT_CLAIMS = ['client_id', 'azp', 'appid', 'cid'];
 
 /** Whose token it is, in the mode `identity`; undefined if no claim names anybody. */
 export function senderOf(claims: object): Sender | undefined {
-  const user = firstText(claims, USER_CLAIMS);
+  const user = usernameInClaims(claims);
   if (user !== undefined && !USER_OF_CLIENT.test(user)) return { kind: 'user', name: user };
   const client = firstText(claims, CLIENT_CLAIMS);
   const isForPerson = isMarkedAsPerson(claims) || (hasOwnSubject(claims) && hasScopeOfSignIn(claims));
@@ -72,7 +72,16 @@ function hasOwnSubject(claims: object): boolean {
   const subject = textInClaim(claims, 'sub');
   if (subject === undefined || subject.endsWith('@clients')) return false;
   if (CLIENT_CLAIMS.some((name) => textInClaim(claims, name) === subject)) return false;
-  return !Object.hasOwn(claims, 'clientHost') && !USER_OF_CLIENT.test(firstText(claims, USER_CLAIMS) ?? '');
+  return !isServiceAccount(claims);
+}
+
+export function isServiceAccount(claims: object): boolean {
+  return Object.hasOwn(claims, 'clientHost') || USER_OF_CLIENT.test(usernameInClaims(claims) ?? '');
+}
+
+/** The name that a person types to sign in at the provider. */
+export function usernameInClaims(claims: object): string | undefined {
+  return firstText(claims, USER_CLAIMS);
 }
 
 /** Some providers also grant `openid` to clients, so it is good enough for a name in a record, but not for rights. */

@@ -1,7 +1,6 @@
 /** From who a caller is to what it has: groups, roles, tenants and permissions (spec 32 §3). */
 import type { Authorization, Container, IdentityData, MappingRule, Membership } from '@grevy/identity';
 import type { ContainerType, Grants, OwnerType, Permissions, Sender } from '@grevy/protocol';
-import type { GatewaySettings } from '../settings.js';
 import { valuesInClaim } from './claim-path.js';
 import { taskListAuthorizations } from './task-list-grants.js';
 
@@ -54,7 +53,7 @@ export function resolveCaller(data: IdentityData, principal: Principal): Resolve
 export function holdingsOfCaller(data: IdentityData, { sender, claims, groupIds }: Principal): Holdings {
   const owners = new Owners();
   owners.add(sender.kind === 'user' ? 'USER' : 'CLIENT', [sender.name]);
-  const rules = claims === undefined ? [] : data.mappingRules.filter((rule) => matches(rule, claims));
+  const rules = claims === undefined ? [] : data.mappingRules.filter((rule) => matchesRule(rule, claims));
   owners.add(
     'MAPPING_RULE',
     rules.map(({ mappingRuleId }) => mappingRuleId),
@@ -72,19 +71,6 @@ export function holdingsOf(
   const owners = new Owners();
   owners.add(type, [id]);
   return holdingsOfAll(data, owners, claimedGroupIds);
-}
-
-/** Undefined without multi-tenancy, and where the user's token could give further tenants. */
-export function knownTenantsOf(
-  username: string,
-  data: IdentityData,
-  { authentication, multiTenancyEnabled }: GatewaySettings,
-): readonly string[] | undefined {
-  const dependsOnToken =
-    authentication.mode === 'oidc' &&
-    (authentication.oidc.groupsClaim !== undefined || data.mappingRules.length > 0);
-  if (!multiTenancyEnabled || dependsOnToken) return undefined;
-  return containerIdsOf(holdingsOf(data, 'USER', username, undefined).memberships, 'TENANT');
 }
 
 function holdingsOfAll(
@@ -127,7 +113,7 @@ class Owners {
   }
 }
 
-function matches({ claimName, claimValue }: MappingRule, claims: object): boolean {
+export function matchesRule({ claimName, claimValue }: MappingRule, claims: object): boolean {
   return valuesInClaim(claims, claimName).some(
     (value) =>
       (typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') &&

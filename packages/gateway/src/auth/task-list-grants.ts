@@ -1,12 +1,5 @@
 /** What a partition has to know about requesters and clerks, and only the identity data can tell (ADR 205). */
-import {
-  type Authorization,
-  grantsOfReadyRole,
-  type IdentityData,
-  type RoleAssignment,
-  TASK_LIST_ROLES,
-} from '@grevy/identity';
-import type { AuthenticationSettings } from './authentication-settings.js';
+import { type Authorization, grantsOfReadyRole, type RoleAssignment, TASK_LIST_ROLES } from '@grevy/identity';
 
 type Owner = Pick<Authorization, 'ownerType' | 'ownerId'>;
 
@@ -56,20 +49,4 @@ function rightIn({ resourceType, resource }: Authorization, permission: string):
 
 function ownedBy({ ownerType, ownerId }: Owner, right: string): string {
   return JSON.stringify([ownerType, ownerId, right]);
-}
-
-/** The groups of each user, as far as the server knows them without that user's token. A groups claim replaces the stored ones. */
-export function knownGroupsOfUsers(
-  { memberships }: IdentityData,
-  authentication: AuthenticationSettings,
-): ReadonlyMap<string, readonly string[]> {
-  const groups = new Map<string, string[]>();
-  if (authentication.mode === 'oidc' && authentication.oidc.groupsClaim !== undefined) return groups;
-  for (const { containerType, containerId, memberType, memberId } of memberships) {
-    if (containerType !== 'GROUP' || memberType !== 'USER') continue;
-    const groupIds = groups.get(memberId) ?? [];
-    groupIds.push(containerId);
-    groups.set(memberId, groupIds);
-  }
-  return groups;
 }

@@ -8,8 +8,6 @@ import {
   perResource,
   VALUE_TYPES,
 } from '@grevy/protocol';
-import { knownTenantsOf } from '../auth/resolve-caller.js';
-import { knownGroupsOfUsers } from '../auth/task-list-grants.js';
 import type { Caller } from '../caller.js';
 import type { UnaryCommand } from '../command.js';
 import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
@@ -58,13 +56,11 @@ export const assignUserTask: UnaryCommand<AssignUserTask> = {
       request.assignee === permissions.username
     )
       return assign.execute(request, caller, services);
-    const data = await services.identity.current();
-    const groups = knownGroupsOfUsers(data, services.settings.authentication);
-    const tenantsOfAssignee = knownTenantsOf(request.assignee, data, services.settings);
+    const { groupIds, tenantIds } = (await services.people.current()).assigneeOf(request.assignee);
     const taskList = {
       ...permissions.taskList,
-      groupsOfAssignee: groups.get(request.assignee) ?? [],
-      ...(tenantsOfAssignee && { tenantsOfAssignee }),
+      groupsOfAssignee: groupIds,
+      ...(tenantIds && { tenantsOfAssignee: tenantIds }),
     };
     const clerk: Caller = {
       access: { ...caller.access, permissions: { ...permissions, taskList } },

@@ -48,4 +48,8 @@ export interface IdentityDataSettings {
   readonly allowsRemoteSetup?: boolean | undefined;
   /** The minimum length of every new password. By default, only the pages and a change of one's own password demand one. */
   readonly minPasswordLength?: number | undefined;
+  /** How long the directory of people keeps somebody after a sign-in at a provider; 180 days by default. */
+  readonly peopleRetentionMs?: number | undefined;
+  /** Whether notifications go to the address in a token even if the provider has not verified it. */
+  readonly trustsUnverifiedEmail?: boolean | undefined;
 }

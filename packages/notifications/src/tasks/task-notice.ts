@@ -6,7 +6,7 @@ import { idOfEvent, type TaskEvent } from './task-event.js';
 import type { TaskDetails } from './task-source.js';
 
 export function taskNotice(event: TaskEvent, details: TaskDetails, settings: MessageSettings): Notice {
-  const { task, caseName } = details;
+  const { task, caseName, addresseeNames } = details;
   const { headlines, introductions, labels, openTask } = TEXTS[settings.language];
   const names = [taskName(details), oneLine(caseName ?? '')].filter((name) => name !== '');
   const facts = processAndDueDate(details, settings);
@@ -26,9 +26,7 @@ export function taskNotice(event: TaskEvent, details: TaskDetails, settings: Mes
     // Many people read a chat, so the text says whom the task is for.
     chatLines: [
       ...facts,
-      ...(task.assignee === null
-        ? labelled(labels.candidates, [...task.candidateGroups, ...task.candidateUsers].join(', '))
-        : labelled(labels.assignee, task.assignee)),
+      ...labelled(task.assignee === null ? labels.candidates : labels.assignee, addresseeNames.join(', ')),
     ],
     link: { label: openTask, url: `${settings.tasklistUrl}/${task.userTaskKey}` },
     data: dataOf(details),

@@ -49,6 +49,8 @@ export interface TaskDetails {
   /** Without the values of masked variables, like the name of the case. */
   readonly task: UserTask;
   readonly caseName: string | null;
+  /** The assignee, or else the candidates: by name where one is known, and otherwise by ID. */
+  readonly addresseeNames: readonly string[];
   /** Empty unless the query needs them. */
   readonly recipients: Recipients;
 }

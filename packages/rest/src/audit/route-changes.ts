@@ -49,6 +49,7 @@ const COLLECTIONS: Readonly<Record<string, Collection>> = {
   'mapping-rules': { entityType: 'MAPPING_RULE', idNames: ['mappingRuleId'] },
   messages: { entityType: 'RESOURCE', kind: 'Message', idNames: ['name'] },
   password: { entityType: 'USER', kind: 'Password' },
+  people: { entityType: 'USER', kind: 'Directory entry' },
   'process-instances': {
     entityType: 'PROCESS_INSTANCE',
     idNames: ['processDefinitionId', 'processDefinitionKey'],

@@ -9,7 +9,7 @@ import type { BrowserSignIn } from '../sign-in/browser-sign-in.js';
 import type { BrowserRequest, Session } from '../sign-in/sign-in-method.js';
 import { WELCOME_PAGE } from './pages.js';
 import { authorizationOf } from './sign-in-cookie.js';
-import { signInOf, type TokenClaimSettings } from './sign-in.js';
+import { type Credentials, rememberPerson, signInOf, type TokenClaimSettings } from './sign-in.js';
 
 /** The pages name themselves in it: `operate`, `tasklist`, `admin` or `welcome`. */
 const PAGE_HEADER = 'grevy-page';
@@ -43,7 +43,9 @@ export class Admission {
       return { identified: STRANGER, signIn: undefined };
     }
     const isUnprotected = usesIdentityData && !isApiProtected(authentication);
-    const { identified, token } = await this.#identify(request, isUnprotected);
+    const credentials = await this.#identify(request, isUnprotected);
+    const { identified, token } = credentials;
+    rememberPerson(credentials, this.gateway, this.settings);
     const page = request.incoming.request.headers[PAGE_HEADER];
     if (typeof page === 'string') await this.#checkPage(page, identified, isUnprotected);
     const hasSignedIn = usesIdentityData ? identified.sender !== undefined : this.settings.hasSignIn;
@@ -61,10 +63,7 @@ export class Admission {
     return new Problem(401, problem.title, problem.message, { 'www-authenticate': challenge });
   }
 
-  async #identify(
-    browserRequest: BrowserRequest,
-    isUnprotected: boolean,
-  ): Promise<{ readonly identified: Identified; readonly token?: string | undefined }> {
+  async #identify(browserRequest: BrowserRequest, isUnprotected: boolean): Promise<Credentials> {
     const { request } = browserRequest.incoming;
     const authorization = authorizationOf(request.headers);
     const mayHaveSession = authorization === undefined && this.browserSignIn !== undefined;

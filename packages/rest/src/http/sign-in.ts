@@ -1,6 +1,7 @@
-/** What operations know of a caller who has proved who it is. */
+/** What operations and the directory of people know of a caller who has proved who it is. */
 import {
   claimsOf,
+  type GatewayServices,
   type Identified,
   type Role,
   roleOf,
@@ -9,6 +10,14 @@ import {
 } from '@grevy/gateway';
 import { ALL_PERMISSIONS, memoize, type Permissions } from '@grevy/protocol';
 import type { SignIn } from '../call.js';
+
+export interface Credentials {
+  readonly identified: Identified;
+  /** The verified token; undefined after a sign-in with a password. */
+  readonly token?: string | undefined;
+  /** Of a browser's session at an issuer. */
+  readonly idToken?: string | undefined;
+}
 
 export interface TokenClaimSettings {
   /** What callers may do by their tokens; undefined: everything. */
@@ -32,6 +41,22 @@ export function signInOf(
     role: profile === undefined ? roleOf(claims, roles) : nearestRole(permissions),
     profile,
   };
+}
+
+export function rememberPerson(
+  { identified, token, idToken }: Credentials,
+  { people }: Pick<GatewayServices, 'people'>,
+  settings: TokenClaimSettings,
+): void {
+  const { sender, tenants = [] } = identified;
+  if (token === undefined || sender?.kind !== 'user') return;
+  people.remember(token + (idToken ?? ''), () => ({
+    username: sender.name,
+    claims: claimsOf(token),
+    idClaims: idToken === undefined ? undefined : claimsOf(idToken),
+    groupIds: signInOf(identified, token, settings).groups,
+    tenantIds: tenants,
+  }));
 }
 
 /** Only tells the pages what to offer. The permissions themselves decide what is allowed. */

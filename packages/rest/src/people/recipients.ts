@@ -1,43 +1,51 @@
 /** Finds the users and groups to whom a task can be handed over. */
 import type { Recipient, UserTask } from '@grevy/api';
 import { folded } from '@grevy/api/search';
-import { clerkMayAssign, type IdentityData } from '@grevy/identity';
-import type { Directory } from './directory.js';
+import type { PeopleDirectory, PersonType } from '@grevy/gateway';
+import { clerkMayAssign } from '@grevy/identity';
+import type { Access } from '@grevy/protocol';
 
 export type Named = Omit<Recipient, 'canOpen'>;
 
-/** Where the server stores everybody, a membership of a user who does not exist names nobody. */
-export function storedPeople(directory: Directory, { users, groups }: IdentityData): readonly Named[] {
-  const stored = {
-    USER: new Set(users.map(({ username }) => username)),
-    GROUP: new Set(groups.map(({ id }) => id)),
+/** Those of the directory whom the caller may see, and by their IDs alone the others whom these tasks name. */
+export function knownPeople(
+  directory: PeopleDirectory,
+  access: Access,
+  ownGroupIds: readonly string[],
+  tasks: readonly UserTask[],
+): readonly Named[] {
+  const isVisible = directory.visibilityFor(access, ownGroupIds);
+  const ofType = (type: PersonType, otherIds: readonly string[]): readonly Named[] => {
+    const visible = new Set([...directory.ids(type)].filter((id) => isVisible(type, id)));
+    return [...new Set([...visible, ...otherIds])].map((id) => ({
+      type,
+      id,
+      name: visible.has(id) ? directory.nameOf(type, id) : null,
+    }));
   };
-  return entriesOf(directory).filter(({ type, id }) => stored[type].has(id));
-}
-
-/** Those of the directory, and those whom these tasks name. */
-export function knownPeople(directory: Directory, tasks: readonly UserTask[]): readonly Named[] {
-  const unnamed = (ids: readonly string[]) => ids.map((id) => [id, null] as const);
   const usernames = tasks.flatMap(({ assignee, candidateUsers }) => candidateUsers.concat(assignee ?? []));
-  return entriesOf({
-    USER: new Map([...unnamed(usernames), ...directory.USER]),
-    GROUP: new Map([...unnamed(tasks.flatMap(({ candidateGroups }) => candidateGroups)), ...directory.GROUP]),
-  });
+  const groupIds = tasks.flatMap(({ candidateGroups }) => candidateGroups);
+  return [...ofType('USER', usernames), ...ofType('GROUP', [...ownGroupIds, ...groupIds])];
 }
 
 /** Those to whom a clerk may hand all of these tasks over. */
 export function candidatesAmong(
   people: readonly Named[],
   tasks: readonly UserTask[],
-  groupsOfUsers: ReadonlyMap<string, readonly string[]>,
+  directory: PeopleDirectory,
+  { permissions }: Access,
 ): readonly Named[] {
+  if (tasks.length === 0 || permissions.kind === 'all') return people;
   return people.filter(({ type, id }) => {
-    const recipient =
-      type === 'USER'
-        ? { username: id, groupIds: groupsOfUsers.get(id) ?? [] }
-        : { username: undefined, groupIds: [id] };
-    return tasks.every(({ candidateUsers: candidateUsersList, candidateGroups: candidateGroupsList }) =>
-      clerkMayAssign({ candidateUsersList, candidateGroupsList }, recipient),
+    const username = type === 'USER' ? id : undefined;
+    const { groupIds, tenantIds } =
+      type === 'USER' && id !== permissions.username
+        ? directory.assigneeOf(id)
+        : { groupIds: type === 'USER' ? permissions.groups : [id], tenantIds: undefined };
+    return tasks.every(
+      ({ candidateUsers: candidateUsersList, candidateGroups: candidateGroupsList, tenantId }) =>
+        clerkMayAssign({ candidateUsersList, candidateGroupsList }, { username, groupIds }) &&
+        tenantIds?.includes(tenantId) !== false,
     );
   });
 }
@@ -56,10 +64,4 @@ export function matching(people: readonly Named[], search: string): readonly Nam
     .filter(({ searched }) => words.every((word) => searched.includes(word)))
     .sort((one, other) => one.rank - other.rank || one.label.localeCompare(other.label, 'en'))
     .map(({ person }) => person);
-}
-
-function entriesOf(directory: Directory): readonly Named[] {
-  return (['USER', 'GROUP'] as const).flatMap((type) =>
-    [...directory[type]].map(([id, name]) => ({ type, id, name })),
-  );
 }

@@ -1,27 +1,29 @@
-/** Who could open a task in the task list after it was handed over to them (spec 32 §4). It needs stored users. */
+/** Who could open a task in the task list after it was handed over to them (spec 32 §4). */
 import type { UserTask } from '@grevy/api';
-import type { IdentityData } from '@grevy/identity';
+import type { Holder, PeopleDirectory, PersonType } from '@grevy/gateway';
 import { ANY_RESOURCE, partsOfPermission, type Permission, type UserTaskProperty } from '@grevy/protocol';
-import type { PersonType } from './directory.js';
-import { type Holder, membersOf } from './members.js';
-
-export interface Checks {
-  readonly checksPermissions: boolean;
-  readonly checksTenants: boolean;
-}
 
 export class TaskReaders {
   readonly #usernames = new Map<string, ReadonlySet<string>>();
 
   constructor(
-    private readonly data: IdentityData,
-    private readonly checks: Checks,
+    private readonly directory: PeopleDirectory,
+    private readonly checksPermissions: boolean,
   ) {}
 
+  /** Null if the answer depends on somebody who has not signed in at the provider. */
+  canOpenAll(type: PersonType, id: string, tasks: readonly UserTask[]): boolean | null {
+    const { isComplete, remembered } = this.directory;
+    if (isComplete) return this.#canOpenAll(type, id, tasks);
+    // Without stored permissions, a role in the token may decide.
+    if (!this.checksPermissions) return null;
+    return this.#canOpenAll(type, id, tasks) || (type === 'USER' && remembered.has(id) ? false : null);
+  }
+
   /** A group can open a task if one of its members can. */
-  canOpenAll(type: PersonType, id: string, tasks: readonly UserTask[]): boolean {
+  #canOpenAll(type: PersonType, id: string, tasks: readonly UserTask[]): boolean {
     if (type === 'USER') return tasks.every((task) => this.#canOpen(id, { ...task, assignee: id }));
-    const members = [...this.#membersOf('GROUP', id)];
+    const members = [...this.#membersOf(id)];
     // Afterwards each task names only the group, so one task of each process stands for the others.
     const samples = new Map(tasks.map((task) => [`${task.tenantId} ${task.processDefinitionId}`, task]));
     return [...samples.values()]
@@ -30,14 +32,13 @@ export class TaskReaders {
   }
 
   #canOpen(username: string, task: UserTask): boolean {
-    const { checksPermissions, checksTenants } = this.checks;
-    if (checksTenants && !this.#membersOf('TENANT', task.tenantId).has(username)) return false;
-    if (!checksPermissions) return true;
+    if (!this.directory.hasTenant(['USER', username], task.tenantId)) return false;
+    if (!this.checksPermissions) return true;
     const has = (permission: Permission, resource: string) =>
       this.#holdersOf(permission, resource).has(username);
     const readsAs = (property: UserTaskProperty, isNamed: boolean) =>
       isNamed && has('USER_TASK.READ', property);
-    const isInGroup = (groupId: string) => this.#membersOf('GROUP', groupId).has(username);
+    const isInGroup = (groupId: string) => this.#membersOf(groupId).has(username);
     return (
       has('COMPONENT.ACCESS', 'tasklist') &&
       (has('PROCESS_DEFINITION.READ_USER_TASK', task.processDefinitionId) ||
@@ -47,15 +48,15 @@ export class TaskReaders {
     );
   }
 
-  #membersOf(type: 'GROUP' | 'TENANT', id: string): ReadonlySet<string> {
-    return this.#remembered(`${type} ${id}`, () => [[type, id]]);
+  #membersOf(groupId: string): ReadonlySet<string> {
+    return this.#remembered(`GROUP ${groupId}`, () => [['GROUP', groupId]]);
   }
 
   /** @param wanted the ID of a resource, or a property of user tasks */
   #holdersOf(permission: Permission, wanted: string): ReadonlySet<string> {
     return this.#remembered(`${permission} ${wanted}`, () => {
       const [resourceType, permissionType] = partsOfPermission(permission);
-      return this.data.authorizations
+      return this.directory.data.authorizations
         .filter((each) => each.resourceType === resourceType && each.permissionTypes.includes(permissionType))
         .filter(({ resource }) =>
           'property' in resource
@@ -67,7 +68,7 @@ export class TaskReaders {
   }
 
   #remembered(name: string, holders: () => readonly Holder[]): ReadonlySet<string> {
-    const usernames = this.#usernames.get(name) ?? membersOf(this.data, holders()).usernames;
+    const usernames = this.#usernames.get(name) ?? this.directory.usersOf(holders());
     this.#usernames.set(name, usernames);
     return usernames;
   }

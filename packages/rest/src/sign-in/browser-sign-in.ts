@@ -2,6 +2,7 @@
 import type { GatewayServices, Identified } from '@grevy/gateway';
 import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';
 import { PAGES_ROOT } from '../http/pages.js';
+import type { TokenClaimSettings } from '../http/sign-in.js';
 import { refusalOfOrigin } from '../http/site-guard.js';
 import type { RestServices } from '../rest-services.js';
 import { type BrowserSignInSettings, IssuerSessions } from './issuer-sessions.js';
@@ -32,8 +33,9 @@ export class BrowserSignIn {
   /** Undefined if nobody can sign in with a browser. */
   static of(
     { gateway, installationSecret, logger, runtime }: RestServices,
-    { browserSignIn, sessionSecret }: SessionSettings,
+    settings: SessionSettings & TokenClaimSettings,
   ): BrowserSignIn | undefined {
+    const { browserSignIn, sessionSecret } = settings;
     const { passwordSignIn, signOuts } = gateway;
     const secretOr = (given: string | undefined): ReadSecret =>
       given === undefined ? installationSecret : () => given;
@@ -46,7 +48,7 @@ export class BrowserSignIn {
     if (browserSignIn === undefined) return undefined;
     const readSecret = secretOr(sessionSecret ?? browserSignIn.clientSecret);
     return new BrowserSignIn(
-      new IssuerSessions(browserSignIn, gateway, readSecret, logger, runtime),
+      new IssuerSessions({ ...settings, ...browserSignIn }, gateway, readSecret, logger, runtime),
       signOuts,
     );
   }

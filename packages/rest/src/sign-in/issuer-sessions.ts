@@ -7,6 +7,7 @@ import { claimsOf, type GatewayServices, type Identified, type Logger, textInCla
 import type { Runtime } from '@grevy/protocol';
 import { PAGES_ROOT } from '../http/pages.js';
 import type { PublicAddress } from '../http/public-address.js';
+import { type Credentials, rememberPerson, type TokenClaimSettings } from '../http/sign-in.js';
 import { MAX_ID_TOKEN_HINT_LENGTH, SIGN_IN_TIMEOUT_S, TOKEN_SESSION_IDLE_MS } from '../limits.js';
 import { problemOf } from '../problem.js';
 import { cookieOf, cookieText, MAX_SPLIT_COOKIE_LENGTH } from './cookies.js';
@@ -54,8 +55,8 @@ export class IssuerSessions implements SignInMethod {
   readonly #returnPaths: ReadonlySet<string>;
 
   constructor(
-    private readonly settings: BrowserSignInSettings,
-    private readonly gateway: Pick<GatewayServices, 'audit' | 'authenticate' | 'tokenSignIn'>,
+    private readonly settings: BrowserSignInSettings & TokenClaimSettings,
+    private readonly gateway: Pick<GatewayServices, 'audit' | 'authenticate' | 'people' | 'tokenSignIn'>,
     private readonly readSecret: ReadSecret,
     private readonly logger: Logger,
     private readonly runtime: Runtime,
@@ -98,8 +99,7 @@ export class IssuerSessions implements SignInMethod {
     const session = await this.#renewals.current(id, presented);
     if (session === undefined) return undefined;
     return {
-      identified: await this.#identify(session),
-      token: session.tokens[session.proof] ?? '',
+      ...(await this.#credentialsOf(session)),
       sealed: session.renewals === presented.renewals ? sealed : await this.#seal(id, session),
     };
   }
@@ -148,7 +148,9 @@ export class IssuerSessions implements SignInMethod {
       const tokens = await this.#issuer.finish(new URL(url.search, this.#redirectUri(address)), begun);
       const session = await this.#sessionWith(tokens);
       const sealed = await this.#seal(newSessionId(), session);
-      await this.gateway.audit.signedIn((await this.#identify(session)).sender, request.peer.address);
+      const credentials = await this.#credentialsOf(session);
+      rememberPerson(credentials, this.gateway, this.settings);
+      await this.gateway.audit.signedIn(credentials.identified.sender, request.peer.address);
       const cookies = [...sessionCookies(sealed, request), begunCookie(undefined, address)];
       redirect(request, address.basePath + to, cookies);
     } catch (error) {
@@ -166,6 +168,11 @@ export class IssuerSessions implements SignInMethod {
     return this.gateway.tokenSignIn === undefined
       ? proven('access')
       : proven('access').catch(() => proven('id'));
+  }
+
+  async #credentialsOf(session: TokenSession): Promise<Credentials> {
+    const { tokens, proof } = session;
+    return { identified: await this.#identify(session), token: tokens[proof] ?? '', idToken: tokens.id };
   }
 
   async #identify({ tokens, proof }: TokenSession): Promise<Identified> {

@@ -1,11 +1,12 @@
 /** What the two ways to sign in with a browser have in common: with a password, and at an issuer of tokens. */
 import type { IncomingHttpHeaders } from 'node:http';
-import type { Identified, Peer } from '@grevy/gateway';
+import type { Peer } from '@grevy/gateway';
 import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';
 import type { IncomingRequest } from '@grevy/runtime';
 import { PAGES_ROOT, startPageOf } from '../http/pages.js';
 import type { Location } from '../http/location.js';
 import type { PublicAddress } from '../http/public-address.js';
+import type { Credentials } from '../http/sign-in.js';
 import { joinedCookie, splitCookie } from './cookies.js';
 
 const SESSION = 'grevy-session';
@@ -18,10 +19,7 @@ export interface BrowserRequest {
   readonly peer: Peer;
 }
 
-export interface Session {
-  readonly identified: Identified;
-  /** The verified token; undefined after a sign-in with a password. */
-  readonly token?: string;
+export interface Session extends Credentials {
   /** The value that the browser's cookie should have from now on. */
   readonly sealed: string;
 }

@@ -37,6 +37,8 @@ export function identityDataSettings(
     idPattern: idPatternOf(configuration),
     allowsRemoteSetup: configuration.value(SETTINGS['grevy.security.allowRemoteSetup']),
     minPasswordLength: configuration.value(SETTINGS['grevy.security.minPasswordLength']),
+    peopleRetentionMs: configuration.value(SETTINGS['grevy.security.people.retention']),
+    trustsUnverifiedEmail: configuration.value(SETTINGS['grevy.security.people.trustUnverifiedEmail']),
   };
   const problems = problemsOfInitialData(settings);
   if (problems.length > 0) throw new ConfigurationError(problems.map((each) => `${INITIALIZATION}, ${each}`));

@@ -1,16 +1,16 @@
 /** Who gets the e-mail about a task: its assignee, or else its candidates, as far as they have the task's tenant (spec 31 §12). */
 import type { UserTask } from '@grevy/api';
-import { type AuthenticationSettings, holdingsOf } from '@grevy/gateway';
+import type { PeopleDirectory, PersonType } from '@grevy/gateway';
 import { type Mailbox, MAX_RECIPIENTS, type Recipients } from '@grevy/notifications';
-import type { IdentityData, User } from '@grevy/identity';
+import { FULL_ACCESS, listedTenants } from '@grevy/protocol';
 import { HIDDEN_TEXT } from '@grevy/read-model';
 import { isEmailAddress } from './email-address.js';
 import type { ConfiguredAddresses, NotificationSettings } from './notification-settings.js';
 
-export interface RecipientRules extends Pick<NotificationSettings, 'userAddresses' | 'groupAddresses'> {
-  readonly authentication: AuthenticationSettings;
-  readonly multiTenancyEnabled: boolean;
-}
+const UNVERIFIED =
+  'an e-mail address that the provider has not verified (grevy.security.people.trustUnverifiedEmail)';
+
+type RecipientRules = Pick<NotificationSettings, 'userAddresses' | 'groupAddresses'>;
 
 type AddressedTask = Pick<UserTask, 'assignee' | 'candidateUsers' | 'candidateGroups' | 'tenantId'>;
 
@@ -21,19 +21,33 @@ type AddressedTask = Pick<UserTask, 'assignee' | 'candidateUsers' | 'candidateGr
 export function recipientsOf(
   task: AddressedTask,
   actor: string | undefined,
-  data: IdentityData,
+  directory: PeopleDirectory,
   rules: RecipientRules,
   shown = task,
 ): Recipients {
   const shownNames = new Set(namesIn(shown));
   const maskedNames = new Set(namesIn(task).filter((name) => !shownNames.has(name)));
-  const list = new RecipientList(task.tenantId, actor, data, rules, maskedNames);
+  const list = new RecipientList(task.tenantId, actor, directory, rules, maskedNames);
   if (task.assignee !== null) list.addUser(task.assignee);
   else {
     for (const username of task.candidateUsers) list.addUser(username);
     for (const groupId of new Set(task.candidateGroups)) list.addGroup(groupId);
   }
   return list.recipients;
+}
+
+/** The assignee, or else the candidates, by the names that somebody with the task's tenant would see. */
+export function addresseeNamesOf(
+  task: AddressedTask,
+  directory: PeopleDirectory | undefined,
+  hasTenants: boolean,
+): readonly string[] {
+  const tenants = hasTenants ? listedTenants([task.tenantId]) : FULL_ACCESS.tenants;
+  const isVisible = directory?.visibilityFor({ ...FULL_ACCESS, tenants }, []);
+  const namesOf = (type: PersonType, ids: readonly string[]) =>
+    ids.map((id) => (isVisible?.(type, id) === true ? (directory?.nameOf(type, id) ?? id) : id));
+  if (task.assignee !== null) return namesOf('USER', [task.assignee]);
+  return [...namesOf('GROUP', task.candidateGroups), ...namesOf('USER', task.candidateUsers)];
 }
 
 function namesIn({ assignee, candidateUsers, candidateGroups }: AddressedTask): readonly string[] {
@@ -45,17 +59,15 @@ class RecipientList {
   readonly #mailboxes = new Map<string, Mailbox>();
   readonly #reasons: string[] = [];
   readonly #seenUsernames: Set<string | undefined>;
-  readonly #users: ReadonlyMap<string, User>;
 
   constructor(
     private readonly tenantId: string,
     actor: string | undefined,
-    private readonly data: IdentityData,
+    private readonly directory: PeopleDirectory,
     private readonly rules: RecipientRules,
     private readonly maskedNames: ReadonlySet<string>,
   ) {
     this.#seenUsernames = new Set([actor]);
-    this.#users = new Map(data.users.map((user) => [user.username, user]));
   }
 
   get recipients(): Recipients {
@@ -76,26 +88,31 @@ class RecipientList {
   addUser(username: string, isNamed = true): void {
     if (this.#seenUsernames.has(username)) return;
     this.#seenUsernames.add(username);
-    if (!this.#hasTenant('USER', username)) {
+    if (!this.directory.hasTenant(['USER', username], this.tenantId)) {
       if (isNamed)
         this.#reasons.push(`user '${this.#shown(username)}' does not have the tenant '${this.tenantId}'`);
       return;
     }
-    const addresses = this.#addressesOfUser(username);
-    if (addresses.length === 0) this.#reasons.push(`user '${this.#shown(username)}' has no e-mail address`);
-    this.#add(this.#users.get(username)?.name ?? '', addresses);
+    const addresses = this.#addressesOfUser(username, isNamed);
+    if (addresses.length === 0) {
+      const isUnverified = isEmailAddress(this.directory.remembered.get(username)?.email ?? '');
+      this.#reasons.push(
+        `user '${this.#shown(username)}' has ${isUnverified ? UNVERIFIED : 'no e-mail address'}`,
+      );
+    }
+    this.#add(this.directory.nameOf('USER', username) ?? '', addresses);
   }
 
   addGroup(groupId: string): void {
     const addresses = addressesOf(groupId, this.rules.groupAddresses);
     if (addresses.length > 0) {
-      if (this.#hasTenant('GROUP', groupId)) this.#add('', addresses);
+      if (this.directory.hasTenant(['GROUP', groupId], this.tenantId)) this.#add('', addresses);
       else this.#reasons.push(`group '${this.#shown(groupId)}' does not have the tenant '${this.tenantId}'`);
       return;
     }
-    const members = this.#membersOf(groupId);
-    if (members.length === 0)
-      this.#reasons.push(`group '${this.#shown(groupId)}' has neither an address nor stored members`);
+    const members = this.directory.usersOf([['GROUP', groupId]]);
+    if (members.size === 0)
+      this.#reasons.push(`group '${this.#shown(groupId)}' has neither an address nor known members`);
     for (const username of members) this.addUser(username, false);
   }
 
@@ -110,39 +127,10 @@ class RecipientList {
     }
   }
 
-  #addressesOfUser(username: string): readonly string[] {
+  #addressesOfUser(username: string, isNamed: boolean): readonly string[] {
     const configured = addressesOf(username, this.rules.userAddresses);
     if (configured.length > 0) return configured;
-    const user = this.#users.get(username);
-    // With passwords only stored users can sign in, so a variable cannot make the server write to a stranger.
-    if (user === undefined && this.rules.authentication.mode === 'basic') return [];
-    return [user?.email ?? '', username].filter(isEmailAddress).slice(0, 1);
-  }
-
-  #membersOf(groupId: string): readonly string[] {
-    if (!this.#areGroupsStored) return [];
-    return this.data.memberships
-      .filter(
-        (each) =>
-          each.containerType === 'GROUP' && each.containerId === groupId && each.memberType === 'USER',
-      )
-      .map(({ memberId }) => memberId);
-  }
-
-  /** A tenant that only a token grants is unknown here, and does not count. */
-  #hasTenant(type: 'USER' | 'GROUP', id: string): boolean {
-    if (!this.rules.multiTenancyEnabled) return true;
-    if (this.rules.authentication.mode === 'identity') return false;
-    const { memberships } = holdingsOf(this.data, type, id, this.#areGroupsStored ? undefined : []);
-    return memberships.some((each) => each.containerType === 'TENANT' && each.containerId === this.tenantId);
-  }
-
-  /** Where tokens name the groups, stored memberships in groups do not count (spec 32 §3). */
-  get #areGroupsStored(): boolean {
-    const { authentication } = this.rules;
-    return authentication.mode === 'oidc'
-      ? authentication.oidc.groupsClaim === undefined
-      : authentication.mode !== 'identity';
+    return this.directory.trustedAddressesOf(username, isNamed).filter(isEmailAddress).slice(0, 1);
   }
 }
 

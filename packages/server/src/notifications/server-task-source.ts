@@ -1,4 +1,4 @@
-/** Answers the exporters of notifications from the broker's partitions, its read model and the gateway's identity data. */
+/** Answers the exporters of notifications from the broker's partitions, its read model and the gateway's directory of people. */
 import type { UserTask } from '@grevy/api';
 import type { Broker } from '@grevy/broker';
 import type { GatewayServices } from '@grevy/gateway';
@@ -19,12 +19,12 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { NOTIFICATION_CATCH_UP_MS } from '../limits.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
 import type { NotificationSettings } from './notification-settings.js';
-import { recipientsOf } from './recipients.js';
+import { addresseeNamesOf, recipientsOf } from './recipients.js';
 
 export interface TaskSourceDependencies {
   readonly broker: Pick<Broker, 'partitions' | 'adjustableClock'>;
   readonly history: Pick<ServerReadModel, 'ownReadModel'>;
-  readonly gateway: Pick<GatewayServices, 'identity' | 'settings'>;
+  readonly gateway: Pick<GatewayServices, 'people' | 'settings'>;
 }
 
 const NO_RECIPIENTS: Recipients = { mailboxes: [], unreachable: [] };
@@ -65,19 +65,19 @@ export class ServerTaskSource implements TaskSource {
     const access = { ...FULL_ACCESS, maskedVariables: this.settings.maskedVariables };
     const task = await readModel.find('user-tasks', event.taskKey, access);
     if (task === undefined) return undefined;
+    const { people, settings } = this.dependencies.gateway;
+    // A chat message goes out with IDs while partition 1 is down, whereas an e-mail waits for its addresses.
+    const directory = await (needsRecipients ? people.current() : people.ifAvailable());
+    const actor = event.kind === 'overdue' ? undefined : event.actor;
     return {
       task,
       caseName: await caseNameOf(task, readModel, access),
-      recipients: needsRecipients ? await this.#recipientsOf(event, unmasked, task) : NO_RECIPIENTS,
+      addresseeNames: addresseeNamesOf(task, directory, settings.multiTenancyEnabled),
+      recipients:
+        needsRecipients && directory !== undefined
+          ? recipientsOf(unmasked, actor, directory, this.settings, task)
+          : NO_RECIPIENTS,
     };
-  }
-
-  async #recipientsOf(event: TaskEvent, task: UserTask, shown: UserTask): Promise<Recipients> {
-    const { identity, settings } = this.dependencies.gateway;
-    const { authentication, multiTenancyEnabled } = settings;
-    const actor = event.kind === 'overdue' ? undefined : event.actor;
-    const rules = { ...this.settings, authentication, multiTenancyEnabled };
-    return recipientsOf(task, actor, await identity.current(), rules, shown);
   }
 
   /**

@@ -89,6 +89,8 @@ export const MIGRATION_RULES = {
   'resource-versions': 'no instance',
   resources: 'no instance',
   scaling: 'no instance',
+  people: 'no instance',
+  'people-summary': 'no instance',
   'sign-outs': 'no instance',
   'tagged-versions': 'no instance',
   'waiting-business-id-claims': 'no instance',

@@ -84,6 +84,8 @@ type Unfolded =
   | 'RESOURCE_DELETION'
   | 'SCALE'
   | 'SIGNAL'
+  | 'PEOPLE_QUERY'
+  | 'PERSON'
   | 'SIGN_OUT'
   | 'USER_TASK_ACTOR'
   | 'PROCESS_INSTANCE_REPAIR'

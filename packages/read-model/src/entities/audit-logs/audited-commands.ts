@@ -115,6 +115,7 @@ export const AUDIT_RULES: {
   MAPPING_RULE: { entityType: 'MAPPING_RULE', operations: CHANGES },
   AUTHORIZATION: { entityType: 'AUTHORIZATION', operations: CHANGES },
   PASSWORD: { entityType: 'USER', kind: 'Password', operations: { CHANGE: 'UPDATE' }, awaitsOwnEvent: true },
+  PERSON: { entityType: 'USER', kind: 'Directory entry', operations: { DELETE: 'DELETE' } },
   READY_ROLE: {
     entityType: 'AUTHORIZATION',
     kind: 'Ready role',
@@ -180,6 +181,7 @@ export const AUDIT_RULES: {
   GROUP_NAMES: INTERNAL,
   IDENTITY_QUERY: INTERNAL,
   IDENTITY_SETUP: INTERNAL,
+  PEOPLE_QUERY: INTERNAL,
   IMPORT_QUERY: INTERNAL,
   JOB_PERMIT: INTERNAL,
   JOB_QUEUE: INTERNAL,

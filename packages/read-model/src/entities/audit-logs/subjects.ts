@@ -95,6 +95,8 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       );
     case 'PASSWORD':
       return named('Password', value.username, DEFAULT_TENANT_ID);
+    case 'PERSON':
+      return named('Directory entry', value.username, DEFAULT_TENANT_ID);
     case 'READY_ROLE':
       return subjectOfReadyRole(value);
     case 'USER':

@@ -1,5 +1,6 @@
 /** What a page that stays open needs: news, the state of the server, and a sign-in that browsers send by themselves. */
 import { serverHealth, type SignedInUser, text } from '@grevy/api';
+import type { GatewayServices } from '@grevy/gateway';
 import { minChosenPasswordLength } from '@grevy/gateway/commands/change-own-password';
 import {
   ANY_RESOURCE,
@@ -10,6 +11,7 @@ import {
   scopeOf,
 } from '@grevy/protocol';
 import { missingHistoryOf, seesEveryProcess } from '@grevy/read-model';
+import type { SignIn } from '../../call.js';
 import { CookieResponse, EventsResponse, NO_CONTENT, ok } from '../../response.js';
 import { operation } from '../../operation.js';
 import { badRequest } from '../../problem.js';
@@ -56,7 +58,7 @@ export const LIVE_OPERATIONS = [
       });
       const user = signIn && {
         name: signIn.userName ?? '',
-        displayName: signIn.profile?.displayName || (signIn.userName ?? ''),
+        displayName: await displayNameOf(signIn, services.gateway),
         role: signIn.role ?? '',
         groups: signIn.groups,
         mayUpdate: updatePermissionsOf(access.permissions),
@@ -123,4 +125,13 @@ function grantedPermissionsOf(permissions: Permissions): SignedInUser['permissio
       })),
     )
     .filter(({ resourceIds, properties }) => resourceIds.length + properties.length > 0);
+}
+
+/** Some providers put the name into the ID token only, from which the directory has it. */
+async function displayNameOf(
+  { profile, token, userName = '' }: SignIn,
+  { people }: GatewayServices,
+): Promise<string> {
+  if (profile?.displayName !== undefined || token === undefined) return profile?.displayName ?? userName;
+  return (await people.ifAvailable())?.nameOf('USER', userName) ?? userName;
 }

@@ -1,4 +1,4 @@
-/** The directory of people, for callers who may not read users and groups themselves, and handing a task over to a group (ADR 205). */
+/** The directory of people, for callers who may not read users and groups themselves, and handing a task over to a group (ADR 205, 302). */
 import {
   groupAssignmentRequest,
   namesRequest,
@@ -7,7 +7,8 @@ import {
   storedNames,
   type UserTask,
 } from '@grevy/api';
-import { givenKey, knownGroupsOfUsers, knownTenantsOf } from '@grevy/gateway';
+import { givenKey, type PersonType } from '@grevy/gateway';
+import { deletePerson } from '@grevy/gateway/commands/delete-person';
 import { assignUserTaskToGroup } from '@grevy/gateway/commands/user-tasks';
 import {
   type Access,
@@ -22,13 +23,11 @@ import { jsonBody } from '../../http/request-body.js';
 import { allOf, isIn } from '../../inbox/views.js';
 import { MAX_RECIPIENTS, MAX_TASKS_FOR_RECIPIENTS } from '../../limits.js';
 import { operation } from '../../operation.js';
-import { directoryFor, type PersonType } from '../../people/directory.js';
-import { candidatesAmong, knownPeople, matching, storedPeople } from '../../people/recipients.js';
+import { candidatesAmong, knownPeople, matching } from '../../people/recipients.js';
 import { TaskReaders } from '../../people/task-readers.js';
 import { READS_USER_TASKS } from '../../permissions.js';
 import { invalidArgument } from '../../problem.js';
 import { NO_CONTENT, ok } from '../../response.js';
-import { identityDataFor } from '../identity/reading.js';
 
 export const PEOPLE_OPERATIONS = [
   operation({
@@ -40,11 +39,12 @@ export const PEOPLE_OPERATIONS = [
     body: jsonBody(namesRequest),
     response: ok(storedNames),
     handle: async ({ body }, call) => {
-      const directory = directoryFor(await identityDataFor(call), call.access, call.signIn?.groups ?? []);
+      const directory = await call.services.gateway.people.current();
+      const isVisible = directory.visibilityFor(call.access, call.signIn?.groups ?? []);
       const namesOf = (type: PersonType, ids: readonly string[]) =>
         [...new Set(ids)].flatMap((id) => {
-          const name = directory[type].get(id) ?? null;
-          return name === null ? [] : [{ id, name }];
+          const name = directory.nameOf(type, id);
+          return name === null || !isVisible(type, id) ? [] : [{ id, name }];
         });
       return { users: namesOf('USER', body.usernames), groups: namesOf('GROUP', body.groupIds) };
     },
@@ -64,37 +64,34 @@ export const PEOPLE_OPERATIONS = [
     handle: async ({ body }, call) => {
       const { access, signIn, services } = call;
       const tasks = await updatableTasks(body.userTaskKeys, call);
-      const data = await identityDataFor(call);
-      const directory = directoryFor(data, access, signIn?.groups ?? []);
-      const { multiTenancyEnabled, authentication } = services.gateway.settings;
-      const isComplete = knowsEverybody(call);
-      const people = isComplete
-        ? storedPeople(directory, data)
-        : knownPeople(directory, [...tasks, ...(await newestTasks(call))]);
+      const directory = await services.gateway.people.current();
+      const { isComplete } = directory;
+      const namingTasks = isComplete ? [] : [...tasks, ...(await newestTasks(call))];
+      const people = knownPeople(directory, access, signIn?.groups ?? [], namingTasks);
       const limited = await updatableOnlyAsClerk(tasks, call);
-      const groupsOfUsers = new Map(knownGroupsOfUsers(data, authentication));
-      if (access.permissions.kind === 'granted' && access.permissions.username !== undefined)
-        groupsOfUsers.set(access.permissions.username, access.permissions.groups);
-      const found = matching(candidatesAmong(people, limited, groupsOfUsers), body.search).filter(
-        ({ type, id }) =>
-          type === 'GROUP' ||
-          limited.every(
-            ({ tenantId }) =>
-              knownTenantsOf(id, data, services.gateway.settings)?.includes(tenantId) !== false,
-          ),
-      );
-      const readers = new TaskReaders(data, {
-        checksPermissions: access.permissions.kind === 'granted',
-        checksTenants: multiTenancyEnabled,
-      });
+      const found = matching(candidatesAmong(people, limited, directory, access), body.search);
+      const readers = new TaskReaders(directory, access.permissions.kind === 'granted');
       const items = found.slice(0, MAX_RECIPIENTS).map((person) => ({
         ...person,
-        canOpen: isComplete ? readers.canOpenAll(person.type, person.id, tasks) : null,
+        canOpen: readers.canOpenAll(person.type, person.id, tasks),
       }));
       const hasCandidates = limited.some(
         (task) => task.candidateUsers.length + task.candidateGroups.length > 0,
       );
       return { items, hasMore: found.length > MAX_RECIPIENTS, isComplete: isComplete || hasCandidates };
+    },
+  }),
+  operation({
+    method: 'DELETE',
+    path: '/grevy/people/{username}',
+    summary: 'Delete the name, address and groups that are remembered from a sign-in at the provider',
+    writes: true,
+    permission: 'USER.DELETE',
+    resourceId: ({ path }) => path.username,
+    response: NO_CONTENT,
+    handle: async ({ path: { username } }, call) => {
+      await call.send(deletePerson, { username });
+      return undefined;
     },
   }),
   operation({
@@ -106,23 +103,21 @@ export const PEOPLE_OPERATIONS = [
     body: jsonBody(groupAssignmentRequest),
     response: NO_CONTENT,
     handle: async ({ path: { userTaskKey }, body: { groupId } }, call) => {
-      if (knowsEverybody(call)) await checkGroupExists(groupId, call);
+      await checkGroupExists(groupId, call);
       await call.send(assignUserTaskToGroup, { userTaskKey: givenKey(userTaskKey), groupId });
       return undefined;
     },
   }),
 ];
 
-/** Only with passwords does everybody who can sign in have to be stored. */
-function knowsEverybody({ services }: Call): boolean {
-  return services.gateway.settings.authentication.mode === 'basic';
-}
-
 /** @throws Problem, in the same words for a group of another tenant */
 async function checkGroupExists(groupId: string, call: Call): Promise<void> {
-  const data = await identityDataFor(call);
-  const known = storedPeople(directoryFor(data, call.withAllPermissions().access, []), data);
-  if (!known.some(({ type, id }) => type === 'GROUP' && id === groupId))
+  const { people, settings } = call.services.gateway;
+  // A provider may have groups of which no member has signed in yet.
+  if (settings.authentication.mode !== 'basic') return;
+  const directory = await people.current();
+  const isVisible = directory.visibilityFor(call.withAllPermissions().access, []);
+  if (!directory.ids('GROUP').has(groupId) || !isVisible('GROUP', groupId))
     throw invalidArgument(
       `Expected to hand the task over to the group '${groupId}', but there is no such group.`,
     );

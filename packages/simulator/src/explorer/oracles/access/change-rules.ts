@@ -211,6 +211,7 @@ export const CHANGE_RULES: Rules = {
   'PUT /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'UPDATE_TASK_LISTENER'),
   'DELETE /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'DELETE_TASK_LISTENER'),
   ...management('/users', 'USER', 'username'),
+  'DELETE /grevy/people/{username}': needs('USER', 'DELETE', 'username'),
   'PUT /grevy/password': ({ rights, fields }) => fields['currentPassword'] === rights.username,
   ...each(
     needs('AUTHORIZATION', 'CREATE'),

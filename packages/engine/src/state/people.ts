@@ -1,0 +1,68 @@
+/** The people who have signed in at an OpenID Connect provider (ADR 302). Only partition 1 has any. */
+import { isKey, type Key, NO_KEY, type PersonValue, VALUE_TYPES } from '@grevy/protocol';
+import { object, type Infer } from '@grevy/protocol/schema';
+import { entityCodec } from './entity-codec.js';
+import { DueIndex } from './table/due-index.js';
+import { GroupIndex } from './table/group-index.js';
+import type { StringTable } from './table/string-table.js';
+import type { TableSet } from './table/table-set.js';
+import type { Table } from './table/table.js';
+
+const summary = object((field) => ({ generationKey: field.key(NO_KEY) }));
+const ONLY_ROW = 'partition';
+
+export class People {
+  readonly #byUsername = new GroupIndex<PersonValue, string>(({ username }) => username);
+  readonly #bySignIn = new DueIndex<PersonValue>(({ signedInAt }) => [signedInAt]);
+  readonly #byKey = new DueIndex<PersonValue>(() => [0]);
+  /** By the key of the event that changed them last. */
+  readonly #entries: Table<PersonValue>;
+  readonly #summary: StringTable<Infer<typeof summary>>;
+
+  constructor(tables: TableSet) {
+    const indexes = [this.#byUsername, this.#bySignIn, this.#byKey];
+    this.#entries = tables.table('people', entityCodec(VALUE_TYPES.PERSON.value), indexes);
+    this.#summary = tables.stringTable('people-summary', entityCodec(summary));
+  }
+
+  get size(): number {
+    return this.#entries.size;
+  }
+
+  /** The key of the last deletion, or else of the first entry, so that a purge changes it too. */
+  get generationKey(): Key {
+    return this.#summary.get(ONLY_ROW)?.generationKey ?? NO_KEY;
+  }
+
+  get(username: string): PersonValue | undefined {
+    const key = this.#byUsername.first(username);
+    return key === undefined ? undefined : this.#entries.getOrThrow(key);
+  }
+
+  /** The oldest change first. */
+  *changedAfter(lastKey: Key): Generator<readonly [Key, PersonValue]> {
+    for (const key of this.#byKey.dueKeys(0, [0, lastKey]))
+      if (isKey(key)) yield [key, this.#entries.getOrThrow(key)];
+  }
+
+  /** The table may change between two steps. */
+  *signedInUntil(timeMs: number): Generator<PersonValue> {
+    for (const key of this.#bySignIn.dueKeys(timeMs)) yield this.#entries.getOrThrow(key);
+  }
+
+  put(changeKey: Key, person: PersonValue): void {
+    this.#remove(person.username);
+    this.#entries.insert(changeKey, person);
+    if (this.generationKey === NO_KEY) this.#summary.put(ONLY_ROW, { generationKey: changeKey });
+  }
+
+  delete(changeKey: Key, username: string): void {
+    this.#remove(username);
+    this.#summary.put(ONLY_ROW, { generationKey: changeKey });
+  }
+
+  #remove(username: string): void {
+    const key = this.#byUsername.first(username);
+    if (key !== undefined) this.#entries.delete(key);
+  }
+}

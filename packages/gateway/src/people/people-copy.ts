@@ -1,0 +1,71 @@
+/** A gateway's copy of the people whom partition 1 remembers, and the requests to that partition (ADR 302). */
+import { IDENTITY_PARTITION_ID } from '@grevy/identity';
+import {
+  type Bus,
+  type CommandOutcome,
+  DEFAULT_TENANT_ID,
+  NO_KEY,
+  type PersonValue,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import { IDENTITY_REQUEST_TIMEOUT_MS } from '../limits.js';
+
+const ENVELOPE = { partitionId: IDENTITY_PARTITION_ID, key: NO_KEY, authorizedTenants: [DEFAULT_TENANT_ID] };
+
+export class PeopleCopy {
+  /** By username, without the expired entries. The map is replaced, never changed, and undefined before the first response. */
+  entries: ReadonlyMap<string, PersonValue> | undefined;
+  readonly #stored = new Map<string, PersonValue>();
+  #nextQuery = VALUE_TYPES.PEOPLE_QUERY.value.create({});
+  #hasChanged = true;
+  /** Among `entries`. */
+  #oldestSignInMs = Infinity;
+
+  constructor(private readonly bus: Pick<Bus, 'send'>) {}
+
+  /** Whether partition 1 had expired entries at the last update. */
+  get hasExpired(): boolean {
+    return this.#stored.size > (this.entries?.size ?? 0);
+  }
+
+  /**
+   * Resolves to whether partition 1 has responded. Only one update may run at a time.
+   * @param expiredUntilMs the sign-ins up to this time have expired
+   */
+  async update(expiredUntilMs: number): Promise<boolean> {
+    if (!(await this.#fetch())) return false;
+    if (this.#hasChanged || this.#oldestSignInMs <= expiredUntilMs) {
+      const valid = [...this.#stored.values()].filter(({ signedInAt }) => signedInAt > expiredUntilMs);
+      this.entries = new Map(valid.map((entry) => [entry.username, entry]));
+      this.#oldestSignInMs = valid.reduce((oldest, { signedInAt }) => Math.min(oldest, signedInAt), Infinity);
+      this.#hasChanged = false;
+    }
+    return true;
+  }
+
+  send(intent: 'REMEMBER' | 'DELETE_EXPIRED', value: PersonValue): Promise<CommandOutcome> {
+    return this.bus.send<'PERSON'>(
+      { valueType: 'PERSON', intent, value, ...ENVELOPE },
+      IDENTITY_REQUEST_TIMEOUT_MS,
+    );
+  }
+
+  async #fetch(): Promise<boolean> {
+    for (;;) {
+      const outcome = await this.bus.send<'PEOPLE_QUERY'>(
+        { valueType: 'PEOPLE_QUERY', intent: 'QUERY', value: this.#nextQuery, ...ENVELOPE },
+        IDENTITY_REQUEST_TIMEOUT_MS,
+      );
+      // A leader of an older version cannot have stored anything.
+      if (outcome.kind === 'failed') return outcome.code === 'UPGRADE_NOT_FINISHED';
+      if (outcome.kind !== 'accepted' || outcome.record.valueType !== 'PEOPLE_QUERY') return false;
+      const { generation, lastKey, entries, hasMore } = outcome.record.value;
+      const isReplaced = generation !== this.#nextQuery.generation;
+      if (isReplaced) this.#stored.clear();
+      for (const entry of entries) this.#stored.set(entry.username, entry);
+      this.#hasChanged ||= isReplaced || entries.length > 0;
+      this.#nextQuery = { generation, lastKey, entries: [], hasMore: false };
+      if (!hasMore) return true;
+    }
+  }
+}

@@ -1,0 +1,161 @@
+/**
+ * One version of the directory of people: who somebody is, and who may see them (ADR 302). It joins the stored users with the
+ * people who have signed in at a provider. A caller's own rights never come from here.
+ */
+import type { IdentityData, User } from '@grevy/identity';
+import { type Access, isPermitted, type PersonValue } from '@grevy/protocol';
+import { areGroupsClaimed } from '../auth/authentication-settings.js';
+import type { GatewaySettings } from '../settings.js';
+import { type Holder, MembershipGraph } from './membership-graph.js';
+
+export type PersonType = 'USER' | 'GROUP';
+export type PeopleSettings = Pick<GatewaySettings, 'authentication' | 'multiTenancyEnabled' | 'identityData'>;
+
+export class PeopleDirectory {
+  readonly #users: ReadonlyMap<string, User>;
+  readonly #groupNames: ReadonlyMap<string, string>;
+  /** The IDs that occur anywhere in the identity data. */
+  readonly #mentioned: Readonly<Record<PersonType, Set<string>>>;
+  readonly #claimedGroupIds = new Set<string>();
+  readonly #memberships = new MembershipGraph();
+
+  /** @param remembered by username */
+  constructor(
+    readonly data: IdentityData,
+    readonly remembered: ReadonlyMap<string, PersonValue>,
+    private readonly settings: PeopleSettings,
+  ) {
+    this.#users = new Map(data.users.map((user) => [user.username, user]));
+    this.#groupNames = new Map(data.groups.map(({ id, name }) => [id, name]));
+    this.#mentioned = { USER: new Set(this.#users.keys()), GROUP: new Set(this.#groupNames.keys()) };
+    for (const [type, id] of [
+      ...data.memberships.map(({ memberType, memberId }): Holder => [memberType, memberId]),
+      ...data.authorizations.map(({ ownerType, ownerId }): Holder => [ownerType, ownerId]),
+    ])
+      if (type === 'USER' || type === 'GROUP') this.#mentioned[type].add(id);
+    this.#addStoredMemberships();
+    this.#addRememberedMemberships();
+  }
+
+  /** Only with passwords does everybody who can sign in have to be stored. */
+  get isComplete(): boolean {
+    return this.settings.authentication.mode === 'basic';
+  }
+
+  ids(type: PersonType): ReadonlySet<string> {
+    if (this.isComplete) return new Set((type === 'USER' ? this.#users : this.#groupNames).keys());
+    return new Set([
+      ...this.#mentioned[type],
+      ...(type === 'USER' ? this.remembered.keys() : this.#claimedGroupIds),
+    ]);
+  }
+
+  nameOf(type: PersonType, id: string): string | null {
+    if (type === 'GROUP') return this.#groupNames.get(id) || null;
+    return this.remembered.get(id)?.name || this.#users.get(id)?.name || null;
+  }
+
+  /**
+   * The texts that may be trusted as the user's e-mail address, the best first. Their syntax is not checked.
+   * @param isNamed whether a task names the user. People may choose their usernames, so one counts only if somebody else gave it.
+   */
+  trustedAddressesOf(username: string, isNamed: boolean): readonly string[] {
+    const user = this.#users.get(username);
+    // With passwords only stored users can sign in, so a variable cannot make the server write to a stranger.
+    if (user === undefined && this.isComplete) return [];
+    const { email = '', emailStatus = 'UNKNOWN' } = this.remembered.get(username) ?? {};
+    const isTrusted =
+      emailStatus === 'VERIFIED' || this.settings.identityData?.trustsUnverifiedEmail === true;
+    const isDisputed = emailStatus === 'UNVERIFIED' && email.toLowerCase() === username.toLowerCase();
+    const isGiven = isNamed || this.#mentioned.USER.has(username);
+    return [isTrusted ? email : [], user?.email ?? [], isGiven && !isDisputed ? username : []].flat();
+  }
+
+  /** The users among the holders, and the direct and indirect members of the others. */
+  usersOf(holders: readonly Holder[]): ReadonlySet<string> {
+    return this.#memberships.reach(holders, 'members', 'USER');
+  }
+
+  hasTenant(holder: Holder, tenantId: string): boolean {
+    return !this.settings.multiTenancyEnabled || this.#containersOf(holder, 'TENANT').includes(tenantId);
+  }
+
+  /** What decides whether a clerk may hand a task to this user. The tenants are undefined if they are not to be compared. */
+  assigneeOf(username: string): {
+    readonly groupIds: readonly string[];
+    readonly tenantIds: readonly string[] | undefined;
+  } {
+    const { authentication, multiTenancyEnabled } = this.settings;
+    const user: Holder = ['USER', username];
+    // Somebody who has yet to sign in can get any tenant from a token.
+    const isStranger =
+      !this.isComplete &&
+      (areGroupsClaimed(authentication) || this.data.mappingRules.length > 0) &&
+      !this.remembered.has(username) &&
+      !this.#mentioned.USER.has(username);
+    return {
+      groupIds: this.#containersOf(user, 'GROUP'),
+      tenantIds: multiTenancyEnabled && !isStranger ? this.#containersOf(user, 'TENANT') : undefined,
+    };
+  }
+
+  /**
+   * Tests whether a caller may know the ID and the name of a user or a group. A group shares a tenant with the caller if the
+   * group or one of its users has that tenant.
+   * @param ownGroupIds of the caller, which may come from a token
+   */
+  visibilityFor(
+    { tenants, sender, permissions }: Access,
+    ownGroupIds: readonly string[],
+  ): (type: PersonType, id: string) => boolean {
+    const isUser = sender?.kind === 'user';
+    const mayRead = (type: PersonType, id: string) => isUser || isPermitted(permissions, `${type}.READ`, id);
+    if (tenants.kind === 'all') return mayRead;
+    const hasOwnTenant = (holder: Holder) =>
+      this.#containersOf(holder, 'TENANT').some((id) => tenants.tenantIds.includes(id));
+    const sharesTenant = (type: PersonType, id: string): boolean => {
+      if (hasOwnTenant([type, id])) return true;
+      if (type === 'USER') return isUser && sender.name === id;
+      return (
+        ownGroupIds.includes(id) ||
+        [...this.usersOf([[type, id]])].some((each) => hasOwnTenant(['USER', each]))
+      );
+    };
+    return (type, id) => mayRead(type, id) && sharesTenant(type, id);
+  }
+
+  #containersOf(holder: Holder, type: 'GROUP' | 'TENANT'): readonly string[] {
+    return [...this.#memberships.reach([holder], 'containers', type)];
+  }
+
+  /** As for a caller, a groups claim replaces the stored members of groups, and the mode `identity` ignores all memberships. */
+  #addStoredMemberships(): void {
+    const { authentication } = this.settings;
+    if (authentication.mode === 'identity') return;
+    for (const { containerType, containerId, memberType, memberId } of this.data.memberships) {
+      if (containerType !== 'GROUP' || !areGroupsClaimed(authentication))
+        this.#memberships.add([containerType, containerId], [memberType, memberId]);
+    }
+  }
+
+  /** An entry may have been written under other settings, so only the fields that the present ones use count. */
+  #addRememberedMemberships(): void {
+    const { authentication } = this.settings;
+    const ruleIds = new Map(this.data.mappingRules.map((rule) => [textOfClaim(rule), rule.mappingRuleId]));
+    for (const { username, groupIds, tenantIds, mappedClaims } of this.remembered.values()) {
+      const user: Holder = ['USER', username];
+      for (const id of areGroupsClaimed(authentication) ? groupIds : []) {
+        this.#claimedGroupIds.add(id);
+        this.#memberships.add(['GROUP', id], user);
+      }
+      for (const id of authentication.mode === 'identity' ? tenantIds : [])
+        this.#memberships.add(['TENANT', id], user);
+      for (const id of mappedClaims.flatMap((claim) => ruleIds.get(textOfClaim(claim)) ?? []))
+        this.#memberships.add(['MAPPING_RULE', id], user);
+    }
+  }
+}
+
+function textOfClaim({ claimName, claimValue }: PersonValue['mappedClaims'][number]): string {
+  return JSON.stringify([claimName, claimValue]);
+}

@@ -1,0 +1,184 @@
+/**
+ * Keeps the directory of people current: writes the sign-ins at a provider to partition 1, and reads those of other gateways (ADR 302).
+ *
+ * Invariants:
+ *  1. No sign-in waits for its entry. An entry that cannot be written is retried in the background.
+ *  2. An entry is written only if it differs from the stored one, or to postpone its expiry.
+ *  3. One synchronization runs at a time, and has at most one request in flight.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { type Bus, type PersonValue, type Runtime, type Timer, VALUE_TYPES } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
+import { BoundedMap } from '@grevy/runtime';
+import { identityUnavailable } from '../auth/errors.js';
+import { digestOf } from '../auth/verified-tokens.js';
+import { DEFAULT_PEOPLE_RETENTION_MS } from '../default-settings.js';
+import type { IdentityDirectory } from '../identity/identity-directory.js';
+import { areUsersStored } from '../identity/management-rules.js';
+import {
+  MAX_PENDING_SIGN_INS,
+  MAX_VERIFIED_TOKENS,
+  PEOPLE_RETRY_MS,
+  PEOPLE_WAIT_MS,
+  PERSON_RENEWAL_SHARE,
+} from '../limits.js';
+import type { Logger } from '../logger.js';
+import { RefusalLog } from '../refusal-log.js';
+import { PeopleCopy } from './people-copy.js';
+import { PeopleDirectory, type PeopleSettings } from './people-directory.js';
+import { isOfPerson, personOf, type ProviderSignIn } from './person-of-token.js';
+
+export interface PeopleOptions {
+  readonly bus: Pick<Bus, 'send'>;
+  readonly identity: Pick<IdentityDirectory, 'current'>;
+  readonly settings: PeopleSettings;
+  readonly runtime: Runtime;
+  readonly logger: Logger;
+}
+
+const NOBODY: ReadonlyMap<string, PersonValue> = new Map();
+
+export class People {
+  readonly #copy: PeopleCopy;
+  readonly #log: RefusalLog;
+  readonly #retentionMs: number;
+  readonly #seenTokens = new BoundedMap<string, true>(MAX_VERIFIED_TOKENS);
+  /** The sign-ins that are still to be compared and written: for each person the last one of a browser, and of a bearer token. */
+  readonly #pending = new BoundedMap<string, ProviderSignIn>(MAX_PENDING_SIGN_INS);
+  #directory: PeopleDirectory | undefined;
+  #running: Promise<void> = Promise.resolve();
+  #next: Promise<void> | undefined;
+  #retry: Timer | undefined;
+  #isClosed = false;
+
+  constructor(private readonly options: PeopleOptions) {
+    this.#copy = new PeopleCopy(options.bus);
+    this.#log = new RefusalLog(
+      options.logger,
+      'The directory of people could not be updated',
+      options.runtime,
+    );
+    this.#retentionMs = options.settings.identityData?.peopleRetentionMs ?? DEFAULT_PEOPLE_RETENTION_MS;
+  }
+
+  /** May be called for every request: only the first call with a verified token has an effect. */
+  remember(token: string, describe: () => ProviderSignIn): void {
+    if (areUsersStored(this.options.settings.authentication)) return;
+    const digest = digestOf(token);
+    if (this.#seenTokens.has(digest)) return;
+    this.#seenTokens.set(digest, true);
+    const signIn = describe();
+    if (!isOfPerson(signIn)) return;
+    this.#pending.set(`${signIn.idClaims === undefined ? 'bearer' : 'browser'} ${signIn.username}`, signIn);
+    void this.#nextSynchronization();
+  }
+
+  /**
+   * The newest directory, or the last one while partition 1 is slow.
+   * @throws GrpcError (UNAVAILABLE) if partition 1 has been down for long, or since the start
+   */
+  async current(): Promise<PeopleDirectory> {
+    const { identity, settings } = this.options;
+    const data = await identity.current();
+    const remembered = areUsersStored(settings.authentication) ? NOBODY : await this.#remembered();
+    if (this.#directory?.data !== data || this.#directory.remembered !== remembered)
+      this.#directory = new PeopleDirectory(data, remembered, settings);
+    return this.#directory;
+  }
+
+  /** For callers who can do without names: never rejects, and waits only briefly. */
+  async ifAvailable(): Promise<PeopleDirectory | undefined> {
+    await this.#waitBriefly(this.current().catch(() => undefined));
+    return this.#directory;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#retry?.cancel();
+  }
+
+  async #remembered(): Promise<ReadonlyMap<string, PersonValue>> {
+    const synchronized = this.#nextSynchronization();
+    await this.#waitBriefly(synchronized);
+    if (this.#copy.entries === undefined) await synchronized;
+    if (this.#copy.entries === undefined) throw identityUnavailable();
+    return this.#copy.entries;
+  }
+
+  #waitBriefly(work: Promise<unknown>): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = this.options.runtime.after(PEOPLE_WAIT_MS, resolve);
+      void work.then(() => {
+        timer.cancel();
+        resolve();
+      });
+    });
+  }
+
+  /** One that starts after this call, so it sees every change that has been acknowledged. Never rejects. */
+  #nextSynchronization(): Promise<void> {
+    this.#next ??= this.#running.then(() => {
+      this.#next = undefined;
+      this.#running = this.#synchronize()
+        .catch((error: unknown) => this.#log.refused({ cause: messageOf(error) }))
+        .then(() => this.#scheduleRetry());
+      return this.#running;
+    });
+    return this.#next;
+  }
+
+  #scheduleRetry(): void {
+    this.#retry?.cancel();
+    if (this.#isClosed || (this.#pending.size === 0 && !this.#copy.hasExpired)) return;
+    this.#retry = this.options.runtime.after(PEOPLE_RETRY_MS, () => void this.#nextSynchronization());
+  }
+
+  async #synchronize(): Promise<void> {
+    const expiredUntilMs = Math.floor(this.options.runtime.now() - this.#retentionMs);
+    if (this.#isClosed || !(await this.#copy.update(expiredUntilMs))) return;
+    if (this.#pending.size === 0 && !this.#copy.hasExpired) return;
+    if (this.#copy.hasExpired)
+      await this.#copy.send(
+        'DELETE_EXPIRED',
+        VALUE_TYPES.PERSON.value.create({ signedInAt: expiredUntilMs }),
+      );
+    await this.#writePending();
+    await this.#copy.update(expiredUntilMs);
+  }
+
+  async #writePending(): Promise<void> {
+    const {
+      identity,
+      settings: { authentication },
+      runtime,
+    } = this.options;
+    const { mappingRules } = await identity.current();
+    const written = new Map<string, PersonValue>();
+    for (const [id, signIn] of [...this.#pending]) {
+      const stored = written.get(signIn.username) ?? this.#copy.entries?.get(signIn.username);
+      const person = personOf(signIn, { stored, authentication, mappingRules, nowMs: runtime.now() });
+      if (stored === undefined || this.#supersedes(person, stored)) {
+        if (this.#isClosed || !(await this.#write(person))) return;
+        written.set(person.username, person);
+      }
+      if (this.#pending.get(id) === signIn) this.#pending.delete(id);
+    }
+  }
+
+  /** An older token that is still in use must not undo a later sign-in. */
+  #supersedes(person: PersonValue, stored: PersonValue): boolean {
+    const laterMs = person.signedInAt - stored.signedInAt;
+    if (laterMs >= this.#retentionMs * PERSON_RENEWAL_SHARE) return true;
+    return laterMs >= 0 && !isDeepStrictEqual({ ...person, signedInAt: 0 }, { ...stored, signedInAt: 0 });
+  }
+
+  /** Resolves to false if the command has to be sent again. */
+  async #write(person: PersonValue): Promise<boolean> {
+    const outcome = await this.#copy.send('REMEMBER', person);
+    if (outcome.kind === 'rejected' && outcome.rejectionType !== 'ALREADY_EXISTS')
+      this.#log.refused({ cause: outcome.reason });
+    if (outcome.kind !== 'failed') return true;
+    if (outcome.code !== 'UPGRADE_NOT_FINISHED') this.#log.refused({ cause: outcome.message });
+    return outcome.code === 'MALFORMED_REQUEST';
+  }
+}
