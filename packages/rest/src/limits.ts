@@ -103,6 +103,9 @@ export const MAX_RENEWAL_BACKOFF_MS = 60_000;
 /** How long a person may take at the issuer of tokens to sign in, in s. */
 export const SIGN_IN_TIMEOUT_S = 600;
 
+/** How long after a sign-out the next sign-in demands the password, in s. Browsers keep no cookie for longer. */
+export const REAUTHENTICATION_COOKIE_AGE_S = 400 * 86_400;
+
 /** Time for the issuer to answer, in s. */
 export const ISSUER_TIMEOUT_S = 10;
 

@@ -104,6 +104,8 @@ export class BrowserSignIn {
     const location = await cookie?.endAtIssuer?.(browserRequest);
     // The page goes there itself: a redirect would only be followed by its `fetch`.
     if (location !== undefined) response.setHeader('location', location);
-    response.writeHead(204, { 'set-cookie': sessionCookies('', browserRequest) }).end();
+    const marker =
+      location === undefined ? this.method.reauthenticationCookie?.(browserRequest.address) : undefined;
+    response.writeHead(204, { 'set-cookie': sessionCookies('', browserRequest).concat(marker ?? []) }).end();
   }
 }

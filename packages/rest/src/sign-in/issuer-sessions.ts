@@ -8,7 +8,12 @@ import type { Runtime } from '@grevy/protocol';
 import { PAGES_ROOT } from '../http/pages.js';
 import type { PublicAddress } from '../http/public-address.js';
 import { type Credentials, rememberPerson, type TokenClaimSettings } from '../http/sign-in.js';
-import { MAX_ID_TOKEN_HINT_LENGTH, SIGN_IN_TIMEOUT_S, TOKEN_SESSION_IDLE_MS } from '../limits.js';
+import {
+  MAX_ID_TOKEN_HINT_LENGTH,
+  REAUTHENTICATION_COOKIE_AGE_S,
+  SIGN_IN_TIMEOUT_S,
+  TOKEN_SESSION_IDLE_MS,
+} from '../limits.js';
 import { problemOf } from '../problem.js';
 import { cookieOf, cookieText, MAX_SPLIT_COOKIE_LENGTH } from './cookies.js';
 import { Issuer, type IssuerSettings, type Renewal, type SignInSecrets, type Tokens } from './issuer.js';
@@ -39,6 +44,7 @@ const SIGN_IN = `${PAGES_ROOT}/sign-in`;
 const SIGNED_IN = `${PAGES_ROOT}/signed-in`;
 const BASE_URL = '{baseUrl}';
 const BEGUN = 'grevy-sign-in';
+const SIGNED_OUT = 'grevy-signed-out';
 
 /** Why a sign-in did not work; the page has a sentence for each. */
 type Failure = 'expired' | 'refused' | 'unreachable';
@@ -94,6 +100,14 @@ export class IssuerSessions implements SignInMethod {
     };
   }
 
+  reauthenticationCookie(address: PublicAddress): string {
+    return cookieText(
+      SIGNED_OUT,
+      { value: 'true', sameSite: 'Lax', maxAgeS: REAUTHENTICATION_COOKIE_AGE_S },
+      address,
+    );
+  }
+
   async #open(sealed: string, presented: TokenSession): Promise<Session | undefined> {
     const id = sessionIdOf(sealed);
     const session = await this.#renewals.current(id, presented);
@@ -124,7 +138,10 @@ export class IssuerSessions implements SignInMethod {
   async #begin(request: BrowserRequest): Promise<void> {
     const to = pageOf(request.url.searchParams.get('to'));
     try {
-      const { url, secrets } = await this.#issuer.begin(this.#redirectUri(request.address));
+      const { url, secrets } = await this.#issuer.begin(
+        this.#redirectUri(request.address),
+        hasSignedOut(request),
+      );
       redirect(request, url.href, [begunCookie({ ...secrets, to }, request.address)]);
     } catch (error) {
       this.#fail(request, to, 'unreachable', error);
@@ -152,6 +169,8 @@ export class IssuerSessions implements SignInMethod {
       rememberPerson(credentials, this.gateway, this.settings);
       await this.gateway.audit.signedIn(credentials.identified.sender, request.peer.address);
       const cookies = [...sessionCookies(sealed, request), begunCookie(undefined, address)];
+      if (hasSignedOut(request))
+        cookies.push(cookieText(SIGNED_OUT, { value: '', sameSite: 'Lax' }, address));
       redirect(request, address.basePath + to, cookies);
     } catch (error) {
       this.#fail(request, to, problemOf(error).status === 503 ? 'unreachable' : 'refused', error);
@@ -231,6 +250,10 @@ function causeOf(error: unknown): string {
   const told = ['error', 'error_description'].map((name): unknown => Reflect.get(error, name));
   const cause = error.cause instanceof Error ? [error.cause.message] : [];
   return [error.message, ...told.filter((each) => typeof each === 'string'), ...cause].join(': ');
+}
+
+function hasSignedOut({ incoming }: BrowserRequest): boolean {
+  return cookieOf(incoming.request.headers, SIGNED_OUT) !== undefined;
 }
 
 function redirect({ incoming }: BrowserRequest, location: string, cookies: string[]): void {

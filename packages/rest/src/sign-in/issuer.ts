@@ -80,8 +80,14 @@ export class Issuer {
     this.#clientAuthentication = settings.clientAuthentication;
   }
 
-  /** Where the browser goes to sign in. Rejects while the issuer cannot be reached. */
-  async begin(redirectUri: string): Promise<{ readonly url: URL; readonly secrets: SignInSecrets }> {
+  /**
+   * Where the browser goes to sign in. Rejects while the issuer cannot be reached.
+   * @param reauthenticates whether the issuer has to ask for credentials even if it has a session (OpenID Connect Core 1.0, §3.1.2.1)
+   */
+  async begin(
+    redirectUri: string,
+    reauthenticates: boolean,
+  ): Promise<{ readonly url: URL; readonly secrets: SignInSecrets }> {
     const client = await library();
     const secrets = {
       state: client.randomState(),
@@ -91,6 +97,7 @@ export class Issuer {
     const url = client.buildAuthorizationUrl(await this.#configuration(), {
       ...this.#audience,
       ...this.settings.parameters,
+      ...(reauthenticates && { prompt: 'login' }),
       redirect_uri: redirectUri,
       scope: [...new Set(['openid', ...this.settings.scopes])].join(' '),
       state: secrets.state,

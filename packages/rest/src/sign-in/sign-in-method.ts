@@ -29,6 +29,8 @@ export interface SignInMethod {
   answer(request: BrowserRequest): Promise<void> | undefined;
   /** Undefined unless the cookie was sealed here and has not expired. It asks no issuer. */
   unseal(sealed: string): Promise<GenuineCookie | undefined>;
+  /** The cookie for a browser that has signed out here, but may still be signed in at the issuer. */
+  reauthenticationCookie?(address: PublicAddress): string;
   /** The same session for the user's new password. Undefined unless it was sealed for the old one. */
   reseal?(sealed: string, change: ChangedPassword): Promise<string | undefined>;
 }

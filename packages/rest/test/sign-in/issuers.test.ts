@@ -301,3 +301,26 @@ describe('the method oidc', () => {
     expect(await send(browser.api, 'GET', '/topology', { headers })).toMatchObject({ status: 401 });
   });
 });
+
+it.each([
+  ['login', undefined],
+  [null, '/logout'],
+])('signs in with the prompt %s after a sign-out with the end-session endpoint %s', async (prompt, path) => {
+  const { url } = await startIssuer();
+  const browser = await signedIn({
+    ...METHOD_OIDC,
+    [`${OIDC}_JWKSETURI`]: `${url}/keys`,
+    [`${OIDC}_AUTHORIZATIONURI`]: `${url}/authorize`,
+    [`${OIDC}_TOKENURI`]: `${url}/token`,
+    ...(path && { [`${OIDC}_ENDSESSIONENDPOINTURI`]: url + path }),
+  });
+  const nextPrompt = async () =>
+    new URL((await browser.fetch('/operate/sign-in')).headers.get('location')).searchParams.get('prompt');
+
+  await browser.fetch('/operate/sign-out', { method: 'POST' });
+
+  // An attempt that is given up does not count.
+  expect([await nextPrompt(), await nextPrompt()]).toEqual([prompt, prompt]);
+  await browser.signIn();
+  expect(await nextPrompt()).toBeNull();
+});

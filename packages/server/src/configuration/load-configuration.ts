@@ -25,6 +25,7 @@ import { chooseDataDirectory } from './data-directory.js';
 import { documentOptions, sharedDirectoryNotices } from './document-options.js';
 import { exporterNotices, exporterSpecs } from './exporter-specs.js';
 import { authenticationNotices, gatewayOptions } from './gateway-options.js';
+import { signInNotices } from './sign-in-options.js';
 import { unknownGroupNotices } from './unknown-groups.js';
 import { configuredGlobalListeners } from './global-listeners.js';
 import { hostFlag } from './listen-hosts.js';
@@ -67,6 +68,7 @@ export function loadConfiguration(sources: ServerSources): LoadedConfiguration {
     notices: [
       ...notices,
       ...authenticationNotices(configuration),
+      ...signInNotices(configuration),
       ...unknownGroupNotices(configuration),
       ...exporterNotices(configuration),
       ...data.notices,

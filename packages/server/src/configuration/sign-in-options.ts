@@ -18,6 +18,15 @@ export function browserSignIn(configuration: Configuration): BrowserSignInSettin
   return mode === 'oidc' ? signInOfOidc(configuration) : undefined;
 }
 
+export function signInNotices(configuration: Configuration): readonly string[] {
+  const { endpoints, signsOutAtIssuer } = browserSignIn(configuration) ?? {};
+  if (endpoints === undefined || endpoints.endSession !== undefined || signsOutAtIssuer === false) return [];
+  return [
+    `${OIDC}.endSessionEndpointUri is not set, so signing out leaves the session at the provider open. ` +
+      'The next sign-in here asks for the password again, but other applications of the provider do not.',
+  ];
+}
+
 /**
  * Undefined if the secret of the installation is to be used.
  * @throws ConfigurationError for a secret that is too short
