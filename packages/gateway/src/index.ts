@@ -13,8 +13,9 @@ export {
 export type { PasswordSignIn } from './auth/basic-authentication.js';
 export { bearerTokenOf, claimsOf, senderOf, textInClaim, textsInClaim } from './auth/claims.js';
 export { TooManyAttemptsError } from './auth/errors.js';
-export { issuerNamesOf } from './auth/issuer-names.js';
+export { type IssuerNames, issuerNamesOf } from './auth/issuer-names.js';
 export { warningsOfOidc } from './auth/oidc-warnings.js';
+export { WrongClaimError } from './auth/rejected-tokens.js';
 export { onAccessEnd } from './auth/open-calls.js';
 export { holdingsOf, holdingsOfCaller, resolveCaller } from './auth/resolve-caller.js';
 export { leastRoleFor, type RequiredAccess } from './auth/role-permissions.js';

@@ -196,6 +196,9 @@ export const MAX_CONCURRENT_INFLATIONS = 4;
 /** Time between two log lines about refused connections or calls of one kind, in ms. */
 export const REFUSAL_LOG_INTERVAL_MS = 10_000;
 
+/** The log shows so many characters of the claim for which a token is rejected. */
+export const MAX_LOGGED_CLAIM_LENGTH = 500;
+
 /** The period in which a gateway writes at most the following numbers of refused changes to the audit log. */
 export const REFUSAL_PERIOD_MS = 60_000;
 /** Of one caller for the same operation on the same entity, so that a client that keeps retrying does not hide its other attempts. */

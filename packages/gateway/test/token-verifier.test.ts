@@ -82,3 +82,18 @@ it.each([
   expect(await tokens.get(token.slice(0, -1))).toBeUndefined();
   expect(await tokens.get(token)).toBe(isKnown ? verified : undefined);
 });
+
+it('logs the claim with its expected and actual value, once for each claim in a period', async () => {
+  const warn = vi.fn();
+  const rules = { keySets: [{ current: async () => OWN }], audiences: ['grevy'], clockSkewMs: 0 };
+  const verifier = new TokenVerifier(rules, { warn }, new VirtualRuntime());
+
+  for (const claims of [{ exp: 1 }, { exp: 2 }, { iss: 'other' }, { aud: undefined }])
+    await statusOf(verifier.verify(await OWN.sign(claims)));
+
+  expect(warn.mock.calls.map(([{ cause }]) => cause)).toEqual([
+    expect.stringMatching(/^Expected 'exp' to be a time after \d+, but it is 1$/),
+    `Expected 'iss' to be one of ["issuer"], but it is "other"`,
+    `Expected 'aud' to be one of ["grevy"], but it is missing`,
+  ]);
+});

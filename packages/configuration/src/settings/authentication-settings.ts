@@ -1,7 +1,7 @@
 /** Who may call the gateway (spec 01 §7.1, §8.2). */
 import { DEFAULT_IDENTITY } from '@grevy/gateway/default-settings';
 import { MAX_CLOCK_SKEW_MS, MAX_TIMER_MS } from '../limits.js';
-import { choice, duration, optionalText, text } from '../values/setting-types.js';
+import { choice, duration, list, optionalText, text } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
 
 export const AUTHENTICATION_SETTINGS = {
@@ -16,10 +16,10 @@ export const AUTHENTICATION_SETTINGS = {
     field: 'identity.issuerBackendUrl',
     documentation: 'URL of the OpenID Connect provider.',
   }),
-  'zeebe.broker.gateway.security.authentication.identity.issuer': optionalText({
+  'zeebe.broker.gateway.security.authentication.identity.issuer': list({
     topic: 'identityMode',
     field: 'identity.issuer',
-    documentation: 'Expected `iss` claim. Defaults to the value in the discovery document.',
+    documentation: 'The claim `iss` must be one of these. Defaults to the value in the discovery document.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.jwksUrl': optionalText({
     topic: 'identityMode',

@@ -86,10 +86,11 @@ export const SECURITY_SETTINGS = {
     topic: 'oidc',
     documentation: 'URL of the provider’s end-session endpoint, where people sign out.',
   }),
-  'camunda.security.authentication.oidc.issuer': optionalText({
+  'camunda.security.authentication.oidc.issuer': list({
     topic: 'oidc',
     field: 'oidc.issuer',
-    documentation: 'Expected `iss` claim of every token. Defaults to the issuer in the discovery document.',
+    documentation:
+      'The claim `iss` of every token must be one of these. Defaults to the issuer in the discovery document.',
   }),
   'camunda.security.authentication.oidc.additionalJwkSetUris': list({
     topic: 'oidc',

@@ -1,6 +1,7 @@
 /** Who may call, and where their tenants and permissions come from (spec 01 §7.1 and §8.2, spec 32 §1 and §2). */
 import { MAX_CLOCK_SKEW_MS, MAX_TIMER_MS } from '../limits.js';
 import { isClaimPath } from './claim-path.js';
+import type { IssuerNames } from './issuer-names.js';
 import type { RoleSettings } from './roles.js';
 
 /**
@@ -30,7 +31,7 @@ export interface OidcSettings {
   /** Where the discovery document is. Undefined: `jwkSetUri` has the keys. */
   readonly issuerUri: string | undefined;
   /** What the claim `iss` must be. Undefined: what the discovery document says, and without one `iss` is not checked. */
-  readonly issuer?: string | undefined;
+  readonly issuer?: IssuerNames;
   readonly jwkSetUri: string | undefined;
   readonly additionalJwkSetUris: readonly string[];
   /** `aud` must have one of them; without any it is not checked. */
@@ -69,7 +70,7 @@ export interface IdentitySettings {
   /** Address of the issuer, below which its discovery document is found (OpenID Connect Discovery 1.0, §4). */
   readonly issuerBackendUrl: string;
   /** What the claim `iss` must be; undefined: what the discovery document says. */
-  readonly issuer: string | undefined;
+  readonly issuer: IssuerNames;
   /** Address of the issuer's keys; undefined: what the discovery document says. */
   readonly jwksUrl: string | undefined;
   /** What the claim `aud` must be or contain. */

@@ -19,23 +19,24 @@ import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
 import { signingKeysUnavailable, signingKeyWithdrawn } from './errors.js';
 import { IssuerFetch } from './issuer-fetch.js';
+import { type IssuerNames, issuerNamesOf } from './issuer-names.js';
 import { type SigningKey, type SigningKeys, signingKeysOf } from './signing-keys.js';
 
 /** What is undefined is taken from the discovery document below `issuerBackendUrl`. */
 export interface IssuerLocation {
   readonly issuerBackendUrl: string | undefined;
-  readonly issuer: string | undefined;
+  readonly issuer: IssuerNames;
   readonly jwksUrl: string | undefined;
 }
 
 export interface Issuer {
   /** What `iss` must be; undefined if only its keys are configured. */
-  readonly name: string | undefined;
+  readonly name: IssuerNames;
   readonly keys: SigningKeys;
 }
 
 interface Discovered {
-  readonly name: string | undefined;
+  readonly name: IssuerNames;
   readonly jwksUrl: string;
 }
 
@@ -157,7 +158,8 @@ export class IssuerKeys {
   }
 
   async #discover(): Promise<Discovered> {
-    const { issuerBackendUrl, issuer, jwksUrl } = this.location;
+    const { issuerBackendUrl, jwksUrl } = this.location;
+    const issuer = issuerNamesOf(this.location.issuer).length === 0 ? undefined : this.location.issuer;
     if (issuerBackendUrl === undefined) return { name: issuer, jwksUrl: jwksUrl ?? '' };
     if (issuer !== undefined && jwksUrl !== undefined) return { name: issuer, jwksUrl };
     const url = `${issuerBackendUrl.replace(/\/$/, '')}/.well-known/openid-configuration`;

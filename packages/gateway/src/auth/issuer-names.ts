@@ -6,7 +6,14 @@ const TENANT_ID = String.raw`([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})`;
 const ENTRA_VERSION_1 = new RegExp(String.raw`^https://sts\.windows\.net/${TENANT_ID}/$`);
 const ENTRA_VERSION_2 = new RegExp(String.raw`/${TENANT_ID}/v2\.0$`);
 
-export function issuerNamesOf(name: string): string[] {
+/** A provider that is reached at several addresses may have a name for each. An empty list is the same as none. */
+export type IssuerNames = string | readonly string[] | undefined;
+
+export function issuerNamesOf(names: IssuerNames): string[] {
+  return [names ?? []].flat().flatMap(withEntraAlias);
+}
+
+function withEntraAlias(name: string): string[] {
   const ofVersion1 = ENTRA_VERSION_1.exec(name)?.[1];
   if (ofVersion1 !== undefined) return [name, `https://login.microsoftonline.com/${ofVersion1}/v2.0`];
   const ofVersion2 = ENTRA_VERSION_2.exec(name)?.[1];

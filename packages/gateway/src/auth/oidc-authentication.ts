@@ -4,10 +4,12 @@ import type { Identified } from '../caller.js';
 import { bearerTokenMissing } from '../errors.js';
 import type { Logger } from '../logger.js';
 import type { OidcSettings } from './authentication-settings.js';
+import { valuesInClaim } from './claim-path.js';
 import { bearerTokenOf, isMarkedAsPerson, textInClaim, textsInClaim } from './claims.js';
 import { tokenNamesNobody } from './errors.js';
 import { IssuerKeys } from './issuer-keys.js';
 import type { KnownCallers, Proven } from './known-callers.js';
+import { RejectedTokens, WrongClaimError } from './rejected-tokens.js';
 import { TokenVerifier } from './token-verifier.js';
 import { lifetimeOf, type VerifiedToken } from './verified-tokens.js';
 
@@ -19,6 +21,7 @@ export interface TokenSignIn {
 
 export class OidcAuthentication implements TokenSignIn {
   readonly #verifiers: Readonly<Record<'access' | 'id', TokenVerifier>>;
+  readonly #rejected: RejectedTokens;
   /** A verified token is the same object for as long as it is remembered. */
   readonly #proven = { user: new WeakMap<object, Proven>(), client: new WeakMap<object, Proven>() };
 
@@ -40,6 +43,7 @@ export class OidcAuthentication implements TokenSignIn {
     const keySets = [issuerUri === undefined ? jwkSetUri : undefined, ...additionalJwkSetUris].map(
       (jwksUrl) => new IssuerKeys({ issuerBackendUrl: issuerUri, issuer, jwksUrl }, logger, runtime),
     );
+    this.#rejected = new RejectedTokens(logger, runtime);
     this.#verifiers = {
       access: new TokenVerifier({ keySets, audiences, clockSkewMs }, logger, runtime),
       id: new TokenVerifier({ keySets, audiences: [clientId], clockSkewMs }, logger, runtime),
@@ -70,6 +74,10 @@ export class OidcAuthentication implements TokenSignIn {
       this.#proven[kind].set(token, proven);
       return this.callers.whenAvailable(() => this.callers.identify(proven));
     }
+    const values = valuesInClaim(token.claims, claimOf.user);
+    this.#rejected.report(
+      new WrongClaimError(claimOf.user, 'a username', values.length > 1 ? values : values[0]),
+    );
     throw tokenNamesNobody(kinds.flatMap((kind) => claimOf[kind] ?? []));
   }
 

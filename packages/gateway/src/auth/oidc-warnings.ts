@@ -2,7 +2,7 @@
 import type { MappingRule } from '@grevy/identity';
 import type { OidcSettings } from './authentication-settings.js';
 import { lastNameOf } from './claim-path.js';
-import { isEntraIssuer } from './issuer-names.js';
+import { isEntraIssuer, issuerNamesOf } from './issuer-names.js';
 
 const OIDC = 'camunda.security.authentication.oidc';
 
@@ -36,7 +36,7 @@ export function* warningsOfOidc(
 ): Generator<string, void, void> {
   const { issuerUri, issuer, audiences, usernameClaim, clientIdClaim } = settings;
   if (audiences.length === 0) yield `${OIDC}.audiences is not set, so tokens for any audience are accepted.`;
-  if (issuerUri === undefined && issuer === undefined) {
+  if (issuerUri === undefined && issuerNamesOf(issuer).length === 0) {
     yield (
       `${OIDC}.issuer is not set, so tokens of any issuer that uses the keys at jwkSetUri are accepted, ` +
       'such as those of every other tenant of Microsoft Entra ID. Set it to the claim iss of your tokens.'
@@ -58,7 +58,8 @@ export function* warningsOfOidc(
 }
 
 function mayTakePeopleForClients(settings: OidcSettings, claim: string): boolean {
-  const { issuer = settings.issuerUri ?? '', preferUsernameClaim } = settings;
+  const { issuerUri = '', preferUsernameClaim } = settings;
+  const [issuer = issuerUri] = issuerNamesOf(settings.issuer);
   if (preferUsernameClaim || (ENTRA_CLIENT_CLAIMS.has(claim) && isEntraIssuer(issuer))) return false;
   return APPLICATION_CLAIMS.has(claim);
 }

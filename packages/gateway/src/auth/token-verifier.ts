@@ -1,14 +1,15 @@
 /** Verifies the signature, the issuer, the audience and the times of a JWT, and remembers the good ones. */
 import type { Runtime } from '@grevy/protocol';
-import { messageOf } from '@grevy/protocol/message-of';
 import type { JWTPayload, JWTVerifyOptions } from 'jose';
 import { bearerTokenInvalid } from '../errors.js';
+import { MAX_LOGGED_CLAIM_LENGTH } from '../limits.js';
 import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
-import { omitsGroups } from './claims.js';
+import { claimsOf, omitsGroups, textInClaim } from './claims.js';
 import { signingKeysUnavailable } from './errors.js';
 import type { Issuer, IssuerKeys } from './issuer-keys.js';
 import { issuerNamesOf } from './issuer-names.js';
+import { RejectedTokens, WrongClaimError } from './rejected-tokens.js';
 import type { SigningKey } from './signing-keys.js';
 import { type VerifiedToken, VerifiedTokens } from './verified-tokens.js';
 
@@ -36,16 +37,16 @@ type Verdict =
 
 export class TokenVerifier {
   readonly #verified: VerifiedTokens;
-  readonly #log: RefusalLog;
+  readonly #rejected: RejectedTokens;
   readonly #overageLog: RefusalLog;
 
   constructor(
     private readonly rules: TokenRules,
     logger: Logger,
-    runtime: Runtime,
+    private readonly runtime: Runtime,
   ) {
     this.#verified = new VerifiedTokens(runtime);
-    this.#log = new RefusalLog(logger, 'A bearer token was refused', runtime);
+    this.#rejected = new RejectedTokens(logger, runtime);
     this.#overageLog = new RefusalLog(logger, GROUPS_OVERAGE, runtime);
   }
 
@@ -54,7 +55,7 @@ export class TokenVerifier {
     const known = await this.#verified.get(token);
     if (known !== undefined) return known;
     const verified = await this.#verifyAnew(token).catch((error: unknown) => {
-      this.#log.refused({ cause: messageOf(error) });
+      this.#rejected.report(error);
       throw bearerTokenInvalid();
     });
     if (verified === undefined) throw signingKeysUnavailable();
@@ -79,7 +80,11 @@ export class TokenVerifier {
       isUndecided ||= verdict === 'no keys' || (verdict === 'unknown key' && issuerKeys.isUnreachable);
     }
     if (isUndecided) return undefined;
-    throw new Error('no key of the issuer verifies the signature');
+    // A token of another realm or tenant fails here, before its claims are compared.
+    const iss = textInClaim(claimsOf(token), 'iss')?.slice(0, MAX_LOGGED_CLAIM_LENGTH);
+    throw new Error(
+      `no key of the issuer verifies the signature of a token whose 'iss' is ${JSON.stringify(iss)}`,
+    );
   }
 
   async #verdictOf(token: string, issuer: Issuer | undefined): Promise<Verdict> {
@@ -91,12 +96,24 @@ export class TokenVerifier {
       try {
         return { claims: (await jwtVerify(token, key.resolve, this.#optionsFor(issuer))).payload, key };
       } catch (error) {
+        if (error instanceof errors.JWTClaimValidationFailed || error instanceof errors.JWTExpired)
+          throw new WrongClaimError(
+            error.claim,
+            this.#expected(error.claim, issuer),
+            error.payload[error.claim],
+          );
         const isOfOtherKey =
           error instanceof errors.JWSSignatureVerificationFailed || error instanceof errors.JWKSNoMatchingKey;
         if (!isOfOtherKey) throw error;
       }
     }
     return candidates.length === 0 ? 'unknown key' : 'wrong signature';
+  }
+
+  #expected(claim: string, { name }: Issuer): string {
+    if (claim === 'iss') return `one of ${JSON.stringify(issuerNamesOf(name))}`;
+    if (claim === 'aud') return `one of ${JSON.stringify(this.rules.audiences)}`;
+    return `a time ${claim === 'exp' ? 'after' : 'before'} ${Math.floor(this.runtime.now() / 1000)}`;
   }
 
   #optionsFor({ name }: Issuer): JWTVerifyOptions {

@@ -2,7 +2,14 @@
  * The issuer of tokens as a browser's sign-in needs it: OpenID Connect with an authorization code and PKCE (RFC 7636).
  * The library is loaded with the first sign-in, because most servers never see one.
  */
-import { claimsOf, issuerNamesOf, MAX_ISSUER_RESPONSE_BYTES, textInClaim } from '@grevy/gateway';
+import {
+  claimsOf,
+  type IssuerNames,
+  issuerNamesOf,
+  MAX_ISSUER_RESPONSE_BYTES,
+  textInClaim,
+  WrongClaimError,
+} from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import { fetchWithin, retryAfterMsOf } from '@grevy/runtime/outgoing';
 import type { Configuration, CustomFetch, ServerMetadata, TokenEndpointResponse } from 'openid-client';
@@ -15,7 +22,7 @@ export interface IssuerSettings {
   readonly url: string | undefined;
   readonly endpoints?: IssuerEndpoints | undefined;
   /** What the issuer calls itself, besides what its discovery document says. */
-  readonly name: string | undefined;
+  readonly name: IssuerNames;
   /** For whom its access tokens must be; undefined if the issuer is not told. */
   readonly audience: string | undefined;
   readonly clientId: string;
@@ -116,8 +123,14 @@ export class Issuer {
       (configuration) => client.authorizationCodeGrant(configuration, address, checks, this.#audience),
       address.searchParams.get('iss') ?? undefined,
     );
-    if ('error' in grant) throw grant.error;
-    return grant.tokens;
+    if ('tokens' in grant) return grant.tokens;
+    // The library's message has neither of the two values.
+    const claimed =
+      textInClaim(claimsOf(textInClaim(grant.body, 'id_token') ?? ''), 'iss') ??
+      address.searchParams.get('iss');
+    const names = await this.#names();
+    if (claimed === null || names === undefined || names.includes(claimed)) throw grant.error;
+    throw new WrongClaimError('iss', `one of ${JSON.stringify(names)}`, claimed);
   }
 
   /** Never rejects. */
@@ -210,12 +223,9 @@ export class Issuer {
   /** @param claimedName is expected in `iss` if it is one of the issuer's names */
   async #configuration(claimedName?: string, authentication?: ClientAuthentication): Promise<Configuration> {
     const client = await library();
-    const { url, name, clientId, clientSecret } = this.settings;
+    const { url, clientId, clientSecret } = this.settings;
     const metadata = await this.#known();
-    const names = [metadata.issuer, name ?? metadata.issuer].flatMap(issuerNamesOf);
-    // Without a discovery document or a configured name there is nothing to compare with, and only the keys vouch for the tokens.
-    const isAccepted =
-      claimedName !== undefined && ((url ?? name) === undefined || names.includes(claimedName));
+    const isAccepted = claimedName !== undefined && (await this.#names())?.includes(claimedName) !== false;
     const isPost = (authentication ?? (await this.#preferredAuthentication())) === 'client_secret_post';
     const withSecret = isPost ? client.ClientSecretPost : client.ClientSecretBasic;
     const configuration = new client.Configuration(
@@ -230,6 +240,13 @@ export class Issuer {
     // oxlint-disable-next-line typescript/no-deprecated -- only who configures an address without TLS gets it
     if (configured.some((each) => each?.startsWith('http:'))) client.allowInsecureRequests(configuration);
     return configuration;
+  }
+
+  /** Undefined without a discovery document or a configured name. Then only the keys vouch for the tokens. */
+  async #names(): Promise<readonly string[] | undefined> {
+    const configured = issuerNamesOf(this.settings.name);
+    if (this.settings.url === undefined && configured.length === 0) return undefined;
+    return [...configured, ...issuerNamesOf((await this.#known()).issuer)];
   }
 
   #known(): Promise<ServerMetadata> {

@@ -324,3 +324,21 @@ it.each([
   await browser.signIn();
   expect(await nextPrompt()).toBeNull();
 });
+
+it.each(['oidc', 'identity'])('takes each of several issuer names with %s, and no other', async (mode) => {
+  const names = ['urn:inside', 'urn:outside'];
+  const issuer = await startIssuer({ accessClaims: { iss: names[1] }, idClaims: { iss: names[1] } });
+  const { api } = await signedIn(
+    mode === 'oidc'
+      ? { ...METHOD_OIDC, [`${OIDC}_ISSUERURI`]: issuer.url, [`${OIDC}_ISSUER`]: names.join() }
+      : { ...modeIdentity(issuer.url), [`${IDENTITY}_IDENTITY_ISSUER`]: names.join() },
+  );
+  const statusOf = async (iss: string) =>
+    (
+      await send(api, 'GET', '/topology', {
+        headers: { authorization: `Bearer ${await issuer.sign({ iss })}` },
+      })
+    ).status;
+
+  expect(await Promise.all([...names, names.join(), issuer.url].map(statusOf))).toEqual([200, 200, 401, 401]);
+});

@@ -1,0 +1,36 @@
+/** Logs why tokens are rejected, which their senders are not told. The token itself never reaches the log. */
+import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
+import { MAX_LOGGED_CLAIM_LENGTH } from '../limits.js';
+import type { Logger } from '../logger.js';
+import { RefusalLog } from '../refusal-log.js';
+
+export class WrongClaimError extends Error {
+  /** @param claim comes from the server, never from the token */
+  constructor(
+    readonly claim: string,
+    expected: string,
+    actual: unknown,
+  ) {
+    const shown = actual === undefined ? 'missing' : JSON.stringify(actual).slice(0, MAX_LOGGED_CLAIM_LENGTH);
+    super(`Expected '${claim}' to be ${expected}, but it is ${shown}`);
+  }
+}
+
+export class RejectedTokens {
+  /** Each claim has its own rate limit, so that many expired tokens do not hide one with a wrong issuer. */
+  readonly #logs = new Map<string | undefined, RefusalLog>();
+
+  constructor(
+    private readonly logger: Logger,
+    private readonly runtime: Runtime,
+  ) {}
+
+  report(error: unknown): void {
+    const claim = error instanceof WrongClaimError ? error.claim : undefined;
+    const log =
+      this.#logs.get(claim) ?? new RefusalLog(this.logger, 'A bearer token was refused', this.runtime);
+    this.#logs.set(claim, log);
+    log.refused({ cause: messageOf(error) });
+  }
+}
