@@ -8,7 +8,7 @@ import {
   USER_TASK_PROPERTIES,
 } from '@grevy/protocol/permissions';
 
-export const READY_ROLE_IDS = ['requester', 'clerk', 'operator', 'worker', 'deployer'] as const;
+export const READY_ROLE_IDS = ['requester', 'clerk', 'operator', 'starter', 'worker', 'deployer'] as const;
 export type ReadyRoleId = (typeof READY_ROLE_IDS)[number];
 
 /** What a ready role is given for: everything, or one process, decision or message name. */
@@ -151,6 +151,19 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
       row('all', 'BATCH', ['UPDATE'], 'Suspend, resume and cancel batch operations.'),
       row('all', 'DECISION_REQUIREMENTS_DEFINITION', ['READ'], 'Read decision requirements diagrams.'),
       row('all', 'RESOURCE', ['READ'], 'Read deployed forms and other resources.'),
+    ],
+  },
+  starter: {
+    name: 'Starter',
+    summary: 'Starts instances with any variables, as a backend does, and uploads their documents.',
+    rows: [
+      row(
+        'process',
+        'PROCESS_DEFINITION',
+        ['CREATE_PROCESS_INSTANCE'],
+        'Start any version of the process, with any variables and instructions, and await its result.',
+      ),
+      row('always', 'DOCUMENT', ['CREATE'], 'Upload documents.'),
     ],
   },
   worker: {

@@ -37,7 +37,7 @@ it.each([
 });
 
 it.each([
-  ['process', 'PROCESS_DEFINITION', ['requester', 'clerk', 'operator', 'worker']],
+  ['process', 'PROCESS_DEFINITION', ['requester', 'clerk', 'operator', 'starter', 'worker']],
   ['decision', 'DECISION_DEFINITION', ['operator']],
   ['message', 'MESSAGE', ['operator', 'worker']],
 ] as const)('a role for one %s reaches no other process, decision, message or file', (kind, type, roles) => {

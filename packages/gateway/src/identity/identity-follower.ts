@@ -6,7 +6,7 @@
  *  2. `data` is a whole version, which the leader has confirmed within `MAX_IDENTITY_AGE_MS`.
  *  3. One synchronization runs at a time.
  */
-import { IDENTITY_PARTITION_ID, type IdentityData } from '@grevy/identity';
+import { assignmentOfEntity, IDENTITY_PARTITION_ID, type IdentityData } from '@grevy/identity';
 import {
   type Bus,
   type CommandOutcome,
@@ -199,7 +199,8 @@ export class IdentityFollower implements IdentityDirectory {
       });
       return [];
     }
-    let outcome = await this.#setUp('APPLY', { entries, restoreToken });
+    const grantsStarter = entities.some((entity) => assignmentOfEntity(entity)?.role === 'starter');
+    let outcome = await this.#setUp('APPLY', { entries, restoreToken, grantsStarter });
     const isUpgrading = isDuringUpgrade(outcome);
     if (isUpgrading) {
       // An older broker would also create the entries that were deleted. The next poll tries again.

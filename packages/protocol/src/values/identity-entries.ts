@@ -6,7 +6,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer, VariantOf } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_2, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 import {
   authorization,
   CONTAINER_TYPES,
@@ -88,6 +88,8 @@ export const identitySetup = object((field) => ({
   restoreToken: field.string('', STORED_ONLY_SINCE_HARDENING),
   /** REMEMBERED: the IDs of the entries that are not to be created again. */
   rememberedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
+  /** APPLY: keeps the command from a leader of 1.1, which would store the ready role `starter` without its permissions. */
+  grantsStarter: field.boolean(false, STORED_ONLY_SINCE_1_2),
 }));
 export type IdentitySetupValue = Infer<typeof identitySetup>;
 

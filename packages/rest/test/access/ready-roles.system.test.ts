@@ -7,7 +7,7 @@ import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
-const USERS = ['root', 'requester', 'clerk', 'operator', 'worker', 'deployer'];
+const USERS = ['root', 'requester', 'clerk', 'operator', 'starter', 'worker', 'deployer'];
 const modelOf = (id: string) =>
   modelToXml(`process ${id}
     start: startEvent formId=total
@@ -198,6 +198,25 @@ describe('for one process', () => {
     await expect(client.publishMessage({ name: 'salary-paid', correlationKey: '1' })).rejects.toMatchObject(
       DENIED,
     );
+  });
+
+  it('a starter starts it with variables that no form has, and sees nothing', async () => {
+    const user = as('starter');
+    const variables = { total: 7, order: { id: 'A-1' } };
+    const request = { processDefinitionId: 'claim', variables, businessId: 'A-1' };
+    const { processInstanceKey } = await user.ok('POST', '/process-instances', request);
+    await user.grpc().createProcessInstance({ bpmnProcessId: 'claim', variables });
+    const runtimeInstructions = [{ type: 'TERMINATE_PROCESS_INSTANCE', afterElementId: 'rate' }];
+    await user.ok('POST', '/process-instances', {
+      processDefinitionId: 'claim',
+      variables,
+      runtimeInstructions,
+    });
+
+    await expect.poll(() => root.found('variables', 'name', { processInstanceKey })).toContain('order');
+    expect(await user.found('process-instances', 'processDefinitionId')).toEqual([]);
+    expect(await user.status('POST', `/process-instances/${processInstanceKey}/cancellation`)).toBe(403);
+    expect(await user.status('POST', '/process-instances', { processDefinitionId: 'salary' })).toBe(403);
   });
 
   it('a deployer deploys over gRPC too, and sees nothing', async () => {

@@ -79,7 +79,9 @@ export class Directory {
     const hasHere = (role: string) => this.#readyRoles.has(`${owner} ${role} ${resourceId}`);
     const has = (role: string) => [...this.#readyRoles].some((each) => each.startsWith(`${owner} ${role} `));
     const limited = [
-      ...(hasHere('requester') && !hasHere('operator') ? ['CREATE_PROCESS_INSTANCE'] : []),
+      ...(hasHere('requester') && !hasHere('operator') && !hasHere('starter')
+        ? ['CREATE_PROCESS_INSTANCE']
+        : []),
       ...(property === 'assignee' && has('requester') ? ['COMPLETE'] : []),
       ...(property !== '' && has('clerk') ? ['CLAIM', 'COMPLETE', 'UPDATE'] : []),
     ];
