@@ -75,14 +75,6 @@ test.each([
   [{ GREVY_MONITOR_SIGNIN_SERVERADDRESS: '' }, 'Set grevy.monitor.signIn.serverAddress'],
   [{ GREVY_MONITOR_SIGNIN_SERVERADDRESS: 'http://0.0.0.0:8080' }, 'Set grevy.monitor.signIn.serverAddress'],
   [{ GREVY_READMODEL_ENABLED: 'false' }, 'need the read model'],
-  [
-    {
-      ZEEBE_BROKER_GATEWAY_SECURITY_AUTHENTICATION_MODE: 'identity',
-      ZEEBE_BROKER_GATEWAY_SECURITY_AUTHENTICATION_IDENTITY_ISSUERBACKENDURL: 'https://id.example.com',
-      ZEEBE_BROKER_GATEWAY_MULTITENANCY_ENABLED: 'true',
-    },
-    'only tokens name the tenants',
-  ],
 ])('%j stops the start', (environment, message) => {
   expect(() => load(environment)).toThrow(message);
   expect(() => load(environment)).not.toThrow('hunter2');

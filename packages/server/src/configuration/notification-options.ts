@@ -1,12 +1,5 @@
 /** Whether the server sends notifications and alerts, and through which channels. No error repeats a URL: it may hold a secret. */
-import {
-  authenticationModeOf,
-  checksTenants,
-  type Configuration,
-  ConfigurationError,
-  sectionsOf,
-  SETTINGS,
-} from '@grevy/configuration';
+import { type Configuration, ConfigurationError, sectionsOf, SETTINGS } from '@grevy/configuration';
 import type {
   AlertRecipient,
   AlertSettings,
@@ -41,17 +34,6 @@ export function notificationOptions(configuration: Configuration): NotificationS
     throw new ConfigurationError([
       'Notifications need the read model, but grevy.readModel.enabled is false.',
     ]);
-  if (
-    configuration.value(SETTINGS['grevy.notifications.events']).length > 0 &&
-    checksTenants(configuration) &&
-    authenticationModeOf(configuration) === 'identity' &&
-    channels[0]?.kind === 'email'
-  ) {
-    throw problem(
-      'grevy.notifications.email.url',
-      'in the authentication mode identity only tokens name the tenants of people, so nobody could be notified. Use the method oidc, or the webhook',
-    );
-  }
   return {
     channels,
     alerts,
