@@ -11,10 +11,14 @@ import { userEnvironment } from '@grevy/test-support/install/application';
 import { packed, ROOT } from '@grevy/test-support/install/archives';
 import { APPLICATION_GUIDE, examplesOf } from '@grevy/test-support/repository/pages';
 import { readText } from '@grevy/test-support/repository/repository';
+import { SIGN_IN_KIND, signInAs } from '@grevy/test-support/server/company';
 import { MailServer } from '@grevy/test-support/servers/mail-server';
+import { startGuideProvider } from './provider/guide-provider.js';
 import { Terminal } from './terminal.js';
 
 const GUIDE = readText(APPLICATION_GUIDE);
+const HAS_PASSWORDS = SIGN_IN_KIND === 'passwords';
+const IS_SWITCHED_OFF = SIGN_IN_KIND === 'keycloak' && process.env['GREVY_RELEASE_TEST'] !== 'true';
 const WINDOW = { width: 1200, height: 680 };
 const RECEIPT = { name: 'receipt.txt', mimeType: 'text/plain', buffer: Buffer.from('128.50 EUR') };
 
@@ -29,20 +33,21 @@ const option = (page: Page, label: string) => page.getByRole('radio', { name: na
 
 async function picture(subject: Pick<Page, 'screenshot'>, name: string): Promise<void> {
   expect(GUIDE).toContain(`images/application-${name}.png`);
-  if (process.env['UPDATE_IMAGES'] !== 'true') return;
+  if (process.env['UPDATE_IMAGES'] !== 'true' || !HAS_PASSWORDS) return;
   await subject.screenshot({
     path: join(ROOT, `docs/images/application-${name}.png`),
     animations: 'disabled',
   });
 }
 
-describe.skipIf(CHROMIUM === undefined)(
+describe.skipIf(CHROMIUM === undefined || IS_SWITCHED_OFF)(
   'the guide to an application for people',
   { timeout: 600_000 },
   () => {
     const examples = [...examplesOf(APPLICATION_GUIDE)];
     let parent: string, folder: string, archive: string;
     let terminal: Terminal, mailServer: MailServer, browser: MonitorBrowser;
+    let provider: Awaited<ReturnType<typeof startGuideProvider>> | undefined;
     let ana: Page, mia: Page;
 
     /** Types the guide's commands up to and including this one. */
@@ -63,9 +68,7 @@ describe.skipIf(CHROMIUM === undefined)(
     async function signedIn(username: string): Promise<Page> {
       const passwords = parseEnv(await readFile(join(folder, '.dev/passwords.env'), 'utf8'));
       const page = await browser.openAddress('/', WINDOW);
-      await page.getByLabel('Username').fill(username);
-      await page.getByLabel('Password').fill(passwords['PEOPLE_PASSWORD']);
-      await page.getByRole('button', { name: 'Sign in' }).click();
+      await signInAs(page, username, provider?.password ?? passwords['PEOPLE_PASSWORD']);
       return page;
     }
 
@@ -90,6 +93,9 @@ describe.skipIf(CHROMIUM === undefined)(
         npm_config_prefer_offline: 'true',
       };
       terminal = await Terminal.open(folder, environment, GUIDE);
+      if (HAS_PASSWORDS) return;
+      provider = await startGuideProvider(terminal.adapted('http://127.0.0.1:8080'));
+      Object.assign(environment, provider.variables, { ZEEBE_CLIENT_CONFIG_PATH: join(parent, 'tokens') });
     }, 600_000);
     afterEach(() => {
       // The server rejects whoever has not signed in yet, and Mia's own approval.
@@ -99,6 +105,7 @@ describe.skipIf(CHROMIUM === undefined)(
       await browser?.close();
       await terminal?.close();
       await mailServer?.stop();
+      await provider?.stop();
       await rm(parent, { recursive: true, force: true });
     });
 
@@ -107,13 +114,22 @@ describe.skipIf(CHROMIUM === undefined)(
       const settings = join(folder, 'config/application.yaml');
       const filledIn = (await readFile(settings, 'utf8'))
         .replace(/^ {2}# (?= |\w+:$)/gm, '  ')
+        .replace(/^[^]*?(?=\n {2}jobs:)/, (security) => provider?.settings ?? security)
         .replace(/smtp:\S+/, mailServer.url)
         .replace('https://expenses.example.com', terminal.adapted('http://127.0.0.1:8080'));
       await writeFile(settings, filledIn);
 
       await followUntil('npm run dev');
 
-      browser = await MonitorBrowser.start(terminal.adapted('127.0.0.1:8080'));
+      browser = await MonitorBrowser.start(terminal.adapted('127.0.0.1:8080'), provider?.origin);
+      if (HAS_PASSWORDS) return;
+      // The managers become known by signing in, one after the other at the same browser.
+      const page = await signedIn('max');
+      await page.getByRole('button', { name: 'Signed in as Max Larsen' }).click();
+      await page.getByRole('button', { name: 'Sign out' }).click();
+      await signInAs(page, 'mia', provider.password);
+      await page.getByRole('button', { name: 'Signed in as Mia Müller' }).waitFor();
+      await page.close();
     });
 
     it('lets Ana submit a claim and follow it', async () => {
@@ -201,7 +217,13 @@ describe.skipIf(CHROMIUM === undefined)(
       await link(oli, 'Tasks').click();
       await link(oli, 'Workload').click();
       await oli.getByRole('link', { name: 'Managers, Max Larsen, Open: 1' }).waitFor();
+
+      await oli.goto(terminal.adapted('http://127.0.0.1:8080/operate/operations'));
+      await oli.locator('.c-user').getByText('Mia Müller').first().waitFor();
     });
+
+    // Nobody signs in during the rest of the guide.
+    if (!HAS_PASSWORDS) return;
 
     it('previews and deploys a form when it is saved', async () => {
       await followUntil('npm run preview');

@@ -3,10 +3,11 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { CHROMIUM, MonitorBrowser, WIDE } from '@grevy/test-support/browser/browser';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { basic } from '@grevy/test-support/server/configured-api';
+import { Company, signInAs } from '@grevy/test-support/server/company';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { button, expectUsable, heading, view } from './office.js';
 
+const company = await Company.start();
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
 const NAMES = {
   carla: 'Carla Souza',
@@ -30,15 +31,13 @@ const MODEL = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" 
 let server, browser, carla;
 
 async function manage(method, path, body?) {
-  const reply = await send(server, method, path, { headers: basic('root', 'root'), body });
+  const reply = await send(server, method, path, { headers: company.headersOf('root', 'root'), body });
   expect(reply.status, path).toBeLessThan(300);
   return reply.body;
 }
 
 async function signIn(page, username) {
-  await page.getByLabel('Username').fill(username);
-  await page.getByLabel('Password').fill(username);
-  await button(page, 'Sign in').click();
+  await signInAs(page, username);
   await button(page, `Signed in as ${NAMES[username]}`).waitFor();
   return page;
 }
@@ -50,17 +49,20 @@ const cases = (page) =>
 
 describe.skipIf(CHROMIUM === undefined)('an inbox', { timeout: 240_000 }, () => {
   beforeAll(async () => {
-    server = await startServer(['--ephemeral'], {
-      ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '2',
-      [`${INITIAL}_USERS_0_USERNAME`]: 'root',
-      [`${INITIAL}_USERS_0_PASSWORD`]: 'root',
-      [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
-      GREVY_SECURITY_READYROLES_0_ROLE: 'clerk',
-      GREVY_SECURITY_READYROLES_0_GROUPS: 'accounting,legal',
-    });
-    browser = await MonitorBrowser.start(server.restAddress);
+    server = await startServer(
+      ['--ephemeral'],
+      company.environment({
+        ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '2',
+        [`${INITIAL}_USERS_0_USERNAME`]: 'root',
+        [`${INITIAL}_USERS_0_PASSWORD`]: 'root',
+        [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
+        GREVY_SECURITY_READYROLES_0_ROLE: 'clerk',
+        GREVY_SECURITY_READYROLES_0_GROUPS: 'accounting,legal',
+      }),
+    );
+    browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
     for (const [username, name] of Object.entries(NAMES))
-      await manage('POST', '/users', { username, name, password: username });
+      await company.addUser(server, company.headersOf('root'), { username, name, password: username });
     for (const [groupId, name] of Object.entries(GROUPS)) await manage('POST', '/groups', { groupId, name });
     for (const member of [
       'accounting/users/carla',
@@ -76,7 +78,7 @@ describe.skipIf(CHROMIUM === undefined)('an inbox', { timeout: 240_000 }, () => 
       const owner = { ownerType: 'USER', ownerId: 'reader' };
       await manage('POST', '/authorizations', { ...owner, resourceType, resourceId, permissionTypes });
     }
-    await deployed(server, MODEL, 'claim.bpmn', basic('root', 'root'));
+    await deployed(server, MODEL, 'claim.bpmn', company.headersOf('root', 'root'));
     const start = (taskContextDisplayName, more = {}) => {
       const usual = { group: 'accounting', assignee: null, due: null, priority: 50 };
       const variables = { ...usual, taskContextDisplayName, ...more };
@@ -191,7 +193,13 @@ describe.skipIf(CHROMIUM === undefined)('an inbox', { timeout: 240_000 }, () => 
     await dialog.getByRole('option', { name: 'Gus Guest guest · No access' }).waitFor();
     await expectUsable(carla, 'inbox-recipients');
     await field.fill('nobody');
-    await dialog.getByText('No person or group was found.').waitFor();
+    // A provider may have people, and members of a group, who have not signed in yet.
+    const knowsEverybody = company.providerUrl === undefined;
+    await (
+      knowsEverybody
+        ? dialog.getByText('No person or group was found.')
+        : dialog.getByRole('option', { name: 'nobody' }).first()
+    ).waitFor();
     expect(await button(dialog, 'Hand over').isDisabled()).toBe(true);
     const choose = async (text) => {
       await field.fill(text);
@@ -202,8 +210,8 @@ describe.skipIf(CHROMIUM === undefined)('an inbox', { timeout: 240_000 }, () => 
     await dialog.getByText('Gus Guest does not have the permission to open this task.').waitFor();
     await expectUsable(carla, 'inbox-no-access');
     await choose('interns');
-    await dialog.getByText('Nobody in the group Interns has the permission').waitFor();
-    expect(await button(dialog, 'Hand over').isDisabled()).toBe(true);
+    if (knowsEverybody) await dialog.getByText('Nobody in the group Interns has the permission').waitFor();
+    expect(await button(dialog, 'Hand over').isDisabled()).toBe(knowsEverybody);
     await choose('compliance');
     await field.press('Enter');
     await carla.getByText('Handed over to Legal and Compliance.').waitFor();

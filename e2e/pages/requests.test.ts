@@ -3,12 +3,13 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
 import { send } from '@grevy/test-support/rest/rest-calls';
-import { basic } from '@grevy/test-support/server/configured-api';
+import { Company, signInAs } from '@grevy/test-support/server/company';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { button, expectUsable, heading, Office } from './office.js';
 
+const company = await Company.start();
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
-const headers = basic('root', 'secret');
+const headers = company.headersOf('root', 'secret');
 const ID = 'hr.経費-заявка.v1';
 const FORM_ADDRESS = `/tasklist/start/${encodeURIComponent(ID)}`;
 const UNTIDY = '<b>東京</b> محمد Donaudampfschifffahrtsgesellschaftskapitänsreisekostenabrechnung 2026';
@@ -54,13 +55,16 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
     page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name });
 
   beforeAll(async () => {
-    server = await startServer(['--ephemeral'], {
-      CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'true',
-      [`${INITIAL}_USERS_0_USERNAME`]: 'root',
-      [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
-      [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
-    });
-    browser = await MonitorBrowser.start(server.restAddress);
+    server = await startServer(
+      ['--ephemeral'],
+      company.environment({
+        CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'true',
+        [`${INITIAL}_USERS_0_USERNAME`]: 'root',
+        [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
+        [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
+      }),
+    );
+    browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
     const deployments = await deploy(filesOf('Expense claim'));
     firstVersionKey = deployments.find((each) => each.processDefinition).processDefinition
       .processDefinitionKey;
@@ -68,8 +72,8 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
       'a.bpmn': model('payroll', 'Payroll', 'claim'),
       'b.bpmn': model('leave', 'Leave', 'missing'),
     });
-    await call('/users', { username: 'ana', name: 'Ana Souza', password: 'secret' });
-    await call('/users', { username: 'ben', name: 'Ben Okafor', password: 'secret' });
+    await company.addUser(server, headers, { username: 'ana', name: 'Ana Souza', password: 'secret' });
+    await company.addUser(server, headers, { username: 'ben', name: 'Ben Okafor', password: 'secret' });
     await call('/groups', { groupId: 'managers', name: 'Team managers' });
     for (const member of ['users/ana', 'users/ben', 'groups/managers'])
       await call(`/tenants/<default>/${member}`, undefined, 'PUT');
@@ -87,9 +91,7 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
     for (const resourceId of [ID, 'leave', 'regional'])
       await grant('PROCESS_DEFINITION', { resourceId }, 'CREATE_PROCESS_INSTANCE');
     ana = await browser.openAddress(FORM_ADDRESS);
-    await ana.getByLabel('Username').fill('ana');
-    await ana.getByLabel('Password').fill('secret');
-    await button(ana, 'Sign in').click();
+    await signInAs(ana, 'ana', 'secret');
   }, 120_000);
   afterEach(() =>
     expect(browser.takeProblems().filter((each) => !/status of 40[14]/.test(each))).toEqual([]),
@@ -141,9 +143,7 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
   it('is named in the monitor, whose search finds the reference as it is read out', async () => {
     const [{ processInstanceKey }] = (await call('/process-instances/search')).items;
     const page = await browser.open('');
-    await page.getByLabel('Username').fill('root');
-    await page.getByLabel('Password').fill('secret');
-    await button(page, 'Sign in').click();
+    await signInAs(page, 'root', 'secret');
     await page.locator('.search input').fill(processInstanceKey.replace(/\d{4}(?=\d)/g, '$& '));
     await page.getByRole('option', { name: 'process instance' }).click();
     await page.getByText('Requested by Ana Souza').waitFor();
@@ -152,7 +152,7 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
   });
 
   it('pages and searches through their own requests only', async () => {
-    const start = (variables, caller = basic('ana', 'secret')) =>
+    const start = (variables, caller = company.headersOf('ana', 'secret')) =>
       call(
         '/process-instances',
         { processDefinitionId: ID, tenantId: '<default>', variables },

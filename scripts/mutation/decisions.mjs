@@ -39,6 +39,8 @@ const TABLE = {
     ['gateway', 'auth/sign-outs', 'sign-outs'],
     ['gateway', 'auth/role-permissions auth/roles', 'token-roles'],
     ['gateway', 'auth/token-verifier auth/verified-tokens', 'token-verifier'],
+    ['gateway', 'people/person-of-token', 'people'],
+    ['gateway', 'people/people-directory', '../../server/test/notification-recipients'],
     ['gateway', 'tenants', 'tenant-selection'],
     ['identity', 'default-identities ready-roles role-assignments', 'role-scopes'],
     ['protocol', 'permissions required-permissions', 'required-permissions'],

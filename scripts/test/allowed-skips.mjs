@@ -16,6 +16,10 @@ const REASONS = [
     tests: { 'e2e/install/kubernetes.test.ts': 'in Kubernetes' },
   },
   {
+    reason: 'They download and build Keycloak, so only `npm run test:release` switches them on.',
+    tests: { 'e2e/manual/provider/keycloak.test.ts': '', 'e2e/security/keycloak.test.ts': '' },
+  },
+  {
     reason: 'It raises 10,000 incidents in a cluster, so only `npm run test:release` switches it on.',
     tests: { 'e2e/failover/alerts.test.ts': '' },
   },

@@ -7,10 +7,12 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
+import { Company } from '@grevy/test-support/server/company';
+import { startConfiguredApi } from '@grevy/test-support/server/configured-api';
 import { Payroll } from '../template/expenses/src/payroll.js';
 import { openWorkers } from '../template/expenses/src/workers.js';
 
+const company = await Company.start();
 const PASSWORD = 'a long password';
 const CLAIM = { purpose: 'Train', category: 'travel', amount: 2000, receipts: [] };
 const OTHER = modelToXml(`process other
@@ -23,7 +25,7 @@ const fileOf = (name: string) => fileURLToPath(new URL(`../template/expenses/${n
 const payroll = new Payroll();
 let api, application;
 
-const as = (username: string) => basic(username, PASSWORD);
+const as = (username: string) => company.headersOf(username, PASSWORD);
 const call = (username, method, path, body?) => send(api, method, path, { headers: as(username), body });
 const post = (username, path, body = {}) => call(username, 'POST', path, body);
 const start = (username, more = {}) =>
@@ -80,7 +82,9 @@ beforeAll(async () => {
     GREVY_REST_MASKEDVARIABLES: 'iban',
     CAMUNDA_MCP_ENABLED: 'true',
   };
-  api = await startConfiguredApi(environment, fileOf('config/application.yaml'));
+  const file = fileOf('config/application.yaml');
+  api = await startConfiguredApi(company.environment(environment, file), file);
+  await company.introduce(api);
   for (const name of ['claim.form', 'approval.form', 'approvers.dmn', 'expense-claim.bpmn'])
     await deployed(api, readFileSync(fileOf(`models/${name}`), 'utf8'), name, as('application'));
   expect((await deployed(api, OTHER, 'other.bpmn', as('application'))).status).toBe(200);
@@ -88,7 +92,7 @@ beforeAll(async () => {
   await post('admin', '/grevy/ready-roles', grant);
   application = new GrevyClient({
     address: api.gatewayAddress,
-    basicAuth: { username: 'application', password: PASSWORD },
+    ...company.clientOptionsOf('application', PASSWORD),
   });
   openWorkers(application, payroll);
 }, 60_000);

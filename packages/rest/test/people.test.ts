@@ -2,10 +2,14 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { apiForTest, basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
+import { Company } from '@grevy/test-support/server/company';
+import { apiForTest, startConfiguredApi } from '@grevy/test-support/server/configured-api';
 import { FULL_ACCESS, withScopes } from '@grevy/protocol';
 import { PeopleDirectory } from '@grevy/gateway';
 
+const company = await Company.start();
+/** A provider may have further people and groups. */
+const isComplete = company.providerUrl === undefined;
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
 const MODEL = modelToXml(`process review
   start: startEvent
@@ -15,7 +19,7 @@ const MODEL = modelToXml(`process review
 let api;
 let userTaskKeys: readonly string[];
 const call = (username: string, method: string, path: string, body?: object) =>
-  send(api, method, path, { headers: basic(username, username), body });
+  send(api, method, path, { headers: company.headersOf(username), body });
 const manage = async (method: string, path: string, body?: object) =>
   expect((await call('ann', method, path, body)).status).toBeLessThan(300);
 const recipients = (username: string, search = '') =>
@@ -34,15 +38,22 @@ async function startTask(server, headers = {}): Promise<readonly string[]> {
 }
 
 beforeAll(async () => {
-  api = await startConfiguredApi({
-    CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'true',
-    [`${INITIAL}_USERS_0_USERNAME`]: 'ann',
-    [`${INITIAL}_USERS_0_PASSWORD`]: 'ann',
-    [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'ann',
-  });
+  api = await startConfiguredApi(
+    company.environment({
+      CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'true',
+      [`${INITIAL}_USERS_0_USERNAME`]: 'ann',
+      [`${INITIAL}_USERS_0_PASSWORD`]: 'ann',
+      [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'ann',
+    }),
+  );
   const names = { clerk: 'Carla Clerk', jm: 'Jörg Müller', guest: 'Gus Guest', far: 'Fay Far' };
   for (const [username, name] of Object.entries(names))
-    await manage('POST', '/users', { username, name, password: username, email: `${username}@example.com` });
+    await company.addUser(api, company.headersOf('ann'), {
+      username,
+      name,
+      password: username,
+      email: `${username}@example.com`,
+    });
   for (const groupId of ['sales', 'empty', 'abroad'])
     await manage('POST', '/groups', { groupId, name: `The ${groupId}` });
   await manage('POST', '/tenants', { tenantId: 'other', name: 'Other' });
@@ -64,7 +75,7 @@ beforeAll(async () => {
     resourcePropertyName: 'candidateGroups',
     permissionTypes: ['UPDATE'],
   });
-  userTaskKeys = await startTask(api, basic('ann', 'ann'));
+  userTaskKeys = await startTask(api, company.headersOf('ann', 'ann'));
 }, 60_000);
 afterAll(() => api.stop());
 
@@ -110,15 +121,16 @@ it('gives a client only the names that it may read', () => {
 it('offers a clerk everybody of their tenants, and says who could open the task', async () => {
   expect((await recipients('clerk')).body).toEqual({
     items: [
-      { type: 'USER', id: 'ann', name: null, canOpen: true },
+      { type: 'USER', id: 'ann', name: isComplete ? null : 'ann', canOpen: true },
       { type: 'USER', id: 'clerk', name: 'Carla Clerk', canOpen: true },
+      ...(isComplete ? [] : [{ type: 'USER', id: 'earlier', name: null, canOpen: null }]),
       { type: 'USER', id: 'guest', name: 'Gus Guest', canOpen: false },
       { type: 'USER', id: 'jm', name: 'Jörg Müller', canOpen: true },
-      { type: 'GROUP', id: 'empty', name: 'The empty', canOpen: false },
+      { type: 'GROUP', id: 'empty', name: 'The empty', canOpen: isComplete ? false : null },
       { type: 'GROUP', id: 'sales', name: 'The sales', canOpen: true },
     ],
     hasMore: false,
-    isComplete: true,
+    isComplete,
   });
   expect((await recipients('clerk', 'muller JO')).body.items).toMatchObject([{ id: 'jm' }]);
 });
@@ -160,7 +172,8 @@ it('hands a task over to a group for a clerk who may update it only as its candi
     (await call(username, 'GET', '/grevy/workload')).body.groups.map(({ candidateGroup }) => candidateGroup);
   expect([await groupsOf('clerk'), await groupsOf('guest')]).toEqual([['sales'], []]);
   expect(await reassign('jm', 'empty')).toBe(403);
-  expect([await reassign('clerk', 'typo'), await reassign('clerk', 'abroad')]).toEqual([400, 400]);
+  if (isComplete)
+    expect([await reassign('clerk', 'typo'), await reassign('clerk', 'abroad')]).toEqual([400, 400]);
   expect((await call('clerk', 'PATCH', task, { action: 'grevy:group-assignment' })).status).toBe(400);
 
   expect(await reassign('clerk', 'empty')).toBe(204);

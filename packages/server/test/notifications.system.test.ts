@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { pino } from 'pino';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Company } from '@grevy/test-support/server/company';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import {
   approvalProcess,
@@ -16,6 +17,7 @@ import { MailServer } from '@grevy/test-support/servers/mail-server';
 import { loadConfiguration } from '../src/configuration/load-configuration.js';
 import { startServer } from '../src/start-server.js';
 
+const company = await Company.start();
 const HOUR_MS = 3_600_000;
 const posts = [];
 const webhook = createServer(async (request, response) => {
@@ -31,7 +33,7 @@ beforeAll(async () => {
   mailServer = await MailServer.start();
   await once(webhook.listen(0, '127.0.0.1'), 'listening');
   const environment = {
-    ...notificationEnvironment(mailServer),
+    ...company.environment(notificationEnvironment(mailServer)),
     GREVY_NOTIFICATIONS_WEBHOOK_URL: `http://127.0.0.1:${webhook.address().port}/hook`,
     GREVY_NOTIFICATIONS_WEBHOOK_SECRET: 'a secret',
     GREVY_REST_MASKEDVARIABLES: 'iban',
@@ -48,7 +50,13 @@ beforeAll(async () => {
     rest: { ...options.rest, host, port: 0 },
   };
   server = await startServer({ ...options, ...ports, logger: pino({ level: 'silent' }) });
-  approvals = new Approvals(() => ({ restAddress: `${host}:${server.restAddress.port}` }));
+  const api = { restAddress: `${host}:${server.restAddress.port}` };
+  await company.introduce(api);
+  approvals = new Approvals(
+    () => api,
+    'cleo',
+    (username) => company.headersOf(username),
+  );
   await approvals.deploy(approvalProcess('native'));
   await approvals.deploy(approvalProcess('job-based', { isNative: false }));
   await approvals.deploy(approvalProcess('checked', { listener: 'assigning' }));
@@ -247,7 +255,9 @@ test('a rejected recipient and one without an address are counted, and hold up n
   const count = (name: string) => management.metric(`grevy_notifications_email_${name}_total`);
   mailServer.replies.set('ana@example.com', [550, 'No such user']);
 
-  await approvals.start('native', 'stranger', { assignee: 'stranger@example.org' });
+  // With a provider, a username that is an address is used as it is.
+  const assignee = company.providerUrl === undefined ? 'stranger@example.org' : 'stranger';
+  await approvals.start('native', 'stranger', { assignee });
   await approvals.start('native', 'rejected');
 
   await expectOnly('rejected', ['ben New task']);

@@ -61,15 +61,16 @@ export class Approvals {
   constructor(
     private readonly server: () => Server,
     private readonly username = 'cleo',
+    private readonly headersOf = (name: string) => basic(name, name),
   ) {}
 
   as(username: string): Approvals {
-    return new Approvals(this.server, username);
+    return new Approvals(this.server, username, this.headersOf);
   }
 
   /** Repeats the request until it succeeds, because a deployment, the read model or a new leader may take a moment. */
   async call(method: string, path: string, body?: unknown) {
-    const headers = basic(this.username, this.username);
+    const headers = this.headersOf(this.username);
     return vi.waitFor(async () => {
       const reply = await send(this.server(), method, path, { body, headers });
       expect(reply.status, JSON.stringify(reply.body)).toBeLessThan(300);
@@ -79,7 +80,7 @@ export class Approvals {
 
   /** Returns the key of the process definition. */
   async deploy(xml: string): Promise<string> {
-    const headers = basic(this.username, this.username);
+    const headers = this.headersOf(this.username);
     return vi.waitFor(async () => {
       const body = await (await deployed(this.server(), xml, 'approval.bpmn', headers)).json();
       expect(body).toHaveProperty('deployments');

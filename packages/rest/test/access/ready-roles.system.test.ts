@@ -4,8 +4,10 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
+import { Company } from '@grevy/test-support/server/company';
+import { startConfiguredApi } from '@grevy/test-support/server/configured-api';
 
+const company = await Company.start();
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
 const USERS = ['root', 'requester', 'clerk', 'operator', 'starter', 'worker', 'deployer'];
 const modelOf = (id: string) =>
@@ -22,7 +24,7 @@ const modelOf = (id: string) =>
 let api;
 
 const as = (username: string) => ({
-  send: (method, path, body?) => send(api, method, path, { headers: basic(username, 'x'), body }),
+  send: (method, path, body?) => send(api, method, path, { headers: company.headersOf(username, 'x'), body }),
   async status(method, path, body?) {
     return (await this.send(method, path, body)).status;
   },
@@ -38,15 +40,15 @@ const as = (username: string) => ({
   async download() {
     const body = new FormData();
     body.set('file', new Blob(['receipt']), 'receipt.txt');
-    const upload = { method: 'POST', body, headers: basic(username, 'x') };
+    const upload = { method: 'POST', body, headers: company.headersOf(username, 'x') };
     const { documentId, contentHash } = await (
       await fetch(`http://${api.restAddress}/v2/documents`, upload)
     ).json();
     return this.ok('GET', `/documents/${documentId}?contentHash=${contentHash}`);
   },
   grpc() {
-    const basicAuth = { username, password: 'x' };
-    const client = new GrevyClient({ address: api.gatewayAddress, basicAuth, retry: false });
+    const credentials = company.clientOptionsOf(username, 'x');
+    const client = new GrevyClient({ address: api.gatewayAddress, ...credentials, retry: false });
     onTestFinished(() => client.close());
     return client;
   },
@@ -79,17 +81,20 @@ beforeAll(async () => {
     [`GREVY_SECURITY_READYROLES_${index}_USERS`, name],
     ...(name === 'deployer' ? [] : [[`GREVY_SECURITY_READYROLES_${index}_PROCESSES`, 'claim']]),
   ]);
-  api = await startConfiguredApi({
-    ...Object.fromEntries([...users, ...roles]),
-    [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
-    [`${INITIAL}_GROUPS_0_GROUPID`]: 'claim-team',
-    [`${INITIAL}_GROUPS_0_USERS`]: 'clerk,deployer',
-  });
+  api = await startConfiguredApi(
+    company.environment({
+      ...Object.fromEntries([...users, ...roles]),
+      [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
+      [`${INITIAL}_GROUPS_0_GROUPID`]: 'claim-team',
+      [`${INITIAL}_GROUPS_0_USERS`]: 'clerk,deployer',
+    }),
+  );
+  await company.introduce(api);
   const form = { id: 'total', type: 'default', components: [{ type: 'number', key: 'total' }] };
-  await deployed(api, JSON.stringify(form), 'total.form', basic('deployer', 'x'));
+  await deployed(api, JSON.stringify(form), 'total.form', company.headersOf('deployer', 'x'));
   for (const id of ['claim', 'salary']) {
-    await deployed(api, discountDecision(`${id}-discount`), `${id}.dmn`, basic('deployer', 'x'));
-    await deployed(api, modelOf(id), `${id}.bpmn`, basic('deployer', 'x'));
+    await deployed(api, discountDecision(`${id}-discount`), `${id}.dmn`, company.headersOf('deployer', 'x'));
+    await deployed(api, modelOf(id), `${id}.bpmn`, company.headersOf('deployer', 'x'));
   }
   await start('salary');
 }, 60_000);
@@ -137,7 +142,7 @@ describe('for one process', () => {
       api,
       modelOf('claim').replace('</bpmn:definitions>', '\n$&'),
       'claim.bpmn',
-      basic('deployer', 'x'),
+      company.headersOf('deployer', 'x'),
     );
     const latest = () => user.found('process-definitions', 'processDefinitionKey', { isLatestVersion: true });
     await expect.poll(latest).not.toEqual([processDefinitionKey]);
