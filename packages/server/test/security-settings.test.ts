@@ -15,6 +15,12 @@ const WITH_URIS = {
   [`${AUTHENTICATION}_OIDC_AUDIENCES`]: 'api',
 };
 const SAFE = { ...WITH_URIS, [`${AUTHENTICATION}_OIDC_ISSUER`]: 'https://login.example.com' };
+const WITH_SIGN_IN = {
+  ...SAFE,
+  [`${AUTHENTICATION}_OIDC_CLIENTID`]: 'pages',
+  [`${AUTHENTICATION}_OIDC_AUTHORIZATIONURI`]: 'https://login.example.com/auth',
+  [`${AUTHENTICATION}_OIDC_TOKENURI`]: 'https://login.example.com/token',
+};
 const ENTRA = 'https://login.microsoftonline.com/aaaabbbb-0000-cccc-1111-dddd2222eeee/v2.0';
 const RULE = 'CAMUNDA_SECURITY_INITIALIZATION_MAPPINGRULES_0';
 const LOCKED = { mode: 'basic', unprotectedApi: false, authorizationsEnabled: true };
@@ -60,6 +66,7 @@ it.each([
 it.each([
   [OIDC, 'tokens for any audience'],
   [WITH_URIS, 'oidc.issuer is not set'],
+  [WITH_SIGN_IN, 'endSessionEndpointUri is not set'],
   [{ ...SAFE, [`${AUTHENTICATION}_OIDC_USERNAMECLAIM`]: 'preferred_username' }, 'to another person'],
   [{ ...SAFE, [`${AUTHENTICATION}_OIDC_USERNAMECLAIM`]: "$['email']" }, 'to another person'],
   [{ ...SAFE, [`${AUTHENTICATION}_OIDC_CLIENTIDCLAIM`]: 'client_id' }, 'the rights of the client'],
@@ -83,6 +90,7 @@ it.each([
 
 it.each([
   SAFE,
+  { ...WITH_SIGN_IN, [`${AUTHENTICATION}_OIDC_ENDSESSIONENDPOINTURI`]: 'https://login.example.com/out' },
   { ...SAFE, [`${AUTHENTICATION}_OIDC_ISSUER`]: ENTRA, [`${AUTHENTICATION}_OIDC_CLIENTIDCLAIM`]: 'azp' },
 ])('%o gets no warning', (environment) => {
   expect(loadConfiguration({ environment }).notices).toEqual([]);

@@ -36,6 +36,7 @@ const NOT_RUN = [
   'sh in-clone',
   'sh needs-docker',
   'sh needs-camunda',
+  'sh needs-keycloak',
   'sh needs-postgresql',
 ];
 const FILE_NAME = /^(?:\/\/|#|<!--) ([\w./-]+\.\w+)(?:, continued| -->)?\n/;
