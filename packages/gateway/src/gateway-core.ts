@@ -17,6 +17,7 @@ import { UndeliveredJobs } from './jobs/undelivered-jobs.js';
 import { type Logger, SILENT } from './logger.js';
 import { observedBus } from './observed-bus.js';
 import type { GatewayObserver } from './observer.js';
+import { People } from './people/people.js';
 import type { CreateReaderThread } from './reader/reader-thread.js';
 import { Reader } from './reader/reader.js';
 import { CommandSender } from './routing/command-sender.js';
@@ -123,6 +124,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     runtime,
     logger,
   });
+  const people = new People({ bus: options.bus, identity, settings, runtime, logger });
   const signOuts = new SignOuts(options.bus, logger, runtime);
   const reader = new Reader({
     runtime,
@@ -140,6 +142,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     reader,
     tenants,
     identity,
+    people,
     passwords,
     signOuts,
     settings,
@@ -181,6 +184,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
       await audit.close();
       commands.close();
       identity.close();
+      people.close();
       signOuts.close();
       await Promise.all([undelivered.settled(), reader.close()]);
     },

@@ -53,7 +53,7 @@ export function resolveCaller(data: IdentityData, principal: Principal): Resolve
 export function holdingsOfCaller(data: IdentityData, { sender, claims, groupIds }: Principal): Holdings {
   const owners = new Owners();
   owners.add(sender.kind === 'user' ? 'USER' : 'CLIENT', [sender.name]);
-  const rules = claims === undefined ? [] : data.mappingRules.filter((rule) => matches(rule, claims));
+  const rules = claims === undefined ? [] : data.mappingRules.filter((rule) => matchesRule(rule, claims));
   owners.add(
     'MAPPING_RULE',
     rules.map(({ mappingRuleId }) => mappingRuleId),
@@ -113,7 +113,7 @@ class Owners {
   }
 }
 
-function matches({ claimName, claimValue }: MappingRule, claims: object): boolean {
+export function matchesRule({ claimName, claimValue }: MappingRule, claims: object): boolean {
   return valuesInClaim(claims, claimName).some(
     (value) =>
       (typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') &&

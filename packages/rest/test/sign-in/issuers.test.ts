@@ -301,3 +301,44 @@ describe('the method oidc', () => {
     expect(await send(browser.api, 'GET', '/topology', { headers })).toMatchObject({ status: 401 });
   });
 });
+
+it.each([
+  ['login', undefined],
+  [null, '/logout'],
+])('signs in with the prompt %s after a sign-out with the end-session endpoint %s', async (prompt, path) => {
+  const { url } = await startIssuer();
+  const browser = await signedIn({
+    ...METHOD_OIDC,
+    [`${OIDC}_JWKSETURI`]: `${url}/keys`,
+    [`${OIDC}_AUTHORIZATIONURI`]: `${url}/authorize`,
+    [`${OIDC}_TOKENURI`]: `${url}/token`,
+    ...(path && { [`${OIDC}_ENDSESSIONENDPOINTURI`]: url + path }),
+  });
+  const nextPrompt = async () =>
+    new URL((await browser.fetch('/operate/sign-in')).headers.get('location')).searchParams.get('prompt');
+
+  await browser.fetch('/operate/sign-out', { method: 'POST' });
+
+  // An attempt that is given up does not count.
+  expect([await nextPrompt(), await nextPrompt()]).toEqual([prompt, prompt]);
+  await browser.signIn();
+  expect(await nextPrompt()).toBeNull();
+});
+
+it.each(['oidc', 'identity'])('takes each of several issuer names with %s, and no other', async (mode) => {
+  const names = ['urn:inside', 'urn:outside'];
+  const issuer = await startIssuer({ accessClaims: { iss: names[1] }, idClaims: { iss: names[1] } });
+  const { api } = await signedIn(
+    mode === 'oidc'
+      ? { ...METHOD_OIDC, [`${OIDC}_ISSUERURI`]: issuer.url, [`${OIDC}_ISSUER`]: names.join() }
+      : { ...modeIdentity(issuer.url), [`${IDENTITY}_IDENTITY_ISSUER`]: names.join() },
+  );
+  const statusOf = async (iss: string) =>
+    (
+      await send(api, 'GET', '/topology', {
+        headers: { authorization: `Bearer ${await issuer.sign({ iss })}` },
+      })
+    ).status;
+
+  expect(await Promise.all([...names, names.join(), issuer.url].map(statusOf))).toEqual([200, 200, 401, 401]);
+});
