@@ -26,6 +26,28 @@ test('given a document that was uploaded for a case, then an erasure takes it wi
   expect(responses.at(-1).body.erased.documents).toBe(1);
 });
 
+test('given a skipped case, then an erasure keeps a buffered message, which goes with a later case', async () => {
+  const erasure = call('POST /grevy/process-instances/erasure', {
+    body: { filter: {}, includeWaitingMessages: true },
+  });
+
+  const responses = await responsesTo(`receiveTask message=paid correlationKey='="A"'`, searchesOracle, [
+    call('POST /messages/publication', {
+      body: { name: 'paid', correlationKey: 'A', timeToLive: 3_600_000 },
+    }),
+    call('POST /process-instances', { body: { processDefinitionId: 'order' } }),
+    erasure,
+    call('POST /process-instances/cancellation', { body: { filter: {} } }),
+    erasure,
+  ]);
+
+  expect(responses.at(-3).body).toMatchObject({
+    erased: { cases: 1, messages: 0 },
+    kept: { waitingMessages: 1 },
+  });
+  expect(responses.at(-1).body.erased).toMatchObject({ cases: 1, messages: 1 });
+});
+
 test('given an instance that the caller may not update, then only its own partition rejects a signal', async () => {
   const grant = {
     ownerType: 'USER',
