@@ -61,6 +61,8 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   LOWEST_KEY: ['repair'],
   MAPPING_RULE: ['repair'],
   PASSWORD: ['repair'],
+  PEOPLE_QUERY: ['repair'],
+  PERSON: ['repair'],
   PROCESS_INSTANCE_MIGRATION: ['repair'],
   PROCESS_INSTANCE_MODIFICATION: ['repair'],
   READY_ROLE: ['repair'],
