@@ -13,17 +13,18 @@ export function isThere({ waitsUntilDate, lastAskedDate }: Worker, now: number):
   return Math.max(Date.parse(waitsUntilDate), Date.parse(lastAskedDate) + WORKER_GONE_MS) > now;
 }
 
-/**
- * Whether policies explain the waiting jobs of a type. They do not while a job could be activated and no permitted worker is there.
- * A stream counts as a worker here, because it also gets the jobs that a policy has held back.
- */
+/** Whether a stream of this gateway gets the waiting jobs of the process. */
+export function isStreamed(status: Partial<JobType> | undefined, process: ProcessOfJob | undefined): boolean {
+  return (status?.streams ?? 0) > 0 && unservedIn(status, process) === undefined;
+}
+
+/** Whether policies explain the waiting jobs of a type. They do not while a job could be activated and no permitted worker polls. */
 export function isHeldByPolicies(
-  { backlog = [], workers = [], streams = 0, unserved = [] }: Partial<JobType>,
+  { backlog = [], workers = [], unserved = [] }: Partial<JobType>,
   now: number,
 ): boolean {
   if (backlog.every(({ policy }) => policy === null)) return false;
   if (backlog.every(({ reason }) => reason !== 'WORKER')) return true;
-  if (streams > 0) return unserved.every(({ missingPermission }) => missingPermission === null);
   return unserved.length === 0 && workers.some((worker) => isThere(worker, now));
 }
 

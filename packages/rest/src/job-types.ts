@@ -35,22 +35,20 @@ export async function jobTypesWithWorkers(call: Call): Promise<readonly JobType[
       streams: streams.filter(hasType).length,
       similarType,
       similarWorkers: similarType === null ? 0 : workersOf(similarType).length,
-      unserved: unservedAmong(byProcess, polls.filter(hasType), streams.filter(hasType)),
+      unserved: unservedAmong(byProcess, [...polls, ...streams].filter(hasType)),
     };
   });
 }
 
-/** A stream gets only new jobs, so it serves none that waits already. Its permissions can still explain why they wait. */
 export function unservedAmong(
   waiting: readonly WaitingJobs[],
-  polls: readonly Reach[],
-  streams: readonly Reach[],
+  workers: readonly Reach[],
 ): JobType['unserved'] {
   return waiting.flatMap((jobs) => {
     const hasTenant = ({ tenantIds }: Reach) => tenantIds.includes(jobs.tenantId);
     const isPermitted = ({ processIds }: Reach) => processIds?.includes(jobs.processDefinitionId) !== false;
-    if (polls.filter(hasTenant).some(isPermitted)) return [];
-    const isDenied = ![...polls, ...streams].filter(hasTenant).every(isPermitted);
+    if (workers.filter(hasTenant).some(isPermitted)) return [];
+    const isDenied = workers.some(hasTenant);
     return [{ ...jobs, missingPermission: isDenied ? 'UPDATE_PROCESS_INSTANCE' : null }];
   });
 }

@@ -13,7 +13,7 @@ it.each([
   ['a denied stream', [], [DENIED], ['UPDATE_PROCESS_INSTANCE']],
   ['a poll for another tenant', [{ tenantIds: ['south'] }], [], [null]],
 ])('judges %s', (_, polls, streams, missing) => {
-  expect(unservedAmong([JOBS], polls, streams)).toEqual(
+  expect(unservedAmong([JOBS], [...polls, ...streams])).toEqual(
     missing.map((missingPermission) => ({ ...JOBS, missingPermission })),
   );
 });

@@ -5,7 +5,7 @@ import { summaryOf } from '@grevy/api/error-messages';
 import { citeBackoffPolicy, citeHoldingPolicy, citeLimits } from '@grevy/api/job-policy-words';
 import { formatListenerEvent, incidentInPlainWords } from '@grevy/api/plain-words';
 import { formatDate } from '../terminal/format-date.js';
-import { formatUnserved, isHeldByPolicies, type ProcessOfJob, unservedIn } from '@grevy/api/worker-presence';
+import { formatUnserved, isStreamed, type ProcessOfJob, unservedIn } from '@grevy/api/worker-presence';
 
 /** What is wrong, in one line and without a stack trace. */
 export function formatError({
@@ -82,8 +82,7 @@ function listenerOf({ listenerEventType: type }: { readonly listenerEventType: s
 
 function workersAsking(type: string, jobTypes: readonly JobType[], process: ProcessOfJob): string {
   const status = jobTypes.find((each) => each.type === type);
-  if (status !== undefined && status.streams > 0 && isHeldByPolicies(status, Date.now()))
-    return 'a job stream is open';
+  if (isStreamed(status, process)) return 'a job stream is open';
   const unserved = unservedIn(status, process);
   if (unserved !== undefined) return `no worker can activate them. ${formatUnserved(unserved)}`;
   const workers = status?.workers ?? [];

@@ -7,6 +7,7 @@ import { formatListenerEvent, incidentInPlainWords, isOutOfRetries } from '@grev
 import {
   formatUnserved,
   isHeldByPolicies,
+  isStreamed,
   isThere,
   type ProcessOfJob,
   unservedIn,
@@ -309,8 +310,12 @@ function job(
       actions,
     };
   }
-  if (jobTypes === undefined || (status !== undefined && isHeldByPolicies(status, now))) {
-    // The workers are not known yet, or they are there and a policy paces them.
+  if (
+    jobTypes === undefined ||
+    isStreamed(status, process) ||
+    (status !== undefined && isHeldByPolicies(status, now))
+  ) {
+    // The workers are not known yet, or they are there and a policy or their stream paces them.
     return {
       state: 'active',
       title: `${elementName} is waiting for a worker`,

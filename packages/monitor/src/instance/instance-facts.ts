@@ -102,7 +102,7 @@ export function idleElementIdsOf(facts: InstanceFacts | undefined): ReadonlySet<
       .filter(
         (status) =>
           unservedIn(status, facts?.instance) !== undefined ||
-          !status.workers.some((worker) => isThere(worker, now)),
+          (status.streams === 0 && !status.workers.some((worker) => isThere(worker, now))),
       )
       .map(({ type }) => type),
   );
