@@ -40,16 +40,21 @@ export const APPENDS_IN_FLIGHT = 2;
 /** Milliseconds in which a starting partition must have become the writer of its log. */
 export const LEADERSHIP_TIMEOUT_MS = 10_000;
 
+/** New work is congested while this share of its last commands has taken so long, with so many of them in flight. */
+export const CONGESTION = { share: 1 / 2, samples: 50, latencyMs: 10, inFlight: 4 };
+
 /** When a partition sheds new work in favor of its workers (flow-control/overload.ts). */
 export const OVERLOAD = {
-  /** So long without a rejection of new work ends the overload. */
-  breakMs: 750,
-  periodMs: 20_000,
-  probeMs: 1_500,
-  /** After the grace time, shedding continues only if workers complete jobs so much faster than during the probe. */
-  graceMs: 500,
+  /** So long without rejected or congested new work ends the overload. */
+  breakMs: 2_000,
+  /** The rate of completed jobs is measured over each phase. A long probe follows a trial of shedding that has not helped. */
+  phaseMs: { probe: 1_000, longProbe: 12_000, trial: 1_500, shedding: 8_000 },
+  maxSheddingMs: 300_000,
+  /** Without a completed job for so long, there is no worker to help. */
+  workerGoneMs: 30_000,
+  /** Shedding helps if that rate exceeds the probe's by this factor, and by so many more jobs. */
   minGain: 1.15,
-  minAdditionalJobs: 10,
+  minJobsPerSecond: 5,
   /** The open jobs may grow by so many before new work is shed. */
   toleratedJobs: 100,
   /** One command of new work passes in each such interval, so that it does not starve. */

@@ -130,7 +130,11 @@ export class PartitionCore {
     this.#highestProcessedPosition = highestProcessedPosition;
     this.#logged = new CommandScheduler(engine, unprocessed, position);
     this.#writer = new TurnWriter(engine);
-    this.#limiter = new CommandLimiter(flowControl === 'none' ? undefined : flowControl, engine.state);
+    this.#limiter = new CommandLimiter(
+      flowControl === 'none' ? undefined : flowControl,
+      engine.state,
+      at.nowMs - at.monotonicMs,
+    );
     this.#skippedCommands = new Set(skippedCommands);
     this.#exchange = new CommandExchange(engine, position, clusterFeatureLevel);
     const outlet: CheckOutlet = {

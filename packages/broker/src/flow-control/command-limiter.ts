@@ -24,8 +24,9 @@ export class CommandLimiter {
   constructor(
     settings: FlowControlSettings | undefined,
     private readonly state: EngineState,
+    wallOffsetMs: number,
   ) {
-    this.#overload = new Overload(() => state.jobs.size);
+    this.#overload = new Overload(() => state.jobs.size, wallOffsetMs);
     this.isFixed = settings?.algorithm === 'fixed';
     this.#limit = settings === undefined ? undefined : concurrencyLimit(settings);
   }
@@ -50,7 +51,7 @@ export class CommandLimiter {
     this.#received += 1;
     if (this.#hasCapacityFor(admission, monotonicMs)) return true;
     this.#refused += 1;
-    if (admission === 'new' && !this.isFixed) this.#overload.newWorkRejected(monotonicMs);
+    if (admission === 'new') this.#overload.seen(monotonicMs);
     return false;
   }
 
@@ -69,11 +70,10 @@ export class CommandLimiter {
     const inFlight = this.#inFlight.size;
     this.#inFlight.delete(requestId);
     this.#counts[command.admission] -= 1;
-    this.#limit?.observe({
-      latencyMs: Math.max(monotonicMs - command.acceptedMs, 0),
-      inFlight,
-      atMs: monotonicMs,
-    });
+    const latencyMs = Math.max(monotonicMs - command.acceptedMs, 0);
+    this.#limit?.observe({ latencyMs, inFlight, atMs: monotonicMs });
+    if (command.admission === 'new')
+      this.#overload.newWorkProcessed(latencyMs, this.#counts.new + 1, monotonicMs);
   }
 
   /** The partition has stopped for good: nothing is in flight any more. */
@@ -85,6 +85,7 @@ export class CommandLimiter {
   #hasCapacityFor(admission: Admission, monotonicMs: number): boolean {
     if (this.#limit === undefined || admission === 'exempt') return true;
     if (admission !== 'new') return this.#counts[admission] < this.#limit.limit;
-    return (this.#counts.new === 0 || !this.isFull) && !this.#overload.shedsNewWork(monotonicMs);
+    if (this.isFull && this.#counts.new > 0) return false;
+    return this.isFixed || !this.#overload.shedsNewWork(this.#counts.new, monotonicMs);
   }
 }

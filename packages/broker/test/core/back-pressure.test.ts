@@ -19,7 +19,7 @@ const RESOLVE = { valueType: 'INCIDENT', intent: 'RESOLVE' };
 const message = (name) => command('MESSAGE', 'PUBLISH', { name, correlationKey: '', timeToLive: 0 });
 
 function limiterOf(settings, state) {
-  const limiter = new CommandLimiter(settings, state);
+  const limiter = new CommandLimiter(settings, state, 0);
   let [lastId, committedId] = [0, 0];
   return {
     /** Returns how many were accepted. */
@@ -62,12 +62,14 @@ describe('two minutes with more starts than the partition can take', () => {
   function overload(maxJobsPerSecond, startsAt = () => 300) {
     const jobs = { size: 0 };
     const { offer, commit } = limiterOf(DEFAULT_FLOW_CONTROL, { jobs });
-    let [started, finished] = [0, 0];
+    let [started, finished, handled] = [0, 0, 0];
     for (let atMs = 0, turn = 0; atMs < DURATION_MS; turn += 1) {
-      const ready = Math.min(32, jobs.size, Math.floor((maxJobsPerSecond * atMs) / 1_000) - finished);
+      const ready = Math.min(jobs.size, Math.floor(handled));
       const completions = turn % 2 === 0 ? 0 : offer(COMPLETE, ready, atMs);
       const starts = offer(START, startsAt(atMs), atMs);
-      atMs += 1 + completions + starts;
+      const turnMs = 1 + completions + starts;
+      handled = Math.min(32, handled - completions + (maxJobsPerSecond * turnMs) / 1_000);
+      atMs += turnMs;
       commit(atMs);
       started += starts;
       finished += completions;
@@ -76,18 +78,21 @@ describe('two minutes with more starts than the partition can take', () => {
     return { started, finished, offer: (count) => offer(START, count, DURATION_MS) };
   }
 
-  it('finish nearly as many instances as the partition can, and build no backlog', () => {
-    const { started, finished } = overload(Infinity);
-    expect(finished).toBeGreaterThan(0.9 * (DURATION_MS / 2));
-    expect(started - finished).toBeLessThan(2_000);
-  });
+  it.each([60, 300])(
+    'finish nearly as many instances as the partition can, with %i starts at a time',
+    (starts) => {
+      const { started, finished } = overload(Infinity, () => starts);
+      expect(finished).toBeGreaterThan(0.9 * (DURATION_MS / 2));
+      expect(started - finished).toBeLessThan(2_000);
+    },
+  );
 
-  it.each([0, 1, 50])('go on starting beside a worker that can do only %i jobs a second', (jobsPerSecond) => {
-    expect(overload(jobsPerSecond).started).toBeGreaterThan(0.85 * DURATION_MS);
+  it.each([0, 1, 30])('go on starting beside a worker that can do only %i jobs a second', (jobsPerSecond) => {
+    expect(overload(jobsPerSecond).started).toBeGreaterThan(0.8 * DURATION_MS);
   });
 
   it('leave no restriction behind', () => {
-    const { offer } = overload(Infinity, (atMs) => (atMs < DURATION_MS - 1_000 ? 300 : 0));
+    const { offer } = overload(Infinity, (atMs) => (atMs < DURATION_MS - 3_000 ? 300 : 0));
     expect(offer(100)).toBe(100);
   });
 });

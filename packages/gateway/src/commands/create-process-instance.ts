@@ -51,6 +51,8 @@ export const createProcessInstance: UnaryCommand<
 > = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
   execute: async (request, caller, { commands, tenants }) => {
+    const overload = commands.rejectionOfCreation(request.businessId);
+    if (overload !== undefined) throw overload;
     const creation = creationOf('CREATE', request, [], caller.access, tenants);
     return (await commands.create('PROCESS_INSTANCE_CREATION', creation, caller)).value;
   },

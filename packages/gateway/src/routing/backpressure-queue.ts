@@ -4,9 +4,8 @@
  * Capacity is freed when the partition answers a command. It may also be freed without an answer, for an instance whose result is
  * awaited is answered late: so now and then some try, twice as many each time, until one is refused.
  *
- * A burst may wait long, for it will pass. When commands have waited without a break for as long as that, more come than
- * the partition can do, and further ones are refused soon: waiting would only make everything slow ("controlled delay",
- * ACM Queue 13/8, Fail at Scale).
+ * A burst may wait long, for it will pass. Once a command has waited that long in vain, more come than the partition can do,
+ * and all are refused soon: waiting would only make everything slow ("controlled delay", ACM Queue 13/8, Fail at Scale).
  */
 import type { Runtime } from '@grevy/protocol';
 import { tooManyWaitingCommands } from '../errors.js';
@@ -32,11 +31,12 @@ export interface RefusedCommand {
 const WITHOUT_TURN: RefusedCommand = { waitForCapacity: () => Promise.resolve(false) };
 
 export class BackpressureQueue {
-  /** Those that were refused again, which came before all others. */
-  readonly #again = new Map<Wake, Place>();
-  readonly #fresh = new Map<Wake, Place>();
+  /** Those that were refused again, which came before all others. Both maps have the time of the first refusal. */
+  readonly #again = new Map<Wake, number>();
+  readonly #fresh = new Map<Wake, number>();
   #isProbeScheduled = false;
-  #emptyAtMs: number;
+  /** When a command last got no turn although the partition was answering. */
+  #overflowAtMs = -Infinity;
   /** When the partition last had capacity for one of these. */
   #movedAtMs = -Infinity;
   #probes = 1;
@@ -49,17 +49,15 @@ export class BackpressureQueue {
   constructor(
     private readonly runtime: Runtime,
     private readonly maxWaitMs: number,
-  ) {
-    this.#emptyAtMs = runtime.monotonicMs();
-  }
+  ) {}
 
   /**
-   * While others wait, a new command waits behind them without an attempt of its own, which would cost the partition time.
+   * While others wait, and during an overload, a new command waits without an attempt of its own, which would cost the partition time.
    * @throws GrpcError the last one that the partition has caused, if the command does not get its turn
    */
   join(): Promise<RefusedCommand> | undefined {
     const error = this.#lastError;
-    if (this.#size === 0 || error === undefined) return undefined;
+    if ((this.#size === 0 && this.#isBurst) || error === undefined) return undefined;
     const command = this.refused(error);
     return command.waitForCapacity().then((mayHaveCapacity) => {
       if (mayHaveCapacity) return command;
@@ -67,19 +65,20 @@ export class BackpressureQueue {
     });
   }
 
+  /** The error of a command that would get no turn; undefined if the queue has room. */
+  rejection(): GrpcError | undefined {
+    return this.#overflows() ? this.#lastError : undefined;
+  }
+
   /** @param error for the commands that join the queue behind this one */
   refused(error?: GrpcError): RefusedCommand {
     this.#lastError = error;
     const sinceMs = this.runtime.monotonicMs();
-    if (this.#size === 0) this.#emptyAtMs = sinceMs;
-    const isBurst = sinceMs - this.#emptyAtMs < MAX_BURST_WAIT_MS;
-    if (!isBurst && this.#size >= Math.max(this.#recentAnswers, MIN_OVERLOAD_QUEUE)) return WITHOUT_TURN;
-    const timeoutMs = Math.min(isBurst ? MAX_BURST_WAIT_MS : MAX_BACKPRESSURE_WAIT_MS, this.maxWaitMs);
-    const place = { sinceMs, latestMs: sinceMs + timeoutMs };
+    if (this.#overflows()) return WITHOUT_TURN;
     let queue = this.#fresh;
     return {
       waitForCapacity: () => {
-        const waiting = this.#wait(queue, place);
+        const waiting = this.#wait(queue, sinceMs);
         queue = this.#again;
         return waiting;
       },
@@ -100,11 +99,21 @@ export class BackpressureQueue {
     for (const wake of [...this.#again.keys(), ...this.#fresh.keys()]) wake(false);
   }
 
+  get #isBurst(): boolean {
+    return this.runtime.monotonicMs() - this.#overflowAtMs >= MAX_BURST_WAIT_MS;
+  }
+
+  #overflows(): boolean {
+    if (this.#size < Math.max(this.#recentAnswers, MIN_OVERLOAD_QUEUE) || this.#isBurst) return false;
+    this.#overflowAtMs = this.runtime.monotonicMs();
+    return true;
+  }
+
   get #size(): number {
     return this.#again.size + this.#fresh.size;
   }
 
-  #wait(queue: Map<Wake, Place>, place: Place): Promise<boolean> {
+  #wait(queue: Map<Wake, number>, sinceMs: number): Promise<boolean> {
     if (this.#size >= MAX_WAITING_COMMANDS) throw tooManyWaitingCommands();
     if (queue === this.#again) this.#areProbesTaken = false;
     return new Promise((resolve) => {
@@ -112,7 +121,7 @@ export class BackpressureQueue {
         queue.delete(wake);
         resolve(mayHaveCapacity);
       };
-      queue.set(wake, place);
+      queue.set(wake, sinceMs);
       this.#scheduleProbe();
     });
   }
@@ -128,18 +137,23 @@ export class BackpressureQueue {
     const nowMs = this.runtime.monotonicMs();
     this.#recentAnswers *= 1 - CAPACITY_PROBE_INTERVAL_MS / MAX_BACKPRESSURE_WAIT_MS;
     if (this.#areProbesTaken) this.#movedAtMs = nowMs;
-    this.#probes = this.#areProbesTaken ? this.#probes * 2 : 1;
+    // Under overload a refusal takes longer than the interval, so a probe without one proves no capacity.
+    this.#probes = this.#areProbesTaken && this.#isBurst ? this.#probes * 2 : 1;
     for (const queue of [this.#again, this.#fresh]) {
-      for (const [wake, place] of queue) if (this.#isOver(place, nowMs)) wake(false);
+      for (const [wake, sinceMs] of queue) if (this.#expires(sinceMs, nowMs)) wake(false);
     }
     this.#areProbesTaken = this.#size > 0;
     this.#wake(this.#probes);
     if (this.#areProbesTaken) this.#scheduleProbe();
   }
 
-  /** A partition that answers nothing will have no capacity soon. */
-  #isOver({ sinceMs, latestMs }: Place, nowMs: number): boolean {
-    return nowMs >= latestMs || nowMs - Math.max(sinceMs, this.#movedAtMs) >= MAX_BACKPRESSURE_WAIT_MS;
+  #expires(sinceMs: number, nowMs: number): boolean {
+    // A partition that answers nothing will have no capacity soon.
+    if (nowMs - Math.max(sinceMs, this.#movedAtMs) >= MAX_BACKPRESSURE_WAIT_MS) return true;
+    const timeoutMs = Math.min(this.#isBurst ? MAX_BURST_WAIT_MS : MAX_BACKPRESSURE_WAIT_MS, this.maxWaitMs);
+    if (nowMs - sinceMs < timeoutMs) return false;
+    this.#overflowAtMs = nowMs;
+    return true;
   }
 
   #wake(count: number): void {
@@ -152,10 +166,4 @@ export class BackpressureQueue {
       }
     }
   }
-}
-
-interface Place {
-  readonly sinceMs: number;
-  /** When it is given up. */
-  readonly latestMs: number;
 }

@@ -29,6 +29,7 @@ import {
   unexpected,
 } from '../errors.js';
 import { type GivenKey, givenKeyText, partitionOfGivenKey } from '../given-key.js';
+import type { GrpcError } from '../grpc/status.js';
 import { DISTRIBUTION_WAIT_MS, FIRST_RESEND_PAUSE_MS } from '../limits.js';
 import { type GatewayObserver, type UnsentReason, requestTypeOf } from '../observer.js';
 import type { Tenants } from '../tenants.js';
@@ -172,6 +173,12 @@ export class CommandSender {
       if (table !== undefined) return this.#decisionsAndSignals.next(table.forRequests);
       await this.#leaderNews(deadline, caller);
     }
+  }
+
+  /** The error that `create` would throw at once under overload. A caller that asks first need not parse the variables. */
+  rejectionOfCreation(businessId: string): GrpcError | undefined {
+    const owner = businessId === '' ? undefined : this.partitions.current()?.ownerOf(businessId);
+    return this.#waiting.creationsFor(owner ?? ANY_PARTITION).rejection();
   }
 
   /**
