@@ -56,6 +56,11 @@ export const BENCHMARKS = {
   },
   import: { file: 'import/move.mjs', quick: { WAITING: 50 }, isSlow: true },
   neighbour: { file: 'neighbour/neighbour.mjs', quick: { ONLY: 'items|dots', ITEMS: 100 }, isSlow: true },
+  overload: {
+    file: 'side-by-side/overload.mjs',
+    quick: { BROKERS: 1, WORKERS: 'polling', FACTORS: 3, PHASE_SECONDS: 1 },
+    isSlow: true,
+  },
   erasure: {
     file: 'erasure/cost.mjs',
     quick: { INSTANCES: 50, ROUNDS: 1, IDLE_SECONDS: 1 },

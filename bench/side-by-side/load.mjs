@@ -13,6 +13,8 @@ const isNotServing = ({ status, code }) =>
 export class Load {
   /** Requests that were sent again because the server was not ready yet or had too much to do. */
   retries = 0;
+  /** Instances that have ended. */
+  finished = 0;
   #serial = 0;
   /** Instances are alike, so whichever ends next counts for the one that has waited longest. */
   #awaitedEnds = [];
@@ -124,7 +126,8 @@ export class Load {
     if (job.elementId === PAYMENT_TASK) await this.#call(() => this.api.publish(job));
     if (job.elementId !== LAST_TASK) return;
     this.#timeout.refresh();
-    if (this.#endsByKey === undefined) this.#awaitedEnds.shift()();
+    this.finished += 1;
+    if (this.#endsByKey === undefined) this.#awaitedEnds.shift()?.();
     else this.#endOf(job.processInstanceKey).reach();
   }
 

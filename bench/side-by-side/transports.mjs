@@ -49,7 +49,7 @@ function rest({ restPort, headers }) {
   };
 }
 
-function grpc({ grpcPort, headers = {}, Client = GrevyClient }) {
+function grpc({ grpcPort, headers = {}, Client = GrevyClient, worker }) {
   const credentials = headers.authorization && {
     applyCredentials: async (ofCall) => void ofCall.set('authorization', headers.authorization),
     shouldRetry: async () => false,
@@ -76,6 +76,7 @@ function grpc({ grpcPort, headers = {}, Client = GrevyClient }) {
         type: JOB_TYPE,
         stream: process.env.JOB_STREAM !== 'false',
         maxJobsActive: 1_000,
+        ...worker,
         handler,
       }),
     close: () => client.close(),
