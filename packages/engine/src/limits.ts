@@ -137,6 +137,9 @@ export const LOOP_STEPS = { command: 0.5, activation: 2 };
 export const UNOBSERVED_HIERARCHY_STEPS = 25;
 export const MAX_OBSERVED_HIERARCHIES = 200_000;
 
+/** Called instances whose root a chain remembers. */
+export const MAX_REMEMBERED_ROOTS = 2_000;
+
 /** Pairs of definitions that a chain remembers, of which one starts the other. Beyond it, all its starts share one budget. */
 export const MAX_START_EDGES = 200;
 

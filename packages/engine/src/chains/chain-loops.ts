@@ -38,6 +38,7 @@ type StartsTrace = Pick<ChainTrace, 'finiteSteps' | 'repeatedSteps' | 'starts'>;
 export class ChainLoops {
   /** By root process instance. A hierarchy is only the number of its steps at first, since a signal can move very many a little. */
   readonly #hierarchies = new RecentMap<Key, Hierarchy | number>(MAX_OBSERVED_HIERARCHIES);
+  readonly #roots = new RootInstances();
   readonly #starts = new StartGraph();
   readonly #budgetOfStarts: LoopBudget;
   /** Keys ascend, so the chain has not started any instance with a lower key. */
@@ -76,25 +77,25 @@ export class ChainLoops {
 
   /** A process instance throws a message or a signal for which these start events are subscribed. */
   starts(processInstanceKey: Key, subscriptions: readonly StartSubscription[], state: EngineState): void {
-    const root = new RootInstances(state).of(processInstanceKey);
+    const root = this.#roots.of(processInstanceKey, state);
     if (root === undefined || root.processInstanceKey < this.#firstStartedKey) return;
     for (const { value } of subscriptions)
       this.#starts.add({ from: root.processDefinitionKey, to: value.processDefinitionKey });
   }
 
   budgetOf(processInstanceKey: Key, state: EngineState): LoopBudget | undefined {
-    const root = new RootInstances(state).of(processInstanceKey);
+    const root = this.#roots.of(processInstanceKey, state);
     if (root === undefined) return undefined;
     return this.#isStartedByCycle(root) ? this.#budgetOfStarts : this.#observed(root)?.budget;
   }
 
   /** Adds a batch that has been applied to the state. @param messagesRenew whether all messages have come from outside the chain */
   charge(records: readonly AnyRecord[], state: EngineState, messagesRenew: boolean): void {
-    const roots = new RootInstances(state, records);
+    const roots = this.#roots.inBatch(records, state);
     for (const record of records) {
       const { recordType, valueType, intent, key, value } = record;
       if (valueType === 'PROCESS_INSTANCE') {
-        const root = roots.of(value.processInstanceKey) ?? value;
+        const root = roots.get(value.processInstanceKey) ?? value;
         if (intent === 'ELEMENT_ACTIVATING') this.#activating(root, key, value, state);
         else if (intent === 'ACTIVATE_ELEMENT' && recordType === 'COMMAND')
           this.#commanded(root, value, state);

@@ -1,35 +1,46 @@
-/** Finds the root of a process instance's call hierarchy, also if the instance has ended in the last batch. */
+/** Finds the root of a process instance's call hierarchy, without walking through all levels of a recursion each time. */
 import type { AnyRecord, Key, ProcessInstanceValue } from '@grevy/protocol';
+import { MAX_REMEMBERED_ROOTS } from '../limits.js';
 import type { EngineState } from '../state/engine-state.js';
+import { RecentMap } from './recent-map.js';
 
 export type RootInstance = Pick<ProcessInstanceValue, 'processInstanceKey' | 'processDefinitionKey'>;
 
+/** Gives an element of a process instance. Every element names the definition and the parent of its instance. */
+type ElementOf = (processInstanceKey: Key) => ProcessInstanceValue | undefined;
+
 export class RootInstances {
-  /** An element of each process instance in the batch. Every element names the definition and the parent of its instance. */
-  readonly #elements = new Map<Key, ProcessInstanceValue>();
-  readonly #roots = new Map<Key, RootInstance>();
+  /** Only of committed batches, because a rollback gives the key to another instance. */
+  readonly #known = new RecentMap<Key, RootInstance>(MAX_REMEMBERED_ROOTS);
 
-  constructor(
-    private readonly state: EngineState,
-    batch: readonly AnyRecord[] = [],
-  ) {
-    for (const { valueType, value } of batch)
-      if (valueType === 'PROCESS_INSTANCE') this.#elements.set(value.processInstanceKey, value);
+  of(processInstanceKey: Key, { elementInstances }: EngineState): RootInstance | undefined {
+    const elementOf: ElementOf = (key) => elementInstances.get(key)?.value;
+    const element = elementOf(processInstanceKey);
+    return element && this.#above(element, elementOf);
   }
 
-  of(processInstanceKey: Key): RootInstance | undefined {
-    const known = this.#roots.get(processInstanceKey);
-    if (known !== undefined) return known;
-    const element =
-      this.state.elementInstances.get(processInstanceKey)?.value ?? this.#elements.get(processInstanceKey);
-    if (element === undefined) return undefined;
-    const root = this.#above(element);
-    this.#roots.set(processInstanceKey, root);
-    return root;
+  /** By process instance, for a committed batch. Some of its instances may have ended. */
+  inBatch(records: readonly AnyRecord[], { elementInstances }: EngineState): ReadonlyMap<Key, RootInstance> {
+    const elements = new Map<Key, ProcessInstanceValue>();
+    for (const { valueType, value } of records)
+      if (valueType === 'PROCESS_INSTANCE') elements.set(value.processInstanceKey, value);
+    const elementOf: ElementOf = (key) => elementInstances.get(key)?.value ?? elements.get(key);
+    const roots = new Map<Key, RootInstance>();
+    for (const [key, element] of elements) {
+      const root = this.#above(elementOf(key) ?? element, elementOf);
+      roots.set(key, root);
+      if (root.processInstanceKey !== key) this.#known.set(key, root);
+    }
+    return roots;
   }
 
-  #above(element: ProcessInstanceValue): RootInstance {
-    const { parentProcessInstanceKey: parentKey } = element;
-    return (parentKey > 0 ? this.of(this.state.rootOf(parentKey)) : undefined) ?? element;
+  #above(element: ProcessInstanceValue, elementOf: ElementOf): RootInstance {
+    for (let level = element; ;) {
+      const known = this.#known.get(level.processInstanceKey);
+      const hasParent = known === undefined && level.parentProcessInstanceKey > 0;
+      const parent = hasParent ? elementOf(level.parentProcessInstanceKey) : undefined;
+      if (parent === undefined) return known ?? level;
+      level = parent;
+    }
   }
 }
