@@ -105,6 +105,18 @@ export async function useFeatures(
   const retryNow = () => send(server, 'POST', '/grevy/jobs/retry-now', { body: { jobType: 'unused' } });
   await expect.poll(retryNow, EVENTUALLY).toMatchObject(NEW_ROUTE_OUTCOMES[stage]);
 
+  // A model that computes times deploys at every stage, and a generic file only after the upgrade.
+  const stamping = modelToXml(`process ${name}-stamping
+    start: startEvent
+    stamp: scriptTask script="=now()" result=at
+    f1: start -> stamp`);
+  await expect
+    .poll(async () => (await deployed(server, stamping, 'stamping.bpmn')).status, EVENTUALLY)
+    .toBe(200);
+  await expect
+    .poll(async () => (await deployed(server, 'Dear customer', 'letter.md')).status, EVENTUALLY)
+    .toBeOneOf(stage === 'upgraded' ? [200] : [400, 409]);
+
   const listening = modelToXml(`process ${name}-listening
     start: startEvent
     review: userTask native=true taskListeners=creating:unanswered

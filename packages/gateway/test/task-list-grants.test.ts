@@ -2,7 +2,7 @@
 import { FULL_ACCESS, isPermitted, senderOfCommand, unlimitedPermissions } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { resolveCaller } from '../src/auth/resolve-caller.js';
-import { knownGroupsOfUsers } from '../src/auth/task-list-grants.js';
+import { PeopleDirectory } from '../src/people/people-directory.js';
 
 const memberships = [
   { containerType: 'GROUP', containerId: 'ann', memberType: 'USER', memberId: 'ann' },
@@ -54,8 +54,11 @@ it('tells the partition of the limit of a requester for all processes', () => {
   expect(sender.permissions.taskList.grants).toEqual(permissions.grants);
 });
 
-it('knows no groups of other users where tokens name them', () => {
+it('ignores the stored groups of other users where tokens name them', () => {
+  const data = { users: [], groups: [], authorizations: [], mappingRules: [], memberships };
   const groupsWith = (groupsClaim) =>
-    knownGroupsOfUsers({ memberships }, { mode: 'oidc', oidc: { groupsClaim } }).get('ann');
-  expect([groupsWith(undefined), groupsWith('groups')]).toEqual([['ann'], undefined]);
+    new PeopleDirectory(data, new Map(), {
+      authentication: { mode: 'oidc', oidc: { groupsClaim } },
+    }).assigneeOf('ann').groupIds;
+  expect([groupsWith(undefined), groupsWith('groups')]).toEqual([['ann'], []]);
 });

@@ -48,7 +48,8 @@ it.each([
   database.exec('DELETE FROM largeValues WHERE key > 1');
   while (releaseFreePages(database));
 
-  expect(bytes()).toBeLessThan(1_000_000);
+  // Each empty table and index takes a page, which is about 900 kB together.
+  expect(bytes()).toBeLessThan(1_100_000);
   expect(database.prepare('SELECT length(value) AS length FROM largeValues').all()).toEqual([
     { length: 100_000 },
   ]);

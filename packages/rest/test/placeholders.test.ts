@@ -14,7 +14,7 @@ const WHOLE_VALUE = 'The value has just been read in full.';
 /** By the file below `src`: the fields of responses to which it gives an empty literal. */
 const EMPTY_LITERALS = {
   'case-erasure.ts': { batchOperationKey: EMPTY_CASE },
-  'change-notifications.ts': { processInstanceKeys: NO_RESPONSE },
+  'change-notifications.ts': { 'processDefinitionKeys processInstanceKeys': NO_RESPONSE },
   'cluster-status.ts': { 'brokers change partitions replicationFactor': EMPTY_CASE },
   'connectors/connector-reports.ts': { size: NO_RESPONSE },
   'deployment-result.ts': {
@@ -23,11 +23,13 @@ const EMPTY_LITERALS = {
   },
   'documents/case-documents.ts': { tenantId: NO_RESPONSE },
   'http/admission.ts': { 'groups tenants': NO_RESPONSE },
+  'http/location.ts': { search: NO_RESPONSE },
   'identity/own-holdings.ts': { 'authorizations memberships': EMPTY_CASE },
   'identity/search-in-memory.ts': { hasMoreTotalItems: EXACT_COUNT },
   'inbox/cases.ts': { text: NO_RESPONSE },
   'inbox/inbox.ts': { hasMoreTotalItems: 'On the last page, the number of all tasks is known.' },
   'inbox/views.ts': { value: NO_RESPONSE },
+  'job-activity.ts': { workers: NO_RESPONSE },
   'jobs/activation.ts': { variables: NO_RESPONSE },
   'jobs/statistics.ts': { 'count lastUpdatedAt': EMPTY_CASE },
   'mcp/mcp-server.ts': { id: 'JSON-RPC gives this id to the error for a request that cannot be read.' },
@@ -49,6 +51,7 @@ const EMPTY_LITERALS = {
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
   'requests/own-requests.ts': { nextCursor: 'The last page has no next one.' },
   'rows.ts': { hasMoreTotalItems: EXACT_COUNT },
+  'sign-in/issuer-sessions.ts': { value: NO_RESPONSE },
   'whole-values.ts': { isTruncated: WHOLE_VALUE },
 };
 

@@ -14,6 +14,8 @@ const LASTING_TABLES: ReadonlySet<string> = new Set([
   'conditional-subscriptions',
   'forms',
   'form-versions',
+  'resources',
+  'resource-versions',
   'deleted-resources',
   'cluster-variables',
   'cluster-variables-last-change',
