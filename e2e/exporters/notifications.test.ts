@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { Company } from '@grevy/test-support/server/company';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import {
   approvalProcess,
@@ -13,6 +14,7 @@ import {
 import { type RunningServer, startServer } from '@grevy/test-support/server/running-server';
 import { MAIL_PASSWORD, MailServer } from '@grevy/test-support/servers/mail-server';
 
+const company = await Company.start();
 const HOUR_MS = 3_600_000;
 const PARTITIONS = ['1', '2', '3'];
 const mailsTo = (headline: string, name: string) =>
@@ -29,13 +31,17 @@ test('nothing from before is mailed, nothing is lost, and a clean restart repeat
   });
   const start = async (environment = {}) => {
     server = await startServer(['--data', directory], {
-      ...notificationEnvironment(mailServer),
+      ...company.environment(notificationEnvironment(mailServer)),
       ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '3',
       ZEEBE_CLOCK_CONTROLLED: 'true',
       ...environment,
     });
   };
-  const approvals = new Approvals(() => server);
+  const approvals = new Approvals(
+    () => server,
+    'cleo',
+    (username) => company.headersOf(username),
+  );
   /** The gateway gives consecutive instances to different partitions. */
   const startThree = async (name: string, dueMs = 0) => {
     const tasks: { userTaskKey: string }[] = [];
@@ -55,6 +61,7 @@ test('nothing from before is mailed, nothing is lost, and a clean restart repeat
   const beganMs = Date.now();
 
   await start({ GREVY_NOTIFICATIONS_EMAIL_URL: '' });
+  await company.introduce(server);
   await approvals.deploy(approvalProcess('approval'));
   await startThree('long overdue', beganMs - HOUR_MS);
   await startThree('due soon', beganMs + HOUR_MS);

@@ -1,6 +1,7 @@
 // The notifications that wait on a broker are sent by the next leader when that broker is lost with its disk.
 import { expect, onTestFinished, test } from 'vitest';
 import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
+import { Company } from '@grevy/test-support/server/company';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import {
   approvalProcess,
@@ -10,6 +11,7 @@ import {
 } from '@grevy/test-support/server/notified-people';
 import { MailServer } from '@grevy/test-support/servers/mail-server';
 
+const company = await Company.start();
 const HOUR_MS = 3_600_000;
 const NUMBERS = [1, 2, 3, 4, 5, 6];
 
@@ -18,10 +20,17 @@ test.skipIf(NATS_SERVER === undefined)(
   async () => {
     const mailServer = await MailServer.start();
     onTestFinished(() => mailServer.stop());
-    const env = { ...notificationEnvironment(mailServer), ZEEBE_CLOCK_CONTROLLED: 'true' };
+    const env = {
+      ...company.environment(notificationEnvironment(mailServer)),
+      ZEEBE_CLOCK_CONTROLLED: 'true',
+    };
     const cluster = await RunningCluster.start({ size: 3, partitionsCount: 3, env });
     onTestFinished(() => cluster.destroy());
-    const approvals = new Approvals(() => cluster.broker(cluster.running[0]));
+    const approvals = new Approvals(
+      () => cluster.broker(cluster.running[0]),
+      'cleo',
+      (username) => company.headersOf(username),
+    );
     const startAll = async (name: string, dueMs = 0) => {
       for (const number of NUMBERS) await approvals.start('approval', `${name} ${number}`, { dueMs });
     };
@@ -39,6 +48,7 @@ test.skipIf(NATS_SERVER === undefined)(
     };
     const beganMs = Date.now();
     await approvals.deploy(approvalProcess('approval'));
+    await company.introduce(cluster.broker(cluster.running[0]));
     await startAll('before', beganMs + HOUR_MS);
     await expect.poll(() => mailServer.about('before'), EVENTUALLY).toEqual(mailsTo('New task', 'before'));
 

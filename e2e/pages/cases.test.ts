@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { basic } from '@grevy/test-support/server/configured-api';
+import { Company, signInAs } from '@grevy/test-support/server/company';
 import { seriousFindings } from '@grevy/test-support/browser/accessibility';
 import {
   CHROMIUM,
@@ -14,8 +14,9 @@ import {
 } from '@grevy/test-support/browser/browser';
 import { button, heading } from './office.js';
 
+const company = await Company.start();
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
-const headers = basic('root', 'secret');
+const headers = company.headersOf('root', 'secret');
 const MODEL = `process claim
   start: startEvent
   pay: serviceTask type=pay
@@ -37,7 +38,7 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
   }
 
   async function addUser(ownerId, ...grants) {
-    await post('/users', { username: ownerId, password: 'secret' });
+    await company.addUser(server, headers, { username: ownerId, password: 'secret' });
     for (const [resourceType, resourceId, ...permissionTypes] of [
       ['COMPONENT', 'operate', 'ACCESS'],
       ...grants,
@@ -62,19 +63,20 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
   async function signIn(username, path, viewport?) {
     const page = await browser.open(path, viewport);
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.getByLabel('Username').fill(username);
-    await page.getByLabel('Password').fill('secret');
-    await button(page, 'Sign in').click();
+    await signInAs(page, username, 'secret');
     return page;
   }
 
   beforeAll(async () => {
-    server = await startServer(['--ephemeral'], {
-      [`${INITIAL}_USERS_0_USERNAME`]: 'root',
-      [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
-      [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
-    });
-    browser = await MonitorBrowser.start(server.restAddress);
+    server = await startServer(
+      ['--ephemeral'],
+      company.environment({
+        [`${INITIAL}_USERS_0_USERNAME`]: 'root',
+        [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
+        [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
+      }),
+    );
+    browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
     await deployed(server, modelToXml(MODEL), 'claim.bpmn', headers);
     await addUser(
       'olga',

@@ -14,15 +14,16 @@ import {
 } from '@grevy/test-support/browser/browser';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { basic } from '@grevy/test-support/server/configured-api';
+import { Company, signInAs } from '@grevy/test-support/server/company';
 import { type RunningServer, startServer } from '@grevy/test-support/server/running-server';
 import { wideProcess } from './large-models.js';
 import { button } from './office.js';
 
+const company = await Company.start();
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
 const WAIT = { timeout: 25_000 };
 const READ = ['READ_PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE'];
-const headers = basic('root', 'secret');
+const headers = company.headersOf('root', 'secret');
 
 let server: RunningServer;
 let browser: MonitorBrowser;
@@ -34,7 +35,7 @@ async function manage(path: string, body: object): Promise<void> {
 
 /** @param grants each with the type and the ID of a resource, and its permissions */
 async function signInWith(username: string, grants: readonly string[][], path: string, viewport = WIDE) {
-  await manage('/users', { username, name: `${username} Souza`, password: 'secret' });
+  await company.addUser(server, headers, { username, name: `${username} Souza`, password: 'secret' });
   for (const [resourceType, resourceId, ...permissionTypes] of [
     ['COMPONENT', 'operate', 'ACCESS'],
     ...grants,
@@ -47,9 +48,7 @@ async function signInWith(username: string, grants: readonly string[][], path: s
       permissionTypes,
     });
   const page = await browser.open(path, viewport);
-  await page.getByLabel('Username').fill(username);
-  await page.getByLabel('Password').fill('secret');
-  await button(page, 'Sign in').click();
+  await signInAs(page, username, 'secret');
   await button(page, `Signed in as ${username} Souza`).waitFor();
   return page;
 }
@@ -71,16 +70,19 @@ const areWhole = (page: Page) =>
 
 describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', { timeout: 120_000 }, () => {
   beforeAll(async () => {
-    server = await startServer(['--ephemeral'], {
-      [`${INITIAL}_USERS_0_USERNAME`]: 'root',
-      [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
-      [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
-    });
+    server = await startServer(
+      ['--ephemeral'],
+      company.environment({
+        [`${INITIAL}_USERS_0_USERNAME`]: 'root',
+        [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
+        [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
+      }),
+    );
     await deployed(server, wideProcess('claim', 'Claim', 20), 'claim.bpmn', headers);
     for (let count = 0; count < 2; count += 1)
       await manage('/process-instances', { processDefinitionId: 'claim' });
     await deployed(server, wideProcess('claim', 'Claim', 21), 'claim.bpmn', headers);
-    browser = await MonitorBrowser.start(server.restAddress);
+    browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
   }, 120_000);
   afterAll(async () => {
     await browser.close();
@@ -165,7 +167,7 @@ process payout
     );
 
     const body = { type: 'payout', timeout: 1000, maxJobsToActivate: 1, requestTimeout: -1 };
-    await send(server, 'POST', '/jobs/activation', { headers: basic('Flo', 'secret'), body });
+    await send(server, 'POST', '/jobs/activation', { headers: company.headersOf('Flo', 'secret'), body });
     await manage('/process-instances', { processDefinitionId: 'payout' });
     await textOf('.needs').toMatch(
       /^1 job without a worker.*UPDATE_PROCESS_INSTANCE on PROCESS_DEFINITION payout/s,

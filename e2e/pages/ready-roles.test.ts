@@ -15,10 +15,12 @@ import {
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { examplesOf } from '@grevy/test-support/repository/pages';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { basic } from '@grevy/test-support/server/configured-api';
+import { Company, SIGN_IN_KIND, signInAs } from '@grevy/test-support/server/company';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { button, expectUsable, heading, PIXEL } from './office.js';
 
+const company = await Company.start();
+const HAS_PASSWORDS = SIGN_IN_KIND === 'passwords';
 const PASSWORD = 'change-me';
 const INSTRUCTIONS = 'Compare the receipt with the claim.';
 const modelOf = (
@@ -47,14 +49,16 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
   let browser;
 
   const asAnn = async (path, body) =>
-    (await send(server, 'POST', path, { headers: basic('ann', PASSWORD), body })).body;
+    (await send(server, 'POST', path, { headers: company.headersOf('ann', PASSWORD), body })).body;
 
   async function signIn(username, path = '/', locale = 'en-US', using = browser) {
     const page = await using.openAddress(path, WIDE, 'light', locale);
     onTestFinished(() => page.context().close());
-    await page.getByLabel(locale === 'de-DE' ? 'Benutzername' : 'Username').fill(username);
-    await page.locator('[name=password]').fill(PASSWORD);
-    await page.keyboard.press('Enter');
+    if (HAS_PASSWORDS) {
+      await page.getByLabel(locale === 'de-DE' ? 'Benutzername' : 'Username').fill(username);
+      await page.locator('[name=password]').fill(PASSWORD);
+      await page.keyboard.press('Enter');
+    } else await signInAs(page, username, PASSWORD);
     return page;
   }
 
@@ -63,16 +67,18 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
     const settings = examplesOf('docs/guides/users-and-groups.md').find(
       ({ name }) => name === 'identity.yaml',
     );
-    await writeFile(join(directory, settings.name), settings.text);
-    server = await startServer(['--ephemeral', '--config', join(directory, settings.name)]);
-    browser = await MonitorBrowser.start(server.restAddress);
+    const file = join(directory, settings.name);
+    await writeFile(file, settings.text);
+    server = await startServer(['--ephemeral', '--config', file], company.environment({}, file));
+    await company.introduce(server);
+    browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
     for (const [name, text] of [
       ['receipt.form', JSON.stringify(FORM)],
       ['discount.dmn', discountDecision('discount')],
       ['claim.bpmn', modelOf('expense-claim', 'Expense claim', 'managers')],
       ['salary.bpmn', modelOf('salary', 'Salary review', 'board')],
     ])
-      await deployed(server, text, name, basic('ci', PASSWORD));
+      await deployed(server, text, name, company.headersOf('ci', PASSWORD));
     await asAnn('/process-instances', { processDefinitionId: 'salary' });
   }, 120_000);
   afterAll(async () => {
@@ -128,10 +134,15 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
       .getByRole('button', { name: /^Hand over/ })
       .waitFor();
     await asAnn(`/user-tasks/${userTaskKey}/assignment`, { assignee: 'rita' });
+    await olga.getByRole('row').getByText('Rita Souza').waitFor();
     await rita.goto(`http://${server.restAddress}/tasklist/${userTaskKey}`);
     await rita.getByText(INSTRUCTIONS).waitFor();
     await button(rita, 'Complete').click();
     await expect.poll(tasks, { timeout: 30_000 }).toEqual([]);
+
+    // The audit log lists the role that Ann has granted.
+    const ann = await signIn('ann', '/operate/operations');
+    await ann.locator('.log .c-user').getByText('Ann Berg').first().waitFor();
   });
 
   it('a clerk decides on a phone, and the requester sees what they submitted and who has decided', async () => {
@@ -175,9 +186,13 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
         ),
     };
     for (const [name, text] of Object.entries(files))
-      await deployed(server, text, name, basic('ci', PASSWORD));
+      await deployed(server, text, name, company.headersOf('ci', PASSWORD));
     const name = 'Tom "T}}" <b>O’Neil';
-    await asAnn('/users', { username: 'tom', name, password: PASSWORD });
+    await company.addUser(server, company.headersOf('ann', PASSWORD), {
+      username: 'tom',
+      name,
+      password: PASSWORD,
+    });
     for (const [role, ownerId] of [
       ['requester', 'tom'],
       ['clerk', 'max'],
@@ -236,13 +251,11 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
     onTestFinished(() => page.context().close());
     const stream = page.waitForResponse('**/grevy/events');
     await page.reload();
-    await page.getByLabel('Username').fill('max');
-    await page.getByLabel('Password').fill(PASSWORD);
-    await page.keyboard.press('Enter');
+    await signInAs(page, 'max', PASSWORD);
     expect((await stream).status()).toBe(200);
   });
 
-  it.skipIf(process.env['GREVY_RELEASE_TEST'] !== 'true')(
+  it.skipIf(!HAS_PASSWORDS || process.env['GREVY_RELEASE_TEST'] !== 'true')(
     'a request goes from its form to the monitor in Firefox, without an error',
     async () => {
       const firefox = await MonitorBrowser.startFirefox(server.restAddress);
@@ -319,23 +332,26 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
     expect(await button(page, 'New group…').getAttribute('title')).toContain('CREATE');
   });
 
-  it('a person changes their password in German, and stays signed in only there', async () => {
-    const elsewhere = await signIn('max');
-    await button(elsewhere, 'Signed in as Max Keller').waitFor();
-    const page = await signIn('max', '/tasklist', 'de-DE');
-    await button(page, 'Angemeldet als Max Keller').click();
-    await button(page, 'Passwort ändern…').click();
-    await page.getByLabel('Bisheriges Passwort').fill('falsch');
-    await page.getByLabel('Neues Passwort', { exact: true }).fill('streng geheim');
-    await page.getByLabel('Neues Passwort wiederholen').fill('streng geheim');
-    await page.keyboard.press('Enter');
-    await page.getByRole('alert').getByText('Das bisherige Passwort ist falsch.').waitFor();
-    expect(await seriousFindings(page)).toEqual([]);
-    await page.getByLabel('Bisheriges Passwort').fill(PASSWORD);
-    await page.keyboard.press('Enter');
-    await page.getByText('Ihr Passwort wurde geändert.').waitFor();
-    await heading(elsewhere, 'Sign in');
-    await page.reload();
-    await button(page, 'Angemeldet als Max Keller').waitFor();
-  });
+  it.runIf(HAS_PASSWORDS)(
+    'a person changes their password in German, and stays signed in only there',
+    async () => {
+      const elsewhere = await signIn('max');
+      await button(elsewhere, 'Signed in as Max Keller').waitFor();
+      const page = await signIn('max', '/tasklist', 'de-DE');
+      await button(page, 'Angemeldet als Max Keller').click();
+      await button(page, 'Passwort ändern…').click();
+      await page.getByLabel('Bisheriges Passwort').fill('falsch');
+      await page.getByLabel('Neues Passwort', { exact: true }).fill('streng geheim');
+      await page.getByLabel('Neues Passwort wiederholen').fill('streng geheim');
+      await page.keyboard.press('Enter');
+      await page.getByRole('alert').getByText('Das bisherige Passwort ist falsch.').waitFor();
+      expect(await seriousFindings(page)).toEqual([]);
+      await page.getByLabel('Bisheriges Passwort').fill(PASSWORD);
+      await page.keyboard.press('Enter');
+      await page.getByText('Ihr Passwort wurde geändert.').waitFor();
+      await heading(elsewhere, 'Sign in');
+      await page.reload();
+      await button(page, 'Angemeldet als Max Keller').waitFor();
+    },
+  );
 });

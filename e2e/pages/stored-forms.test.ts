@@ -7,12 +7,13 @@ import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
 import { computed, field, hiddenIf, list } from '@grevy/test-support/models/form-rules';
 import { examplesOf } from '@grevy/test-support/repository/pages';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { basic } from '@grevy/test-support/server/configured-api';
+import { Company, signInAs } from '@grevy/test-support/server/company';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { button, expectUsable } from './office.js';
 
+const company = await Company.start();
 const PASSWORD = 'change-me';
-const ADMIN = basic('ann', PASSWORD);
+const ADMIN = company.headersOf('ann', PASSWORD);
 const REQUIRED = { validate: { required: true } };
 
 let directory, server, browser;
@@ -42,12 +43,14 @@ describe.skipIf(CHROMIUM === undefined)('a submitted form', { timeout: 180_000 }
     const { name, text } = examplesOf('docs/guides/users-and-groups.md').find(
       (each) => each.name === 'identity.yaml',
     );
-    await writeFile(join(directory, name), text);
-    server = await startServer(['--ephemeral', '--config', join(directory, name)], {
+    const file = join(directory, name);
+    await writeFile(file, text);
+    const environment = {
       GREVY_REST_MASKEDVARIABLES: 'iban',
       ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '3',
-    });
-    browser = await MonitorBrowser.start(server.restAddress);
+    };
+    server = await startServer(['--ephemeral', '--config', file], company.environment(environment, file));
+    browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
   }, 120_000);
   afterAll(async () => {
     await browser?.close();
@@ -64,9 +67,7 @@ describe.skipIf(CHROMIUM === undefined)('a submitted form', { timeout: 180_000 }
     beforeAll(async () => {
       await deployed(server, modelOf(kind), 'claim.bpmn', ADMIN);
       page = await browser.openAddress('/tasklist');
-      await page.getByLabel('Username').fill(username);
-      await page.locator('[name=password]').fill(PASSWORD);
-      await page.keyboard.press('Enter');
+      await signInAs(page, username, PASSWORD);
       await page.getByRole('navigation', { name: 'Views' }).waitFor();
     }, 120_000);
 

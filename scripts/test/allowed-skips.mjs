@@ -90,6 +90,14 @@ const REASONS = [
     },
   },
   {
+    reason: 'People who sign in at a provider change their password there.',
+    tests: { 'e2e/pages/provider/ready-roles.test.ts': 'changes their password' },
+  },
+  {
+    reason: 'Firefox is tested with passwords only.',
+    tests: { 'e2e/pages/provider/ready-roles.test.ts': 'in Firefox' },
+  },
+  {
     reason: 'The previous release is built from the history, which a shallow clone lacks.',
     applies: !hasWholeHistory(),
     tests: {

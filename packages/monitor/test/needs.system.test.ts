@@ -3,13 +3,15 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
+import { Company } from '@grevy/test-support/server/company';
+import { startConfiguredApi } from '@grevy/test-support/server/configured-api';
 import { NEEDS } from '../src/sign-in/needs.js';
 import { missingPermissionOf, type Need, type Needs } from '../src/sign-in/permissions.js';
 
+const company = await Company.start();
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
-const ROOT = basic('root', 'secret');
-const OLGA = basic('olga', 'secret');
+const ROOT = company.headersOf('root', 'secret');
+const OLGA = company.headersOf('olga', 'secret');
 const TASK = { assignee: null, candidateUsers: ['olga'], candidateGroups: [] };
 
 const modelOf = (id: string) =>
@@ -230,12 +232,14 @@ async function grantOnly(grants: readonly Need[]): Promise<void> {
 
 describe('what an action needs', { timeout: 60_000 }, () => {
   beforeAll(async () => {
-    api = await startConfiguredApi({
-      [`${INITIAL}_USERS_0_USERNAME`]: 'root',
-      [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
-      [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
-    });
-    await asRoot('POST', '/users', { username: 'olga', password: 'secret' });
+    api = await startConfiguredApi(
+      company.environment({
+        [`${INITIAL}_USERS_0_USERNAME`]: 'root',
+        [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
+        [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
+      }),
+    );
+    await company.addUser(api, ROOT, { username: 'olga', password: 'secret' });
     for (const id of ['order', 'other']) {
       const { deployments } = await (await deployed(api, modelOf(id), `${id}.bpmn`, ROOT)).json();
       keys[id] = deployments[0].processDefinition.processDefinitionKey;

@@ -4,10 +4,11 @@ import { modelToXml } from '@grevy/test-support/models/model-language';
 import { gatewaySettingsOf } from '@grevy/test-support/server/configured-api';
 import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { basic } from '@grevy/test-support/server/configured-api';
+import { Company } from '@grevy/test-support/server/company';
 
+const company = await Company.start();
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
-const [ADMIN, LEAD] = [basic('ann', 'ann'), basic('lead', 'lead')];
+const [ADMIN, LEAD] = [company.headersOf('ann', 'ann'), company.headersOf('lead', 'lead')];
 const MODEL = modelToXml(`process review
   start: startEvent
   task: userTask native=true candidateGroups="=[group]"
@@ -26,9 +27,9 @@ beforeAll(async () => {
     [`${INITIAL}_USERS_0_PASSWORD`]: 'ann',
     [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'ann',
   };
-  const settings = gatewaySettingsOf(environment);
+  const settings = gatewaySettingsOf(company.environment(environment));
   api = await startEmbeddedApi({ partitionCount: 3, settings, rest: { hasSignIn: true } });
-  await manage('POST', '/users', { username: 'lead', password: 'lead' });
+  await company.addUser(api, ADMIN, { username: 'lead', password: 'lead' });
   await manage('PUT', '/roles/task-worker/users/lead');
   expect((await deployed(api, MODEL, 'review.bpmn', ADMIN)).status).toBe(200);
 });

@@ -1,0 +1,3 @@
+// The tests of `../group-names.test.ts`, with people who sign in at a provider.
+process.env['GREVY_TEST_SIGN_IN'] = 'provider';
+await import('../group-names.test.js');
