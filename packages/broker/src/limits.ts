@@ -56,7 +56,7 @@ export const OVERLOAD = {
   minGain: 1.15,
   minJobsPerSecond: 5,
   /** The open jobs may grow by so many before new work is shed. */
-  toleratedJobs: 100,
+  toleratedJobs: 300,
   /** One command of new work passes in each such interval, so that it does not starve. */
   newWorkIntervalMs: 200,
 };
