@@ -19,6 +19,11 @@ import {
 } from '@grevy/test-support/repository/pages';
 import { Terminal } from './terminal.js';
 
+/** By file of settings: the one warning that its page explains. */
+const ANNOUNCED_WARNINGS = {
+  'keycloak.yaml': expect.stringMatching(/^grevy: \S+clientIdClaim is client_id\..*\n$/),
+};
+
 const TIMEOUT_MS = 300_000;
 /** What these commands show trails the command before them, so a reader would try them again. */
 const QUERY = /grevy (status|instances?|incidents|timers)\b|^tail |\/records /;
@@ -45,7 +50,8 @@ async function follow(example: Example, terminal: Terminal, directory: string): 
       await appendFile(join(directory, example.name), terminal.adapted(example.text));
       if (example.name.endsWith('.yaml')) {
         const checked = await terminal.run(`grevy config --config ${example.name}`);
-        expect(checked, example.name).toMatchObject({ exitCode: 0, stderr: '' });
+        const stderr = ANNOUNCED_WARNINGS[example.name] ?? '';
+        expect(checked, example.name).toMatchObject({ exitCode: 0, stderr });
       }
       return;
     case 'program': {
