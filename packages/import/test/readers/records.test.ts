@@ -97,7 +97,8 @@ test('given a longer history of ended instances, then the state is no larger', a
     return statSync(progressFile).size;
   };
 
-  expect(await sizeAfter(60)).toBe(await sizeAfter(10));
+  // V8 serializes the same number in two bytes or in nine, so the bound is less than one byte for each further instance.
+  expect((await sizeAfter(210)) - (await sizeAfter(10))).toBeLessThan(200);
 });
 
 test('given a progress that is damaged, foreign or of another source, then it is rejected and stays as it is', async () => {
