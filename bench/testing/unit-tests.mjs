@@ -1,5 +1,5 @@
-// What an engine costs in a unit test: the first start with the import, further starts, and 1,000 tests that each deploy a
-// process, let ten tasks be done and three days pass. TESTS says how many.
+// The cost of the bundled `grevy/testing` in a unit test: the first start with the import, further starts, and TESTS tests that
+// each deploy a process, complete ten tasks and let three days pass.
 import { cpuTimer } from '../harness/cpu-time.mjs';
 import { print } from '../harness/result.mjs';
 import { sizeOf } from '../harness/settings.mjs';
@@ -35,7 +35,7 @@ async function timed(run) {
 let TestEngine;
 const startCpuMs = cpuTimer();
 const firstStartMs = await timed(async () => {
-  ({ TestEngine } = await import('@grevy/testing'));
+  ({ TestEngine } = await import('../../packages/grevy/dist/testing/index.js'));
   await (await TestEngine.start()).close();
 });
 
