@@ -59,8 +59,9 @@ async function openStreamReplica(
     dependencies;
   const { partitionId } = settings;
   const disk = openDisk?.(partitionId) ?? checkpointFiles(environment);
+  const openingLog = cluster.log(partitionId, disk.checkpoints.position);
   const sharedParts = async () => {
-    const log = await cluster.log(partitionId, disk.checkpoints.position);
+    const log = await openingLog;
     const [metadata, snapshots] = await Promise.all([
       cluster.metadata(partitionId),
       cluster.snapshots(partitionId),
@@ -69,10 +70,9 @@ async function openStreamReplica(
     return { log, metadata, snapshots };
   };
   const { cancelled } = context;
-  const opening = sharedParts();
-  const { log, metadata, snapshots } = await untilCancelled(opening, cancelled).catch(
+  const { log, metadata, snapshots } = await untilCancelled(sharedParts(), cancelled).catch(
     async (error: unknown) => {
-      opening.then((late) => late.log.close()).catch(() => undefined);
+      openingLog.then((unused) => unused.close()).catch(() => undefined);
       await disk.close();
       throw error;
     },

@@ -374,6 +374,7 @@ it.each([
   ['has lost records', { files: { 'seen.json': '{"position":2,"hash":"other"}' } }, {}],
   ['broken', { exporters: [{ id: 'broken', module: 'node:path' }] }, {}],
   ['closed', {}, { stopped: AbortSignal.abort() }],
+  ['namesake', {}, { mayJoin: () => Promise.reject(new Error('namesake')) }],
 ])('a start that fails with "%s" leaves nothing open', async (message, options, dependencies) => {
   const { open, expectAllClosed } = await broker(options);
   await expect(open(dependencies)).rejects.toThrow(message);
