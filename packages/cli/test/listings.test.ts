@@ -142,7 +142,7 @@ describe('problems', () => {
       0,
       [
         containing('COUNT|TENANT'),
-        `unserved-jobs|4|<default>|${ROW}`,
+        `unserved-jobs|4|${ROW}`,
         `newer|4|acme|order|charge|${PRINTED_DATE}`,
         '! The largest 2 of 5 problems.',
       ],

@@ -8,6 +8,7 @@ import { UsageFailure } from '../terminal/failure.js';
 import { type OutputOptions, printResult } from '../terminal/output.js';
 import type { Column } from '../terminal/table.js';
 import { printItems } from './listing.js';
+import { TENANT_COLUMN } from './tenant-column.js';
 
 const PATH = '/grevy/job-policies';
 
@@ -19,7 +20,7 @@ const CHANGES = {
 
 const COLUMNS: readonly Column<JobPolicy>[] = [
   { title: 'TYPE', cell: (row) => row.jobType },
-  { title: 'TENANT', cell: (row) => (row.tenantId === DEFAULT_TENANT_ID ? '' : row.tenantId) },
+  TENANT_COLUMN,
   { title: 'PROCESS', cell: (row) => row.processDefinitionId ?? '' },
   { title: 'ELEMENT', cell: (row) => row.elementId ?? '' },
   { title: 'POLICY', cell: formatPolicy },

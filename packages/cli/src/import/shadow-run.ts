@@ -3,10 +3,10 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { findModelFiles } from '@grevy/client';
 import { shadowRun } from '@grevy/import';
-import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { isTimeZone, type ShadowProcess, type ShadowReport } from '@grevy/testing/replay';
 import { rename } from '@grevy/runtime/rename';
+import { TENANT_COLUMN } from '../commands/tenant-column.js';
 import { readResources } from '../commands/test-files.js';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { formatText } from '../terminal/format-text.js';
@@ -76,10 +76,7 @@ function formatReport({ total, processes, findings, notes }: ShadowReport): stri
     row[name] === 0 && name !== 'alike' ? '' : String(row[name]);
   const columns = [
     { title: 'PROCESS', cell: ({ processId }: ShadowProcess) => processId, canBeCut: true },
-    {
-      title: 'TENANT',
-      cell: ({ tenantId }: ShadowProcess) => (tenantId === DEFAULT_TENANT_ID ? '' : tenantId),
-    },
+    TENANT_COLUMN,
     { title: 'ALIKE', cell: count('alike') },
     { title: 'DIFFERENT', cell: count('different') },
     { title: 'NOT REPEATED', cell: count('notRepeated') },
