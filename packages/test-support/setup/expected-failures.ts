@@ -36,6 +36,12 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     fault:
       'The first events of the partition are not exported, so complete records get the finding incomplete-source.',
   },
+  {
+    file: 'packages/simulator/test/findings/thrown-signal-and-moving-token.system.test.ts',
+    test: 'a thrown signal interrupts a moving token at the same element on one partition and on three',
+    fault:
+      'A signal takes effect at once on its own partition, and after the next steps of the instances on the others.',
+  },
 ];
 
 beforeEach(({ task }) => {
