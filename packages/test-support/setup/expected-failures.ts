@@ -12,6 +12,7 @@ interface ExpectedFailure {
 }
 
 const ROUND_TRIPS = 'packages/simulator/test/findings/round-trips.system.test.ts';
+const THROWN_EVENTS = 'packages/simulator/test/findings/thrown-events-and-moving-tokens.system.test.ts';
 
 const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   {
@@ -37,10 +38,15 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
       'The first events of the partition are not exported, so complete records get the finding incomplete-source.',
   },
   {
-    file: 'packages/simulator/test/findings/thrown-signal-and-moving-token.system.test.ts',
+    file: THROWN_EVENTS,
     test: 'a thrown signal interrupts a moving token at the same element on one partition and on three',
     fault:
       'A signal takes effect at once on its own partition, and after the next steps of the instances on the others.',
+  },
+  {
+    file: THROWN_EVENTS,
+    test: 'an instance receives the message of its own last step on one partition and on three',
+    fault: 'The sender does not wait, so it ends before its message returns from another partition.',
   },
 ];
 

@@ -1,4 +1,4 @@
-/** A finding of the explorer. */
+/** Findings of the explorer. */
 import { expect, test } from 'vitest';
 import { runScenario } from '../../src/explorer/exploration.js';
 
@@ -66,6 +66,44 @@ test('a thrown signal interrupts a moving token at the same element on one parti
           body: { processDefinitionKey: '$65.processDefinition.0' },
         },
       },
+    ],
+  });
+
+  await expect(run).resolves.toBeUndefined();
+});
+
+test('an instance receives the message of its own last step on one partition and on three', async () => {
+  const text = `process order
+  start: startEvent
+  pack: serviceTask type=pack
+  publish: intermediateThrowEvent messageThrow=paid publishes="=key"
+  flow1: start -> pack
+  flow2: pack -> publish
+  onPaid: subProcess triggeredByEvent=true {
+    received: startEvent interrupting=false onMessage=paid correlationKey="=key"
+  }
+`;
+  const caller = 'administrator';
+  const call = (id, operation, body) => ({
+    id,
+    kind: 'call',
+    caller,
+    request: { api: 'grpc', operation, body },
+  });
+  const run = runScenario({
+    seed: 48725269,
+    installation: { brokers: 1, partitions: 1, hasAuthorizations: false, hasTenants: false },
+    steps: [
+      {
+        id: 1,
+        kind: 'deploy',
+        caller,
+        api: 'grpc',
+        tenantId: '<default>',
+        files: [{ name: 'order.bpmn', text }],
+      },
+      call(2, 'CreateProcessInstance', { bpmnProcessId: 'order', version: -1, variables: '{"key":"k"}' }),
+      call(3, 'CompleteJob', { jobKey: '$2.job.0' }),
     ],
   });
 
