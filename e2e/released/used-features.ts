@@ -102,10 +102,8 @@ export async function useFeatures(
     send(server, 'POST', `/grevy/process-instances/${cancelled.processInstanceKey}/erasure`, { body: {} });
   await expect.poll(erase, EVENTUALLY).toMatchObject({ status: 200, body: { erased: { cases: 1 } } });
 
-  const retryNow = () => send(server, 'POST', '/grevy/jobs/retry-now', { body: { jobType: 'unused' } });
-  await expect.poll(retryNow, EVENTUALLY).toMatchObject(NEW_ROUTE_OUTCOMES[stage]);
+  await call('POST', '/grevy/jobs/retry-now', { jobType: 'unused' });
 
-  // A model that computes times deploys at every stage, and a generic file only after the upgrade.
   const stamping = modelToXml(`process ${name}-stamping
     start: startEvent
     stamp: scriptTask script="=now()" result=at
@@ -115,7 +113,7 @@ export async function useFeatures(
     .toBe(200);
   await expect
     .poll(async () => (await deployed(server, 'Dear customer', 'letter.md')).status, EVENTUALLY)
-    .toBeOneOf(stage === 'upgraded' ? [200] : [400, 409]);
+    .toBe(200);
 
   const listening = modelToXml(`process ${name}-listening
     start: startEvent

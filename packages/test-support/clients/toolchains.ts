@@ -11,8 +11,8 @@ import type { Program } from './driver-process.js';
 
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
-/** Version 1.1.0, from which a rolling upgrade starts (ADR 107). */
-const RELEASED_COMMIT = '82cd599a';
+/** Version 1.2.0, from which a rolling upgrade starts (ADR 107). */
+const RELEASED_COMMIT = 'dfd76f84';
 const BUNDLE_SERVER = `await (await import('./scripts/build/bundle-grevy.mjs')).bundleGrevy();
   (await import('./scripts/build/build-version.mjs')).writeBuildVersion();`;
 

@@ -79,6 +79,10 @@ export const STORED_ONLY_SINCE_1_2: Since = {
   featureLevel: FEATURE_LEVELS.GREVY_1_2,
   recordFormat: undefined,
 };
+export const STORED_ONLY_SINCE_1_3: Since = {
+  featureLevel: FEATURE_LEVELS.GREVY_1_3,
+  recordFormat: undefined,
+};
 
 export function isShownIn(format: RecordFormat, { recordFormat }: Since): boolean {
   return recordFormat !== undefined && RECORD_FORMATS.indexOf(recordFormat) <= RECORD_FORMATS.indexOf(format);
