@@ -104,6 +104,13 @@ export async function useFeatures(
 
   await call('POST', '/grevy/jobs/retry-now', { jobType: 'unused' });
 
+  // The key is not that of an incident, so the partition stores the command and rejects it.
+  const correct = () =>
+    send(server, 'POST', `/grevy/incidents/${cancelled.processInstanceKey}/correction`, { body: {} });
+  await expect
+    .poll(correct, EVENTUALLY)
+    .toMatchObject(stage === 'upgraded' ? { status: 404 } : NEW_ROUTE_OUTCOMES[stage]);
+
   const stamping = modelToXml(`process ${name}-stamping
     start: startEvent
     stamp: scriptTask script="=now()" result=at

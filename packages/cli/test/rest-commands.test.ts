@@ -152,7 +152,7 @@ describe('grevy resolve', () => {
     [rejected(404), 'POST /process-instances/7/incidents/search', {}],
   ])('sets variables and retries first, for the key of %j', async (entity, search, filter) => {
     const changes = [
-      ['PUT /element-instances/1/variables', { variables: { a: 1 } }],
+      ['POST /grevy/incidents/2/correction', { variables: { a: 1 } }],
       ['PATCH /jobs/3', { changeset: { retries: 1 } }],
       ['POST /incidents/2/resolution'],
     ];
@@ -169,6 +169,18 @@ describe('grevy resolve', () => {
       ...changes,
     ]);
     expect(lines).toEqual(['Resolved 1 incident.']);
+  });
+
+  it.each([
+    [409, "Nothing was changed: 'iban'", "'iban'"],
+    [409, 'Finish the upgrade of the cluster', 'needs Grevy 1.3'],
+    [404, 'There is no endpoint at /v2/grevy/incidents/2/correction', 'needs Grevy 1.3'],
+  ])('retries nothing if the correction gets %i %s', async (status, detail, text) => {
+    const { requests, exitCode, stderr } = await grevy('resolve process:order --yes --variables {"a":1}', {
+      'POST /incidents/search': pageOf([INCIDENT]),
+      'POST /grevy/incidents/2/correction': rejected(status, detail),
+    });
+    expect([exitCode, requests.length, stderr]).toEqual([1, 2, expect.stringContaining(text)]);
   });
 
   it('retries while the server is busy, and groups the rejections with the commonest first', async () => {

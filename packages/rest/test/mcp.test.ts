@@ -232,9 +232,10 @@ describe('an order with an incident, a user task and a message', () => {
         headers: ADMIN,
       });
     }
-    await admin.text('resolveIncident', { incidentKey: key });
+    await admin.text('resolveIncident', { incidentKey: key, variables: given && { total: given } });
     const { jobs } = await post('/jobs/activation', { type: 'pay', timeout: 600_000, maxJobsToActivate: 1 });
     expect(jobs).toMatchObject([{ jobKey, retries }]);
+    expect(jobs[0].variables.total).toBe(given);
     expect(await admin.error('resolveIncident', { incidentKey: key })).toContain('NOT_FOUND');
   });
 });

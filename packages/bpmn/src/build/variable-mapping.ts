@@ -42,7 +42,11 @@ export function variableMapping(
   }
   const names = direction === 'input' ? secretNamesOf(text) : [];
   const secretNames = names.length > 0 && document.semantics.enables(SECRETS) ? names : [];
-  return { text, compiled: result.expression.compiled, secretNames };
+  const entries = [...targets].map(([name, target]) => ({
+    name,
+    source: typeof target === 'string' ? target : nestedText(target, direction, [name]),
+  }));
+  return { text, compiled: result.expression.compiled, targets: entries, secretNames };
 }
 
 /** Targets by the names of their paths: the text of a source, or the targets below. */

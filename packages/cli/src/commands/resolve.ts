@@ -2,7 +2,7 @@
 import type { Incident } from '@grevy/api';
 import { both, type Filter, INCIDENT_TERMS, selectionOf } from '@grevy/api/search';
 import { isOutOfRetries } from '@grevy/api/plain-words';
-import type { RestClient } from '../rest/rest-client.js';
+import { type RestClient, RestFailure } from '../rest/rest-client.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { jsonObjectArgument } from '../terminal/json-argument.js';
 import { isInt64 } from '../terminal/key-argument.js';
@@ -67,14 +67,8 @@ async function again(
       ...(endedBackoffs > 0 && {
         report: () => ({ lines: [formatEndedBackoffs(endedBackoffs)], fields: { endedBackoffs } }),
       }),
-      apply: async ({ incidentKey, errorType, jobKey, processInstanceKey }) => {
-        if (variables !== undefined) {
-          await rest.sendText(
-            'PUT',
-            `/element-instances/${processInstanceKey}/variables`,
-            `{"variables":${variables}}`,
-          );
-        }
+      apply: async ({ incidentKey, errorType, jobKey }) => {
+        if (variables !== undefined) await correct(incidentKey, variables, rest);
         if (isOutOfRetries(errorType) && jobKey !== null) {
           await rest.send('PATCH', `/jobs/${jobKey}`, { changeset: { retries } });
         }
@@ -83,6 +77,21 @@ async function again(
     },
     options,
   );
+}
+
+/** An older server could only set the variables, and the step might be retried with a stale copy of them. */
+async function correct(incidentKey: string, variables: string, rest: RestClient): Promise<void> {
+  const path = `/grevy/incidents/${incidentKey}/correction`;
+  await rest.sendText('POST', path, `{"variables":${variables}}`).catch((error: unknown) => {
+    if (!(error instanceof RestFailure)) throw error;
+    const { status, code, message } = error;
+    const isTooOld = message.includes(status === 404 ? path : 'Finish the upgrade');
+    if (!isTooOld) throw error;
+    const advice =
+      '--variables needs Grevy 1.3 on every broker and gateway. Until the upgrade has finished, set the variables and ' +
+      'their local copies with "grevy set variables", and run this command without --variables.';
+    throw new RestFailure(advice, status, code);
+  });
 }
 
 function ofFailedJobs(found: readonly Incident[]): Narrowed<Incident> {

@@ -9,7 +9,7 @@ import { evaluateList, type ListResult } from './expressions.js';
 import { resultText } from './result-text.js';
 import { setLocalVariable } from './variables.js';
 
-const LOOP_COUNTER = 'loopCounter';
+export const LOOP_COUNTER = 'loopCounter';
 
 /** Of a UTF-16 unit in UTF-8. */
 const MAX_BYTES_PER_CHARACTER = 3;

@@ -243,5 +243,10 @@ function setsVariables({ change }: UserTask): boolean {
 }
 
 function variableDocumentOf({ change: { value, updateSemantics } }: UserTask): ValueOf<'VARIABLE_DOCUMENT'> {
-  return { scopeKey: value.elementInstanceKey, updateSemantics, variables: value.variables };
+  return {
+    scopeKey: value.elementInstanceKey,
+    updateSemantics,
+    variables: value.variables,
+    localVariables: [],
+  };
 }

@@ -1,6 +1,12 @@
 /** Input and output mappings (spec 10 §5.3): each direction is one FEEL context expression, evaluated once. */
 import { type Evaluation, FeelContext, resultType, CAMUNDA_VARIABLE } from '@grevy/feel';
-import type { JsonDocument, Key } from '@grevy/protocol';
+import {
+  documentEntries,
+  documentFromEntries,
+  type ErrorType,
+  type JsonDocument,
+  type Key,
+} from '@grevy/protocol';
 import type { FlowNode, VariableMapping } from '@grevy/bpmn';
 import type { ElementContext } from '../elements/element.js';
 import { Failure, isFailure } from '../failure.js';
@@ -34,11 +40,14 @@ export function applyInputMappings(context: ElementContext<FlowNode>): Failure |
 /**
  * Takes what the element's event brought (a job's, message's or called process's variables) and the output mappings
  * into the surrounding scopes; the four cases of spec 10 §5.3.
+ * @param resolvedError of the incident after which the completion is repeated
  */
-export function applyOutputMappings(context: ElementContext<FlowNode>): Failure | undefined {
+export function applyOutputMappings(
+  context: ElementContext<FlowNode>,
+  resolvedError?: ErrorType,
+): Failure | undefined {
   const { processing, element, key, value } = context;
-  const trigger = processing.state.ownEventTrigger(key);
-  const eventVariables = trigger === undefined || trigger.variables === '{}' ? undefined : trigger.variables;
+  const eventVariables = resultOf(context, resolvedError);
   const mappings = element.outputMappings;
   if (mappings !== undefined) {
     if (eventVariables !== undefined) mergeLocal(processing, key, value, eventVariables);
@@ -51,6 +60,23 @@ export function applyOutputMappings(context: ElementContext<FlowNode>): Failure 
     mergePropagating(processing, value.flowScopeKey, value, localDocument(processing.state, key));
   }
   return undefined;
+}
+
+/** A completion that an expression has stopped has merged the result already, so a local variable that differs is a correction. */
+function resultOf(
+  { processing: { state }, element, key }: ElementContext<FlowNode>,
+  resolvedError: ErrorType | undefined,
+): JsonDocument | undefined {
+  const result = state.ownEventTrigger(key)?.variables;
+  if (result === undefined || result === '{}') return undefined;
+  if (resolvedError !== 'IO_MAPPING_ERROR' && resolvedError !== 'EXTRACT_VALUE_ERROR') return result;
+  // Output mappings that have succeeded must not be applied to their own targets.
+  const mapped = resolvedError === 'IO_MAPPING_ERROR' ? [] : (element.outputMappings?.targets ?? []);
+  const localValueOf = (name: string) =>
+    mapped.some((target) => target.name === name) ? undefined : state.localVariable(key, name)?.value;
+  return documentFromEntries(
+    documentEntries(result).map(([name, text]) => [name, localValueOf(name) ?? text]),
+  );
 }
 
 /** A call activity that does not propagate the variables of its process has them only for its end listeners. */

@@ -130,6 +130,7 @@ import { assignUserTask, claimUserTask } from './user-task/assign.js';
 import { completeUserTask } from './user-task/complete.js';
 import { completeTaskListener, denyTaskListener } from './user-task/task-listener.js';
 import { updateUserTask } from './user-task/update.js';
+import { correctVariables } from './variable-document/correct.js';
 import { updateVariables } from './variable-document/update.js';
 
 /** For a command that the engine passes over without a trace (spec 10 §1.1). */
@@ -319,7 +320,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     COMPLETE_TASK_LISTENER: completeTaskListener,
     DENY_TASK_LISTENER: denyTaskListener,
   },
-  VARIABLE_DOCUMENT: { UPDATE: updateVariables },
+  VARIABLE_DOCUMENT: { UPDATE: updateVariables, CORRECT: correctVariables },
 };
 
 const findHandler = intentTable<AnyCommandHandler>(HANDLERS);

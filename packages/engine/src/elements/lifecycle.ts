@@ -15,6 +15,7 @@
  * When an incident is resolved, the activation or completion is run again without repeating its first record.
  */
 import type { SequenceFlow } from '@grevy/bpmn';
+import type { ErrorType } from '@grevy/protocol';
 import { terminateOrActivateBoundaryEvent } from '../behaviours/boundary-events.js';
 import { isAbandoned } from '../behaviours/called-processes.js';
 import { releaseThrowEvent } from '../behaviours/compensation-handlers.js';
@@ -49,8 +50,8 @@ export function continueActivation(context: ElementContext): void {
 }
 
 /** Everything of a completion after ELEMENT_COMPLETING. */
-export function continueCompletion(context: ElementContext): void {
-  raiseIfFailed(context, complete(context, processorOf(context)));
+export function continueCompletion(context: ElementContext, resolvedError?: ErrorType): void {
+  raiseIfFailed(context, complete(context, processorOf(context), resolvedError));
 }
 
 /** The next listener, or after the last one the rest of the activation, completion or termination. */
@@ -111,9 +112,13 @@ function finishActivation(context: ElementContext): Failure | undefined {
     : completeAndLeave(context, continuation.flows);
 }
 
-function complete(context: ElementContext, processor: ElementProcessor): Failure | undefined {
+function complete(
+  context: ElementContext,
+  processor: ElementProcessor,
+  resolvedError?: ErrorType,
+): Failure | undefined {
   processor.beforeOutputMappings?.(context);
-  const failure = isFlowNode(context) ? applyOutputMappings(context) : undefined;
+  const failure = isFlowNode(context) ? applyOutputMappings(context, resolvedError) : undefined;
   if (failure !== undefined) return failure;
   unsubscribeFromEvents(context);
   // Suspended conditions and oversized events leave an incident on a process that goes on.

@@ -9,7 +9,7 @@ export function rejectIfBanned(processing: Processing): boolean {
   const { state, command } = processing;
   if (state.bannedInstances.size === 0) return false;
   const changed =
-    command.valueType === 'VARIABLE_DOCUMENT'
+    command.valueType === 'VARIABLE_DOCUMENT' && command.intent === 'UPDATE'
       ? [state.elementInstances.get(command.value.scopeKey)?.value]
       : elementsChangedBy(state, command);
   const banned = changed.find((element) => element && state.isBanned(element.processInstanceKey));

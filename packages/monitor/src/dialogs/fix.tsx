@@ -1,6 +1,6 @@
 /** Fix and retry: change or add the variables that an incident comes from, then try again. */
 import type { SearchPage, Variable, WaitingReason, WaitState } from '@grevy/api';
-import { incidentInPlainWords } from '@grevy/api/plain-words';
+import { incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';
@@ -36,7 +36,6 @@ interface Step {
   readonly method: 'POST' | 'PUT' | 'PATCH';
   readonly path: string;
   readonly body: object;
-  readonly command: string;
 }
 
 const MAX_FIELDS = 500;
@@ -52,9 +51,18 @@ interface FixProps {
   readonly place: (WaitState & { readonly reason: Incident }) | undefined;
   /** Whether it opens with the fields of a new variable. */
   readonly isAdding: boolean;
+  readonly hasIncident: boolean;
 }
 
-export function Fix({ processInstanceKey, processId, expressions, scopes, place, isAdding }: FixProps) {
+export function Fix({
+  processInstanceKey,
+  processId,
+  expressions,
+  scopes,
+  place,
+  isAdding,
+  hasIncident,
+}: FixProps) {
   const blank = { name: '', value: '', scopeKey: processInstanceKey };
   const [newVariables, setNewVariables] = useState<readonly NewVariable[]>(isAdding ? [blank] : []);
   const [fields, setFields] = useState<readonly Field[]>();
@@ -112,6 +120,11 @@ export function Fix({ processInstanceKey, processId, expressions, scopes, place,
           <ErrorMessage message={incidentInPlainWords(place.reason.errorType, place.reason.errorMessage)} />
         </div>
       )}
+      {place === undefined && hasIncident && (
+        <p class="soft">
+          A failed step keeps its copies of these variables. To refresh them too, use Fix and retry.
+        </p>
+      )}
       {problem !== undefined && <p class="red">{problem}</p>}
       {[...new Set(fields?.map(({ scopeKey }) => scopeKey))].map((scopeKey, number) => (
         <Scope
@@ -153,7 +166,7 @@ export function Fix({ processInstanceKey, processId, expressions, scopes, place,
       )}
       {steps.length > 0 && (
         <SameAs
-          command={steps.map(({ command }) => command).join('\n')}
+          command={commandsOf(isWrong ? [] : written, place?.reason, tries, processInstanceKey).join('\n')}
           call={steps.map(({ method, path, body }) => callText(method, path, jsonOf(body))).join('\n\n')}
         />
       )}
@@ -320,34 +333,59 @@ function stepsOf(
   incident: Incident | undefined,
   retries: number,
 ): readonly Step[] {
-  const steps: Step[] = [];
-  for (const scopeKey of new Set(changed.map((field) => field.scopeKey))) {
-    const ofScope = changed.filter((field) => field.scopeKey === scopeKey);
-    const variables = Object.fromEntries(ofScope.map(({ name, value }) => [name, new JsonText(value)]));
-    steps.push({
+  const localVariables = byScope(changed);
+  if (incident === undefined) {
+    return localVariables.map(({ scopeKey, variables }) => ({
       method: 'PUT',
       path: `/element-instances/${scopeKey}/variables`,
       body: { variables, local: true },
-      command: commandLine('set', 'variables', scopeKey, '--local', '--variables', jsonOf(variables)),
-    });
+    }));
   }
-  if (incident === undefined) return steps;
   const { jobKey, incidentKey } = incident;
-  if (jobKey !== null) {
+  const steps: Step[] = [];
+  if (changed.length > 0)
     steps.push({
-      method: 'PATCH',
-      path: `/jobs/${jobKey}`,
-      body: { changeset: { retries } },
-      command: commandLine('update', 'retries', jobKey, '--retries', String(retries)),
+      method: 'POST',
+      path: `/grevy/incidents/${incidentKey}/correction`,
+      body: { localVariables },
     });
-  }
-  steps.push({
-    method: 'POST',
-    path: `/incidents/${incidentKey}/resolution`,
-    body: {},
-    command: commandLine('resolve', 'incident', incidentKey),
+  if (jobKey !== null)
+    steps.push({ method: 'PATCH', path: `/jobs/${jobKey}`, body: { changeset: { retries } } });
+  return [...steps, { method: 'POST', path: `/incidents/${incidentKey}/resolution`, body: {} }];
+}
+
+/** The command line corrects variables from the process instance down, so those of inner scopes are set before. */
+function commandsOf(
+  changed: readonly NewVariable[],
+  incident: Incident | undefined,
+  retries: number,
+  processInstanceKey: string,
+): readonly string[] {
+  const scopes = byScope(changed);
+  const corrected = incident && scopes.find(({ scopeKey }) => scopeKey === processInstanceKey);
+  const updates = scopes
+    .filter((scope) => scope !== corrected)
+    .map(({ scopeKey, variables }) =>
+      commandLine('set', 'variables', scopeKey, '--local', '--variables', jsonOf(variables)),
+    );
+  if (incident === undefined) return updates;
+  const { incidentKey } = incident;
+  const retry =
+    retries > 1 && isOutOfRetries(incident.errorType)
+      ? ['retry', incidentKey, '--retries', String(retries)]
+      : ['resolve', incidentKey];
+  const flags = corrected === undefined ? [] : ['--variables', jsonOf(corrected.variables)];
+  return [...updates, commandLine(...retry, ...flags)];
+}
+
+function byScope(changed: readonly NewVariable[]) {
+  return [...new Set(changed.map((field) => field.scopeKey))].map((scopeKey) => {
+    const ofScope = changed.filter((field) => field.scopeKey === scopeKey);
+    return {
+      scopeKey,
+      variables: Object.fromEntries(ofScope.map(({ name, value }) => [name, new JsonText(value)])),
+    };
   });
-  return steps;
 }
 
 function effectOf(

@@ -124,6 +124,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
         place={incident}
         expressions={expressions}
         isAdding={isAdding}
+        hasIncident={facts?.instance.hasIncident === true}
       />,
     );
   };

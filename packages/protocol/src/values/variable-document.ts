@@ -4,7 +4,12 @@ import { EMPTY_DOCUMENT } from '../json-text.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9 } from '../schema/since.js';
+import { SINCE_8_9, STORED_ONLY_SINCE_1_3 } from '../schema/since.js';
+
+const scopeVariables = object((field) => ({
+  scopeKey: field.key(),
+  variables: field.document(EMPTY_DOCUMENT),
+}));
 
 export const variableDocument = object(
   (field) => ({
@@ -12,6 +17,8 @@ export const variableDocument = object(
     scopeKey: field.key(),
     updateSemantics: field.enumeration(VARIABLE_UPDATE_SEMANTICS, 'PROPAGATE'),
     variables: field.document(EMPTY_DOCUMENT),
+    /** Only in CORRECT: values for the element with the incident, and for the scopes around it. */
+    localVariables: field.listOf(scopeVariables, STORED_ONLY_SINCE_1_3),
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );
@@ -23,4 +30,6 @@ export const variableDocumentIntents = {
   /** These two only for the scope of a native user task, whose listeners may deny the update (spec 31 §5). */
   UPDATING: event(2, SINCE_8_9),
   UPDATE_DENIED: event(3, SINCE_8_9),
+  /** Its key is that of an incident, and `variables` are for that incident's process instance (spec 13 §9.7). */
+  CORRECT: command(100, STORED_ONLY_SINCE_1_3),
 } as const;

@@ -88,6 +88,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   'business-id-assignment': { operationType: 'UPDATE' },
   cancellation: { operationType: 'CANCEL' },
   completion: { operationType: 'COMPLETE' },
+  correction: { entityType: 'VARIABLE', operationType: 'UPDATE' },
   deletion: { operationType: 'DELETE' },
   erasure: { operationType: 'DELETE' },
   error: { operationType: 'UPDATE', kind: 'Job error' },

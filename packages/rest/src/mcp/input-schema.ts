@@ -37,11 +37,10 @@ const SHORT_FORMS: Readonly<Record<string, Structure>> = {
   },
 };
 
-export function inputSchemaOf({
-  pathParameters,
-  queryParameters,
-  body,
-}: Operation): Readonly<Record<string, unknown>> {
+export function inputSchemaOf(
+  { pathParameters, queryParameters, body }: Operation,
+  moreProperties?: Structure['properties'],
+): Readonly<Record<string, unknown>> {
   const components: Components = new Map();
   const parameters: Structure = object({ ...pathParameters, ...queryParameters }).shape(components);
   const { properties, required = [] } = merged(body.shape(components), components);
@@ -49,7 +48,7 @@ export function inputSchemaOf({
   return shortened(
     {
       type: 'object',
-      properties: { ...parameters.properties, ...properties },
+      properties: { ...parameters.properties, ...properties, ...moreProperties },
       ...(allRequired.length === 0 ? {} : { required: allRequired }),
     },
     components,

@@ -19,6 +19,8 @@ interface Definition {
   readonly operation: Operation;
   /** For a tool that does more than call its operation. */
   readonly run?: RunTool;
+  /** The schemas of optional arguments that only `run` reads. */
+  readonly moreArguments?: Readonly<Record<string, { readonly type: string }>>;
   /** What a model can do about a result that is too large. */
   readonly ifTooLarge?: string;
   /** Whether it is listed only for callers who have the role and the permission of its operation. */
@@ -41,7 +43,7 @@ export function tool(definition: Definition): Tool {
     listing: {
       name,
       description,
-      inputSchema: { ...inputSchemaOf(operation), type: 'object' },
+      inputSchema: { ...inputSchemaOf(operation, definition.moreArguments), type: 'object' },
       annotations: { readOnlyHint: !writes },
     },
     writes,

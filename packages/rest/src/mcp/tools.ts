@@ -31,8 +31,10 @@ export const TOOLS: readonly Tool[] = [
   tool({
     name: 'resolveIncident',
     description:
-      'Retry what an incident has stopped. A job without retries gets one first. Unless the cause was fixed, a new incident follows.',
+      'Retry what an incident has stopped. A job without retries gets one first. Unless the cause was fixed, a new incident follows. ' +
+      'Variables correct the data first, also in the copies that the step reads.',
     operation: operationAt('POST', '/incidents/{incidentKey}/resolution'),
+    moreArguments: { variables: { type: 'object' } },
     run: resolveIncident,
   }),
   searchTool(

@@ -35,6 +35,7 @@ import { ERASURE_OPERATIONS } from './grevy/erasure.js';
 import { AUDIT_GROUP_OPERATIONS } from './grevy/audit-groups.js';
 import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
 import { JOB_POLICY_CHANGE_OPERATIONS } from './grevy/job-policy-changes.js';
+import { CORRECTION_OPERATION } from './grevy/correction.js';
 import { JOB_RECOVERY_OPERATIONS } from './grevy/job-recovery.js';
 import { REQUEST_OPERATIONS } from './grevy/requests.js';
 import { TIMER_OPERATIONS } from './grevy/timers.js';
@@ -103,6 +104,7 @@ const SINGLE: readonly Operation[] = [
   ...REQUEST_OPERATIONS,
   ...TIMER_OPERATIONS,
   ...JOB_POLICY_CHANGE_OPERATIONS,
+  CORRECTION_OPERATION,
   ...JOB_RECOVERY_OPERATIONS,
   MESSAGE_OVERVIEW_OPERATION,
   ...DEFINITION_OPERATIONS,

@@ -22,7 +22,9 @@ import type { ElementInstance } from '../../state/element-instance.js';
 import type { Incident } from '../../state/incident.js';
 import { continuationViolation } from '../process-instance/element-guard.js';
 
-export const resolveIncident = guarded<'INCIDENT', Incident & { readonly key: Key }>({
+type KeyedIncident = Incident & { readonly key: Key };
+
+export const resolveIncident = guarded<'INCIDENT', KeyedIncident>({
   find(processing, { key }) {
     const incident = processing.state.incidents.get(key);
     if (incident !== undefined && processing.isAuthorizedFor(incident.value.tenantId))
@@ -61,7 +63,8 @@ export const resolveIncident = guarded<'INCIDENT', Incident & { readonly key: Ke
     const taskState = state.userTasks.ofElement(elementInstanceKey)?.state ?? 'CREATED';
     if (elementInstanceKey === processInstanceKey) requestRelease(processing, processInstanceKey);
     if (hasSuspendedConditions) resumeConditions(processing, processInstanceKey);
-    else if (instance === undefined || taskState === 'CREATED') retryFailedStep(processing, key, instance);
+    else if (instance === undefined || taskState === 'CREATED')
+      retryFailedStep(processing, incident, instance);
     else continueChange(contextOf(processing, ELEMENTS, instance.key, instance.value));
   },
 });
@@ -69,7 +72,7 @@ export const resolveIncident = guarded<'INCIDENT', Incident & { readonly key: Ke
 /** Runs the failed activation, completion or `cancel` listeners again, inside this command and without a command record of its own. */
 function retryFailedStep(
   processing: Processing,
-  incidentKey: Key,
+  incident: KeyedIncident,
   instance: ElementInstance | undefined,
 ): void {
   const isProcess = instance?.value.bpmnElementType === 'PROCESS';
@@ -84,7 +87,7 @@ function retryFailedStep(
   }
   if (instance?.state !== 'ELEMENT_ACTIVATING' && instance?.state !== 'ELEMENT_COMPLETING') {
     throw new InvariantError(
-      `Expected to continue processing after incident ${keyToText(incidentKey)} resolved, but failed command not found`,
+      `Expected to continue processing after incident ${keyToText(incident.key)} resolved, but failed command not found`,
     );
   }
   const { key, value } = instance;
@@ -94,7 +97,7 @@ function retryFailedStep(
     if (violation === undefined) continueActivation(context);
     else processing.rejectAs('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', key, value, 'INVALID_STATE', violation);
   } else {
-    if (violation === undefined) continueCompletion(context);
+    if (violation === undefined) continueCompletion(context, incident.value.errorType);
     else processing.rejectAs('PROCESS_INSTANCE', 'COMPLETE_ELEMENT', key, value, 'INVALID_STATE', violation);
   }
 }

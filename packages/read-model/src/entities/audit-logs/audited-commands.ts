@@ -75,7 +75,11 @@ export const AUDIT_RULES: {
   // The published entity types have none for a timer, so it counts as a change of its instance.
   TIMER: { entityType: 'PROCESS_INSTANCE', operations: { FIRE: 'MODIFY', RESCHEDULE: 'MODIFY' } },
   HISTORY_DELETION: { entityType: 'PROCESS_INSTANCE', operations: { DELETE: 'DELETE' } },
-  VARIABLE_DOCUMENT: { entityType: 'VARIABLE', operations: { UPDATE: 'UPDATE' }, awaitsOwnEvent: true },
+  VARIABLE_DOCUMENT: {
+    entityType: 'VARIABLE',
+    operations: { UPDATE: 'UPDATE', CORRECT: 'UPDATE' },
+    awaitsOwnEvent: true,
+  },
   INCIDENT: { entityType: 'INCIDENT', operations: { RESOLVE: 'RESOLVE' } },
   JOB: {
     entityType: 'JOB',

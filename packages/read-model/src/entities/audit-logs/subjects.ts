@@ -112,7 +112,8 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       return subjectOfIdentity(value);
     default: {
       const { instance, tenantId } = placeOf(tables, command);
-      const entityKey = keyOrNull('scopeKey' in value ? value.scopeKey : key) ?? instance;
+      const entityKey =
+        keyOrNull('scopeKey' in value && value.scopeKey > 0 ? value.scopeKey : key) ?? instance;
       return { tenantId, entityKey, ...withinInstance(tables, instance, entityKey) };
     }
   }

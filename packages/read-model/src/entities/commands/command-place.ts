@@ -64,7 +64,9 @@ export function instanceOf(tables: Tables, { key, value, valueType }: AnyRecord)
   if ('processInstanceKey' in value && value.processInstanceKey > 0) return value.processInstanceKey;
   // Each table that lacks the key costs a query, and workers send many commands.
   const job = valueType === 'JOB' ? tables.jobs.find(key) : undefined;
-  return job?.instance ?? instanceOfKey(tables, 'scopeKey' in value ? value.scopeKey : key);
+  return (
+    job?.instance ?? instanceOfKey(tables, 'scopeKey' in value && value.scopeKey > 0 ? value.scopeKey : key)
+  );
 }
 
 /** The process instance that has this key, or that has a part with this key. */

@@ -1,7 +1,7 @@
 /**
  * Finds out who has set a variable. A VARIABLE record does not say that, but it names the command whose processing wrote it. If
  * that command carries the variable with the same value, its sender has set the variable. The process has set all other variables
- * itself.
+ * itself, except for the copies that a correction refreshes.
  *
  * Invariant: only the commands that are not yet processed are kept. Processing follows the order of the log.
  */
@@ -48,8 +48,11 @@ export class Authors {
     const { position, sourceRecordPosition } = record;
     if (sourceRecordPosition > this.#firstPosition) this.#forgetBefore(sourceRecordPosition);
     if (record.valueType === 'USER_TASK' && record.intent === 'COMPLETED') this.#noteCompletion(record);
-    if (record.recordType !== 'COMMAND' || sourceRecordPosition > 0 || documentsOf(record).length === 0)
-      return;
+    // What follows the event of a correction is the work of conditional events.
+    if (record.valueType === 'VARIABLE_DOCUMENT' && isCorrection(this.#commands.get(sourceRecordPosition)))
+      this.#commands.delete(sourceRecordPosition);
+    if (record.recordType !== 'COMMAND' || sourceRecordPosition > 0) return;
+    if (documentsOf(record).length === 0 && !isCorrection(record)) return;
     this.#commands.set(position, record);
     this.#firstPosition = Math.min(position, this.#firstPosition);
   }
@@ -58,6 +61,7 @@ export class Authors {
     if (sourceRecordPosition <= this.position) return UNKNOWN_AUTHOR;
     if (this.#bringer?.position !== sourceRecordPosition) {
       const command = this.#commands.get(sourceRecordPosition);
+      if (command !== undefined && isCorrection(command)) return authorOf(this.tables, command);
       this.#bringer = command && this.#bringerOf(command);
     }
     const isWritten = this.#bringer?.values.get(value.name) === value.value;
@@ -91,6 +95,10 @@ export class Authors {
     }
     return { position, values, author: authorOf(this.tables, command) };
   }
+}
+
+function isCorrection(command: AnyRecord | undefined): boolean {
+  return command?.valueType === 'VARIABLE_DOCUMENT' && command.intent === 'CORRECT';
 }
 
 function documentsOf({ valueType, value }: AnyRecord): readonly JsonDocument[] {

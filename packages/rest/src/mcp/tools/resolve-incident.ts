@@ -1,9 +1,10 @@
-/** The tool `resolveIncident`, which gives a job without retries a new one first (spec 33 §4). */
+/** The tool `resolveIncident`, which first corrects variables, and gives a job without retries a new one (spec 33 §4). */
 import { jsonString, type JsonText } from '@grevy/protocol';
 import { problemOf } from '../../problem.js';
 import { callOperation, operationAt } from '../call-operation.js';
 import type { RunTool } from '../tool.js';
 
+const CORRECT = operationAt('POST', '/grevy/incidents/{incidentKey}/correction');
 const UPDATE_JOB = operationAt('PATCH', '/jobs/{jobKey}');
 const ONE_RETRY = '{"retries":1}' as JsonText;
 
@@ -13,7 +14,9 @@ const ONE_RETRY = '{"retries":1}' as JsonText;
  */
 const JOB_WITHOUT_RETRIES = /job with key '(\d+)' has no retries left/;
 
-export const resolveIncident: RunTool = async (resolution, given, call) => {
+export const resolveIncident: RunTool = async (resolution, all, call) => {
+  const given = new Map(all);
+  if (given.delete('variables')) await callOperation(CORRECT, all, call);
   try {
     return await callOperation(resolution, given, call);
   } catch (error) {

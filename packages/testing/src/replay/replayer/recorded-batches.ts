@@ -82,9 +82,11 @@ export function batchesOf(events: readonly AnyRecord[]): readonly RecordedBatch[
   // The position of the first follow-up command that this batch or a later one has taken from the log.
   let firstFollowUp = Infinity;
   for (const group of groups.toReversed()) {
-    const late = group.find((event) => isWrittenLast(event, group) && !taskUpdates.has(event.key));
-    const ordered =
-      late === undefined ? group : ([late, ...group.filter((event) => event !== late)] as const);
+    const last = group.filter((event) => isWrittenLast(event, group) && !taskUpdates.has(event.key));
+    // A correction updates the variables of several scopes in one batch.
+    const late = last.filter((event, index) => index === 0 || event.valueType === 'VARIABLE_DOCUMENT');
+    const [first = group[0], ...others] = new Set([...late, ...group]);
+    const ordered = [first, ...others] as const;
     const inputs = inputsOf(ordered, late, jobKeys);
     if (!inputs.has(ordered[0])) firstFollowUp = group[0].sourceRecordPosition;
     batches.push({ events: ordered, inputs, beginsAtRest: firstFollowUp >= group[0].position });
@@ -128,18 +130,18 @@ const LEADING_INPUTS: ReadonlySet<string> = new Set([
 
 function inputsOf(
   events: readonly AnyRecord[],
-  late: AnyRecord | undefined,
+  late: readonly AnyRecord[],
   jobKeys: ReadonlySet<Key>,
 ): ReadonlySet<AnyRecord> {
   const inputs = new Set<AnyRecord>();
   for (const [index, event] of events.entries()) {
     const isInput =
-      event === late ||
+      late.includes(event) ||
       ALWAYS_INPUTS.has(kindOf(event)) ||
       // A job-based user task has no listeners, so each change is one event.
       (jobKeys.has(event.key) && /^USER_TASK (ASSIGNED|UPDATED)$/.test(kindOf(event))) ||
       // A batch operation gives a job new retries and resolves its incident in one batch.
-      (kindOf(event) === 'INCIDENT RESOLVED' && late === undefined && inputs.size === index) ||
+      (kindOf(event) === 'INCIDENT RESOLVED' && late.length === 0 && inputs.size === index) ||
       (index === 0 && (LEADING_INPUTS.has(kindOf(event)) || isCancellation(event)));
     if (isInput) inputs.add(event);
   }

@@ -141,6 +141,7 @@ export const CHANGE_RULES: Rules = {
   ...each(
     onKey('incidentKey', IN_INSTANCE, onProcess(UPDATE)),
     'ResolveIncident',
+    'POST /grevy/incidents/{incidentKey}/correction',
     'POST /incidents/{incidentKey}/resolution',
   ),
 

@@ -12,7 +12,7 @@ const REPEATABLE = [
   /^(PUT|PATCH|DELETE) /,
   /^POST \/grevy\/job-policies\//,
   /^POST \/(deployments|decision-definitions\/evaluation)$/,
-  /^POST .*\}\/(deletion|cancellation|business-id-assignment|resolution|completion|failure|error|assignment|suspension|resumption)$/,
+  /^POST .*\}\/(deletion|cancellation|business-id-assignment|correction|resolution|completion|failure|error|assignment|suspension|resumption)$/,
 ];
 
 export function repetitionsOracle(product: Product): Oracle {

@@ -31,6 +31,7 @@ export const INSTANCE_INTENTIONS: readonly Intention[] = [
     isEssential: true,
     draw: resolve,
   },
+  { operations: /\{incidentKey\}\/correction$/, weight: 4, draw: correct },
   { operations: /\/ad-hoc-activities\//, weight: 6, isEssential: true, draw: activateAdHoc },
   {
     operations:
@@ -151,6 +152,11 @@ function setVariables(situation: Situation): Fields | undefined {
 function resolve(situation: Situation): Fields | undefined {
   const incident = situation.dice.anyOf(replayedRowsOf(situation.product, (state) => state.incidents));
   return incident && { incidentKey: situation.placeholder('incident', incident.key) };
+}
+
+function correct(situation: Situation): Fields | undefined {
+  const incident = resolve(situation);
+  return incident && { ...incident, variables: drawVariables(situation.dice, 0.5), localVariables: [] };
 }
 
 function activateAdHoc(situation: Situation): Fields | undefined {

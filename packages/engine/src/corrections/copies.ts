@@ -1,0 +1,90 @@
+/** The variables that an element instance has computed from others: its loop item and the targets of its mappings. */
+import type { VariableMapping } from '@grevy/bpmn';
+import {
+  CAMUNDA_VARIABLE,
+  compile,
+  contextOf,
+  type FeelExpression,
+  type FeelValue,
+  isList,
+  type Lookup,
+} from '@grevy/feel';
+import { type JsonText, secretReferenceOf } from '@grevy/protocol';
+import { camundaOfScope } from '../behaviours/camunda-variable.js';
+import { evaluationContextOf } from '../behaviours/expressions.js';
+import { resultText } from '../behaviours/result-text.js';
+import type { ElementContext } from '../elements/element.js';
+import { isFlowNode } from '../elements/transitions.js';
+import { isFailure } from '../failure.js';
+import { variableOf } from '../state/variable-scopes.js';
+
+export interface Copy {
+  readonly name: string;
+  readonly isLoopItem: boolean;
+  /** The names of the variables from which the copy is computed. */
+  readonly sources: readonly string[];
+  /** Undefined if these variables give no value. */
+  compute(variables: Lookup): FeelValue | undefined;
+}
+
+/** In the order in which an activation computes them, so each may read the earlier ones. */
+export function inputCopiesOf(scope: ElementContext): readonly Copy[] {
+  return isFlowNode(scope) ? [...loopItemOf(scope), ...targetsOf(scope, scope.element.inputMappings)] : [];
+}
+
+export function targetsOf(scope: ElementContext, mapping: VariableMapping | undefined): readonly Copy[] {
+  if (mapping === undefined) return [];
+  const { state } = scope.processing;
+  const secrets = mapping.secretNames.map((name) => [name, secretReferenceOf(name)] as const);
+  const named = secrets.length === 0 ? undefined : contextOf(secrets);
+  const withSecrets =
+    (variables: Lookup): Lookup =>
+    (name) =>
+      name === CAMUNDA_VARIABLE && variableOf(state, scope.key, name) === undefined
+        ? camundaOfScope(state, scope.key, { named, textOf: secretReferenceOf })
+        : variables(name);
+  return mapping.targets.map(({ name, source }) => {
+    const result = compile(source);
+    return {
+      name,
+      isLoopItem: false,
+      sources: (result.ok ? result.expression : mapping.compiled).freeNames,
+      compute: (variables) =>
+        result.ok ? valueOf(scope, result.expression, withSecrets(variables)) : undefined,
+    };
+  });
+}
+
+function loopItemOf(scope: ElementContext): readonly Copy[] {
+  if (!isFlowNode(scope) || scope.element.flowScope.elementType !== 'MULTI_INSTANCE_BODY') return [];
+  const { inputElement: name, inputCollection } = scope.element.flowScope.loop;
+  if (name === undefined || inputCollection.kind !== 'feel') return [];
+  const { state } = scope.processing;
+  const current = state.localVariable(scope.key, name)?.value;
+  const compute = (variables: Lookup): FeelValue | undefined => {
+    const list = valueOf(scope, inputCollection.compiled, variables);
+    if (list === undefined || !isList(list)) return undefined;
+    const item = list[state.instanceOf(scope.key).loopCounter - 1];
+    if (textOf(scope, item) === current) return item;
+    // After items were removed or reordered, the position may hold the item of another instance, which would be processed twice.
+    const mayHaveMoved =
+      list.length !== state.instanceOf(scope.value.flowScopeKey).loopCardinality ||
+      list.some((other) => textOf(scope, other) === current);
+    return mayHaveMoved ? undefined : item;
+  };
+  return [{ name, isLoopItem: true, sources: inputCollection.compiled.freeNames, compute }];
+}
+
+export function valueOf(
+  { processing, key }: ElementContext,
+  expression: FeelExpression,
+  variables: Lookup,
+): FeelValue | undefined {
+  const evaluation = expression.evaluate(variables, evaluationContextOf(processing, key).runtime);
+  return evaluation.ok ? evaluation.value : undefined;
+}
+
+export function textOf(scope: ElementContext, value: FeelValue | undefined): JsonText | undefined {
+  const text = value === undefined ? undefined : resultText(scope, value, 'IO_MAPPING_ERROR');
+  return isFailure(text) ? undefined : text;
+}

@@ -1,0 +1,235 @@
+// A correction reaches the step that is retried, or changes nothing and names what is in the way (spec 13 §9.7).
+import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
+import { describe, expect, it } from 'vitest';
+import { visibleVariables } from '../src/state/variable-scopes.js';
+
+const IBAN = 'in.iban="=payee.iban"';
+const LOOP = 'loop.inputCollection="=payees" loop.inputElement=payee';
+const ASSERTED = '"=assert(payee.iban, payee.iban != null)"';
+const payees = (...ibans: (string | null)[]) => ({ payees: ibans.map((iban) => ({ iban })) });
+const OLD = { payee: { iban: 'old' }, amount: 1, ...payees('a', 'b') };
+const NEW = { payee: { iban: 'new' } };
+
+const task = (attributes = '') =>
+  `start: startEvent\n pay: serviceTask type=pay ${attributes}\n f: start -> pay`;
+const inSubProcess = (attributes: string, inner = task()) =>
+  `begin: startEvent\n sub: subProcess ${attributes} {\n${inner}\n}\n g: begin -> sub`;
+const called = (attributes: string, inner = task()) =>
+  `begin: startEvent\n call: callActivity calls=child ${attributes}\n g: begin -> call\nprocess child\n${inner}`;
+
+class Scene extends InstanceScene {
+  constructor(body: string, variables: object = OLD, platform = '8.3.0') {
+    super([`process p platform=${platform}\n${body}`], { environment: { random: Math.random } });
+    this.start('p', variables);
+  }
+
+  fail(variables = {}) {
+    for (const { key } of this.rows('jobs'))
+      this.send('JOB', 'FAIL', key, { retries: 0, variables: JSON.stringify(variables) });
+    return this;
+  }
+
+  finish(variables = {}) {
+    this.send('JOB', 'COMPLETE', this.rows('jobs')[0].key, { variables: JSON.stringify(variables) });
+    return this;
+  }
+
+  correct(variables: object, localVariables = [], { key } = this.rows('incidents')[0]) {
+    return this.send('VARIABLE_DOCUMENT', 'CORRECT', key, {
+      scopeKey: -1,
+      variables: JSON.stringify(variables),
+      localVariables,
+    });
+  }
+
+  /** Each correction is sent twice, as by a client that has lost the response. */
+  retry(variables: object) {
+    for (const incident of this.rows('incidents')) {
+      for (const _ of [1, 2]) expect(this.correct(variables, [], incident).reason).toBeUndefined();
+      if (incident.jobKey > 0) this.send('JOB', 'UPDATE_RETRIES', incident.jobKey, { retries: 1 });
+      this.send('INCIDENT', 'RESOLVE', incident.key, {});
+    }
+    expect(this.rows('incidents')).toEqual([]);
+    this.assertReplays();
+    return this;
+  }
+
+  refusalOf(variables: object) {
+    const from = this.records.length;
+    const { reason } = this.correct(variables);
+    expect(this.records.slice(from).filter(({ recordType }) => recordType === 'EVENT')).toEqual([]);
+    return reason;
+  }
+
+  get inputs() {
+    return this.rows('jobs').map((job) => JSON.parse(visibleVariables(this.state, job.elementInstanceKey)));
+  }
+
+  lastValueOf(name: string) {
+    return this.records.findLast(({ value }) => value.name === name).value.value;
+  }
+}
+
+describe('a failed job', () => {
+  it.each([
+    ['the source of a mapping', task(IBAN), NEW, { iban: 'new' }],
+    ['the target of a mapping', task(IBAN), { iban: 'new' }, { iban: 'new' }],
+    ['both', task(IBAN), { ...NEW, iban: 'own' }, { iban: 'own' }],
+    ['a chain', task(`${IBAN} in.to.iban="=iban"`), NEW, { to: { iban: 'new' } }],
+    ['the middle of a chain', task(`${IBAN} in.to="=iban"`), { iban: 'new' }, { to: 'new' }],
+    [
+      'a chain with a date',
+      task('in.day="=date(2030,1,1)" in.year="=day.year + amount"'),
+      { amount: 2 },
+      { year: 2032 },
+    ],
+    [
+      'a variable that is mapped to itself',
+      task('in.amount="=amount * 100"'),
+      { amount: 5 },
+      { amount: 500 },
+    ],
+    ['a missing source', task('in.to="=other.iban"'), { other: NEW.payee }, { to: 'new' }],
+    ['the source of a sub-process', inSubProcess(IBAN, task('in.to="=iban"')), NEW, { to: 'new' }],
+    ['the input of a start listener', task(`${IBAN} listeners=start:check`), NEW, { iban: 'new' }],
+    ['a variable of a called process', called('in.n="=payee.name"', task(IBAN)), NEW, { iban: 'new' }],
+    [
+      'the input of a called process',
+      called(IBAN, task('in.to="=iban"')),
+      { ...NEW, iban: 'new' },
+      { to: 'new' },
+    ],
+    [
+      'the neighbour of a secret',
+      task('in.to.key="=camunda.secrets.KEY" in.to.iban="=payee.iban"'),
+      NEW,
+      { to: { key: 'camunda.secrets.KEY', iban: 'new' } },
+    ],
+  ])('gets a correction of %s', (_name, body, correction, inputs) => {
+    expect(new Scene(body).fail().retry(correction).inputs).toMatchObject([inputs]);
+  });
+
+  it.each([
+    ['a random value', task('in.id="=payee.iban + uuid()"'), NEW, "'id' of 'pay'"],
+    ['a string with a secret', task('in.url="=payee.iban + camunda.secrets.KEY"'), NEW, "'url' of 'pay'"],
+    ['a mapping that would fail', task(`in.iban=${ASSERTED}`), { payee: {} }, "'iban' of 'pay'"],
+    [
+      'a value that its mapping would lose',
+      task('in.payee="=payee.iban"'),
+      { payee: 'new' },
+      "'payee' of 'pay'",
+    ],
+    [
+      'what a caller has computed',
+      called(`${IBAN} propagateAllParentVariables=false`),
+      NEW,
+      "'iban' of 'child'",
+    ],
+    ['the loop item of a caller', called(LOOP), payees('x', 'b'), "'payee' of 'child'"],
+    ['the item of a shortened list', task(LOOP), payees('b'), "'payee' of 'pay'"],
+    ['the item of a reordered list', task(LOOP), payees('b', 'a'), "'payee' of 'pay'"],
+    [
+      'the source of its type',
+      task().replace('type=pay', 'type="=payee.iban"'),
+      NEW,
+      "computed from 'payee'",
+    ],
+  ])('names %s, and changes nothing', (_name, body, correction, named) => {
+    expect(new Scene(body).fail().refusalOf(correction)).toContain(named);
+  });
+
+  it('keeps a generated ID, also in a refreshed copy', () => {
+    const scene = new Scene(task('in.id="=uuid()" in.order="=[id, payee.iban]"')).fail();
+    const [{ id }] = scene.inputs;
+    expect(scene.retry(NEW).inputs).toMatchObject([{ id, order: [id, 'new'] }]);
+  });
+
+  it('never loses the progress that its worker has stored in a copy', () => {
+    const scene = new Scene(task(`${IBAN} in.left="=payee.parts"`)).fail({ left: 1 });
+    expect(scene.refusalOf({ payee: { parts: 5 } })).toContain("'left' of 'pay'");
+    scene.correct(NEW);
+    scene.correct(NEW);
+    expect(scene.inputs).toMatchObject([{ iban: 'new', left: 1 }]);
+  });
+
+  it('takes values for its own scopes, which stay local', () => {
+    const scene = new Scene(task(`${IBAN} in.to="=iban"`)).fail();
+    const [job] = scene.rows('jobs');
+    const at = (scopeKey) => scene.correct({}, [{ scopeKey, variables: '{"iban":"new"}' }]);
+    expect(at(scene.start('p')).rejectionType).toBe('INVALID_ARGUMENT');
+    at(job.elementInstanceKey);
+    expect(scene.inputs[0].to).toBe('new');
+    expect(scene.state.localVariable(job.processInstanceKey, 'iban')).toBeUndefined();
+  });
+
+  it('is not corrected in a banned instance', () => {
+    const scene = new Scene(task()).fail();
+    scene.ban(scene.rows('jobs')[0].processInstanceKey);
+    expect(scene.refusalOf(NEW)).toContain('banned');
+  });
+});
+
+describe.each(['8.3.0', '8.9.0'])('a loop of %s', (platform) => {
+  it.each([IBAN, 'in.payee="=payee.iban" in.iban="=payee"'])(
+    'gives each failed instance its own item: %s',
+    (mappings) => {
+      const scene = new Scene(task(`${LOOP} ${mappings}`), OLD, platform).fail();
+      expect(scene.retry(payees('x', 'y')).inputs).toMatchObject([{ iban: 'x' }, { iban: 'y' }]);
+    },
+  );
+
+  it('takes a corrected item, and later items from a corrected list', () => {
+    const scene = new Scene(inSubProcess(`${LOOP} loop.sequential=true`, task(IBAN)), OLD, platform);
+    expect(scene.fail().retry(payees('x', 'y')).inputs).toMatchObject([{ iban: 'x' }]);
+    expect(scene.fail().retry(NEW).inputs).toMatchObject([{ iban: 'new' }]);
+    expect(scene.finish().inputs).toMatchObject([{ iban: 'y' }]);
+  });
+
+  it('repeats a failed input mapping with the corrected list', () => {
+    const scene = new Scene(task(`${LOOP} in.iban=${ASSERTED}`), payees(null, null), platform);
+    expect(scene.refusalOf(NEW)).toContain("'payee' again. Correct its source instead: 'payees'");
+    expect(scene.retry(payees('x', 'y')).inputs).toMatchObject([{ iban: 'x' }, { iban: 'y' }]);
+  });
+});
+
+describe('a failed completion', () => {
+  const OUTPUT = `out.account=${ASSERTED}`;
+
+  it.each([task(OUTPUT), called(OUTPUT)])('takes a corrected result (%#)', (body) => {
+    expect(new Scene(body).finish({ payee: {} }).retry(NEW).lastValueOf('account')).toBe('"new"');
+  });
+
+  it('keeps a result that was set locally', () => {
+    const scene = new Scene(task(OUTPUT)).finish({ payee: {} });
+    const [{ key, elementInstanceKey: scopeKey }] = scene.rows('incidents');
+    scene.send('VARIABLE_DOCUMENT', 'UPDATE', -1, {
+      scopeKey,
+      updateSemantics: 'LOCAL',
+      variables: JSON.stringify(NEW),
+    });
+    scene.send('INCIDENT', 'RESOLVE', key, {});
+    scene.assertNothingIsLeft();
+  });
+
+  it('takes a corrected result for the completion condition of its loop', () => {
+    new Scene(task(`${LOOP} loop.completionCondition="=done"`))
+      .finish({ done: 'yes' })
+      .retry({ done: true })
+      .assertNothingIsLeft();
+  });
+
+  it('names the output that an end listener would read', () => {
+    const scene = new Scene(task(`${OUTPUT} listeners=end:check`)).finish(OLD).fail();
+    expect(scene.refusalOf(NEW)).toContain("'account'");
+    expect(scene.retry({ ...NEW, account: 'new' }).inputs).toMatchObject([{ ...NEW, account: 'new' }]);
+  });
+
+  it('names the submitted variable that a task listener would read', () => {
+    const scene = new Scene(
+      'start: startEvent\n t: userTask native=true taskListeners=completing:check\n f: start -> t',
+    );
+    const [[key]] = scene.state.userTasks.native.entries();
+    scene.send('USER_TASK', 'COMPLETE', key, { variables: JSON.stringify(OLD) });
+    expect(scene.fail().refusalOf(NEW)).toContain("'payee' as it was submitted");
+  });
+});

@@ -1,0 +1,59 @@
+// Who may correct the variables of an incident, and what the history says about it (spec 13 §9.7).
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { ADMIN, caller, startAuthorizedApi } from './authorized-api.js';
+
+const OPERATOR = caller('olga', { 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE': ['payout'] });
+const MODEL = `process payout
+  start: startEvent
+  pay: serviceTask type=pay in.iban="=payee.iban"
+  f: start -> pay
+process claim
+  begin: startEvent
+  call: callActivity calls=payout in.name="=payee.name"
+  g: begin -> call`;
+
+let server: Awaited<ReturnType<typeof startAuthorizedApi>>;
+beforeAll(async () => {
+  server = await startAuthorizedApi({ partitionCount: 3 });
+  await deployed(server, modelToXml(MODEL), 'payout.bpmn', ADMIN);
+}, 60_000);
+afterAll(() => server.stop());
+
+const post = (path: string, body: object, headers = ADMIN) => send(server, 'POST', path, { headers, body });
+const search = async (kind: string, filter: object) => (await post(`/${kind}/search`, { filter })).body.items;
+
+async function failed(processDefinitionId: string) {
+  await post('/process-instances', { processDefinitionId, variables: { payee: { iban: 'old' } } });
+  const [{ jobKey }] = (
+    await post('/jobs/activation', { type: 'pay', timeout: 600_000, maxJobsToActivate: 1 })
+  ).body.jobs;
+  await post(`/jobs/${jobKey}/failure`, { retries: 0 });
+  await expect.poll(() => search('incidents', { jobKey })).toHaveLength(1);
+  const [{ incidentKey }] = await search('incidents', { jobKey });
+  return (headers) =>
+    post(`/grevy/incidents/${incidentKey}/correction`, { variables: { payee: { iban: 'new' } } }, headers);
+}
+
+it('needs the permission on the process, and audits the variable and its copy', async () => {
+  const correct = await failed('payout');
+  expect(
+    (await correct(caller('carl', { 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE': ['claim'] }))).status,
+  ).toBe(403);
+  expect((await correct(OPERATOR)).status).toBe(204);
+  const audited = async () =>
+    (await search('audit-logs', { actorId: 'olga' }))
+      .map((entry) => `${entry.processDefinitionId} ${entry.entityDescription}`)
+      .sort();
+  await expect.poll(audited).toEqual(['payout iban', 'payout payee']);
+});
+
+it('evaluates nothing in a calling process that the sender may not change', async () => {
+  const correct = await failed('claim');
+  expect(await correct(OPERATOR)).toMatchObject({
+    status: 409,
+    body: { detail: expect.stringContaining("'name' of 'payout'") },
+  });
+  expect((await correct(ADMIN)).status).toBe(204);
+});
