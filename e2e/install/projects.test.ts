@@ -42,11 +42,16 @@ it('grevy init writes a project that passes its tests and runs', { timeout: 600_
   // Then it needs nothing of the Grevy that wrote it
   await rm(join(writer.directory, 'node_modules'), { recursive: true });
   const project = applicationIn(join(writer.directory, 'my shop'));
-  expect(await dependenciesOf(project)).toEqual({ grevy: 'file:vendor/grevy-1.2.0.tgz' });
+  expect(await dependenciesOf(project)).toEqual({
+    grevy: 'file:vendor/grevy-1.2.0.tgz',
+    tsx: expect.any(String),
+  });
   await project.install();
   expect(await project.run(undefined, 'npm', 'test')).toMatch(/Tests +3 passed/);
   await project.run(undefined, 'npm', 'run', 'check');
+  await project.run(undefined, 'npm', 'ci', '--omit=dev');
   await whileRunning(project, async (connected) => {
+    await connected.run(undefined, 'npm', 'run', 'deploy');
     const create = ['create', 'order', '--variables', '{"total": 42}', '--with-result'];
     expect(await connected.run(undefined, 'grevy', ...create)).toMatch(/"charged": ?42/);
   });
@@ -71,7 +76,10 @@ it(
     await clone.run(undefined, 'git', 'clone', author.directory, '.');
 
     // Then the steps of its workflow pass, and so does the build in its Dockerfile
-    expect(await dependenciesOf(clone)).toEqual({ grevy: 'file:vendor/grevy-1.2.0.tgz' });
+    expect(await dependenciesOf(clone)).toEqual({
+      grevy: 'file:vendor/grevy-1.2.0.tgz',
+      tsx: expect.any(String),
+    });
     const read = (file: string) => readFile(join(clone.directory, file), 'utf8');
     expect(await read('package-lock.json')).not.toMatch(/"file:(?!vendor\/)/);
     const steps = [...(await read('.github/workflows/ci.yml')).matchAll(/- run: (np.*)/g)].map(
@@ -102,7 +110,13 @@ it(
     const main = container.start(undefined, program, ...args);
     onTestFinished(async () => void (await stop(main)));
     await outputUntil(main, 'Ctrl-C');
-    const again = await container.run(undefined, 'grevy', 'deploy', join(author.directory, 'models'));
+    await expect(container.run(undefined, 'grevy', 'deploy', 'models')).rejects.toThrow(/permission/i);
+    const deployer = applicationIn(clone.directory, {
+      ...{ CAMUNDA_BASIC_AUTH_USERNAME: 'admin', CAMUNDA_BASIC_AUTH_PASSWORD: 'first' },
+      ZEEBE_ADDRESS: `127.0.0.1:${port}`,
+    });
+    await deployer.run(undefined, 'grevy', 'deploy', 'models');
+    const again = await deployer.run(undefined, 'grevy', 'deploy', join(author.directory, 'models'));
     expect(again.match(/version \d+/g)).toEqual(Array(5).fill('version 1'));
   },
 );

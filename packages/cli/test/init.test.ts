@@ -200,3 +200,13 @@ describe('the running Grevy', () => {
     },
   );
 });
+
+it('moves what the application needs in production out of the development dependencies', () => {
+  const manifest = projectManifest(
+    'a',
+    { dependencies: { tsx: '2' } },
+    { devDependencies: { tsx: '1' } },
+    SOURCE,
+  );
+  expect([manifest.dependencies, manifest.devDependencies]).toEqual([{ tsx: '1', grevy: SOURCE }, {}]);
+});

@@ -1,7 +1,6 @@
 // The expense template on a protected server: its people can do what the task list does, and no more (ADR 205).
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { GrevyClient } from '@grevy/client';
+import { GrevyClient, readModelFiles } from '@grevy/client';
 import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
@@ -85,9 +84,14 @@ beforeAll(async () => {
   const file = fileOf('config/application.yaml');
   api = await startConfiguredApi(company.environment(environment, file), file);
   await company.introduce(api);
-  for (const name of ['claim.form', 'approval.form', 'approvers.dmn', 'expense-claim.bpmn'])
-    await deployed(api, readFileSync(fileOf(`models/${name}`), 'utf8'), name, as('application'));
-  expect((await deployed(api, OTHER, 'other.bpmn', as('application'))).status).toBe(200);
+  const admin = new GrevyClient({
+    address: api.gatewayAddress,
+    ...company.clientOptionsOf('admin', PASSWORD),
+  });
+  await admin
+    .deployResource({ resources: await readModelFiles(fileOf('models')) })
+    .finally(() => admin.close());
+  expect((await deployed(api, OTHER, 'other.bpmn', as('admin'))).status).toBe(200);
   const grant = { role: 'requester', ownerType: 'GROUP', ownerId: 'employees', processes: ['other'] };
   await post('admin', '/grevy/ready-roles', grant);
   application = new GrevyClient({

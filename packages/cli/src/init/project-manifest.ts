@@ -22,14 +22,17 @@ export function projectManifest(
 ): Manifest {
   const scripts = without(existing.scripts, (_, script) => PLACEHOLDER.test(script));
   const tools = without(template.devDependencies, (name) => name in (existing.dependencies ?? {}));
+  // `npm ci --omit=dev` has to install these, so they leave the project's development dependencies.
+  const needed = { ...template.dependencies, grevy };
+  const moved = without(existing.devDependencies, (name) => !(name in needed));
   return {
     name: packageNameOf(folderName),
     ...template,
     ...existing,
     type: 'module',
     scripts: { ...template.scripts, ...scripts },
-    dependencies: { ...existing.dependencies, grevy },
-    devDependencies: { ...tools, ...without(existing.devDependencies, (name) => name === 'grevy') },
+    dependencies: { ...needed, ...moved, ...existing.dependencies, grevy },
+    devDependencies: { ...tools, ...without(existing.devDependencies, (name) => name in needed) },
   };
 }
 

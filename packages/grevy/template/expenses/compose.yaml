@@ -27,5 +27,17 @@ services:
     depends_on: [server]
     restart: unless-stopped
 
+  # Deploys the models and ends. It tries again while the server is starting.
+  deploy:
+    build: .
+    command: grevy deploy models
+    environment:
+      ZEEBE_ADDRESS: server:26500
+      ZEEBE_INSECURE_CONNECTION: 'true'
+      CAMUNDA_BASIC_AUTH_USERNAME: admin
+      CAMUNDA_BASIC_AUTH_PASSWORD: ${ADMIN_PASSWORD:?}
+    depends_on: [application]
+    restart: on-failure:10
+
 volumes:
   data:

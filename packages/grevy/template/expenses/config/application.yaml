@@ -32,7 +32,6 @@ grevy:
       - { role: clerk, processes: [expense-claim], groups: [managers, finance] }
       - { role: operator, processes: [expense-claim], decisions: [approvers], users: [oli] }
       - { role: worker, processes: [expense-claim], users: [application] }
-      - { role: deployer, users: [application] }
 
   jobs:
     # A job that fails is retried after 30 seconds, and again after two minutes, instead of at once.

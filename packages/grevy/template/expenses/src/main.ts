@@ -1,13 +1,11 @@
-import { GrevyClient, readModelFiles } from 'grevy/client';
+import { GrevyClient } from 'grevy/client';
 import { Payroll } from './payroll.js';
 import { openWorkers } from './workers.js';
 
 // The address and the password come from ZEEBE_ADDRESS and CAMUNDA_BASIC_AUTH_USERNAME and _PASSWORD.
 const client = new GrevyClient();
 
-// Files that have not changed get no new version. `npm run dev` deploys the models itself, once they have passed its check.
-if (!process.env.GREVY_DEV) await client.deployResource({ resources: await readModelFiles('models') });
-
+// The application only needs the role `worker`, because `npm run dev` and `npm run deploy` deploy the models.
 openWorkers(client, new Payroll());
 console.log('The workers are waiting for jobs. Ctrl-C stops them.');
 

@@ -1,11 +1,12 @@
 import type { GrevyClient } from 'grevy/client';
 import type { Payroll } from './payroll.js';
 
-/** Opens a worker for each type of job in the models. The workers run until the client is closed. */
+/** Opens a worker for each type of job in the models, for all tenants of the account. The workers run until the client is closed. */
 export function openWorkers(client: GrevyClient, payroll: Payroll): void {
   // A task listener. The server tells it who tries to complete the task, and who has started the claim.
   client.openWorker({
     type: 'forbid-own-approval',
+    tenantFilter: 'ASSIGNED',
     handler: async ({ userTask }, context) => {
       const { actor, startedBy } = userTask ?? {};
       // If either is unknown, they could be the same person.
@@ -22,6 +23,7 @@ export function openWorkers(client: GrevyClient, payroll: Payroll): void {
 
   client.openWorker({
     type: 'pay-claim',
+    tenantFilter: 'ASSIGNED',
     handler: async ({ processInstanceKey }, context) => {
       const { employee, amount } = context.variables;
       // The server holds requesters and clerks to the forms, but an operator or a program can send any value.

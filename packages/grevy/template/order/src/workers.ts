@@ -1,9 +1,10 @@
 import type { GrevyClient } from 'grevy/client';
 
-/** Opens a worker for each type of job in the models. The workers run until the client is closed. */
+/** Opens a worker for each type of job in the models, for all tenants of the account. The workers run until the client is closed. */
 export function openWorkers(client: GrevyClient): void {
   client.openWorker({
     type: 'charge-card',
+    tenantFilter: 'ASSIGNED',
     handler: async (_job, context) => {
       const { total } = context.variables;
       // The server does not enforce the contract, so another program can send any value.
