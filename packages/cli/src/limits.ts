@@ -60,8 +60,11 @@ export const MAX_PREVIEW_VARIABLES_BYTES = 4 * 1024 * 1024;
 /** How often `grevy deploy --watch` and `grevy preview` poll the models, in ms. */
 export const MODEL_POLL_MS = 250;
 
-/** How often `grevy dev` polls, in ms. A saved file is applied once two polls agree. */
+/** How often `grevy dev` polls at most, in ms. A saved file is applied once two polls agree. */
 export const DEV_POLL_MS = { models: 100, code: 250, problems: 1_000 } as const;
+
+/** The share of a processor that each of its polls may take while no file event arrives. */
+export const DEV_IDLE_POLL_SHARE = 0.002;
 
 /** Source files and folders that `grevy dev` polls. */
 export const MAX_WATCHED_FILES = 50_000;

@@ -2,11 +2,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { GrevyClient } from '@grevy/client';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { ENTRIES } from '@grevy/test-support/processes/run-program';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 
@@ -191,6 +193,40 @@ describe('grevy dev', { timeout: 180_000 }, () => {
     empty.save('first.bpmn', chargeProcess('first'));
 
     await empty.printed(/Deployed process first/);
+  });
+
+  it('runs connectors behind its sign-in, and gives them and the application each saved .env', async () => {
+    const paths: string[] = [];
+    const service = createServer((request, response) => response.end(String(paths.push(request.url))));
+    await once(service.listen(0, '127.0.0.1'), 'listening');
+    cleanUps.push(async () => void service.close());
+    const host = `127.0.0.1:${service.address().port}`;
+    const files = {
+      'config/application.yaml': settings('ping'),
+      '.env': 'SECRET_SHOP=one',
+      'ping.bpmn': modelToXml(`process ping
+        start: startEvent timeCycle=R/PT1S
+        call: serviceTask type=io.camunda:http-json:1 in.method=GET in.url="http://${host}/{{secrets.SHOP}}"
+        f: start -> call`),
+    };
+    const shop = startProject(
+      files,
+      '--connectors',
+      '--allow',
+      host,
+      process.execPath,
+      '-p',
+      '"shop " + process.env.SECRET_SHOP',
+    );
+    await shop.printed(/shop one/);
+    await expect.poll(() => paths, WAIT).toContain('/one');
+
+    shop.save('.env', 'SECRET_SHOP=two');
+
+    await shop.printed(/shop two/);
+    await expect.poll(() => paths, WAIT).toContain('/two');
+    shop.child.kill('SIGINT');
+    expect((await shop.closed)[0]).toBe(0);
   });
 
   it('leaves no process after Ctrl-C, although the worker ignores signals', async () => {

@@ -10,6 +10,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { dev } from '../src/commands/dev.js';
 import { ApplicationProcess } from '../src/dev/application-process.js';
 import { loadDevSettings } from '../src/dev/dev-settings.js';
+import { FileEvents } from '../src/dev/file-events.js';
 import { ProblemReport } from '../src/dev/problem-report.js';
 import { ProjectModels } from '../src/dev/project-models.js';
 import { startDevServer } from '../src/dev/start-dev-server.js';
@@ -50,6 +51,9 @@ beforeEach(() => {
 function saveAndStop(files: object, signalName: string) {
   const paused = [];
   let rounds = 0;
+  // As on a mounted folder, no event arrives, and the polls notice the files.
+  vi.spyOn(FileEvents.prototype, 'watch').mockResolvedValue();
+  vi.spyOn(performance, 'now').mockImplementation(() => rounds * 1_000);
   mockBuiltIn(
     timers,
     'setTimeout',

@@ -1,13 +1,17 @@
 // The files that commands find, watch and write in the folder of a project.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, normalize } from 'node:path';
 import { parseEnv } from 'node:util';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { loadDevSettings } from '../src/dev/dev-settings.js';
-import { findSourceFiles } from '../src/dev/watched-files.js';
+import { FileEvents } from '../src/dev/file-events.js';
+import { onSave } from '../src/dev/on-save.js';
+import { findTypesFile } from '../src/dev/types-file.js';
+import { findSourceFiles, modelsAndContract } from '../src/dev/watched-files.js';
 import { checkOptionsOf } from '../src/import/selection-options.js';
 import { FilePoller } from '../src/terminal/file-poller.js';
+import { GENERATED_MARK } from '../src/types/declarations.js';
 
 beforeEach(() => {
   const before = process.cwd();
@@ -38,7 +42,7 @@ it('watches source files, or every file of a named folder', async () => {
   ])
     save(path);
   expect(new Set(await findSourceFiles(undefined))).toEqual(
-    new Set(['package.json', '.env', ...sources].map(normalize)),
+    new Set(['package.json', ...sources].map(normalize)),
   );
   expect(new Set(await findSourceFiles(['dist']))).toEqual(
     new Set(['dist', 'dist/a.js', 'dist/a.txt'].map(normalize)),
@@ -56,6 +60,63 @@ it('reports a saved file only when two polls agree', async () => {
     fingerprints.add(fingerprint);
   }
   expect(fingerprints.size).toBe(2);
+});
+
+it('reads an idle project no more, until a model or its folder changes', async () => {
+  save('a/b/notes.txt');
+  const events = new FileEvents();
+  onTestFinished(() => void (events.close(), vi.restoreAllMocks()));
+  await events.watch('.');
+  let nowMs = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  vi.spyOn(process, 'cpuUsage').mockReturnValue({ user: 1_000, system: 0 });
+  const models = modelsAndContract(['.']);
+  const [find, apply] = [vi.fn(() => models.find().finally(() => nowMs++)), vi.fn()];
+  const step = await onSave(events, { ...models, find }, apply);
+
+  find.mockClear();
+  save('application.log');
+  await new Promise((resolve) => events.listen((path) => path.endsWith('.log') && resolve(path)));
+  await step();
+  expect(find).not.toHaveBeenCalled();
+
+  for (const change of [
+    () => save('a/b/order.bpmn'),
+    () => save('c/d/claim.form'),
+    () => save('c/d/claim.form', '{}'),
+    () => renameSync('c', '.c'),
+  ]) {
+    apply.mockClear();
+    change();
+    await vi.waitFor(() => step().then(() => expect(apply).toHaveBeenCalled()), {
+      timeout: 20_000,
+      interval: 5,
+    });
+  }
+});
+
+it.each([
+  [{ 'src/types/models.d.ts': GENERATED_MARK, 'src/a.d.ts': '' }, 'src/types/models.d.ts'],
+  [
+    { 'package.json': JSON.stringify({ scripts: { a: 'grevy types models --out "my types.d.ts" && tsc' } }) },
+    'my types.d.ts',
+  ],
+  [{ 'other/package.json': '{}', 'other/grevy-types.d.ts': GENERATED_MARK }, 'grevy-types.d.ts'],
+])('finds where the project keeps its types (%#)', async (files, expected) => {
+  for (const [path, text] of Object.entries({ 'tsconfig.json': '{}', ...files })) save(path, text);
+  expect(await findTypesFile()).toBe(normalize(expected));
+});
+
+it('reads .env beneath the environment and the passwords that it has generated before', () => {
+  const users = [{ username: 'application', password: '${APP_PASSWORD}' }];
+  save('a.yaml', JSON.stringify({ camunda: { security: { initialization: { users } } } }));
+  const password = () => loadDevSettings({ config: 'a.yaml' }).credentials.CAMUNDA_BASIC_AUTH_PASSWORD;
+  const generated = password();
+  vi.stubEnv('SHOP', 'shell');
+  save('.env', '\uFEFFAPP_PASSWORD="of the file"\r\nSHOP=file\r\n');
+  expect([password(), loadDevSettings({}).environment.SHOP]).toEqual([generated, 'shell']);
+  rmSync('.dev', { recursive: true });
+  expect(password()).toBe('of the file');
 });
 
 it('generates the passwords of initial users once, and keeps them out of Git', () => {

@@ -6,10 +6,12 @@ import { orDefaultFolder } from '../check/default-folder.js';
 import type { DevOptions } from '../dev/dev-options.js';
 import { printError, printLine } from '../dev/dev-output.js';
 import { DevProject } from '../dev/dev-project.js';
-import { findModelsAndContract, findSourceFiles } from '../dev/watched-files.js';
+import { devEnvironment, ENV_FILE } from '../dev/dev-settings.js';
+import { FileEvents } from '../dev/file-events.js';
+import { onSave, type WatchedFiles } from '../dev/on-save.js';
+import { modelsAndContract, sourceFiles } from '../dev/watched-files.js';
 import { DEV_POLL_MS } from '../limits.js';
 import { UsageFailure } from '../terminal/failure.js';
-import { FilePoller } from '../terminal/file-poller.js';
 import { stopSignal } from '../terminal/stop-signals.js';
 import { limitStop } from './start.js';
 
@@ -21,26 +23,33 @@ export async function dev(given: readonly string[], options: DevOptions): Promis
   const models = await orDefaultFolder(options.models ?? []);
   const missing = [...models, ...(options.watch ?? [])].find((path) => !existsSync(path));
   if (missing !== undefined) throw new UsageFailure(`${missing} does not exist`);
-  const findSources = async () => (command.length === 0 ? [] : findSourceFiles(options.watch));
-  const findSettings = () => Promise.resolve([configurationFile(options.config, process.env) ?? []].flat());
+  const sources = sourceFiles(command.length === 0 ? [] : options.watch);
   // The poller would keep quiet about a project with too many files.
-  await findSources();
+  await sources.find();
 
   const stopped = stopAtSignal();
   const project = new DevProject(command, models, options, stopped);
-  const steps = [
-    [
-      DEV_POLL_MS.models,
-      await onSave(
-        () => findModelsAndContract(models),
-        () => project.applyModels(),
-      ),
-    ],
-    [DEV_POLL_MS.code, await onSave(findSources, () => project.restartApplication())],
-    [DEV_POLL_MS.code, await onSave(findSettings, () => project.applySettings())],
-    [DEV_POLL_MS.problems, () => project.printProblems()],
-  ] as const;
+  const settings = listed(() => [ENV_FILE, configurationFile(options.config, devEnvironment()) ?? []].flat());
+  const events = new FileEvents();
   try {
+    for (const root of new Set(['.', ...models, ...(options.watch ?? [])])) await events.watch(root);
+    const steps: (readonly [number, () => Promise<void>])[] = [
+      [DEV_POLL_MS.models, await onSave(events, modelsAndContract(models), () => project.applyModels())],
+      [DEV_POLL_MS.code, await onSave(events, sources, () => project.restartApplication())],
+      [DEV_POLL_MS.code, await onSave(events, settings, () => project.applySettings())],
+      [DEV_POLL_MS.problems, () => project.printProblems()],
+    ];
+    for (const module of options.module ?? []) {
+      const advise = () => printLine(`Restart grevy dev to load the new connectors of ${module}.`);
+      steps.push([
+        DEV_POLL_MS.code,
+        await onSave(
+          events,
+          listed(() => [module]),
+          advise,
+        ),
+      ]);
+    }
     await project.start();
     if (command.length === 0)
       printLine('No application runs. Name its command, as in: grevy dev python worker.py');
@@ -52,24 +61,13 @@ export async function dev(given: readonly string[], options: DevOptions): Promis
       }),
     );
   } finally {
+    events.close();
     await project.stop();
   }
 }
 
-/** @returns a step that calls `apply` if the files have changed and are no longer being written */
-async function onSave(
-  findFiles: () => Promise<readonly string[]>,
-  apply: () => Promise<void>,
-): Promise<() => Promise<void>> {
-  const poller = new FilePoller(findFiles);
-  await poller.poll();
-  let applied = (await poller.poll())?.fingerprint;
-  return async () => {
-    const current = (await poller.poll())?.fingerprint;
-    if (current === undefined || current === applied) return;
-    applied = current;
-    await apply();
-  };
+function listed(files: () => readonly string[]): WatchedFiles {
+  return { find: () => Promise.resolve(files()) };
 }
 
 function stopAtSignal(): AbortSignal {

@@ -153,7 +153,7 @@ export function addServerCommands(program: Command): void {
 
 function addDevCommand(program: Command): void {
   const repeated = (path: string, earlier: readonly string[] = []): readonly string[] => [...earlier, path];
-  program
+  const devCommand = program
     .command('dev')
     .summary('Run a server and your application while you edit')
     .description(
@@ -173,12 +173,14 @@ function addDevCommand(program: Command): void {
     .option('--port <port>', 'port for clients (default 26500)')
     .option('--rest-port <port>', 'port for the REST API and the monitor (default 8080 or the next free one)')
     .option('--management-port <port>', 'port for health and metrics (default 9600)')
+    .option('--connectors', 'run the connectors too, such as REST calls and webhooks')
     .option(...CONFIG)
     .passThroughOptions()
     .action(async (command: readonly string[], options: DevOptions) => {
       const { dev } = await import('./dev.js');
       await dev(command, options);
     });
+  addConnectorOptions(devCommand);
 }
 
 function addConnectorsCommand(program: Command): void {

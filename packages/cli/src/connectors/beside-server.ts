@@ -13,6 +13,8 @@ type Addresses = Pick<Server, 'gatewayAddress' | 'restAddress' | 'managementAddr
 
 /**
  * Checks what it can before the server starts.
+ * @param environment has the secrets and proxies
+ * @param clientEnvironment has the credentials for the server
  * @returns the function that starts the connectors once the server listens
  * @throws UsageFailure
  */
@@ -20,24 +22,30 @@ export async function prepareConnectors(
   flags: ConnectorFlags,
   settings: Settings,
   log: Log,
+  environment = process.env,
+  clientEnvironment = environment,
 ): Promise<(server: Addresses) => Promise<RunningConnectors>> {
-  const missing = missingFor(settings);
+  const missing = missingFor(settings, clientEnvironment);
   if (missing !== undefined) throw new UsageFailure(`--connectors needs ${missing}`);
   const options = await optionsOfFlags(flags);
   return ({ gatewayAddress, restAddress = gatewayAddress, managementAddress }) => {
     const { tls, contextPath = '' } = settings.rest ?? {};
     const client = {
+      environment: clientEnvironment,
       host: hostToCall(gatewayAddress),
       port: gatewayAddress.port,
       tls: settings.gateway?.tls !== undefined,
       restAddress: `${tls === undefined ? 'http' : 'https'}://${hostToCall(restAddress)}:${restAddress.port}${contextPath}`,
     };
     const ownEndpoints = [managementAddress, settings.cluster?.settings.internalApi ?? []].flat();
-    return launchConnectors({ ...options, client, ownEndpoints }, log);
+    return launchConnectors({ ...options, environment, client, ownEndpoints }, log);
   };
 }
 
-function missingFor({ rest, readModel, gateway }: Settings): string | undefined {
+function missingFor(
+  { rest, readModel, gateway }: Settings,
+  environment: NodeJS.ProcessEnv,
+): string | undefined {
   if (rest === undefined || readModel === undefined) {
     return 'the REST API and the read model, from which connectors read the deployed models.';
   }
@@ -45,7 +53,7 @@ function missingFor({ rest, readModel, gateway }: Settings): string | undefined 
     return 'a gateway that asks for no client certificate. Call startConnectors() of grevy/connectors with one instead.';
   }
   const isProtected = isApiProtected(gateway?.settings?.authentication ?? NO_AUTHENTICATION);
-  if (!isProtected || new GrevyClient().settings.credentials !== undefined) return undefined;
+  if (!isProtected || new GrevyClient({ environment }).settings.credentials !== undefined) return undefined;
   return (
     "credentials, because this server is protected. Give a user or client the role 'connectors', and set " +
     'CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD, or ZEEBE_CLIENT_ID, ZEEBE_CLIENT_SECRET and ZEEBE_AUTHORIZATION_SERVER_URL.'

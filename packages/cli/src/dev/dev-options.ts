@@ -1,7 +1,11 @@
 /** The flags of `grevy dev`. */
 import type { StartOptions } from '../commands/start-flags.js';
+import type { ConnectorFlags } from '../connectors/connector-options.js';
 
-export interface DevOptions extends Pick<StartOptions, 'config' | 'port' | 'restPort' | 'managementPort'> {
+export interface DevOptions
+  extends
+    ConnectorFlags,
+    Pick<StartOptions, 'config' | 'connectors' | 'port' | 'restPort' | 'managementPort'> {
   readonly models?: readonly string[];
   readonly watch?: readonly string[];
 }

@@ -80,6 +80,7 @@ export class DevProject {
 
   async #stop(): Promise<void> {
     await this.#stopApplication();
+    await this.#started?.connectors?.stop();
     await this.#started?.server.running.stop();
     this.#started = undefined;
   }

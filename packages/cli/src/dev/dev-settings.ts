@@ -2,12 +2,13 @@
 import { readSettingsFile } from '@grevy/configuration';
 import { configurationFile, type LoadedConfiguration } from '@grevy/server/configuration';
 import { randomBytes } from 'node:crypto';
-import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
 import { configured } from '../commands/start.js';
 import { UsageFailure } from '../terminal/failure.js';
 import type { DevOptions } from './dev-options.js';
 
+export const ENV_FILE = '.env';
 const DEV_HOST = '127.0.0.1';
 const FOLDER = '.dev';
 const PASSWORDS_FILE = `${FOLDER}/passwords.env`;
@@ -15,6 +16,11 @@ const PASSWORD_PLACEHOLDER = /password["']?\s*:\s*["']?\$\{(\w+)\}/gi;
 const APPLICATION_USER = 'application';
 
 export interface DevSettings extends LoadedConfiguration {
+  readonly options: DevOptions;
+  /** With the variables of `.env`. */
+  readonly environment: NodeJS.ProcessEnv;
+  /** Those of an initial user who may run connectors. */
+  readonly connectorCredentials: NodeJS.ProcessEnv | undefined;
   /** The variables with which the application signs in. */
   readonly credentials: NodeJS.ProcessEnv;
   readonly signInHints: readonly string[];
@@ -24,36 +30,50 @@ export interface DevSettings extends LoadedConfiguration {
 export function loadDevSettings(options: DevOptions): DevSettings {
   mkdirSync(FOLDER, { recursive: true, mode: 0o700 });
   writeFileSync(`${FOLDER}/.gitignore`, '*\n');
-  const load = (passwords: NodeJS.ProcessEnv): LoadedConfiguration =>
+  const environment = devEnvironment();
+  // The users in the data keep a password that was generated for them, so that comes before `.env`.
+  const load = (candidates?: NodeJS.ProcessEnv): LoadedConfiguration =>
     configured(
       { ...options, host: DEV_HOST, data: `${FOLDER}/data` },
-      { ZEEBE_LOG_LEVEL: 'warn', ...passwords, ...process.env },
+      {
+        ZEEBE_LOG_LEVEL: 'warn',
+        ...candidates,
+        ...environment,
+        ...variablesIn(PASSWORDS_FILE),
+        ...process.env,
+      },
     );
-  const candidates = newPasswords(configurationFile(options.config, process.env));
-  const users =
-    load({ ...candidates, ...storedPasswords() }).server.gateway?.settings?.identityData?.initialData
-      ?.users ?? [];
+  const candidates = newPasswords(configurationFile(options.config, environment));
+  const { users = [], memberships = [] } =
+    load(candidates).server.gateway?.settings?.identityData?.initialData ?? {};
   // A made-up password is of no use for a database or a mail server, so only those of users are kept.
   for (const [name, candidate] of Object.entries(candidates))
     if (users.some(({ password }) => password === candidate))
       appendFileSync(PASSWORDS_FILE, `\n${name}=${candidate}`, { mode: 0o600 });
 
-  const passwords = storedPasswords();
-  const configuration = load(passwords);
+  const passwords = variablesIn(PASSWORDS_FILE);
+  const configuration = load();
   if (configuration.server.cluster !== undefined || configuration.standaloneGateway !== undefined)
     throw new UsageFailure(
       'The settings are those of a cluster. Name a file for a single server with --config.',
     );
   const application = users.find(({ username }) => username === APPLICATION_USER);
+  const userWith = (role: string) =>
+    users.find(({ username }) =>
+      memberships.some(
+        (each) =>
+          each.containerType === 'ROLE' &&
+          each.containerId === role &&
+          each.memberType === 'USER' &&
+          each.memberId === username,
+      ),
+    );
   return {
     ...configuration,
-    credentials:
-      application === undefined
-        ? {}
-        : {
-            CAMUNDA_BASIC_AUTH_USERNAME: APPLICATION_USER,
-            CAMUNDA_BASIC_AUTH_PASSWORD: application.password,
-          },
+    options,
+    environment,
+    connectorCredentials: credentialsOf(userWith('connectors') ?? userWith('admin')),
+    credentials: credentialsOf(application) ?? {},
     signInHints: Object.values(passwords).flatMap((password) => {
       const names = users
         .filter((user) => user !== application && user.password === password)
@@ -63,8 +83,21 @@ export function loadDevSettings(options: DevOptions): DevSettings {
   };
 }
 
-function storedPasswords(): NodeJS.ProcessEnv {
-  return existsSync(PASSWORDS_FILE) ? { ...parseEnv(readSettingsFile(PASSWORDS_FILE)) } : {};
+export function devEnvironment(): NodeJS.ProcessEnv {
+  return { ...variablesIn(ENV_FILE), ...process.env };
+}
+
+/** In a Python project, `.env` may be the folder of a virtual environment. */
+function variablesIn(file: string): NodeJS.ProcessEnv {
+  return statSync(file, { throwIfNoEntry: false })?.isFile() === true
+    ? { ...parseEnv(readSettingsFile(file)) }
+    : {};
+}
+
+function credentialsOf(
+  user: { readonly username: string; readonly password: string } | undefined,
+): NodeJS.ProcessEnv | undefined {
+  return user && { CAMUNDA_BASIC_AUTH_USERNAME: user.username, CAMUNDA_BASIC_AUTH_PASSWORD: user.password };
 }
 
 function newPasswords(settingsFile: string | undefined): Readonly<Record<string, string>> {

@@ -8,11 +8,11 @@ import { formatFinding } from '../check/report.js';
 import { types } from '../commands/types.js';
 import { counted } from '../terminal/counted.js';
 import { printLine } from './dev-output.js';
-
-const TYPES_FILE = 'grevy-types.d.ts';
+import { findTypesFile } from './types-file.js';
 
 export class ProjectModels {
   #deployed: ReadonlyMap<string, number> = new Map();
+  #typesFile: string | undefined;
 
   constructor(private readonly paths: readonly string[]) {}
 
@@ -30,7 +30,9 @@ export class ProjectModels {
     for (const name of this.#deployed.keys())
       if (!versions.has(name)) printLine(`The ${name} is no longer among the models, but stays deployed.`);
     this.#deployed = versions;
-    if ([TYPES_FILE, 'tsconfig.json'].some(existsSync)) await types(this.paths, { out: TYPES_FILE });
+    if (this.#typesFile === undefined || !existsSync(this.#typesFile))
+      this.#typesFile = await findTypesFile();
+    if (this.#typesFile !== undefined) await types(this.paths, { out: this.#typesFile });
   }
 }
 

@@ -1,4 +1,5 @@
 /** Starts the server of `grevy dev`, and tells people and the application how to reach it. */
+import type { Log, RunningConnectors } from '@grevy/connectors';
 import { openToOthers, serverLog, type Server, type ServerOptions } from '@grevy/server';
 import { DevelopmentServer } from '@grevy/server/development';
 import { formatAddress, openedAddress, startFailure } from '../commands/start.js';
@@ -8,6 +9,7 @@ import { ProblemReport } from './problem-report.js';
 
 export interface StartedServer {
   readonly server: DevelopmentServer;
+  readonly connectors: RunningConnectors | undefined;
   readonly report: ProblemReport;
   readonly applicationVariables: NodeJS.ProcessEnv;
 }
@@ -20,8 +22,9 @@ export async function startDevServer(
   settings: DevSettings,
   previous: Server | undefined,
 ): Promise<StartedServer> {
-  const { server: options, log, notices, credentials, signInHints } = settings;
+  const { server: options, log, notices, environment, credentials, signInHints } = settings;
   const logs = serverLog(log);
+  const startConnectors = await prepareDevConnectors(settings);
   const server = await DevelopmentServer.start({
     ...options,
     port: options.port || (previous?.gatewayAddress.port ?? 0),
@@ -46,11 +49,17 @@ export async function startDevServer(
     ...signInHints,
   ];
   printLine(lines.flat().join('\n'));
+  const connectors = await startConnectors?.(server.running).catch(async (error: unknown) => {
+    await server.running.stop();
+    throw error;
+  });
   return {
     server,
+    connectors,
     report: new ProblemReport(server, `${restUrl}/operate`),
     applicationVariables: {
-      NODE_ENV: process.env['NODE_ENV'] ?? 'development',
+      NODE_ENV: 'development',
+      ...environment,
       GREVY_DEV: 'true',
       ...credentials,
       // An address in the user's environment must not lead unfinished code to another server.
@@ -66,6 +75,18 @@ export async function startDevServer(
       CAMUNDA_CLIENT_RESTADDRESS: restUrl,
     },
   };
+}
+
+async function prepareDevConnectors({ options, server, environment, connectorCredentials }: DevSettings) {
+  if (options.connectors !== true) return undefined;
+  const { prepareConnectors } = await import('../connectors/beside-server.js');
+  const log: Log = { debug: () => undefined, info: printLine, warn: printLine, error: printLine };
+  // An OAuth client in the environment is the application's.
+  const ofUser = connectorCredentials && {
+    ...connectorCredentials,
+    ZEEBE_CA_CERTIFICATE_PATH: environment['ZEEBE_CA_CERTIFICATE_PATH'],
+  };
+  return prepareConnectors(options, server, log, environment, ofUser);
 }
 
 /** Drops the server's warnings about incidents and models, which the command prints itself with a link or a line number. */

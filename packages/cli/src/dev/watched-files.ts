@@ -2,9 +2,10 @@
 import { findModelFiles } from '@grevy/client';
 import { findContractFiles } from '@grevy/gateway/model-check/contract/read-contract';
 import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join, resolve, sep } from 'node:path';
 import { MAX_WATCHED_FILES } from '../limits.js';
 import { UsageFailure } from '../terminal/failure.js';
+import type { WatchedFiles } from './on-save.js';
 
 /** Other files may be written by the application itself, which would restart it endlessly. */
 const SOURCE_FILE =
@@ -16,22 +17,41 @@ const OTHER_FOLDER =
 /** Hidden files, the temporary files of editors, and installed packages. */
 const SKIPPED_NAME = /^[.#]|(?:~|\.tmp|___)$|^(?:node_modules|__pycache__)$/;
 
-export async function findModelsAndContract(paths: readonly string[]): Promise<readonly string[]> {
-  const models = await findModelFiles(...paths);
-  return [...models, ...(await findContractFiles(models))];
+export function modelsAndContract(paths: readonly string[]): WatchedFiles {
+  return {
+    find: async () => {
+      const models = await findModelFiles(...paths);
+      return [...models, ...(await findContractFiles(models))];
+    },
+    mayInclude: (path) => /\.(?:bpmn|dmn|form|rpa)$|contract\.\w+$/i.test(path),
+  };
+}
+
+export function sourceFiles(named: readonly string[] | undefined): WatchedFiles {
+  return {
+    find: () => findSourceFiles(named),
+    mayInclude: (path) =>
+      named?.some((folder) => resolve(path).startsWith(resolve(folder) + sep)) ?? isSourceFile(path),
+  };
+}
+
+export function isSourceFolder(path: string): boolean {
+  return !SKIPPED_NAME.test(basename(path)) && !OTHER_FOLDER.test(path);
+}
+
+function isSourceFile(path: string): boolean {
+  return SOURCE_FILE.test(path) && !NOT_RUN.test(path);
 }
 
 /** @param named files and folders in which every file counts; undefined for the source files of the project */
 export async function findSourceFiles(named: readonly string[] | undefined): Promise<readonly string[]> {
-  const files = [...(named ?? ['package.json', '.env'])];
+  const files = [...(named ?? ['package.json'])];
   const folders = [...(named ?? ['.'])];
   for (const folder of folders) {
     for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
       if (SKIPPED_NAME.test(entry.name)) continue;
       const path = join(folder, entry.name);
-      const isSource = entry.isDirectory()
-        ? !OTHER_FOLDER.test(path)
-        : SOURCE_FILE.test(path) && !NOT_RUN.test(path);
+      const isSource = entry.isDirectory() ? isSourceFolder(path) : isSourceFile(path);
       if (isSource || named !== undefined) (entry.isDirectory() ? folders : files).push(path);
     }
     if (files.length + folders.length > MAX_WATCHED_FILES)

@@ -1,0 +1,63 @@
+/** The system's events about the files below some folders. They only hasten a poll, so a folder that cannot be watched is no error. */
+import { type FSWatcher, watch } from 'node:fs';
+import { lstat, readdir } from 'node:fs/promises';
+import { join, resolve, sep } from 'node:path';
+import { MAX_WATCHED_FILES } from '../limits.js';
+
+/** Elsewhere, a recursive watch of Node.js opens a watcher for every file, also in `node_modules`. */
+const IS_RECURSIVE = process.platform === 'darwin' || process.platform === 'win32';
+const SKIPPED_FOLDER = /^(?:\..*|node_modules|site-packages|__pycache__)$/;
+
+type Listener = (absolutePath: string, isNewFolder: boolean) => void;
+
+export class FileEvents {
+  readonly #watchers = new Map<string, FSWatcher>();
+  readonly #listeners: Listener[] = [];
+  #isClosed = false;
+
+  listen(listener: Listener): void {
+    this.#listeners.push(listener);
+  }
+
+  async watch(root: string): Promise<void> {
+    const folders = [resolve(root)];
+    for (const folder of folders) {
+      if (!this.#open(folder) || IS_RECURSIVE) continue;
+      for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => []))
+        if (entry.isDirectory() && !SKIPPED_FOLDER.test(entry.name)) folders.push(join(folder, entry.name));
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const watcher of this.#watchers.values()) watcher.close();
+  }
+
+  #open(folder: string): boolean {
+    if (this.#isClosed || this.#watchers.size >= MAX_WATCHED_FILES) return false;
+    // The earlier watcher may be that of a deleted folder with this name.
+    this.#watchers.get(folder)?.close();
+    try {
+      const watcher = watch(folder, { recursive: IS_RECURSIVE }, (type, name) => {
+        if (name !== null) void this.#publish(folder, name, type === 'rename');
+      });
+      this.#watchers.set(
+        folder,
+        watcher.on('error', () => watcher.close()),
+      );
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  async #publish(folder: string, name: string, mayBeNew: boolean): Promise<void> {
+    const path = join(folder, name);
+    const isSkipped = name.split(sep).some((part) => SKIPPED_FOLDER.test(part));
+    if (isSkipped && name.includes(sep)) return;
+    const isNewFolder =
+      mayBeNew && !isSkipped && (await lstat(path).catch(() => undefined))?.isDirectory() === true;
+    if (isNewFolder && !IS_RECURSIVE) await this.watch(path);
+    for (const listener of this.#listeners) listener(path, isNewFolder);
+  }
+}

@@ -1,0 +1,56 @@
+/** Polls files after an event about one of them, and otherwise so rarely that a large project costs no more than a small one (ADR 305). */
+import { dirname, relative, resolve } from 'node:path';
+import { DEV_IDLE_POLL_SHARE } from '../limits.js';
+import { FilePoller } from '../terminal/file-poller.js';
+import type { FileEvents } from './file-events.js';
+
+export interface WatchedFiles {
+  readonly find: () => Promise<readonly string[]>;
+  /** Whether a new file at this path in the project may be among them. */
+  readonly mayInclude?: (path: string) => boolean;
+}
+
+/** @returns a step that calls `apply` if the files have changed and are no longer being written */
+export async function onSave(
+  events: FileEvents,
+  { find, mayInclude }: WatchedFiles,
+  apply: () => Promise<void> | void,
+): Promise<() => Promise<void>> {
+  let known: ReadonlySet<string> = new Set();
+  let hasEvent = false;
+  let nextPollMs = 0;
+  events.listen((path, isNewFolder) => {
+    hasEvent ||= isNewFolder || known.has(path) || mayInclude?.(relative('.', path)) === true;
+  });
+  const poller = new FilePoller(async () => {
+    const files = await find();
+    known = withFolders(files);
+    return files;
+  });
+  const poll = async (): Promise<string | undefined> => {
+    hasEvent = false;
+    const [startedMs, usage] = [performance.now(), process.cpuUsage()];
+    const polled = await poller.poll();
+    const { user, system } = process.cpuUsage(usage);
+    // The duration includes waiting for a network drive, and the processor time includes the server's work.
+    const costMs = Math.min(performance.now() - startedMs, (user + system) / 1_000);
+    nextPollMs = polled === undefined ? 0 : performance.now() + costMs / DEV_IDLE_POLL_SHARE;
+    return polled?.fingerprint;
+  };
+  await poll();
+  let applied = await poll();
+  return async () => {
+    if (!hasEvent && performance.now() < nextPollMs) return;
+    const current = await poll();
+    if (current === undefined || current === applied) return;
+    applied = current;
+    await apply();
+  };
+}
+
+/** The files of a folder that is moved away get no events of their own. */
+function withFolders(files: readonly string[]): ReadonlySet<string> {
+  const paths = new Set(files.map((file) => resolve(file)));
+  for (const path of paths) paths.add(dirname(path));
+  return paths;
+}

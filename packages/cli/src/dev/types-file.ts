@@ -1,0 +1,36 @@
+/** Finds the file in which a project keeps the output of `grevy types`. */
+import { existsSync } from 'node:fs';
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { GENERATED_MARK } from '../types/declarations.js';
+import { isSourceFolder } from './watched-files.js';
+
+const DEFAULT_FILE = 'grevy-types.d.ts';
+/** In the JSON text of a script, where a double quote is escaped. */
+const OUT_OF_SCRIPT = /grevy types\b[^&|;"]*?--out[ =]+(?:\\"(.+?)\\"|'(.+?)'|([^\s"&|;]+))/;
+
+/** Undefined for a project without TypeScript. */
+export async function findTypesFile(): Promise<string | undefined> {
+  const [, quoted, singleQuoted, bare] = OUT_OF_SCRIPT.exec(await textOf('package.json')) ?? [];
+  const usual = [DEFAULT_FILE, 'tsconfig.json'].some(existsSync) ? DEFAULT_FILE : undefined;
+  return quoted ?? singleQuoted ?? bare ?? (await findGenerated()) ?? usual;
+}
+
+async function findGenerated(): Promise<string | undefined> {
+  const folders = ['.'];
+  for (const folder of folders) {
+    // The types of a nested project are those of other models.
+    if (folder !== '.' && existsSync(join(folder, 'package.json'))) continue;
+    for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
+      const path = join(folder, entry.name);
+      if (entry.isDirectory() && isSourceFolder(path)) folders.push(path);
+      else if (/\.[cm]?ts$/.test(path) && (await textOf(path)).trimStart().startsWith(GENERATED_MARK))
+        return path;
+    }
+  }
+  return undefined;
+}
+
+function textOf(path: string): Promise<string> {
+  return readFile(path, 'utf8').catch(() => '');
+}
