@@ -1,7 +1,6 @@
 /** Combines the recent outcomes of each job type with the workers that the gateways know. */
 import type { JobActivity } from '@grevy/api';
-import { GrpcError, StatusCode } from '@grevy/gateway';
-import { FEATURE_LEVELS, hasAccessToTenant, isPermitted, upgradeNotFinishedMessage } from '@grevy/protocol';
+import { hasAccessToTenant, isPermitted } from '@grevy/protocol';
 import type { JobActivityRow } from '@grevy/read-model';
 import type { Call } from './call.js';
 import { JOB_ACTIVITY_MINUTES } from './limits.js';
@@ -9,12 +8,6 @@ import type { ConnectedWorker } from './rest-services.js';
 
 export async function recentJobActivity(call: Call): Promise<readonly JobActivity[]> {
   const { access, services } = call;
-  // A broker of 1.1.0 does not know the query.
-  if ((services.gateway.bus.topology()?.lowerFeatureLevel ?? Infinity) < FEATURE_LEVELS.GREVY_1_2)
-    throw new GrpcError(
-      StatusCode.FAILED_PRECONDITION,
-      upgradeNotFinishedMessage('The activity of job types'),
-    );
   const firstMinute = Math.floor(services.runtime.now() / 60_000) - JOB_ACTIVITY_MINUTES + 1;
   const minutes = Array.from({ length: JOB_ACTIVITY_MINUTES }, (_, index) => firstMinute + index);
   const readModel = await call.readModel();

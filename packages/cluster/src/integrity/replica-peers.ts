@@ -13,7 +13,7 @@ export interface VerifyRequest {
 export interface VerifyResult {
   /** Whether no damage is known. That proves nothing about the files in `unchecked`. */
   readonly isIntact: boolean;
-  /** The files that the budget did not suffice for, or all if their format is unknown. A broker of 1.1.0 does not say. */
+  /** The files that the budget did not suffice for, or all if their format is unknown. */
   readonly unchecked?: 'older-blocks' | 'all';
   readonly lastSequence: number;
 }

@@ -1,16 +1,6 @@
 /** The searchable fields of jobs. */
 import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
-import {
-  boolean,
-  date,
-  enumeration,
-  integer,
-  json,
-  key,
-  newer,
-  optionalBoolean,
-  text,
-} from '../../search/field.js';
+import { boolean, date, enumeration, integer, json, key, optionalBoolean, text } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import {
@@ -63,8 +53,8 @@ export const JOB_FIELDS = searchableOf('jobs', {
       `(phase < 4 AND state = ${JOB_STATES.indexOf('FAILED')} AND retries > 0)`,
     ),
     failedAttempts: integer('(SELECT count(*) FROM jobFailures WHERE job = jobs.key)'),
-    retryDate: newer(date('retryMs')),
-    isActivated: newer(boolean(`(phase = ${JobPhase.ACTIVATED})`)),
+    retryDate: date('retryMs'),
+    isActivated: boolean(`(phase = ${JobPhase.ACTIVATED})`),
     isDenied: optionalBoolean(ofListenerResult('isDenied')),
     deniedReason: text(ofListenerResult('deniedReason')),
     errorCode: text('errorCode'),

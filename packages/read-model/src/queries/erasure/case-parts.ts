@@ -28,8 +28,7 @@ export interface AddressesQuery {
 }
 
 export interface CaseMessage extends Pick<MessageRow, 'key' | 'tenantId' | 'expiryMs' | 'receivers'> {
-  /** A broker of 1.1 does not send it. */
-  readonly correlationKey?: string;
+  readonly correlationKey: string;
 }
 
 export const EXISTING_INSTANCES = internalQuery((database, { keys }: KeysQuery) =>
