@@ -11,6 +11,7 @@ export {
   type ReadModelOptions,
   type StartedReadModel,
 } from './start-read-model.js';
+export { QueryThreadPool } from './thread/query-thread-pool.js';
 export { gapsOf, type Gaps } from './restoring/gaps.js';
 export { mergeDamagedFile, type SalvageOptions } from './restoring/older-file/merge-damaged-file.js';
 export { mergeOlderFile } from './restoring/older-file/merge-older-file.js';

@@ -151,6 +151,9 @@ export const COUNT_TIMEOUT_MS = 300_000;
 export const QUICK_TIME_SLICE_MS = 100;
 export const LONG_TIME_SLICE_MS = 2_000;
 
+/** Sets of query threads that the replicas of one broker share, if it has a core to spare for each. */
+export const MAX_QUERY_THREAD_SETS = 4;
+
 /** How often a busy query thread is checked for a query that overruns its time slice or its deadline. */
 export const THREAD_CHECK_INTERVAL_MS = 250;
 

@@ -15,6 +15,7 @@ import { isMarkedDamaged } from './storage/damage.js';
 import { closedFilesReleased } from './storage/file-release.js';
 import type { ReadModel } from './read-model.js';
 import type { Retention } from './retention/remove-expired.js';
+import { QueryThreadPool } from './thread/query-thread-pool.js';
 import { RemoteReadModel } from './thread/remote-read-model.js';
 import { WholeFileReads } from './thread/whole-file-reads.js';
 
@@ -28,6 +29,8 @@ export interface ReadModelOptions extends FileOptions {
   readonly retention?: Retention;
   /** Whether the engine's clock is that of the machine, so that retention may use it. Default: false. */
   readonly followsWallClock?: boolean;
+  /** Default: threads of its own. */
+  readonly queryThreads?: QueryThreadPool;
 }
 
 export interface StartedReadModel extends Gaps {
@@ -98,7 +101,8 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
   const prepared = await prepareFile(file, options);
   const { exporterId, damagedFile, shrinkFailure } = prepared;
   const args: ReadModelExporterArguments = { file, retention, followsWallClock };
-  const readModel = new RemoteReadModel(file, runtime, retention);
+  const { queryThreads = new QueryThreadPool(1) } = options;
+  const readModel = new RemoteReadModel(file, queryThreads.open(file), runtime, retention);
   for (const progress of prepared.progress) readModel.reach(progress);
   const wholeFile = new WholeFileReads(file);
   const gaps = gapsOf(file, runtime);

@@ -12,14 +12,16 @@ import { openForReading } from '../src/storage/open-database.js';
 import { connect } from '../src/storage/sqlite.js';
 import { sharedClockMs } from '../src/thread/messages.js';
 import { QueryThread } from '../src/thread/query-thread.js';
-import { QueryThreads } from '../src/thread/query-threads.js';
+import { QueryThreadPool } from '../src/thread/query-thread-pool.js';
 import { compared, Scenario } from '@grevy/test-support/read-model/scenario';
 
 const directory = mkdtempSync(join(tmpdir(), 'grevy-query-threads-'));
 const file = join(directory, 'read-model.db');
+const emptyFile = join(directory, 'empty.db');
 
 beforeAll(() => {
   const scenario = new Scenario();
+  copyInto(scenario.database, emptyFile);
   scenario.deploy('process order\n  start: startEvent');
   for (const end of 'bcd') scenario.create('order', JSON.stringify({ essay: 'a'.repeat(900_000) + end }));
   scenario.catchUp();
@@ -45,23 +47,23 @@ function closing<Closable extends { close(): Promise<void> }>(threads: Closable)
 }
 
 it('finds a long value by a long pattern', async () => {
-  const threads = closing(new QueryThreads(file));
+  const threads = closing(new QueryThreadPool().open(file));
 
   expect(await threads.ask(search(`*${'a'.repeat(16_000)}c*`))).toMatchObject({ totalItems: 1 });
 });
 
 it('interrupts a query at its deadline, and goes on with the same thread', async () => {
-  const thread = closing(new QueryThread(file));
-  await thread.ask(QUICK);
+  const thread = closing(new QueryThread());
+  await thread.ask(file, QUICK);
 
-  await expect(thread.ask(SLOW, sharedClockMs() + 100)).rejects.toMatchObject({
+  await expect(thread.ask(file, SLOW, sharedClockMs() + 100)).rejects.toMatchObject({
     status: 'DEADLINE_EXCEEDED',
   });
-  expect(await thread.ask(search('*ab*'))).toMatchObject({ totalItems: 1 });
+  expect(await thread.ask(file, search('*ab*'))).toMatchObject({ totalItems: 1 });
 });
 
 it('answers other queries while a slow one runs, and interrupts that one when it is closed', async () => {
-  const threads = closing(new QueryThreads(file));
+  const threads = closing(new QueryThreadPool().open(file));
   const slow = threads.ask(SLOW).catch((error: Error) => error.message);
 
   expect(await Promise.race([slow, threads.ask(QUICK)])).toMatchObject({ totalItems: 3 });
@@ -69,14 +71,46 @@ it('answers other queries while a slow one runs, and interrupts that one when it
   expect(await slow).toBe('The read model is closed.');
 });
 
+it('serves 24 replicas on the threads of the pool, each from its own file', async () => {
+  const started = vi.fn();
+  process.on('worker', started);
+  onTestFinished(() => void process.off('worker', started));
+  const pool = new QueryThreadPool(2);
+  const files = Array.from({ length: 24 }, (_, index) => (index % 3 === 0 ? file : emptyFile));
+
+  for (const each of files)
+    expect(await closing(pool.open(each)).ask(QUICK)).toMatchObject({ totalItems: each === file ? 3 : 0 });
+
+  expect(started).toHaveBeenCalledTimes(2);
+});
+
+it('completes the query of one replica while another replica is closed', async () => {
+  const pool = new QueryThreadPool(1);
+  const [staying, leaving] = [closing(pool.open(file)), pool.open(emptyFile)];
+
+  const results = await Promise.allSettled([staying.ask(QUICK), leaving.ask(QUICK), leaving.close()]);
+
+  expect(results).toMatchObject([{ value: { totalItems: 3 } }, { status: 'rejected' }, {}]);
+});
+
+it('interrupts a query for another query, but not for its own part in another file', async () => {
+  const thread = closing(new QueryThread(0));
+  await thread.ask(file, QUICK);
+  const slowBeside = (request, timeoutMs: number) =>
+    Promise.all([thread.ask(file, SLOW, sharedClockMs() + timeoutMs), thread.ask(emptyFile, request)]);
+
+  await expect(slowBeside(SLOW, 100)).rejects.toMatchObject({ status: 'DEADLINE_EXCEEDED' });
+  await expect(slowBeside(QUICK, 50_000)).rejects.toThrow(LongSearch);
+});
+
 it('sends queries elsewhere while a statement that cannot be interrupted blocks the thread', async () => {
   const locked = join(directory, 'locked.db');
   const holder = connect(locked, false);
   holder.exec('CREATE TABLE partitions (id); BEGIN EXCLUSIVE');
-  const thread = closing(new QueryThread(locked, 100));
-  const blocking = thread.ask({ kind: 'progress' }).catch(() => 'ended');
+  const thread = closing(new QueryThread(100));
+  const blocking = thread.ask(locked, { kind: 'progress' }).catch(() => 'ended');
 
-  await expect(Promise.race([blocking, thread.ask(QUICK)])).rejects.toThrow(LongSearch);
+  await expect(Promise.race([blocking, thread.ask(file, QUICK)])).rejects.toThrow(LongSearch);
   holder.close();
 });
 
@@ -84,11 +118,13 @@ it.each([
   ['user', { sender: { kind: 'user', name: 'bob' } }],
   ['tenant', { tenants: listedTenants(['other']) }],
 ])('serves another %s before the backlog of the first', async (_, other) => {
-  const thread = closing(new QueryThread(file));
+  const thread = closing(new QueryThread());
   const order: number[] = [];
   const requests = [QUICK, QUICK, QUICK, search('"a*', { ...FULL_ACCESS, ...other })];
 
-  await Promise.all(requests.map((request, index) => thread.ask(request).then(() => order.push(index))));
+  await Promise.all(
+    requests.map((request, index) => thread.ask(file, request).then(() => order.push(index))),
+  );
 
   expect(order).toEqual([0, 3, 1, 2]);
 });

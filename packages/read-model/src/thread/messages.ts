@@ -18,7 +18,6 @@ export type ThreadRequest =
   | { readonly kind: 'count'; readonly entity: EntityKind; readonly filter: Filter; readonly access: Access };
 
 export interface ThreadData {
-  readonly file: string;
   /** How long a query may run while others wait. */
   readonly timeSliceMs: number;
   /** Shared memory with the id of the running query, or 0. */
@@ -27,6 +26,9 @@ export interface ThreadData {
 
 export interface ThreadQuery {
   readonly id: number;
+  /** Equal for the parts of one query that read different files. They do not cut each other's time slice short. */
+  readonly groupId: number;
+  readonly file: string;
   readonly request: ThreadRequest;
   /** A time of `sharedClockMs`. */
   readonly deadlineMs: number;

@@ -8,16 +8,13 @@ export class OccasionalThread {
   /** Resolves when all earlier threads have ended. */
   #ended: Promise<unknown> = Promise.resolve();
 
-  constructor(
-    private readonly file: string,
-    private readonly timeSliceMs = Infinity,
-  ) {}
+  constructor(private readonly timeSliceMs = Infinity) {}
 
-  async ask<Result>(request: ThreadRequest, deadlineMs: number): Promise<Result> {
-    this.#thread ??= new QueryThread(this.file, this.timeSliceMs);
+  async ask<Result>(file: string, request: ThreadRequest, deadlineMs: number): Promise<Result> {
+    this.#thread ??= new QueryThread(this.timeSliceMs);
     this.#waiting += 1;
     try {
-      return await this.#thread.ask<Result>(request, deadlineMs);
+      return await this.#thread.ask<Result>(file, request, deadlineMs);
     } finally {
       this.#waiting -= 1;
       if (this.#waiting === 0) void this.close();

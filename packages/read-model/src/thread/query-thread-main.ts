@@ -23,20 +23,24 @@ import {
 if (parentPort === null) throw new Error('This module is the entry of a worker thread.');
 const port = parentPort;
 
-const { file, timeSliceMs, runningId } = workerData as ThreadData;
+const { timeSliceMs, runningId } = workerData as ThreadData;
 const waiting = new FairQueue<ThreadQuery>();
-const handler = new RequestHandler(file, () => openForReading(file, (length) => (inputLength += length)));
+/** By `groupId`. */
+const waitingParts = new Map<number, number>();
+/** By file. */
+const handlers = new Map<string, RequestHandler>();
 let inputLength = 0;
 let isClosing = false;
 
 port.on('message', (message: ToThread) => {
   accept(message);
   for (let query = nextQuery(); query !== undefined; query = nextQuery()) {
+    countWaiting(query, -1);
     Atomics.store(runningId, 0, query.id);
     port.postMessage(responseTo(query));
     Atomics.store(runningId, 0, 0);
     if (inputLength > MAX_CONNECTION_INPUT_LENGTH) {
-      handler.disconnect();
+      for (const handler of handlers.values()) handler.disconnect();
       inputLength = 0;
     }
   }
@@ -49,8 +53,25 @@ function nextQuery(): ThreadQuery | undefined {
 }
 
 function accept(message: ToThread): void {
-  if (message === 'close') isClosing = true;
-  else waiting.add(turnOf(message.request), message);
+  if (message === 'close') {
+    isClosing = true;
+  } else {
+    waiting.add(turnOf(message.request), message);
+    countWaiting(message, 1);
+  }
+}
+
+function countWaiting({ groupId }: ThreadQuery, change: number): void {
+  const count = (waitingParts.get(groupId) ?? 0) + change;
+  if (count === 0) waitingParts.delete(groupId);
+  else waitingParts.set(groupId, count);
+}
+
+function handlerOf(file: string): RequestHandler {
+  const open = () => openForReading(file, (length) => (inputLength += length));
+  const handler = handlers.get(file) ?? new RequestHandler(file, open);
+  handlers.set(file, handler);
+  return handler;
 }
 
 function acceptArrived(): void {
@@ -68,16 +89,16 @@ function turnOf(request: ThreadRequest): readonly string[] {
 }
 
 function responseTo(query: ThreadQuery): FromThread {
-  const { id, request } = query;
+  const { id, file, request } = query;
   try {
-    const answer = interruptibly(interruptionCheckOf(query), () => handler.to(request));
+    const answer = interruptibly(interruptionCheckOf(query), () => handlerOf(file).to(request));
     return { id, ok: true, answer: resultCounter()(answer) };
   } catch (error) {
     return { id, ok: false, ...failureOf(error) };
   }
 }
 
-function interruptionCheckOf({ request, deadlineMs }: ThreadQuery): InterruptionCheck {
+function interruptionCheckOf({ groupId, request, deadlineMs }: ThreadQuery): InterruptionCheck {
   const isQuick = request.kind !== 'long' && request.kind !== 'count';
   const startedMs = sharedClockMs();
   let checkedMs = startedMs;
@@ -91,7 +112,7 @@ function interruptionCheckOf({ request, deadlineMs }: ThreadQuery): Interruption
     checkedMs = nowMs;
     acceptArrived();
     if (isClosing) throw new Error('The thread is closing');
-    if (waiting.size > 0 && nowMs - startedMs > timeSliceMs)
+    if (waiting.size > (waitingParts.get(groupId) ?? 0) && nowMs - startedMs > timeSliceMs)
       throw new LongSearch('Other queries are waiting');
   };
 }

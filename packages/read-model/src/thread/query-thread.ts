@@ -1,4 +1,5 @@
-/** A thread that answers from the file, as the rest of the process has it. */
+/** A thread that executes queries on any files, as the rest of the process sees it. */
+import { isDeepStrictEqual } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { QueryError, QueryLimitError } from '../query.js';
 import { LongSearch } from '../storage/long-search.js';
@@ -8,14 +9,14 @@ import {
   type FromThread,
   sharedClockMs,
   type ThreadData,
+  type ThreadQuery,
   type ThreadRequest,
   type ToThread,
 } from './messages.js';
 
 const MAX_INT32 = 2 ** 31 - 1;
 
-interface Waiting {
-  readonly deadlineMs: number;
+interface Waiting extends ThreadQuery {
   resolve(result: unknown): void;
   reject(error: Error): void;
 }
@@ -32,12 +33,9 @@ export class QueryThread {
   #endedBecause: Error | undefined;
 
   /** @param timeSliceMs after this time, a query that keeps others waiting is rejected with `LongSearch` */
-  constructor(
-    file: string,
-    private readonly timeSliceMs = Infinity,
-  ) {
+  constructor(private readonly timeSliceMs = Infinity) {
     this.#worker = new Worker(new URL('./query-thread-main.js', import.meta.url), {
-      workerData: { file, timeSliceMs, runningId: this.#runningId } satisfies ThreadData,
+      workerData: { timeSliceMs, runningId: this.#runningId } satisfies ThreadData,
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     });
     this.#worker.on('message', (message: FromThread) => {
@@ -60,15 +58,18 @@ export class QueryThread {
   }
 
   /** @throws {QueryError} for a request that makes no sense, {LongSearch} for a search that others would wait for, {ReadModelUnavailableError} when the file or the thread fails, {ReadModelError} when there is no result */
-  ask<Result>(request: ThreadRequest, deadlineMs = Infinity): Promise<Result> {
+  ask<Result>(file: string, request: ThreadRequest, deadlineMs = Infinity): Promise<Result> {
     if (this.#endedBecause !== undefined) return Promise.reject(this.#endedBecause);
     if (this.#isBlocked) return Promise.reject(new LongSearch('The thread is blocked'));
+    const last = this.#waiting.get(this.#lastId);
+    const isSibling = last !== undefined && last.file !== file && isDeepStrictEqual(last.request, request);
     this.#lastId = (this.#lastId % MAX_INT32) + 1;
-    const message: ToThread = { id: this.#lastId, request, deadlineMs };
+    const groupId = isSibling ? last.groupId : this.#lastId;
+    const message: ToThread = { id: this.#lastId, groupId, file, request, deadlineMs };
     // eslint-disable-next-line no-restricted-globals -- A worker thread runs in real time, also in a simulation.
     this.#watchdog ??= setInterval(() => this.#watch(), THREAD_CHECK_INTERVAL_MS).unref();
     return new Promise((resolve, reject) => {
-      this.#waiting.set(message.id, { deadlineMs, resolve: (result) => resolve(result as Result), reject });
+      this.#waiting.set(message.id, { ...message, resolve: (result) => resolve(result as Result), reject });
       // Whoever waits for a result may keep the process alive.
       this.#worker.ref();
       this.#worker.postMessage(message);
@@ -92,7 +93,8 @@ export class QueryThread {
   /** Applies deadlines and time slices from outside, so that they also hold while the thread is in such a step. */
   #watch(): void {
     const runningId = Atomics.load(this.#runningId, 0);
-    const othersWait = this.#waiting.size > (this.#waiting.has(runningId) ? 1 : 0);
+    const running = this.#waiting.get(runningId);
+    const othersWait = [...this.#waiting.values()].some(({ groupId }) => groupId !== running?.groupId);
     if (runningId !== 0 && runningId === this.#watched.id) this.#watched.delayMs += THREAD_CHECK_INTERVAL_MS;
     else this.#watched = { id: othersWait ? runningId : 0, delayMs: 0 };
     for (const [id, { deadlineMs }] of this.#waiting) {

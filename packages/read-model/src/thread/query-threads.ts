@@ -1,10 +1,11 @@
 /**
- * The threads that answer the queries of one file (ADR 273). A query that keeps others waiting starts again on the next thread, where
+ * The threads that answer the queries of some files (ADR 273). A query that keeps others waiting starts again on the next thread, where
  * it has more time. So a quick query never waits for the end of a long one.
  */
 import { ownerOf } from '@grevy/protocol';
 import { bytesOfHeap, estimatedBytes, FairBudget } from '@grevy/runtime/memory';
 import {
+  COUNT_TIMEOUT_MS,
   LONG_TIME_SLICE_MS,
   QUERY_TIMEOUT_MS,
   QUICK_TIME_SLICE_MS,
@@ -13,46 +14,84 @@ import {
 import { QueryLimitError } from '../query.js';
 import type { Request } from '../requests/request.js';
 import { LongSearch } from '../storage/long-search.js';
-import { sharedClockMs } from './messages.js';
+import { ReadModelUnavailableError } from '../storage/open-database.js';
+import { sharedClockMs, type ThreadRequest } from './messages.js';
 import { OccasionalThread } from './occasional-thread.js';
 import { QueryThread } from './query-thread.js';
 
-export class QueryThreads {
-  /** The first query starts the thread, so a replica that gets no queries has none. */
-  #quick: QueryThread | undefined;
-  readonly #long: OccasionalThread;
-  readonly #longest: OccasionalThread;
-  readonly #memory = new FairBudget(bytesOfHeap(WAITING_QUERIES_HEAP_SHARE));
-
-  constructor(private readonly file: string) {
-    this.#long = new OccasionalThread(file, LONG_TIME_SLICE_MS);
-    this.#longest = new OccasionalThread(file);
-  }
-
+export interface FileQueries {
   /** False before the first query, and after the first thread has failed. */
-  get isRunning(): boolean {
-    return this.#quick?.hasEnded === false;
+  isRunning(): boolean;
+  /** @throws as `QueryThread.ask` does, except for `LongSearch` */
+  ask(request: Request): Promise<unknown>;
+  count(request: Extract<ThreadRequest, { kind: 'count' }>): Promise<number>;
+  /** Resolves when no thread has the file open. */
+  close(): Promise<void>;
+}
+
+export class QueryThreads {
+  readonly #files = new Set<FileQueries>();
+  /** The first query starts the thread, so a broker that gets no queries has none. */
+  #quick: QueryThread | undefined;
+  readonly #long = new OccasionalThread(LONG_TIME_SLICE_MS);
+  readonly #longest = new OccasionalThread();
+  readonly #counting = new OccasionalThread();
+  /** Resolves when the threads from before the last closed file have ended. */
+  #ended: Promise<unknown> = Promise.resolve();
+
+  get openFiles(): number {
+    return this.#files.size;
   }
 
-  /** @throws as `QueryThread.ask` does, except for `LongSearch` */
-  async ask(request: Request, timeoutMs = QUERY_TIMEOUT_MS): Promise<unknown> {
-    // The broker itself reads the progress, and must get it however slow the machine is.
-    const deadlineMs = request.kind === 'progress' ? Infinity : sharedClockMs() + timeoutMs;
-    if (this.#quick?.hasEnded !== false) this.#quick = new QueryThread(this.file, QUICK_TIME_SLICE_MS);
-    const { grow, release } = this.#memory.reserve('access' in request ? ownerOf(request.access) : []);
-    if (!grow(estimatedBytes(request))) throw new QueryLimitError('RESOURCE_EXHAUSTED');
+  open(file: string): FileQueries {
+    const memory = new FairBudget(bytesOfHeap(WAITING_QUERIES_HEAP_SHARE));
+    const queries: FileQueries = {
+      isRunning: () => this.#quick?.hasEnded === false,
+      ask: async (request) => {
+        // The broker itself reads the progress, and must get it however slow the machine is.
+        const deadlineMs = request.kind === 'progress' ? Infinity : sharedClockMs() + QUERY_TIMEOUT_MS;
+        const { grow, release } = memory.reserve('access' in request ? ownerOf(request.access) : []);
+        if (!grow(estimatedBytes(request))) throw new QueryLimitError('RESOURCE_EXHAUSTED');
+        return this.#whileOpen(queries, () => this.#ask(file, request, deadlineMs)).finally(release);
+      },
+      count: (request) =>
+        this.#whileOpen(queries, () => this.#counting.ask(file, request, sharedClockMs() + COUNT_TIMEOUT_MS)),
+      close: () => this.#close(queries),
+    };
+    this.#files.add(queries);
+    return queries;
+  }
+
+  #ask(file: string, request: Request, deadlineMs: number): Promise<unknown> {
+    if (this.#quick?.hasEnded !== false) this.#quick = new QueryThread(QUICK_TIME_SLICE_MS);
     const restartOn = (thread: OccasionalThread) => (error: unknown) => {
       if (!(error instanceof LongSearch)) throw error;
-      return thread.ask({ kind: 'long', request }, deadlineMs);
+      return thread.ask(file, { kind: 'long', request }, deadlineMs);
     };
     return this.#quick
-      .ask(request, deadlineMs)
+      .ask(file, request, deadlineMs)
       .catch(restartOn(this.#long))
-      .catch(restartOn(this.#longest))
-      .finally(release);
+      .catch(restartOn(this.#longest));
   }
 
-  async close(): Promise<void> {
-    await Promise.all([this.#quick?.close(), this.#long.close(), this.#longest.close()]);
+  /** Repeats a query whose thread was ended because another file was closed. */
+  async #whileOpen<Result>(queries: FileQueries, query: () => Promise<Result>): Promise<Result> {
+    while (this.#files.has(queries)) {
+      const endedBefore = this.#ended;
+      try {
+        return await query();
+      } catch (error) {
+        if (this.#ended === endedBefore) throw error;
+      }
+    }
+    throw new ReadModelUnavailableError('The read model is closed.');
+  }
+
+  /** The end of a thread releases its files with every SQLite driver. Replicas close too rarely for a cheaper way to pay. */
+  async #close(queries: FileQueries): Promise<void> {
+    this.#files.delete(queries);
+    const threads = [this.#quick ?? [], this.#long, this.#longest, this.#counting].flat();
+    this.#quick = undefined;
+    await (this.#ended = Promise.all([this.#ended, ...threads.map((thread) => thread.close())]));
   }
 }

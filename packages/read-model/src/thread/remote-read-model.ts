@@ -23,13 +23,12 @@ import type { Retention } from '../retention/remove-expired.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
 import { PeriodicResults } from './periodic-results.js';
-import { QueryThreads } from './query-threads.js';
+import type { FileQueries } from './query-threads.js';
 import { ReadingHealth } from './reading-health.js';
 import { decodeResult } from './decode-result.js';
 import { Totals } from './totals.js';
 
 export class RemoteReadModel extends RequestingReadModel implements ReadModel {
-  readonly #threads: QueryThreads;
   readonly #totals: Totals;
   readonly #periodicResults = new PeriodicResults();
   readonly #channel: BroadcastChannel;
@@ -49,16 +48,16 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
 
   constructor(
     private readonly file: string,
+    private readonly queries: FileQueries,
     private readonly runtime: Runtime,
     private readonly retention: Retention,
   ) {
     super();
-    this.#threads = new QueryThreads(file);
     this.#reading = new ReadingHealth(runtime);
-    this.#totals = new Totals(file, runtime);
+    this.#totals = new Totals(queries, runtime);
     this.#channel = writtenChannel(file);
     this.#awaitedChannel = awaitedChannel(file);
-    // The empty polls of idle workers move the position, but touch nothing.
+    // An empty activation moves the position, but touches nothing.
     this.onChange((change) => {
       if (!touchesNothing(change)) this.#periodicResults.clear();
     });
@@ -125,7 +124,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     this.#reading.close();
     this.#channel.close();
     this.#awaitedChannel.close();
-    await Promise.all([this.#threads.close(), this.#totals.close()]);
+    await this.queries.close();
   }
 
   protected override async searchUnmasked(entity: EntityKind, query: Query, access: Access): Promise<Page> {
@@ -181,7 +180,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     } catch (error) {
       if (!(error instanceof ReadModelUnavailableError)) throw error;
       // A query that has ended its thread is not repeated.
-      const probe: Request = isQuery && this.#threads.isRunning ? request : { kind: 'progress' };
+      const probe: Request = isQuery && this.queries.isRunning() ? request : { kind: 'progress' };
       this.#reading.failed(error, () => this.#execute(probe));
       // A replica then fetches another file, and a single broker replaces it at its next start.
       if (isDamage(error)) markDamaged(this.file);
@@ -190,7 +189,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   }
 
   async #execute(request: Request): Promise<unknown> {
-    return decodeResult(request, await this.#threads.ask(request));
+    return decodeResult(request, await this.queries.ask(request));
   }
 
   #hearAnnounced({ partitionId, position, change }: Announced): void {

@@ -6,7 +6,6 @@ import { type Access, ownerOf, type Runtime } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
 import { estimatedBytes, FairBudget } from '@grevy/runtime/memory';
 import {
-  COUNT_TIMEOUT_MS,
   MAX_KNOWN_TOTALS,
   MAX_WAITING_COUNT_BYTES,
   MAX_WAITING_COUNTS,
@@ -14,8 +13,7 @@ import {
   TOTAL_LIFETIME_MS,
 } from '../limits.js';
 import type { EntityKind, Filter, Page } from '../query.js';
-import { sharedClockMs } from './messages.js';
-import { OccasionalThread } from './occasional-thread.js';
+import type { FileQueries } from './query-threads.js';
 
 interface Total {
   readonly totalItems: number;
@@ -33,14 +31,11 @@ export class Totals {
   readonly #known = new BoundedMap<string, Total>(MAX_KNOWN_TOTALS);
   readonly #waiting = new Set<string>();
   readonly #memory = new FairBudget(MAX_WAITING_COUNT_BYTES);
-  readonly #thread: OccasionalThread;
 
   constructor(
-    file: string,
+    private readonly queries: FileQueries,
     private readonly runtime: Runtime,
-  ) {
-    this.#thread = new OccasionalThread(file);
-  }
+  ) {}
 
   /** The page with its exact total if that is known; else it will be when somebody asks again. */
   complete(entity: EntityKind, filter: Filter, access: Access, page: Page): Page {
@@ -55,10 +50,6 @@ export class Totals {
     return { ...page, totalItems: known.totalItems, hasMoreTotalItems: false };
   }
 
-  async close(): Promise<void> {
-    await this.#thread.close();
-  }
-
   async #count(name: string, entity: EntityKind, counted: Counted): Promise<void> {
     if (this.#waiting.has(name) || this.#waiting.size >= MAX_WAITING_COUNTS) return;
     const { grow, release } = this.#memory.reserve(ownerOf(counted.access));
@@ -66,10 +57,7 @@ export class Totals {
     this.#waiting.add(name);
     const begunMs = this.runtime.monotonicMs();
     try {
-      const totalItems = await this.#thread.ask<number>(
-        { kind: 'count', entity, ...counted },
-        sharedClockMs() + COUNT_TIMEOUT_MS,
-      );
+      const totalItems = await this.queries.count({ kind: 'count', entity, ...counted });
       const endedMs = this.runtime.monotonicMs();
       const restMs = Math.max(TOTAL_LIFETIME_MS, RESTS_PER_COUNT * (endedMs - begunMs));
       this.#known.set(name, { totalItems, staleMs: endedMs + restMs });

@@ -24,14 +24,14 @@ export class WholeFileReads {
   }
 
   copyInto(target: string): Promise<void> {
-    return this.#onThread((thread) => thread.ask({ kind: 'copy', target }));
+    return this.#onThread((thread) => thread.ask(this.file, { kind: 'copy', target }));
   }
 
   /** Ends without an error when the file is closed, because its replica has moved or has replaced it. */
   scrub(pace: Pace): Promise<void> {
     return this.#onThread(async (thread) => {
       for (let cursor: ScrubCursor | undefined = { table: '' }; cursor !== undefined;) {
-        cursor = await thread.ask<ScrubCursor | undefined>({ kind: 'scrub', cursor });
+        cursor = await thread.ask<ScrubCursor | undefined>(this.file, { kind: 'scrub', cursor });
         await pace({ rows: SCRUBBED_ROWS_PER_STEP });
       }
     }).catch((error: unknown) => {
@@ -43,7 +43,7 @@ export class WholeFileReads {
     return this.#onThread(async (thread) => {
       const descriptor = (this.#descriptor ??= openSync(this.file, 'r+'));
       for (let cursor: ErasureCursor = 'start'; cursor !== 0;) {
-        cursor = await thread.ask<ErasureCursor>({ kind: 'erase', descriptor, cursor });
+        cursor = await thread.ask<ErasureCursor>(this.file, { kind: 'erase', descriptor, cursor });
         // The next step is charged in advance, because the cursor tells its size.
         await pace({ pages: Math.min(cursor === 'start' ? Infinity : cursor, ERASED_PAGES_PER_STEP) });
       }
@@ -60,7 +60,7 @@ export class WholeFileReads {
   async #onThread(work: (thread: QueryThread) => Promise<void>): Promise<void> {
     if (this.#isClosed) throw new ReadModelUnavailableError('The read model is closed.');
     if (this.#damage !== undefined) throw new ReadModelUnavailableError(this.#damage);
-    const thread = new QueryThread(this.file);
+    const thread = new QueryThread();
     this.#threads.add(thread);
     try {
       await work(thread);

@@ -30,6 +30,7 @@ import { catchUpFromLocalLogs, fillGapsFromLocalLogs, type LocalPartitions } fro
 import { engineStateOf } from '../read-model/known-past.js';
 import { hasFileForEachPartition } from '../read-model/single-broker-read-model.js';
 import {
+  readModelContext,
   readModelDirectory,
   startReadModelFile,
   type ReadModelContext,
@@ -85,13 +86,7 @@ export async function restoreHistory(options: HistoryRestoreOptions): Promise<Re
     const partitions = new Map<number, PartitionDirectories>();
     for (const id of await directory.partitionIds()) partitions.set(id, await directory.partition(id));
     const logger = reportingLogger(report);
-    const context = {
-      settings: options.readModel,
-      isClockAdjustable: false,
-      dataDirectory,
-      partitions,
-      logger,
-    };
+    const context = readModelContext({ dataDirectory, logger }, options.readModel, partitions);
     const restore = { ...options, store, manifests, context };
     const results = [];
     if (isReplica || hasFileForEachPartition(context)) {

@@ -6,7 +6,7 @@ import {
   type PartitionDirectories,
 } from '@grevy/broker';
 import { createDirectory, syncDirectory } from '@grevy/log';
-import { startReadModel, type StartedReadModel } from '@grevy/read-model';
+import { QueryThreadPool, startReadModel, type StartedReadModel } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { join } from 'node:path';
 import type { ConfiguredBroker } from '../configuration/broker-options.js';
@@ -24,6 +24,7 @@ export interface ReadModelContext {
   readonly partitions: ReadonlyMap<number, PartitionDirectories | undefined>;
   /** Undefined unless the history is exported to PostgreSQL. */
   readonly postgresql?: ServerExport | undefined;
+  readonly queryThreads: QueryThreadPool;
   readonly logger: BrokerLogger;
 }
 
@@ -43,6 +44,7 @@ export function readModelContext(
     isClockAdjustable: broker?.isClockAdjustable === true,
     dataDirectory,
     partitions,
+    queryThreads: new QueryThreadPool(),
     logger,
   };
 }
@@ -54,7 +56,15 @@ export function readModelDirectory(dataDirectory: string, partitionId?: number):
 
 /** @param partitionId as for `readModelDirectory` */
 export async function startReadModelFile(
-  { settings, isClockAdjustable, dataDirectory, partitions, postgresql, logger }: ReadModelContext,
+  {
+    settings,
+    isClockAdjustable,
+    dataDirectory,
+    partitions,
+    postgresql,
+    queryThreads,
+    logger,
+  }: ReadModelContext,
   partitionId?: number,
 ): Promise<StartedReadModel> {
   const directory = dataDirectory === undefined ? undefined : readModelDirectory(dataDirectory, partitionId);
@@ -66,6 +76,7 @@ export async function startReadModelFile(
     exportedPosition: (exporterId, id) => exportedPosition(dataDirectory, id, exporterId),
     hasChangeFeed: postgresql !== undefined,
     followsWallClock: !isClockAdjustable,
+    queryThreads,
     runtime: SYSTEM_RUNTIME,
   });
   // The file may be new, or a copy whose source is about to be deleted.
