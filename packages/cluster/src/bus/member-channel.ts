@@ -8,7 +8,7 @@
 import type { Channel } from '@grevy/protocol';
 
 const NUMBER_BYTES = 4;
-const ARRIVED_BYTES = 8;
+const COUNT_BYTES = 8;
 
 /** In place of the number. */
 const Signal = { OPENED: 0xffff_fffd, ALIVE: 0xffff_fffe, CLOSED: 0xffff_ffff } as const;
@@ -18,6 +18,7 @@ export class MemberChannel implements Channel {
   #onBytes: (bytes: Uint8Array) => void = () => undefined;
   #sent = 0;
   #received = 0;
+  #isOpener = false;
   #isClosed = false;
 
   /**
@@ -45,18 +46,20 @@ export class MemberChannel implements Channel {
 
   /** Tells the other side that there is a channel. */
   open(): void {
+    this.#isOpener = true;
     this.publish(frameOf(Signal.OPENED), 0);
   }
 
-  /** Shows the other side that this one is there. */
+  /** Shows the other side that this one is there, and how many frames it has received. */
   signOfLife(): void {
-    this.publish(frameOf(Signal.ALIVE), this.#sent);
+    this.publish(countingFrame(Signal.ALIVE, this.#received), this.#sent);
   }
 
   receive(frame: Uint8Array): void {
     if (this.#isClosed) return;
     const number = numberOf(frame);
-    if (number === Signal.CLOSED) this.#end(arrivedOf(frame));
+    if (number === Signal.CLOSED) this.#end(countOf(frame));
+    else if (number === Signal.ALIVE) this.#compareCounts(countOf(frame));
     else if (number === this.#received % Signal.OPENED) {
       this.#received += 1;
       this.#read(frame.subarray(NUMBER_BYTES));
@@ -72,6 +75,18 @@ export class MemberChannel implements Channel {
     if (this.#isClosed) return;
     this.publish(closingFrame(this.#received), this.#sent);
     this.#end();
+  }
+
+  /**
+   * The loss of a last frame, such as the announcement of a job, leaves no gap. So an opener that lacks frames is told how many were
+   * sent. Frames keep their order, and those that have not arrived before that count are lost.
+   * @param count undefined from a process of 1.2
+   */
+  #compareCounts(count: number | undefined): void {
+    if (count === undefined) return;
+    if (this.#isOpener && count > this.#received) this.close();
+    if (!this.#isOpener && count < this.#sent)
+      this.publish(countingFrame(Signal.ALIVE, this.#sent), this.#sent);
   }
 
   #read(bytes: Uint8Array): void {
@@ -108,14 +123,17 @@ export function isClosing(frame: Uint8Array): boolean {
  * can be sent again. Undefined when nobody knows.
  */
 export function closingFrame(arrived?: number): Uint8Array {
-  if (arrived === undefined) return frameOf(Signal.CLOSED);
-  const content = new Uint8Array(ARRIVED_BYTES);
-  new DataView(content.buffer).setFloat64(0, arrived, true);
-  return frameOf(Signal.CLOSED, content);
+  return arrived === undefined ? frameOf(Signal.CLOSED) : countingFrame(Signal.CLOSED, arrived);
 }
 
-function arrivedOf(frame: Uint8Array): number | undefined {
-  if (frame.length < NUMBER_BYTES + ARRIVED_BYTES) return undefined;
+function countingFrame(signal: number, count: number): Uint8Array {
+  const content = new Uint8Array(COUNT_BYTES);
+  new DataView(content.buffer).setFloat64(0, count, true);
+  return frameOf(signal, content);
+}
+
+function countOf(frame: Uint8Array): number | undefined {
+  if (frame.length < NUMBER_BYTES + COUNT_BYTES) return undefined;
   return new DataView(frame.buffer, frame.byteOffset, frame.byteLength).getFloat64(NUMBER_BYTES, true);
 }
 
