@@ -37,7 +37,7 @@ export { businessIdOfJob } from './behaviours/business-ids.js';
 export { currentPartitionCount, isReadyPartition } from './behaviours/partitions.js';
 export { scalingProgress } from './commands/scale/scale-up.js';
 export { runningPurge } from './commands/purge/purge.js';
-export { queryActivatedJobs } from './commands/job-queue/query.js';
+export { queryJobs } from './commands/job-queue/query.js';
 export { queryPeople } from './commands/person.js';
 export { querySignOut } from './commands/sign-out.js';
 export { startImportDryRun, type DryRunTarget, type ImportDryRun } from './import/dry-run.js';

@@ -75,8 +75,17 @@ export const MAX_SEEN_WORKERS = 10_000;
 /** Polls of one job type that run at the same time because jobs became available; the others wait their turn. */
 export const MAX_WOKEN_POLLS_PER_TYPE = 64;
 
-/** Milliseconds after a round has taken all jobs of a type in which new long polls wait for news without a round of their own. */
-export const DRAINED_QUEUE_MS = 250;
+/** A poll that waits less long queries all partitions, instead of relying on announcements and the next probe, in ms. */
+export const MIN_LONG_POLL_MS = 1_000;
+
+/** A probe runs at least so long before the end of a long poll, so that the poll still gets an unannounced job, in ms. */
+export const PROBE_LEAD_MS = 500;
+
+/** How long after a failed activation or query a gateway queries that partition for jobs again, in ms. */
+export const JOB_QUERY_RETRY_MS = 250;
+
+/** Characters of job types, tenants and process ids in one query for jobs. A gateway splits a longer query. */
+export const MAX_JOB_QUERY_LENGTH = 100_000;
 
 /** Calls that one connection may have open at the same time (HTTP/2 SETTINGS_MAX_CONCURRENT_STREAMS). */
 export const MAX_CALLS_PER_CONNECTION = 10_000;
@@ -127,9 +136,6 @@ export const CROSSING_POLL_MS = 100;
 
 /** While other jobs wait for the end of a job, the gateway asks the job's partition about it so often, in ms. */
 export const HELD_JOB_CHECK_MS = 250;
-
-/** The longest time for which a job's last attempt keeps all other jobs from its worker, in ms. */
-export const LAST_ATTEMPT_HEAD_START_MS = 1_000;
 
 /** Commands that wait at one gateway for a leader, or for capacity at one partition; further ones get RESOURCE_EXHAUSTED. */
 export const MAX_WAITING_COMMANDS = 10_000;

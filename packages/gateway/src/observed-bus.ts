@@ -15,6 +15,7 @@ export function observedBus(bus: Bus, observer: GatewayObserver, runtime: Runtim
     topology: () => bus.topology(),
     onTopologyChange: (listener) => bus.onTopologyChange(listener),
     onJobsAvailable: (listener) => bus.onJobsAvailable(listener),
+    onReconnect: (listener) => bus.onReconnect?.(listener) ?? (() => undefined),
     openJobStream: (spec, push) => bus.openJobStream(spec, push),
     send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome> {
       const startMs = runtime.monotonicMs();

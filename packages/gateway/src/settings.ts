@@ -14,9 +14,9 @@ export interface LongPollingSettings {
   readonly enabled: boolean;
   /** How long a request without `requestTimeout` waits for jobs, in ms. */
   readonly timeoutMs: number;
-  /** After so long without any attempt for a type, one waiting request tries again, in ms. */
+  /** The longest interval between two queries of a partition for unannounced jobs, in ms. */
   readonly probeTimeoutMs: number;
-  /** After so many empty answers in a row, waiting requests are woken by news and probes only. */
+  /** Has no effect. Zeebe and earlier releases have this setting. */
   readonly minEmptyResponses: number;
 }
 

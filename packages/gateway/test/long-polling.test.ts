@@ -3,6 +3,7 @@ import { connect } from 'node:http2';
 import { type CommandOutcome, makeKey } from '@grevy/protocol';
 import { status } from '@grpc/grpc-js';
 import { describe, expect, test } from 'vitest';
+import { MAX_WOKEN_POLLS_PER_TYPE } from '../src/limits.js';
 import { NO_JOBS, batch, failure, jobAnswer } from './answers.js';
 import { frame, givenGateway, requestBytes } from '@grevy/test-support/gateway/gateway-client';
 import { until } from '@grevy/test-support/waiting/until';
@@ -37,6 +38,21 @@ class Jobs {
 async function given(longPolling = SETTINGS) {
   const started = await givenGateway({ settings: { longPolling } });
   return { ...started, jobs: new Jobs(started.bus) };
+}
+
+/** The partitions respond truthfully to queries, so no activation has been sent when the polls wait. */
+async function givenWaiting(requests: readonly object[]) {
+  const started = await given();
+  const { bus, client, gateway, jobs } = started;
+  bus.hasJobs = () => jobs.available > 0;
+  const streams = [];
+  const allWait = () => until(() => gateway.load.waitingPollsByType().get('work') === streams.length);
+  for (const request of requests) {
+    streams.push(client.open('ActivateJobs', { ...WAIT, ...request }));
+    if (streams.length === 1) await allWait();
+  }
+  await allWait();
+  return { ...started, streams };
 }
 
 describe('a request without jobs', () => {
@@ -100,6 +116,29 @@ describe('a request without jobs', () => {
     expect((await client.open('ActivateJobs', WAIT).ended).code).toBe(status.OK);
   });
 
+  test.each(['TIMEOUT', 'NOT_SENT'])('gets its job after an activation has failed with %s', async (code) => {
+    const { bus, jobs, streams } = await givenWaiting([{}]);
+    const { script } = bus;
+    bus.script = (...request) => (bus.commands.length === 1 ? failure(code, 'lost') : script(...request));
+
+    jobs.add();
+    await streams[0].ended;
+
+    expect(jobs.takenBy).toEqual(['w']);
+  });
+
+  test('shares its probe with other job types, as far as their names fit into one query', async () => {
+    const { bus, client } = await given({ ...SETTINGS, probeTimeoutMs: 20 });
+    bus.hasJobs = () => false;
+    const types = Array.from({ length: 201 }, (_, index) => String(index).padEnd(970, 'x'));
+    for (const type of types) client.open('ActivateJobs', { ...WAIT, type });
+
+    await expect
+      .poll(() => bus.jobQueries.slice(-3).map(({ value }) => value.polls.length))
+      .toEqual([100, 100, 1]);
+    expect(bus.commands).toEqual([]);
+  });
+
   test('fails when a broker is too busy at a later try', async () => {
     const { bus, client } = await given();
     const stream = client.open('ActivateJobs', WAIT);
@@ -114,12 +153,7 @@ describe('a request without jobs', () => {
 
 describe('news of jobs', () => {
   test('wakes who has waited longest', async () => {
-    const { bus, client, jobs } = await given();
-    const streams = [];
-    for (const worker of ['first', 'second', 'third']) {
-      streams.push(client.open('ActivateJobs', { ...WAIT, worker }));
-      await until(() => bus.commands.length === streams.length);
-    }
+    const { jobs, streams } = await givenWaiting(['first', 'second', 'third'].map((worker) => ({ worker })));
 
     jobs.add(2);
     await Promise.all(streams.slice(0, 2).map(({ ended }) => ended));
@@ -130,20 +164,15 @@ describe('news of jobs', () => {
   });
 
   test.each([
-    ['and one more if it got all it asked for', 1, 52],
-    ['and no more if there was less than it asked for', 2, 51],
+    ['and one more if it got all it asked for', 1, 2],
+    ['and no more if there was less than it asked for', 2, 1],
   ])('costs one command, however many wait, %s', async (_name, maxJobsToActivate, commands) => {
-    const { bus, client, gateway, jobs } = await given();
-    const streams = Array.from({ length: 50 }, () =>
-      client.open('ActivateJobs', { ...WAIT, maxJobsToActivate }),
-    );
-    await until(() => bus.commands.length === 50 && gateway.load.openPolls === 50);
+    const { bus, client, gateway, jobs, streams } = await givenWaiting(Array(50).fill({ maxJobsToActivate }));
 
     jobs.add();
     await Promise.race(streams.map(({ ended }) => ended));
     await client.call('Topology', {});
 
-    // 50 first tries found nothing; one poll got the job; who got all it asked for wakes the next one.
     expect(bus.commands).toHaveLength(commands);
     expect(gateway.load.openPolls).toBe(49);
   });
@@ -212,11 +241,8 @@ describe('news of jobs', () => {
   });
 
   test('a job whose client left meanwhile is yielded, and goes to the next one', async () => {
-    const { bus, client } = await given();
-    const leaving = client.open('ActivateJobs', WAIT);
-    await until(() => bus.commands.length === 1);
-    const staying = client.open('ActivateJobs', WAIT);
-    await until(() => bus.commands.length === 2);
+    const { bus, client, streams } = await givenWaiting([{}, {}]);
+    const [leaving, staying] = streams;
     let answer: (() => void) | undefined;
     bus.script = ({ valueType, key }) => {
       if (valueType === 'JOB') {
@@ -254,7 +280,7 @@ describe('clients that leave', () => {
   });
 
   test('by losing the connection free all their requests', async () => {
-    const { bus, gateway, address } = await given();
+    const { gateway, address } = await given();
     const session = connect(`http://${address}`);
     session.on('error', () => undefined);
     for (let poll = 0; poll < 20; poll++) {
@@ -267,7 +293,7 @@ describe('clients that leave', () => {
       stream.on('error', () => undefined);
       stream.end(frame(requestBytes('ActivateJobs', WAIT)));
     }
-    await until(() => bus.commands.length === 20);
+    await until(() => gateway.load.openPolls === 20);
 
     session.socket.resetAndDestroy();
 
@@ -285,9 +311,7 @@ describe('clients that leave', () => {
 
 describe('many waiting requests', () => {
   test('1,000 wait on one connection; 1,000 jobs wake each exactly once', { tags: 'long' }, async () => {
-    const { bus, client, gateway, jobs } = await given();
-    const streams = Array.from({ length: 1000 }, () => client.open('ActivateJobs', WAIT));
-    await until(() => gateway.load.openPolls === 1000 && bus.commands.length === 1000);
+    const { gateway, jobs, streams } = await givenWaiting(Array(1000).fill({}));
 
     jobs.add(1000);
     const endings = await Promise.all(streams.map(({ ended }) => ended));
@@ -300,23 +324,23 @@ describe('many waiting requests', () => {
 });
 
 describe('news that brings no jobs', () => {
-  test('lets only some try: after a few that found nothing the others wait on', async () => {
-    const { bus, client, gateway } = await given();
-    for (let poll = 0; poll < 200; poll++) client.open('ActivateJobs', WAIT);
-    await until(() => gateway.load.openPolls === 200 && bus.commands.length === 200);
+  test('wakes only some, and is verified by a query the next time', async () => {
+    const { bus, client, gateway } = await givenWaiting(Array(200).fill({}));
 
     for (let job = 0; job < 200; job++) bus.announceJobs('work');
     await client.call('Topology', {});
 
-    // At most 64 run at once; news while they run makes them run again.
-    expect(bus.commands.length).toBeLessThanOrEqual(200 + 2 * 64 + SETTINGS.minEmptyResponses);
+    expect(bus.commands.splice(0).length).toBeLessThanOrEqual(MAX_WOKEN_POLLS_PER_TYPE + 1);
+
+    bus.announceJobs('work');
+    await client.call('Topology', {});
+
+    expect(bus.commands).toEqual([]);
     expect(gateway.load.openPolls).toBe(200);
   });
 
   test('does not keep later jobs from those who wait', async () => {
-    const { bus, client, gateway, jobs } = await given();
-    const streams = Array.from({ length: 20 }, () => client.open('ActivateJobs', WAIT));
-    await until(() => gateway.load.openPolls === 20 && bus.commands.length === 20);
+    const { bus, client, jobs, streams } = await givenWaiting(Array(20).fill({}));
     for (let job = 0; job < 20; job++) bus.announceJobs('work');
     await client.call('Topology', {});
 

@@ -97,10 +97,11 @@ test('a waiting poll is counted by type, and ends as cancelled with its client',
   await until(() => gateway.load.waitingPollsByType().get('work') === 1);
 
   stream.cancel();
-  await until(() => observer.seen.length === 3);
+  await until(() => observer.seen.length === 4);
 
   expect(observer.seen).toEqual([
     `started ${GATEWAY}/ActivateJobs SERVER_STREAMING`,
+    'command 1 JOB_QUEUE#QUERY answered',
     'command 1 JOB_BATCH#ACTIVATE answered',
     `ended ActivateJobs ${status.CANCELLED}`,
   ]);

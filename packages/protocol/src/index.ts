@@ -198,7 +198,7 @@ export {
   type PermitLedger,
 } from './values/job-permit.js';
 export { JOB_POLICY_PARTITION_ID, type JobPolicyValue } from './values/job-policy.js';
-export type { JobQueueValue } from './values/job-queue.js';
+export type { JobQueueValue, QueriedPoll } from './values/job-queue.js';
 export { FIRST_JOB_RECOVERY_PARTITION_ID, type JobRecoveryValue } from './values/job-recovery.js';
 export * from './job-policies.js';
 export type * from './values/job.js';

@@ -6,6 +6,7 @@ import type {
   CommandRequest,
   JobStreamSpec,
   PushedJob,
+  QueriedPoll,
   ValueType,
 } from '@grevy/protocol';
 
@@ -54,6 +55,10 @@ export class ScriptedBus implements Bus {
   private cluster: ClusterTopology | undefined = topologyOf(1);
   script: Script = () => ({ kind: 'failed', code: 'INTERNAL_ERROR', message: 'no script' });
 
+  /** The gateway's queries for jobs, which the script does not see either. */
+  readonly jobQueries: AnyCommand[] = [];
+  hasJobs: (poll: QueriedPoll, partitionId: number) => boolean = () => true;
+
   /** How often somebody looked at the topology. */
   topologyLookups = 0;
 
@@ -78,6 +83,17 @@ export class ScriptedBus implements Bus {
       this.auditEntries.push(command);
       const { valueType, key, value } = command;
       return { kind: 'accepted', record: { valueType, intent: 'RECORDED', key, value } };
+    }
+    if (command.valueType === 'JOB_QUEUE' && command.value.polls.length > 0) {
+      this.jobQueries.push(command);
+      const { valueType, key, value, partitionId } = command;
+      const pollsToSend = value.polls.flatMap((poll, index) =>
+        this.hasJobs(poll, partitionId) ? index : [],
+      );
+      return {
+        kind: 'accepted',
+        record: { valueType, intent: 'QUERIED', key, value: { ...value, pollsToSend } },
+      };
     }
     this.commands.push(command);
     return this.script(command, timeoutMs);

@@ -12,9 +12,9 @@ import {
   currentPartitionCount,
   holdViolation,
   isRemedy,
-  queryActivatedJobs,
   queryIdentities,
   queryImport,
+  queryJobs,
   queryPeople,
   querySignOut,
   runningPurge,
@@ -217,10 +217,10 @@ export class PartitionCore {
    * belongs to `offer`. No record is written, so this also works while processing is paused. The caller must not send the
    * response before all earlier turns are durable.
    */
-  query<V extends ValueType>(request: CommandRequest<V>): EngineResponse | undefined {
+  query<V extends ValueType>(request: CommandRequest<V>, nowMs: number): EngineResponse | undefined {
     if (this.#phase !== 'LEADING') return undefined;
     if (request.intent !== 'QUERY') return this.#rejectionOfHold(request as DueCommand);
-    const record = this.#queried(request);
+    const record = this.#queried(request, nowMs);
     return { kind: 'accepted', requestId: (this.#lastRequestId += 1), record };
   }
 
@@ -403,7 +403,7 @@ export class PartitionCore {
     return this.waitingCommands === 0 && partitionIds.every(isSettled);
   }
 
-  #queried<V extends ValueType>(request: CommandRequest<V>): ResponseRecord {
+  #queried<V extends ValueType>(request: CommandRequest<V>, nowMs: number): ResponseRecord {
     const { state, environment } = this.engine;
     if (request.valueType === 'PURGE') {
       return { valueType: 'PURGE', intent: 'QUERIED', key: NO_KEY, value: runningPurge(state) };
@@ -417,7 +417,7 @@ export class PartitionCore {
       return { valueType: 'IMPORT_QUERY', intent: 'QUERIED', key: NO_KEY, value };
     }
     if (request.valueType === 'JOB_QUEUE') {
-      const value = queryActivatedJobs(state, request.value as JobQueueValue);
+      const value = queryJobs(state, request.value as JobQueueValue, nowMs);
       return { valueType: 'JOB_QUEUE', intent: 'QUERIED', key: NO_KEY, value };
     }
     if (request.valueType === 'SIGN_OUT') {

@@ -225,7 +225,7 @@ export class Partition {
    * @returns undefined if the command was refused, and `respond` has been called already
    */
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
-    const result = this.core.query(request);
+    const result = this.core.query(request, momentOf(this.options.runtime, this.engine).nowMs);
     if (result !== undefined) {
       this.#requests.add(result.requestId, respond);
       // If an append fails, the partition ends and answers all requests.
@@ -233,6 +233,8 @@ export class Partition {
         () => this.#requests.answer(result, this.confirmedPosition),
         () => undefined,
       );
+      // A query for jobs counts as demand, which a job queue may have to report.
+      this.#wake();
       return result.requestId;
     }
     return this.#catchUp.mustWait(request.valueType)

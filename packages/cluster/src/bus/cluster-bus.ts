@@ -66,6 +66,7 @@ export class ClusterBus implements Bus, CommandTarget {
   readonly #peers = new Map<number, Peer>();
   readonly #streams = new Set<JobStream>();
   readonly #jobsAvailableListeners = new Set<JobsAvailableListener>();
+  readonly #reconnectListeners = new Set<(partitionId: number) => void>();
   /** The last known leader of each partition. */
   readonly #leaders = new Map<number, PartitionLeader>();
   readonly #timers = new Set<Timer>();
@@ -95,6 +96,11 @@ export class ClusterBus implements Bus, CommandTarget {
   onJobsAvailable(listener: JobsAvailableListener): () => void {
     this.#jobsAvailableListeners.add(listener);
     return () => this.#jobsAvailableListeners.delete(listener);
+  }
+
+  onReconnect(listener: (partitionId: number) => void): () => void {
+    this.#reconnectListeners.add(listener);
+    return () => this.#reconnectListeners.delete(listener);
   }
 
   send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome> {
@@ -173,6 +179,7 @@ export class ClusterBus implements Bus, CommandTarget {
       if (former?.epoch === epoch) continue;
       this.#leaders.set(partitionId, leader);
       if (former !== undefined) this.#awaitLastAnswers(partitionId, former, epoch);
+      this.#reconnected(partitionId);
     }
   }
 
@@ -218,6 +225,12 @@ export class ClusterBus implements Bus, CommandTarget {
       });
     });
     for (const stream of this.#streams) openAt(client, stream);
+    for (const [partitionId, leader] of view.leaders)
+      if (leader.nodeId === nodeId) this.#reconnected(partitionId);
+  }
+
+  #reconnected(partitionId: number): void {
+    for (const listener of this.#reconnectListeners) listener(partitionId);
   }
 
   #jobsAvailable(jobType: string, partitionId: number): void {

@@ -192,14 +192,15 @@ export const GATEWAY_SETTINGS = {
     field: 'gateway.longPolling.probeTimeoutMs',
     default: DEFAULT_SETTINGS.longPolling.probeTimeoutMs,
     min: 1,
-    documentation: 'After this time without a job notification, one waiting poll checks for jobs anyway.',
+    documentation:
+      'Longest interval at which a gateway queries the partitions for jobs whose announcement was lost.',
   }),
   'zeebe.broker.gateway.longPolling.minEmptyResponses': integer({
     topic: 'gateway',
     field: 'gateway.longPolling.minEmptyResponses',
     default: DEFAULT_SETTINGS.longPolling.minEmptyResponses,
     min: 1,
-    documentation: 'Number of empty responses after which polls for a job type wait for a notification.',
+    documentation: 'Has no effect, because polls go only to the partitions that may have jobs.',
   }),
   'zeebe.broker.gateway.multiTenancy.enabled': toggle({
     topic: 'tenants',

@@ -1,6 +1,6 @@
 /**
- * One round of job activation: asks the partitions for jobs, one after the other, until the request is satisfied
- * (spec 01 §4.1).
+ * One round of job activation: asks the partitions that may have jobs, one after the other, until the request is
+ * satisfied (spec 01 §4.1).
  *
  * Invariant: a job that an engine has activated is sent to the client, or yielded.
  */
@@ -17,37 +17,50 @@ import {
 import { messageOf } from '@grevy/protocol/message-of';
 import { CLIENT_GONE, rejected, UpgradeNotFinishedError } from '../errors.js';
 import type { GrpcError } from '../grpc/status.js';
-import { MAX_REPEATS_FOR_SECRETS } from '../limits.js';
+import { MAX_REPEATS_FOR_SECRETS, MIN_LONG_POLL_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import { type PartitionTable, eligiblePartitionsFrom } from '../routing/partitions.js';
 import { type JobSecrets, needsSecrets } from '../secrets/job-secrets.js';
 import type { GatewaySettings } from '../settings.js';
 import type { UndeliveredJobs } from './undelivered-jobs.js';
+import type { JobLocations } from './job-locations.js';
+import type { JobLocator } from './job-locator.js';
 import type { HoldAlone } from './last-attempts.js';
 import type { Poll, PolledJob, PollRequest } from './poll.js';
 import { fitIntoMessage } from './response-size.js';
-import type { StartPartitions } from './start-partitions.js';
+import { StartPartitions } from './start-partitions.js';
 import { type AddTraceContext, traceContextAdder } from './trace-context.js';
 
 export type RoundResult =
-  /**
-   * `satisfied` if the client got as many jobs as it asked for, so that there may be more; `drained` if every partition has
-   * responded and has none left.
-   */
-  | { readonly kind: 'delivered'; readonly satisfied: boolean; readonly drained: boolean }
+  | { readonly kind: 'delivered' }
   /** Nothing to deliver; `exhausted` if the last partition that failed did so because it is too busy. */
   | { readonly kind: 'empty'; readonly exhausted: boolean }
   | { readonly kind: 'failed'; readonly error: GrpcError }
   | { readonly kind: 'client-gone' };
 
+/** Never rejects. */
+export type RunRound = (poll: Poll) => Promise<RoundResult>;
+
+interface Round {
+  readonly poll: Poll;
+  readonly locations: JobLocations;
+  /** Undefined if the worker may not get a last attempt, which includes that the round has delivered other jobs. */
+  holdAlone: HoldAlone | undefined;
+  remaining: number;
+  repeatsForSecrets: number;
+  hasDelivered: boolean;
+  isExhausted: boolean;
+}
+
 type LastAttemptMode = ValueOf<'JOB_BATCH'>['lastAttempts'];
 
 export class ActivationRounds {
   readonly #addTraceContext: AddTraceContext;
+  readonly #startPartitions = new StartPartitions();
 
   constructor(
     private readonly bus: Bus,
-    private readonly startPartitions: StartPartitions,
+    private readonly locator: JobLocator,
     private readonly undelivered: UndeliveredJobs,
     private readonly secrets: Pick<JobSecrets, 'inject'>,
     private readonly settings: GatewaySettings,
@@ -58,57 +71,105 @@ export class ActivationRounds {
 
   /** @param holdAlone undefined if the worker may not get a last attempt now */
   async run(poll: Poll, table: PartitionTable, holdAlone: HoldAlone | undefined): Promise<RoundResult> {
-    const { jobType, maxJobs } = poll.request;
-    let remaining = maxJobs;
-    let delivered = false;
-    let exhausted = false;
-    let allResponded = true;
-    let repeats = 0;
-    if (remaining < 1) return { kind: 'empty', exhausted };
-    for (const partitionId of eligiblePartitionsFrom(table, this.startPartitions.next(jobType, table))) {
-      let truncated = true;
-      while (truncated && remaining > 0) {
-        if (poll.client.gone) return { kind: 'client-gone' };
-        const mode = holdAlone === undefined || delivered ? 'SKIPPED' : 'ALONE';
-        const outcome = await this.#activate(poll.request, partitionId, remaining, mode);
-        truncated = false;
-        if (outcome.kind === 'rejected') return { kind: 'failed', error: rejected(outcome) };
-        if (needsUpgrade(outcome) && poll.request.withLease === true && !delivered)
-          return {
-            kind: 'failed',
-            error: new UpgradeNotFinishedError(upgradeNotFinishedMessage('A job lease')),
-          };
-        if (outcome.kind === 'failed') {
-          allResponded = false;
-          exhausted = outcome.code === 'RESOURCE_EXHAUSTED';
-          this.logger.debug({ jobType, partitionId, outcome }, 'A partition activated no jobs');
-        } else if (outcome.record.valueType === 'JOB_BATCH') {
-          const batch = outcome.record.value;
-          let jobs = this.#jobsOf(batch);
-          if (jobs.some(needsSecrets)) jobs = await this.#withSecrets(jobs);
-          remaining -= jobs.length;
-          // Others may wait behind the jobs that have not got their secrets.
-          const hasWithheld = jobs.length < batch.jobs.length;
-          if (hasWithheld) repeats += 1;
-          truncated = hasWithheld ? repeats <= MAX_REPEATS_FOR_SECRETS : batch.truncated;
-          const [first] = jobs;
-          if (first !== undefined) {
-            const sent = this.#deliver(poll, jobs);
-            if (sent === 'client-gone') return { kind: 'client-gone' };
-            if (sent === 'sent') delivered = true;
-            if (sent === 'sent' && batch.isLastAttempt) {
-              holdAlone?.(first.key);
-              return { kind: 'delivered', satisfied: true, drained: false };
-            }
-          }
+    const { request } = poll;
+    if (request.maxJobs < 1) return { kind: 'empty', exhausted: false };
+    const locations = this.locator.locationsOf(request);
+    const queriesAll = !locations.isComplete || request.waitMs < MIN_LONG_POLL_MS;
+    const round: Round = {
+      poll,
+      locations,
+      holdAlone,
+      remaining: request.maxJobs,
+      repeatsForSecrets: 0,
+      hasDelivered: false,
+      isExhausted: false,
+    };
+    const partitionIds = [
+      ...eligiblePartitionsFrom(table, this.#startPartitions.next(request.jobType, table)),
+    ];
+    const unasked: number[] = [];
+    for (const partitionId of partitionIds) {
+      if (poll.client.gone) return { kind: 'client-gone' };
+      const isClaimed = locations.isComplete && locations.claim(partitionId, round.holdAlone !== undefined);
+      if (isClaimed || isInvalid(request)) {
+        const result = await this.#takeFrom(partitionId, round);
+        if (result !== undefined) return result;
+      } else if (queriesAll) {
+        unasked.push(partitionId);
+      }
+    }
+    locations.isComplete = true;
+    // The queries run at the same time. Their results are used in turn, so that the fastest partition does not starve the others.
+    for (const [partitionId, hasJobs] of unasked.map((id) => [id, locations.query(id)] as const)) {
+      if (!(await hasJobs)) continue;
+      if (poll.client.gone) return { kind: 'client-gone' };
+      locations.claim(partitionId, round.holdAlone !== undefined);
+      const result = await this.#takeFrom(partitionId, round);
+      if (result !== undefined) return result;
+    }
+    return resultOf(round);
+  }
+
+  /** Returns undefined if the round goes on at the next partition. */
+  async #takeFrom(partitionId: number, round: Round): Promise<RoundResult | undefined> {
+    const { poll, locations } = round;
+    while (!poll.client.gone) {
+      const skipsLastAttempts = round.holdAlone === undefined;
+      const outcome = await this.#activate(
+        poll.request,
+        partitionId,
+        round.remaining,
+        skipsLastAttempts ? 'SKIPPED' : 'ALONE',
+      );
+      if (outcome.kind !== 'accepted') return this.#failedAt(partitionId, round, outcome);
+      if (outcome.record.valueType !== 'JOB_BATCH') return undefined;
+      const batch = outcome.record.value;
+      const mayHaveMore = batch.truncated || batch.isLastAttempt || batch.jobs.length >= round.remaining;
+      locations.activated(partitionId, { hasJobs: batch.jobs.length > 0, mayHaveMore, skipsLastAttempts });
+      let jobs = this.#jobsOf(batch);
+      if (jobs.some(needsSecrets)) jobs = await this.#withSecrets(jobs);
+      round.remaining -= jobs.length;
+      const [first] = jobs;
+      if (first !== undefined) {
+        const sent = this.#deliver(poll, jobs);
+        if (sent === 'client-gone') break;
+        if (sent === 'sent' && batch.isLastAttempt) {
+          round.holdAlone?.(first.key);
+          return { kind: 'delivered' };
+        }
+        if (sent === 'sent') {
+          round.hasDelivered = true;
+          round.holdAlone = undefined;
         }
       }
-      if (remaining < 1) break;
+      if (round.remaining < 1) return resultOf(round);
+      // Others may wait behind the jobs that have not got their secrets. In the end, the next poll is woken for them.
+      const hasWithheld = jobs.length < batch.jobs.length;
+      if (hasWithheld && (round.repeatsForSecrets += 1) > MAX_REPEATS_FOR_SECRETS)
+        return { kind: 'delivered' };
+      if (!hasWithheld && !batch.truncated) return undefined;
     }
-    // The poll ends with what it has, and wakes the next one for the jobs that are left.
-    if (repeats > MAX_REPEATS_FOR_SECRETS) return { kind: 'delivered', satisfied: true, drained: false };
-    if (!delivered) return { kind: 'empty', exhausted };
-    return { kind: 'delivered', satisfied: remaining < 1, drained: remaining > 0 && allResponded };
+    return { kind: 'client-gone' };
+  }
+
+  #failedAt(
+    partitionId: number,
+    round: Round,
+    outcome: Exclude<CommandOutcome, { readonly kind: 'accepted' }>,
+  ): RoundResult | undefined {
+    const { request } = round.poll;
+    if (outcome.kind === 'rejected') {
+      // The partition keeps its jobs, and under a hold it has to reject the next poll too.
+      round.locations.found(partitionId);
+      return { kind: 'failed', error: rejected(outcome) };
+    }
+    round.isExhausted = outcome.code === 'RESOURCE_EXHAUSTED';
+    if (round.isExhausted) round.locations.found(partitionId);
+    else round.locations.unreachable(partitionId);
+    this.locator.refreshSoon(partitionId);
+    this.logger.debug({ jobType: request.jobType, partitionId, outcome }, 'A partition activated no jobs');
+    if (!needsUpgrade(outcome) || request.withLease !== true || round.hasDelivered) return undefined;
+    return { kind: 'failed', error: new UpgradeNotFinishedError(upgradeNotFinishedMessage('A job lease')) };
   }
 
   /** Until every broker is upgraded, last attempts come with other jobs, and at a still lower level without business ids. */
@@ -170,6 +231,15 @@ export class ActivationRounds {
       return 'client-gone';
     }
   }
+}
+
+function resultOf({ hasDelivered, isExhausted }: Round): RoundResult {
+  return hasDelivered ? { kind: 'delivered' } : { kind: 'empty', exhausted: isExhausted };
+}
+
+/** Such a poll goes to a partition in any case, because the engine words its rejection. */
+function isInvalid({ jobType, timeoutMs }: PollRequest): boolean {
+  return jobType === '' || timeoutMs < 1;
 }
 
 function needsUpgrade(outcome: CommandOutcome): boolean {

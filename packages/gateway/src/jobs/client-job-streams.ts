@@ -94,7 +94,7 @@ export class ClientJobStreams {
     }
     this.#open += 1;
     const stopFeeding = this.feeds.add({
-      request: { ...request, fetchesBusinessIds: true, maxJobs: 0, waitMs: 0 },
+      request: { ...request, fetchesBusinessIds: true, maxJobs: 0, waitMs: Infinity },
       streamed,
       deliver: (job) => this.#deliverPolled(streamed, job, spec.timeoutMs),
     });

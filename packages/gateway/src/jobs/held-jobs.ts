@@ -2,8 +2,9 @@
  * Notices the end of the jobs that a gateway watches (ADR 28). Most end with a report to this gateway. The partitions are asked
  * about the others, which may have timed out, been cancelled, or been reported to another gateway.
  */
-import { type Bus, type Key, NO_KEY, partitionOfKey, type Runtime, VALUE_TYPES } from '@grevy/protocol';
+import { type Key, partitionOfKey, type Runtime } from '@grevy/protocol';
 import type { GivenKey } from '../given-key.js';
+import type { JobQueries } from './job-queries.js';
 
 export interface HeldJob {
   readonly key: Key;
@@ -17,8 +18,7 @@ export class HeldJobs {
   readonly #byKey = new Map<GivenKey, readonly HeldJob[]>();
 
   constructor(
-    private readonly bus: Bus,
-    private readonly requestTimeoutMs: number,
+    private readonly queries: JobQueries,
     private readonly runtime: Runtime,
   ) {}
 
@@ -51,16 +51,11 @@ export class HeldJobs {
   }
 
   async #checkPartition(partitionId: number, jobs: readonly HeldJob[]): Promise<void> {
-    const jobKeys = jobs.map(({ key }) => key);
-    const value = VALUE_TYPES.JOB_QUEUE.value.create({ tenantId: '', jobType: '', jobKeys });
-    const outcome = await this.bus.send(
-      { partitionId, valueType: 'JOB_QUEUE', intent: 'QUERY', key: NO_KEY, value, authorizedTenants: [] },
-      this.requestTimeoutMs,
-    );
+    const outcome = await this.queries.send(partitionId, { jobKeys: jobs.map(({ key }) => key) });
     const record = outcome.kind === 'accepted' ? outcome.record : undefined;
     const activated = record?.valueType === 'JOB_QUEUE' ? new Set(record.value.jobKeys) : undefined;
     for (const job of jobs) {
-      // A partition that is down or runs an older version gives no result, so the lease decides.
+      // A partition that is down gives no result, so the lease decides.
       const isHeld = activated?.has(job.key) ?? this.runtime.monotonicMs() - job.sinceMs < job.leaseMs;
       if (!isHeld) this.end(job);
     }

@@ -1,10 +1,10 @@
 /**
  * Keeps apart the jobs whose next timeout raises an incident, so that one that crashes its worker takes no other with it (spec 38 §2).
  *
- * Invariant: a worker has at most one last attempt from this gateway. Other jobs wait for it only briefly, because it may hang.
+ * Invariant: a worker has at most one last attempt from this gateway. Its other jobs do not wait for that one, which may hang.
  */
 import type { Key, Runtime } from '@grevy/protocol';
-import { HELD_JOB_CHECK_MS, LAST_ATTEMPT_HEAD_START_MS } from '../limits.js';
+import { HELD_JOB_CHECK_MS } from '../limits.js';
 import type { HeldJob, HeldJobs } from './held-jobs.js';
 import { type PollRequest, workerIdOf } from './poll.js';
 
@@ -13,7 +13,7 @@ export type HoldAlone = (jobKey: Key) => void;
 
 export class LastAttempts {
   /** By `workerIdOf`. */
-  readonly #held = new Map<string, { readonly job: HeldJob; readonly headStart: Promise<void> }>();
+  readonly #held = new Map<string, HeldJob>();
   /** The workers for which a round is running that may bring a last attempt. */
   readonly #asking = new Set<string>();
   #isClosed = false;
@@ -21,8 +21,17 @@ export class LastAttempts {
   constructor(
     private readonly heldJobs: HeldJobs,
     private readonly runtime: Runtime,
-    private readonly onEnd: (jobType: string) => void,
+    private readonly onEnd: (request: PollRequest) => void,
   ) {}
+
+  isHeldBy(request: PollRequest): boolean {
+    return this.#held.size > 0 && this.#held.has(workerIdOf(request));
+  }
+
+  /** Whether a round that starts now may bring the worker a last attempt. */
+  isAllowedFor(request: PollRequest): boolean {
+    return !this.isHeldBy(request) && !this.#asking.has(workerIdOf(request));
+  }
 
   /** @param round gets undefined if it has to skip last attempts */
   async during<Result>(
@@ -30,8 +39,6 @@ export class LastAttempts {
     round: (holdAlone: HoldAlone | undefined) => Promise<Result>,
   ): Promise<Result> {
     const id = workerIdOf(request);
-    const held = this.#held.get(id);
-    if (held !== undefined) await held.headStart;
     if (this.#held.has(id) || this.#asking.has(id)) return round(undefined);
     this.#asking.add(id);
     try {
@@ -43,25 +50,21 @@ export class LastAttempts {
 
   close(): void {
     this.#isClosed = true;
-    for (const { job } of this.#held.values()) this.heldJobs.end(job);
+    for (const job of this.#held.values()) this.heldJobs.end(job);
   }
 
-  #hold(id: string, jobKey: Key, { jobType, timeoutMs }: PollRequest): void {
+  #hold(id: string, jobKey: Key, request: PollRequest): void {
     if (this.#isClosed) return;
-    let endHeadStart: () => void;
-    const headStart = new Promise<void>((resolve) => (endHeadStart = resolve));
     const check = (): void => {
-      if (this.runtime.monotonicMs() - job.sinceMs >= LAST_ATTEMPT_HEAD_START_MS) endHeadStart();
       timer = this.runtime.after(HELD_JOB_CHECK_MS, check);
       void this.heldJobs.check([job]);
     };
     let timer = this.runtime.after(HELD_JOB_CHECK_MS, check);
-    const job = this.heldJobs.watch(jobKey, timeoutMs, () => {
+    const job = this.heldJobs.watch(jobKey, request.timeoutMs, () => {
       timer.cancel();
       this.#held.delete(id);
-      endHeadStart();
-      if (!this.#isClosed) this.onEnd(jobType);
+      if (!this.#isClosed) this.onEnd(request);
     });
-    this.#held.set(id, { job, headStart });
+    this.#held.set(id, job);
   }
 }

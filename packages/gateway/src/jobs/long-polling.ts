@@ -1,12 +1,12 @@
 /**
- * Serves ActivateJobs requests: each one runs a round at once, and waits for news if there are no jobs.
+ * Serves ActivateJobs requests: each one runs a round at once, and waits for an announcement if there are no jobs.
  *
  * Invariant: what an open request holds (queue entry, timer) is freed at once when it ends, in whatever way.
  */
 import type { Bus, Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { clientGone, shuttingDown, tooManyPolls, unexpected } from '../errors.js';
-import { MAX_OPEN_POLLS } from '../limits.js';
+import { MAX_OPEN_POLLS, MIN_LONG_POLL_MS, PROBE_LEAD_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import type { Partitions, PartitionTable } from '../routing/partitions.js';
 import type { JobSecrets } from '../secrets/job-secrets.js';
@@ -14,12 +14,14 @@ import type { GatewaySettings } from '../settings.js';
 import { ActivationRounds, type RoundResult } from './activation-round.js';
 import { CountedPoll, type PollListener } from './counted-poll.js';
 import { HeldJobs } from './held-jobs.js';
+import { type Demand, JobLocator } from './job-locator.js';
+import { JobQueries } from './job-queries.js';
 import { LastAttempts } from './last-attempts.js';
 import type { UndeliveredJobs } from './undelivered-jobs.js';
-import type { Poll } from './poll.js';
-import { PollQueue } from './poll-queue.js';
+import { isOfStream, type Poll, type PollRequest } from './poll.js';
+import { PollQueue, type QueueDependencies } from './poll-queue.js';
+import { ScopeMap } from './scope-map.js';
 import { SeenWorkers } from './seen-workers.js';
-import { StartPartitions } from './start-partitions.js';
 import { StreamFeeds } from './stream-feeds.js';
 
 export class LongPolling {
@@ -27,10 +29,12 @@ export class LongPolling {
   readonly feeds: StreamFeeds;
   readonly #lastAttempts: LastAttempts;
   readonly #rounds: ActivationRounds;
-  readonly #queues = new Map<string, PollQueue[]>();
+  readonly #locator: JobLocator;
+  readonly #queues = new ScopeMap<PollQueue>();
+  readonly #queueDependencies: QueueDependencies;
   /** Requests that came before the cluster was known; they run as soon as it is. */
   readonly #awaitingTopology = new Map<Poll, () => void>();
-  readonly #unsubscribe: readonly (() => void)[];
+  readonly #unsubscribe: readonly ((() => void) | undefined)[];
   /** As of the last change of the topology. */
   #table: PartitionTable | undefined;
   #open = 0;
@@ -48,13 +52,29 @@ export class LongPolling {
     private readonly partitions: Partitions,
     undelivered: UndeliveredJobs,
     secrets: Pick<JobSecrets, 'inject'>,
-    private readonly settings: GatewaySettings,
+    settings: GatewaySettings,
     private readonly logger: Logger,
     private readonly runtime: Runtime,
   ) {
-    this.#rounds = new ActivationRounds(bus, new StartPartitions(), undelivered, secrets, settings, logger);
-    const heldJobs = new HeldJobs(bus, settings.requestTimeoutMs, runtime);
-    this.#lastAttempts = new LastAttempts(heldJobs, runtime, (jobType) => this.#jobsAvailable(jobType));
+    const queries = new JobQueries(bus, settings.requestTimeoutMs);
+    this.#locator = new JobLocator({
+      queries,
+      partitions,
+      runtime,
+      probeTimeoutMs: settings.longPolling.probeTimeoutMs,
+      demandOf: (scope) => this.#demandOf(scope),
+      onFound: (scope) => this.#wake(scope),
+    });
+    this.#rounds = new ActivationRounds(bus, this.#locator, undelivered, secrets, settings, logger);
+    const heldJobs = new HeldJobs(queries, runtime);
+    this.#lastAttempts = new LastAttempts(heldJobs, runtime, (scope) => this.#wake(scope));
+    this.#queueDependencies = {
+      isLongPollingEnabled: settings.longPolling.enabled,
+      runtime,
+      runRound: (poll) => this.feeds.runBesideStreams(poll),
+      firstWithJobs: (polls) => this.#firstWithJobs(polls),
+      onEmptied: (scope) => this.#queues.delete(scope),
+    };
     this.feeds = new StreamFeeds({
       heldJobs,
       undelivered,
@@ -64,7 +84,8 @@ export class LongPolling {
     });
     this.#table = partitions.current();
     this.#unsubscribe = [
-      bus.onJobsAvailable((jobType) => this.#jobsAvailable(jobType)),
+      bus.onJobsAvailable((jobType, partitionId) => this.#jobsAvailable(jobType, partitionId)),
+      bus.onReconnect?.((partitionId) => this.#locator.refresh(partitionId)),
       bus.onTopologyChange(() => this.#topologyChanged()),
     ];
   }
@@ -77,10 +98,10 @@ export class LongPolling {
   /** Requests that wait for jobs, by type. */
   waitingByType(): ReadonlyMap<string, number> {
     const waiting = new Map<string, number>();
-    for (const [jobType, queues] of this.#queues) {
+    for (const jobType of this.#queues.jobTypes) {
       waiting.set(
         jobType,
-        queues.reduce((sum, queue) => sum + queue.waitingPolls, 0),
+        [...this.#queues.ofType(jobType)].reduce((sum, queue) => sum + queue.waitingPolls, 0),
       );
     }
     return waiting;
@@ -98,13 +119,13 @@ export class LongPolling {
     }
     this.workers.asked(poll.request, this.runtime.now());
     const counted = this.#counted(poll);
-    if (this.partitions.current() !== undefined) return this.#queueOf(counted).add(counted);
+    if (this.partitions.current() !== undefined) return this.#enqueue(counted);
     let stop = (): void => {
       this.#awaitingTopology.delete(counted);
       counted.client.fail(clientGone());
     };
     this.#awaitingTopology.set(counted, () => {
-      stop = this.#queueOf(counted).add(counted);
+      stop = this.#enqueue(counted);
     });
     return () => stop();
   }
@@ -114,10 +135,11 @@ export class LongPolling {
     this.#closed = true;
     this.feeds.close();
     this.#lastAttempts.close();
-    for (const stop of this.#unsubscribe) stop();
+    this.#locator.close();
+    for (const stop of this.#unsubscribe) stop?.();
     for (const poll of this.#awaitingTopology.keys()) poll.client.fail(shuttingDown());
     this.#awaitingTopology.clear();
-    for (const queue of [...this.#queues.values()].flat()) queue.close();
+    for (const queue of this.#queues.values()) queue.close();
   }
 
   #counted(poll: Poll): CountedPoll {
@@ -126,52 +148,67 @@ export class LongPolling {
     return new CountedPoll(poll, this.#listener);
   }
 
-  #queueOf({ request }: Poll): PollQueue {
-    const { jobType, tenantIds, withLease = false } = request;
-    const processIds = request.restriction?.processIds;
-    let ofType = this.#queues.get(jobType);
-    if (ofType === undefined) this.#queues.set(jobType, (ofType = []));
-    let queue = ofType.find(
-      ({ scope }) =>
-        scope.withLease === withLease &&
-        sameList(scope.tenantIds, tenantIds) &&
-        sameList(scope.processIds, processIds),
-    );
-    if (queue === undefined) {
-      queue = new PollQueue(
-        { tenantIds, processIds, withLease },
-        this.settings.longPolling,
-        (poll) => this.feeds.runBesideStreams(poll),
-        (emptied) => this.#drop(jobType, emptied),
-        this.runtime,
-      );
-      ofType.push(queue);
-    }
-    return queue;
+  #enqueue(poll: Poll): () => void {
+    const { request } = poll;
+    if (request.waitMs >= MIN_LONG_POLL_MS) this.#locator.probeWithin(request.waitMs - PROBE_LEAD_MS);
+    const queue = this.#queues.get(request) ?? new PollQueue(this.#queueDependencies);
+    this.#queues.set(request, queue);
+    return queue.add(poll);
   }
 
-  #drop(jobType: string, queue: PollQueue): void {
-    queue.close();
-    const others = (this.#queues.get(jobType) ?? []).filter((each) => each !== queue);
-    if (others.length === 0) this.#queues.delete(jobType);
-    else this.#queues.set(jobType, others);
+  #firstWithJobs(polls: Iterable<Poll>): Poll | undefined {
+    const [first] = polls;
+    if (first === undefined || this.#mayHaveJobs(first.request, false)) return first;
+    if (!this.#mayHaveJobs(first.request, true)) return undefined;
+    for (const poll of polls) if (this.#lastAttempts.isAllowedFor(poll.request)) return poll;
+    return undefined;
+  }
+
+  #mayHaveJobs(scope: PollRequest, takesLastAttempts: boolean): boolean {
+    const table = this.partitions.current();
+    return this.#locator
+      .locationsOf(scope)
+      .candidates(takesLastAttempts)
+      .some((id) => table?.isEligible(id));
+  }
+
+  #demandOf(scope: PollRequest): Demand {
+    let demand: Demand = 'none';
+    for (const workers of [this.#queues.get(scope), this.feeds.feedOf(scope)]) {
+      for (const request of workers?.requests() ?? []) {
+        if (!this.#lastAttempts.isHeldBy(request)) return 'all';
+        demand = 'no-last-attempts';
+      }
+    }
+    return demand;
   }
 
   async #runRound(poll: Poll): Promise<RoundResult> {
     const table = this.partitions.current();
     if (table === undefined) return { kind: 'empty', exhausted: false };
     try {
-      return await this.#lastAttempts.during(poll.request, (holdAlone) =>
+      const { request } = poll;
+      const result = await this.#lastAttempts.during(request, (holdAlone) =>
         this.#rounds.run(poll, table, holdAlone),
       );
+      // A queue and a feed each go on by themselves, but neither learns what the other's round has left.
+      if (isOfStream(request)) this.#queues.get(request)?.wake();
+      else if (this.#mayHaveJobs(request, true)) this.feeds.feedOf(request)?.jobsAvailable();
+      return result;
     } catch (error) {
       this.logger.error({ error, jobType: poll.request.jobType }, 'A round of job activation failed');
       return { kind: 'failed', error: unexpected(messageOf(error)) };
     }
   }
 
-  #jobsAvailable(jobType: string): void {
-    for (const queue of this.#queues.get(jobType) ?? []) queue.jobsAvailable();
+  #wake(scope: PollRequest): void {
+    this.#queues.get(scope)?.wake();
+    this.feeds.feedOf(scope)?.jobsAvailable();
+  }
+
+  #jobsAvailable(jobType: string, partitionId: number): void {
+    this.#locator.announced(jobType, partitionId);
+    for (const queue of this.#queues.ofType(jobType)) queue.wake();
     this.feeds.jobsAvailable(jobType);
   }
 
@@ -179,11 +216,8 @@ export class LongPolling {
     const before = this.#table;
     const table = (this.#table = this.partitions.current());
     if (table === undefined) return;
-    // Rounds have passed such a partition over, whatever it has announced.
-    if (table.ids.some((id) => table.isEligible(id) && before?.isEligible(id) === false)) {
-      for (const jobType of new Set([...this.#queues.keys(), ...this.feeds.jobTypes]))
-        this.#jobsAvailable(jobType);
-    }
+    // Rounds and probes have skipped such a partition.
+    for (const id of table.ids) if (before?.isEligible(id) !== true) this.#locator.refresh(id);
     const begin = [...this.#awaitingTopology.values()];
     this.#awaitingTopology.clear();
     for (const beginPoll of begin) beginPoll();
@@ -191,8 +225,3 @@ export class LongPolling {
 }
 
 const nothingToDo = (): void => undefined;
-
-function sameList(one: readonly string[] | undefined, other: readonly string[] | undefined): boolean {
-  if (one === undefined || other === undefined) return one === other;
-  return one.length === other.length && one.every((item, index) => item === other[index]);
-}

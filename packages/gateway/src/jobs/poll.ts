@@ -28,13 +28,25 @@ export interface PollRequest {
   readonly authorizedTenants: readonly string[];
   /** Only of a caller who may not get the jobs of all processes. */
   readonly restriction?: JobRestriction | undefined;
-  /** How long to wait for jobs if there are none, in ms; 0 for not at all. */
+  /** How long to wait for jobs if there are none, in ms; 0 for not at all, and infinite for a stream. */
   readonly waitMs: number;
 }
 
+export function isOfStream({ waitMs }: PollRequest): boolean {
+  return waitMs === Infinity;
+}
+
+/** A round and a probe look a scope up several times, and its list of processes may be long. */
+const scopeIds = new WeakMap<PollRequest, string>();
+
 /** Equal for the requests that can get the same jobs. */
-export function scopeIdOf({ jobType, tenantIds, restriction, withLease }: PollRequest): string {
-  return JSON.stringify([jobType, tenantIds, restriction?.processIds, withLease === true]);
+export function scopeIdOf(request: PollRequest): string {
+  const known = scopeIds.get(request);
+  if (known !== undefined) return known;
+  const { jobType, tenantIds, restriction, withLease } = request;
+  const id = JSON.stringify([jobType, tenantIds, restriction?.processIds, withLease === true]);
+  scopeIds.set(request, id);
+  return id;
 }
 
 /** Equal for the polls and streams of one worker, and of workers that a gateway cannot tell apart. */

@@ -6,10 +6,9 @@
 import type { Runtime, Timer } from '@grevy/protocol';
 import { CLIENT_GONE } from '../errors.js';
 import { CROSSING_POLL_MS, HELD_JOB_CHECK_MS, NEXT_POLL_WAIT_MS } from '../limits.js';
-import type { RoundResult } from './activation-round.js';
+import type { RoundResult, RunRound } from './activation-round.js';
 import type { HeldJob, HeldJobs } from './held-jobs.js';
 import { type Poll, type PollClient, type PolledJob, type PollRequest, workerIdOf } from './poll.js';
-import type { RunRound } from './poll-queue.js';
 import { StreamRoom } from './stream-room.js';
 import type { StreamedClient } from './streamed-client.js';
 import type { UndeliveredJobs } from './undelivered-jobs.js';
@@ -25,7 +24,7 @@ export interface FeedDependencies {
   readonly heldJobs: HeldJobs;
   readonly undelivered: UndeliveredJobs;
   readonly runtime: Runtime;
-  /** How often to poll without a notification, which may have been lost. */
+  /** How often to check the jobs of the streams while no job waits for room. */
   readonly probeMs: number;
   readonly runRound: RunRound;
 }
@@ -69,6 +68,12 @@ export class StreamFeed {
     return this.#members.size === 0;
   }
 
+  /** The requests of the streams that have room for a job. */
+  *requests(): Generator<PollRequest> {
+    for (const { stream, room } of this.#members.values())
+      if (stream.streamed.takesJobs && room.free(this.#nowMs, false) > 0) yield stream.request;
+  }
+
   add(stream: FedStream): void {
     const id = workerIdOf(stream.request);
     const worker: Worker = this.#workers.get(id) ?? { id, rooms: new Set(), jobs: new Set() };
@@ -109,7 +114,7 @@ export class StreamFeed {
       .flatMap(({ jobs }) => [...jobs.keys()])
       .filter(({ sinceMs }) => this.#nowMs - sinceMs < CROSSING_POLL_MS);
     const maxJobs = request.maxJobs - crossing.length;
-    if (crossing.length > 0 && maxJobs < 1) return { kind: 'delivered', satisfied: true, drained: false };
+    if (crossing.length > 0 && maxJobs < 1) return { kind: 'delivered' };
     return this.dependencies.runRound({ request: { ...request, maxJobs }, client });
   }
 

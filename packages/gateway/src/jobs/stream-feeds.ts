@@ -5,37 +5,34 @@
 import type { GivenKey } from '../given-key.js';
 import type { RoundResult } from './activation-round.js';
 import { type Poll, type PolledJob, type PollRequest, scopeIdOf, workerIdOf } from './poll.js';
+import { ScopeMap } from './scope-map.js';
 import { type FedStream, type FeedDependencies, StreamFeed } from './stream-feed.js';
 
 export class StreamFeeds {
-  /** By job type and `scopeIdOf`. */
-  readonly #feeds = new Map<string, Map<string, StreamFeed>>();
+  readonly #feeds = new ScopeMap<StreamFeed>();
   /** By `scopeIdOf` and by `workerIdOf`. A poll may be older than the first stream of its type. */
   readonly #openPolls = new Map<string, number>();
 
   constructor(private readonly dependencies: FeedDependencies) {}
 
-  get jobTypes(): Iterable<string> {
-    return this.#feeds.keys();
-  }
-
   /** Returns what to call when the stream ends. */
   add(stream: FedStream): () => void {
-    const { jobType } = stream.request;
-    const id = scopeIdOf(stream.request);
-    const ofType = this.#feeds.get(jobType) ?? new Map<string, StreamFeed>();
-    const feed = ofType.get(id) ?? new StreamFeed(id, this.#openPolls, this.dependencies);
-    this.#feeds.set(jobType, ofType.set(id, feed));
+    const { request } = stream;
+    const feed =
+      this.feedOf(request) ?? new StreamFeed(scopeIdOf(request), this.#openPolls, this.dependencies);
+    this.#feeds.set(request, feed);
     feed.add(stream);
     return () => {
-      if (!feed.remove(stream) || !feed.isEmpty) return;
-      ofType.delete(id);
-      if (ofType.size === 0) this.#feeds.delete(jobType);
+      if (feed.remove(stream) && feed.isEmpty) this.#feeds.delete(request);
     };
   }
 
+  feedOf(request: PollRequest): StreamFeed | undefined {
+    return this.#feeds.get(request);
+  }
+
   jobsAvailable(jobType: string): void {
-    for (const feed of this.#feeds.get(jobType)?.values() ?? []) feed.jobsAvailable();
+    for (const feed of this.#feeds.ofType(jobType)) feed.jobsAvailable();
   }
 
   reported(jobKey: GivenKey): void {
@@ -48,26 +45,21 @@ export class StreamFeeds {
 
   /** Runs a round of a worker's own poll. */
   runBesideStreams(poll: Poll): Promise<RoundResult> {
-    return this.#feedOf(poll.request)?.runOwnPoll(poll) ?? this.dependencies.runRound(poll);
+    return this.feedOf(poll.request)?.runOwnPoll(poll) ?? this.dependencies.runRound(poll);
   }
 
   pollDelivered(request: PollRequest, jobs: readonly PolledJob[]): void {
     for (const { key } of jobs) this.dependencies.heldJobs.endAll(key, false);
-    this.#feedOf(request)?.pollDelivered(request, jobs);
+    this.feedOf(request)?.pollDelivered(request, jobs);
   }
 
   pollEnded(request: PollRequest, hasJobs: boolean): void {
     this.#countPoll(request, -1);
-    this.#feedOf(request)?.pollEnded(request, hasJobs);
+    this.feedOf(request)?.pollEnded(request, hasJobs);
   }
 
   close(): void {
-    for (const ofType of this.#feeds.values()) for (const feed of ofType.values()) feed.close();
-    this.#feeds.clear();
-  }
-
-  #feedOf(request: PollRequest): StreamFeed | undefined {
-    return this.#feeds.get(request.jobType)?.get(scopeIdOf(request));
+    for (const feed of this.#feeds.values()) feed.close();
   }
 
   #countPoll(request: PollRequest, change: number): void {

@@ -50,7 +50,7 @@ export class StreamRoom {
     } else if (load !== undefined) {
       this.#suspectUntilMs = 0;
       this.#timelyJobs = Math.max(Math.floor((load * allowedMs) / heldMs), 1);
-      this.#window = Math.min(Math.max(this.#window, load + 1), this.#timelyJobs, MAX_STREAM_WINDOW);
+      this.#window = Math.min(Math.max(this.#window, 2 * load), this.#timelyJobs, MAX_STREAM_WINDOW);
     }
   }
 }

@@ -127,7 +127,7 @@ export interface JobStreamSpec {
   readonly processIds?: readonly string[] | undefined;
   /** Whether each job gets a new lease token. */
   readonly withLease?: boolean | undefined;
-  /** Whether pushed jobs have their business ids. A broker of 1.1 adds them only on request. */
+  /** Whether pushed jobs have their business ids. A broker adds them only on request. */
   readonly fetchesBusinessIds?: boolean | undefined;
 }
 
@@ -149,6 +149,8 @@ export interface Bus {
   send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome>;
   /** Returns a function that stops the calls. */
   onJobsAvailable(listener: (jobType: string, partitionId: number) => void): () => void;
+  /** Reports each new connection to a partition's leader, before which announcements may have been lost. Only a cluster has these. */
+  onReconnect?(listener: (partitionId: number) => void): () => void;
   /** `push` resolves to false, or rejects, if nobody took the job. */
   openJobStream(spec: JobStreamSpec, push: (job: PushedJob) => Promise<boolean>): JobStreamHandle;
 }

@@ -3,7 +3,20 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_1_2 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_2, STORED_ONLY_SINCE_1_3 } from '../schema/since.js';
+
+/** The parts of a poll that decide which jobs it can get. */
+const queriedPoll = object((field) => ({
+  type: field.identifier(),
+  tenantIds: field.identifiers(),
+  /** Whether the poll gets only the jobs of `processIds`. */
+  isRestricted: field.boolean(false),
+  processIds: field.identifiers(),
+  withLease: field.boolean(false),
+  /** Keeps permits from going to last attempts. The result of the query includes such jobs all the same. */
+  skipsLastAttempts: field.boolean(false),
+}));
+export type QueriedPoll = Infer<typeof queriedPoll>;
 
 export const jobQueue = object((field) => ({
   tenantId: field.identifier(),
@@ -18,6 +31,9 @@ export const jobQueue = object((field) => ({
   lastDeadline: field.long(-1),
   lastJobKey: field.key(NO_KEY),
   isFilled: field.boolean(false),
+  /** In QUERY: the polls of a gateway. In QUERIED: the indexes of those for which an activation is worth sending. */
+  polls: field.listOf(queriedPoll, STORED_ONLY_SINCE_1_3),
+  pollsToSend: field.ints(STORED_ONLY_SINCE_1_3),
 }));
 export type JobQueueValue = Infer<typeof jobQueue>;
 

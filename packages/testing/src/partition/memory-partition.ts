@@ -153,9 +153,11 @@ export class MemoryPartition implements CommandTarget {
       respond({ kind: 'rejected', rejectionType: 'INVALID_ARGUMENT', reason, intent: request.intent });
       return undefined;
     }
-    const result = this.#core.query(request);
+    const result = this.#core.query(request, this.#at.nowMs);
     if (result !== undefined) {
       respond(outcomeOf(result, this.position));
+      // A query for jobs counts as demand, which a job queue may have to report.
+      if (request.valueType === 'JOB_QUEUE') this.run();
       return undefined;
     }
     const offer = this.#core.offer(request, 0);

@@ -1,14 +1,14 @@
 /** JOB_BATCH ACTIVATE: a worker asks for jobs of a type (spec 13 §4). */
-import { DEFAULT_TENANT_ID, isKey, keyToText, type Key, type ValueOf } from '@grevy/protocol';
+import { isKey, keyToText, type Key, type ValueOf } from '@grevy/protocol';
 import { businessIdOfJob } from '../../behaviours/business-ids.js';
 import { raiseJobIncident } from '../../behaviours/incidents.js';
 import { newLeaseToken } from '../../behaviours/job-leases.js';
-import { secretPlacesOfJob, variablesOfJob } from '../../behaviours/jobs.js';
-import { PermitBudget } from '../../job-policies/permit-budget.js';
+import { notifyJobsAvailable, secretPlacesOfJob, variablesOfJob } from '../../behaviours/jobs.js';
+import { admissionOf, pollQueues, tenantsOf } from '../../job-policies/polled-queues.js';
 import { isOnLastAttempt } from '../../job-policies/timeouts.js';
 import type { Processing } from '../../kernel/processing.js';
 import { MAX_COUNTED_SKIPPED_JOBS } from '../../limits.js';
-import { activatableGroup, type Job } from '../../state/job.js';
+import type { Job } from '../../state/job.js';
 import type { CommandHandler } from '../handler.js';
 import { JobBatchSize, largestFormBytes } from './job-batch-size.js';
 
@@ -42,10 +42,6 @@ export const activateJobs: CommandHandler<'JOB_BATCH'> = {
     if (!value.withLease) countSkippedJobs(processing, value);
   },
 };
-
-function tenantsOf({ tenantIds }: JobBatch): readonly string[] {
-  return tenantIds.length === 0 ? [DEFAULT_TENANT_ID] : tenantIds;
-}
 
 function countSkippedJobs(processing: Processing, request: JobBatch): void {
   const count = processing.state.activatableJobs.countLeased(
@@ -95,13 +91,21 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
   const processIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
   if (processIds?.length === 0) return { keys, jobs, businessIds, tooLarge: undefined };
   const size = new JobBatchSize(request, batch.freeBytes, environment.limits.maxBatchBytes);
-  const budget = state.jobPolicies.isInUse ? pollQueues(processing, request, processIds) : undefined;
+  const worker = {
+    processIds,
+    withLease: request.withLease,
+    skipsLastAttempts: request.lastAttempts === 'SKIPPED',
+  };
+  const budget = pollQueues(state, request, worker, processing.now);
+  const isAdmitted = admissionOf(budget, processIds);
   const goesAlone = (job: Job) => request.lastAttempts !== 'MIXED' && isOnLastAttempt(state, job);
-  const admits = (job: Job) =>
-    budget?.admits(job) !== false &&
-    // The queued jobs of a subgroup belong to one process, so a missing permission skips them all.
-    !(job.policyState.isQueued && processIds?.includes(job.value.bpmnProcessId) === false) &&
-    (!goesAlone(job) || (request.lastAttempts === 'ALONE' && jobs.length === 0));
+  let skippedLastAttempts = 0;
+  const admits = (job: Job) => {
+    if (!isAdmitted(job)) return false;
+    if (!goesAlone(job) || (request.lastAttempts === 'ALONE' && jobs.length === 0)) return true;
+    skippedLastAttempts += 1;
+    return false;
+  };
   for (const key of state.activatableJobs.keysFor(
     request.type,
     tenantsOf(request),
@@ -132,24 +136,9 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
     if (businessId !== undefined) businessIds.push(businessId);
     if (goesAlone(job)) return { keys, jobs, businessIds, tooLarge: undefined, isLastAttempt: true };
   }
+  // A gateway concludes from a batch with room to spare that no job is left.
+  if (skippedLastAttempts > 0 && jobs.length > 0) notifyJobsAvailable(processing, request.type);
   return { keys, jobs, businessIds, tooLarge: undefined };
-}
-
-/** Notes the poll at its job queues, and returns the permits that it may use; undefined if it meets no queue. */
-function pollQueues(
-  { state: { jobPolicies }, now }: Processing,
-  request: JobBatch,
-  processIds: readonly string[] | undefined,
-): PermitBudget | undefined {
-  const queueIds = tenantsOf(request)
-    .map((tenantId) => activatableGroup(request.type, tenantId))
-    .filter((id) => jobPolicies.queues.has(id));
-  const skipsLastAttempts = request.lastAttempts === 'SKIPPED';
-  for (const id of queueIds) {
-    jobPolicies.recentPolls.add(id, { processIds, withLease: request.withLease, skipsLastAttempts }, now);
-    jobPolicies.changedQueueIds.add(id);
-  }
-  return queueIds.length === 0 ? undefined : new PermitBudget(jobPolicies);
 }
 
 function raiseTooLargeIncident(processing: Processing, { key, job }: LargeJob): void {

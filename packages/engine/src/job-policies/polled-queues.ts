@@ -1,0 +1,43 @@
+/** How a poll meets job queues, alike for an activation and for a gateway's query (spec 38 §3, §4). */
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
+import type { EngineState } from '../state/engine-state.js';
+import { activatableGroup, type Job } from '../state/job.js';
+import type { WorkerScope } from '../state/recent-polls.js';
+import { PermitBudget } from './permit-budget.js';
+
+interface PolledType {
+  readonly type: string;
+  readonly tenantIds: readonly string[];
+}
+
+export function tenantsOf({ tenantIds }: PolledType): readonly string[] {
+  return tenantIds.length === 0 ? [DEFAULT_TENANT_ID] : tenantIds;
+}
+
+/** Notes the poll at its job queues, and returns the permits that it may use; undefined if it meets no queue. */
+export function pollQueues(
+  { jobPolicies }: EngineState,
+  poll: PolledType,
+  worker: WorkerScope,
+  nowMs: number,
+): PermitBudget | undefined {
+  if (!jobPolicies.isInUse) return undefined;
+  const queueIds = tenantsOf(poll)
+    .map((tenantId) => activatableGroup(poll.type, tenantId))
+    .filter((id) => jobPolicies.queues.has(id));
+  for (const id of queueIds) {
+    jobPolicies.recentPolls.add(id, worker, nowMs);
+    jobPolicies.changedQueueIds.add(id);
+  }
+  return queueIds.length === 0 ? undefined : new PermitBudget(jobPolicies);
+}
+
+/** Decides whether a poll may take from a job's subgroup. Queued jobs of a subgroup belong to one process, so they need one permission. */
+export function admissionOf(
+  budget: PermitBudget | undefined,
+  processIds: readonly string[] | undefined,
+): (job: Job) => boolean {
+  return (job) =>
+    budget?.admits(job) !== false &&
+    !(job.policyState.isQueued && processIds?.includes(job.value.bpmnProcessId) === false);
+}

@@ -1,0 +1,82 @@
+/** Asks partitions whether they have jobs. The queries of one moment share a request for each partition, and write no record. */
+import {
+  type Bus,
+  type CommandFailureCode,
+  type CommandOutcome,
+  type InputOf,
+  NO_KEY,
+  type QueriedPoll,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import { MAX_JOB_QUERY_LENGTH } from '../limits.js';
+
+export type QueryResult = 'jobs' | 'none' | 'unreachable';
+
+interface Query {
+  readonly poll: QueriedPoll;
+  readonly result: Promise<QueryResult>;
+  resolve(result: QueryResult): void;
+}
+
+interface Batch {
+  /** By `scopeIdOf`. */
+  readonly queries: Map<string, Query>;
+  length: number;
+}
+
+const UNREACHABLE: readonly CommandFailureCode[] = [
+  'TIMEOUT',
+  'NOT_SENT',
+  'OUTCOME_UNKNOWN',
+  'PARTITION_LEADER_MISMATCH',
+];
+
+export class JobQueries {
+  /** By partition. */
+  readonly #unsent = new Map<number, Batch>();
+
+  constructor(
+    private readonly bus: Bus,
+    private readonly requestTimeoutMs: number,
+  ) {}
+
+  /** The result covers all jobs whose creation was acknowledged before this call. */
+  hasJobs(partitionId: number, scopeId: string, poll: QueriedPoll): Promise<QueryResult> {
+    let batch = this.#unsent.get(partitionId);
+    const shared = batch?.queries.get(scopeId);
+    if (shared !== undefined) return shared.result;
+    if (batch === undefined || batch.length + scopeId.length > MAX_JOB_QUERY_LENGTH) {
+      this.#unsent.set(partitionId, (batch = { queries: new Map(), length: 0 }));
+      void this.#sendSoon(partitionId, batch);
+    }
+    let resolve: Query['resolve'] = () => undefined;
+    const result = new Promise<QueryResult>((settle) => (resolve = settle));
+    batch.queries.set(scopeId, { poll, result, resolve });
+    batch.length += scopeId.length;
+    return result;
+  }
+
+  send(partitionId: number, query: Pick<InputOf<'JOB_QUEUE'>, 'jobKeys' | 'polls'>): Promise<CommandOutcome> {
+    const value = VALUE_TYPES.JOB_QUEUE.value.create({ tenantId: '', jobType: '', ...query });
+    return this.bus.send(
+      { partitionId, valueType: 'JOB_QUEUE', intent: 'QUERY', key: NO_KEY, value, authorizedTenants: [] },
+      this.requestTimeoutMs,
+    );
+  }
+
+  async #sendSoon(partitionId: number, batch: Batch): Promise<void> {
+    // A timer would collect more queries, but would stall the test engine under a test's fake timers.
+    await Promise.resolve();
+    this.#unsent.delete(partitionId);
+    const queries = [...batch.queries.values()];
+    const outcome = await this.send(partitionId, { polls: queries.map(({ poll }) => poll) });
+    if (outcome.kind === 'accepted' && outcome.record.valueType === 'JOB_QUEUE') {
+      const withJobs = new Set(outcome.record.value.pollsToSend);
+      queries.forEach((query, index) => query.resolve(withJobs.has(index) ? 'jobs' : 'none'));
+    } else {
+      // A leader of 1.2 does not know this query, so an activation has to find out.
+      const isUnreachable = outcome.kind === 'failed' && UNREACHABLE.includes(outcome.code);
+      for (const query of queries) query.resolve(isUnreachable ? 'unreachable' : 'jobs');
+    }
+  }
+}
