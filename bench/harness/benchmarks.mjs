@@ -99,6 +99,12 @@ export const BENCHMARKS = {
     needs: 'micromamba',
     isSlow: true,
   },
+  company: {
+    file: 'side-by-side/company.mjs',
+    quick: { PRODUCTS: 'grevy', PARTITIONS: 3, JOB_TYPES: 6, PHASE_SECONDS: 1 },
+    needs: 'micromamba',
+    isSlow: true,
+  },
   'last-release': {
     file: 'side-by-side/last-release.mjs',
     quick: SIDE_BY_SIDE,

@@ -25,9 +25,11 @@ export class Load {
   #isClosed = false;
   #timeout;
 
-  constructor(server, transport, modelId) {
-    this.api = TRANSPORTS[transport](server);
+  /** @param transport the name of one, or a function like those of `TRANSPORTS` */
+  constructor(server, transport, modelId, model = MODELS[modelId]) {
+    this.api = (TRANSPORTS[transport] ?? transport)(server);
     this.modelId = modelId;
+    this.model = model;
     this.#failed.catch(() => undefined);
   }
 
@@ -36,7 +38,7 @@ export class Load {
     return this.#inTime(async () => {
       // A cluster that has just started may still move its leaders, and a deployment can be repeated safely.
       const mayRetry = (error) => isNotServing(error) || error.code === 'ABORTED';
-      await this.#call(() => this.api.deploy(MODELS[this.modelId].resources), mayRetry);
+      await this.#call(() => this.api.deploy(this.model.resources), mayRetry);
       this.api.work(
         (job) => this.#handle(job).catch(this.#fail),
         this.#fail,
@@ -97,7 +99,7 @@ export class Load {
   }
 
   #create() {
-    const variables = MODELS[this.modelId].variablesOf(this.#serial++);
+    const variables = this.model.variablesOf(this.#serial++);
     return this.#call(() => this.api.create(this.modelId, variables));
   }
 

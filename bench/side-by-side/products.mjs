@@ -39,11 +39,11 @@ function grevy(folder, profile = PROFILE) {
     // The client's windows decide much of the rate, so each release is measured with its own.
     client: async () =>
       (await import(pathToFileURL(join(folder, 'packages/grevy/dist/client/index.js')))).GrevyClient,
-    async start(size, variables = {}) {
+    async start(size, variables = {}, partitions = size) {
       const brokers = [];
       while (brokers.length < size) brokers.push(await brokerPorts());
       const server = new RunningServer(
-        brokers[0],
+        { ...brokers[0], gateways: brokers },
         brokers.map(({ managementPort }) => managementPort),
       );
       for (const [nodeId, { grpcPort, restPort, managementPort }] of brokers.entries()) {
@@ -60,9 +60,12 @@ function grevy(folder, profile = PROFILE) {
           ...ports,
           ...(profile.signIn ? ['--config', SIGN_IN_SETTINGS] : []),
         ];
-        server.run(program, args, { ...(size > 1 && clusterVariables(brokers, nodeId)), ...variables });
+        server.run(program, args, {
+          ...(size > 1 && clusterVariables(brokers, nodeId, partitions)),
+          ...variables,
+        });
       }
-      if (size > 1) await whenReady(server, brokers, headers);
+      if (size > 1) await whenReady(server, brokers, partitions, headers);
       return server;
     },
   };
@@ -75,8 +78,8 @@ async function brokerPorts() {
   return { grpcPort, restPort, managementPort, clusterPort };
 }
 
-/** There are as many partitions as brokers, and each broker has a replica of all. */
-function clusterVariables(brokers, nodeId) {
+/** Each broker has a replica of every partition. */
+function clusterVariables(brokers, nodeId, partitions) {
   return {
     GREVY_CLUSTER_SECRET: 'a secret of the benchmark',
     GREVY_NATS_SERVER: process.env.GREVY_NATS_SERVER,
@@ -86,21 +89,23 @@ function clusterVariables(brokers, nodeId) {
     ZEEBE_BROKER_CLUSTER_NODEID: nodeId,
     ZEEBE_BROKER_CLUSTER_CLUSTERSIZE: brokers.length,
     ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR: brokers.length,
-    ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: brokers.length,
+    ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: partitions,
     ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS: brokers
       .map(({ clusterPort }) => `127.0.0.1:${clusterPort}`)
       .join(','),
   };
 }
 
-/** Until every broker sees all replicas, and each broker leads one partition: the cost depends on who leads. */
-async function whenReady(server, brokers, headers) {
+/** Until every broker sees all replicas, and each broker leads its share: the cost depends on who leads. */
+async function whenReady(server, brokers, partitionCount, headers) {
   const isReady = async ({ restPort, managementPort }) => {
     const topology = await (await fetch(`http://127.0.0.1:${restPort}/v2/topology`, { headers })).json();
     const replicas = topology.brokers.flatMap(({ partitions }) => partitions);
-    if (replicas.length < brokers.length ** 2) return false;
-    const leadsOne = ({ partitions }) => partitions.filter(({ role }) => role === 'leader').length === 1;
-    if (topology.brokers.every(leadsOne)) return true;
+    if (replicas.length < brokers.length * partitionCount) return false;
+    const leadsShare = ({ partitions }) =>
+      partitions.filter(({ role }) => role === 'leader').length >=
+      Math.floor(partitionCount / brokers.length);
+    if (topology.brokers.every(leadsShare)) return true;
     await fetch(`http://127.0.0.1:${managementPort}/actuator/rebalance`, { method: 'POST' });
     return false;
   };

@@ -50,7 +50,7 @@ test.skipIf(RELEASE === undefined || NATS_SERVER === undefined)(
       size: 3,
       spareBrokers: 3,
       partitionsCount: 1,
-      firstGatewayPort: port,
+      gatewayPorts: [port],
       env: ENVIRONMENT,
       envOf: (nodeId, directory) => ({
         ...notingExporter(exportedBy(nodeId, directory)),

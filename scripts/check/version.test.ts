@@ -18,7 +18,7 @@ it.each([
   ['the server', ['packages/protocol/src/grevy-version.ts'], /GREVY_VERSION = '(.*)'/g],
   ['the client', ['packages/client/src/client-settings.ts'], /CLIENT_VERSION = '(.*)'/g],
   ['the chart', ['container/chart/Chart.yaml'], /^(?:version|appVersion): (.*)$/gm],
-  ['the newest version in the changelog', ['CHANGELOG.md'], /^[^]*?\n## (\S+)/g],
+  ['the newest version in the changelog', ['CHANGELOG.md'], /^[^]*?\n## (\d\S+)/g],
   ['the archives that the manual names', USER_PAGES, /\bgrevy-(?:[a-z]+-)*(\d+\.\d+\.\d+)/g],
 ])('is the same in %s', (_, files, pattern) => {
   const found = versionsIn(files, pattern);

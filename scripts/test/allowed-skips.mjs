@@ -24,6 +24,10 @@ const REASONS = [
     tests: { 'e2e/failover/alerts.test.ts': '' },
   },
   {
+    reason: 'It runs six brokers for minutes, so only `npm run test:release` switches it on.',
+    tests: { 'e2e/failover/large-cluster.test.ts': '' },
+  },
+  {
     reason: 'It restarts a cluster dozens of times, so only `npm run test:release` switches it on.',
     tests: { 'e2e/failover/damaged-files.test.ts': 'damaged files of NATS' },
   },

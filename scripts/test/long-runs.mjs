@@ -15,6 +15,7 @@ export const LONG_RUNS = {
   'e2e/exporters/killed-export.test.ts': { GREVY_KILLS: 50 },
   'e2e/exporters/postgresql-faults.test.ts': { GREVY_RANDOM_RUNS: 30 },
   'e2e/failover/alerts.test.ts': { GREVY_RELEASE_TEST: 'true' },
+  'e2e/failover/large-cluster.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/failover/progress.test.ts': { GREVY_ALL_FAULTS: 'true' },
   'e2e/failover/damaged-files.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/gateway/random-requests.test.ts': { GREVY_RANDOM_RUNS: 150 },
@@ -38,5 +39,6 @@ export const LONG_RUNS = {
   'packages/read-model/test/merging.system.test.ts': { GREVY_RANDOM_RUNS: 20 },
   'packages/read-model/test/random-filters.test.ts': { GREVY_RANDOM_RUNS: 60 },
   'packages/read-model/test/random-work.system.test.ts': { GREVY_RANDOM_RUNS: 100 },
+  'packages/simulator/test/job-locations.system.test.ts': { GREVY_RANDOM_RUNS: 20 },
   'packages/testing/test/printed-tests.system.test.ts': { GREVY_RELEASE_TEST: 'true' },
 };

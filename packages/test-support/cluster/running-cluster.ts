@@ -31,8 +31,8 @@ export interface ClusterOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Those of one broker, besides. */
   readonly envOf?: (nodeId: number, directory: string) => Readonly<Record<string, string>>;
-  /** Of the gateway of broker 0; any free one by default. */
-  readonly firstGatewayPort?: number;
+  /** By node id, the gRPC ports that stay the same across restarts. */
+  readonly gatewayPorts?: readonly number[];
   /** Whether the links between brokers can be cut. */
   readonly isRelayed?: boolean;
   /** Lets a test slow down the disks of brokers. */
@@ -89,7 +89,7 @@ export class RunningCluster {
 
   /** Resolves when it is ready: from then on the cluster can do without another one. */
   async startBroker(nodeId: number, entry?: string): Promise<RunningServer> {
-    const port = nodeId === 0 ? (this.options.firstGatewayPort ?? 0) : 0;
+    const port = this.options.gatewayPorts?.[nodeId] ?? 0;
     const broker = await startServer(
       ['--data', this.#dataOf(nodeId), '--port', String(port)],
       this.#environmentOf(nodeId),
