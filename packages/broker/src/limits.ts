@@ -58,6 +58,9 @@ export const OVERLOAD = {
   newWorkIntervalMs: 200,
 };
 
+/** Shedding is reported once it has lasted so long, and until no start of the process has been shed for so long. */
+export const SHEDDING_BREAK_MS = 2_000;
+
 /** Commands that may wait for the partition; beyond it they are refused with RESOURCE_EXHAUSTED. */
 export const MAX_WAITING_COMMANDS = 20_000;
 

@@ -40,6 +40,7 @@ export type {
   PartitionHealth,
   PartitionStatus,
   ProcessingPhase,
+  ShedStartsStatus,
 } from './partition-status.js';
 export type { ManagedPurge, PurgeOutcome } from './endpoints/purge.js';
 export type { PostgresqlProblem } from './broker-health.js';

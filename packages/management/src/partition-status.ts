@@ -27,6 +27,16 @@ export interface FlowControlStatus {
   readonly refused: number;
 }
 
+/** A process whose starts back-pressure delays or rejects. Both IDs are empty for new work of no deployed process. */
+export interface ShedStartsStatus {
+  readonly tenantId: string;
+  readonly bpmnProcessId: string;
+  /** `limit`: too many commands are in flight. `backlog`: jobs pile up because their workers wait for the busy partition. */
+  readonly reason: 'limit' | 'backlog';
+  /** For how long its starts have been shed. */
+  readonly forMs: number;
+}
+
 export interface PartitionStatus {
   readonly health: PartitionHealth;
   /** Only while the partition is on hold for an import or an export (spec 37 §4). */
@@ -44,6 +54,8 @@ export interface PartitionStatus {
   /** Undefined before the first one. */
   readonly checkpoint: CheckpointStatus | undefined;
   readonly flowControl: FlowControlStatus;
+  /** Only while starts are shed. */
+  readonly shedStarts?: readonly ShedStartsStatus[];
   readonly lastProcessedPosition: number;
   readonly confirmedPosition: number;
   readonly waitingCommands: number;

@@ -45,6 +45,7 @@ import {
 } from '@grevy/protocol';
 import { CommandLimiter } from '../flow-control/command-limiter.js';
 import { DEFAULT_FLOW_CONTROL, type FlowControlSettings } from '../flow-control/flow-control-settings.js';
+import type { ShedProcess } from '../flow-control/shed-starts.js';
 import { MAX_REMEDY_BYTES, MAX_WAITING_COMMANDS, MAX_WAITING_INTERNAL_COMMANDS } from '../limits.js';
 import type { CheckOutlet } from './check-outlet.js';
 import type { CheckSettings } from './check-settings.js';
@@ -172,6 +173,10 @@ export class PartitionCore {
 
   get flowControl(): CommandLimiter['status'] {
     return this.#limiter.status;
+  }
+
+  shedStarts(monotonicMs: number): readonly ShedProcess[] {
+    return this.#limiter.shedStarts.current(monotonicMs);
   }
 
   /** Commands that are not on the log yet. */

@@ -9,6 +9,8 @@ import { type Admission, admissionOf } from './command-classes.js';
 import { concurrencyLimit, type FlowControlSettings } from './flow-control-settings.js';
 import type { ConcurrencyLimit } from './concurrency-limit.js';
 import { Overload } from './overload.js';
+import { ShedStarts } from './shed-starts.js';
+import { ownerOfNewWork } from './work-owner.js';
 
 interface InFlight {
   readonly acceptedMs: number;
@@ -23,6 +25,7 @@ export class CommandLimiter {
   readonly #limit: ConcurrencyLimit | undefined;
   /** Whether somebody has chosen the limit; the others only grope for it, and start low. */
   readonly isFixed: boolean;
+  readonly shedStarts = new ShedStarts();
   #received = 0;
   #refused = 0;
 
@@ -56,7 +59,9 @@ export class CommandLimiter {
     this.#received += 1;
     if (this.#hasCapacityFor(admission, monotonicMs)) return true;
     this.#refused += 1;
-    if (admission === 'new') this.#overload.seen(monotonicMs);
+    if (admission !== 'new') return false;
+    this.#overload.seen(monotonicMs);
+    this.shedStarts.add(ownerOfNewWork(command, this.state), this.isFull ? 'limit' : 'backlog', monotonicMs);
     return false;
   }
 

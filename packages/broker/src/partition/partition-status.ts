@@ -6,6 +6,7 @@ export type ProcessingStatus = Omit<PartitionStatus, 'exporting' | 'exportersHea
 
 export function statusOfLeader(partition: Partition): ProcessingStatus {
   const { state } = partition.engine;
+  const { shedStarts } = partition;
   const { hold } = state.imports.status;
   return {
     health: partition.health,
@@ -14,6 +15,7 @@ export function statusOfLeader(partition: Partition): ProcessingStatus {
     phase: partition.phase,
     checkpoint: partition.checkpointStatus,
     flowControl: partition.flowControl,
+    ...(shedStarts.length > 0 && { shedStarts }),
     lastProcessedPosition: partition.lastProcessedPosition,
     confirmedPosition: partition.confirmedPosition,
     waitingCommands: partition.waitingCommands,

@@ -13,6 +13,7 @@ import type {
   FlowControlStatus,
   PartitionHealth,
   ProcessingPhase,
+  ShedStartsStatus,
 } from '@grevy/management';
 import {
   type Engine,
@@ -180,6 +181,10 @@ export class Partition {
 
   get flowControl(): FlowControlStatus {
     return this.core.flowControl;
+  }
+
+  get shedStarts(): readonly ShedStartsStatus[] {
+    return this.core.shedStarts(this.options.runtime.monotonicMs());
   }
 
   /** The newest checkpoint, undefined before the first one. */

@@ -63,6 +63,10 @@ export class SignalSubscriptions {
     return keys.flatMap((key) => this.#get(key) ?? []);
   }
 
+  oldestOf(signalName: string, tenantId: string): SignalSubscription | undefined {
+    return this.#get(this.#bySignalName.first(tenantScoped(tenantId, signalName)));
+  }
+
   /** What an element instance or a process definition waits for, by signal name in storage order. */
   ofSubscriber(subscriberKey: Key): readonly SignalSubscription[] {
     if (!this.#bySubscriber.hasAny(subscriberKey)) return [];
