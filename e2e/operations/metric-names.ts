@@ -89,6 +89,7 @@ export const METRICS: readonly string[] = [
   'grpc_server_msg_sent_total',
   // additions
   'grevy_waiting_commands',
+  'grevy_shed_starts_seconds',
   'grevy_user_task_events_total',
   'grevy_exporter_lag_records',
   'grevy_exporter_blocked',

@@ -40,23 +40,32 @@ export const APPENDS_IN_FLIGHT = 2;
 /** Milliseconds in which a starting partition must have become the writer of its log. */
 export const LEADERSHIP_TIMEOUT_MS = 10_000;
 
-/** New work is congested while this share of its last commands has taken so long, with so many of them in flight. */
-export const CONGESTION = { share: 1 / 2, samples: 50, latencyMs: 10, inFlight: 4 };
+/**
+ * A partition is congested once commands queue for this share of an interval. Decoding, responding and exporting take about
+ * twice as long again.
+ */
+export const CONGESTED_SHARE = 0.3;
 
-/** When a partition sheds new work in favor of its workers (flow-control/overload.ts). */
-export const OVERLOAD = {
-  /** So long without rejected or congested new work ends the overload. */
-  breakMs: 2_000,
-  /** The backlog may not grow while so many completions queue, on average over the window. */
-  queuedCompletions: 1,
-  windowMs: 1_000,
-  /** A command that does not queue still waits for the running commit and for its own. */
-  unqueuedCommits: 2,
-  /** The open jobs may grow by so many before new work is shed. */
-  toleratedJobs: 300,
-  /** One command of new work passes in each such interval, so that it does not starve. */
-  newWorkIntervalMs: 200,
-};
+/** Congestion ends below this share. It is lower because shedding itself shortens the queue. */
+export const RELIEVED_SHARE = 0.15;
+
+/** A job is quick if its worker completes it within so many times the latency of a command. */
+export const QUICK_JOB_LATENCIES = 4;
+
+/** While congestion lasts, a quick job type stays quick up to this factor, because its jobs also wait in the buffers of streams. */
+export const SLOW_JOB_LATENCIES = 16;
+
+/** Activations whose time back-pressure remembers at least. */
+export const MAX_TIMED_JOBS = 2_000;
+
+/** Quick jobs that may pile up at a congested partition before starts are shed. They keep the workers busy. */
+export const TOLERATED_BACKLOG = 300;
+
+/** A process or tenant is heavy if it causes at least this share of the work that the largest one causes. */
+export const HEAVY_SHARE = 0.5;
+
+/** Whatever the backlog, a start of a heavy process passes after this time, so that waiting callers make progress. */
+export const MAX_START_PAUSE_MS = 200;
 
 /** Shedding is reported once it has lasted so long, and until no start of the process has been shed for so long. */
 export const SHEDDING_BREAK_MS = 2_000;
@@ -198,7 +207,7 @@ export const MAX_ADAPTIVE_LIMIT = 1_000;
 /** Samples after which the shortest latency is measured anew. */
 export const SHORTEST_LATENCY_SAMPLES = 5_000;
 
-/** Window in which latencies are averaged before the limit of commands in flight is adjusted. */
+/** The interval of back-pressure: latencies and the time in the queue are measured anew in each. */
 export const FLOW_WINDOW_MS = 1_000;
 
 /** Samples that such a window needs at least. */

@@ -146,6 +146,9 @@ export const MAX_BACKPRESSURE_WAIT_MS = 1_000;
 /** Under sustained overload, a queue takes as many commands as can get their turn in that time, and at least these. */
 export const MIN_OVERLOAD_QUEUE = 500;
 
+/** Queues for capacity that a gateway remembers. The commands in a forgotten one go on waiting. */
+export const MAX_BACKPRESSURE_QUEUES = 1_000;
+
 /** How often commands that wait for capacity are retried without a notification, in ms. */
 export const CAPACITY_PROBE_INTERVAL_MS = 50;
 

@@ -34,7 +34,7 @@ function givenPartition(limit: number, processingMs: number, answerMs = processi
     return ended.filter(({ status }) => status === 'rejected').length;
   };
   const create = (): Promise<unknown> => commands.create('PROCESS_INSTANCE_CREATION', CREATE, CALLER);
-  return { runtime, bus, create, refusedOf };
+  return { runtime, bus, commands, create, refusedOf };
 }
 
 const times = <T>(count: number, make: () => T): T[] => Array.from({ length: count }, make);
@@ -98,3 +98,18 @@ test('under sustained overload, surplus creations neither reach the partition no
   expect(bus.commands.length).toBeLessThan(accepted * 3);
   expect(open).toBeLessThan(600);
 });
+
+test.each([{ bpmnProcessId: 'quiet' }, { tenantId: 'quiet' }, { processDefinitionKey: 7 }])(
+  'a creation with %o does not wait behind a flood',
+  async (difference) => {
+    const { runtime, bus, commands, create, refusedOf } = givenPartition(10, 100);
+    expect(await refusedOf(times(1_000, create))).toBeGreaterThan(0);
+    for (const creation of times(1_000, create)) creation.catch(String);
+    const quiet = { ...CREATE, value: { ...CREATE.value, ...difference } };
+    bus.script = ({ value }) => (value === quiet.value ? created() : BUSY);
+
+    expect(commands.rejectionOfCreation(CREATE.value)).toBeDefined();
+    expect(commands.rejectionOfCreation(quiet.value)).toBeUndefined();
+    await drive(runtime, commands.create('PROCESS_INSTANCE_CREATION', quiet, CALLER));
+  },
+);

@@ -31,6 +31,7 @@ import {
   LATEST_FEATURE_LEVEL,
   NO_KEY,
   upgradeNotFinished,
+  type AnyRecord,
   type CommandOutcome,
   type CommandRequest,
   type CommandSequence,
@@ -309,7 +310,10 @@ export class PartitionCore {
       at,
       lastRequestId: this.#lastLoggedRequest,
       tasks: this.#repeated,
-      count,
+      count: (event: AnyRecord) => {
+        this.#limiter.eventWritten(event, at.monotonicMs);
+        count?.(event);
+      },
     };
     this.#repeated = [];
     const turn = new Turn(
@@ -344,6 +348,11 @@ export class PartitionCore {
     return result;
   }
 
+  /** See `CommandLimiter.queued`. Only the caller of `turn` can tell that time from the wait for the log. */
+  queued(fromMs: number, untilMs: number): void {
+    this.#limiter.queued(fromMs, untilMs);
+  }
+
   /** Takes the durable position of the log, and returns the turns whose side effects may now be released, in order. */
   committed(position: number, monotonicMs: number): readonly TurnResult[] {
     invariant(position <= this.#lastPosition, 'Only the records of finished turns can be committed');
@@ -353,7 +362,6 @@ export class PartitionCore {
       if (first === undefined || lastPositionOf(first) > position) return released;
       this.#unreleased.shift();
       this.#lastReleasedRequest = first.lastRequestId;
-      if (first.recordCount > 0) this.#limiter.committed(monotonicMs - first.startedAtMs);
       for (const requestId of first.processedRequests) this.#limiter.processed(requestId, monotonicMs);
       released.push(first);
     }

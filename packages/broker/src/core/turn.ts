@@ -37,8 +37,6 @@ export interface EngineException {
 }
 
 export interface TurnResult {
-  /** On the monotonic clock. */
-  readonly startedAtMs: number;
   readonly firstPosition: number;
   /** 0 when the turn has nothing for the log. */
   readonly recordCount: number;
@@ -77,7 +75,7 @@ export interface TurnStart {
   readonly lastRequestId: RequestId;
   /** Tasks that do not come from a command. */
   readonly tasks: readonly PostCommitTask[];
-  readonly count: CountEvent | undefined;
+  readonly count: CountEvent;
 }
 
 export class Turn {
@@ -136,7 +134,6 @@ export class Turn {
       this.#postCommitTasks.push({ kind: 'send-command', command });
     });
     return {
-      startedAtMs: this.start.at.monotonicMs,
       firstPosition: this.start.firstPosition,
       recordCount: this.#recordCount,
       payload: this.writer.end(),
@@ -197,7 +194,7 @@ export class Turn {
       const attachment = written === last ? result.attachment : undefined;
       const isMarked = overtakes && written.position === nextPosition;
       this.#append(written, isMarked ? withOvertaken(attachment, oldestPosition) : attachment);
-      if (isCountedEvent(written)) this.start.count?.(written);
+      if (isCountedEvent(written)) this.start.count(written);
       if (written.recordType === 'COMMAND' && !written.processedInBatch) {
         logged.push({ record: written, chain: result.chain, keepsPlace, requestId: undefined, loggedMs });
       }

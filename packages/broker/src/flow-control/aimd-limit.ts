@@ -24,7 +24,7 @@ export class AimdLimit implements ConcurrencyLimit {
 
   observe(sample: LatencySample): void {
     const { requestTimeoutMs, backoffRatio, minLimit, maxLimit } = this.settings;
-    if (sample.latencyMs > requestTimeoutMs) {
+    if (sample.latencyMs > requestTimeoutMs && !sample.hasSpareCapacity) {
       // Commands that are never refused may exceed the limit; their latency says nothing about it.
       if (sample.inFlight > this.#limit) return;
       this.#limit = clamped(Math.floor(this.#limit * backoffRatio), minLimit, maxLimit);

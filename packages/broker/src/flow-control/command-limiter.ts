@@ -1,31 +1,43 @@
 /**
- * Back-pressure of one partition: clients' commands beyond the limit are rejected, and new work first (spec 15 §7).
+ * Back-pressure of one partition: clients' commands beyond the limit are rejected, and first the new work of the processes that
+ * cause the most work (spec 15 §7).
  *
  * In flight is what was accepted and is not yet processed, whether its client still waits or not: a command that waits
  * for the end of its process instance is not in flight any more.
  */
 import type { DueCommand, EngineState, RequestId } from '@grevy/engine';
+import type { AnyRecord } from '@grevy/protocol';
+import { FLOW_WINDOW_MS, MAX_START_PAUSE_MS } from '../limits.js';
 import { type Admission, admissionOf } from './command-classes.js';
-import { concurrencyLimit, type FlowControlSettings } from './flow-control-settings.js';
 import type { ConcurrencyLimit } from './concurrency-limit.js';
-import { Overload } from './overload.js';
-import { ShedStarts } from './shed-starts.js';
-import { ownerOfNewWork } from './work-owner.js';
+import { Congestion } from './congestion.js';
+import { Share } from './fair-shares.js';
+import { concurrencyLimit, type FlowControlSettings } from './flow-control-settings.js';
+import { type ShedReason, ShedStarts } from './shed-starts.js';
+import { ownerOfJob, ownerOfNewWork } from './work-owner.js';
+import { WorkerBacklog } from './worker-backlog.js';
 
 interface InFlight {
   readonly acceptedMs: number;
   readonly admission: Admission;
-  readonly isCompletion: boolean;
+  /** Of the process, for new work. */
+  readonly share: Share | undefined;
 }
 
 export class CommandLimiter {
-  readonly #inFlight = new Map<RequestId, InFlight>();
-  readonly #counts: Record<Admission, number> = { exempt: 0, finishing: 0, repair: 0, new: 0 };
-  readonly #overload: Overload;
-  readonly #limit: ConcurrencyLimit | undefined;
+  readonly shedStarts = new ShedStarts();
   /** Whether somebody has chosen the limit; the others only grope for it, and start low. */
   readonly isFixed: boolean;
-  readonly shedStarts = new ShedStarts();
+  readonly #inFlight = new Map<RequestId, InFlight>();
+  readonly #counts: Record<Admission, number> = { exempt: 0, finishing: 0, repair: 0, new: 0 };
+  readonly #limit: ConcurrencyLimit | undefined;
+  readonly #congestion = new Congestion();
+  readonly #backlog = new WorkerBacklog();
+  readonly #shares = new Share();
+  /** The processes that have new work in flight. */
+  #startingProcesses = 0;
+  #intervalStartMs: number | undefined;
+  #lastHeavyStartMs = -Infinity;
   #received = 0;
   #refused = 0;
 
@@ -34,7 +46,6 @@ export class CommandLimiter {
     settings: FlowControlSettings | undefined,
     private readonly state: EngineState,
   ) {
-    this.#overload = new Overload(() => state.jobs.size);
     this.isFixed = settings?.algorithm === 'fixed';
     this.#limit = settings === undefined ? undefined : concurrencyLimit(settings);
   }
@@ -53,42 +64,61 @@ export class CommandLimiter {
     return this.#limit !== undefined && this.#inFlight.size >= this.#limit.limit;
   }
 
-  /** Whether a client's command may be accepted now. */
+  /** Whether a client's command may be accepted now. Finishing and repairs each have the whole limit. */
   admits(command: DueCommand, monotonicMs: number): boolean {
-    const admission = admissionOf(command, this.state);
     this.#received += 1;
-    if (this.#hasCapacityFor(admission, monotonicMs)) return true;
-    this.#refused += 1;
-    if (admission !== 'new') return false;
-    this.#overload.seen(monotonicMs);
-    this.shedStarts.add(ownerOfNewWork(command, this.state), this.isFull ? 'limit' : 'backlog', monotonicMs);
-    return false;
+    const admission = admissionOf(command, this.state);
+    if (this.#limit === undefined || admission === 'exempt') return true;
+    const { limit } = this.#limit;
+    const isAdmitted =
+      admission === 'new'
+        ? this.#admitsNewWork(command, limit, monotonicMs)
+        : this.#counts[admission] < limit;
+    if (!isAdmitted) this.#refused += 1;
+    return isAdmitted;
   }
 
   accepted(requestId: RequestId, command: DueCommand, monotonicMs: number): void {
     const admission = admissionOf(command, this.state);
-    const isCompletion = command.valueType === 'JOB' && command.intent === 'COMPLETE';
-    this.#inFlight.set(requestId, { acceptedMs: monotonicMs, admission, isCompletion });
+    const share = admission === 'new' ? this.#shares.of(ownerOfNewWork(command, this.state)) : undefined;
+    this.#inFlight.set(requestId, { acceptedMs: monotonicMs, admission, share });
     this.#counts[admission] += 1;
-    if (admission === 'new') this.#overload.newWorkAccepted(monotonicMs);
+    if (share === undefined) return;
+    if ((share.inFlight += 1) === 1) this.#startingProcesses += 1;
+    if (share.isHeavy) this.#lastHeavyStartMs = monotonicMs;
+    share.addWork();
   }
 
-  /** @param durationMs from the start of a turn until its batch was durable */
-  committed(durationMs: number): void {
-    this.#overload.committed(durationMs);
+  /** Commands have waited for a turn, or for its end, during this time. */
+  queued(fromMs: number, untilMs: number): void {
+    this.#advance(fromMs);
+    this.#congestion.queued(untilMs - fromMs);
+  }
+
+  eventWritten({ valueType, intent, key, value }: AnyRecord, monotonicMs: number): void {
+    if (this.#limit === undefined) return;
+    if (valueType === 'JOB_BATCH') this.#backlog.activated(value.jobKeys, monotonicMs);
+    if (valueType !== 'JOB' || intent === 'FAILED' || intent === 'TIMED_OUT') return;
+    this.#shares.of(ownerOfJob(value, this.state)).addWork();
+    // A backlog is the purpose of a pause or a limit.
+    if (this.isFixed || this.state.jobPolicies.queueOf(value)?.isRestricted === true) return;
+    this.#backlog.add(value, intent === 'CREATED' ? 1 : -1);
+    if (intent === 'COMPLETED') this.#backlog.completed(key, value, monotonicMs);
   }
 
   processed(requestId: RequestId, monotonicMs: number): void {
     const command = this.#inFlight.get(requestId);
     if (command === undefined) return;
+    this.#advance(monotonicMs);
+    const { acceptedMs, admission, share } = command;
     const inFlight = this.#inFlight.size;
     this.#inFlight.delete(requestId);
-    this.#counts[command.admission] -= 1;
-    const latencyMs = Math.max(monotonicMs - command.acceptedMs, 0);
-    this.#limit?.observe({ latencyMs, inFlight, atMs: monotonicMs });
-    if (command.isCompletion) this.#overload.completionProcessed(latencyMs, monotonicMs);
-    if (command.admission === 'new')
-      this.#overload.newWorkProcessed(latencyMs, this.#counts.new + 1, monotonicMs);
+    this.#counts[admission] -= 1;
+    if (share !== undefined && (share.inFlight -= 1) === 0) this.#startingProcesses -= 1;
+    const latencyMs = Math.max(monotonicMs - acceptedMs, 0);
+    this.#backlog.commandProcessed(latencyMs);
+    const hasSpareCapacity = !this.#congestion.isCongested;
+    this.#limit?.observe({ latencyMs, inFlight, atMs: monotonicMs, hasSpareCapacity });
   }
 
   /** The partition has stopped for good: nothing is in flight any more. */
@@ -96,11 +126,30 @@ export class CommandLimiter {
     this.#inFlight.clear();
   }
 
-  /** Finishing and repairs each have the whole limit. New work gets the rest, and at least one place, so no class starves. */
-  #hasCapacityFor(admission: Admission, monotonicMs: number): boolean {
-    if (this.#limit === undefined || admission === 'exempt') return true;
-    if (admission !== 'new') return this.#counts[admission] < this.#limit.limit;
-    if (this.isFull && this.#counts.new > 0) return false;
-    return this.isFixed || this.#overload.admitsNewWork(this.#counts.new, this.#limit.limit, monotonicMs);
+  #admitsNewWork(command: DueCommand, limit: number, monotonicMs: number): boolean {
+    this.#advance(monotonicMs);
+    const owner = ownerOfNewWork(command, this.state);
+    const reason = this.#reasonToShed(this.#shares.of(owner), limit, monotonicMs);
+    if (reason !== undefined) this.shedStarts.add(owner, reason, monotonicMs);
+    return reason === undefined;
+  }
+
+  #reasonToShed({ isHeavy, inFlight }: Share, limit: number, monotonicMs: number): ShedReason | undefined {
+    const yieldsToOthers = this.isFixed || this.#congestion.isCongested;
+    const used = yieldsToOthers ? this.#inFlight.size : this.#counts.new;
+    // Beyond the limit, a quiet process still gets an equal part of it, and a heavy one a single place.
+    const ownPlaces = isHeavy ? 1 : limit / this.#startingProcesses;
+    if (used >= limit && inFlight >= ownPlaces) return 'limit';
+    const mayPause = isHeavy && monotonicMs - this.#lastHeavyStartMs < MAX_START_PAUSE_MS;
+    return mayPause && inFlight >= this.#backlog.room ? 'backlog' : undefined;
+  }
+
+  #advance(monotonicMs: number): void {
+    const intervalMs = monotonicMs - (this.#intervalStartMs ??= monotonicMs);
+    if (intervalMs < FLOW_WINDOW_MS) return;
+    this.#intervalStartMs = monotonicMs;
+    this.#congestion.endInterval(intervalMs);
+    this.#backlog.endInterval(intervalMs, this.#congestion.isCongested);
+    this.#shares.fade(intervalMs / FLOW_WINDOW_MS);
   }
 }

@@ -8,6 +8,8 @@ export interface LatencySample {
   readonly inFlight: number;
   /** Monotonic milliseconds at which it was confirmed. */
   readonly atMs: number;
+  /** Whether the partition is not congested. The latency is then that of the disk, and a lower limit would not shorten it. */
+  readonly hasSpareCapacity: boolean;
 }
 
 export interface ConcurrencyLimit {

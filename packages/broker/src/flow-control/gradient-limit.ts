@@ -44,7 +44,7 @@ export class GradientLimit implements ConcurrencyLimit {
   observe(sample: LatencySample): void {
     const fineMs = this.reference(sample.latencyMs) * this.settings.rttTolerance;
     if (!isUsed(this.limit, sample)) return;
-    const gradient = clamped(fineMs / sample.latencyMs, STEEPEST_GRADIENT, 1);
+    const gradient = sample.hasSpareCapacity ? 1 : clamped(fineMs / sample.latencyMs, STEEPEST_GRADIENT, 1);
     const next = this.#limit * gradient + this.queueSize(this.#limit);
     const smoothed = this.#limit * (1 - SMOOTHING) + next * SMOOTHING;
     this.#limit = clamped(smoothed, this.settings.minLimit, MAX_ADAPTIVE_LIMIT);

@@ -27,7 +27,7 @@ export class VegasLimit implements ConcurrencyLimit {
   observe(sample: LatencySample): void {
     const shortestMs = this.#shortest.observe(sample.latencyMs);
     if (!isUsed(this.#limit, sample)) return;
-    const queued = Math.ceil(this.#limit * (1 - shortestMs / sample.latencyMs));
+    const queued = sample.hasSpareCapacity ? 0 : Math.ceil(this.#limit * (1 - shortestMs / sample.latencyMs));
     // Large limits move in larger steps.
     const step = Math.max(1, Math.floor(Math.log10(this.#limit)));
     const { alpha, beta } = this.settings;

@@ -17,7 +17,7 @@ export class WindowedLimit implements ConcurrencyLimit {
     return this.inner.limit;
   }
 
-  observe({ latencyMs, inFlight, atMs }: LatencySample): void {
+  observe({ latencyMs, inFlight, atMs, hasSpareCapacity }: LatencySample): void {
     this.#endsAt ??= atMs + FLOW_WINDOW_MS;
     this.#samples += 1;
     this.#latencySumMs += latencyMs;
@@ -27,6 +27,7 @@ export class WindowedLimit implements ConcurrencyLimit {
       latencyMs: this.#latencySumMs / this.#samples,
       inFlight: this.#mostInFlight,
       atMs,
+      hasSpareCapacity,
     });
     this.#endsAt = atMs + FLOW_WINDOW_MS;
     this.#samples = 0;

@@ -60,6 +60,17 @@ export function registerStatusMetrics(
     'Commands that wait to be processed, whoever sent them',
     ({ waitingCommands }) => waitingCommands,
   );
+  new Gauge({
+    name: 'grevy_shed_starts_seconds',
+    help: 'Seconds for which back-pressure has been delaying or rejecting the starts of a process',
+    labelNames: ['partition', 'tenantId', 'bpmnProcessId', 'reason'],
+    registers,
+    collect() {
+      this.reset();
+      for (const { forMs, ...labels } of status().shedStarts ?? [])
+        this.set({ partition, ...labels }, forMs / 1_000);
+    },
+  });
   registerExporterMetrics(registry, partition, status);
 }
 

@@ -1,5 +1,6 @@
 /** The events that a partition reports to its broker. */
 import type { JobPush } from '@grevy/engine';
+import type { ShedStartsStatus } from '@grevy/management';
 import type { CommandRequest, Key } from '@grevy/protocol';
 import type { CountEvent } from '../core/counted-events.js';
 import type { EngineException, TurnResult } from '../core/turn.js';
@@ -41,6 +42,8 @@ export interface PartitionListener {
   distributionInterrupted?(): void;
   /** The partition takes messages although it could not catch up with partition 1. */
   catchUpTimedOut?(): void;
+  /** Is called for each refused command. The list is empty unless the shedding of starts lasts. */
+  startsShed?(processes: readonly ShedStartsStatus[]): void;
   clockChanged?(): void;
   loopStopped?(rootProcessInstanceKey: Key, errorMessage: string): void;
   checkpointFailed(error: unknown): void;

@@ -1,8 +1,10 @@
 /** What a partition is opened with, from its settings and what is around it. */
 import { DEFAULT_LIMITS } from '@grevy/engine';
 import { VolatileLog, type PartitionLog } from '@grevy/log';
+import type { ShedStartsStatus } from '@grevy/management';
 import { InvariantError, keyToText, LATEST_FEATURE_LEVEL, type Runtime } from '@grevy/protocol';
 import { systemZone } from '@grevy/runtime';
+import { LogWindow } from '@grevy/runtime/log-rate';
 import { CheckpointCorruptionError, type Checkpoints } from '@grevy/store';
 import type { ExporterDirector } from '../exporting/exporter-director.js';
 import { MEMORY_BYTES_PER_CHECKPOINT } from '../limits.js';
@@ -48,6 +50,7 @@ export function partitionOptions(
 ): Omit<PartitionOptions, 'leader'> {
   const { logger } = context;
   const openedAt = runtime.monotonicMs();
+  const sheddingLines = new LogWindow(1);
   return {
     environment: {
       partitionId,
@@ -107,6 +110,11 @@ export function partitionOptions(
           { partitionId },
           `Partition ${partitionId} could not catch up with partition 1 in time. If it has missed a deployment, messages and signals use its previous definitions meanwhile.`,
         ),
+      startsShed(processes) {
+        if (processes.length === 0 || !sheddingLines.admits(runtime.monotonicMs())) return;
+        for (const shed of processes)
+          logger.warn({ partitionId, ...shed }, formatShedding(partitionId, shed));
+      },
       clockChanged: () => context.statusChanged(),
       checkpointFailed: (error) => logger.error({ error, partitionId }, 'A checkpoint could not be written'),
       loopStopped(rootKey, errorMessage) {
@@ -129,6 +137,18 @@ export function partitionOptions(
       },
     },
   };
+}
+
+function formatShedding(partitionId: number, { tenantId, bpmnProcessId, reason }: ShedStartsStatus): string {
+  const work =
+    bpmnProcessId === ''
+      ? 'imports and other new work'
+      : `starts of process '${bpmnProcessId}' (tenant '${tenantId}')`;
+  const causes = {
+    limit: 'the limit of commands in flight is reached',
+    backlog: 'jobs pile up while their workers wait for the busy partition',
+  };
+  return `Partition ${partitionId} delays or rejects ${work}, because ${causes[reason]}.`;
 }
 
 function adviceFor(error: unknown): string {

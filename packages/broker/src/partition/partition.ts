@@ -34,7 +34,7 @@ import {
 } from '@grevy/protocol';
 import type { Checkpoints } from '@grevy/store';
 import type { Moment } from '../core/moment.js';
-import type { CoreSettings, PartitionCore } from '../core/partition-core.js';
+import type { CoreSettings, Offer, PartitionCore } from '../core/partition-core.js';
 import type { TurnResult } from '../core/turn.js';
 import { APPENDS_IN_FLIGHT, MAX_DUE_DATE_WAIT_MS } from '../limits.js';
 import { CheckpointSchedule, type CheckpointSettings } from './checkpoint-schedule.js';
@@ -85,6 +85,8 @@ export class Partition {
   #isTurnScheduled = false;
   /** Whether the last turn ended before it had processed all commands. */
   #hasBacklog = false;
+  /** Since when commands have been ready for a turn. */
+  #readySinceMs = 0;
   /** Resolves `drain`. */
   #onDone: (() => void) | undefined;
   /** Wakes the core when something is due. */
@@ -258,14 +260,27 @@ export class Partition {
   }
 
   #offer<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
-    const offer = this.core.offer(request, this.options.runtime.monotonicMs());
+    const offer = this.#offerToCore(request);
     if (offer.kind === 'failed') {
       respond(offer);
+      this.options.listener.startsShed?.(this.shedStarts);
       return undefined;
     }
     this.#requests.add(offer.requestId, respond);
     this.#wake();
     return offer.requestId;
+  }
+
+  /** Back-pressure looks up the process of a start, and may meet a damaged checkpoint. The ended core then refuses the command. */
+  #offerToCore<V extends ValueType>(request: CommandRequest<V>): Offer {
+    const monotonicMs = this.options.runtime.monotonicMs();
+    try {
+      return this.core.offer(request, monotonicMs);
+    } catch (error) {
+      if (this.coldEntities?.failure === undefined) throw error;
+      this.#fail(error);
+      return this.core.offer(request, monotonicMs);
+    }
   }
 
   /** Drops the response to a request whose client has given up. The command is still processed. */
@@ -372,6 +387,7 @@ export class Partition {
     // A small batch would take the next sync alone, and the commands that arrive until then would wait for the sync after it.
     if (this.#pipeline.isWriterBusy && !this.#hasBacklog) return;
     this.#isTurnScheduled = true;
+    if (!this.#hasBacklog) this.#readySinceMs = this.options.runtime.monotonicMs();
     this.options.runtime.defer(() => {
       try {
         this.#runTurn();
@@ -403,6 +419,9 @@ export class Partition {
     const result = this.core.turn(at, () => runtime.monotonicMs() - at.monotonicMs, listener.countEvent);
     if (this.coldEntities?.failure !== undefined) return this.#fail(this.coldEntities.failure);
     this.#hasBacklog = this.core.hasCommands;
+    const endMs = runtime.monotonicMs();
+    this.core.queued(this.#readySinceMs, endMs);
+    this.#readySinceMs = endMs;
     if (result.recordCount > 0) {
       this.#triedAppends += 1;
       this.#pipeline.append(result);

@@ -1,8 +1,10 @@
-// Under overload, finishing and repairs come before new work, and no class starves (spec 15 §7).
-import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
+// Under overload, finishing and repairs come before new work, and no class or quiet process starves (spec 15 §7).
+import { DEFAULT_TENANT_ID, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { CommandLimiter } from '../../src/flow-control/command-limiter.js';
+import { Share } from '../../src/flow-control/fair-shares.js';
 import { DEFAULT_FLOW_CONTROL } from '../../src/flow-control/flow-control-settings.js';
+import { ownerOfJob, ownerOfNewWork } from '../../src/flow-control/work-owner.js';
 import { SteppedPartitions } from './stepped-partitions.js';
 
 const command = (valueType, intent, input = {}) => ({
@@ -11,17 +13,37 @@ const command = (valueType, intent, input = {}) => ({
   key: NO_KEY,
   value: VALUE_TYPES[valueType].value.create(input),
 });
-const START = command('PROCESS_INSTANCE_CREATION', 'CREATE');
+const creation = (input) => command('PROCESS_INSTANCE_CREATION', 'CREATE', input);
+const START = creation({ bpmnProcessId: 'p' });
+const QUIET_START = creation({ bpmnProcessId: 'quiet' });
 const POLL = command('JOB_BATCH', 'ACTIVATE', { type: 'work' });
 const COMPLETE = command('JOB', 'COMPLETE');
 const COMPLETE_TASK = command('USER_TASK', 'COMPLETE');
 const RESOLVE = { valueType: 'INCIDENT', intent: 'RESOLVE' };
 const message = (name) => command('MESSAGE', 'PUBLISH', { name, correlationKey: '', timeToLive: 0 });
 
-function limiterOf(settings, state) {
+const partitions = new SteppedPartitions(`process p
+  start: startEvent
+  byMessage: startEvent onMessage=begin
+  bySignal: startEvent signal=go
+  call: callActivity calls=called
+  f1: start -> call
+process called
+  begun: startEvent
+  task: serviceTask type=work
+  f2: begun -> task
+process quiet
+  only: startEvent`);
+partitions.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, { bpmnProcessId: 'p' });
+partitions.rest();
+const { state } = partitions.cores[0].engine;
+const JOB = partitions.records.find(({ valueType }) => valueType === 'JOB').value;
+
+function limiterOf(settings) {
   const limiter = new CommandLimiter(settings, state);
   let [lastId, committedId] = [0, 0];
   return {
+    limiter,
     /** Returns how many were accepted. */
     offer(offered, count, atMs = 0) {
       const before = lastId;
@@ -29,17 +51,15 @@ function limiterOf(settings, state) {
         if (limiter.admits(offered, atMs)) limiter.accepted((lastId += 1), offered, atMs);
       return lastId - before;
     },
-    commit(atMs, commitMs = 1) {
-      limiter.committed(commitMs);
+    commit(atMs) {
       while (committedId < lastId) limiter.processed((committedId += 1), atMs);
     },
   };
 }
 
 describe('with a limit of 10', () => {
-  const { state } = new SteppedPartitions('process p\n start: startEvent onMessage=begin').cores[0].engine;
   const accepted = (...commands) => {
-    const { offer } = limiterOf({ algorithm: 'fixed', limit: 10 }, state);
+    const { offer } = limiterOf({ algorithm: 'fixed', limit: 10 });
     return commands.map((each) => offer(each, 50));
   };
 
@@ -54,68 +74,127 @@ describe('with a limit of 10', () => {
   it('a message is new work only if it can start a process', () => {
     expect(accepted(START, message('begin'), message('paid'))).toEqual([10, 0, 10]);
   });
+
+  it('a quiet process gets its part of the limit beside a flood', () => {
+    const { offer, commit } = limiterOf({ algorithm: 'fixed', limit: 10 });
+    for (let round = 0; round < 5; round += 1) {
+      commit(0);
+      offer(START, 50);
+    }
+    expect([offer(START, 50), offer(QUIET_START, 50)]).toEqual([0, 5]);
+  });
 });
 
-describe('two minutes with more starts than the partition can take', () => {
-  const DURATION_MS = 120_000;
+it('work belongs to the process that a client has started, in whichever way', () => {
+  const { processDefinitionKey } = state.latestProcess('p', DEFAULT_TENANT_ID).value;
+  const signal = command('SIGNAL', 'BROADCAST', { signalName: 'go' });
+  const starts = [START, creation({ processDefinitionKey }), message('begin'), signal];
+  const unknown = [creation({ bpmnProcessId: 'other' }), command('CONDITIONAL_EVALUATION', 'EVALUATE')];
+  const owners = [
+    ownerOfJob(JOB, state),
+    ...[...starts, ...unknown].map((each) => ownerOfNewWork(each, state)),
+  ];
+  expect(owners.map(({ bpmnProcessId }) => bpmnProcessId)).toEqual(['p', 'p', 'p', 'p', 'p', '', '']);
+});
 
-  /** A command and a commit each take 1 ms. An instance has one job, and the worker completes up to 32 in every other commit. */
-  function overload(maxJobsPerSecond, startsAt = () => 300) {
-    const jobs = { size: 0 };
-    const { offer, commit } = limiterOf(DEFAULT_FLOW_CONTROL, { jobs });
-    let [started, finished, handled] = [0, 0, 0];
-    for (let atMs = 0, turn = 0; atMs < DURATION_MS; turn += 1) {
-      const ready = Math.min(jobs.size, Math.floor(handled));
-      const completions = turn % 2 === 0 ? 0 : offer(COMPLETE, ready, atMs);
+it('a tenant gains nothing by spreading its load over many processes, and old load is forgotten', () => {
+  const shares = new Share();
+  const isHeavyAfterStart = (tenantId, bpmnProcessId) => {
+    const share = shares.of({ tenantId, bpmnProcessId });
+    share.addWork();
+    return share.isHeavy;
+  };
+  for (const id of 'abcdefgh') expect(isHeavyAfterStart('busy', id)).toBe(true);
+  expect(isHeavyAfterStart('quiet', 'a')).toBe(false);
+  shares.fade(5);
+  expect(isHeavyAfterStart('quiet', 'a')).toBe(true);
+});
+
+describe('half a minute of more starts than a worker can finish', () => {
+  const DURATION_MS = 30_000;
+
+  /** An instance has one job. The quiet process starts ten a second. */
+  function run({
+    commandMs = () => 1,
+    syncMs = () => 1,
+    startsAt = () => 150,
+    slots = 32,
+    handlerMs = () => 0,
+    settings = DEFAULT_FLOW_CONTROL,
+  }) {
+    const { limiter, offer, commit } = limiterOf(settings);
+    let [atMs, started, activated, finished, shed, quietShed, quietAtMs] = [0, 0, 0, 0, 0, 0, 0];
+    const dueTimes = [];
+    const write = (valueType, intent, key, value = JOB) =>
+      limiter.eventWritten({ valueType, intent, key, value }, atMs);
+    for (let turn = 0; atMs < DURATION_MS; turn += 1) {
+      const completions = offer(COMPLETE, dueTimes.filter((dueMs) => dueMs <= atMs).length, atMs);
       const starts = offer(START, startsAt(atMs), atMs);
-      const turnMs = 1 + completions + starts;
-      handled = Math.min(32, handled - completions + (maxJobsPerSecond * turnMs) / 1_000);
-      atMs += turnMs;
-      commit(atMs);
-      started += starts;
-      finished += completions;
-      jobs.size = started - finished;
+      shed += startsAt(atMs) - starts;
+      for (; quietAtMs <= atMs; quietAtMs += 100) quietShed += 1 - offer(QUIET_START, 1, atMs);
+      for (let left = starts; left > 0; left -= 1) write('JOB', 'CREATED', (started += 1));
+      for (let left = completions; left > 0; left -= 1) write('JOB', 'COMPLETED', (finished += 1));
+      while (dueTimes.length < slots && activated < started) {
+        write('JOB_BATCH', 'ACTIVATED', NO_KEY, { jobKeys: [(activated += 1)] });
+        dueTimes.push(atMs + handlerMs(atMs));
+      }
+      dueTimes.splice(0, completions);
+      limiter.queued(atMs, (atMs += (completions + starts) * commandMs(turn)));
+      commit((atMs += syncMs(turn)));
     }
-    return { started, finished, offer: (count) => offer(START, count, DURATION_MS) };
+    expect(quietShed).toBe(0);
+    return { started, finished, shed, reported: limiter.shedStarts.current(atMs) };
   }
 
-  it.each([60, 300])(
-    'finish nearly as many instances as the partition can, with %i starts at a time',
+  it.each([60, 150])(
+    'finishes nearly as many instances as the partition can, with %i starts at a time',
     (starts) => {
-      const { started, finished } = overload(Infinity, () => starts);
+      const { started, finished, reported } = run({ startsAt: () => starts });
       expect(finished).toBeGreaterThan(0.9 * (DURATION_MS / 2));
       expect(started - finished).toBeLessThan(2_000);
+      expect(reported).toMatchObject([
+        { tenantId: DEFAULT_TENANT_ID, bpmnProcessId: 'p', reason: 'backlog' },
+      ]);
+      expect(reported[0].forMs).toBeGreaterThan(DURATION_MS - 4_000);
     },
   );
 
-  it.each([0, 1, 30])('go on starting beside a worker that can do only %i jobs a second', (jobsPerSecond) => {
-    expect(overload(jobsPerSecond).started).toBeGreaterThan(0.8 * DURATION_MS);
+  it('builds no backlog when the whole server stalls now and then', () => {
+    const { started, finished } = run({ commandMs: (turn) => (turn % 100 > 95 ? 40 : 1) });
+    expect(started - finished).toBeLessThan(2_000);
   });
 
-  it('build no backlog on a partition whose workers were busy elsewhere for a while', () => {
-    const jobs = { size: 0 };
-    const { offer, commit } = limiterOf(DEFAULT_FLOW_CONTROL, { jobs });
-    for (let atMs = 0; atMs < DURATION_MS; atMs += 50) {
-      jobs.size -= offer(COMPLETE, Math.min(jobs.size, atMs % 4_000 < 2_000 ? 10 : 3), atMs);
-      jobs.size += offer(START, 50, atMs);
-      commit(atMs + 50);
-    }
-    expect(jobs.size).toBeLessThan(1_000);
+  it('builds no backlog when the jobs begin to wait in the buffer of a stream', () => {
+    const { started, finished } = run({
+      slots: 200,
+      syncMs: () => 20,
+      handlerMs: (atMs) => (atMs < 2_000 ? 0 : 500),
+    });
+    expect(started - finished).toBeLessThan(2_000);
   });
 
-  it('are not confused with a distant replica, which makes every commit slow', () => {
-    const jobs = { size: 0 };
-    const { offer, commit } = limiterOf(DEFAULT_FLOW_CONTROL, { jobs });
-    for (let atMs = 0; atMs < DURATION_MS; atMs += 60) {
-      jobs.size -= offer(COMPLETE, Math.min(jobs.size, 10), atMs);
-      expect(offer(START, 30, atMs)).toBe(30);
-      jobs.size += 30;
-      commit(atMs + 60, 50);
-    }
+  it.each([
+    ['is absent', { slots: 0 }],
+    ['has a single slot', { slots: 1 }],
+    ['is slow', { slots: 100, handlerMs: () => 1_000 }],
+    ['hangs after a while', { handlerMs: (atMs) => (atMs < 4_000 ? 0 : Infinity) }],
+  ])('goes on starting if the worker %s', (_, worker) => {
+    expect(run(worker).started).toBeGreaterThan(0.8 * DURATION_MS);
   });
 
-  it('leave no restriction behind', () => {
-    const { offer } = overload(Infinity, (atMs) => (atMs < DURATION_MS - 3_000 ? 300 : 0));
-    expect(offer(100)).toBe(100);
+  it.each([
+    { algorithm: 'aimd' },
+    { algorithm: 'vegas', alpha: 3, beta: 6 },
+    { algorithm: 'gradient', rttTolerance: 2 },
+    { algorithm: 'gradient2', rttTolerance: 2, longWindow: 600 },
+  ])('sheds nothing while only the disk is slow, with $algorithm', (algorithm) => {
+    const settings = { ...DEFAULT_FLOW_CONTROL, ...algorithm, windowed: false };
+    const syncMs = (turn) => 2 + ((turn * 170) % 500);
+    expect(run({ commandMs: () => 0.05, syncMs, startsAt: () => 90, settings }).shed).toBe(0);
+  });
+
+  it('leaves no restriction behind', () => {
+    const startsAt = (atMs) => (atMs < DURATION_MS - 5_000 ? 150 : 5);
+    expect(run({ startsAt }).reported).toEqual([]);
   });
 });

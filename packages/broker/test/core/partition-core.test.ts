@@ -176,14 +176,15 @@ it('given a wall clock that stands still, then slow commands lower the limit all
   });
   core.offer(CREATE, 0);
 
-  const later = { ...AT, monotonicMs: 300 };
+  const later = { ...AT, monotonicMs: 1_000 };
   const turn = core.turn(later, () => 0);
+  core.queued(0, later.monotonicMs);
   core.committed(core.lastPosition, later.monotonicMs);
   core.pause();
-  core.offer(CREATE, 300);
+  core.offer(CREATE, 1_000);
   core.turn(later, () => 0);
   core.resume();
-  const muchLater = core.turn({ ...AT, monotonicMs: 1_300 }, () => 0);
+  const muchLater = core.turn({ ...AT, monotonicMs: 2_000 }, () => 0);
 
   expect(core.flowControl.limit).toBe(90);
   expect([turn, muchLater].map(({ timings }) => timings[0]?.latencyMs)).toEqual([0, 1_000]);

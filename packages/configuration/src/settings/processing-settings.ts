@@ -115,7 +115,7 @@ export const PROCESSING_SETTINGS = {
     field: 'flowControl.aimd.requestTimeoutMs',
     default: DEFAULT_FLOW_CONTROL.requestTimeoutMs,
     ...POSITIVE,
-    documentation: 'Latency above which the limit falls.',
+    documentation: 'Latency above which the limit of a congested partition falls.',
   }),
   'zeebe.broker.backpressure.aimd.initialLimit': integer({
     topic: 'backPressure',

@@ -51,7 +51,13 @@ export const createProcessInstance: UnaryCommand<
 > = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
   execute: async (request, caller, { commands, tenants }) => {
-    const overload = commands.rejectionOfCreation(request.businessId);
+    const { bpmnProcessId, businessId } = request;
+    const overload = commands.rejectionOfCreation({
+      tenantId: tenants.ofRequest(REQUEST_NAMES.CREATE, request.tenantId, caller.access),
+      bpmnProcessId,
+      processDefinitionKey: definitionKeyOf(request.processDefinitionKey, bpmnProcessId) ?? NO_KEY,
+      businessId,
+    });
     if (overload !== undefined) throw overload;
     const creation = creationOf('CREATE', request, [], caller.access, tenants);
     return (await commands.create('PROCESS_INSTANCE_CREATION', creation, caller)).value;

@@ -36,7 +36,7 @@ import type { Tenants } from '../tenants.js';
 import { type Partitions, eligiblePartitionsFrom, mayExist } from './partitions.js';
 import { FIRST_PARTITION, RoundRobin } from './round-robin.js';
 import type { RefusedCommand } from './backpressure-queue.js';
-import { ANY_PARTITION, WaitingCommands } from './waiting-commands.js';
+import { ANY_PARTITION, type Flow, WaitingCommands } from './waiting-commands.js';
 
 /** A command, without where it goes. */
 export interface RecordCommand<V extends ValueType> {
@@ -61,6 +61,11 @@ export interface KeyedCommand<V extends ValueType> {
 
 /** The answer to a command, if it has this value type. */
 export type AnswerOf<V extends ValueType> = Extract<ResponseRecord, { readonly valueType: V }>;
+
+type CreationTarget = Pick<
+  ValueOf<'PROCESS_INSTANCE_CREATION'>,
+  'tenantId' | 'bpmnProcessId' | 'processDefinitionKey' | 'businessId'
+>;
 
 export class CommandSender {
   readonly #decisionsAndSignals = new RoundRobin();
@@ -140,7 +145,7 @@ export class CommandSender {
         pauseMs *= 2;
       } else {
         if (mayHaveCapacitySoon(outcome)) {
-          refused ??= this.#waiting.commandsFor(partitionId).refused();
+          refused ??= this.#waiting.queueFor(partitionId, command).refused();
           if ((await refused.waitForCapacity()) && !caller.gone) continue;
         }
         return answerOf(command.valueType, outcome, this.requestTimeoutMs);
@@ -176,9 +181,12 @@ export class CommandSender {
   }
 
   /** The error that `create` would throw at once under overload. A caller that asks first need not parse the variables. */
-  rejectionOfCreation(businessId: string): GrpcError | undefined {
+  rejectionOfCreation(value: CreationTarget): GrpcError | undefined {
+    const { businessId } = value;
     const owner = businessId === '' ? undefined : this.partitions.current()?.ownerOf(businessId);
-    return this.#waiting.creationsFor(owner ?? ANY_PARTITION).rejection();
+    return this.#waiting
+      .find(owner ?? ANY_PARTITION, { valueType: 'PROCESS_INSTANCE_CREATION', value })
+      ?.rejection();
   }
 
   /**
@@ -205,8 +213,8 @@ export class CommandSender {
       const attempts: Failed[] = [];
       const { businessId } = command.value;
       const owner = businessId === '' ? undefined : table.ownerOf(businessId);
-      const queue = this.#waiting.creationsFor(owner ?? ANY_PARTITION);
-      const turn = refused === undefined ? queue.join() : undefined;
+      const target = owner ?? ANY_PARTITION;
+      const turn = refused === undefined ? this.#waiting.find(target, command)?.join() : undefined;
       if (turn !== undefined) {
         refused = await turn;
         if (caller.gone) throw clientGone();
@@ -230,7 +238,9 @@ export class CommandSender {
         attempts.push(outcome);
       }
       if (attempts.some(mayHaveCapacitySoon)) {
-        refused ??= queue.refused(allPartitionsFailed(attempts.map(failed)));
+        refused ??= this.#waiting
+          .queueFor(target, command)
+          .refused(allPartitionsFailed(attempts.map(failed)));
         if ((await refused.waitForCapacity()) && !caller.gone) continue;
       } else if (attempts.every(isUnhandled) && !caller.gone && this.runtime.monotonicMs() < deadline) {
         // The leaders were lost: others take their places in a moment.
@@ -278,8 +288,8 @@ export class CommandSender {
     );
   }
 
-  #ended(partitionId: number, { valueType }: CommandKind, outcome: CommandOutcome, caller: Caller): void {
-    if (outcome.kind !== 'failed') this.#waiting.answered(partitionId, valueType);
+  #ended(partitionId: number, command: Flow, outcome: CommandOutcome, caller: Caller): void {
+    if (outcome.kind !== 'failed') this.#waiting.answered(partitionId, command);
     if (outcome.kind === 'accepted' && outcome.position !== undefined) {
       caller.answered?.(partitionId, outcome.position);
     }

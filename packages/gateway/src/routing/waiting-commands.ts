@@ -4,9 +4,10 @@
  *
  * Invariant: at most `MAX_WAITING_COMMANDS` wait for one thing; their bytes are bounded with those of all requests.
  */
-import type { Bus, Runtime, ValueType } from '@grevy/protocol';
+import type { Bus, Runtime, ValueOf, ValueType } from '@grevy/protocol';
+import { BoundedMap } from '@grevy/runtime';
 import { tooManyWaitingCommands } from '../errors.js';
-import { MAX_WAITING_COMMANDS } from '../limits.js';
+import { MAX_BACKPRESSURE_QUEUES, MAX_WAITING_COMMANDS } from '../limits.js';
 import { BackpressureQueue } from './backpressure-queue.js';
 
 type Wake = () => void;
@@ -14,10 +15,24 @@ type Wake = () => void;
 /** For commands that any partition may take. */
 export const ANY_PARTITION = 0;
 
+/** Each process, message and signal of a tenant has its own queue, so that nothing waits behind another's flood. */
+const FLOW_FIELDS: { readonly [V in ValueType]?: readonly (keyof ValueOf<V>)[] } = {
+  PROCESS_INSTANCE_CREATION: ['tenantId', 'bpmnProcessId', 'processDefinitionKey'],
+  CONDITIONAL_EVALUATION: ['tenantId', 'processDefinitionKey'],
+  MESSAGE: ['tenantId', 'name'],
+  MESSAGE_CORRELATION: ['tenantId', 'name'],
+  SIGNAL: ['tenantId', 'signalName'],
+};
+
+/** A command, of whose value only the fields above are needed. */
+export interface Flow {
+  readonly valueType: ValueType;
+  readonly value: object;
+}
+
 export class WaitingCommands {
   readonly #forLeaders = new Set<Wake>();
-  readonly #forCapacity = new Map<number, BackpressureQueue>();
-  readonly #creations = new Map<number, BackpressureQueue>();
+  readonly #forCapacity = new BoundedMap<string, BackpressureQueue>(MAX_BACKPRESSURE_QUEUES);
   readonly #unsubscribe: () => void;
 
   /** @param maxBackpressureWaitMs what the gateway's settings allow a command to take */
@@ -45,36 +60,33 @@ export class WaitingCommands {
     });
   }
 
-  /** The commands that wait for capacity at a partition, other than creations. */
-  commandsFor(partitionId: number): BackpressureQueue {
-    return this.#queueIn(this.#forCapacity, partitionId);
+  /** Undefined if no command of the flow has had to wait for capacity at the partition. */
+  find(partitionId: number, flow: Flow): BackpressureQueue | undefined {
+    return this.#forCapacity.size === 0 ? undefined : this.#forCapacity.get(idOf(partitionId, flow));
   }
 
-  /** Creations have queues of their own, so that no other command waits behind them. */
-  creationsFor(partitionId: number): BackpressureQueue {
-    return this.#queueIn(this.#creations, partitionId);
+  queueFor(partitionId: number, flow: Flow): BackpressureQueue {
+    const queue =
+      this.find(partitionId, flow) ?? new BackpressureQueue(this.runtime, this.maxBackpressureWaitMs);
+    this.#forCapacity.set(idOf(partitionId, flow), queue);
+    return queue;
   }
 
-  /** A partition has answered a command, and so may take another one. */
-  answered(partitionId: number, valueType: ValueType): void {
-    this.#forCapacity.get(partitionId)?.answered();
-    if (valueType !== 'PROCESS_INSTANCE_CREATION') return;
-    this.#creations.get(partitionId)?.answered();
-    this.#creations.get(ANY_PARTITION)?.answered();
+  /** A partition has answered a command, and so may take another one of its flow. */
+  answered(partitionId: number, flow: Flow): void {
+    this.find(partitionId, flow)?.answered();
+    if (flow.valueType === 'PROCESS_INSTANCE_CREATION') this.find(ANY_PARTITION, flow)?.answered();
   }
 
   close(): void {
     this.#unsubscribe();
     for (const wake of [...this.#forLeaders]) wake();
-    for (const queue of [...this.#forCapacity.values(), ...this.#creations.values()]) queue.close();
+    for (const queue of this.#forCapacity.values()) queue.close();
   }
+}
 
-  #queueIn(queues: Map<number, BackpressureQueue>, partitionId: number): BackpressureQueue {
-    let queue = queues.get(partitionId);
-    if (queue === undefined) {
-      queue = new BackpressureQueue(this.runtime, this.maxBackpressureWaitMs);
-      queues.set(partitionId, queue);
-    }
-    return queue;
-  }
+function idOf(partitionId: number, { valueType, value }: Flow): string {
+  let id = String(partitionId);
+  for (const field of FLOW_FIELDS[valueType] ?? []) id += `\u0000${field}=${Reflect.get(value, field)}`;
+  return id;
 }

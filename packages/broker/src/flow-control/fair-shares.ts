@@ -1,0 +1,47 @@
+/** Which tenants, and which processes of a tenant, have lately caused the most work. Their starts are shed first (spec 15 §7). */
+import { HEAVY_SHARE } from '../limits.js';
+import type { WorkOwner } from './work-owner.js';
+
+/** The use of a partition, which is divided into that of its tenants, and further into that of their processes. */
+export class Share {
+  /** The commands of new work that are in flight. */
+  inFlight = 0;
+  /** Starts and job events. The count halves with each interval. */
+  #work = 0;
+  #workOfLargestPart = 0;
+  readonly #parts = new Map<string, Share>();
+
+  constructor(private readonly whole?: Share) {}
+
+  /** Whether a process is among the largest of its tenant, and that tenant among the largest of the partition. */
+  get isHeavy(): boolean {
+    const { whole } = this;
+    return whole === undefined || (whole.isHeavy && this.#work >= whole.#workOfLargestPart * HEAVY_SHARE);
+  }
+
+  of({ tenantId, bpmnProcessId }: WorkOwner): Share {
+    return this.#part(tenantId).#part(bpmnProcessId);
+  }
+
+  addWork(): void {
+    this.#work += 1;
+    if (this.whole === undefined) return;
+    this.whole.#workOfLargestPart = Math.max(this.whole.#workOfLargestPart, this.#work);
+    this.whole.addWork();
+  }
+
+  fade(intervals: number): void {
+    this.#work /= 2 ** intervals;
+    this.#workOfLargestPart /= 2 ** intervals;
+    for (const [id, part] of this.#parts) {
+      part.fade(intervals);
+      if (part.#work < 1 && part.inFlight === 0 && part.#parts.size === 0) this.#parts.delete(id);
+    }
+  }
+
+  #part(id: string): Share {
+    let part = this.#parts.get(id);
+    if (part === undefined) this.#parts.set(id, (part = new Share(this)));
+    return part;
+  }
+}

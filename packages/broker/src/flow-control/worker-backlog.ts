@@ -1,0 +1,95 @@
+/**
+ * The jobs that pile up because their workers wait for a congested partition (spec 15 §7). A worker sends only as many commands as
+ * it has jobs, so under the limit alone the starts would outnumber them, and hardly an instance would finish.
+ *
+ * Only quick job types count: those whose time with a worker consists mostly of round trips. Shedding starts would not help a
+ * worker that is slow or absent, so its backlog may grow freely.
+ */
+import type { Key, ValueOf } from '@grevy/protocol';
+import { MAX_TIMED_JOBS, QUICK_JOB_LATENCIES, SLOW_JOB_LATENCIES, TOLERATED_BACKLOG } from '../limits.js';
+
+interface JobType {
+  isQuick: boolean;
+  /** The recent quick completions, minus the slow ones. */
+  quickLead: number;
+  /** In this interval. */
+  completions: number;
+  /** Of its open jobs, since its workers have been delayed. */
+  growth: number;
+}
+
+export class WorkerBacklog {
+  readonly #types = new Map<string, JobType>();
+  /** The times of the last activations, in two generations. A job that is in neither is slow. */
+  #activations = new Map<Key, number>();
+  #earlierActivations = new Map<Key, number>();
+  /** Of the commands of this interval. */
+  #latencies = { sumMs: 0, count: 0 };
+  #meanLatencyMs = 0;
+  /** By Little's law, the mean number of quick handlers that have lately waited for a response. */
+  #waitingHandlers = 0;
+  #areWorkersDelayed = false;
+  #growth = 0;
+
+  /** How many more jobs may pile up. */
+  get room(): number {
+    return this.#areWorkersDelayed ? TOLERATED_BACKLOG - this.#growth : Infinity;
+  }
+
+  commandProcessed(latencyMs: number): void {
+    this.#meanLatencyMs = (this.#latencies.sumMs += latencyMs) / (this.#latencies.count += 1);
+  }
+
+  activated(jobKeys: readonly Key[], monotonicMs: number): void {
+    if (this.#activations.size >= MAX_TIMED_JOBS) {
+      this.#earlierActivations = this.#activations;
+      this.#activations = new Map();
+    }
+    for (const key of jobKeys) this.#activations.set(key, monotonicMs);
+  }
+
+  /** @param count 1 for a new job, and -1 for one that has ended */
+  add(job: ValueOf<'JOB'>, count: 1 | -1): void {
+    if (!this.#areWorkersDelayed || (count < 0 && this.#growth <= 0)) return;
+    const type = this.#typeOf(job);
+    if (!type.isQuick) return;
+    type.growth += count;
+    this.#growth += count;
+  }
+
+  completed(key: Key, job: ValueOf<'JOB'>, monotonicMs: number): void {
+    const type = this.#typeOf(job);
+    const activatedMs = this.#activations.get(key) ?? this.#earlierActivations.get(key) ?? -Infinity;
+    const latencies = type.isQuick ? SLOW_JOB_LATENCIES : QUICK_JOB_LATENCIES;
+    type.quickLead += monotonicMs - activatedMs <= this.#meanLatencyMs * latencies ? 1 : -1;
+    type.completions += 1;
+  }
+
+  /** What is known about the workers only halves, because under heavy overload an interval may pass without a completion. */
+  endInterval(intervalMs: number, isCongested: boolean): void {
+    let waitedMs = 0;
+    for (const { quickLead, completions } of this.#types.values())
+      if (quickLead > 0) waitedMs += completions * this.#meanLatencyMs;
+    this.#waitingHandlers = (this.#waitingHandlers + waitedMs / intervalMs) / 2;
+    this.#areWorkersDelayed = isCongested && this.#waitingHandlers > 1;
+    this.#latencies = { sumMs: 0, count: 0 };
+    for (const [id, type] of this.#types) {
+      if (isCongested && type.quickLead > 0) {
+        type.isQuick = true;
+        type.quickLead = Math.floor(type.quickLead / 2);
+        type.completions = 0;
+      } else {
+        this.#growth -= type.growth;
+        this.#types.delete(id);
+      }
+    }
+  }
+
+  #typeOf({ tenantId, type: name }: ValueOf<'JOB'>): JobType {
+    const id = `${tenantId}\u0000${name}`;
+    let type = this.#types.get(id);
+    if (type === undefined)
+      this.#types.set(id, (type = { isQuick: false, quickLead: 0, completions: 0, growth: 0 }));
+    return type;
+  }
+}
