@@ -52,6 +52,8 @@ export class SimulatedStream {
   #entries: Uint8Array[] = [];
   /** Ordered by the leader, and not yet on a majority. */
   #proposals: Proposal[] = [];
+  /** Each sync takes up to so much longer, by chance. */
+  syncJitterMs = 0;
   /** Counts elections: what an earlier leader was about to do does not happen. */
   #term = 0;
   #hasLeader = true;
@@ -124,7 +126,7 @@ export class SimulatedStream {
     this.#proposals.push({ bytes, confirm: (entry) => answer({ kind: 'stored', entry }) });
     const term = this.#term;
     const syncMs = this.syncMs.get(this.leaderId) ?? 0;
-    this.runtime.after(syncMs + this.faults.maxDelayMs * this.runtime.random(), () => {
+    this.runtime.after(syncMs + (this.syncJitterMs + this.faults.maxDelayMs) * this.runtime.random(), () => {
       if (term === this.#term) this.#commitOldest();
     });
   }

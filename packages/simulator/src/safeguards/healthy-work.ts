@@ -1,6 +1,6 @@
 /**
  * The oracle of all safeguards: healthy work ends alike with and without one. It may end later, but with no further incident, no
- * second run, and no idle worker beside a job that it may take.
+ * second run, no rejected start unless its process floods the server, and no idle worker beside a job that it may take.
  */
 import { seededRandom } from '@grevy/runtime';
 import { Dice } from '../explorer/dice.js';
@@ -21,7 +21,7 @@ interface Outcome {
   readonly hasPolicy: boolean;
 }
 
-const HARMS = ['incidents', 'second runs', 'unfinished instances'] as const;
+const HARMS = ['incidents', 'second runs', 'unfinished instances', 'rejected starts'] as const;
 
 /** @throws Violation */
 export async function checkHealthyWork(safeguard: Safeguard, kind: WorkerKind, seed: number): Promise<void> {
@@ -88,11 +88,12 @@ async function runToEnd(trial: Trial, workload: Promise<void>): Promise<number> 
   return longestIdleMs;
 }
 
-function harmOf({ healthy, completed, withIncident, runs }: Trial): Outcome['harm'] {
+function harmOf({ healthy, completed, withIncident, runs, rejectedStarts }: Trial): Outcome['harm'] {
   const whole = runs.filter(({ instanceKey, state }) => healthy.has(instanceKey) && state !== 'killed');
   return {
     incidents: [...healthy].filter((key) => withIncident.has(key)).length,
-    'second runs': whole.length - new Set(whole.map(({ instanceKey }) => instanceKey)).size,
+    'second runs': whole.length - new Set(whole.map(({ jobKey }) => jobKey)).size,
+    'rejected starts': rejectedStarts,
     'unfinished instances': [...healthy].filter((key) => !completed.has(key)).length,
   };
 }

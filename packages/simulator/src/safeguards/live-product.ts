@@ -43,6 +43,13 @@ export class LiveProduct {
     await time.runFor(1200);
   }
 
+  /** From now on, each sync of a log takes a random time in this range. */
+  setSyncs(shortestMs: number, longestMs: number): void {
+    const { servers, simulated } = this.brokers;
+    for (const { nodeId } of servers) simulated.syncMs.set(nodeId, shortestMs);
+    for (const stream of simulated.streams) stream.syncJitterMs = longestMs - shortestMs;
+  }
+
   open(request: Request, reader?: MessageReader): OpenCall {
     const { frontend } = this.brokers;
     if (frontend === undefined) throw new Error('The gateway is not running.');

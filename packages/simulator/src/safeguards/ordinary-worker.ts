@@ -15,12 +15,15 @@ export interface WorkerPlan {
   readonly capacity: number;
   readonly handlerMs: number;
   readonly timeoutMs: number;
+  /** What each handler does first. If it throws, Grevy's worker fails the job. */
+  readonly work?: (bpmnProcessId: string) => Promise<void>;
 }
 
 /** The variable `fault` of an instance says what its job does to a worker. */
 export type JobFault = 'hangs' | 'crashes';
 
 export interface HandlerRun {
+  readonly jobKey: string;
   readonly instanceKey: string;
   readonly startMs: number;
   state: 'running' | 'finished' | 'killed';
@@ -70,9 +73,13 @@ export class OrdinaryWorker {
     return worker;
   }
 
-  async #handle({ processInstanceKey, variables }: ActivatedJob, process: SimulatedProcess): Promise<void> {
+  async #handle(
+    { key, bpmnProcessId, processInstanceKey, variables }: ActivatedJob,
+    process: SimulatedProcess,
+  ): Promise<void> {
     await process.sleep(0);
     const run: HandlerRun = {
+      jobKey: key,
       instanceKey: processInstanceKey,
       startMs: process.monotonicMs(),
       state: 'running',
@@ -81,8 +88,12 @@ export class OrdinaryWorker {
     const { fault } = JSON.parse(variables) as { readonly fault?: JobFault };
     if (fault === 'crashes') process.kill();
     if (fault === 'hangs') await new Promise(ignore);
-    await process.sleep(this.plan.handlerMs * (0.8 + 0.4 * process.random()));
-    run.state = 'finished';
+    try {
+      await this.plan.work?.(bpmnProcessId);
+      await process.sleep(this.plan.handlerMs * (0.8 + 0.4 * process.random()));
+    } finally {
+      run.state = 'finished';
+    }
   }
 }
 

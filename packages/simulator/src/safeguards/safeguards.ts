@@ -1,6 +1,6 @@
 /** Each safeguard of the product, with a healthy workload that it must not harm. */
 import type { Dice } from '../explorer/dice.js';
-import { JOB_TYPE, type WorkerPlan } from './ordinary-worker.js';
+import { JOB_TYPE, type WorkerKind, type WorkerPlan } from './ordinary-worker.js';
 import type { Policy, Trial } from './trial.js';
 
 export interface Safeguard {
@@ -12,8 +12,8 @@ export interface Safeguard {
   readonly settings?: Readonly<Record<string, string>>;
   readonly settingsWithout?: Readonly<Record<string, string>>;
   readonly needsHistory?: boolean;
-  /** Whether the workload has no jobs, so that the kind of worker does not matter. */
-  readonly isJobless?: boolean;
+  /** All by default. One is enough where the delivery of jobs does not matter. */
+  readonly workerKinds?: readonly WorkerKind[];
   /** Resolves when all work has been started. */
   run(trial: Trial, dice: Dice): Promise<void>;
 }
@@ -62,7 +62,7 @@ function loopBudget(instances: number, rounds: number, hasRows: boolean): Safegu
   return {
     model: LOOP_AFTER_SIGNAL,
     partitions: 1,
-    isJobless: true,
+    workerKinds: ['polls'],
     settingsWithout: { GREVY_ENGINE_MAXLOOPSTEPS: '1000000000' },
     async run(trial) {
       await trial.start(instances, 1, { n: 0, rounds, rows });
@@ -114,21 +114,6 @@ export const SAFEGUARDS: Readonly<Record<string, Safeguard>> = {
       await trial.setPolicy({ rate: { activations: 60, periodMs: 3_600_000 } });
       await trial.openWorkers({ capacity: dice.integer(1, 4), handlerMs: 400, timeoutMs: 60_000 });
       await trial.start(60, 0, { text: 'x'.repeat(10_000) });
-    },
-  },
-  'back-pressure': {
-    partitions: 1,
-    settings: {
-      ZEEBE_BROKER_BACKPRESSURE_AIMD_INITIALLIMIT: '4',
-      ZEEBE_BROKER_BACKPRESSURE_AIMD_MAXLIMIT: '4',
-    },
-    settingsWithout: { ZEEBE_BROKER_BACKPRESSURE_ENABLED: 'false' },
-    async run(trial) {
-      // With such a disk, the limit admits at most 40 commands a second.
-      const { servers, simulated } = trial.product.brokers;
-      for (const { nodeId } of servers) simulated.syncMs.set(nodeId, 100);
-      await trial.openWorkers({ capacity: 32, handlerMs: 150, timeoutMs: 60_000 });
-      await trial.start(1200, 10);
     },
   },
   'the loop budget, with 500 instances that one signal wakes': loopBudget(500, 120, false),

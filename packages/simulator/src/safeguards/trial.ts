@@ -26,6 +26,9 @@ export class Trial {
   readonly healthy = new Set<string>();
   readonly completed = new Set<string>();
   readonly withIncident = new Set<string>();
+  /** The IDs of the processes that send more than the server can take. Only their starts may be rejected. */
+  readonly flooding = new Set<string>();
+  rejectedStarts = 0;
   readonly #withJob = new Set<string>();
   readonly #workers: OrdinaryWorker[] = [];
   #policy: Policy | undefined;
@@ -60,7 +63,8 @@ export class Trial {
   }
 
   read({ valueType, intent, value }: AnyRecord): void {
-    if (valueType === 'JOB' && intent === 'CREATED') this.#withJob.add(keyToText(value.processInstanceKey));
+    if (valueType === 'JOB' && intent === 'CREATED' && value.type === JOB_TYPE)
+      this.#withJob.add(keyToText(value.processInstanceKey));
     if (valueType === 'INCIDENT' && intent === 'CREATED')
       this.withIncident.add(keyToText(value.processInstanceKey));
     if (
@@ -90,20 +94,29 @@ export class Trial {
   }
 
   /** Starts instances of the process `order` at a fixed pace. A start that back-pressure rejects is no accepted work. */
-  async start(count: number, intervalMs = 0, variables: Variables = {}): Promise<void> {
-    const request = { bpmnProcessId: 'order', version: -1, variables: JSON.stringify(variables) };
-    const startOne = async (_: unknown, index: number): Promise<void> => {
-      await this.product.sleep(index * intervalMs);
-      const { status, body } = await this.product.send({
-        api: 'grpc',
-        operation: 'CreateProcessInstance',
-        body: request,
-      });
-      if (status === 'RESOURCE_EXHAUSTED') return;
-      if (status !== 'OK') throw new Error(`A start has failed: ${JSON.stringify(body)}`);
-      if (variables.fault === undefined)
-        this.healthy.add((body as { processInstanceKey: string }).processInstanceKey);
-    };
-    await Promise.all(Array.from({ length: count }, startOne));
+  start(count: number, intervalMs = 0, variables: Variables = {}): Promise<void> {
+    return this.atPace(count, intervalMs, async () => {
+      const key = await this.create('order', variables);
+      if (key !== undefined && variables.fault === undefined) this.healthy.add(key);
+    });
+  }
+
+  async atPace(count: number, intervalMs: number, action: () => Promise<unknown>): Promise<void> {
+    await Promise.all(
+      Array.from({ length: count }, (_, index) => this.product.sleep(index * intervalMs).then(action)),
+    );
+  }
+
+  /** @returns the key of the instance, or undefined if back-pressure has rejected the start */
+  async create(bpmnProcessId: string, variables: Variables = {}): Promise<string | undefined> {
+    const { status, body } = await this.product.send({
+      api: 'grpc',
+      operation: 'CreateProcessInstance',
+      body: { bpmnProcessId, version: -1, variables: JSON.stringify(variables) },
+    });
+    if (status === 'OK') return (body as { processInstanceKey: string }).processInstanceKey;
+    if (status !== 'RESOURCE_EXHAUSTED') throw new Error(`A start has failed: ${JSON.stringify(body)}`);
+    if (!this.flooding.has(bpmnProcessId)) this.rejectedStarts += 1;
+    return undefined;
   }
 }
