@@ -59,7 +59,15 @@ export const BENCHMARKS = {
   neighbour: { file: 'neighbour/neighbour.mjs', quick: { ONLY: 'items|dots', ITEMS: 100 }, isSlow: true },
   overload: {
     file: 'side-by-side/overload.mjs',
-    quick: { BROKERS: 1, WORKERS: 'polling', FACTORS: 3, PHASE_SECONDS: 1 },
+    quick: {
+      BROKERS: 1,
+      SYNC_MS: 0,
+      WORKERS: 'polling',
+      FACTORS: 3,
+      BILLS: 2,
+      HANDLERS: 2,
+      PHASE_SECONDS: 1,
+    },
     isSlow: true,
   },
   erasure: {

@@ -1,4 +1,5 @@
-// More starts than a server can take: how many instances still finish, beside the saturated rate, and how long a cancellation takes.
+// More starts than a server can take: how many instances still finish, beside the saturated rate, what a quiet process loses,
+// and how long a cancellation takes. Before that, each server gets ordinary load, of which it must reject nothing.
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
@@ -7,7 +8,9 @@ import { modelToXml } from '../../packages/simulator/dist/model-language.js';
 import { print } from '../harness/result.mjs';
 import { sizeOf } from '../harness/settings.mjs';
 import { Load } from './load.mjs';
+import { besideQuietProcess, ordinaryLoad } from './ordinary-load.mjs';
 import { productNamed } from './products.mjs';
+import { delaySyncs, PROFILE } from './profile.mjs';
 
 const listOf = (name, defaults) => (process.env[name] ?? defaults).split(',');
 const MODEL = process.env.MODEL ?? 'realistic';
@@ -57,7 +60,13 @@ async function overloaded(run, perSecond, processInstanceKey) {
   return { ...figures, cancellationMs };
 }
 
-async function scenario(product, brokers, workers) {
+async function scenario(brokers, syncMs, workers) {
+  const product = productNamed(process.env.PRODUCT ?? 'grevy', {
+    ...PROFILE,
+    syncMs: syncMs === '0' ? 0 : syncMs,
+  });
+  // The server sees a fast disk first, as it does before a volume's burst credits are used up.
+  delaySyncs(0);
   const server = await product.start(brokers);
   const { grpcPort } = server;
   await server.whenListening();
@@ -75,10 +84,14 @@ async function scenario(product, brokers, workers) {
     const toCancel = new Map();
     for (const factor of listOf('FACTORS', '3,10'))
       toCancel.set(factor, await load.api.create('waits', '{}'));
-    const result = { brokers, workers, saturated: await saturated(run) };
+    delaySyncs(syncMs);
+    const ordinary = await ordinaryLoad(client);
+    const result = { brokers, syncMs, workers, ...ordinary, saturated: await saturated(run) };
     const capacity = result.saturated.perSecond;
     for (const [factor, { processInstanceKey }] of toCancel) {
-      const figures = await overloaded(run, capacity * Number(factor), processInstanceKey);
+      const figures = await besideQuietProcess(client, () =>
+        overloaded(run, capacity * Number(factor), processInstanceKey),
+      );
       result[`${factor} times`] = { ...figures, shareOfSaturated: rounded(figures.perSecond / capacity) };
     }
     return { ...result, starts: await setRate(run, 0) };
@@ -87,9 +100,9 @@ async function scenario(product, brokers, workers) {
   }
 }
 
-const product = productNamed(process.env.PRODUCT ?? 'grevy');
 const scenarios = [];
 for (const brokers of listOf('BROKERS', '1,3').map(Number))
-  for (const workers of listOf('WORKERS', 'polling,streaming'))
-    scenarios.push(await scenario(product, brokers, workers));
+  for (const syncMs of listOf('SYNC_MS', '0,3,2-20'))
+    for (const workers of listOf('WORKERS', 'polling,streaming'))
+      scenarios.push(await scenario(brokers, syncMs, workers));
 print({ model: MODEL, scenarios });

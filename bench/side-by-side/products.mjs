@@ -18,8 +18,8 @@ const SIGNED_IN = { authorization: `Basic ${Buffer.from('bench:a-password').toSt
 
 /** Each installs or builds its product if necessary, and gives undefined if it cannot run here. */
 const PRODUCTS = {
-  grevy: () => grevy(CHECKOUT),
-  [LATEST_RELEASE]: () => grevy(buildReleased(LATEST_RELEASE)),
+  grevy: (profile) => grevy(CHECKOUT, profile),
+  [LATEST_RELEASE]: (profile) => grevy(buildReleased(LATEST_RELEASE), profile),
   [NANO_BPM]: nanoBpm,
   'with-sign-in': () => grevy(CHECKOUT, { ...PROFILE, signIn: true }),
   'on-node-20': () => grevy(CHECKOUT, { ...PROFILE, node: '20' }),
@@ -27,7 +27,8 @@ const PRODUCTS = {
 export const DEFAULT_PRODUCTS = ['grevy', LATEST_RELEASE, NANO_BPM];
 
 /** Any other name is a commit, so that a cost can be bisected. */
-export const productNamed = (name) => (name in PRODUCTS ? PRODUCTS[name]() : grevy(buildReleased(name)));
+export const productNamed = (name, profile) =>
+  name in PRODUCTS ? PRODUCTS[name](profile) : grevy(buildReleased(name), profile);
 
 function grevy(folder, profile = PROFILE) {
   const main = join(folder, 'packages/grevy/dist/main.js');

@@ -1,10 +1,11 @@
 // The surroundings of the servers in one run of the side-by-side benchmark.
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const CACHE = fileURLToPath(new URL('../../.cache/bench/', import.meta.url));
+const SYNC_DELAY = join(CACHE, 'sync-ms');
 const SLOW_SYNC = fileURLToPath(
   new URL('../../packages/test-support/processes/slow-sync.c', import.meta.url),
 );
@@ -34,8 +35,14 @@ export function nodeCommand({ node, syncMs }) {
   if (!existsSync(program))
     execFileSync('micromamba', ['create', '-q', '-y', '-p', prefix, '-c', 'conda-forge', `nodejs=${node}`]);
   if (syncMs === 0) return [program];
-  const [slowSync, delay] = [join(CACHE, 'slow-sync'), join(CACHE, 'sync-ms')];
-  if (!existsSync(slowSync)) execFileSync('cc', ['-pthread', '-o', slowSync, SLOW_SYNC]);
-  writeFileSync(delay, String(syncMs));
-  return [slowSync, delay, program];
+  const slowSync = join(CACHE, 'slow-sync');
+  if (!existsSync(slowSync) || statSync(slowSync).mtimeMs < statSync(SLOW_SYNC).mtimeMs)
+    execFileSync('cc', ['-pthread', '-o', slowSync, SLOW_SYNC]);
+  delaySyncs(syncMs);
+  return [slowSync, SYNC_DELAY, program];
+}
+
+/** Changes the delay for the running servers whose profile has one. `syncMs` may be a range, such as `2-20`. */
+export function delaySyncs(syncMs) {
+  writeFileSync(SYNC_DELAY, String(syncMs));
 }

@@ -1,10 +1,11 @@
 // slow-sync FILE PROGRAM...: runs the program. Each fsync of it and of its children first waits for as many milliseconds as FILE
-// holds at that moment. It also works for Go programs, and slows no other system call.
+// holds at that moment, or for a random time in a range such as 2-20. It also works for Go programs, and slows no other system call.
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <poll.h>
 #include <pthread.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
@@ -16,10 +17,10 @@
 static int listener;
 static const char *control;
 
-static long wanted_ms(void) {
-  long ms = 0;
+static long wanted_ms(long chance) {
+  long ms = 0, longest = 0;
   FILE *file = fopen(control, "r");
-  if (file) { if (fscanf(file, "%ld", &ms) != 1) ms = 0; fclose(file); }
+  if (file) { if (fscanf(file, "%ld-%ld", &ms, &longest) == 2 && longest > ms) ms += chance % (longest - ms + 1); fclose(file); }
   return ms;
 }
 
@@ -30,7 +31,7 @@ static long now_ms(void) {
 }
 
 static void *answer(void *id) {
-  for (long began = now_ms(), left; (left = wanted_ms() - (now_ms() - began)) > 0;) usleep(1000 * (left < 50 ? left : 50));
+  for (long began = now_ms(), chance = random(), left; (left = wanted_ms(chance) - (now_ms() - began)) > 0;) usleep(1000 * (left < 50 ? left : 50));
   struct seccomp_notif_resp response = { .id = (__u64)id, .flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE };
   ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
   return NULL;
@@ -43,7 +44,7 @@ static int supervise(void) {
     struct seccomp_notif request = { 0 };
     pthread_t thread;
     if (ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &request) != 0) continue;
-    if (wanted_ms() > 0 && pthread_create(&thread, NULL, answer, (void *)request.id) == 0) pthread_detach(thread);
+    if (wanted_ms(1) > 0 && pthread_create(&thread, NULL, answer, (void *)request.id) == 0) pthread_detach(thread);
     else answer((void *)request.id);
   }
   return 0;
