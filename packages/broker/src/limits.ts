@@ -47,13 +47,13 @@ export const LEADERSHIP_TIMEOUT_MS = 10_000;
 export const CONGESTED_SHARE = 0.3;
 
 /** Congestion ends below this share. It is lower because shedding itself shortens the queue. */
-export const RELIEVED_SHARE = 0.15;
+export const RELIEVED_SHARE = 0.1;
 
 /** A job is quick if its worker completes it within so many times the latency of a command. */
 export const QUICK_JOB_LATENCIES = 4;
 
-/** While congestion lasts, a quick job type stays quick up to this factor, because its jobs also wait in the buffers of streams. */
-export const SLOW_JOB_LATENCIES = 16;
+/** While congestion lasts, a quick job type stays quick up to this factor, because its jobs also wait in gateways and streams. */
+export const SLOW_JOB_LATENCIES = 50;
 
 /** Activations whose time back-pressure remembers at least. */
 export const MAX_TIMED_JOBS = 2_000;

@@ -113,3 +113,11 @@ test.each([{ bpmnProcessId: 'quiet' }, { tenantId: 'quiet' }, { processDefinitio
     await drive(runtime, commands.create('PROCESS_INSTANCE_CREATION', quiet, CALLER));
   },
 );
+
+test('refusals that take long are not mistaken for capacity', async () => {
+  const { runtime, bus, create, refusedOf } = givenPartition(0, 0);
+  bus.script = () => new Promise<CommandOutcome>((resolve) => runtime.after(600, () => resolve(BUSY)));
+
+  expect(await refusedOf(times(500, create))).toBe(500);
+  expect(bus.commands.length).toBeLessThan(700);
+});

@@ -50,7 +50,7 @@ export class WorkerBacklog {
 
   /** @param count 1 for a new job, and -1 for one that has ended */
   add(job: ValueOf<'JOB'>, count: 1 | -1): void {
-    if (!this.#areWorkersDelayed || (count < 0 && this.#growth <= 0)) return;
+    if (count < 0 && this.#growth <= 0) return;
     const type = this.#typeOf(job);
     if (!type.isQuick) return;
     type.growth += count;
@@ -71,10 +71,12 @@ export class WorkerBacklog {
     for (const { quickLead, completions } of this.#types.values())
       if (quickLead > 0) waitedMs += completions * this.#meanLatencyMs;
     this.#waitingHandlers = (this.#waitingHandlers + waitedMs / intervalMs) / 2;
+    const wereDelayed = this.#areWorkersDelayed;
     this.#areWorkersDelayed = isCongested && this.#waitingHandlers > 1;
     this.#latencies = { sumMs: 0, count: 0 };
     for (const [id, type] of this.#types) {
-      if (isCongested && type.quickLead > 0) {
+      // One calm interval lifts the shedding, but only a second one forgets the backlog.
+      if ((this.#areWorkersDelayed || wereDelayed) && type.quickLead > 0) {
         type.isQuick = true;
         type.quickLead = Math.floor(type.quickLead / 2);
         type.completions = 0;

@@ -10,6 +10,8 @@ import {
   VALUE_TYPES,
   type CommandOutcome,
 } from '@grevy/protocol';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
 // As it is built: the thread of a partition is a file of JavaScript.
 import { Broker, type BrokerOptions } from '@grevy/broker';
@@ -155,6 +157,32 @@ describe('back-pressure', () => {
       refused: 1,
     });
     expect(await createUnknown(started)).toMatchObject({ kind: 'rejected' });
+  });
+
+  it('given a lasting flood on a slow processor, then the limit falls, and the log and a metric name the process', async () => {
+    let monotonicMs = 0;
+    const warnings: string[] = [];
+    const started = await start({
+      runtime: { ...SYSTEM_RUNTIME, monotonicMs: () => (monotonicMs += 2) },
+      logger: { ...quiet, warn: (_fields, message) => warnings.push(message) },
+    });
+    const create = (valueType, input) => {
+      const command = { valueType, intent: 'CREATE', key: NO_KEY, value: VALUE_TYPES[valueType].value.create(input) };
+      return started.bus.send({ ...command, partitionId: 1, authorizedTenants: [DEFAULT_TENANT_ID] }, 20_000);
+    };
+    const resource = Buffer.from(modelToXml('process order\n start: startEvent'));
+    await create('DEPLOYMENT', { resources: [{ resourceName: 'order.bpmn', resource }] });
+
+    while (monotonicMs < 6_000)
+      await Promise.all(Array.from({ length: 110 }, () => create('PROCESS_INSTANCE_CREATION', { bpmnProcessId: 'order' })));
+
+    expect(started.partitions[0]?.status.flowControl.limit).toBeLessThan(100);
+    expect(warnings.filter((line) => line.includes('starts'))).toEqual([
+      "Partition 1 delays or rejects starts of process 'order' (tenant '<default>'), because the limit of commands in flight is reached.",
+    ]);
+    expect(await started.metrics.exposition()).toMatch(/^grevy_shed_starts_seconds\{.*"order".*"limit"/m);
+    monotonicMs += 2_000;
+    expect(started.partitions[0]?.status.shedStarts).toBeUndefined();
   });
 
   it('given none, then nothing is refused', async () => {

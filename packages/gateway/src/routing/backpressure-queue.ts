@@ -23,8 +23,8 @@ type Wake = (mayHaveCapacity: boolean) => void;
 
 /** A command that has been refused at least once. */
 export interface RefusedCommand {
-  /** Resolves to true when it may be tried again, to false when it is to be given up. */
-  waitForCapacity(): Promise<boolean>;
+  /** Resolves to true when it may be tried again, to false when it is to be given up. `refusalMs` is how long its attempt took. */
+  waitForCapacity(refusalMs?: number): Promise<boolean>;
 }
 
 /** A command that would only time out is rejected at once, so that it holds no memory or connection that workers need. */
@@ -41,6 +41,9 @@ export class BackpressureQueue {
   #movedAtMs = -Infinity;
   #probes = 1;
   #areProbesTaken = false;
+  #refusalMs = 0;
+  /** Until then, the refusal of the last probes may still be on its way. */
+  #nextRoundAtMs = -Infinity;
   /** About how many commands the partition answers while one may wait: a sum in which older answers fade. */
   #recentAnswers = 0;
   #lastError: GrpcError | undefined;
@@ -77,7 +80,11 @@ export class BackpressureQueue {
     if (this.#overflows()) return WITHOUT_TURN;
     let queue = this.#fresh;
     return {
-      waitForCapacity: () => {
+      waitForCapacity: (refusalMs) => {
+        if (refusalMs !== undefined) {
+          this.#refusalMs = refusalMs;
+          this.#probes = 1;
+        }
         const waiting = this.#wait(queue, sinceMs);
         queue = this.#again;
         return waiting;
@@ -137,13 +144,16 @@ export class BackpressureQueue {
     const nowMs = this.runtime.monotonicMs();
     this.#recentAnswers *= 1 - CAPACITY_PROBE_INTERVAL_MS / MAX_BACKPRESSURE_WAIT_MS;
     if (this.#areProbesTaken) this.#movedAtMs = nowMs;
-    // Under overload a refusal takes longer than the interval, so a probe without one proves no capacity.
-    this.#probes = this.#areProbesTaken && this.#isBurst ? this.#probes * 2 : 1;
+    const isNextRound = this.#areProbesTaken && this.#isBurst && nowMs >= this.#nextRoundAtMs;
+    if (isNextRound) {
+      this.#probes *= 2;
+      this.#nextRoundAtMs = nowMs + this.#refusalMs;
+    }
     for (const queue of [this.#again, this.#fresh]) {
       for (const [wake, sinceMs] of queue) if (this.#expires(sinceMs, nowMs)) wake(false);
     }
     this.#areProbesTaken = this.#size > 0;
-    this.#wake(this.#probes);
+    this.#wake(isNextRound ? this.#probes : 1);
     if (this.#areProbesTaken) this.#scheduleProbe();
   }
 

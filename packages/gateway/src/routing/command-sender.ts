@@ -137,7 +137,8 @@ export class CommandSender {
       if (this.partitions.current()?.hasLeader(partitionId) !== true) {
         await this.#leaderOf(partitionId, command, deadline, caller);
       }
-      const restMs = Math.max(1, deadline - this.runtime.monotonicMs());
+      const sentMs = this.runtime.monotonicMs();
+      const restMs = Math.max(1, deadline - sentMs);
       const outcome = await this.#attempt(partitionId, command, caller, restMs);
       this.#ended(partitionId, command, outcome, caller);
       if (isUnhandled(outcome)) {
@@ -146,7 +147,7 @@ export class CommandSender {
       } else {
         if (mayHaveCapacitySoon(outcome)) {
           refused ??= this.#waiting.queueFor(partitionId, command).refused();
-          if ((await refused.waitForCapacity()) && !caller.gone) continue;
+          if ((await refused.waitForCapacity(this.runtime.monotonicMs() - sentMs)) && !caller.gone) continue;
         }
         return answerOf(command.valueType, outcome, this.requestTimeoutMs);
       }
@@ -225,6 +226,7 @@ export class CommandSender {
         owner === undefined
           ? eligiblePartitionsFrom(forRequests, this.#creations.next(forRequests))
           : [owner];
+      const sentMs = this.runtime.monotonicMs();
       for (const partitionId of candidates) {
         let outcome = await this.#attempt(partitionId, command, caller, timeoutMs);
         this.#ended(partitionId, command, outcome, caller);
@@ -241,7 +243,7 @@ export class CommandSender {
         refused ??= this.#waiting
           .queueFor(target, command)
           .refused(allPartitionsFailed(attempts.map(failed)));
-        if ((await refused.waitForCapacity()) && !caller.gone) continue;
+        if ((await refused.waitForCapacity(this.runtime.monotonicMs() - sentMs)) && !caller.gone) continue;
       } else if (attempts.every(isUnhandled) && !caller.gone && this.runtime.monotonicMs() < deadline) {
         // The leaders were lost: others take their places in a moment.
         await this.#waiting.leaderNews(Math.min(deadline - this.runtime.monotonicMs(), pauseMs));
