@@ -34,7 +34,7 @@ function givenPartition(limit: number, processingMs: number, answerMs = processi
     return ended.filter(({ status }) => status === 'rejected').length;
   };
   const create = (): Promise<unknown> => commands.create('PROCESS_INSTANCE_CREATION', CREATE, CALLER);
-  return { runtime, bus, create, refusedOf };
+  return { runtime, bus, commands, create, refusedOf };
 }
 
 const times = <T>(count: number, make: () => T): T[] => Array.from({ length: count }, make);
@@ -97,4 +97,27 @@ test('under sustained overload, surplus creations neither reach the partition no
   expect(accepted).toBeGreaterThan(1_400);
   expect(bus.commands.length).toBeLessThan(accepted * 3);
   expect(open).toBeLessThan(600);
+});
+
+test.each([{ bpmnProcessId: 'quiet' }, { tenantId: 'quiet' }, { processDefinitionKey: 7 }])(
+  'a creation with %o does not wait behind a flood',
+  async (difference) => {
+    const { runtime, bus, commands, create, refusedOf } = givenPartition(10, 100);
+    expect(await refusedOf(times(1_000, create))).toBeGreaterThan(0);
+    for (const creation of times(1_000, create)) creation.catch(String);
+    const quiet = { ...CREATE, value: { ...CREATE.value, ...difference } };
+    bus.script = ({ value }) => (value === quiet.value ? created() : BUSY);
+
+    expect(commands.rejectionOfCreation(CREATE.value)).toBeDefined();
+    expect(commands.rejectionOfCreation(quiet.value)).toBeUndefined();
+    await drive(runtime, commands.create('PROCESS_INSTANCE_CREATION', quiet, CALLER));
+  },
+);
+
+test('refusals that take long are not mistaken for capacity', async () => {
+  const { runtime, bus, create, refusedOf } = givenPartition(0, 0);
+  bus.script = () => new Promise<CommandOutcome>((resolve) => runtime.after(600, () => resolve(BUSY)));
+
+  expect(await refusedOf(times(500, create))).toBe(500);
+  expect(bus.commands.length).toBeLessThan(700);
 });
