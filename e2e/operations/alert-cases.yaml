@@ -103,6 +103,8 @@ tests:
         values: 0x9 1 1 0x7 1x40
       - series: grevy_backup_due_timestamp_seconds{job="grevy", instance="a"}
         values: 600x150
+      - series: grevy_certificate_expiry_timestamp_seconds{job="grevy", instance="a", port="cluster"}
+        values: 606000x60
       - series: grevy_backup_store_up{job="grevy", instance="a"}
         values: 1x19 0x40
     alert_rule_test:
@@ -136,6 +138,12 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: grevy, instance: a }
             exp_annotations: { summary: The data disk of a is filling up. }
+      - { alertname: GrevyCertificateExpiring, eval_time: 19m }
+      - alertname: GrevyCertificateExpiring
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a, port: cluster }
+            exp_annotations: { summary: The certificate of the cluster port of a expires within a week. }
       - { alertname: GrevyBackPressure, eval_time: 19m }
       - alertname: GrevyBackPressure
         eval_time: 45m

@@ -36,6 +36,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The data disk of {{ $labels.instance }} is filling up.'
+      - alert: GrevyCertificateExpiring
+        expr: grevy_certificate_expiry_timestamp_seconds - time() < 7 * 86400
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The certificate of the {{ $labels.port }} port of {{ $labels.instance }} expires within a week.'
       - alert: GrevyBackPressure
         expr: >-
           sum by (namespace, job, partition) (rate(zeebe_dropped_request_count_total[5m])) / sum by

@@ -345,3 +345,6 @@ export const DAMAGE_CONFIRMATION_MS = 1000;
 
 /** The pause before a damaged replica asks the other brokers again. */
 export const REPAIR_RETRY_MS = 2000;
+
+/** How often the TLS files of the cluster port are checked for changes, in ms. */
+export const CERTIFICATE_CHECK_PERIOD_MS = 5_000;

@@ -31,6 +31,8 @@ export interface GatewayHandle extends Pick<GatewayCore, 'services' | 'calls' | 
   reportServing(): void;
   /** New connections get these keys, for certificates that are about to expire. The open ones keep theirs. */
   replaceTlsKeys(keys: TlsKeys): void;
+  /** The keys that new connections get; undefined without TLS. */
+  tlsKeys(): TlsKeys | undefined;
   /**
    * Takes no more calls (UNAVAILABLE), ends waiting polls and streams, waits up to `graceMs` for the other calls, and
    * frees the port.
@@ -74,10 +76,15 @@ export async function startGateway(options: GatewayOptions): Promise<GatewayHand
   });
   if (options.isPartOfServer !== true) health.serve();
   const { tlsFiles } = options;
+  let servedKeys = tls;
+  const replaceTlsKeys = (keys: TlsKeys): void => {
+    transport.replaceTlsKeys(keys);
+    servedKeys = keys;
+  };
   const stopFollowing =
     tls === undefined || tlsFiles === undefined
       ? undefined
-      : followTlsFiles(tlsFiles, tls, (keys) => transport.replaceTlsKeys(keys), logger, runtime);
+      : followTlsFiles(tlsFiles, tls, replaceTlsKeys, logger, runtime);
 
   let closed: Promise<void> | undefined;
   const close = (graceMs: number, othersClosed?: Promise<void>): Promise<void> => {
@@ -91,7 +98,8 @@ export async function startGateway(options: GatewayOptions): Promise<GatewayHand
     calls: gateway.calls,
     load: gateway.load,
     reportServing: () => health.serve(),
-    replaceTlsKeys: (keys) => transport.replaceTlsKeys(keys),
+    replaceTlsKeys,
+    tlsKeys: () => servedKeys,
     close: (graceMs, othersClosed) => (closed ??= close(graceMs, othersClosed)),
   };
 }

@@ -26,6 +26,8 @@ export interface RestApiOptions extends RestServerSettings {
 
 export interface RestApi {
   readonly address: { readonly host: string; readonly port: number };
+  /** The keys that new connections get; undefined without TLS. */
+  tlsKeys(): RestServer['tlsKeys'];
   /** Takes no more connections, and waits up to `timeoutMs` for each open one to end with a last response. */
   drain(timeoutMs: number): Promise<void>;
   /** Takes no more requests, and waits up to `graceMs` for those that are being answered. */
@@ -37,6 +39,7 @@ export async function startRestApi(options: RestApiOptions): Promise<RestApi> {
   const http = await RestServer.start(servicesOf(options), options, OPERATIONS);
   return {
     address: http.address,
+    tlsKeys: () => http.tlsKeys,
     drain: (timeoutMs) => http.drain(timeoutMs),
     close: (graceMs) => http.close(graceMs),
   };

@@ -1,6 +1,10 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { VirtualRuntime } from '@grevy/runtime';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { BackupScheduler } from '../src/backup/backup-scheduler.js';
+import { scheduleStart } from '../src/backup/schedule-start.js';
 import { storedBackups } from '../src/backup/stored-backups.js';
 import { loadConfiguration } from '../src/configuration/load-configuration.js';
 
@@ -23,9 +27,10 @@ function cluster(settings) {
       const common = { partitionId: 1, partitionsCount: 1, brokerId: 0, state: 'COMPLETED' };
       world.manifests.push({ ...common, backupId, createdAt, ...more });
     },
-    start: (brokerId) =>
+    start: (brokerId, sinceMs = runtime.now()) =>
       new BackupScheduler({
         ...settings,
+        sinceMs,
         leadsFirstPartition: () => world.leader === brokerId,
         async list() {
           if (!world.isStoreUp) throw new Error('no route');
@@ -64,6 +69,35 @@ test('a cluster takes each backup once, also across a failover, and makes up for
   world.start(1);
   await world.passUntil(301);
   expect(world.minutes()).toEqual([60, 120, 270, 300]);
+});
+
+test('a server that is off at the scheduled time makes up for its first backup and its cleanup', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'grevy-schedule-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const world = cluster({
+    schedule: HOURLY,
+    retention: { windowMs: HOUR, cleanupSchedule: HOURLY, includesManual: true },
+  });
+  const startAt = async (minute) => {
+    await world.passUntil(minute);
+    return world.start(0, await scheduleStart(directory, MIDNIGHT + minute * MINUTE));
+  };
+  world.put(1, MIDNIGHT - 9 * HOUR);
+  world.put(2, MIDNIGHT);
+  (await startAt(10)).close();
+  const scheduler = await startAt(70);
+  await scheduler.refresh();
+  expect(scheduler.status.dueMs).toBe(MIDNIGHT + HOUR);
+  await world.passUntil(75);
+  expect(world.minutes()).toEqual([0, 70]);
+});
+
+test('a store that has not responded since the start does not make old backups overdue', async () => {
+  const world = cluster({ schedule: HOURLY });
+  world.isStoreUp = false;
+  const scheduler = world.start(0, MIDNIGHT - 900 * HOUR);
+  await scheduler.refresh();
+  expect(scheduler.status).toMatchObject({ isStoreUp: false, dueMs: MIDNIGHT + HOUR });
 });
 
 test('an interval begins at once, a restart does not shift it, and ids stay above those of operators', async () => {

@@ -23,13 +23,16 @@ export interface NatsServerReport {
   readonly slowConsumers: number;
   /** The other servers that it is connected to. */
   readonly peers: number;
+  /** When the certificate that it has loaded for the cluster port expires; undefined without TLS. */
+  readonly certificateExpiresMs: number | undefined;
 }
 
 export async function reportOfOwnServer(server: NatsServer, system: SystemAccount): Promise<NatsReport> {
   try {
     // https://docs.nats.io/running-a-nats-service/nats_admin/monitoring
     const [variables, problem] = await Promise.all([system.askOwnServer('VARZ'), system.healthProblem()]);
-    const { mem = 0, slow_consumers: slowConsumers = 0, remotes = 0, jetstream } = variables;
+    const { mem = 0, slow_consumers: slowConsumers = 0, remotes = 0, jetstream, cluster } = variables;
+    const notAfter = isObject(cluster) ? cluster['tls_cert_not_after'] : undefined;
     const statistics = isObject(jetstream) ? jetstream['stats'] : undefined;
     return {
       isUp: true,
@@ -40,6 +43,7 @@ export async function reportOfOwnServer(server: NatsServer, system: SystemAccoun
         storageBytes: isObject(statistics) ? Number(statistics['storage'] ?? 0) : 0,
         slowConsumers: Number(slowConsumers),
         peers: Number(remotes),
+        certificateExpiresMs: typeof notAfter === 'string' ? Date.parse(notAfter) : undefined,
       },
     };
   } catch {

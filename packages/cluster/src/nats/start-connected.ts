@@ -4,6 +4,7 @@ import type { NatsConnection } from '@nats-io/transport-node';
 import type { MemberSettings } from '../cluster-settings.js';
 import { CONNECT_PAUSE_MS, CONNECT_TIMEOUT_MS } from '../limits.js';
 import { ClusterSecret } from '../secret/cluster-secret.js';
+import { CertificateRenewal } from './certificate-renewal.js';
 import { connectTo } from './connection.js';
 import { type NatsReport, reportOfOwnServer } from './nats-report.js';
 import { NatsServer, type StartGuard } from './nats-server.js';
@@ -42,6 +43,7 @@ export async function startConnected(
   { isAdmitted = true, guard, onProblem = () => undefined, onRestart, members = () => [] }: StartOptions = {},
 ): Promise<ConnectedServer> {
   const secret = new ClusterSecret(settings, runtime);
+  const renewal = settings.tls && (await CertificateRenewal.beforeStart(settings.tls));
   const server = await NatsServer.start(
     settings,
     role,
@@ -66,6 +68,7 @@ export async function startConnected(
     const connection = await connectAs(CLIENT_USER);
     const system = new SystemAccount(await connectAs(SYSTEM_USER));
     server.onExit = onProblem;
+    const waiting = { runtime, onWaiting: onProblem, closed: closed.signal };
     superviseServer(
       {
         pid: () => server.pid,
@@ -76,8 +79,9 @@ export async function startConnected(
           return server.restart().then(onRestart);
         },
       },
-      { runtime, onWaiting: onProblem, closed: closed.signal },
+      waiting,
     );
+    renewal?.follow(system, waiting);
     secret.follow({ server, connection, system, members, log: onProblem }, closed.signal);
     const report = async (): Promise<NatsReport> => ({
       ...(await reportOfOwnServer(server, system)),

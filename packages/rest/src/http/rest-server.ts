@@ -95,6 +95,7 @@ export interface RestServerSettings
 
 export class RestServer {
   readonly #server: Server | TlsServer;
+  #renewedKeys: TlsKeys | undefined;
   #stopFollowingFiles: () => void = () => undefined;
   readonly #router: Router;
   readonly #events: EventStreams;
@@ -158,6 +159,10 @@ export class RestServer {
     return { host: this.settings.host, port };
   }
 
+  get tlsKeys(): TlsKeys | undefined {
+    return this.#renewedKeys ?? this.settings.tls?.keys;
+  }
+
   drain(timeoutMs: number): Promise<void> {
     return this.#shutdown.drain(timeoutMs);
   }
@@ -188,7 +193,10 @@ export class RestServer {
       rejectUnauthorized: clientsNeedCertificates,
     });
     const { logger, runtime } = this.services;
-    const replace = (renewed: TlsKeys): void => server.setSecureContext(contextOf(renewed));
+    const replace = (renewed: TlsKeys): void => {
+      server.setSecureContext(contextOf(renewed));
+      this.#renewedKeys = renewed;
+    };
     this.#stopFollowingFiles = followTlsFiles(files, keys, replace, logger, runtime);
     return server;
   }

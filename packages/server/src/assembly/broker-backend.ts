@@ -45,6 +45,7 @@ import type { ReadModelContext } from '../read-model/start-read-model.js';
 import { ledPartitions, restServerState } from '../rest-server-state.js';
 import { BrokerScaling } from '../scaling/broker-scaling.js';
 import { ScalingClient } from '../scaling/scaling-client.js';
+import { ServedCertificates } from '../served-certificates.js';
 import type { ServerOptions } from '../server-options.js';
 import { openSecretFile, secretFileOf } from '../session-secret/secret-file.js';
 import { type OwnSecret, SharedSecret } from '../session-secret/shared-secret.js';
@@ -78,6 +79,7 @@ export class BrokerBackend implements ServedBackend {
   #broker: Broker | undefined;
   #cluster: JoinedCluster | undefined;
   readonly #connectors = new ConnectorReports(() => SYSTEM_RUNTIME.monotonicMs());
+  readonly #certificates = new ServedCertificates();
   #backups: ServerBackups | undefined;
   #documents: ServerDocuments | undefined;
   #notifications: ServerNotifications | undefined;
@@ -145,6 +147,7 @@ export class BrokerBackend implements ServedBackend {
       scaling: new ScalingClient({ bus, requests: this.#cluster?.requests, own: this.#scaling }),
       clock,
       registry: metrics.registry,
+      certificates: this.#certificates,
       observeGateways: (gateways) => {
         metrics.include(() => gateways.metrics());
         const [gateway, cluster] = [gateways.services, this.#cluster?.requests];
@@ -191,6 +194,8 @@ export class BrokerBackend implements ServedBackend {
     await refuseUnfinishedRestore(dataDirectory);
     this.#notifications = await this.#openNotifications();
     const cluster = (this.#cluster = await this.#joinCluster());
+    if (cluster?.natsReport !== undefined && this.options.cluster?.settings.tls !== undefined)
+      this.#certificates.addClusterPort(cluster.natsReport);
     const clusterId = gateway?.settings?.clusterId;
     const { broker } = await this.#engine.start(
       { clusterId, version, advertisedHost, advertisedPort, cluster, exporters: this.#exporters() },
@@ -210,7 +215,7 @@ export class BrokerBackend implements ServedBackend {
       logger,
       history: this.#caseHistory(broker),
     }));
-    this.#backups = this.#startBackups(broker, documents.builtIn);
+    this.#backups = await this.#startBackups(broker, documents.builtIn);
     const scaling = (this.#scaling = new BrokerScaling({ broker, cluster, backups: this.#backups, logger }));
     const refusedRecords = this.#refusedRecords.start(broker, cluster?.requests, logger);
     const secret = await openSecretFile(this.#secretFile, SYSTEM_RUNTIME.now(), logger);
@@ -264,7 +269,7 @@ export class BrokerBackend implements ServedBackend {
     };
   }
 
-  #startBackups(broker: Broker, documents: ObjectStorage): ServerBackups | undefined {
+  async #startBackups(broker: Broker, documents: ObjectStorage): Promise<ServerBackups | undefined> {
     const { backups: settings, dataDirectory, logger } = this.options;
     if (settings === undefined || dataDirectory === undefined) return undefined;
     const requests = this.#cluster?.requests;

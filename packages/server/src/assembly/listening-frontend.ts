@@ -6,6 +6,7 @@ import type { RunningGateways } from '../gateways/running-gateways.js';
 import { startGateways } from '../gateways/start-gateways.js';
 import { STOP_DRAIN_MS, STOP_GRACE_MS } from '../limits.js';
 import { openManagementPort } from '../management-port.js';
+import { registerCertificateMetrics } from '../metrics/certificate-metrics.js';
 import { GatewayMetrics, registerGatewayLoad, registerTopology } from '../metrics/gateway-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
 import type { ScalingClient } from '../scaling/scaling-client.js';
@@ -49,13 +50,15 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
 
   async serve(backend: RunningServedBackend): Promise<Omit<Server, 'stop'>> {
     const { rest, logger, gatewayLogger = logger, stopped } = this.options;
-    const { readModel, documents, state, scaling } = backend;
+    const { readModel, documents, state, scaling, certificates } = backend;
     this.#scaling = scaling;
     if (this.#management === undefined) throw new Error('The management port opens before the others.');
     this.#state = 'STARTING';
     const gateway = (this.#gateway = await this.steps.starting('gateway', () =>
       this.#startGateways(backend),
     ));
+    certificates.addClientPort('grpc', gateway);
+    registerCertificateMetrics(backend.registry, certificates);
     const survey = backend.observeGateways(gateway);
     const purge = (this.#purge = new ServerPurge({
       gateway: gateway.services,
@@ -71,6 +74,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
         server: { ...state, lastCompletedChangeId: () => purge.lastCompletedChangeId() },
       };
       this.#rest = await this.steps.starting('rest', () => startRestApi(api));
+      certificates.addClientPort('rest', this.#rest);
       this.onRestApi?.(api);
     }
     // A server that was told to stop while it started is never ready.

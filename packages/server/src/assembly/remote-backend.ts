@@ -17,6 +17,7 @@ import type { RunningGateways } from '../gateways/running-gateways.js';
 import { historyOfCluster } from '../read-model/history-of-brokers.js';
 import { ScalingClient } from '../scaling/scaling-client.js';
 import { registerNatsMetrics } from '../metrics/nats-metrics.js';
+import { ServedCertificates } from '../served-certificates.js';
 import type { ServerOptions } from '../server-options.js';
 import { SharedSecret } from '../session-secret/shared-secret.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
@@ -53,6 +54,8 @@ export class RemoteBackend implements ServedBackend {
     );
     const { bus, requests, natsReport } = this.#membership;
     registerNatsMetrics(this.#registry, natsReport);
+    const certificates = new ServedCertificates();
+    if (this.cluster.tls !== undefined) certificates.addClusterPort(natsReport);
     this.#documents = new ServerDocuments({
       settings: documents,
       builtIn: { cluster: requests },
@@ -80,6 +83,7 @@ export class RemoteBackend implements ServedBackend {
       scaling: new ScalingClient({ bus, requests, own: undefined }),
       clock: SYSTEM_RUNTIME,
       registry: this.#registry,
+      certificates,
       observeGateways: (gateways) => {
         this.#gateway = gateways;
         return new WorkerSurvey({ gateway: gateways.services, cluster: requests, runtime: SYSTEM_RUNTIME });

@@ -4,6 +4,7 @@ import type { Registry } from 'prom-client';
 import type { WorkerSurvey } from '../cluster/worker-survey.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
 import type { ScalingClient } from '../scaling/scaling-client.js';
+import type { ServedCertificates } from '../served-certificates.js';
 import type { RestBackend } from './api-options.js';
 import type { Backend } from './assemble.js';
 
@@ -13,6 +14,8 @@ export interface RunningServedBackend extends RestBackend {
   readonly scaling: ScalingClient;
   /** Where the gateway registers its metrics. */
   readonly registry: Registry;
+  /** The frontend adds its ports. */
+  readonly certificates: ServedCertificates;
   /** The management endpoints show the metrics and job streams of these gateways from now on, and notifications use their identity data. */
   observeGateways(gateways: RunningGateways): WorkerSurvey;
 }

@@ -1,4 +1,4 @@
-/** When backups are due (ADR 76). Everything follows from the backups in the store. */
+/** When backups are due (ADR 76). */
 import { firstOccurrence, timerOf } from '@grevy/bpmn';
 import { backoffMs } from '@grevy/protocol/backoff';
 import { BACKUP_RETRY_MS, MAX_BACKUP_RETRY_MS } from '../limits.js';
@@ -34,7 +34,7 @@ export function dueTime(schedule: Schedule, backups: readonly StoredBackup[], si
   const scheduled = backups.filter(({ isScheduled }) => isScheduled);
   const last = scheduled.find(({ state }) => state === 'COMPLETED');
   if (last !== undefined) return nextTime(schedule, last.startedMs);
-  return scheduled.at(-1)?.startedMs ?? firstTime(schedule, sinceMs);
+  return Math.min(scheduled.at(-1)?.startedMs ?? Infinity, firstTime(schedule, sinceMs));
 }
 
 /** After failures in a row, the pause doubles. It never skips a time of the schedule. */

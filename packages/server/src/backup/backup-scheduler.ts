@@ -3,7 +3,7 @@
  *
  * Invariants:
  *  1. Only the broker that leads partition 1 acts, and it reads the store before it does.
- *  2. The store is all that it remembers, so another broker can take its place at any time.
+ *  2. After the first backup, the store is all that it remembers, so another broker can take its place at any time.
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
@@ -15,6 +15,8 @@ import type { StoredBackup } from './stored-backups.js';
 export interface BackupSchedulerOptions {
   readonly schedule: Schedule | undefined;
   readonly retention: BackupRetention | undefined;
+  /** Since when this broker has had the schedules, also before its restarts. */
+  readonly sinceMs: number;
   readonly leadsFirstPartition: () => boolean;
   /** The newest first. */
   readonly list: () => Promise<readonly StoredBackup[]>;
@@ -36,7 +38,7 @@ export interface BackupStatus {
 }
 
 export class BackupScheduler {
-  readonly #sinceMs: number;
+  readonly #startedMs: number;
   #backups: readonly StoredBackup[] | undefined;
   #isStoreUp = true;
   /** Until when `#backups` need not be read again. */
@@ -51,9 +53,9 @@ export class BackupScheduler {
   #isClosed = false;
 
   constructor(private readonly options: BackupSchedulerOptions) {
-    const { schedule, retention, runtime } = options;
-    this.#sinceMs = runtime.now();
-    if (retention !== undefined) this.#cleanupMs = firstTime(retention.cleanupSchedule, this.#sinceMs);
+    const { schedule, retention, sinceMs, runtime } = options;
+    this.#startedMs = runtime.now();
+    if (retention !== undefined) this.#cleanupMs = firstTime(retention.cleanupSchedule, sinceMs);
     if (schedule !== undefined || retention !== undefined) this.#checkLater();
   }
 
@@ -79,7 +81,7 @@ export class BackupScheduler {
       isStoreUp: this.#isStoreUp,
       backups,
       failures: Math.max(failuresOf(backups ?? []).length, lastMs > newestMs ? count : 0),
-      dueMs: schedule && dueTime(schedule, backups ?? [], this.#sinceMs),
+      dueMs: schedule && this.#dueMs(schedule),
     };
   }
 
@@ -90,6 +92,12 @@ export class BackupScheduler {
 
   get #mayAct(): boolean {
     return !this.#isClosed && this.options.leadsFirstPartition();
+  }
+
+  #dueMs(schedule: Schedule): number {
+    // A store that has not responded yet may have last night's backup, so only the times since the start are known to be missed.
+    if (this.#backups === undefined) return firstTime(schedule, this.#startedMs);
+    return dueTime(schedule, this.#backups, this.options.sinceMs);
   }
 
   #checkLater(): void {
@@ -114,7 +122,7 @@ export class BackupScheduler {
     const backups = this.#backups ?? [];
     if (schedule === undefined || (this.#isStoreUp && backups.some(({ isRunning }) => isRunning)))
       return Infinity;
-    const dueMs = dueTime(schedule, backups, this.#sinceMs);
+    const dueMs = this.#dueMs(schedule);
     const failed = failuresOf(backups.filter(({ isScheduled }) => isScheduled));
     const failures = Math.max(failed.length, this.#failedStarts.count);
     if (failures === 0) return dueMs;

@@ -13,6 +13,7 @@ import { BrokerBackup, type BrokerBackupOptions } from './broker-backup.js';
 import { CoordinatedBackups } from './coordinated-backups.js';
 import { readManifests, removePartitionBackup } from './manifest.js';
 import { type BackupSettings, openBackupStore } from './open-backup-store.js';
+import { scheduleStart } from './schedule-start.js';
 import { storedBackups } from './stored-backups.js';
 
 export interface ServerBackups extends Backups {
@@ -32,8 +33,11 @@ export interface ServerBackupOptions {
   readonly logger: BrokerLogger;
 }
 
-export function serverBackups(options: ServerBackupOptions): ServerBackups {
+export async function serverBackups(options: ServerBackupOptions): Promise<ServerBackups> {
   const { settings, broker, readModel, requests, dataDirectory, logger } = options;
+  const nowMs = SYSTEM_RUNTIME.now();
+  const isScheduled = settings.schedule !== undefined || settings.retention !== undefined;
+  const sinceMs = isScheduled ? await scheduleStart(dataDirectory, nowMs) : nowMs;
   const store = openBackupStore(settings);
   const partitionsCount = () => currentDimensions(broker.configuration.current).partitionsCount;
   const own = new BrokerBackup({
@@ -71,6 +75,7 @@ export function serverBackups(options: ServerBackupOptions): ServerBackups {
   const scheduler: BackupScheduler = new BackupScheduler({
     schedule: settings.schedule,
     retention: settings.retention,
+    sinceMs,
     leadsFirstPartition: () => leadsFirstPartition(broker),
     async list() {
       await own.failInterrupted();

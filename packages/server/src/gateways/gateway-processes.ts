@@ -24,7 +24,7 @@ export async function startGatewayProcesses(
   options: GatewaysOptions,
   count: number,
 ): Promise<RunningGateways> {
-  const { bus, host, port, tls, tlsFiles, logger = SILENT } = options;
+  const { bus, host, port, tlsFiles, logger = SILENT } = options;
   const whole = { ...DEFAULT_SETTINGS, ...options.settings };
   const settings = { ...options.settings, connections: shareOf(whole, count) };
   const ownConnections = new OwnConnections();
@@ -41,12 +41,12 @@ export async function startGatewayProcesses(
 
   let spreader: ConnectionSpreader | undefined;
 
-  const start = { host, port, settings, tls, tlsFiles };
   const startOne = async (): Promise<void> => {
     const gateway = await GatewayProcess.start({
       bus,
       resourceHistory: own.services.resourceHistory,
-      start,
+      // The certificate with which the server started may have expired by the time that a process is restarted.
+      start: { host, port, settings, tls: own.tlsKeys(), tlsFiles },
       logLevel: lowestLevel(logger),
       logger,
       workersSeen: (seen) => {
@@ -95,6 +95,7 @@ export async function startGatewayProcesses(
       services: own.services,
       calls: own.calls,
       load: own.load,
+      tlsKeys: () => own.tlsKeys(),
       reportServing: () => {
         isServing = true;
         for (const gateway of [own, ...running]) gateway.reportServing();

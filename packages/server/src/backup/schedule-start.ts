@@ -1,0 +1,14 @@
+/** Since when a broker has had a schedule for backups or their retention. The time is stored, so that restarts do not postpone the first run. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeFileAtomically } from '@grevy/broker';
+
+export async function scheduleStart(dataDirectory: string, nowMs: number): Promise<number> {
+  const file = join(dataDirectory, 'backups-scheduled-since');
+  const storedMs = Date.parse((await readFile(file, 'utf8').catch(() => '')).trim());
+  // A time that is missing, damaged or in the future is replaced.
+  if (storedMs <= nowMs) return storedMs;
+  // A full disk must not prevent the start.
+  await writeFileAtomically(file, `${new Date(nowMs).toISOString()}\n`).catch(() => undefined);
+  return nowMs;
+}
