@@ -33,6 +33,7 @@ export type { ReadMeter } from './read-meter.js';
 export { CYCLE_FUNCTION } from './timer/cycle-function.js';
 export { dateTimeText, parseDateTime } from './timer/date-time.js';
 export type { Amount, Interval } from './timer/interval.js';
+export { dueDateAfterPause, formatInZone, formatZone, zoneOfTimer } from './timer/schedule.js';
 export { firstOccurrence, nextOccurrence, timerOf, type Timer, type TimerOccurrence } from './timer/timer.js';
 export type { ModelProblem, ModelRejection } from './validation/report.js';
 export { externalNeeds, startFormReferences, type ExternalNeed } from './warnings/external-needs.js';

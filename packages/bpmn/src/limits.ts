@@ -63,3 +63,6 @@ export const DATA_FLOW_LIMITS = {
   /** Rules of a decision table that one message names. */
   maxNamedRules: 5,
 } as const;
+
+/** A cycle of days or months that has missed more runs in a pause goes on one interval after the resumption, as after an outage. */
+export const MAX_SKIPPED_CALENDAR_RUNS = 4_000;

@@ -7,6 +7,7 @@ import { ACTIVITIES } from '../document/element-kinds.js';
 import { BPMN_NAMESPACE, ZEEBE_NAMESPACE } from '../document/namespaces.js';
 import { isFeel } from '../expression/expression-compiler.js';
 import { joinsOfSeparateActivations } from './ad-hoc-joins.js';
+import { driftOfCycle } from './drifting-cycles.js';
 import { EXECUTED_EXTENSIONS, type ExecutedExtension } from './executed-extensions.js';
 import { failureOfConstant, type ExpectedResult } from './failing-constants.js';
 import { IGNORED_ACTIVITY_ATTRIBUTES, IGNORED_ELEMENTS, MODELER_ATTRIBUTES } from './ignored-features.js';
@@ -21,7 +22,13 @@ export interface IgnoredPart {
   readonly text: string;
   /** Absent for a part that has no effect. */
   readonly kind?:
-    'unknown-function' | 'loop' | 'failing-constant' | 'broken-form' | 'missing-reference' | 'undrawn';
+    | 'unknown-function'
+    | 'loop'
+    | 'failing-constant'
+    | 'broken-form'
+    | 'missing-reference'
+    | 'undrawn'
+    | 'drifting-cycle';
 }
 
 const UNKNOWN = 'this server does not know it';
@@ -62,6 +69,8 @@ function* ignoredPartsOf(element: XmlElement, document: BpmnDocument): Generator
   if (consequence !== undefined) yield withoutEffect(element, element.name, consequence);
   else if (expected !== undefined)
     yield* faultsOfExpression(element, localName, textOf(element), expected, document);
+  const drift = localName === 'timeCycle' ? driftOfCycle(element) : undefined;
+  if (drift !== undefined) yield { element, text: drift, kind: 'drifting-cycle' };
   const loop = childOf(element, 'sequenceFlow') && loopWithoutWaiting(element);
   if (loop !== undefined) yield { ...loop, kind: 'loop' };
   if (localName === 'adHocSubProcess') yield* joinsOfSeparateActivations(element, document);

@@ -97,7 +97,7 @@ function* warningsOf(resourceName: string, document: XmlDocument): Generator<Fin
     yield {
       ...placeOf(element),
       kind,
-      ...(kind === 'undrawn' && { suspected: true }),
+      ...((kind === 'undrawn' || kind === 'drifting-cycle') && { suspected: true }),
       message: kind === 'camunda-7' ? `Made for Camunda 7: ${text}.` : `${text}.`,
     };
   }

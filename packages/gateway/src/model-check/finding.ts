@@ -26,6 +26,7 @@ const SEVERITIES = {
   connector: 'warning',
   'connector-input': 'warning',
   undrawn: 'note',
+  'drifting-cycle': 'note',
   worker: 'note',
   'missing-equals-sign': 'warning',
   'form-property': 'warning',

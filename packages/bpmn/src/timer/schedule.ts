@@ -1,0 +1,43 @@
+/** A cycle as the schedule of a process: where it goes on after a pause, and when it runs next (spec 12 §12.11.6). */
+import type { ZoneOrOffset } from '@grevy/feel';
+import { MAX_SKIPPED_CALENDAR_RUNS } from '../limits.js';
+import { addAmount } from './interval.js';
+import { nextOccurrence, type Timer } from './timer.js';
+import { offsetMsAt, zoneOf } from './zoned-time.js';
+
+/** The first due date after `nowMs` that the cycle would have had if it had run on time since `missedMs`. */
+export function dueDateAfterPause(timer: Timer, missedMs: number, nowMs: number, zoneName: string): number {
+  if (timer.kind === 'interval') {
+    const { amount } = timer.interval;
+    const stepMs = Math.floor(amount.durationMs);
+    if (amount.months === 0 && amount.days === 0 && stepMs > 0)
+      return nowMs + stepMs - ((nowMs - missedMs) % stepMs);
+    const zone = zoneOfTimer(timer, zoneName);
+    for (let runs = 0, dueMs = missedMs; runs < MAX_SKIPPED_CALENDAR_RUNS && dueMs >= missedMs; runs += 1) {
+      dueMs = addAmount(dueMs, amount, zone);
+      if (dueMs > nowMs) return dueMs;
+    }
+  }
+  return nextOccurrence(timer, { dueDateMs: missedMs, repetitions: -1 }, nowMs, zoneName).dueDateMs;
+}
+
+/** An interval with a start counts its days in the zone of that start. */
+export function zoneOfTimer(timer: Timer | undefined, zoneName: string): ZoneOrOffset {
+  return (timer?.kind === 'interval' ? timer.interval.start?.zone : undefined) ?? zoneOf(zoneName);
+}
+
+/** As in `Europe/Berlin`, `UTC` or `UTC+01:00`. */
+export function formatZone(zone: ZoneOrOffset): string {
+  if (typeof zone !== 'number') return zone.id;
+  return zone === 0 ? 'UTC' : `UTC${formatOffset(Math.trunc(zone / 60))}`;
+}
+
+/** As in `2030-01-31T09:00:00.000+01:00`. */
+export function formatInZone(instantMs: number, zone: ZoneOrOffset): string {
+  const minutes = Math.trunc(offsetMsAt(instantMs, zone) / 60_000);
+  return new Date(instantMs + minutes * 60_000).toISOString().replace('Z', formatOffset(minutes));
+}
+
+function formatOffset(minutes: number): string {
+  return (minutes < 0 ? '-' : '+') + new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16);
+}
