@@ -125,12 +125,17 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     await expectUsable();
   });
 
-  it('sees the next run of a start timer, and fires it', async () => {
+  it('sees the next runs of a start timer, pauses and resumes it, and fires it', async () => {
     await visit('/processes?process=yearly-report&q=element:write-report');
     await page.locator('.settings').getByText('Job type').waitFor();
-    const due = await page.locator('.start-timer time').getAttribute('datetime');
+    const due = await page.locator('.start-timer time').nth(2).getAttribute('datetime');
     expect(Date.parse(due)).toBeGreaterThan(Date.now());
     await expectUsable();
+    await button('Pause schedule…').click();
+    await button('Pause').click();
+    await page.getByText('is paused, and starts no instances').waitFor();
+    await button('Resume schedule…').click();
+    await button('Resume').click();
     await button('Fire now…').click();
     await button('Fire').click();
     await page.getByText('1 active').waitFor();

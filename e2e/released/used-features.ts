@@ -104,6 +104,12 @@ export async function useFeatures(
 
   await call('POST', '/grevy/jobs/retry-now', { jobType: 'unused' });
 
+  const yearly = modelToXml(`process ${name}-yearly\n  start: startEvent timeCycle=R/P1Y`);
+  await expect.poll(async () => (await deployed(server, yearly, 'yearly.bpmn')).status, EVENTUALLY).toBe(200);
+  const pause = () =>
+    send(server, 'POST', '/grevy/schedules/pause', { body: { processDefinitionId: `${name}-yearly` } });
+  await expect.poll(pause, EVENTUALLY).toMatchObject(NEW_ROUTE_OUTCOMES[stage]);
+
   const stamping = modelToXml(`process ${name}-stamping
     start: startEvent
     stamp: scriptTask script="=now()" result=at

@@ -27,6 +27,7 @@ import { addMonitoringCommands, onRest } from './commands/monitoring-commands.js
 import { addServerCommands } from './commands/server-commands.js';
 import { addJobPolicyCommands } from './commands/job-policy-commands.js';
 import { addDocumentCommands } from './commands/document-commands.js';
+import { addScheduleCommands } from './commands/schedule-commands.js';
 import { addTimerCommands } from './commands/timer-commands.js';
 import { TEMPLATE_NAMES, type TemplateName } from './init/templates.js';
 import type { CoverageOptions } from './commands/coverage.js';
@@ -78,6 +79,7 @@ function buildProgram(isJson: boolean, commandName: string | undefined): Command
   addMonitoringCommands(program.commandsGroup('Inspect and repair:'));
   addJobPolicyCommands(program);
   addTimerCommands(program);
+  addScheduleCommands(program);
   addDocumentCommands(program);
   addIdentityCommands(program.commandsGroup('Users and permissions:'));
   addImportCommands(program.commandsGroup('Moving to Grevy:'));

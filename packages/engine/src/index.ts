@@ -46,3 +46,4 @@ export { queryImport } from './import/query.js';
 export { keyOfResource } from './import/validation/check-resource.js';
 export { inRunningOrder } from './state/global-listeners.js';
 export { compareStoredText } from './state/storage-order.js';
+export { querySchedules } from './commands/schedule/query.js';

@@ -326,3 +326,9 @@ export const MAX_REFUNDABLE_ACTIVATIONS = 10_000;
 
 /** How long a poll counts as a worker that waits for permits. A gateway repeats a long poll every 10 s. */
 export const POLL_MEMORY_MS = 20_000;
+
+/** A query of schedules ends its page with the process that reaches this number, so that commands get their turn. */
+export const SCHEDULES_PER_PAGE = 100;
+
+/** The next runs that are shown of a schedule. */
+export const LISTED_RUNS = 3;

@@ -24,6 +24,7 @@ export const AUDITED_KINDS = [
   'Message',
   'Password',
   'Ready role',
+  'Schedule',
   'Secret',
   'Sign-in',
   'Signal',

@@ -274,3 +274,4 @@ export {
 export { admitTheSame, inboundFingerprintOf, OUTDATED_INBOUND_EVENT } from './inbound-fingerprint.js';
 export { type InboundEventValue, NO_INBOUND_EVENT } from './values/inbound-event.js';
 export { memoize } from './memoize.js';
+export { SCHEDULE_PARTITION_ID, type ScheduleEntry, type ScheduleValue } from './values/schedule.js';

@@ -12,6 +12,7 @@ import {
   SINCE_8_10,
   STORED_ONLY_SINCE_1_1,
   STORED_ONLY_SINCE_1_2,
+  STORED_ONLY_SINCE_1_3,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
@@ -143,6 +144,7 @@ import { runtimeInstruction, runtimeInstructionIntents } from './values/runtime-
 import { scale, scaleIntents } from './values/scale.js';
 import { signal, signalIntents } from './values/signal.js';
 import { signalSubscription, signalSubscriptionIntents } from './values/signal-subscription.js';
+import { schedule, scheduleIntents } from './values/schedule.js';
 import { timer, timerIntents } from './values/timer.js';
 import { userTaskActor, userTaskActorIntents } from './values/user-task-actor.js';
 import { userTask, userTaskIntents } from './values/user-task.js';
@@ -783,6 +785,14 @@ export const VALUE_TYPES = {
     since: STORED_ONLY_SINCE_1_1,
     owner: 'none',
     consumers: [],
+  },
+  SCHEDULE: {
+    id: 202,
+    value: schedule,
+    intents: scheduleIntents,
+    since: STORED_ONLY_SINCE_1_3,
+    owner: 'none',
+    consumers: ['read model'],
   },
   JOB_POLICY: {
     id: 211,

@@ -137,3 +137,16 @@ it('keeps a repeating start timer listed and running, whatever happens to the in
   await expect.poll(instances, { timeout: 10_000 }).toHaveLength(2);
   await nextTimer();
 });
+
+it('lists, pauses and resumes a schedule on the command line', async () => {
+  await deployed(
+    server,
+    modelToXml('process closing\n due: startEvent timeCycle=R2/2099-01-01T02:00:00Z/P1D'),
+  );
+  const env = { ZEEBE_REST_ADDRESS: `http://${server.restAddress}` };
+  const schedules = async (...args: string[]) => (await run('grevy', ['schedules', ...args], { env })).stdout;
+  expect(await schedules('pause', 'closing')).toBe('Paused the schedules of closing\n');
+  expect(await schedules()).toMatch(/closing +due +UTC +paused/);
+  expect(await schedules('resume', 'closing', '--element', 'due')).toContain('Resumed the schedule due');
+  expect(await schedules()).toMatch(/closing +due +UTC +2099-01-01 02:00, 2099-01-02 02:00\n/);
+});

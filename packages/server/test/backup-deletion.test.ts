@@ -117,7 +117,7 @@ it('shows a backup whose deletion was interrupted as failed, and deletes the res
 
 it('stops a backup that is being copied, so that it does not come back', async () => {
   let [batches, hasEnded] = [0, false];
-  const backups = serverWith('store', async function* () {
+  const backups = await serverWith('store', async function* () {
     try {
       for (;;)
         yield { firstPosition: ++batches, lastPosition: batches, payload: new Uint8Array(1024 * 1024) };
@@ -136,7 +136,7 @@ it('stops a backup that is being copied, so that it does not come back', async (
 
 it('keeps earlier backups when the store is the directory `backup` in the data directory', async () => {
   put(backup(1, 'backup/'));
-  const backups = serverWith('backup', async function* () {});
+  const backups = await serverWith('backup', async function* () {});
   await backups.schedule(2);
   await expect
     .poll(() => backups.all())
@@ -175,7 +175,7 @@ it('shows backups with unreadable manifests as failed, and takes and deletes oth
     return read.call(this, name);
   });
   onTestFinished(() => denied.mockRestore());
-  const backups = serverWith('', async function* () {});
+  const backups = await serverWith('', async function* () {});
 
   await expect(backups.schedule(9)).rejects.toThrow('must be higher');
   await backups.schedule(3);
@@ -195,7 +195,7 @@ it('shows backups with unreadable manifests as failed, and takes and deletes oth
 it('records the failure of a backup once the store is back', async () => {
   const write = vi.spyOn(FileBackupStore.prototype, 'write');
   onTestFinished(() => write.mockRestore());
-  const backups = serverWith('store', async function* () {
+  const backups = await serverWith('store', async function* () {
     write.mockRejectedValueOnce(new Error('the store is down'));
     yield await Promise.reject(new Error('the store is down'));
   });
@@ -206,7 +206,7 @@ it('records the failure of a backup once the store is back', async () => {
 
 it('fails a backup during which partitions are added, and rejects the next one', async () => {
   const configuration = { current: FOUNDED };
-  const backups = serverWith('store', async function* () {}, configuration);
+  const backups = await serverWith('store', async function* () {}, configuration);
 
   await backups.schedule(1);
   const partitions = [...FOUNDED.partitions, newPartition(2, [0], 'BOOTSTRAPPING')];
@@ -218,7 +218,7 @@ it('fails a backup during which partitions are added, and rejects the next one',
 });
 
 it('fails a backup whose log does not go back to its checkpoint', async () => {
-  const backups = serverWith('', async function* () {
+  const backups = await serverWith('', async function* () {
     yield { firstPosition: 5, lastPosition: 5, payload: new Uint8Array(1) };
   });
   await backups.schedule(1);
@@ -228,7 +228,7 @@ it('fails a backup whose log does not go back to its checkpoint', async () => {
 });
 
 it('verifies the newest completed backup, restores it once, and finds later damage', async () => {
-  const backups = serverWith('store', async function* () {});
+  const backups = await serverWith('store', async function* () {});
   await backups.schedule(1);
   await expect.poll(() => backups.all()).toMatchObject([{ state: 'COMPLETED' }]);
   put({ ...backup(2, 'store/', { state: 'FAILED' }), 'store/key-floors/1/20000000000000': '' });

@@ -1,8 +1,8 @@
 /** A timer that has been fired or rescheduled, and the timers that start instances. */
-import { object } from '../schema/composites.js';
+import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
-import { date, integer, key, text } from '../schema/scalars.js';
-import { nullable } from '../schema/schema.js';
+import { date, flag, integer, key, text } from '../schema/scalars.js';
+import { nullable, optional } from '../schema/schema.js';
 
 export const changedTimer = object({
   /** A rescheduled timer has a new one. */
@@ -26,3 +26,42 @@ export const startTimer = object({
 });
 
 export type StartTimer = Result<typeof startTimer>;
+
+const runs = {
+  paused: flag,
+  /** The zone in which the schedule counts, such as `Europe/Berlin` or `UTC+01:00`. */
+  timeZone: text,
+  /** Up to three, with the offset of `timeZone`. A paused schedule has none. */
+  nextRuns: listOf(date),
+};
+
+export const scheduledStartTimer = object({ ...startTimer.fields, ...runs });
+
+export type ScheduledStartTimer = Result<typeof scheduledStartTimer>;
+
+/** A timer start event of the latest version of a process. */
+export const schedule = object({
+  tenantId: text,
+  processDefinitionId: text,
+  processDefinitionKey: key,
+  elementId: text,
+  timerKey: key,
+  ...runs,
+});
+
+export type Schedule = Result<typeof schedule>;
+
+// A misspelled field is refused, because leaving one out widens the change.
+export const scheduleScope = object(
+  { tenantId: optional(text, ''), processDefinitionId: text, elementId: optional(text) },
+  'refused',
+);
+
+export const changedSchedule = object({
+  tenantId: text,
+  processDefinitionId: text,
+  elementId: nullable(text),
+  paused: flag,
+});
+
+export type ChangedSchedule = Result<typeof changedSchedule>;

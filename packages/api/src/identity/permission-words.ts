@@ -28,7 +28,7 @@ const WORDS: { readonly [Type in ResourceType]: ResourceWords<PermissionOn<Type>
       UPDATE_PROCESS_INSTANCE: 'work on jobs and repair instances',
       MODIFY_PROCESS_INSTANCE: 'move tokens',
       CANCEL_PROCESS_INSTANCE: 'cancel instances',
-      SUSPEND_PROCESS_INSTANCE: 'suspend and resume instances, and change job policies',
+      SUSPEND_PROCESS_INSTANCE: 'suspend and resume instances and schedules, and change job policies',
       DELETE_PROCESS_INSTANCE: 'delete instances',
       READ_USER_TASK: 'view tasks',
       CLAIM_USER_TASK: 'claim tasks',

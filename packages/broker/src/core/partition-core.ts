@@ -16,6 +16,7 @@ import {
   queryIdentities,
   queryImport,
   queryPeople,
+  querySchedules,
   querySignOut,
   runningPurge,
   scalingProgress,
@@ -40,6 +41,7 @@ import {
   type Key,
   type ResponseRecord,
   type PeopleQueryValue,
+  type ScheduleValue,
   type SignOutValue,
   type ValueType,
 } from '@grevy/protocol';
@@ -217,10 +219,10 @@ export class PartitionCore {
    * belongs to `offer`. No record is written, so this also works while processing is paused. The caller must not send the
    * response before all earlier turns are durable.
    */
-  query<V extends ValueType>(request: CommandRequest<V>): EngineResponse | undefined {
+  query<V extends ValueType>(request: CommandRequest<V>, now: () => Moment): EngineResponse | undefined {
     if (this.#phase !== 'LEADING') return undefined;
     if (request.intent !== 'QUERY') return this.#rejectionOfHold(request as DueCommand);
-    const record = this.#queried(request);
+    const record = this.#queried(request, now);
     return { kind: 'accepted', requestId: (this.#lastRequestId += 1), record };
   }
 
@@ -403,7 +405,7 @@ export class PartitionCore {
     return this.waitingCommands === 0 && partitionIds.every(isSettled);
   }
 
-  #queried<V extends ValueType>(request: CommandRequest<V>): ResponseRecord {
+  #queried<V extends ValueType>(request: CommandRequest<V>, now: () => Moment): ResponseRecord {
     const { state, environment } = this.engine;
     if (request.valueType === 'PURGE') {
       return { valueType: 'PURGE', intent: 'QUERIED', key: NO_KEY, value: runningPurge(state) };
@@ -419,6 +421,10 @@ export class PartitionCore {
     if (request.valueType === 'JOB_QUEUE') {
       const value = queryActivatedJobs(state, request.value as JobQueueValue);
       return { valueType: 'JOB_QUEUE', intent: 'QUERIED', key: NO_KEY, value };
+    }
+    if (request.valueType === 'SCHEDULE') {
+      const value = querySchedules(this.engine, request.value as ScheduleValue, now().nowMs);
+      return { valueType: 'SCHEDULE', intent: 'QUERIED', key: NO_KEY, value };
     }
     if (request.valueType === 'SIGN_OUT') {
       const value = querySignOut(state, request.value as SignOutValue);

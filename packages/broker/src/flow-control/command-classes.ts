@@ -34,6 +34,7 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   DEPLOYMENT: ['repair', 'CREATE', 'DISTRIBUTE'],
   // An operator pauses jobs, stops a batch operation or adds partitions because the load is high.
   JOB_POLICY: ['repair', 'PAUSE', 'SET'],
+  SCHEDULE: ['repair', 'PAUSE'],
   BATCH_OPERATION_LIFECYCLE_MANAGEMENT: ['repair', 'START', 'SUSPEND', 'CANCEL', 'FAIL'],
   SCALE: ['repair', 'SCALE_UP'],
   // A gateway sends the chunks one at a time.

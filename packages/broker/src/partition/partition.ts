@@ -225,7 +225,7 @@ export class Partition {
    * @returns undefined if the command was refused, and `respond` has been called already
    */
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
-    const result = this.core.query(request);
+    const result = this.core.query(request, () => momentOf(this.options.runtime, this.engine));
     if (result !== undefined) {
       this.#requests.add(result.requestId, respond);
       // If an append fails, the partition ends and answers all requests.

@@ -23,16 +23,19 @@ import { variableOf } from '../state/variable-scopes.js';
 import { actorFunction } from './actor-functions.js';
 import { camundaOfScope } from './camunda-variable.js';
 
+/** What an evaluation needs of the processing of a command. A query provides it without one. */
+export type Evaluator = Pick<Processing, 'state' | 'feelRuntime' | 'expressionBudget'>;
+
 /**
  * The variables that a scope sees: looked up by name from the scope upwards, and parsed only when they are read.
  * @param scopeKey an element instance or, for a start event of a process, its definition, which has no variables
  */
-export function variablesOf(processing: Processing, scopeKey: Key): Lookup {
+export function variablesOf(processing: Evaluator, scopeKey: Key): Lookup {
   return (name) => valueOf(processing, scopeKey, name, variableOf(processing.state, scopeKey, name));
 }
 
 function valueOf(
-  { state }: Processing,
+  { state }: Evaluator,
   scopeKey: Key,
   name: string,
   text: JsonText | undefined,
@@ -47,12 +50,12 @@ export interface EvaluationContext {
   readonly runtime: FeelRuntime;
 }
 
-export function evaluationContextOf(processing: Processing, scopeKey: Key): EvaluationContext {
+export function evaluationContextOf(processing: Evaluator, scopeKey: Key): EvaluationContext {
   return { lookup: variablesOf(processing, scopeKey), runtime: runtimeOf(processing, scopeKey) };
 }
 
 /** The runtime of the batch, with the functions whose results depend on the scope. */
-function runtimeOf({ state, feelRuntime, expressionBudget: budget }: Processing, scopeKey: Key): FeelRuntime {
+function runtimeOf({ state, feelRuntime, expressionBudget: budget }: Evaluator, scopeKey: Key): FeelRuntime {
   const { nowMs, zone, random, functions } = feelRuntime;
   const get = (name: string) => actorFunction(state, scopeKey, name) ?? functions?.get(name);
   return { nowMs, zone, random, functions: { get }, budget };
@@ -107,7 +110,7 @@ function wrongType(evaluated: Evaluated, expected: readonly ResultType[], scopeK
 
 /** Evaluates to a value of one of the expected types, or fails with the text of spec 10 §5.6. */
 export function evaluateTo(
-  processing: Processing,
+  processing: Evaluator,
   expression: Expression,
   scopeKey: Key,
   expected: readonly ResultType[],

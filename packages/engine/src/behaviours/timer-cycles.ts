@@ -2,16 +2,22 @@
  * Repeats a timer that has fired (spec 12 §12.10). If its cycle cannot be evaluated again, the next occurrence is parked, and the
  * event that the timer has just triggered gets an incident. Resolving that incident schedules the occurrence (ADR 129).
  */
-import { nextOccurrence, type BoundaryEvent, type StartEvent, type TimerDefinition } from '@grevy/bpmn';
+import {
+  dueDateAfterPause,
+  nextOccurrence,
+  type BoundaryEvent,
+  type StartEvent,
+  type TimerDefinition,
+} from '@grevy/bpmn';
 import { NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import { flowScopeOf } from '../elements/transitions.js';
 import { Failure, isFailure } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
-import { evaluateTimer, moveTimer, writeTimerCreated } from './timers.js';
+import { evaluateTimer, moveTimer, timerDefinitionOf, writeTimerCreated } from './timers.js';
 
 /** The due date of a parked timer, which is the start of the year 3000. */
-const PARKED_MS = 32_503_680_000_000;
+export const PARKED_MS = 32_503_680_000_000;
 
 /** A timer that has fired is created anew if it repeats. `scopeKey`: its element instance or process definition. */
 export function repeatTimer(
@@ -36,6 +42,19 @@ export function repeatTimer(
   const last = { dueDateMs, repetitions: fired.repetitions };
   const next = nextOccurrence(timer, last, afterMs, processing.feelRuntime.zone);
   writeTimerCreated(processing, { ...fired, dueDate: next.dueDateMs, repetitions: next.repetitions });
+}
+
+/** When a paused start timer is due without the runs that it has missed. Undefined if it has missed its only run. */
+export function dueDateWithoutMissedRuns(
+  processing: Processing,
+  paused: ValueOf<'TIMER'>,
+): number | Failure | undefined {
+  const { state, now, feelRuntime } = processing;
+  if (paused.dueDate > now) return paused.dueDate;
+  const definition = timerDefinitionOf(state, paused);
+  if (definition.kind !== 'cycle' || paused.repetitions === 0) return undefined;
+  const timer = evaluateTimer(processing, definition, paused.processDefinitionKey);
+  return isFailure(timer) ? timer : dueDateAfterPause(timer, paused.dueDate, now, feelRuntime.zone);
 }
 
 /** Before a timer event completes: its parked timers are scheduled, one interval from now. */

@@ -10,10 +10,11 @@ import {
 import type { ResultType } from '@grevy/feel';
 import { NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
-import { Failure, isFailure } from '../failure.js';
+import { Failure, invariant, isFailure } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
+import type { EngineState } from '../state/engine-state.js';
 import type { Timer } from '../state/timers.js';
-import { evaluateTo } from './expressions.js';
+import { evaluateTo, type Evaluator } from './expressions.js';
 
 export interface AwaitedTimer {
   readonly kind: 'timer';
@@ -47,7 +48,7 @@ export function evaluateFirstOccurrence(
 }
 
 export function evaluateTimer(
-  processing: Processing,
+  processing: Evaluator,
   definition: TimerDefinition,
   scopeKey: Key,
 ): TimerOfModel | Failure {
@@ -108,4 +109,12 @@ export function writeTimerCreated(processing: Processing, value: ValueOf<'TIMER'
   processing.afterCommit({ kind: 'due-date', dueDate: value.dueDate });
   if (value.dueDate <= processing.now) processing.chains.continueAtTimer(key, processing.chain);
   return key;
+}
+
+export function timerDefinitionOf(state: EngineState, value: ValueOf<'TIMER'>): TimerDefinition {
+  const element = state.processModel(value.processDefinitionKey).elementsById.get(value.targetElementId);
+  const definition =
+    element !== undefined && 'event' in element && element.event.type === 'TIMER' ? element.event : undefined;
+  invariant(definition !== undefined, `Expected '${value.targetElementId}' to be a timer event`);
+  return definition.timer;
 }

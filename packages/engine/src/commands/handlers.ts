@@ -123,6 +123,7 @@ import { evaluateConditional } from './conditional-evaluation/evaluate.js';
 import { triggerCondition, triggerConditions } from './conditional-subscription/trigger.js';
 import { assignProcessInstanceBusinessId } from './process-instance-business-id/assign.js';
 import { fireTimer, rescheduleTimer } from './timer/operate.js';
+import { pauseSchedule, resumeSchedule } from './schedule/change.js';
 import { cancelTimer } from './timer/cancel.js';
 import { triggerTimer } from './timer/trigger.js';
 import { deleteResource } from './resource-deletion/delete.js';
@@ -298,6 +299,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   SIGNAL: { BROADCAST: broadcastSignal, TRIGGER_BATCH: triggerSignalBatch },
   CONDITIONAL_SUBSCRIPTION: { TRIGGER: triggerCondition, TRIGGER_BATCH: triggerConditions },
   CONDITIONAL_EVALUATION: { EVALUATE: evaluateConditional },
+  SCHEDULE: { PAUSE: pauseSchedule, RESUME: resumeSchedule, QUERY: SKIPPED },
   TIMER: { TRIGGER: triggerTimer, CANCEL: cancelTimer, FIRE: fireTimer, RESCHEDULE: rescheduleTimer },
   PROCESS_INSTANCE_MIGRATION: { MIGRATE: migrateProcessInstance, CHECK: checkMigration },
   PROCESS_INSTANCE_MODIFICATION: { MODIFY: modifyProcessInstance },

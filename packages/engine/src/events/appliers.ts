@@ -152,7 +152,7 @@ import {
   signalSubscriptionDeleted,
   signalSubscriptionMigrated,
 } from './signal-subscription.js';
-import { timerCreated, timerRemoved } from './timer.js';
+import { scheduleChanged, timerCreated, timerRemoved } from './timer.js';
 import { resourceDeleted } from './resource-deletion.js';
 import { resourceCreated, resourceRemoved } from './resource.js';
 import { instanceInterrupted } from './runtime-instruction.js';
@@ -365,6 +365,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     CORRELATED: [messageStartEventSubscriptionCorrelated],
     DELETED: [messageStartEventSubscriptionDeleted],
   },
+  SCHEDULE: { PAUSED: [scheduleChanged], RESUMED: [scheduleChanged], QUERIED: [noChange] },
   TIMER: {
     CREATED: [timerCreated],
     TRIGGERED: [timerRemoved],

@@ -1,13 +1,30 @@
-/** TIMER events (spec 12 §12.11). */
-import { instanceOfTimer } from '../state/timers.js';
+/** TIMER and SCHEDULE events (spec 12 §12.11). */
+import { NO_KEY, type TimerValue } from '@grevy/protocol';
+import type { EngineState } from '../state/engine-state.js';
 import type { Applier } from './applier.js';
 
 /** CREATED and MIGRATED: the record holds the whole timer. */
 export const timerCreated: Applier<'TIMER'> = (state, key, value) => {
-  state.timers.table.put(key, { key, value, isSuspended: state.suspensions.has(instanceOfTimer(value)) });
+  state.timers.table.put(key, { key, value, isSuspended: isSuspended(state, value) });
 };
 
 /** TRIGGERED and CANCELED: a repeating timer goes on as a new one. */
 export const timerRemoved: Applier<'TIMER'> = (state, key) => {
   state.timers.table.delete(key);
 };
+
+/** PAUSED and RESUMED. */
+export const scheduleChanged: Applier<'SCHEDULE'> = (state, _key, value) => {
+  state.pausedSchedules.set(value, value.pausedElementIds);
+  const latest = state.latestProcess(value.bpmnProcessId, value.tenantId);
+  if (latest === undefined) return;
+  for (const timer of [...state.timers.ofOwner(latest.value.processDefinitionKey)])
+    state.timers.table.put(timer.key, { ...timer, isSuspended: isSuspended(state, timer.value) });
+};
+
+/** No schedule is paused below feature level 8, so older records are applied as before. */
+function isSuspended(state: EngineState, timer: TimerValue): boolean {
+  if (timer.elementInstanceKey !== NO_KEY) return state.suspensions.has(timer.processInstanceKey);
+  const definition = state.processDefinitions.get(timer.processDefinitionKey);
+  return definition !== undefined && state.pausedSchedules.has(definition.value, timer.targetElementId);
+}

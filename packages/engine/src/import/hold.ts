@@ -23,6 +23,7 @@ const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
   IMPORT_QUERY: true,
   JOB_PERMIT: true,
   JOB_POLICY: true,
+  SCHEDULE: true,
   JOB_QUEUE: true,
   LOWEST_KEY: true,
   MAPPING_RULE: true,

@@ -81,6 +81,8 @@ export const IMPORT_RULES = {
   'job-policies-configured': 'untouched',
   'job-policies-last-change': 'untouched',
   'job-queues': 'untouched',
+  // An export names the paused schedules in a finding.
+  'paused-schedules': 'untouched',
 
   'batch-operation-chunks': 'untouched',
   'batch-operations': 'untouched',

@@ -39,7 +39,7 @@ import type { Rejection } from './rejection.js';
 import type { EngineResponse, PostCommitTask, RequestId } from './responses.js';
 
 /** What expressions of the engine know besides the built-ins of FEEL. */
-const ENGINE_FUNCTIONS = new Map([['cycle', CYCLE_FUNCTION]]);
+export const ENGINE_FUNCTIONS = new Map([['cycle', CYCLE_FUNCTION]]);
 
 /** Events, rejections and commands of the engine itself never carry a request's tenants (spec 03 §1). */
 export const DEFAULT_AUTHORIZED_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];

@@ -80,6 +80,7 @@ import { TableSet, type TableSetOptions } from './table/table-set.js';
 import { UniqueIndex } from './table/unique-index.js';
 import { TaggedVersions } from './tagged-versions.js';
 import { taskCompletions } from './task-completions.js';
+import { PausedSchedules } from './paused-schedules.js';
 import { Timers } from './timers.js';
 import { UserTasks } from './user-tasks.js';
 import { valueLengthOf, variable, type Variable } from './variable.js';
@@ -165,6 +166,7 @@ export class EngineState {
   readonly processMessageSubscriptions: ProcessMessageSubscriptions;
   readonly messageStartEventSubscriptions: MessageStartEventSubscriptions;
   readonly timers: Timers;
+  readonly pausedSchedules: PausedSchedules;
   readonly signalSubscriptions: SignalSubscriptions;
   readonly compensationSubscriptions: CompensationSubscriptions;
   readonly conditionalSubscriptions: ConditionalSubscriptions;
@@ -236,6 +238,7 @@ export class EngineState {
     this.processMessageSubscriptions = new ProcessMessageSubscriptions(tables);
     this.messageStartEventSubscriptions = new MessageStartEventSubscriptions(tables);
     this.timers = new Timers(tables);
+    this.pausedSchedules = new PausedSchedules(tables);
     this.suspensions = new Suspensions(tables);
     this.drainingDefinitions = new DrainingDefinitions(tables, partitionId);
     this.signalSubscriptions = new SignalSubscriptions(tables);

@@ -52,6 +52,7 @@ export const TABLE_SCOPES = {
   'webhook-claims': 'local',
   'compaction-point': 'local',
   timers: 'local',
+  'paused-schedules': 'local',
   // These two guard against late distributions, and none from before the announcement goes to a new partition.
   'deleted-resources': 'local',
   'group-names-status': 'local',

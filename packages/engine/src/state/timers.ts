@@ -10,7 +10,7 @@ import type { TableSet } from './table/table-set.js';
 export const timer = object((field) => ({
   key: field.key(),
   value: field.object(VALUE_TYPES.TIMER.value),
-  /** Its process instance is suspended, so it is never due. */
+  /** Its process instance is suspended or its schedule is paused, so it is never due. */
   isSuspended: field.boolean(false),
 }));
 export type Timer = Infer<typeof timer>;
@@ -45,4 +45,8 @@ export class Timers {
 /** NO_KEY for a start timer. A repeated one names the instance that it has started last, but belongs to its definition. */
 export function instanceOfTimer({ elementInstanceKey, processInstanceKey }: Timer['value']): Key {
   return elementInstanceKey === NO_KEY ? NO_KEY : processInstanceKey;
+}
+
+export function isPausedStartTimer({ isSuspended, value }: Timer): boolean {
+  return isSuspended && value.elementInstanceKey === NO_KEY;
 }

@@ -119,6 +119,7 @@ const KINDS = {
     'derived',
     'List them on the source with `grevy job-policy list`, and set them on the new server before the release.',
   ],
+  'paused-schedules': ['derived', 'Run `grevy schedules pause` on the new server before the release.'],
   'missing-permission': ['derived', 'Read with credentials that may read everything.'],
   'derived-timer': ['derived', `Give the exact due date with --due-dates, or ${OTHER_SOURCE}.`],
   'unknown-due-date': ['rejected', `Give the due date with --due-dates, or ${OTHER_SOURCE}.`],

@@ -8,6 +8,7 @@ import { lacksReadModel, type ServerConnection } from './server-connection.js';
 import { readHierarchies, readMessages, readResources } from './server-state.js';
 import { isBuiltIn } from './shared-data/identity-plan.js';
 import { findingsOfJobPolicies, readJobPolicies } from './shared-data/job-policies.js';
+import { findingsOfSchedules } from './shared-data/paused-schedules.js';
 import {
   readCaller,
   readClusterVariables,
@@ -29,6 +30,7 @@ export async function* exportServer(server: ServerConnection): SourceReading {
   const findings = [
     ...(yield* sharedDataOfServer(server)),
     ...findingsOfJobPolicies(await readJobPolicies(server)),
+    ...(await findingsOfSchedules((path) => server.json('GET', path))),
   ];
   if ((await server.json<Hold>('GET', IMPORT_PATHS.hold)).since !== since)
     throw new ImportError(

@@ -1,47 +1,84 @@
 /** When a process starts by itself next. */
-import type { Items, ProcessDefinition, StartTimer } from '@grevy/api';
+import type { Items, ProcessDefinition, ScheduledStartTimer } from '@grevy/api';
+import { formatRun } from '@grevy/api/schedule-words';
 import { modelOf, nameIn } from '../diagram/model.js';
+import { ChangeSchedule } from '../dialogs/schedule-dialog.js';
 import { FireTimer } from '../dialogs/timer-dialogs.js';
 import { counted } from '../format/numbers.js';
-import { timeZoneText } from '../format/times.js';
+import { fullTime } from '../format/times.js';
 import { openDialog } from '../parts/stage.js';
-import { Time } from '../parts/time.js';
 import { WriteButton } from '../parts/write-button.js';
 import { get } from '../server/request.js';
 import { never, ofDefinition, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 
 export function StartTimers({
-  definition: { processDefinitionKey: key, processDefinitionId },
+  definition: { processDefinitionKey: key, processDefinitionId, tenantId },
 }: {
   definition: ProcessDefinition;
 }) {
   const model = useQuery(key, () => modelOf(key), never).value;
   const timers = useQuery(
     model?.xml.includes('timerEventDefinition') === true ? key : undefined,
-    (signal) => get<Items<StartTimer>>(`/grevy/process-definitions/${key}/start-timers`, signal),
+    (signal) => get<Items<ScheduledStartTimer>>(`/grevy/process-definitions/${key}/start-timers`, signal),
     ofDefinition(key),
   ).value;
   return (
     <>
-      {timers?.items.map((timer) => (
-        <p key={timer.timerKey} class="start-timer">
-          <span>
-            <b>{nameIn(model, timer.elementId)}</b> starts the next instance at <Time date={timer.dueDate} />{' '}
-            <span class="soft">
-              {timeZoneText(new Date(timer.dueDate))}
-              {timer.repetitions > 0 && `, ${counted(timer.repetitions, 'run')} left`}
-            </span>
-          </span>
-          <WriteButton
-            class="link"
-            needs={NEEDS.startInstance(processDefinitionId)}
-            onClick={() => openDialog(<FireTimer {...timer} />)}
-          >
-            Fire now…
-          </WriteButton>
-        </p>
-      ))}
+      {timers?.items
+        .toSorted((one, other) => one.elementId.localeCompare(other.elementId))
+        .map((timer) => {
+          // A pause of the whole process also holds if a later version gives its only timer another id.
+          const elementId = timers.items.length === 1 && !timer.paused ? undefined : timer.elementId;
+          const scope = { tenantId, processDefinitionId, elementId };
+          return (
+            <p key={timer.elementId} class="start-timer">
+              <span>
+                <b>{nameIn(model, timer.elementId)}</b> <NextRuns {...timer} />
+              </span>
+              {!timer.paused && (
+                <WriteButton
+                  class="link"
+                  needs={NEEDS.startInstance(processDefinitionId)}
+                  onClick={() => openDialog(<FireTimer {...timer} />)}
+                >
+                  Fire now…
+                </WriteButton>
+              )}
+              <WriteButton
+                class="link"
+                needs={NEEDS.suspendInstance(processDefinitionId)}
+                onClick={() =>
+                  openDialog(<ChangeSchedule change={timer.paused ? 'resume' : 'pause'} {...scope} />)
+                }
+              >
+                {timer.paused ? 'Resume schedule…' : 'Pause schedule…'}
+              </WriteButton>
+            </p>
+          );
+        })}
+    </>
+  );
+}
+
+function NextRuns({ paused, nextRuns, timeZone, repetitions }: ScheduledStartTimer) {
+  if (paused) return <>is paused, and starts no instances.</>;
+  if (nextRuns.length === 0) return <>has no next run.</>;
+  return (
+    <>
+      runs next at{' '}
+      {nextRuns.map((run, index) => (
+        <span key={run}>
+          {index > 0 && ', '}
+          <time dateTime={run} title={fullTime(run)}>
+            {formatRun(run)}
+          </time>
+        </span>
+      ))}{' '}
+      <span class="soft">
+        {timeZone}
+        {repetitions > 0 && `, ${counted(repetitions, 'run')} left`}
+      </span>
     </>
   );
 }

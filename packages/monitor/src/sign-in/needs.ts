@@ -72,7 +72,7 @@ export const NEEDS = {
   /** Setting variables, retrying incidents, every change of a job or a timer, ad-hoc activation, and broadcasting a signal. */
   updateInstance,
   cancelInstance,
-  /** Also for resuming, and for changing job policies. */
+  /** Also for resuming, and for changing job policies and schedules. */
   suspendInstance,
   moveTokens,
   migrateInstance,

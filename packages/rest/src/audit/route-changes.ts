@@ -57,6 +57,7 @@ const COLLECTIONS: Readonly<Record<string, Collection>> = {
   'ready-roles': { entityType: 'AUTHORIZATION', kind: 'Ready role', idNames: ['role'] },
   resources: { entityType: 'RESOURCE' },
   roles: { entityType: 'ROLE', idNames: ['roleId'] },
+  schedules: { entityType: 'RESOURCE', kind: 'Schedule', idNames: ['processDefinitionId'] },
   secrets: { entityType: 'RESOURCE', kind: 'Secret' },
   setup: { entityType: 'USER', idNames: ['username'] },
   signals: { entityType: 'RESOURCE', kind: 'Signal', idNames: ['signalName'] },

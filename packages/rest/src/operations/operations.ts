@@ -37,6 +37,7 @@ import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-comm
 import { JOB_POLICY_CHANGE_OPERATIONS } from './grevy/job-policy-changes.js';
 import { JOB_RECOVERY_OPERATIONS } from './grevy/job-recovery.js';
 import { REQUEST_OPERATIONS } from './grevy/requests.js';
+import { SCHEDULE_OPERATIONS } from './grevy/schedules.js';
 import { TIMER_OPERATIONS } from './grevy/timers.js';
 import { AUTHORIZATION_OPERATIONS } from './identity/authorizations.js';
 import { CONTAINER_OPERATIONS } from './identity/containers.js';
@@ -101,6 +102,7 @@ const SINGLE: readonly Operation[] = [
   ...INSTANCE_OPERATIONS,
   ...MIGRATION_OPERATIONS,
   ...REQUEST_OPERATIONS,
+  ...SCHEDULE_OPERATIONS,
   ...TIMER_OPERATIONS,
   ...JOB_POLICY_CHANGE_OPERATIONS,
   ...JOB_RECOVERY_OPERATIONS,

@@ -129,8 +129,8 @@ export function exploreRoundTrips(seed: number): Promise<Exploration> {
     const source = drawSteps(product, keys, random, true);
     for (let id = 1; id <= MAX_STEPS; id++) {
       const action = id > (pending.at(-1)?.id ?? Infinity) ? undefined : source.next();
-      // A bundle has no job policies, so the twin would go on differently.
-      if (action?.kind === 'call' && action.request.operation.includes('/job-policies')) continue;
+      // A bundle has no job policies and no pauses of schedules, so the twin would go on differently.
+      if (action?.kind === 'call' && /\/(job-policies|schedules)/.test(action.request.operation)) continue;
       const reader = action === undefined ? pending.pop()?.reader : undefined;
       if (action !== undefined) yield { id, ...action };
       else if (reader === undefined) return;

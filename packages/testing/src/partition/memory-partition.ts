@@ -153,7 +153,7 @@ export class MemoryPartition implements CommandTarget {
       respond({ kind: 'rejected', rejectionType: 'INVALID_ARGUMENT', reason, intent: request.intent });
       return undefined;
     }
-    const result = this.#core.query(request);
+    const result = this.#core.query(request, () => this.#at);
     if (result !== undefined) {
       respond(outcomeOf(result, this.position));
       return undefined;

@@ -65,6 +65,7 @@ export const MIGRATION_RULES = {
   'form-versions': 'no instance',
   forms: 'no instance',
   'global-listeners': 'no instance',
+  'paused-schedules': 'no instance',
   'group-names': 'no instance',
   'group-names-status': 'no instance',
   'history-deletion-count': 'no instance',

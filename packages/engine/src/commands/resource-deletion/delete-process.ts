@@ -2,7 +2,7 @@
  * Deletes a process definition (spec 14 §5). The version before the latest one takes over what that waited for with its
  * start events. A definition with running instances drains, and is removed after the last one (spec 36 §8).
  */
-import { NO_BYTES, type ProcessValue, type ValueOf } from '@grevy/protocol';
+import { NO_BYTES, VALUE_TYPES, type ProcessValue, type ValueOf } from '@grevy/protocol';
 import {
   cancelStartTimers,
   closeStartEventSubscriptions,
@@ -32,6 +32,12 @@ export function deleteProcess(
       // As after a deployment, only the first partition runs start timers. Each further one would start an instance of its own.
       if (state.partitionId === 1) createStartTimers(processing, previous.value);
       openStartEventSubscriptions(processing, previous.value);
+    } else if (state.pausedSchedules.of(definition).length > 0) {
+      processing.newEvent(
+        'SCHEDULE',
+        'RESUMED',
+        VALUE_TYPES.SCHEDULE.value.create({ tenantId, bpmnProcessId }),
+      );
     }
   }
   if (!state.hasRunningInstances(processDefinitionKey)) {

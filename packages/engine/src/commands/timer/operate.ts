@@ -1,11 +1,12 @@
 /** TIMER FIRE and RESCHEDULE: an operator triggers a waiting timer at once, or gives it another due date (ADR 221). */
 import { keyToText, NO_KEY, type Key, type RecordOf } from '@grevy/protocol';
+import { dueDateWithoutMissedRuns } from '../../behaviours/timer-cycles.js';
 import { moveTimer } from '../../behaviours/timers.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 import { guarded, type NeededPermission, onProcess } from '../../permissions/guarded.js';
 import type { EngineState } from '../../state/engine-state.js';
-import type { Timer } from '../../state/timers.js';
+import { isPausedStartTimer, type Timer } from '../../state/timers.js';
 import { trigger } from './trigger.js';
 
 /** Timers that the rejection of an ambiguous command names. */
@@ -26,7 +27,12 @@ export const fireTimer = guarded<'TIMER', MatchingTimers>({
   process(processing, matching) {
     const timer = onlyTimer(processing, matching);
     if (timer === undefined) return;
-    const triggered = trigger(processing, timer, Math.max(processing.now, timer.value.dueDate));
+    // Counting on from a run that a pause has skipped would shift the cycle.
+    const upcoming = isPausedStartTimer(timer)
+      ? dueDateWithoutMissedRuns(processing, timer.value)
+      : undefined;
+    const value = typeof upcoming === 'number' ? { ...timer.value, dueDate: upcoming } : timer.value;
+    const triggered = trigger(processing, { ...timer, value }, Math.max(processing.now, value.dueDate));
     if (triggered !== undefined) processing.respond('TIMER', 'TRIGGERED', timer.key, triggered);
     else {
       processing.rejectAndRespond(

@@ -1,15 +1,14 @@
 /** TIMER TRIGGER: a timer is due (spec 12 §12.11.3). */
 import { keyToText, NO_KEY, EMPTY_DOCUMENT, type ValueOf } from '@grevy/protocol';
-import type { TimerDefinition } from '@grevy/bpmn';
 import { isTimerOutOfTurn, noteMissedEvent } from '../../behaviours/catch-up.js';
 import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/event-triggers.js';
 import { startProcess } from '../../behaviours/process-starts.js';
 import { repeatTimer } from '../../behaviours/timer-cycles.js';
+import { timerDefinitionOf } from '../../behaviours/timers.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
-import { invariant } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
-import type { Timer } from '../../state/timers.js';
+import { isPausedStartTimer, type Timer } from '../../state/timers.js';
 import type { CommandHandler } from '../handler.js';
 
 export const triggerTimer: CommandHandler<'TIMER'> = {
@@ -19,6 +18,12 @@ export const triggerTimer: CommandHandler<'TIMER'> = {
       processing.reject(
         'NOT_FOUND',
         `Expected to trigger timer with key '${keyToText(key)}', but no such timer was found`,
+      );
+    } else if (isPausedStartTimer(timer)) {
+      // The command was on its way when the schedule was paused.
+      processing.reject(
+        'INVALID_STATE',
+        `Expected to trigger timer with key '${keyToText(key)}', but its schedule is paused`,
       );
     } else if (isTimerOutOfTurn(processing.state, timer)) {
       noteMissedEvent(processing, timer.value.processInstanceKey, key);
@@ -45,7 +50,7 @@ export function trigger(
   const value = isStartTimer ? startProcessByTimer(processing, timer) : triggerElement(processing, timer);
   if (value === undefined) return undefined;
   const scopeKey = isStartTimer ? value.processDefinitionKey : value.elementInstanceKey;
-  repeatTimer(processing, timerDefinitionOf(processing, value), scopeKey, value, firedAtMs);
+  repeatTimer(processing, timerDefinitionOf(processing.state, value), scopeKey, value, firedAtMs);
   return value;
 }
 
@@ -71,14 +76,4 @@ function triggerElement(processing: Processing, { key, value }: Timer): ValueOf<
   const scope = contextOf(processing, ELEMENTS, instance.key, instance.value);
   triggerCatchEvent(scope, catchEventById(scope, value.targetElementId), EMPTY_DOCUMENT);
   return value;
-}
-
-function timerDefinitionOf(processing: Processing, value: ValueOf<'TIMER'>): TimerDefinition {
-  const element = processing.state
-    .processModel(value.processDefinitionKey)
-    .elementsById.get(value.targetElementId);
-  const definition =
-    element !== undefined && 'event' in element && element.event.type === 'TIMER' ? element.event : undefined;
-  invariant(definition !== undefined, `Expected '${value.targetElementId}' to be a timer event`);
-  return definition.timer;
 }

@@ -74,6 +74,7 @@ type Unfolded =
   | 'CATCH_UP'
   | 'BUSINESS_ID_CLAIM'
   | 'JOB_POLICY'
+  | 'SCHEDULE'
   | 'JOB_QUEUE'
   | 'JOB_PERMIT'
   | 'JOB_RECOVERY'

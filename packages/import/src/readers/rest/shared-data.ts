@@ -21,6 +21,7 @@ import {
   JOB_POLICIES_PATH,
   type JobPolicyList,
 } from '../../target/shared-data/job-policies.js';
+import { findingsOfSchedules } from '../../target/shared-data/paused-schedules.js';
 import { keyOf, type SourceApi, unless } from './source-api.js';
 import { jsonOf } from './work-entries.js';
 
@@ -70,6 +71,7 @@ export async function* sharedData(api: SourceApi, findings: Finding[]): AsyncGen
     yield { kind: 'global-listener', value: VALUE_TYPES.GLOBAL_LISTENER.value.create(row) };
   const policies = await unless(UNKNOWN_ROUTE_STATUSES, api.get<JobPolicyList>(JOB_POLICIES_PATH));
   findings.push(...findingsOfJobPolicies(policies));
+  if (policies !== undefined) findings.push(...(await findingsOfSchedules((path) => api.get(path))));
 }
 
 type Search = <Item = IdentityItem>(resource: string, kind?: string) => Promise<readonly Item[]>;

@@ -138,6 +138,7 @@ export const AUDIT_RULES: {
     operations: { SET: 'UPDATE', CONFIGURE: 'UPDATE', PAUSE: 'SUSPEND', RESUME: 'RESUME', DELETE: 'DELETE' },
     isAudited: ({ key }) => key === NO_KEY,
   },
+  SCHEDULE: { entityType: 'RESOURCE', kind: 'Schedule', operations: { PAUSE: 'SUSPEND', RESUME: 'RESUME' } },
   JOB_RECOVERY: {
     entityType: 'JOB',
     operations: { RETRY: 'UPDATE', RELEASE: 'UPDATE' },

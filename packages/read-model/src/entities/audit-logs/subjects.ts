@@ -85,6 +85,12 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       return named('Cluster variable', value.name, value.tenantId || DEFAULT_TENANT_ID);
     case 'JOB_POLICY':
       return named('Job policy', jobPolicyName(value), value.tenantId);
+    case 'SCHEDULE':
+      return named(
+        'Schedule',
+        value.bpmnProcessId + (value.elementId && `/${value.elementId}`),
+        value.tenantId,
+      );
     case 'JOB_RECOVERY':
       return subjectOfJobRecovery(tables, command);
     case 'GLOBAL_LISTENER':

@@ -5,11 +5,14 @@ import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
 import { keyOrNull } from '../../projection/tables.js';
 
-export type EventSubscriptionEvents = 'TIMER' | 'SIGNAL_SUBSCRIPTION' | 'CONDITIONAL_SUBSCRIPTION';
+export type EventSubscriptionEvents =
+  'TIMER' | 'SCHEDULE' | 'SIGNAL_SUBSCRIPTION' | 'CONDITIONAL_SUBSCRIPTION';
 
 export function projectEventSubscriptions(tables: Tables): Projector<EventSubscriptionEvents> {
   return {
     TIMER: (event) => applyTimer(tables, event),
+    // The partition lists the pauses itself, but open pages have to ask again.
+    SCHEDULE: () => tables.changes.touchAll(),
     SIGNAL_SUBSCRIPTION: (event) => applySignalSubscription(tables, event),
     CONDITIONAL_SUBSCRIPTION: (event) => applyConditionalSubscription(tables, event),
   };

@@ -1,36 +1,16 @@
-/** Listing start timers; firing and rescheduling a waiting timer, by its key or by its instance and element (ADR 221). */
-import {
-  changedTimer,
-  date,
-  listOf,
-  object,
-  optional,
-  startTimer,
-  text,
-  type ChangedTimer,
-} from '@grevy/api';
+/** Firing and rescheduling a waiting timer, by its key or by its instance and element (ADR 221). */
+import { changedTimer, date, object, optional, text, type ChangedTimer } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import { fireTimer, rescheduleTimer, type TimerRecord } from '@grevy/gateway/commands/change-timer';
 import { keyToText, NO_KEY } from '@grevy/protocol';
 import { jsonBody, optionalJsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
-import { READS_DEFINITIONS } from '../../permissions.js';
 import { ok } from '../../response.js';
-import { queryItems } from './query-items.js';
 
 /** The timer event or what waits for it. It may be left out if the instance has only one timer. */
 const elementId = optional(text, '');
 
 export const TIMER_OPERATIONS = [
-  operation({
-    method: 'GET',
-    path: '/grevy/process-definitions/{processDefinitionKey}/start-timers',
-    summary: 'When each timer start event runs next; only the latest version of a process has timers',
-    writes: false,
-    permission: READS_DEFINITIONS,
-    response: ok(object({ items: listOf(startTimer) })),
-    handle: ({ path }, call) => queryItems('start-timers', path, call),
-  }),
   operation({
     method: 'POST',
     path: '/grevy/timers/{timerKey}/firing',

@@ -10,7 +10,7 @@ const LASTING_TABLES = new RegExp(
     '(process|decision|form|resource|tagged)-(definitions|requirements|requirements-versions|versions)',
     'decisions|forms|resources|deleted-resources',
     // The rows of instances are told from those of start events by their owners.
-    'message-start-event-subscriptions|(signal|conditional)-subscriptions|timers',
+    'message-start-event-subscriptions|(signal|conditional)-subscriptions|timers|paused-schedules',
     'messages|ended-.*|batch-operations|history-deletion.*|cluster-variables.*|global-listeners',
     'job-(policies.*|queues|permit-.*)',
     'identity-.*|initial-entries|group-names.*|sign-outs|webhook-claims',

@@ -82,7 +82,10 @@ function checkNothingStaysBehind(product: Product): void {
     );
   const held = {
     job: rowsOf(product, (state) => state.jobs).filter(({ state }) => state === 'SUSPENDED'),
-    timer: rowsOf(product, (state) => state.timers.table).filter(({ isSuspended }) => isSuspended),
+    // searches/start-timers.ts compares the start timers with the pauses of schedules.
+    timer: rowsOf(product, (state) => state.timers.table).filter(
+      ({ isSuspended, value }) => isSuspended && value.elementInstanceKey > 0,
+    ),
     command: rowsOf(product, (state) => state.suspensions.deferredCommands).map((value) => ({ value })),
     'message subscription': rowsOf(product, (state) => state.processMessageSubscriptions.table)
       .filter(({ value }) => hasBeenSuspended(product, value.processInstanceKey))

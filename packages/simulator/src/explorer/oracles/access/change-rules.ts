@@ -218,6 +218,8 @@ export const CHANGE_RULES: Rules = {
   ...management('/cluster-variables/tenants/{tenantId}', 'CLUSTER_VARIABLE', 'name'),
   ...each(
     needs('PROCESS_DEFINITION', 'SUSPEND_PROCESS_INSTANCE', 'processDefinitionId'),
+    'POST /grevy/schedules/pause',
+    'POST /grevy/schedules/resumption',
     'PUT /grevy/job-policies',
     ...['pause', 'resumption', 'deletion'].map((name) => `POST /grevy/job-policies/${name}`),
   ),

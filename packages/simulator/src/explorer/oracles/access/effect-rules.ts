@@ -35,6 +35,9 @@ const evaluates: Rule<'DECISION_EVALUATION'> = ({ value }, { rights }) =>
   rights.has('DECISION_DEFINITION', 'CREATE_DECISION_INSTANCE', value.decisionId);
 const movesTimer: Rule<'TIMER'> = ({ key }, context) =>
   onProcessOf(key, context.entities.get(key)?.kind === 'start event' ? CREATE : UPDATE, context);
+const changesSchedule: Rule<'SCHEDULE'> = ({ value }, { rights }) =>
+  rights.hasTenant(value.tenantId) &&
+  rights.has('PROCESS_DEFINITION', 'SUSPEND_PROCESS_INSTANCE', value.bpmnProcessId);
 const assigns: Rule<'USER_TASK'> = ({ key, value }, { rights, entities }) => {
   const task = entities.get(key);
   return task?.people !== undefined && rights.mayAssign(task.resourceId, task.people, value.assignee);
@@ -113,6 +116,7 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   AD_HOC_SUB_PROCESS_INSTRUCTION: {
     ACTIVATED: ({ value }, context) => onProcessOf(value.adHocSubProcessInstanceKey, UPDATE, context),
   },
+  SCHEDULE: { PAUSED: changesSchedule, RESUMED: changesSchedule },
   TIMER: { TRIGGERED: movesTimer, CANCELED: movesTimer },
   MESSAGE: { PUBLISHED: ({ value }, { rights }) => rights.has('MESSAGE', 'CREATE', value.name) },
   MESSAGE_CORRELATION: {

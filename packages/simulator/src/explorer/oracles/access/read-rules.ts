@@ -80,6 +80,7 @@ export const READ_RULES: Rules = {
     'GET /grevy/waiting-reasons',
     'GET /grevy/connectors',
     'GET /grevy/job-policies',
+    'GET /grevy/schedules',
     'GET /grevy/workload',
     'GET /grevy/startable-processes',
     'GET /grevy/audit-groups',

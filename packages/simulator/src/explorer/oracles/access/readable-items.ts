@@ -38,6 +38,7 @@ const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
     'processInstanceKey',
   ].map((field) => [field, readsPartOfInstance(field)] as const),
   ['resourceName', readsDefinition],
+  ['nextRuns', (item, rights) => item['processDefinitionId'] === undefined || readsDefinition(item, rights)],
   ['paused', readsJobPolicy],
   ['processDefinitionId', byId('PROCESS_DEFINITION', READ, 'processDefinitionId')],
   ['scope', byId('CLUSTER_VARIABLE', 'READ', 'name')],

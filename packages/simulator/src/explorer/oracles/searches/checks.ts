@@ -31,7 +31,7 @@ import {
   visibleVariables,
 } from './scoped-searches.js';
 import { getOf, searchOf } from './search-check.js';
-import { startTimers } from './start-timers.js';
+import { schedules, startTimers } from './start-timers.js';
 import * as definitions from './statistics/definition-statistics.js';
 import * as elements from './statistics/element-statistics.js';
 import * as incidents from './statistics/incident-statistics.js';
@@ -100,6 +100,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'GET /grevy/scopes/{scopeKey}/history': histories.historyOfScope,
   'GET /grevy/variables/{variableKey}/changes': histories.variableChanges,
   'GET /grevy/process-definitions/{processDefinitionKey}/start-timers': startTimers,
+  'GET /grevy/schedules': schedules,
   'GET /grevy/jobs/{jobKey}/failures': histories.jobFailures,
 
   'GET /process-instances/{processInstanceKey}/statistics/wait-states': waitStatesByElement,

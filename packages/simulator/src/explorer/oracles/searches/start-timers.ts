@@ -1,30 +1,53 @@
-/** The start timers of a definition are those in the engine's state, whichever instance they have started last. */
+/** The start timers are those in the engine's state, whichever instance they have started last. The last SCHEDULE event of a process says which are paused. */
 import { keyToText, NO_KEY } from '@grevy/protocol';
 import { entriesOf } from './engine-state.js';
 import { PROCESS_DEFINITIONS } from './entities/process-definitions.js';
 import { itemsOf } from './entity.js';
-import { type Check, expectItems, pick, readItems } from './inspection.js';
+import { type Check, expectCounts, type Inspection, pick, readItems } from './inspection.js';
 import { dateOf } from './item.js';
 import { pathOf } from './search-check.js';
 
 export const startTimers: Check = async (operation, inspection) => {
-  const { product, history } = inspection;
-  const timers = product.partitionIds
-    .flatMap((partitionId) => entriesOf(product.stateOf(partitionId).timers.table))
-    .filter(([, { value }]) => value.elementInstanceKey === NO_KEY)
-    .map(([key, { value }]) => ({
-      processDefinitionKey: keyToText(value.processDefinitionKey),
-      timerKey: keyToText(key),
-      elementId: value.targetElementId,
-      dueDate: dateOf(value.dueDate),
-      repetitions: value.repetitions,
-    }));
+  const timers = startTimersOf(inspection);
   // Few definitions have start timers, so those are preferred.
-  const sample = pick(timers, inspection) ?? pick(itemsOf(PROCESS_DEFINITIONS, history), inspection);
+  const sample =
+    pick(timers, inspection) ?? pick(itemsOf(PROCESS_DEFINITIONS, inspection.history), inspection);
   if (sample === undefined) return;
   const query = { operation, path: pathOf(operation, sample) };
   const expected = timers.filter(
     ({ processDefinitionKey }) => processDefinitionKey === sample['processDefinitionKey'],
   );
-  expectItems(query, await readItems(query, inspection), expected, ['timerKey']);
+  const fields = ['elementId', 'dueDate', 'repetitions', 'paused'];
+  expectCounts(query, await readItems(query, inspection), expected, ['timerKey'], fields);
 };
+
+export const schedules: Check = async (operation, inspection) => {
+  const fields = ['tenantId', 'processDefinitionId', 'processDefinitionKey', 'elementId', 'paused'];
+  const actual = await readItems({ operation }, inspection);
+  expectCounts({ operation }, actual, startTimersOf(inspection), ['timerKey'], fields);
+};
+
+function startTimersOf({ product, history }: Inspection) {
+  const changes = history.events.filter((event) => event.valueType === 'SCHEDULE').map(({ value }) => value);
+  return product.partitionIds
+    .flatMap((partitionId) => entriesOf(product.stateOf(partitionId).timers.table))
+    .filter(([, { value }]) => value.elementInstanceKey === NO_KEY)
+    .map(([key, { value }]) => {
+      const { tenantId, bpmnProcessId } = product
+        .stateOf(1)
+        .processDefinitions.getOrThrow(value.processDefinitionKey).value;
+      const change = changes.findLast(
+        (each) => each.tenantId === tenantId && each.bpmnProcessId === bpmnProcessId,
+      );
+      return {
+        tenantId,
+        processDefinitionId: bpmnProcessId,
+        processDefinitionKey: keyToText(value.processDefinitionKey),
+        timerKey: keyToText(key),
+        elementId: value.targetElementId,
+        dueDate: dateOf(value.dueDate),
+        repetitions: value.repetitions,
+        paused: change?.pausedElementIds.some((id) => id === '' || id === value.targetElementId) === true,
+      };
+    });
+}

@@ -10,7 +10,7 @@ const REPEATABLE = [
   /^(DeployResource|DeleteResource|CancelProcessInstance|AssignProcessInstanceBusinessId|SetVariables|ResolveIncident)$/,
   /^(EvaluateDecision|CompleteJob|FailJob|ThrowError|UpdateJob\w+)$/,
   /^(PUT|PATCH|DELETE) /,
-  /^POST \/grevy\/job-policies\//,
+  /^POST \/grevy\/(job-policies|schedules)\//,
   /^POST \/(deployments|decision-definitions\/evaluation)$/,
   /^POST .*\}\/(deletion|cancellation|business-id-assignment|resolution|completion|failure|error|assignment|suspension|resumption)$/,
 ];

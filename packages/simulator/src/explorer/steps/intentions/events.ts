@@ -18,6 +18,7 @@ export const EVENT_INTENTIONS: readonly Intention[] = [
     draw: conditionalStart,
   },
   { operations: /\/timers\//, weight: 4, draw: timer },
+  { operations: /\/schedules\//, weight: 3, draw: schedule },
 ];
 
 function message({ dice }: Situation, name: string, correlationKey: string, tenantId: string): Fields {
@@ -68,6 +69,19 @@ function timer(situation: Situation): Fields | undefined {
       timerKey: situation.placeholder('timer', drawn.key),
       processInstanceKey: situation.placeholder('processInstance', drawn.value.processInstanceKey),
       elementId: dice.oneOf([undefined, drawn.value.targetElementId]),
+    }
+  );
+}
+
+function schedule({ dice, product }: Situation): Fields | undefined {
+  const timers = replayedRowsOf(product, (state) => state.timers.table);
+  const drawn = dice.anyOf(timers.filter(({ value }) => value.elementInstanceKey < 0))?.value;
+  return (
+    drawn && {
+      tenantId: drawn.tenantId,
+      processDefinitionId: product.stateOf(1).processDefinitions.get(drawn.processDefinitionKey)?.value
+        .bpmnProcessId,
+      elementId: dice.oneOf([undefined, drawn.targetElementId]),
     }
   );
 }

@@ -1,0 +1,82 @@
+/** SCHEDULE QUERY: the next runs of start timers. Only the partition has their time zone and the cluster variables that a cycle may read. */
+import { formatInZone, formatZone, nextOccurrence, zoneOfTimer, type Timer as Cycle } from '@grevy/bpmn';
+import { NO_KEY, type Key, type ScheduleEntry, type ScheduleValue } from '@grevy/protocol';
+import type { Evaluator } from '../../behaviours/expressions.js';
+import { PARKED_MS } from '../../behaviours/timer-cycles.js';
+import { evaluateTimer, timerDefinitionOf } from '../../behaviours/timers.js';
+import { isFailure } from '../../failure.js';
+import { ExpressionBudget } from '../../kernel/expression-budget.js';
+import { ENGINE_FUNCTIONS, type Processing } from '../../kernel/processing.js';
+import { LISTED_RUNS, SCHEDULES_PER_PAGE } from '../../limits.js';
+import type { EngineState } from '../../state/engine-state.js';
+import type { Timer } from '../../state/timers.js';
+
+export function querySchedules(
+  { state, environment }: Pick<Processing, 'state' | 'environment'>,
+  query: ScheduleValue,
+  nowMs: number,
+): ScheduleValue {
+  const expressionBudget = new ExpressionBudget(
+    environment.limits,
+    () => undefined,
+    state.tables.progress.report,
+  );
+  // A query must not use up the random numbers of later commands.
+  const feelRuntime = { nowMs, zone: environment.zone, random: () => 0, functions: ENGINE_FUNCTIONS };
+  const entries: ScheduleEntry[] = [];
+  for (const key of definitionKeysOf(state, query)) {
+    for (const timer of state.timers.ofOwner(key))
+      entries.push(entryOf({ state, feelRuntime, expressionBudget }, timer));
+    if (entries.length >= SCHEDULES_PER_PAGE || expressionBudget.isSpent)
+      return { ...query, entries, cursorKey: key };
+  }
+  return { ...query, entries, cursorKey: NO_KEY };
+}
+
+function definitionKeysOf(
+  state: EngineState,
+  { processDefinitionKey, cursorKey }: ScheduleValue,
+): readonly Key[] {
+  const keys =
+    processDefinitionKey === NO_KEY
+      ? Array.from(state.processVersions.entries(), ([, { latestKey }]) => latestKey)
+      : [processDefinitionKey];
+  return keys.filter((key) => key > cursorKey && state.processDefinitions.has(key)).sort((a, b) => a - b);
+}
+
+function entryOf(evaluator: Evaluator, { key, value, isSuspended }: Timer): ScheduleEntry {
+  const { state, feelRuntime } = evaluator;
+  const { tenantId, processDefinitionKey } = value;
+  const definition = timerDefinitionOf(state, value);
+  const evaluated =
+    definition.kind === 'cycle' ? evaluateTimer(evaluator, definition, processDefinitionKey) : undefined;
+  const cycle = isFailure(evaluated) ? undefined : evaluated;
+  const zone = zoneOfTimer(cycle, feelRuntime.zone);
+  return {
+    tenantId,
+    bpmnProcessId: state.processDefinitions.getOrThrow(processDefinitionKey).value.bpmnProcessId,
+    processDefinitionKey,
+    elementId: value.targetElementId,
+    timerKey: key,
+    paused: isSuspended,
+    timeZone: formatZone(zone),
+    nextRuns: isSuspended ? [] : nextRuns(value, cycle, evaluator).map((dueMs) => formatInZone(dueMs, zone)),
+  };
+}
+
+/** Without a cycle that can be evaluated, only the waiting run is known. A parked timer has none. */
+function nextRuns(
+  { dueDate, repetitions }: Timer['value'],
+  cycle: Cycle | undefined,
+  { feelRuntime }: Evaluator,
+): readonly number[] {
+  const runs: number[] = [];
+  let run = { dueDateMs: dueDate, repetitions };
+  while (Math.abs(run.dueDateMs) < PARKED_MS) {
+    runs.push(run.dueDateMs);
+    const repeats = run.repetitions === -1 || run.repetitions > 1;
+    if (cycle === undefined || !repeats || runs.length === LISTED_RUNS) break;
+    run = nextOccurrence(cycle, run, Math.max(run.dueDateMs, feelRuntime.nowMs), feelRuntime.zone);
+  }
+  return runs;
+}

@@ -1,0 +1,69 @@
+/** Lists, pauses and resumes the timer start events of processes (spec 12 §12.11.6). */
+import {
+  hasAccessToTenant,
+  isPermitted,
+  type Key,
+  NO_KEY,
+  perResource,
+  SCHEDULE_PARTITION_ID,
+  type ScheduleEntry,
+  type ScheduleValue,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import { authorize } from '../authorize.js';
+import type { Caller } from '../caller.js';
+import type { CommandServices, UnaryCommand } from '../command.js';
+import { invalidArgument } from '../errors.js';
+
+export interface ChangeSchedule {
+  readonly intent: 'PAUSE' | 'RESUME';
+  readonly tenantId: string;
+  readonly processDefinitionId: string;
+  /** Without it, all timer start events of the process are meant. */
+  readonly elementId?: string | undefined;
+}
+
+/** A pause holds work back, as a suspension does. */
+const TO_CHANGE = 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE';
+const TO_LIST = 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION';
+
+export const changeSchedule: UnaryCommand<ChangeSchedule, ScheduleValue> = {
+  permission: perResource(TO_CHANGE),
+  execute: async (request, caller, { commands, tenants }) => {
+    const { intent, processDefinitionId: bpmnProcessId, elementId = '' } = request;
+    authorize(caller.access, TO_CHANGE, bpmnProcessId);
+    const tenantId = tenants.ofRequest('ChangeSchedule', request.tenantId, caller.access);
+    if (request.elementId === '')
+      throw invalidArgument(
+        'elementId must not be empty. Leave it out to name all schedules of the process.',
+      );
+    const value = VALUE_TYPES.SCHEDULE.value.create({ tenantId, bpmnProcessId, elementId });
+    const command = { valueType: 'SCHEDULE', intent, key: NO_KEY, value } as const;
+    return (await commands.sendTo(SCHEDULE_PARTITION_ID, command, caller)).value;
+  },
+};
+
+/** The schedules that the caller may read. @throws UpgradeNotFinishedError while a broker of 1.2 leads their partition */
+export async function listSchedules(
+  caller: Caller,
+  { commands }: CommandServices,
+  processDefinitionKey: Key = NO_KEY,
+): Promise<readonly ScheduleEntry[]> {
+  const { access } = caller;
+  const entries: ScheduleEntry[] = [];
+  let page = VALUE_TYPES.SCHEDULE.value.create({ processDefinitionKey });
+  do {
+    const query = {
+      valueType: 'SCHEDULE',
+      intent: 'QUERY',
+      key: NO_KEY,
+      value: { ...page, entries: [] },
+    } as const;
+    page = (await commands.sendTo(SCHEDULE_PARTITION_ID, query, caller)).value;
+    entries.push(...page.entries);
+  } while (page.cursorKey !== NO_KEY);
+  return entries.filter(
+    ({ tenantId, bpmnProcessId }) =>
+      hasAccessToTenant(access, tenantId) && isPermitted(access.permissions, TO_LIST, bpmnProcessId),
+  );
+}

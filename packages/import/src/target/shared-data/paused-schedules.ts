@@ -1,0 +1,31 @@
+/** A bundle has no pauses of schedules. Without a finding, a release would start those processes unnoticed. */
+import type { Schedule } from '@grevy/api';
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
+import type { Finding } from '../../bundle/bundle-item.js';
+import { finding } from '../../readers/findings.js';
+import { listed } from '../../records/listed.js';
+
+interface ScheduleList {
+  readonly items?: readonly Schedule[];
+}
+
+/** The statuses of a Grevy before 1.3, and of one whose upgrade is not finished. */
+const WITHOUT_PAUSES = [404, 405, 409];
+
+export async function findingsOfSchedules(
+  get: (path: string) => Promise<ScheduleList>,
+): Promise<readonly Finding[]> {
+  const { items = [] } = await get('/grevy/schedules').catch((error: unknown): ScheduleList => {
+    if (error instanceof Error && 'status' in error && WITHOUT_PAUSES.includes(Number(error.status)))
+      return {};
+    throw error;
+  });
+  const names = items
+    .filter(({ paused }) => paused)
+    .map(({ tenantId, processDefinitionId, elementId }) => {
+      const tenant = tenantId === DEFAULT_TENANT_ID ? '' : ` of the tenant '${tenantId}'`;
+      return `'${processDefinitionId}/${elementId}'${tenant}`;
+    });
+  if (names.length === 0) return [];
+  return [finding('paused-schedules', `The pauses of these schedules are not imported: ${listed(names)}.`)];
+}

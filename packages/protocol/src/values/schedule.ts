@@ -1,0 +1,47 @@
+/** SCHEDULE (spec 12 §12.11.6): pauses, resumes and lists the timer start events of processes. The value type is Grevy's own. */
+import { DEFAULT_TENANT_ID } from '../enums.js';
+import { NO_KEY } from '../key.js';
+import type { Infer } from '../schema/description.js';
+import { command, event } from '../schema/intents.js';
+import { object } from '../schema/object.js';
+
+/** Only this partition runs start timers. */
+export const SCHEDULE_PARTITION_ID = 1;
+
+const scheduleEntry = object((field) => ({
+  tenantId: field.identifier(),
+  bpmnProcessId: field.identifier(),
+  processDefinitionKey: field.key(),
+  elementId: field.identifier(),
+  timerKey: field.key(),
+  paused: field.boolean(false),
+  timeZone: field.identifier(),
+  /** Dates and times with the offset of `timeZone`. */
+  nextRuns: field.identifiers(),
+}));
+export type ScheduleEntry = Infer<typeof scheduleEntry>;
+
+export const schedule = object((field) => ({
+  tenantId: field.identifier(DEFAULT_TENANT_ID),
+  bpmnProcessId: field.identifier(''),
+  /** Empty for all timer start events of the process, also those of later versions. */
+  elementId: field.identifier(''),
+  /** In an event, every `elementId` that is paused from now on. */
+  pausedElementIds: field.identifiers(),
+  /** Limits a query to one definition. */
+  processDefinitionKey: field.key(NO_KEY),
+  /** A query lists the definitions with higher keys. Its result has the cursor of the next page, or none at the end. */
+  cursorKey: field.key(NO_KEY),
+  entries: field.listOf(scheduleEntry),
+}));
+export type ScheduleValue = Infer<typeof schedule>;
+
+export const scheduleIntents = {
+  PAUSE: command(0),
+  PAUSED: event(1),
+  RESUME: command(2),
+  RESUMED: event(3),
+  /** Neither is ever written to a log. */
+  QUERY: command(4),
+  QUERIED: event(5),
+} as const;
