@@ -58,6 +58,8 @@ RUN mkdir -p /usr/local/zeebe/data /usr/local/zeebe/config /usr/local/camunda/da
 RUN useradd --uid 1001 --user-group --no-create-home --home-dir /usr/local/camunda camunda
 # The start scripts of charts 11 and 12 fail if ZEEBE_RESTORE is not defined.
 ENV PATH=/usr/local/camunda/bin:/usr/local/zeebe/bin:$PATH ZEEBE_RESTORE=false container=oci
+# By default, glibc raises both thresholds whenever a large buffer is freed, and then each of its arenas keeps tens of megabytes.
+ENV MALLOC_MMAP_THRESHOLD_=1048576 MALLOC_TRIM_THRESHOLD_=2097152
 WORKDIR /usr/local/zeebe
 # A number, so that Kubernetes can check runAsNonRoot.
 USER 1000
