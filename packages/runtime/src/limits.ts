@@ -96,3 +96,6 @@ export const MIN_HOUSEKEEPING_PAUSE_MS = 5;
 
 /** The periodic tasks of different brokers and partitions are spread over their period, but over no more than this. */
 export const MAX_STAGGER_MS = 60_000;
+
+/** AWS keys without an expiry are read again after this time, because their file may have been replaced. */
+export const AWS_KEYS_MAX_AGE_MS = 60_000;

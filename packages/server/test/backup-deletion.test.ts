@@ -258,3 +258,8 @@ it('verifies the newest completed backup, restores it once, and finds later dama
   await expect(restore({ backupId: 3 })).rejects.toThrow('already contains partitions');
   await expect(verifyBackup({ ...options, backupId: 1 })).rejects.toThrow(/log/);
 });
+
+it('reports a vanished file to a reader that begins late, instead of ending the process', async () => {
+  const store = new FileBackupStore(directory);
+  await expect(store.write('1/1/0/log', store.read('vanished'))).rejects.toThrow('ENOENT');
+});

@@ -1,9 +1,9 @@
 /** Backups in a directory. The brokers of a cluster share it, as on a network file system. */
-import { createReadStream } from 'node:fs';
 import { open, readdir, rm, rmdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { createDirectory, syncDirectory, systemErrorCode } from '@grevy/log';
 import { rename } from '@grevy/runtime/rename';
+import { fileChunks } from '@grevy/runtime/file-chunks';
 import type { BackupStore } from './backup-store.js';
 
 const UNFINISHED = '.unfinished';
@@ -30,7 +30,7 @@ export class FileBackupStore implements BackupStore {
   }
 
   read(name: string): AsyncIterable<Uint8Array> {
-    return createReadStream(this.#pathOf(name), { highWaterMark: PIECE_BYTES });
+    return fileChunks(this.#pathOf(name), PIECE_BYTES);
   }
 
   async list(prefix: string): Promise<readonly string[]> {

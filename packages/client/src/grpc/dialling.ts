@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs';
 import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 import { messageOf } from '@grevy/protocol/message-of';
+import { renewedTls } from '@grevy/runtime/renewed-tls';
 import { pemOf } from '@grevy/runtime/text-file';
 import type { TlsSettings } from '../client-settings.js';
 import { DEFAULT_PORT, hostOf } from '../gateway-address.js';
@@ -19,7 +20,7 @@ export interface Destination {
   /** `host:port` of the gateway. */
   readonly address: string;
   /** Undefined: not encrypted. */
-  readonly tls: ConnectionOptions | undefined;
+  readonly tls: (() => ConnectionOptions) | undefined;
   readonly proxy: Proxy | undefined;
   /** Finds the addresses of a name; the system's way by default. */
   readonly lookup?: LookupFunction | undefined;
@@ -38,7 +39,7 @@ export async function dial(destination: Destination, framing: Http2Framing): Pro
   }, HANDSHAKE_TIMEOUT_MS);
   try {
     const way = proxy === undefined ? socket : await tunnelled(socket, proxy, address);
-    return await framing(tls === undefined ? way : await encrypted(way, host, tls));
+    return await framing(tls === undefined ? way : await encrypted(way, host, tls()));
   } catch (error) {
     socket.destroy();
     if (!isLate) throw error;
@@ -117,7 +118,11 @@ function dialError(error: Error, host: string, port: number): Error {
 }
 
 /** @throws Error for a file that cannot be read, or holds no certificate */
-export function tlsOptions(tls: TlsSettings): ConnectionOptions {
+export function tlsOptions(tls: TlsSettings): () => ConnectionOptions {
+  return renewedTls(() => readTlsOptions(tls));
+}
+
+function readTlsOptions(tls: TlsSettings): ConnectionOptions {
   const ca = readPem('CA certificate', tls.caCertificateFile);
   if (ca !== undefined && !ca.includes('-----BEGIN CERTIFICATE-----')) {
     throw new Error(`expected to find CA certificates, but there are none in '${tls.caCertificateFile}'`);

@@ -136,7 +136,6 @@ export class RestTransport {
     this.#pool?.close();
   }
 
-  /** Without `keepAlive` each request reads the certificates anew, so renewed ones are used. */
   #poolFor({ protocol }: URL): ConnectionPool {
     if (this.#pool !== undefined) return this.#pool;
     const { keepAlive, usesProxy, settings } = this;

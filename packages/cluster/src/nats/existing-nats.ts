@@ -69,7 +69,7 @@ export async function refuseUnsafeNats(
 async function logIn(nats: ExistingNats, login: NatsLogin, waiting: WaitingOptions): Promise<NatsConnection> {
   const options: NodeConnectionOptions = {
     ...(await optionsOf(login)),
-    ...(nats.caFile === undefined ? {} : { tls: { ca: (await fileOf(nats.caFile)).toString() } }),
+    ...(nats.caFile === undefined ? {} : { tls: await trustOf(nats.caFile) }),
     servers: [...nats.urls],
     timeout: REMOTE_CONNECT_TIMEOUT_MS,
   };
@@ -114,8 +114,18 @@ async function optionsOf(login: NatsLogin): Promise<NodeConnectionOptions> {
   }
 }
 
-/** Credentials expire and are replaced, so each login reads the file. While that fails, the last content is used. */
-async function currentContent(path: string): Promise<() => Uint8Array> {
+/** The client reads `ca` for each connection. Its own option `caFile` cannot read a file with a byte order mark. */
+async function trustOf(caFile: string): Promise<{ readonly ca: string }> {
+  const content = await currentContent(caFile);
+  return {
+    get ca() {
+      return content().toString();
+    },
+  };
+}
+
+/** Credentials and CAs expire and are replaced, so each login reads the file. While that fails, the last content is used. */
+async function currentContent(path: string): Promise<() => Buffer> {
   let content = await fileOf(path);
   return () => {
     try {

@@ -12,11 +12,12 @@
  */
 import { syncDirectory } from '@grevy/log';
 import { CheckpointCorruptionError, CheckpointStore, DATA_FILE, verifyCopy } from '@grevy/store';
-import { createReadStream, createWriteStream, renameSync, rmSync } from 'node:fs';
+import { createWriteStream, renameSync, rmSync } from 'node:fs';
 import { mkdir, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { fileChunks } from '@grevy/runtime/file-chunks';
 import { SNAPSHOT_CHUNK_BYTES } from '../limits.js';
 import type { CheckpointCopy, ReplicaDisk } from './replica-disk.js';
 
@@ -52,7 +53,7 @@ export class CheckpointFiles implements ReplicaDisk {
     await remove();
     await this.copyInto(leaving);
     await verifyCopy(leaving);
-    const read = () => createReadStream(join(leaving, DATA_FILE), { highWaterMark: SNAPSHOT_CHUNK_BYTES });
+    const read = () => fileChunks(join(leaving, DATA_FILE), SNAPSHOT_CHUNK_BYTES);
     return { read, remove };
   }
 

@@ -120,7 +120,7 @@ it.each([
   expect(clock.lines).toEqual([expect.stringMatching(line)]);
 });
 
-it('trusts the given CA, and logs in with the newest credentials that it could read', async () => {
+it('trusts the newest CA, and logs in with the newest credentials that it could read', async () => {
   const [{ connect }, { directory, waiting }] = [mockConnections(), new FileClock()];
   const [file, caFile] = [join(directory, 'creds'), join(directory, 'ca')];
   const seed = Buffer.from(nkeys.createUser().getSeed());
@@ -129,8 +129,8 @@ it('trusts the given CA, and logs in with the newest credentials that it could r
   put(directory, { ca: 'certificate', creds: credentials('old') });
   await natsOfThread(external({ caFile, login: { kind: 'credentials', file } }), undefined, waiting);
   const [{ tls, authenticator }] = connect.mock.lastCall;
-  put(directory, { creds: credentials('new') });
-  expect([tls, authenticator().jwt]).toEqual([{ ca: 'certificate' }, 'new']);
+  put(directory, { ca: 'renewed', creds: credentials('new') });
+  expect([tls, authenticator().jwt]).toEqual([{ ca: 'renewed' }, 'new']);
   rmSync(file);
   expect(authenticator().jwt).toBe('new');
 });

@@ -1,5 +1,5 @@
 /** Sends spans with the OTLP exporter of the OpenTelemetry libraries, and says what has gone wrong. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import type { Agent } from 'node:http';
 import { isMainThread } from 'node:worker_threads';
 import { diag, DiagLogLevel } from '@opentelemetry/api';
@@ -11,6 +11,8 @@ import type { ExporterLogger } from '@grevy/exporter-api';
 import { ConnectionPool } from '@grevy/runtime/outgoing';
 import { agentOf } from '@grevy/runtime/outgoing/agents';
 import { proxyOfProcess } from '@grevy/runtime/outgoing/proxies';
+import { renewedTls } from '@grevy/runtime/renewed-tls';
+import { pemOf } from '@grevy/runtime/text-file';
 import { type OpenTelemetryConfiguration, variable } from './opentelemetry-configuration.js';
 
 const CHECK_CREDENTIALS = "Check the argument 'authorization' or OTEL_EXPORTER_OTLP_HEADERS";
@@ -29,7 +31,7 @@ export class OtlpEndpoint {
   constructor({ url, protocol, authorization }: OpenTelemetryConfiguration, logger: ExporterLogger) {
     // The logger of the libraries is global, and that of the main thread belongs to an application that embeds the server.
     if (!isMainThread) logWarningsOfLibraries(logger);
-    const agent = proxyOfProcess(url) && proxyAgentFor(url);
+    const agent = agentFor(url);
     const options = {
       url: url.href,
       headers: authorization === '' ? {} : { authorization },
@@ -60,13 +62,20 @@ export class OtlpEndpoint {
   }
 }
 
-/** The libraries know no proxy, and read the variables for certificates only for an agent of their own. */
-function proxyAgentFor({ protocol }: URL): Agent {
-  const [ca, cert, key] = ['CERTIFICATE', 'CLIENT_CERTIFICATE', 'CLIENT_KEY'].map((name) => {
-    const file = variable(`EXPORTER_OTLP_TRACES_${name}`) ?? variable(`EXPORTER_OTLP_${name}`);
-    return file === undefined ? undefined : readFileSync(file);
+/** The agent of the libraries knows no proxy, and reads the certificates only once. Undefined where it will do. */
+function agentFor(url: URL): Agent | undefined {
+  const files = ['CERTIFICATE', 'CLIENT_CERTIFICATE', 'CLIENT_KEY'].map(
+    (name) => variable(`EXPORTER_OTLP_TRACES_${name}`) ?? variable(`EXPORTER_OTLP_${name}`),
+  );
+  const named = files.filter((file) => file !== undefined);
+  // The libraries warn of a missing file, and go on without it.
+  const hasFiles = named.length > 0 && named.every((file) => existsSync(file));
+  if (!hasFiles && proxyOfProcess(url) === undefined) return undefined;
+  const tls = renewedTls(() => {
+    const [ca, cert, key] = files.map((file) => (file === undefined ? undefined : pemOf(readFileSync(file))));
+    return { ca, cert, key };
   });
-  return agentOf(protocol, new ConnectionPool({ tls: { ca, cert, key } }));
+  return agentOf(url.protocol, new ConnectionPool({ tls }));
 }
 
 function reasonOf(error: Error | undefined): string {

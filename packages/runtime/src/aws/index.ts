@@ -1,6 +1,6 @@
 /** Credentials for AWS from wherever its own tools find them (ADR 210). */
 import { messageOf } from '@grevy/protocol/message-of';
-import { AWS_CREDENTIALS_TIMEOUT_MS } from '../limits.js';
+import { AWS_CREDENTIALS_TIMEOUT_MS, AWS_KEYS_MAX_AGE_MS } from '../limits.js';
 
 export interface AwsCredentials {
   readonly accessKeyId: string;
@@ -20,22 +20,31 @@ export class AwsCredentialsError extends Error {
   override readonly name = 'AwsCredentialsError';
 }
 
+type Chain = () => Promise<AwsCredentials & { readonly expiration?: Date }>;
+
 /**
  * Looks in the environment variables, the profile, the web identity token, the container's credentials and the instance's
  * role, in this order. The library is loaded by the first call.
  * @param region where roles are assumed
  */
 export function defaultAwsCredentials(region: string): AwsCredentialProvider {
-  let chain: Promise<() => Promise<AwsCredentials>> | undefined;
+  let chain: Promise<Chain> | undefined;
+  let rereadMs = Infinity;
+  const invalidate = (): void => {
+    chain = undefined;
+    rereadMs = Infinity;
+  };
   return {
     async get() {
+      if (performance.now() >= rereadMs) invalidate();
       chain ??= openChain(region);
       try {
         const provide = await chain;
-        const { accessKeyId, secretAccessKey, sessionToken } = await provide();
+        const { accessKeyId, secretAccessKey, sessionToken, expiration } = await provide();
+        if (expiration === undefined) rereadMs = Math.min(rereadMs, performance.now() + AWS_KEYS_MAX_AGE_MS);
         return { accessKeyId, secretAccessKey, ...(sessionToken === undefined ? {} : { sessionToken }) };
       } catch (cause) {
-        chain = undefined;
+        invalidate();
         throw new AwsCredentialsError(
           `No AWS credentials were found: ${messageOf(cause)}. ` +
             'Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give the pod, task or instance a role.',
@@ -43,13 +52,11 @@ export function defaultAwsCredentials(region: string): AwsCredentialProvider {
         );
       }
     },
-    invalidate() {
-      chain = undefined;
-    },
+    invalidate,
   };
 }
 
-async function openChain(region: string): Promise<() => Promise<AwsCredentials>> {
+async function openChain(region: string): Promise<Chain> {
   const { defaultProvider } = await import('@aws-sdk/credential-provider-node');
   const { agentOf } = await import('../outgoing/agents.js');
   // Only the token service is called with these settings. The metadata services are never reached through a proxy.
@@ -59,5 +66,6 @@ async function openChain(region: string): Promise<() => Promise<AwsCredentials>>
     connectionTimeout: AWS_CREDENTIALS_TIMEOUT_MS,
     socketTimeout: AWS_CREDENTIALS_TIMEOUT_MS,
   };
-  return defaultProvider({ clientConfig: { region, requestHandler } });
+  // Otherwise the library reads the file of a profile once for the whole process, and never sees renewed keys.
+  return defaultProvider({ ignoreCache: true, clientConfig: { region, requestHandler } });
 }

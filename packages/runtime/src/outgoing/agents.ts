@@ -48,7 +48,9 @@ function createAgent(protocol: string, pool: PoolOptions): Agent {
   if (guard !== undefined && ('bun' in process.versions || 'deno' in process.versions))
     throw new Error('addresses can only be checked on Node.js');
   const reuse = idleMs > 0 ? { keepAlive: true, timeout: idleMs } : {};
-  const agent = protocol === 'https:' ? new TlsAgent({ ...reuse, ...tls }) : new Agent(reuse);
+  // A resumed session would go on with the certificates of an earlier connection.
+  const [fixedTls, currentTls] = typeof tls === 'function' ? [{ maxCachedSessions: 0 }, tls] : [tls];
+  const agent = protocol === 'https:' ? new TlsAgent({ ...reuse, ...fixedTls }) : new Agent(reuse);
   const hooks = agent as unknown as AgentHooks;
   const inherited = Object.getPrototypeOf(agent) as AgentHooks;
 
@@ -65,7 +67,7 @@ function createAgent(protocol: string, pool: PoolOptions): Agent {
     const { target, proxy, isForwarded } = routeOf(protocol, options, pool);
     const connect = (more: object): Socket | undefined => {
       options.abandoned?.throwIfAborted();
-      return inherited.createConnection.call(agent, { ...options, ...more });
+      return inherited.createConnection.call(agent, { ...options, ...currentTls?.(), ...more });
     };
     if (proxy === undefined && guard === undefined) return connect({});
     const open = async (): Promise<void> => {

@@ -19,7 +19,8 @@ export interface PoolOptions {
   /** By default those of the process's environment, which are not used for this machine. */
   readonly proxies?: Proxies | 'none' | undefined;
   readonly guard?: RouteGuard;
-  readonly tls?: ConnectionOptions | undefined;
+  /** A function is called for each new connection. */
+  readonly tls?: ConnectionOptions | (() => ConnectionOptions) | undefined;
   /** `IDLE_CONNECTION_MS` by default. With 0, each request has a connection of its own. */
   readonly idleMs?: number;
 }

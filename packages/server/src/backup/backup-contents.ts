@@ -1,9 +1,9 @@
 /** What a restore and its verification read of a backup. */
-import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import type { BackupStore } from '@grevy/broker';
 import type { ObjectStorage } from '@grevy/rest';
 import { DATA_FILE } from '@grevy/store';
+import { fileChunks } from '@grevy/runtime/file-chunks';
 import { readObject, requireAllObjects } from './backup-objects.js';
 import { DOCUMENTS_ARCHIVE, restoreDocuments } from './documents-archive.js';
 import type { PartitionSource } from './import-partition.js';
@@ -45,7 +45,7 @@ export function sourceOf(store: BackupStore, manifest: Manifest, directory: stri
     brokerId,
     firstPosition,
     lastPosition: checkpointPosition,
-    checkpoint: () => createReadStream(join(directory, DATA_FILE)),
+    checkpoint: () => fileChunks(join(directory, DATA_FILE)),
     records: () => readObject(store, manifest, 'log'),
   };
 }

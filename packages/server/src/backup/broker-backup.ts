@@ -11,7 +11,6 @@
  * | copy | writes documents, logs, checkpoints and read models into the store, in the background |
  * | cancel | ends it at any point; nothing is written into the store afterwards |
  */
-import { createReadStream } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Broker, type BrokerLogger, type BackupStore, encodeLog } from '@grevy/broker';
@@ -21,6 +20,7 @@ import type { ObjectStorage } from '@grevy/rest';
 import { Housekeeping, SYSTEM_RUNTIME } from '@grevy/runtime';
 import { isAddingPartitions } from '@grevy/scaling';
 import { createDirectory } from '@grevy/log';
+import { fileChunks } from '@grevy/runtime/file-chunks';
 import type { BackupStep } from '../cluster/broker-request.js';
 import { isDoneInTime } from '../cluster/is-done-in-time.js';
 import { BACKUP_SLICE_BYTES } from '../limits.js';
@@ -231,11 +231,7 @@ export class BrokerBackup {
     const { partition, manifest } = part;
     const directory = this.#copyOf(partition);
     const upload = (file: string, object: string) =>
-      this.#upload(
-        part,
-        object,
-        createReadStream(join(directory, file), { highWaterMark: BACKUP_SLICE_BYTES }),
-      );
+      this.#upload(part, object, fileChunks(join(directory, file), BACKUP_SLICE_BYTES));
     const snapshotFiles = (await readdir(directory)).filter((file) => !file.startsWith(READ_MODEL_FILE));
     for (const file of snapshotFiles) await upload(file, `snapshot/${file}`);
     if (manifest.readModel !== undefined) await upload(READ_MODEL_FILE, READ_MODEL_FILE);

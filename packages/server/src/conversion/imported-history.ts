@@ -7,9 +7,10 @@ import { LOG_START } from '@grevy/log';
 import { copyPartition, READ_MODEL_FILE } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { partitionsToOpen } from '@grevy/scaling';
-import { createReadStream, existsSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { fileChunks } from '@grevy/runtime/file-chunks';
 import { writeReadModel } from '../backup/restore-read-model.js';
 import { IMPORTED_HISTORY_READ_BYTES } from '../limits.js';
 import { readModelDirectory } from '../read-model/start-read-model.js';
@@ -31,7 +32,7 @@ export async function storeImportedHistory(
   try {
     copyPartition(file, partitionId, copy);
     const store = await cluster.importedHistory(partitionId);
-    await store.write(LOG_START, createReadStream(copy, { highWaterMark: IMPORTED_HISTORY_READ_BYTES }));
+    await store.write(LOG_START, fileChunks(copy, IMPORTED_HISTORY_READ_BYTES));
   } finally {
     await removeScratch();
   }

@@ -43,7 +43,10 @@ export async function defaultAwsCredentials(
   const key = hashOf({ awsRegion: region });
   const { value } = await cachedToken(key, async () => {
     const requestHandler = { handle: (request: SdkRequest) => send(request, network) };
-    const found = await awsCredentialChain({ clientConfig: { region, requestHandler } })().catch(notFound);
+    const found = await awsCredentialChain({
+      ignoreCache: true,
+      clientConfig: { region, requestHandler },
+    })().catch(notFound);
     const remainingMs = (found.expiration?.getTime() ?? Number.POSITIVE_INFINITY) - Date.now();
     return tokenOf(jsonText(found), Math.min(remainingMs, AWS_CREDENTIALS_REFRESH_MS));
   });
