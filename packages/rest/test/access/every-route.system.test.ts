@@ -38,7 +38,7 @@ const WITHOUT_TENANT_DATA = [
   '/grevy/people/names/search',
   // The scene has no secrets. `e2e/security/secrets.test.ts` shows that each tenant has its own.
   '/secrets/list',
-  // The scene has no start timer.
+  // The definition that the walk names has no start timer.
   '/grevy/process-definitions/{processDefinitionKey}/start-timers',
   ...['/global-task-listeners/search', '/global-task-listeners/{id}'],
   // Documents have no tenant. `documents.test.ts` shows that their hash protects them.

@@ -64,6 +64,7 @@ function resourcesOf(marker: string): Record<string, string> {
           <zeebe:calledElement processId="shipping" /></extensionElements></callActivity>
       </process>
       <process id="shipping" name="${marker} shipping" isExecutable="true">
+        <startEvent id="${marker}-later"><timerEventDefinition><timeDate>2999-01-01T00:00:00Z</timeDate></timerEventDefinition></startEvent>
         <startEvent id="begin" />${flow('begin', `${marker}-ship`)}${task(`${marker}-ship`, 'ship')}
       </process></definitions>`,
     'quick.bpmn': quickProcess('quick', marker),

@@ -67,7 +67,8 @@ function createAgent(protocol: string, pool: PoolOptions): Agent {
     const { target, proxy, isForwarded } = routeOf(protocol, options, pool);
     const connect = (more: object): Socket | undefined => {
       options.abandoned?.throwIfAborted();
-      return inherited.createConnection.call(agent, { ...options, ...currentTls?.(), ...more });
+      const renewed: object | undefined = currentTls?.();
+      return inherited.createConnection.call(agent, { ...options, ...renewed, ...more });
     };
     if (proxy === undefined && guard === undefined) return connect({});
     const open = async (): Promise<void> => {
