@@ -16,6 +16,7 @@ import {
   queryImport,
   queryJobs,
   queryPeople,
+  querySchedules,
   querySignOut,
   runningPurge,
   scalingProgress,
@@ -41,6 +42,7 @@ import {
   type Key,
   type ResponseRecord,
   type PeopleQueryValue,
+  type ScheduleValue,
   type SignOutValue,
   type ValueType,
 } from '@grevy/protocol';
@@ -432,6 +434,10 @@ export class PartitionCore {
     if (request.valueType === 'JOB_QUEUE') {
       const value = queryJobs(state, request.value as JobQueueValue, nowMs);
       return { valueType: 'JOB_QUEUE', intent: 'QUERIED', key: NO_KEY, value };
+    }
+    if (request.valueType === 'SCHEDULE') {
+      const value = querySchedules(this.engine, request.value as ScheduleValue, nowMs);
+      return { valueType: 'SCHEDULE', intent: 'QUERIED', key: NO_KEY, value };
     }
     if (request.valueType === 'SIGN_OUT') {
       const value = querySignOut(state, request.value as SignOutValue);
