@@ -111,6 +111,31 @@ it('deletes those who no longer sign in, however many they are', async () => {
   expect(engine.state.people.size).toBe(1);
 });
 
+it('keeps only the name of somebody who has left in use, beyond the retention and until a new sign-in', async () => {
+  const known = async () => {
+    const directory = await people.current();
+    const members = directory.usersOf([['GROUP', 'a']]);
+    return [directory.nameOf('USER', 'u-1'), directory.ids('USER').size, members.size];
+  };
+  await signIn({ name: 'Rita' });
+  await signIn({ name: 'Sam' }, { username: 'u-2' });
+  await pass(DAY_MS);
+  const leftAt = runtime.now();
+  engine.send('PERSON', 'LEAVE', NO_KEY, { username: 'u-1', leftAt });
+  await pass(400 * DAY_MS);
+
+  await signIn({ name: 'A bearer token' });
+  await signIn({ name: 'A renewed session' }, { idClaims: {} });
+  await signIn({ name: 'A delayed sign-in' }, { idClaims: {}, startedAtMs: leftAt - 1 });
+  engine.send('PERSON', 'REMEMBER', NO_KEY, { username: 'u-1', signedInAt: runtime.now() });
+  engine.send('PERSON', 'LEAVE', NO_KEY, { username: 'u-1', leftAt: runtime.now() });
+  expect(await known()).toEqual(['Rita', 0, 0]);
+  expect(engine.replayed().state.people.get('u-1').leftAt).toBe(leftAt);
+
+  await signIn({ name: 'Rita Berg' }, { idClaims: {}, startedAtMs: runtime.now() });
+  expect(await known()).toEqual(['Rita Berg', 1, 1]);
+});
+
 it('forgets everybody with a purge', async () => {
   await signIn({ name: 'Rita' });
   engine.send('PURGE', 'PURGE', NO_KEY, {});

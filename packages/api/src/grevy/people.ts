@@ -2,8 +2,9 @@
 import { MAX_DIRECTORY_IDS, MAX_REASSIGNED_TASKS } from '../limits.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
-import { choice, flag, key, searchText, text } from '../schema/scalars.js';
+import { choice, date, flag, integer, key, searchText, text } from '../schema/scalars.js';
 import { nullable, optional, type Read } from '../schema/schema.js';
+import { pageLimit } from '../schema/search-request.js';
 
 export const namesRequest = object(
   {
@@ -21,6 +22,39 @@ const storedName = object({ id: text, name: text });
 export const storedNames = object({ users: listOf(storedName), groups: listOf(storedName) });
 
 export type StoredNames = Result<typeof storedNames>;
+
+export const peopleRequest = object(
+  {
+    username: optional(text),
+    /** Words that occur in the name or in the username. */
+    search: optional(searchText, ''),
+    hasLeft: optional(flag),
+    from: optional(integer, 0),
+    limit: pageLimit,
+  },
+  'refused',
+);
+
+export type PeopleRequest = Read<typeof peopleRequest>;
+
+const person = object({
+  username: text,
+  name: nullable(text),
+  email: nullable(text),
+  /** Only the groups and tenants that the caller may read. */
+  groupIds: listOf(text),
+  tenantIds: listOf(text),
+  /** Of the sign-in at a provider that wrote the entry. A later one that changes nothing is not always written. */
+  signInDate: nullable(date),
+  /** Null unless the person is marked as having left. */
+  departureDate: nullable(date),
+});
+
+export type Person = Result<typeof person>;
+
+export const listedPeople = object({ items: listOf(person), totalItems: integer });
+
+export type ListedPeople = Result<typeof listedPeople>;
 
 export const recipientsRequest = object(
   {

@@ -113,7 +113,7 @@ import {
   copyStartEvents,
   finishScaleUp,
 } from './scale/receive-steps.js';
-import { deleteExpiredPeople, deletePerson, rememberPerson } from './person.js';
+import { deleteExpiredPeople, deletePerson, markAsLeft, markAsReturned, rememberPerson } from './person.js';
 import { createSignOut } from './sign-out.js';
 import { claimWebhook } from './webhook-claim.js';
 import { scaleUp } from './scale/scale-up.js';
@@ -229,7 +229,13 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   // The partition answers it without a record: see import/query.ts.
   IMPORT_QUERY: { QUERY: SKIPPED },
   WEBHOOK_CLAIM: { CLAIM: claimWebhook, MOVE: claimWebhook },
-  PERSON: { REMEMBER: rememberPerson, DELETE: deletePerson, DELETE_EXPIRED: deleteExpiredPeople },
+  PERSON: {
+    REMEMBER: rememberPerson,
+    DELETE: deletePerson,
+    DELETE_EXPIRED: deleteExpiredPeople,
+    LEAVE: markAsLeft,
+    RETURN: markAsReturned,
+  },
   PEOPLE_QUERY: { QUERY: SKIPPED },
   SIGN_OUT: { CREATE: createSignOut, QUERY: SKIPPED },
   SCALE: {

@@ -5,6 +5,7 @@ import type { EngineState } from '../state/engine-state.js';
 import type { CommandHandler } from './handler.js';
 
 const { value: personValue } = VALUE_TYPES.PERSON;
+const IS_FULL = `the directory has reached its limit of ${MAX_REMEMBERED_PEOPLE} people. Shorten grevy.security.people.retention`;
 
 export const rememberPerson: CommandHandler<'PERSON'> = {
   process(processing, { value }) {
@@ -13,11 +14,37 @@ export const rememberPerson: CommandHandler<'PERSON'> = {
     const expected = `Expected to remember the person '${value.username}'`;
     if (stored !== undefined && stored.signedInAt > value.signedInAt)
       return processing.rejectAndRespond('ALREADY_EXISTS', `${expected}, but a later sign-in is stored`);
+    if (stored !== undefined && stored.leftAt > 0)
+      return processing.rejectAndRespond('ALREADY_EXISTS', `${expected}, but that person has left`);
+    if (stored === undefined && people.size >= MAX_REMEMBERED_PEOPLE)
+      return processing.rejectAndRespond('INVALID_STATE', `${expected}, but ${IS_FULL}`);
+    processing.respond('PERSON', 'REMEMBERED', processing.newEvent('PERSON', 'REMEMBERED', value), value);
+  },
+};
+
+/** A stored member of a group can get mail without ever having signed in, so the person needs no entry yet. */
+export const markAsLeft: CommandHandler<'PERSON'> = {
+  process(processing, { value }) {
+    const { people } = processing.state;
+    const stored = people.get(value.username);
     if (stored === undefined && people.size >= MAX_REMEMBERED_PEOPLE) {
-      const reason = `${expected}, but the directory has reached its limit of ${MAX_REMEMBERED_PEOPLE} people. Shorten grevy.security.people.retention`;
+      const reason = `Expected to mark the person '${value.username}' as having left, but ${IS_FULL}`;
       return processing.rejectAndRespond('INVALID_STATE', reason);
     }
-    processing.respond('PERSON', 'REMEMBERED', processing.newEvent('PERSON', 'REMEMBERED', value), value);
+    const left = { ...(stored ?? value), tenantIds: value.tenantIds, leftAt: stored?.leftAt || value.leftAt };
+    processing.respond('PERSON', 'LEFT', processing.newEvent('PERSON', 'LEFT', left), left);
+  },
+};
+
+export const markAsReturned: CommandHandler<'PERSON'> = {
+  process(processing, { value }) {
+    const stored = processing.state.people.get(value.username);
+    if (stored === undefined) {
+      const reason = `Expected to mark the person '${value.username}' as having returned, but the directory has no entry for this username`;
+      return processing.rejectAndRespond('NOT_FOUND', reason);
+    }
+    const returned = { ...stored, leftAt: 0 };
+    processing.respond('PERSON', 'RETURNED', processing.newEvent('PERSON', 'RETURNED', returned), returned);
   },
 };
 

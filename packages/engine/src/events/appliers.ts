@@ -474,6 +474,8 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
   WEBHOOK_CLAIM: { CLAIMED: [(state, key, value) => state.webhookClaims.put(key, value)] },
   PERSON: {
     REMEMBERED: [(state, key, value) => state.people.put(key, value)],
+    LEFT: [(state, key, value) => state.people.put(key, value)],
+    RETURNED: [(state, key, value) => state.people.put(key, value)],
     DELETED: [(state, key, { username }) => state.people.delete(key, username)],
   },
   PEOPLE_QUERY: { QUERIED: [noChange] },

@@ -13,7 +13,9 @@ const ONLY_ROW = 'partition';
 
 export class People {
   readonly #byUsername = new GroupIndex<PersonValue, string>(({ username }) => username);
-  readonly #bySignIn = new DueIndex<PersonValue>(({ signedInAt }) => [signedInAt]);
+  readonly #bySignIn = new DueIndex<PersonValue>(({ signedInAt, leftAt }) =>
+    leftAt > 0 ? undefined : [signedInAt],
+  );
   readonly #byKey = new DueIndex<PersonValue>(() => [0]);
   /** By the key of the event that changed them last. */
   readonly #entries: Table<PersonValue>;
@@ -45,7 +47,7 @@ export class People {
       if (isKey(key)) yield [key, this.#entries.getOrThrow(key)];
   }
 
-  /** The table may change between two steps. */
+  /** Without those who have left. The table may change between two steps. */
   *signedInUntil(timeMs: number): Generator<PersonValue> {
     for (const key of this.#bySignIn.dueKeys(timeMs)) yield this.#entries.getOrThrow(key);
   }

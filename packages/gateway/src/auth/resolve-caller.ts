@@ -67,9 +67,11 @@ export function holdingsOf(
   type: OwnerType,
   id: string,
   claimedGroupIds: readonly string[] | undefined,
+  mappingRuleIds: readonly string[] = [],
 ): Holdings {
   const owners = new Owners();
   owners.add(type, [id]);
+  owners.add('MAPPING_RULE', mappingRuleIds);
   return holdingsOfAll(data, owners, claimedGroupIds);
 }
 

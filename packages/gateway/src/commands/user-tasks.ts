@@ -2,6 +2,7 @@
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import { PLACEHOLDER } from '@grevy/forms';
 import {
+  ALL_PERMISSIONS,
   EMPTY_DOCUMENT,
   givenAttributes,
   GROUP_ASSIGNMENT_ACTION,
@@ -11,9 +12,10 @@ import {
   VALUE_TYPES,
 } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
-import type { UnaryCommand } from '../command.js';
+import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
+import { areUsersStored } from '../identity/management-rules.js';
 import { parseVariables } from '../variables.js';
 import { completeJob } from './complete-job.js';
 
@@ -53,6 +55,8 @@ const assign = userTaskCommand(({ assignee, allowOverride }: AssignUserTask) => 
 export const assignUserTask: UnaryCommand<AssignUserTask> = {
   permission: assign.permission,
   execute: async (request, caller, services) => {
+    if (!areUsersStored(services.settings.authentication))
+      await rejectIfLeft(request.assignee, caller, services);
     const { permissions } = caller.access;
     if (
       permissions.kind === 'all' ||
@@ -76,6 +80,19 @@ export const assignUserTask: UnaryCommand<AssignUserTask> = {
     return assign.execute(request, clerk, services);
   },
 };
+
+/** Assignments go on while partition 1 is down, and a caller learns nothing about the people of other tenants. */
+async function rejectIfLeft(
+  assignee: string,
+  { access }: Caller,
+  { people }: CommandServices,
+): Promise<void> {
+  if (assignee === access.sender?.name) return;
+  const directory = await people.ifAvailable();
+  if (directory?.hasLeft(assignee) !== true) return;
+  if (directory.visibilityFor({ ...access, permissions: ALL_PERMISSIONS }, [])('USER', assignee))
+    throw invalidArgument(`Expected to assign the task to '${assignee}', but that person has left.`);
+}
 
 export const unassignUserTask = userTaskCommand<UserTaskRequest>(() => ({ intent: 'ASSIGN', value: {} }));
 

@@ -6,6 +6,7 @@ import {
   DEFAULT_TENANT_ID,
   NO_KEY,
   type PersonValue,
+  type Sender,
   VALUE_TYPES,
 } from '@grevy/protocol';
 import { IDENTITY_REQUEST_TIMEOUT_MS } from '../limits.js';
@@ -35,17 +36,21 @@ export class PeopleCopy {
   async update(expiredUntilMs: number): Promise<boolean> {
     if (!(await this.#fetch())) return false;
     if (this.#hasChanged || this.#oldestSignInMs <= expiredUntilMs) {
-      const valid = [...this.#stored.values()].filter(({ signedInAt }) => signedInAt > expiredUntilMs);
+      const valid = [...this.#stored.values()].filter((entry) => retainedFrom(entry) > expiredUntilMs);
       this.entries = new Map(valid.map((entry) => [entry.username, entry]));
-      this.#oldestSignInMs = valid.reduce((oldest, { signedInAt }) => Math.min(oldest, signedInAt), Infinity);
+      this.#oldestSignInMs = valid.reduce((oldest, entry) => Math.min(oldest, retainedFrom(entry)), Infinity);
       this.#hasChanged = false;
     }
     return true;
   }
 
-  send(intent: 'REMEMBER' | 'DELETE_EXPIRED', value: PersonValue): Promise<CommandOutcome> {
+  send(
+    intent: 'REMEMBER' | 'RETURN' | 'DELETE_EXPIRED',
+    value: PersonValue,
+    sender?: Sender,
+  ): Promise<CommandOutcome> {
     return this.bus.send<'PERSON'>(
-      { valueType: 'PERSON', intent, value, ...ENVELOPE },
+      { valueType: 'PERSON', intent, value, sender, ...ENVELOPE },
       IDENTITY_REQUEST_TIMEOUT_MS,
     );
   }
@@ -68,4 +73,9 @@ export class PeopleCopy {
       if (!hasMore) return true;
     }
   }
+}
+
+/** The entry of somebody who has left never expires. */
+function retainedFrom({ signedInAt, leftAt }: PersonValue): number {
+  return leftAt > 0 ? Infinity : signedInAt;
 }

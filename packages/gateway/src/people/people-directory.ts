@@ -42,17 +42,26 @@ export class PeopleDirectory {
     return this.settings.authentication.mode === 'basic';
   }
 
+  /** Somebody who has left keeps a name, but gets neither mail nor tasks. */
+  hasLeft(username: string): boolean {
+    return (this.remembered.get(username)?.leftAt ?? 0) > 0;
+  }
+
+  /** Without the users who have left. */
   ids(type: PersonType): ReadonlySet<string> {
     if (this.isComplete) return new Set((type === 'USER' ? this.#users : this.#groupNames).keys());
-    return new Set([
-      ...this.#mentioned[type],
-      ...(type === 'USER' ? this.remembered.keys() : this.#claimedGroupIds),
-    ]);
+    if (type === 'GROUP') return new Set([...this.#mentioned.GROUP, ...this.#claimedGroupIds]);
+    return this.#present([...this.#mentioned.USER, ...this.remembered.keys()]);
   }
 
   nameOf(type: PersonType, id: string): string | null {
     if (type === 'GROUP') return this.#groupNames.get(id) || null;
     return this.remembered.get(id)?.name || this.#users.get(id)?.name || null;
+  }
+
+  /** To be shown. Mail goes to `trustedAddressesOf`. */
+  emailOf(username: string): string | null {
+    return this.remembered.get(username)?.email || this.#users.get(username)?.email || null;
   }
 
   /**
@@ -71,13 +80,13 @@ export class PeopleDirectory {
     return [isTrusted ? email : [], user?.email ?? [], isGiven && !isDisputed ? username : []].flat();
   }
 
-  /** The users among the holders, and the direct and indirect members of the others. */
+  /** The users among the holders, and the direct and indirect members of the others, unless they have left. */
   usersOf(holders: readonly Holder[]): ReadonlySet<string> {
-    return this.#memberships.reach(holders, 'members', 'USER');
+    return this.#present([...this.#memberships.reach(holders, 'members', 'USER')]);
   }
 
   hasTenant(holder: Holder, tenantId: string): boolean {
-    return !this.settings.multiTenancyEnabled || this.#containersOf(holder, 'TENANT').includes(tenantId);
+    return !this.settings.multiTenancyEnabled || this.containersOf(holder, 'TENANT').includes(tenantId);
   }
 
   /** What decides whether a clerk may hand a task to this user. The tenants are undefined if they are not to be compared. */
@@ -94,8 +103,8 @@ export class PeopleDirectory {
       !this.remembered.has(username) &&
       !this.#mentioned.USER.has(username);
     return {
-      groupIds: this.#containersOf(user, 'GROUP'),
-      tenantIds: multiTenancyEnabled && !isStranger ? this.#containersOf(user, 'TENANT') : undefined,
+      groupIds: this.containersOf(user, 'GROUP'),
+      tenantIds: multiTenancyEnabled && !isStranger ? this.containersOf(user, 'TENANT') : undefined,
     };
   }
 
@@ -112,7 +121,7 @@ export class PeopleDirectory {
     const mayRead = (type: PersonType, id: string) => isUser || isPermitted(permissions, `${type}.READ`, id);
     if (tenants.kind === 'all') return mayRead;
     const hasOwnTenant = (holder: Holder) =>
-      this.#containersOf(holder, 'TENANT').some((id) => tenants.tenantIds.includes(id));
+      this.containersOf(holder, 'TENANT').some((id) => tenants.tenantIds.includes(id));
     const sharesTenant = (type: PersonType, id: string): boolean => {
       if (hasOwnTenant([type, id])) return true;
       if (type === 'USER') return isUser && sender.name === id;
@@ -124,8 +133,12 @@ export class PeopleDirectory {
     return (type, id) => mayRead(type, id) && sharesTenant(type, id);
   }
 
-  #containersOf(holder: Holder, type: 'GROUP' | 'TENANT'): readonly string[] {
+  containersOf(holder: Holder, type: 'GROUP' | 'TENANT' | 'MAPPING_RULE'): readonly string[] {
     return [...this.#memberships.reach([holder], 'containers', type)];
+  }
+
+  #present(usernames: readonly string[]): ReadonlySet<string> {
+    return new Set(usernames.filter((username) => !this.hasLeft(username)));
   }
 
   /** As for a caller, a groups claim replaces the stored members of groups, and the mode `identity` ignores all memberships. */
@@ -148,7 +161,7 @@ export class PeopleDirectory {
         this.#claimedGroupIds.add(id);
         this.#memberships.add(['GROUP', id], user);
       }
-      for (const id of authentication.mode === 'identity' ? tenantIds : [])
+      for (const id of authentication.mode === 'identity' || this.hasLeft(username) ? tenantIds : [])
         this.#memberships.add(['TENANT', id], user);
       for (const id of mappedClaims.flatMap((claim) => ruleIds.get(textOfClaim(claim)) ?? []))
         this.#memberships.add(['MAPPING_RULE', id], user);

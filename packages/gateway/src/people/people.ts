@@ -157,8 +157,12 @@ export class People {
     for (const [id, signIn] of [...this.#pending]) {
       const stored = written.get(signIn.username) ?? this.#copy.entries?.get(signIn.username);
       const person = personOf(signIn, { stored, authentication, mappingRules, nowMs: runtime.now() });
-      if (stored === undefined || this.#supersedes(person, stored)) {
-        if (this.#isClosed || !(await this.#write(person))) return;
+      const hasLeft = stored !== undefined && stored.leftAt > 0;
+      // Tokens and sessions can outlive an account, so only a new sign-in shows that somebody is back.
+      const hasReturned = hasLeft && (signIn.startedAtMs ?? 0) > stored.leftAt;
+      if (hasReturned && !(await this.#write('RETURN', person))) return;
+      if (hasLeft ? hasReturned : stored === undefined || this.#supersedes(person, stored)) {
+        if (!(await this.#write('REMEMBER', person))) return;
         written.set(person.username, person);
       }
       if (this.#pending.get(id) === signIn) this.#pending.delete(id);
@@ -173,8 +177,11 @@ export class People {
   }
 
   /** Resolves to false if the command has to be sent again. */
-  async #write(person: PersonValue): Promise<boolean> {
-    const outcome = await this.#copy.send('REMEMBER', person);
+  async #write(intent: 'REMEMBER' | 'RETURN', person: PersonValue): Promise<boolean> {
+    if (this.#isClosed) return false;
+    // The audit log names the person as the one who has ended the departure.
+    const sender = intent === 'RETURN' ? ({ kind: 'user', name: person.username } as const) : undefined;
+    const outcome = await this.#copy.send(intent, person, sender);
     if (outcome.kind === 'rejected' && outcome.rejectionType !== 'ALREADY_EXISTS')
       this.#log.refused({ cause: outcome.reason });
     if (outcome.kind !== 'failed') return true;

@@ -13,6 +13,8 @@ export interface ProviderSignIn {
   readonly claims: object;
   /** Of the ID token of a browser's session; undefined for a bearer token. */
   readonly idClaims: object | undefined;
+  /** When the browser came back from the provider; undefined for a bearer token and for a renewed session. */
+  readonly startedAtMs?: number | undefined;
   readonly groupIds: readonly string[];
   readonly tenantIds: readonly string[];
 }
@@ -50,6 +52,7 @@ export function personOf(
     mappedClaims: mappingRules
       .filter((rule) => matchesRule(rule, claims))
       .map(({ claimName, claimValue }) => ({ claimName, claimValue })),
+    leftAt: 0,
   };
 }
 

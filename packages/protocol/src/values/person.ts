@@ -6,6 +6,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_1_3 } from '../schema/since.js';
 
 const claim = object((field) => ({ claimName: field.string(''), claimValue: field.string('') }));
 
@@ -19,10 +20,12 @@ export const person = object((field) => ({
   emailStatus: field.enumeration(['UNKNOWN', 'VERIFIED', 'UNVERIFIED'], 'UNKNOWN'),
   /** From the groups claim. */
   groupIds: field.identifiers(),
-  /** Only in the mode `identity`. With the method `oidc`, tenants follow from the stored memberships. */
+  /** Only in the mode `identity`, and of somebody who has left. Otherwise tenants follow from the stored memberships. */
   tenantIds: field.identifiers(),
   /** The claims that have matched a mapping rule. */
   mappedClaims: field.listOf(claim),
+  /** When the person was marked as having left, or 0. Such an entry neither changes nor expires. */
+  leftAt: field.long(0, STORED_ONLY_SINCE_1_3),
 }));
 export type PersonValue = Infer<typeof person>;
 
@@ -33,6 +36,10 @@ export const personIntents = {
   DELETED: event(3),
   /** Deletes entries whose `signedInAt` is at most that of the command. */
   DELETE_EXPIRED: command(4),
+  LEAVE: command(5, STORED_ONLY_SINCE_1_3),
+  LEFT: event(6, STORED_ONLY_SINCE_1_3),
+  RETURN: command(7, STORED_ONLY_SINCE_1_3),
+  RETURNED: event(8, STORED_ONLY_SINCE_1_3),
 } as const;
 
 /** The query says how far a gateway's copy is; the result says how far the copy is with the result's entries. */

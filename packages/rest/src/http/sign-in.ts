@@ -43,10 +43,12 @@ export function signInOf(
   };
 }
 
+/** @param startedAtMs only for a session that has just begun */
 export function rememberPerson(
   { identified, token, idToken }: Credentials,
   { people }: Pick<GatewayServices, 'people'>,
   settings: TokenClaimSettings,
+  startedAtMs?: number,
 ): void {
   const { sender, tenants = [] } = identified;
   if (token === undefined || sender?.kind !== 'user') return;
@@ -56,6 +58,7 @@ export function rememberPerson(
     idClaims: idToken === undefined ? undefined : claimsOf(idToken),
     groupIds: signInOf(identified, token, settings).groups,
     tenantIds: tenants,
+    startedAtMs,
   }));
 }
 

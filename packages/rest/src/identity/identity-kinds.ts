@@ -57,15 +57,16 @@ export function readableRows(
   data: IdentityData,
   access: Access,
 ): readonly IdentityRow[] {
-  const scope = scopeOf(access.permissions, type, 'READ');
-  return IDENTITY_KINDS[type]
-    .rowsOf(data)
-    .filter(({ id }) => isInScope(scope, id) && isVisible(type, id, access));
+  return IDENTITY_KINDS[type].rowsOf(data).filter(({ id }) => mayReadIdentity(type, id, access));
 }
 
 /** Whether the caller's tenants let it know that this exists. */
 export function isVisible(type: IdentityValueType, id: string, access: Access): boolean {
   return !isConfinedToOwnTenants(access) || (type === 'TENANT' && hasAccessToTenant(access, id));
+}
+
+export function mayReadIdentity(type: IdentityValueType, id: string, access: Access): boolean {
+  return isInScope(scopeOf(access.permissions, type, 'READ'), id) && isVisible(type, id, access);
 }
 
 export function rowOf(id: string, item: Row['item']): IdentityRow {

@@ -23,7 +23,9 @@ export function knownPeople(
       name: visible.has(id) ? directory.nameOf(type, id) : null,
     }));
   };
-  const usernames = tasks.flatMap(({ assignee, candidateUsers }) => candidateUsers.concat(assignee ?? []));
+  const usernames = tasks
+    .flatMap(({ assignee, candidateUsers }) => candidateUsers.concat(assignee ?? []))
+    .filter((username) => !directory.hasLeft(username));
   const groupIds = tasks.flatMap(({ candidateGroups }) => candidateGroups);
   return [...ofType('USER', usernames), ...ofType('GROUP', [...ownGroupIds, ...groupIds])];
 }

@@ -166,7 +166,7 @@ export class IssuerSessions implements SignInMethod {
       const session = await this.#sessionWith(tokens);
       const sealed = await this.#seal(newSessionId(), session);
       const credentials = await this.#credentialsOf(session);
-      rememberPerson(credentials, this.gateway, this.settings);
+      rememberPerson(credentials, this.gateway, this.settings, this.runtime.now());
       await this.gateway.audit.signedIn(credentials.identified.sender, request.peer.address);
       const cookies = [...sessionCookies(sealed, request), begunCookie(undefined, address)];
       if (hasSignedOut(request))

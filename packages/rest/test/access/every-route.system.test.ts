@@ -49,7 +49,7 @@ const WITHOUT_TENANT_DATA = [
 
 /** It belongs to no tenant. `identity.test.ts` shows who may read and change it. */
 const IDENTITY_DATA =
-  /^\/(setup|users|groups|roles|tenants|mapping-rules|(authentication\/me\/)?authorizations|grevy\/(identity|ready-roles|password))\b/;
+  /^\/(setup|users|groups|roles|tenants|mapping-rules|(authentication\/me\/)?authorizations|grevy\/(identity|ready-roles|password|people\/search))\b/;
 
 const isStream = ({ response }: Operation) => response.contentType === 'text/event-stream';
 const READS = OPERATIONS.filter((operation) => !operation.writes && !isStream(operation));

@@ -108,6 +108,17 @@ it('lets a clerk find and choose the colleagues of a tenant, and gives no right 
   expect(await found('sam')).toEqual([]);
   expect([await assign(SAM.sub), await assign(RITA.sub), await assign('u-new')]).toEqual([403, 204, 204]);
 
+  // Rita leaves. Sam is in another tenant, so Mia is not told that he has left too.
+  for (const { sub } of [RITA, SAM]) await manage('PUT', `/grevy/people/${sub}/departure`);
+  const byRoot = await call(ROOT, 'POST', `/user-tasks/${userTaskKey}/assignment`, { assignee: RITA.sub });
+  expect(byRoot.body.detail).toContain('that person has left');
+  expect([await assign(RITA.sub), await assign(SAM.sub)]).toEqual([400, 403]);
+  expect([await found('rita'), await names(MIA)]).toEqual([[], ['Mia', 'Rita']]);
+  await manage('DELETE', `/grevy/people/${RITA.sub}/departure`);
+
+  const access = (await call(ROOT, 'GET', `/grevy/identity/access?ownerType=USER&ownerId=${RITA.sub}`)).body;
+  expect(access).toMatchObject({ readyRoles: [{ role: 'clerk' }], memberships: [{ containerId: 'north' }] });
+
   // This token describes nobody, so the directory still has Rita's group.
   expect(await tasks({ sub: RITA.sub, site: 'north' })).toEqual([]);
   expect(await found('rita')).toHaveLength(1);
@@ -130,4 +141,37 @@ it('lets an administrator delete an entry, and audits that', async () => {
         (await call(ROOT, 'POST', '/audit-logs/search', { filter: { result: 'SUCCESS' } })).body.items,
     )
     .toMatchObject([{ actorId: 'root', operationType: 'DELETE', entityKey: RITA.sub }]);
+});
+
+it('lists people for administrators, and audits a departure and the sign-in that ends it', async () => {
+  const { api, call, names } = await start(methodOidc, {}, { accessClaims: RITA, idClaims: RITA });
+  const list = async (body = {}, claims = ROOT) =>
+    (await call(claims, 'POST', '/grevy/people/search', body)).body;
+  const leave = async (claims, username) =>
+    (await call(claims, 'PUT', `/grevy/people/${username}/departure`)).status;
+  await expect.poll(() => names({ ...RITA, email: 'rita@example.com' })).toEqual(['Rita']);
+
+  expect([await leave(MIA, RITA.sub), await leave(ROOT, 'Rita'), await leave(ROOT, RITA.sub)]).toEqual([
+    403, 404, 204,
+  ]);
+
+  expect(await list({ from: 1, limit: 1 })).toMatchObject({
+    items: [
+      { name: 'Rita', email: 'rita@example.com', groupIds: ['/staff'], departureDate: expect.any(String) },
+    ],
+    totalItems: 3,
+  });
+  expect(await list({}, MIA)).toEqual({ items: [], totalItems: 0 });
+  await new Browser(api).signIn();
+  await expect.poll(() => list({ hasLeft: true })).toEqual({ items: [], totalItems: 0 });
+  const audited = {
+    filter: { result: 'SUCCESS', operationType: { $in: ['SUSPEND', 'RESUME'] } },
+    sort: [{ field: 'timestamp' }],
+  };
+  await expect
+    .poll(async () => (await call(ROOT, 'POST', '/audit-logs/search', audited)).body.items)
+    .toMatchObject([
+      { actorId: 'root', operationType: 'SUSPEND', entityKey: RITA.sub },
+      { actorId: RITA.sub, operationType: 'RESUME', entityKey: RITA.sub },
+    ]);
 });

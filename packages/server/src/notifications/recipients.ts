@@ -88,6 +88,10 @@ class RecipientList {
   addUser(username: string, isNamed = true): void {
     if (this.#seenUsernames.has(username)) return;
     this.#seenUsernames.add(username);
+    if (this.directory.hasLeft(username)) {
+      this.#reasons.push(`user '${this.#shown(username)}' has left`);
+      return;
+    }
     if (!this.directory.hasTenant(['USER', username], this.tenantId)) {
       if (isNamed)
         this.#reasons.push(`user '${this.#shown(username)}' does not have the tenant '${this.tenantId}'`);

@@ -116,7 +116,11 @@ export const AUDIT_RULES: {
   MAPPING_RULE: { entityType: 'MAPPING_RULE', operations: CHANGES },
   AUTHORIZATION: { entityType: 'AUTHORIZATION', operations: CHANGES },
   PASSWORD: { entityType: 'USER', kind: 'Password', operations: { CHANGE: 'UPDATE' }, awaitsOwnEvent: true },
-  PERSON: { entityType: 'USER', kind: 'Directory entry', operations: { DELETE: 'DELETE' } },
+  PERSON: {
+    entityType: 'USER',
+    kind: 'Directory entry',
+    operations: { DELETE: 'DELETE', LEAVE: 'SUSPEND', RETURN: 'RESUME' },
+  },
   READY_ROLE: {
     entityType: 'AUTHORIZATION',
     kind: 'Ready role',

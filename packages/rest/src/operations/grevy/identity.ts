@@ -2,13 +2,13 @@
 import { ownerAccess, ownerQuery, securitySettings } from '@grevy/api';
 import { areUsersStored, holdingsOf, isApiProtected, isConfinedToOwnTenants } from '@grevy/gateway';
 import type { Membership } from '@grevy/identity';
-import { isInScope, type OwnerType, scopeOf } from '@grevy/protocol';
+import type { OwnerType } from '@grevy/protocol';
+import type { Call } from '../../call.js';
 import { heldRolesOf } from '../../identity/held-roles.js';
-import { authorizationResult, isVisible } from '../../identity/identity-kinds.js';
+import { authorizationResult, isVisible, mayReadIdentity } from '../../identity/identity-kinds.js';
 import { groupsClaimOf, ownHoldingsOf } from '../../identity/own-holdings.js';
 import { operation } from '../../operation.js';
 import { ok } from '../../response.js';
-import { identityDataFor } from '../identity/reading.js';
 
 export const IDENTITY_OVERVIEW_OPERATIONS = [
   operation({
@@ -43,12 +43,10 @@ export const IDENTITY_OVERVIEW_OPERATIONS = [
     query: ownerQuery,
     response: ok(ownerAccess),
     handle: async ({ query: { ownerType, ownerId } }, call) => {
-      const { access, services } = call;
-      const groupIds = groupsClaimOf(services.gateway.settings.authentication) === undefined ? undefined : [];
-      const all = holdingsOf(await identityDataFor(call), ownerType, ownerId, groupIds);
+      const { access } = call;
+      const all = await knownHoldingsOf(ownerType, ownerId, call);
       const mayRead = (type: OwnerType | 'TENANT', id: string): boolean =>
-        type === 'CLIENT' ||
-        (isInScope(scopeOf(access.permissions, type, 'READ'), id) && isVisible(type, id, access));
+        type === 'CLIENT' || mayReadIdentity(type, id, access);
       const isShown = (type: OwnerType, id: string): boolean =>
         (type === ownerType && id === ownerId) || mayRead(type, id);
       const memberships = all.memberships.filter(
@@ -70,6 +68,16 @@ export const IDENTITY_OVERVIEW_OPERATIONS = [
     },
   }),
 ];
+
+/** A user of a provider also has what the groups and mapping rules of the last sign-in give. */
+async function knownHoldingsOf(type: OwnerType, id: string, { access, services }: Call) {
+  const { people, settings } = services.gateway;
+  const directory = await people.current();
+  const rememberedIds = (container: 'GROUP' | 'MAPPING_RULE') =>
+    type === 'USER' && mayReadIdentity(type, id, access) ? directory.containersOf([type, id], container) : [];
+  const groupIds = groupsClaimOf(settings.authentication) === undefined ? undefined : rememberedIds('GROUP');
+  return holdingsOf(directory.data, type, id, groupIds, rememberedIds('MAPPING_RULE'));
+}
 
 /** A stored membership has further fields. */
 function membershipResult({ containerType, containerId, memberType, memberId }: Membership): Membership {

@@ -1,14 +1,16 @@
-/** The directory of people, for callers who may not read users and groups themselves, and handing a task over to a group (ADR 205, 302). */
+/** The directory of people, and handing a task over to a group (ADR 205, 302). */
 import {
   groupAssignmentRequest,
+  listedPeople,
   namesRequest,
+  peopleRequest,
   recipients,
   recipientsRequest,
   storedNames,
   type UserTask,
 } from '@grevy/api';
 import { givenKey, type PersonType } from '@grevy/gateway';
-import { deletePerson } from '@grevy/gateway/commands/delete-person';
+import { deletePerson, markAsLeft, markAsReturned } from '@grevy/gateway/commands/people';
 import { assignUserTaskToGroup } from '@grevy/gateway/commands/user-tasks';
 import {
   type Access,
@@ -19,10 +21,11 @@ import {
 } from '@grevy/protocol';
 import type { Call } from '../../call.js';
 import { noSuch } from '../../entity.js';
-import { jsonBody } from '../../http/request-body.js';
+import { jsonBody, optionalJsonBody } from '../../http/request-body.js';
 import { allOf, isIn } from '../../inbox/views.js';
 import { MAX_RECIPIENTS, MAX_TASKS_FOR_RECIPIENTS } from '../../limits.js';
 import { operation } from '../../operation.js';
+import { listPeople } from '../../people/listed-people.js';
 import { candidatesAmong, knownPeople, matching } from '../../people/recipients.js';
 import { TaskReaders } from '../../people/task-readers.js';
 import { READS_USER_TASKS } from '../../permissions.js';
@@ -79,6 +82,43 @@ export const PEOPLE_OPERATIONS = [
         (task) => task.candidateUsers.length + task.candidateGroups.length > 0,
       );
       return { items, hasMore: found.length > MAX_RECIPIENTS, isComplete: isComplete || hasCandidates };
+    },
+  }),
+  operation({
+    method: 'POST',
+    path: '/grevy/people/search',
+    summary: 'Search the directory of people, with their addresses, groups and tenants',
+    writes: false,
+    permission: perResource('USER.READ'),
+    body: optionalJsonBody(peopleRequest),
+    response: ok(listedPeople),
+    handle: async ({ body }, { access, services }) =>
+      listPeople(await services.gateway.people.current(), body, access),
+  }),
+  operation({
+    method: 'PUT',
+    path: '/grevy/people/{username}/departure',
+    summary: 'Mark a person as having left, which stops mail and hand-overs and keeps the name',
+    writes: true,
+    permission: 'USER.UPDATE',
+    resourceId: ({ path }) => path.username,
+    response: NO_CONTENT,
+    handle: async ({ path: { username } }, call) => {
+      await call.send(markAsLeft, { username });
+      return undefined;
+    },
+  }),
+  operation({
+    method: 'DELETE',
+    path: '/grevy/people/{username}/departure',
+    summary: 'Remove the mark that a person has left',
+    writes: true,
+    permission: 'USER.UPDATE',
+    resourceId: ({ path }) => path.username,
+    response: NO_CONTENT,
+    handle: async ({ path: { username } }, call) => {
+      await call.send(markAsReturned, { username });
+      return undefined;
     },
   }),
   operation({

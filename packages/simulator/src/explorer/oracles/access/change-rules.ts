@@ -226,6 +226,8 @@ export const CHANGE_RULES: Rules = {
   'DELETE /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'DELETE_TASK_LISTENER'),
   ...management('/users', 'USER', 'username'),
   'DELETE /grevy/people/{username}': needs('USER', 'DELETE', 'username'),
+  'PUT /grevy/people/{username}/departure': needs('USER', 'UPDATE', 'username'),
+  'DELETE /grevy/people/{username}/departure': needs('USER', 'UPDATE', 'username'),
   'PUT /grevy/password': ({ rights, fields }) => fields['currentPassword'] === rights.username,
   ...each(
     needs('AUTHORIZATION', 'CREATE'),

@@ -173,7 +173,11 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   AUTHORIZATION: management(onIdentity<'AUTHORIZATION'>(() => '*')),
   READY_ROLE: { GRANTED: changesReadyRole, REVOKED: changesReadyRole },
   PASSWORD: { CHANGED: changesOwnPassword },
-  PERSON: { DELETED: ({ value }, { rights }) => rights.has('USER', 'DELETE', value.username) },
+  PERSON: {
+    DELETED: ({ value }, { rights }) => rights.has('USER', 'DELETE', value.username),
+    LEFT: ({ value }, { rights }) => rights.has('USER', 'UPDATE', value.username),
+    RETURNED: ({ value }, { rights }) => rights.has('USER', 'UPDATE', value.username),
+  },
   GROUP: container(onIdentity<'GROUP'>(({ groupId }) => groupId)),
   ROLE: container(onIdentity<'ROLE'>(({ roleId }) => roleId)),
   TENANT: container(onIdentity<'TENANT'>(({ tenantId }) => tenantId)),

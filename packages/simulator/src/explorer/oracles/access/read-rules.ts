@@ -105,6 +105,7 @@ export const READ_RULES: Rules = {
     any(anywhere('PROCESS_DEFINITION', 'READ_USER_TASK'), anywhere('USER_TASK', 'READ')),
   ),
   'POST /grevy/requests/search': narrowed,
+  'POST /grevy/people/search': narrowed,
   'GET /grevy/requests/{processInstanceKey}': onKey(
     'processInstanceKey',
     ['instance'],

@@ -63,6 +63,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /element-instances/wait-states/search': waitStates,
   'POST /grevy/inbox/search': inbox,
   'GET /grevy/workload': workload,
+  'POST /grevy/people/search': people.listedPeople,
   'POST /grevy/people/names/search': people.storedNames,
   'POST /grevy/people/recipients/search': people.recipients,
   'POST /audit-logs/search': auditLog,

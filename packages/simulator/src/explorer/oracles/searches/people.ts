@@ -18,6 +18,15 @@ export const storedNames: Check = async (operation, inspection) => {
   if (wrong !== undefined) throw violation(query, 'has a name that is not stored', wrong);
 };
 
+export const listedPeople: Check = async (operation, inspection) => {
+  const query = { operation, body: {} };
+  const wrong = itemsIn(itemIn(await read(query, inspection))['items']).find(
+    (each) =>
+      each['name'] !== null && !isStored('USER', { ...each, id: textIn(each['username']) }, inspection),
+  );
+  if (wrong !== undefined) throw violation(query, 'has a name that is not stored', wrong);
+};
+
 export const recipients: Check = async (operation, inspection) => {
   const task = pick(itemsOf(USER_TASKS, inspection.history), inspection);
   if (task === undefined) return;

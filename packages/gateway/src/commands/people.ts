@@ -1,0 +1,48 @@
+/** What administrators change in the directory of people (ADR 302). */
+import { IDENTITY_PARTITION_ID } from '@grevy/identity';
+import { type InputOf, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
+import { authorize } from '../authorize.js';
+import type { CommandServices, UnaryCommand } from '../command.js';
+import { invalidArgument, notFound } from '../errors.js';
+import { requireAllIdentities } from '../identity/identity-commands.js';
+import { areUsersStored } from '../identity/management-rules.js';
+
+export const deletePerson = personCommand('DELETE', 'USER.DELETE');
+
+export const markAsReturned = personCommand('RETURN', 'USER.UPDATE');
+
+export const markAsLeft = personCommand(
+  'LEAVE',
+  'USER.UPDATE',
+  async (username, { people, settings, runtime }) => {
+    const expected = `Expected to mark the person '${username}' as having left`;
+    // The mark would leave the user's password valid.
+    if (areUsersStored(settings.authentication))
+      throw invalidArgument(`${expected}, but this server stores its users itself. Delete the user instead.`);
+    const directory = await people.current();
+    if (!directory.ids('USER').has(username) && !directory.hasLeft(username))
+      throw notFound(`${expected}, but nobody in the directory has this username`);
+    // The entry keeps the tenants, so that former colleagues still see the name after the memberships are removed.
+    return {
+      leftAt: Math.floor(runtime.now()),
+      tenantIds: directory.containersOf(['USER', username], 'TENANT'),
+    };
+  },
+);
+
+function personCommand(
+  intent: 'DELETE' | 'LEAVE' | 'RETURN',
+  permission: 'USER.DELETE' | 'USER.UPDATE',
+  fieldsOf?: (username: string, services: CommandServices) => Promise<InputOf<'PERSON'>>,
+): UnaryCommand<{ readonly username: string }, void> {
+  return {
+    permission: perResource(permission),
+    execute: async ({ username }, caller, services) => {
+      authorize(caller.access, permission, username);
+      requireAllIdentities(caller);
+      const value = VALUE_TYPES.PERSON.value.create({ ...(await fieldsOf?.(username, services)), username });
+      const command = { valueType: 'PERSON', intent, key: NO_KEY, value } as const;
+      await services.commands.sendTo(IDENTITY_PARTITION_ID, command, caller);
+    },
+  };
+}
