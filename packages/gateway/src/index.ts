@@ -11,6 +11,7 @@ export {
   type TenantSettings,
 } from './auth/authentication-settings.js';
 export type { PasswordSignIn } from './auth/basic-authentication.js';
+export { hasClaim, valuesInClaim } from './auth/claim-path.js';
 export { bearerTokenOf, claimsOf, senderOf, textInClaim, textsInClaim } from './auth/claims.js';
 export { TooManyAttemptsError } from './auth/errors.js';
 export { type IssuerNames, issuerNamesOf } from './auth/issuer-names.js';
@@ -49,6 +50,7 @@ export { SILENT, type Logger } from './logger.js';
 export type { GatewayObserver, ObservedCall, UnsentReason } from './observer.js';
 export type { Holder } from './people/membership-graph.js';
 export { PeopleDirectory, type PersonType } from './people/people-directory.js';
+export { RefusalLog } from './refusal-log.js';
 export { reportedVersion, VERSION_8_9, VERSION_8_10 } from './reported-version.js';
 export { RPC_NAMES } from './rpc/rpc-tables.js';
 export type { GatewaySettings, LongPollingSettings } from './settings.js';

@@ -90,6 +90,16 @@ it('keeps what a bearer token leaves out, but never the verification of another 
   expect(await entry()).toMatchObject({ name: 'rb', email: '' });
 });
 
+it('reads a missing groups claim as no groups only in a session whose sources have all responded', async () => {
+  await signIn({ name: 'Rita' });
+  await signIn({ name: 'Rita' }, { groupIds: undefined });
+  await signIn({}, { groupIds: undefined, idClaims: {}, isIncomplete: true });
+  expect(await entry()).toMatchObject({ name: 'Rita', groupIds: ['a', 'b'] });
+
+  await signIn({}, { groupIds: undefined, idClaims: {} });
+  expect((await entry()).groupIds).toEqual([]);
+});
+
 it.each([{ azp: 'backend' }, { preferred_username: 'service-account-backend' }])(
   'ignores the program %j',
   async (claims) => {

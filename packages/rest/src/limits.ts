@@ -106,6 +106,15 @@ export const REAUTHENTICATION_COOKIE_AGE_S = 400 * 86_400;
 /** Time for the issuer to answer, in s. */
 export const ISSUER_TIMEOUT_S = 10;
 
+/** Time for the UserInfo endpoint to respond, in s. It is short, because a sign-in goes on without the response. */
+export const USER_INFO_TIMEOUT_S = 3;
+
+/** Renewals of a session keep a claim for so long while its source does not respond, in ms. */
+export const MAX_UNCONFIRMED_CLAIM_AGE_MS = 12 * 3_600_000;
+
+/** Characters in the cookies of a browser's unfinished sign-ins, of which each takes about 300. The oldest ones are dropped. */
+export const MAX_BEGUN_SIGN_INS_LENGTH = 3_000;
+
 /** A token is replaced so long before it expires, in ms: it has to last for the request that it comes with. */
 export const TOKEN_RENEWAL_MS = 10_000;
 

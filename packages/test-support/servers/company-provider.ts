@@ -22,8 +22,11 @@ const pageWith = (body: string) => `<!doctype html><link rel="icon" href="data:,
 const LOGIN =
   '<form method="post"><input name="username"><input name="password"><button>Sign In</button></form>';
 
-/** @param secret of the client `application` */
-export async function startCompanyProvider(secret = 'secret') {
+/**
+ * @param secret of the client `application`
+ * @param hasDefaults leaves access tokens opaque as the library does, so that only UserInfo has the claims of a person
+ */
+export async function startCompanyProvider(secret = 'secret', hasDefaults = false) {
   /** By the name that their owners type. */
   const accounts = new Map<string, Account>();
   const claimsOf = (sub: string) => {
@@ -58,7 +61,7 @@ export async function startCompanyProvider(secret = 'secret') {
       ]),
     ),
     // Unlike Keycloak, this provider puts the name and the address into the ID token only.
-    claims: { profile: ['name'], email: ['email', 'email_verified'] },
+    claims: { profile: hasDefaults ? ['name', 'groups'] : ['name'], email: ['email', 'email_verified'] },
     findAccount: (_context, sub) => ({ accountId: sub, claims: () => claimsOf(sub) }),
     extraTokenClaims: (_context, { accountId }) => ({ groups: claimsOf(accountId).groups }),
     renderError: (context, error) => void (context.body = error),
@@ -67,11 +70,13 @@ export async function startCompanyProvider(secret = 'secret') {
       clientCredentials: { enabled: true },
       // Without an end-session endpoint, each change of the person at a browser needs `prompt=login`.
       rpInitiatedLogout: { enabled: false },
-      resourceIndicators: {
-        defaultResource: () => RESOURCE,
-        useGrantedResource: () => true,
-        getResourceServerInfo: () => ({ scope: SCOPE, audience: 'grevy-api', accessTokenFormat: 'jwt' }),
-      },
+      resourceIndicators: hasDefaults
+        ? {}
+        : {
+            defaultResource: () => RESOURCE,
+            useGrantedResource: () => true,
+            getResourceServerInfo: () => ({ scope: SCOPE, audience: 'grevy-api', accessTokenFormat: 'jwt' }),
+          },
     },
   });
   // The server starts after the provider, on any port.

@@ -181,9 +181,10 @@ export const SECURITY_SETTINGS = {
     documentation: 'OAuth grant type of the sign-in. Only the authorization code flow is supported.',
   }),
   'camunda.security.authentication.oidc.userInfoEnabled': toggle({
+    topic: 'oidc',
     default: true,
-    documentation: 'Whether the provider’s UserInfo endpoint is called.',
-    effect: { kind: 'none', reason: 'all claims are taken from tokens' },
+    documentation:
+      'Whether a sign-in to the pages asks the provider’s UserInfo endpoint for claims that the tokens lack.',
   }),
   'camunda.security.authentication.oidc.authenticationRefreshInterval': duration({
     default: '30s',

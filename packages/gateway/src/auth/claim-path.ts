@@ -13,12 +13,22 @@ export function isClaimPath(path: string): boolean {
 
 /** The value of a claim, or its items if it is a list. A name may reach into objects with dots. */
 export function valuesInClaim(claims: object, path: string): readonly unknown[] {
+  return nodesAt(claims, path).flat();
+}
+
+/** An empty list is a statement too, whereas null stands for a missing claim (OpenID Connect Core 1.0, §5.3.2). */
+export function hasClaim(claims: object, path: string): boolean {
+  const list = path.replace(/\[\*\]$/, '');
+  return [path, list].some((each) => nodesAt(claims, each).some((node) => node !== null));
+}
+
+function nodesAt(claims: object, path: string): readonly unknown[] {
   // A claim may have dots in its name, as URLs have.
   const steps = Object.hasOwn(claims, path) ? [path] : isJsonPath(path) ? stepsOf(path) : path.split('.');
   if (steps === undefined) return [];
   let found: readonly unknown[] = [claims];
   for (const step of steps) found = found.flatMap((value) => childrenOf(value, step));
-  return found.flat();
+  return found;
 }
 
 /** The name of the claim itself, without the objects that hold it. */

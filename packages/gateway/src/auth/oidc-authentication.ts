@@ -1,4 +1,5 @@
 /** Authentication method `oidc`: a token names a user or a client, and the identity data says what it has (spec 32 §2). */
+import { isDeepStrictEqual } from 'node:util';
 import type { Runtime, Sender } from '@grevy/protocol';
 import type { Identified } from '../caller.js';
 import { bearerTokenMissing } from '../errors.js';
@@ -15,8 +16,12 @@ import { lifetimeOf, type VerifiedToken } from './verified-tokens.js';
 
 /** What a sign-in with a browser needs of it. Whoever signs in is a user, even if the token names its client too. */
 export interface TokenSignIn {
-  /** Rejects with a `GrpcError` unless the token is valid and names a user. */
-  identifyUser(token: string, kind: 'access' | 'id'): Promise<Identified>;
+  /**
+   * Rejects with a `GrpcError` unless the token is valid and a user is named.
+   * @param addedClaims what the token lacks, from the provider's other sources
+   */
+  identifyUser(token: string, kind: 'access' | 'id', addedClaims: object): Promise<Identified>;
+  isValid(token: string, kind: 'access' | 'id'): Promise<boolean>;
 }
 
 export class OidcAuthentication implements TokenSignIn {
@@ -24,6 +29,11 @@ export class OidcAuthentication implements TokenSignIn {
   readonly #rejected: RejectedTokens;
   /** A verified token is the same object for as long as it is remembered. */
   readonly #proven = { user: new WeakMap<object, Proven>(), client: new WeakMap<object, Proven>() };
+  /** The added claims belong to a session. The same token in a header must not get them. */
+  readonly #ofSessions = new WeakMap<
+    object,
+    { readonly addedClaims: object; readonly token: VerifiedToken }
+  >();
 
   constructor(
     private readonly settings: OidcSettings,
@@ -59,8 +69,21 @@ export class OidcAuthentication implements TokenSignIn {
     return this.#identify(verified, preferUsernameClaim ? ['user', 'client'] : ['client', 'user']);
   }
 
-  async identifyUser(token: string, kind: 'access' | 'id'): Promise<Identified> {
-    return this.#identify(await this.#verifiers[kind].verify(token), ['user']);
+  async identifyUser(token: string, kind: 'access' | 'id', addedClaims: object): Promise<Identified> {
+    const verified = await this.#verifiers[kind].verify(token);
+    let ofSession = this.#ofSessions.get(verified);
+    if (ofSession === undefined || !isDeepStrictEqual(ofSession.addedClaims, addedClaims)) {
+      ofSession = { addedClaims, token: { ...verified, claims: { ...verified.claims, ...addedClaims } } };
+      this.#ofSessions.set(verified, ofSession);
+    }
+    return this.#identify(ofSession.token, ['user']);
+  }
+
+  isValid(token: string, kind: 'access' | 'id'): Promise<boolean> {
+    return this.#verifiers[kind].verify(token).then(
+      () => true,
+      () => false,
+    );
   }
 
   /** @param kinds the first one whose claim the token has is taken */

@@ -2,20 +2,23 @@
 import type { MappingRule } from '@grevy/identity';
 import type { PersonValue } from '@grevy/protocol';
 import { areGroupsClaimed, type AuthenticationSettings } from '../auth/authentication-settings.js';
-import { valuesInClaim } from '../auth/claim-path.js';
+import { hasClaim, valuesInClaim } from '../auth/claim-path.js';
 import { isServiceAccount, textInClaim, usernameInClaims } from '../auth/claims.js';
 import { matchesRule } from '../auth/resolve-caller.js';
 import { MAX_PERSON_TEXT_LENGTH } from '../limits.js';
 
 export interface ProviderSignIn {
   readonly username: string;
-  /** Of the verified token that gives the person's rights. */
+  /** Those that give the person's rights. */
   readonly claims: object;
   /** Of the ID token of a browser's session; undefined for a bearer token. */
   readonly idClaims: object | undefined;
   /** When the browser came back from the provider; undefined for a bearer token and for a renewed session. */
   readonly startedAtMs?: number | undefined;
-  readonly groupIds: readonly string[];
+  /** Whether a source of the session's claims has not responded. */
+  readonly isIncomplete?: boolean;
+  /** Undefined if the groups claim is missing. */
+  readonly groupIds: readonly string[] | undefined;
   readonly tenantIds: readonly string[];
 }
 
@@ -39,18 +42,21 @@ export function personOf(
 ): PersonValue {
   const { username, claims, idClaims } = signIn;
   const profile = { ...claims, ...idClaims };
-  // A bearer token may have fewer scopes than a session, so it removes no name and no address.
-  const kept = idClaims === undefined ? stored : undefined;
+  // A bearer token may have fewer scopes than a session, so only a session can say that a claim is gone.
+  const kept = idClaims === undefined || signIn.isIncomplete === true ? stored : undefined;
+  const keptClaims = kept?.mappedClaims.filter(({ claimName }) => !hasClaim(claims, claimName)) ?? [];
+  const isKept = ({ claimName, claimValue }: MappingRule) =>
+    keptClaims.some((each) => each.claimName === claimName && each.claimValue === claimValue);
   const [issuedAtS] = valuesInClaim(claims, 'iat');
   return {
     username,
     signedInAt: Math.floor(typeof issuedAtS === 'number' ? Math.min(issuedAtS * 1000, nowMs) : nowMs),
     name: oneLine(fullNameIn(profile) ?? (kept?.name || usernameInClaims(profile)) ?? ''),
     ...addressIn([idClaims ?? {}, claims], kept),
-    groupIds: areGroupsClaimed(authentication) ? [...new Set(signIn.groupIds)].sort() : [],
+    groupIds: areGroupsClaimed(authentication) ? [...new Set(signIn.groupIds ?? kept?.groupIds)].sort() : [],
     tenantIds: authentication.mode === 'identity' ? [...signIn.tenantIds].sort() : [],
     mappedClaims: mappingRules
-      .filter((rule) => matchesRule(rule, claims))
+      .filter((rule) => matchesRule(rule, claims) || isKept(rule))
       .map(({ claimName, claimValue }) => ({ claimName, claimValue })),
     leftAt: 0,
   };

@@ -44,12 +44,12 @@ export class Admission {
     }
     const isUnprotected = usesIdentityData && !isApiProtected(authentication);
     const credentials = await this.#identify(request, isUnprotected);
-    const { identified, token } = credentials;
+    const { identified } = credentials;
     rememberPerson(credentials, this.gateway, this.settings);
     const page = request.incoming.request.headers[PAGE_HEADER];
     if (typeof page === 'string') await this.#checkPage(page, identified, isUnprotected);
     const hasSignedIn = usesIdentityData ? identified.sender !== undefined : this.settings.hasSignIn;
-    return { identified, signIn: hasSignedIn ? signInOf(identified, token, this.settings) : undefined };
+    return { identified, signIn: hasSignedIn ? signInOf(credentials, this.settings) : undefined };
   }
 
   /** The response to an error. A 401 says how to sign in. */

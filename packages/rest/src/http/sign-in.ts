@@ -2,6 +2,7 @@
 import {
   claimsOf,
   type GatewayServices,
+  hasClaim,
   type Identified,
   type Role,
   roleOf,
@@ -10,6 +11,9 @@ import {
 } from '@grevy/gateway';
 import { ALL_PERMISSIONS, memoize, type Permissions } from '@grevy/protocol';
 import type { SignIn } from '../call.js';
+import { addedClaimsOf, type Supplement } from '../sign-in/claim-sources.js';
+
+const DEFAULT_GROUPS_CLAIM = 'groups';
 
 export interface Credentials {
   readonly identified: Identified;
@@ -17,6 +21,7 @@ export interface Credentials {
   readonly token?: string | undefined;
   /** Of a browser's session at an issuer. */
   readonly idToken?: string | undefined;
+  readonly supplement?: Supplement | undefined;
 }
 
 export interface TokenClaimSettings {
@@ -26,40 +31,55 @@ export interface TokenClaimSettings {
   readonly groupsClaim?: string;
 }
 
-/** @param token was verified; undefined for a caller with a password */
+export function groupsClaimIn(
+  { settings: { authentication } }: Pick<GatewayServices, 'settings'>,
+  { groupsClaim = DEFAULT_GROUPS_CLAIM }: TokenClaimSettings,
+): string | undefined {
+  return authentication.mode === 'oidc' ? authentication.oidc.groupsClaim : groupsClaim;
+}
+
 export function signInOf(
-  { sender, profile, permissions = ALL_PERMISSIONS }: Identified,
-  token: string | undefined,
-  { roles, groupsClaim = 'groups' }: TokenClaimSettings,
+  { identified, token, supplement }: Credentials,
+  { roles, groupsClaim = DEFAULT_GROUPS_CLAIM }: TokenClaimSettings,
 ): SignIn {
-  const claims = token === undefined ? {} : claimsOf(token);
+  const { sender, profile, permissions = ALL_PERMISSIONS } = identified;
+  const ofToken = token === undefined ? {} : claimsOf(token);
+  const claims = { ...ofToken, ...addedClaimsOf(supplement) };
   return {
     token,
     claims,
     userName: sender?.name,
     groups: profile?.groupIds ?? textsInClaim(claims, groupsClaim),
-    role: profile === undefined ? roleOf(claims, roles) : nearestRole(permissions),
+    role: profile === undefined ? roleOf(ofToken, roles) : nearestRole(permissions),
     profile,
   };
 }
 
 /** @param startedAtMs only for a session that has just begun */
 export function rememberPerson(
-  { identified, token, idToken }: Credentials,
-  { people }: Pick<GatewayServices, 'people'>,
+  credentials: Credentials,
+  gateway: Pick<GatewayServices, 'people' | 'settings'>,
   settings: TokenClaimSettings,
   startedAtMs?: number,
 ): void {
+  const { identified, token, idToken, supplement } = credentials;
   const { sender, tenants = [] } = identified;
   if (token === undefined || sender?.kind !== 'user') return;
-  people.remember(token + (idToken ?? ''), () => ({
-    username: sender.name,
-    claims: claimsOf(token),
-    idClaims: idToken === undefined ? undefined : claimsOf(idToken),
-    groupIds: signInOf(identified, token, settings).groups,
-    tenantIds: tenants,
-    startedAtMs,
-  }));
+  gateway.people.remember(token + (idToken ?? ''), () => {
+    const { claims, groups } = signInOf(credentials, settings);
+    const groupsClaim = groupsClaimIn(gateway, settings);
+    // A large cookie leaves the ID token out.
+    const isSession = idToken !== undefined || supplement !== undefined;
+    return {
+      username: sender.name,
+      claims,
+      idClaims: isSession ? claimsOf(idToken ?? '') : undefined,
+      isIncomplete: supplement?.isComplete !== true,
+      groupIds: groupsClaim !== undefined && hasClaim(claims, groupsClaim) ? groups : undefined,
+      tenantIds: tenants,
+      startedAtMs,
+    };
+  });
 }
 
 /** Only tells the pages what to offer. The permissions themselves decide what is allowed. */

@@ -2,21 +2,24 @@
  * Sign-in at an issuer of tokens. `/operate/sign-in` sends the browser there, and the issuer sends it back with a code. The
  * session holds the tokens, and each request is checked with them as if a client had sent them (ADR 73).
  */
-import type { IncomingHttpHeaders } from 'node:http';
-import { claimsOf, type GatewayServices, type Identified, type Logger, textInClaim } from '@grevy/gateway';
+import {
+  claimsOf,
+  type GatewayServices,
+  type Identified,
+  type Logger,
+  RefusalLog,
+  textInClaim,
+} from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import { PAGES_ROOT } from '../http/pages.js';
 import type { PublicAddress } from '../http/public-address.js';
-import { type Credentials, rememberPerson, type TokenClaimSettings } from '../http/sign-in.js';
-import {
-  MAX_ID_TOKEN_HINT_LENGTH,
-  REAUTHENTICATION_COOKIE_AGE_S,
-  SIGN_IN_TIMEOUT_S,
-  TOKEN_SESSION_IDLE_MS,
-} from '../limits.js';
+import { type Credentials, groupsClaimIn, rememberPerson, type TokenClaimSettings } from '../http/sign-in.js';
+import { MAX_ID_TOKEN_HINT_LENGTH, REAUTHENTICATION_COOKIE_AGE_S, TOKEN_SESSION_IDLE_MS } from '../limits.js';
 import { problemOf } from '../problem.js';
+import { begunOf, cookiesToBegin, cookiesToFinish } from './begun-sign-ins.js';
+import { addedClaimsOf, ClaimSources } from './claim-sources.js';
 import { cookieOf, cookieText, MAX_SPLIT_COOKIE_LENGTH } from './cookies.js';
-import { Issuer, type IssuerSettings, type Renewal, type SignInSecrets, type Tokens } from './issuer.js';
+import { Issuer, type IssuerSettings, type Renewal, type Tokens } from './issuer.js';
 import { newSessionId, seal, sessionIdOf, unseal } from './seal.js';
 import type { ReadSecret } from './session-secret.js';
 import {
@@ -43,32 +46,44 @@ export interface BrowserSignInSettings extends IssuerSettings {
 const SIGN_IN = `${PAGES_ROOT}/sign-in`;
 const SIGNED_IN = `${PAGES_ROOT}/signed-in`;
 const BASE_URL = '{baseUrl}';
-const BEGUN = 'grevy-sign-in';
 const SIGNED_OUT = 'grevy-signed-out';
 
 /** Why a sign-in did not work; the page has a sentence for each. */
 type Failure = 'expired' | 'refused' | 'unreachable';
 
-interface Begun extends SignInSecrets {
-  /** What is opened afterwards. */
-  readonly to: string;
-}
-
 export class IssuerSessions implements SignInMethod {
   readonly #issuer: Issuer;
+  readonly #claimSources: ClaimSources;
   readonly #renewals: TokenRenewals;
   /** Where the issuer may send a browser back to. */
   readonly #returnPaths: ReadonlySet<string>;
 
   constructor(
     private readonly settings: BrowserSignInSettings & TokenClaimSettings,
-    private readonly gateway: Pick<GatewayServices, 'audit' | 'authenticate' | 'people' | 'tokenSignIn'>,
+    private readonly gateway: Pick<
+      GatewayServices,
+      'audit' | 'authenticate' | 'identity' | 'people' | 'settings' | 'tokenSignIn'
+    >,
     private readonly readSecret: ReadSecret,
     private readonly logger: Logger,
     private readonly runtime: Runtime,
   ) {
     this.#issuer = new Issuer(settings, runtime);
-    this.#renewals = new TokenRenewals((refreshToken) => this.#renew(refreshToken), runtime);
+    const log = new RefusalLog(
+      logger,
+      'The UserInfo endpoint has failed, so a session may lack names or groups',
+      runtime,
+    );
+    const readUserInfo = (accessToken: string, subject: string) =>
+      this.#issuer
+        .userInfo(accessToken, subject)
+        .catch((error: unknown) => void log.refused({ cause: causeOf(error) }));
+    this.#claimSources = new ClaimSources(gateway, groupsClaimIn(gateway, settings), readUserInfo, runtime);
+    this.#renewals = new TokenRenewals(
+      (refreshToken) => this.#renew(refreshToken),
+      this.#claimSources,
+      runtime,
+    );
     const configured = new URL(this.#redirectUri({ baseUrl: 'http://grevy' })).pathname;
     this.#returnPaths = new Set([SIGNED_IN, '/sso-callback', '/post-logout', configured]);
   }
@@ -142,20 +157,20 @@ export class IssuerSessions implements SignInMethod {
         this.#redirectUri(request.address),
         hasSignedOut(request),
       );
-      redirect(request, url.href, [begunCookie({ ...secrets, to }, request.address)]);
+      redirect(request, url.href, cookiesToBegin({ ...secrets, to }, request));
     } catch (error) {
       this.#fail(request, to, 'unreachable', error);
     }
   }
 
   async #finish(request: BrowserRequest): Promise<void> {
-    const { incoming, url, address } = request;
+    const { url, address } = request;
     if (!url.searchParams.has('code') && !url.searchParams.has('error')) {
       // The browser has signed out at the issuer.
       redirect(request, address.basePath + pageOf(url.searchParams.get('state')), []);
       return;
     }
-    const begun = begunOf(incoming.request.headers);
+    const begun = begunOf(request);
     if (begun === undefined) {
       this.#fail(request, PAGES_ROOT, 'expired', new Error('The browser has not begun it, or long ago.'));
       return;
@@ -168,7 +183,7 @@ export class IssuerSessions implements SignInMethod {
       const credentials = await this.#credentialsOf(session);
       rememberPerson(credentials, this.gateway, this.settings, this.runtime.now());
       await this.gateway.audit.signedIn(credentials.identified.sender, request.peer.address);
-      const cookies = [...sessionCookies(sealed, request), begunCookie(undefined, address)];
+      const cookies = [...sessionCookies(sealed, request), ...cookiesToFinish(begun, request)];
       if (hasSignedOut(request))
         cookies.push(cookieText(SIGNED_OUT, { value: '', sameSite: 'Lax' }, address));
       redirect(request, address.basePath + to, cookies);
@@ -177,27 +192,33 @@ export class IssuerSessions implements SignInMethod {
     }
   }
 
-  /** Rejects if no token will do. Otherwise somebody would be signed in whose every request is refused. */
+  /** With the method `oidc`, the ID token is the proof if the access token will not do. */
   async #sessionWith(tokens: Tokens): Promise<TokenSession> {
-    const proven = async (proof: TokenSession['proof']): Promise<TokenSession> => {
-      const session = { tokens, proof, renewals: 0 };
-      await this.#identify(session);
-      return session;
-    };
-    return this.gateway.tokenSignIn === undefined
-      ? proven('access')
-      : proven('access').catch(() => proven('id'));
+    const proof = await this.#identify({ tokens, proof: 'access', renewals: 0 }).then(
+      () => 'access' as const,
+      (error: unknown) => {
+        if (this.gateway.tokenSignIn !== undefined) return 'id' as const;
+        throw error;
+      },
+    );
+    return { tokens, proof, renewals: 0, supplement: await this.#claimSources.supplementFor(tokens, proof) };
   }
 
+  /** Rejects if the proof is not valid or names nobody. */
   async #credentialsOf(session: TokenSession): Promise<Credentials> {
-    const { tokens, proof } = session;
-    return { identified: await this.#identify(session), token: tokens[proof] ?? '', idToken: tokens.id };
+    const { tokens, proof, supplement } = session;
+    return {
+      identified: await this.#identify(session),
+      token: tokens[proof] ?? '',
+      idToken: tokens.id,
+      supplement,
+    };
   }
 
-  async #identify({ tokens, proof }: TokenSession): Promise<Identified> {
+  async #identify({ tokens, proof, supplement }: TokenSession): Promise<Identified> {
     const token = tokens[proof] ?? '';
     const { tokenSignIn, authenticate } = this.gateway;
-    if (tokenSignIn !== undefined) return tokenSignIn.identifyUser(token, proof);
+    if (tokenSignIn !== undefined) return tokenSignIn.identifyUser(token, proof, addedClaimsOf(supplement));
     const identified = await authenticate(`Bearer ${token}`);
     // Whoever signs in is a person, even if the token looks like one of the monitor's own.
     const subject = identified.sender?.kind === 'client' ? textInClaim(claimsOf(token), 'sub') : undefined;
@@ -213,6 +234,13 @@ export class IssuerSessions implements SignInMethod {
     const needed = { ...tokens, ...(proof === 'access' ? { id: undefined } : { access: '' }) };
     const sealed = await seal(id, { ...session, tokens: needed }, secret);
     if (sealed.length <= MAX_SPLIT_COOKIE_LENGTH) return sealed;
+    if (session.supplement !== undefined) {
+      this.logger.warn(
+        {},
+        'A session has only the claims of one token, because its cookies are too small for more',
+      );
+      return this.#seal(id, { ...session, supplement: undefined });
+    }
     throw new Error(
       `The tokens take ${sealed.length} bytes in cookies, but ${MAX_SPLIT_COOKIE_LENGTH} are the limit. ` +
         'Let the issuer put fewer claims into them.',
@@ -258,23 +286,4 @@ function hasSignedOut({ incoming }: BrowserRequest): boolean {
 
 function redirect({ incoming }: BrowserRequest, location: string, cookies: string[]): void {
   incoming.response.writeHead(302, { location, 'cache-control': 'no-store', 'set-cookie': cookies }).end();
-}
-
-/** Undefined deletes it. */
-function begunCookie(begun: Begun | undefined, address: PublicAddress): string {
-  const value = begun === undefined ? '' : Buffer.from(JSON.stringify(begun)).toString('base64url');
-  return cookieText(BEGUN, { value, sameSite: 'Lax', maxAgeS: SIGN_IN_TIMEOUT_S }, address);
-}
-
-function begunOf(headers: IncomingHttpHeaders): Begun | undefined {
-  try {
-    const text = Buffer.from(cookieOf(headers, BEGUN) ?? '', 'base64url').toString();
-    const begun = JSON.parse(text) as Partial<Record<keyof Begun, unknown>>;
-    const { state, nonce, verifier, to } = begun;
-    return [state, nonce, verifier, to].every((each) => typeof each === 'string')
-      ? { state: String(state), nonce: String(nonce), verifier: String(verifier), to: String(to) }
-      : undefined;
-  } catch {
-    return undefined;
-  }
 }

@@ -13,7 +13,12 @@ import {
 import type { Runtime } from '@grevy/protocol';
 import { fetchWithin, retryAfterMsOf } from '@grevy/runtime/outgoing';
 import type { Configuration, CustomFetch, ServerMetadata, TokenEndpointResponse } from 'openid-client';
-import { ISSUER_TIMEOUT_S, MAX_RENEWAL_BACKOFF_MS, MIN_RENEWAL_BACKOFF_MS } from '../limits.js';
+import {
+  ISSUER_TIMEOUT_S,
+  MAX_RENEWAL_BACKOFF_MS,
+  MIN_RENEWAL_BACKOFF_MS,
+  USER_INFO_TIMEOUT_S,
+} from '../limits.js';
 
 export type ClientAuthentication = 'client_secret_basic' | 'client_secret_post';
 
@@ -31,6 +36,8 @@ export interface IssuerSettings {
   /** How the secret is sent first; undefined: as the discovery document suggests. */
   readonly clientAuthentication?: ClientAuthentication | undefined;
   readonly scopes: readonly string[];
+  /** Whether the UserInfo endpoint is asked for claims that the tokens lack; true by default. */
+  readonly readsUserInfo?: boolean;
   /** Further parameters of the authorization request. */
   readonly parameters?: Readonly<Record<string, string>> | undefined;
 }
@@ -69,6 +76,9 @@ type Grant =
 
 /** Of tokens that do not say when they expire. */
 const DEFAULT_LIFE_S = 300;
+
+/** The statuses with which issuers refuse a token. Auth0 uses 403. */
+const REFUSALS = [400, 401, 403];
 
 /** Errors that say nothing about the refresh token. */
 const TEMPORARY_ERRORS = ['temporarily_unavailable', 'server_error', 'slow_down', 'too_many_requests'];
@@ -142,12 +152,31 @@ export class Issuer {
     if ('tokens' in grant) return { kind: 'renewed', tokens: grant.tokens };
     const { error, reply, body } = grant;
     const code = textInClaim(body, 'error');
-    // Auth0 refuses a refresh token with 403.
-    const isRefused = [400, 401, 403].includes(reply?.status ?? 0) && code !== undefined;
+    const isRefused = REFUSALS.includes(reply?.status ?? 0) && code !== undefined;
     if (isRefused && !TEMPORARY_ERRORS.includes(code)) return { kind: 'ended' };
     const askedMs = retryAfterMsOf((name) => reply?.headers.get(name)) ?? 0;
     const retryAfterMs = Math.min(Math.max(askedMs, MIN_RENEWAL_BACKOFF_MS), MAX_RENEWAL_BACKOFF_MS);
     return { kind: 'postponed', retryAfterMs, cause: error };
+  }
+
+  /** Empty if the issuer has no endpoint for this token. Rejects if the endpoint fails, or describes another subject. */
+  async userInfo(accessToken: string, subject: string): Promise<object> {
+    if (this.settings.readsUserInfo === false || (await this.#known()).userinfo_endpoint === undefined)
+      return {};
+    const client = await library();
+    const configuration = await this.#configuration();
+    let status = 0;
+    configuration.timeout = USER_INFO_TIMEOUT_S;
+    configuration[client.customFetch] = async (...call) => {
+      const reply = await limitedFetch(...call);
+      status = reply.status;
+      return reply;
+    };
+    return client.fetchUserInfo(configuration, accessToken, subject).catch((error: unknown) => {
+      // Many issuers take no token here that they have issued for an API.
+      if (REFUSALS.includes(status)) return {};
+      throw error;
+    });
   }
 
   /** Makes a refresh token useless, if the issuer offers that (RFC 7009). */

@@ -8,6 +8,7 @@ import type { Runtime } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
 import { MAX_SESSIONS, TOKEN_RENEWAL_MS } from '../limits.js';
 import { unavailable } from '../problem.js';
+import type { ClaimSources, Supplement } from './claim-sources.js';
 import type { Renewal, Tokens } from './issuer.js';
 
 /** What a cookie holds. */
@@ -16,6 +17,8 @@ export interface TokenSession {
   /** Which token names the person. The access token of some issuers is opaque, or lacks the claim. */
   readonly proof: 'access' | 'id';
   readonly renewals: number;
+  /** Undefined in a cookie of an older version, and if the cookie is too small for it. */
+  readonly supplement?: Supplement | undefined;
 }
 
 interface Entry {
@@ -30,6 +33,7 @@ export class TokenRenewals {
 
   constructor(
     private readonly renew: (refreshToken: string) => Promise<Renewal>,
+    private readonly claimSources: ClaimSources,
     private readonly runtime: Runtime,
   ) {}
 
@@ -64,14 +68,20 @@ export class TokenRenewals {
 
   async #renew(entry: Entry, refreshToken: string): Promise<void> {
     const renewal = await this.renew(refreshToken);
-    entry.pending = undefined;
     if (renewal.kind === 'renewed') {
       const { tokens, proof, renewals } = entry.session;
       const { refresh = tokens.refresh, id = tokens.id } = renewal.tokens;
-      entry.session = { tokens: { ...renewal.tokens, refresh, id }, proof, renewals: renewals + 1 };
+      const supplement = await this.claimSources.supplementFor(renewal.tokens, proof, entry.session);
+      entry.session = {
+        tokens: { ...renewal.tokens, refresh, id },
+        proof,
+        renewals: renewals + 1,
+        supplement,
+      };
     } else {
       entry.retryAtMs =
         renewal.kind === 'ended' ? Infinity : this.runtime.monotonicMs() + renewal.retryAfterMs;
     }
+    entry.pending = undefined;
   }
 }

@@ -1,7 +1,11 @@
 // Sign-in at issuers that differ from Keycloak, and the method oidc (spec 32 §2).
 import { randomBytes } from 'node:crypto';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { TOKEN_SESSION_IDLE_MS } from '../../src/limits.js';
+import {
+  MAX_BEGUN_SIGN_INS_LENGTH,
+  MAX_UNCONFIRMED_CLAIM_AGE_MS,
+  TOKEN_SESSION_IDLE_MS,
+} from '../../src/limits.js';
 import { send } from '@grevy/test-support/rest/rest-calls';
 import { apiForTest, Browser } from '@grevy/test-support/server/configured-api';
 import { CLIENT, startIssuer } from './mock-issuer.js';
@@ -341,4 +345,80 @@ it.each(['oidc', 'identity'])('takes each of several issuer names with %s, and n
     ).status;
 
   expect(await Promise.all([...names, names.join(), issuer.url].map(statusOf))).toEqual([200, 200, 401, 401]);
+});
+
+describe('a claim that the token lacks', () => {
+  const groups = ['claims'];
+  const withGroups = async (traits, more = {}) =>
+    signedIn({
+      ...METHOD_OIDC,
+      [`${OIDC}_ISSUERURI`]: (await startIssuer(traits)).url,
+      [`${OIDC}_GROUPSCLAIM`]: 'groups',
+      ...more,
+    });
+  const groupsOf = async (browser) => (await browser.me('welcome')).groups;
+
+  it.each([
+    ['comes from the ID token', { idClaims: { groups }, userInfo: { groups: ['other'] } }, groups],
+    ['comes from UserInfo', { userInfo: { groups } }, groups],
+    [
+      'comes from the ID token of Okta',
+      { accessClaims: { sub: 'mia@example.com', uid: 'mia' }, idClaims: { groups } },
+      groups,
+    ],
+    ['is not an empty list', { accessClaims: { groups: [] }, idClaims: { groups } }, []],
+    ['is not that of another subject', { idClaims: { sub: 'sam', groups } }, []],
+    ['is not that of another subject at UserInfo', { userInfo: { sub: 'sam', groups } }, []],
+    ['locks nobody out if UserInfo fails', { accessClaims: { groups }, userInfo: 500 }, groups],
+    ['locks nobody out if it is huge', { userInfo: { groups: [randomBytes(30_000).toString('hex')] } }, []],
+  ])('%s', async (_, traits, expected) => {
+    expect(await groupsOf(await withGroups(traits))).toEqual(expected);
+  });
+
+  it('is not asked for if UserInfo is switched off', async () => {
+    const browser = await withGroups({ userInfo: { groups } }, { [`${OIDC}_USERINFOENABLED`]: 'false' });
+    expect(await groupsOf(browser)).toEqual([]);
+  });
+
+  it('may be the username, or the nested claim of a mapping rule', async () => {
+    const browser = await withGroups(
+      { accessClaims: { groups }, idClaims: { org: {} }, userInfo: { login: 'mberg', org: { unit: 'it' } } },
+      {
+        [`${OIDC}_USERNAMECLAIM`]: 'login',
+        [`${INITIAL}_MAPPINGRULES_0_MAPPINGRULEID`]: 'it',
+        [`${INITIAL}_MAPPINGRULES_0_CLAIMNAME`]: '$.org.unit',
+        [`${INITIAL}_MAPPINGRULES_0_CLAIMVALUE`]: 'it',
+        [`${INITIAL}_DEFAULTROLES_ADMIN_MAPPINGRULES_0`]: 'it',
+      },
+    );
+    expect(await browser.me()).toMatchObject({ username: 'mberg', groups, roles: ['admin'] });
+  });
+
+  it('is read again at each renewal, and outlasts a silent source only for a while', async () => {
+    const traits = { idClaims: { groups }, userInfo: {} };
+    const browser = await withGroups(traits);
+    const renewed = (change, ms = 295_000) => (Object.assign(traits, change), advance(ms), groupsOf(browser));
+
+    expect(await renewed({ omitsIdToken: true })).toEqual(groups);
+    expect(await renewed({ userInfo: { groups: ['audit'] } })).toEqual(['audit']);
+    expect(await renewed({ userInfo: 503 })).toEqual(['audit']);
+    expect(await renewed({ userInfo: {} })).toEqual([]);
+    expect(await renewed({ userInfo: { groups } })).toEqual(groups);
+    expect(await renewed({ userInfo: 503 }, MAX_UNCONFIRMED_CLAIM_AGE_MS)).toEqual([]);
+  });
+});
+
+it('finishes the sign-ins of several tabs, and keeps the cookies of abandoned ones small', async () => {
+  const browser = new Browser(await apiForTest(modeIdentity((await startIssuer()).url)));
+  const follow = async (address) => (await browser.fetch(address)).headers.get('location');
+  for (let tab = 0; tab < 30; tab++) await follow('/operate/sign-in');
+  const first = await follow('/operate/sign-in?to=/tasklist');
+  const second = await follow('/operate/sign-in?to=/admin');
+
+  expect([await follow(await follow(first)), await follow(await follow(second))]).toEqual([
+    '/tasklist',
+    '/admin',
+  ]);
+  browser.cookies.delete('grevy-session');
+  expect([...browser.cookies].join().length).toBeLessThan(MAX_BEGUN_SIGN_INS_LENGTH);
 });

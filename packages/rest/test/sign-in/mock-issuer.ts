@@ -14,6 +14,9 @@ interface Traits {
   path?: string;
   accessClaims?: object | 'opaque';
   idClaims?: object;
+  /** What the UserInfo endpoint returns, or its status. Without it, there is no such endpoint. */
+  userInfo?: object | number;
+  omitsIdToken?: boolean;
   /** The only one that the client may use, although the discovery document lists both. */
   clientAuthentication?: 'basic' | 'post';
   lifeS?: number;
@@ -56,12 +59,17 @@ export async function startIssuer(traits: Traits = {}) {
         issuer: url,
         ...{ authorization_endpoint: `${origin}/authorize`, token_endpoint: `${origin}/token` },
         ...{ end_session_endpoint: `${origin}/logout`, revocation_endpoint: `${origin}/revoke` },
+        ...(traits.userInfo && { userinfo_endpoint: `${origin}/me` }),
         jwks_uri: `${origin}/keys`,
         token_endpoint_auth_methods_supported: ['client_secret_basic', 'client_secret_post'],
         id_token_signing_alg_values_supported: ['ES256'],
       });
     }
     if (pathname === '/keys') return json(200, { keys: [{ ...(await exportJWK(publicKey)), kid: origin }] });
+    if (pathname === '/me')
+      return typeof traits.userInfo === 'number'
+        ? json(traits.userInfo, {})
+        : json(200, { sub: 'mia', ...traits.userInfo });
     if (pathname === '/authorize') {
       const location = `${query.get('redirect_uri')}?code=${query.get('nonce')}&state=${query.get('state')}`;
       return response.writeHead(302, { location }).end();
@@ -84,7 +92,9 @@ export async function startIssuer(traits: Traits = {}) {
       token_type: 'Bearer',
       expires_in: lifeS,
       access_token: accessClaims === 'opaque' ? randomUUID() : await issuer.sign(accessClaims),
-      id_token: await issuer.sign({ aud: CLIENT.id, nonce: form.get('code') ?? undefined, ...idClaims }),
+      id_token: traits.omitsIdToken
+        ? undefined
+        : await issuer.sign({ aud: CLIENT.id, nonce: form.get('code') ?? undefined, ...idClaims }),
       refresh_token: refreshToken,
     });
   }

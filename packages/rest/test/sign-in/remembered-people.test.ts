@@ -119,7 +119,8 @@ it('lets a clerk find and choose the colleagues of a tenant, and gives no right 
   const access = (await call(ROOT, 'GET', `/grevy/identity/access?ownerType=USER&ownerId=${RITA.sub}`)).body;
   expect(access).toMatchObject({ readyRoles: [{ role: 'clerk' }], memberships: [{ containerId: 'north' }] });
 
-  // This token describes nobody, so the directory still has Rita's group.
+  // The tokens of other clients lack claims, so the directory still has Rita's group and tenant.
+  await tasks({ sub: RITA.sub, name: 'Rita' });
   expect(await tasks({ sub: RITA.sub, site: 'north' })).toEqual([]);
   expect(await found('rita')).toHaveLength(1);
   await tasks({ ...RITA, groups: [] });

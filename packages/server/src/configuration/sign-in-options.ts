@@ -79,6 +79,7 @@ function signInOfOidc(configuration: Configuration): BrowserSignInSettings | und
     parameters: Object.fromEntries(parameters.map(({ name, raw }) => [name, raw.toString()])),
     serverAddress: configuration.value(SETTINGS[`${SIGN_IN}.serverAddress`]),
     redirectUri,
+    readsUserInfo: configuration.value(SETTINGS[`${OIDC}.userInfoEnabled`]),
     // Behind a proxy, the redirect URI may be the only setting that has the public address.
     postLogoutUri: `${/^(.*)\/sso-callback$/.exec(redirectUri)?.[1] ?? '{baseUrl}'}/post-logout`,
     signsOutAtIssuer: configuration.value(SETTINGS[`${OIDC}.idpLogoutEnabled`]),

@@ -1,0 +1,52 @@
+/** The cookies of sign-ins that are under way at the issuer. Each has its own, because every tab of a browser may begin one. */
+import { MAX_BEGUN_SIGN_INS_LENGTH, SIGN_IN_TIMEOUT_S } from '../limits.js';
+import { cookieOf, cookieText } from './cookies.js';
+import type { SignInSecrets } from './issuer.js';
+import type { BrowserRequest } from './sign-in-method.js';
+
+/** A copy of the latest one. It is the only cookie that gateways of 1.2 read and write. */
+const LATEST = 'grevy-sign-in';
+const OWN_COOKIES = /(?<=^|;\s?)(grevy-sign-in\.[\w-]+)=[^;]*/g;
+const nameOf = (state: string) => `${LATEST}.${state}`;
+
+export interface Begun extends SignInSecrets {
+  /** What is opened afterwards. */
+  readonly to: string;
+}
+
+export function cookiesToBegin(begun: Begun, request: BrowserRequest): string[] {
+  const value = Buffer.from(JSON.stringify(begun)).toString('base64url');
+  const cookies = [LATEST, nameOf(begun.state)].map((name) => cookie(name, value, request));
+  // Browsers send the oldest cookie first (RFC 6265, §5.4).
+  const others = [...(request.incoming.request.headers.cookie ?? '').matchAll(OWN_COOKIES)].reverse();
+  let length = value.length;
+  for (const [text, name = ''] of others) {
+    length += text.length;
+    if (length > MAX_BEGUN_SIGN_INS_LENGTH) cookies.push(cookie(name, '', request));
+  }
+  return cookies;
+}
+
+export function cookiesToFinish({ state }: Begun, request: BrowserRequest): string[] {
+  return [LATEST, nameOf(state)].map((name) => cookie(name, '', request));
+}
+
+/** The sign-in from which the issuer has sent the browser back. The caller has to compare its state. */
+export function begunOf({ incoming, url }: BrowserRequest): Begun | undefined {
+  const { headers } = incoming.request;
+  const value = cookieOf(headers, nameOf(url.searchParams.get('state') ?? '')) ?? cookieOf(headers, LATEST);
+  try {
+    const text = Buffer.from(value ?? '', 'base64url').toString();
+    const { state, nonce, verifier, to } = JSON.parse(text) as Partial<Record<keyof Begun, unknown>>;
+    return [state, nonce, verifier, to].every((each) => typeof each === 'string') &&
+      /^[\w-]+$/.test(String(state))
+      ? { state: String(state), nonce: String(nonce), verifier: String(verifier), to: String(to) }
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function cookie(name: string, value: string, { address }: BrowserRequest): string {
+  return cookieText(name, { value, sameSite: 'Lax', maxAgeS: SIGN_IN_TIMEOUT_S }, address);
+}

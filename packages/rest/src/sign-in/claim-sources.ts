@@ -1,0 +1,137 @@
+/**
+ * Finds the claims that the token of a session lacks in the provider's other sources: the other token, and then the UserInfo
+ * endpoint (spec 32 §2.2). The result travels in the cookie, so it has only the claims that this server reads.
+ */
+import { claimsOf, type GatewayServices, hasClaim, textInClaim, valuesInClaim } from '@grevy/gateway';
+import type { Runtime } from '@grevy/protocol';
+import { MAX_UNCONFIRMED_CLAIM_AGE_MS } from '../limits.js';
+import type { Tokens } from './issuer.js';
+
+const PROFILE_CLAIMS = ['name', 'given_name', 'family_name', 'preferred_username', 'email'];
+
+export interface Supplement {
+  readonly claims: readonly AddedClaim[];
+  /** Whether every source has responded, so that a missing claim is known to be missing. */
+  readonly isComplete: boolean;
+}
+
+interface AddedClaim {
+  readonly path: string;
+  readonly values: readonly unknown[];
+  readonly source: 'token' | 'userInfo';
+  readonly readAtMs: number;
+}
+
+/** The claims of each source, or undefined if it has not responded this time. */
+type Sources = Readonly<Record<AddedClaim['source'], object | undefined>>;
+
+/** A property with the whole path as its name takes precedence wherever a claim is read. */
+export function addedClaimsOf(supplement: Supplement | undefined): object {
+  return Object.fromEntries(supplement?.claims.map(({ path, values }) => [path, values]) ?? []);
+}
+
+export class ClaimSources {
+  /** @param readUserInfo resolves to undefined while the endpoint is down */
+  constructor(
+    private readonly gateway: Pick<GatewayServices, 'identity' | 'settings' | 'tokenSignIn'>,
+    private readonly groupsClaim: string | undefined,
+    private readonly readUserInfo: (accessToken: string, subject: string) => Promise<object | undefined>,
+    private readonly runtime: Runtime,
+  ) {}
+
+  /**
+   * Never rejects.
+   * @param issued as the provider has just given them. A renewal need not have an ID token.
+   * @param previous the session that is being renewed
+   */
+  async supplementFor(
+    issued: Tokens,
+    proof: 'access' | 'id',
+    previous?: { readonly tokens: Tokens; readonly supplement?: Supplement | undefined },
+  ): Promise<Supplement> {
+    const access = claimsOf(issued.access);
+    const id = claimsOf(issued.id ?? previous?.tokens.id ?? issued.access);
+    const [own, other] = proof === 'access' ? [access, id] : [id, access];
+    const isSame = haveSameSubject(access, id);
+    if (proof === 'access' && !isSame) return { claims: [], isComplete: true };
+
+    const earlier = previous?.supplement?.claims ?? [];
+    const deciding = await this.#decidingClaims(earlier);
+    const missing = [...new Set([...deciding, ...PROFILE_CLAIMS])].filter((path) => !hasClaim(own, path));
+    const isUseful = isSame && missing.some((path) => hasClaim(other, path));
+    const isFresh = proof === 'id' || issued.id !== undefined;
+    const otherKind = proof === 'access' ? 'id' : 'access';
+    const token = isFresh && isUseful && (await this.#isValid(issued, otherKind)) ? other : {};
+    const hasAll = [...deciding, 'name', 'email', 'email_verified'].every(
+      (path) => hasClaim(own, path) || hasClaim(token, path),
+    );
+    const userInfo = hasAll ? {} : await this.readUserInfo(issued.access, textInClaim(id, 'sub') ?? '');
+
+    const sources = { token: isFresh ? token : undefined, userInfo };
+    const claims = missing.flatMap((path) => this.#find(path, sources, earlier) ?? []);
+    return {
+      claims: claims.concat(this.#verificationOf(own, claims, sources, earlier) ?? []),
+      isComplete: isFresh && userInfo !== undefined,
+    };
+  }
+
+  /** The claims that decide who somebody is and what they may do. */
+  async #decidingClaims(earlier: readonly AddedClaim[]): Promise<readonly string[]> {
+    const { identity, settings } = this.gateway;
+    const groups = this.groupsClaim === undefined ? [] : [this.groupsClaim];
+    if (settings.authentication.mode !== 'oidc') return groups;
+    const mapped = await identity.current().then(
+      ({ mappingRules }) => mappingRules.map(({ claimName }) => claimName),
+      () => earlier.map(({ path }) => path),
+    );
+    const paths = [settings.authentication.oidc.usernameClaim, ...groups, ...mapped];
+    return paths.filter((path) => path !== 'email_verified');
+  }
+
+  /** The mode `identity` has no verifier for ID tokens, and relies on the token endpoint (OpenID Connect Core 1.0, §3.1.3.7). */
+  #isValid(tokens: Tokens, kind: 'access' | 'id'): Promise<boolean> | boolean {
+    return this.gateway.tokenSignIn?.isValid(tokens[kind] ?? '', kind) ?? true;
+  }
+
+  /** What a source has said earlier counts for a while if that source has not responded. */
+  #find(path: string, sources: Sources, earlier: readonly AddedClaim[]): AddedClaim | undefined {
+    const nowMs = this.runtime.now();
+    for (const source of ['token', 'userInfo'] as const) {
+      const claims = sources[source] ?? {};
+      if (hasClaim(claims, path))
+        return { path, values: valuesInClaim(claims, path), source, readAtMs: nowMs };
+    }
+    return earlier
+      .filter(({ readAtMs }) => nowMs < readAtMs + MAX_UNCONFIRMED_CLAIM_AGE_MS)
+      .find((each) => each.path === path && sources[each.source] === undefined);
+  }
+
+  /** `email_verified` vouches only for the address in the same source. */
+  #verificationOf(
+    own: object,
+    added: readonly AddedClaim[],
+    sources: Sources,
+    earlier: readonly AddedClaim[],
+  ): AddedClaim | undefined {
+    const path = 'email_verified';
+    const addedEmail = added.find((each) => each.path === 'email');
+    if (addedEmail === undefined && hasClaim(own, path)) return undefined;
+    if (addedEmail !== undefined && earlier.includes(addedEmail))
+      return earlier.find((each) => each.path === path);
+    const email = addedEmail?.values[0] ?? textInClaim(own, 'email');
+    const vouching = (claims: object = {}) => (textInClaim(claims, 'email') === email ? claims : {});
+    const found = this.#find(
+      path,
+      { token: vouching(sources.token), userInfo: vouching(sources.userInfo) },
+      [],
+    );
+    return found ?? (addedEmail && { ...addedEmail, path, values: [] });
+  }
+}
+
+/** Okta's access tokens have the subject in `uid`. Entra ID has another `sub` for each audience, but the same `oid`. */
+function haveSameSubject(access: object, id: object): boolean {
+  const isEqual = (inAccess: string, inId: string) =>
+    textInClaim(id, inId) !== undefined && textInClaim(access, inAccess) === textInClaim(id, inId);
+  return isEqual('sub', 'sub') || isEqual('uid', 'sub') || isEqual('oid', 'oid');
+}
