@@ -36,7 +36,7 @@ export class ExporterConfiguration {
   }
 
   /**
-   * The defaults with the arguments laid over them. Names match whatever their case; unknown arguments are ignored;
+   * The defaults with the arguments laid over them. Names match whatever their case and dashes; unknown arguments are ignored;
    * text becomes a number or a boolean where the default is one.
    * @throws {ExporterConfigurationError} when a text cannot become what the default is
    */
@@ -51,8 +51,9 @@ function overlay(target: object, args: object, id: string, path: string): void {
   const byLowerCase = new Map(
     Object.entries(args).map(([name, value]) => [name.toLowerCase(), value as unknown]),
   );
+  const withoutDashes = new Map([...byLowerCase].map(([name, value]) => [name.replaceAll('-', ''), value]));
   for (const [name, standard] of Object.entries(target) as [string, unknown][]) {
-    const given = byLowerCase.get(name.toLowerCase());
+    const given = byLowerCase.get(name.toLowerCase()) ?? withoutDashes.get(name.toLowerCase());
     if (given === undefined || given === null) continue;
     const place = path === '' ? name : `${path}.${name}`;
     if (isPlainObject(standard)) {

@@ -15,14 +15,14 @@ export class ObservedConfiguration extends ExporterConfiguration {
   warnings(): readonly string[] {
     if (this.#known.length === 0) return [];
     const ownArgs = Object.entries(this.args).filter(
-      ([name, value]) => !isSame(name, 'recordFormat') || parseRecordFormat(value) === undefined,
+      ([name, value]) => name.toLowerCase() !== 'recordformat' || parseRecordFormat(value) === undefined,
     );
     return leafPaths(Object.fromEntries(ownArgs))
       .filter(
         (given) => !this.#known.some((known) => known.every((name, index) => isSame(name, given[index]))),
       )
       .map((given) => {
-        const meant = this.#known.find((known) => isSame(known.at(-1), given.at(-1)?.replaceAll('-', '')));
+        const meant = this.#known.find((known) => isSame(known.at(-1), given.at(-1)));
         const advice = meant === undefined ? '' : ` Did you mean args.${meant.join('.')}?`;
         return `Unknown setting zeebe.broker.exporters.${this.id}.args.${given.join('.')} is ignored.${advice}`;
       });
@@ -37,6 +37,6 @@ function leafPaths(shape: object): readonly (readonly string[])[] {
   });
 }
 
-function isSame(one: string | undefined, other: string | undefined): boolean {
-  return one?.toLowerCase() === other?.toLowerCase();
+function isSame(known = '', given = ''): boolean {
+  return [given, given.replaceAll('-', '')].some((each) => each.toLowerCase() === known.toLowerCase());
 }

@@ -30,3 +30,7 @@ it('knows the arguments of all defaults that an exporter instantiates, and anyth
 it('says nothing about an exporter that reads its arguments by itself', async () => {
   expect(await warningsOf({ anything: '1' })).toEqual([]);
 });
+
+it('knows an argument that is written with dashes', async () => {
+  expect(await warningsOf({ 'minimum-age': '9d' }, { minimumAge: '' })).toEqual([]);
+});

@@ -14,26 +14,35 @@ const FINAL_REFUSALS: ReadonlySet<number> = new Set([400, 403, 404]);
 /** @throws {Error} when the server refuses or cannot be reached */
 export async function prepareServer(preparation: ServerPreparation, policy: RetentionPolicy): Promise<void> {
   const { index, retention } = preparation.configuration;
-  if (retention.enabled) await policy.put(preparation);
-  if (index.createTemplate) await putTemplates(preparation, retention.enabled ? policy.indexSettings : {});
+  if (retention.enabled && retention.managePolicy) await policy.put(preparation);
+  if (index.createTemplate) await putTemplates(preparation, policy);
   for (const valueType of preparation.configuration.valueTypes) await extendIndices(preparation, valueType);
   if (retention.enabled) return policy.attach(preparation);
+  if (!retention.managePolicy) return;
   // A server without such policies has none to take away.
   await policy.detach(preparation).catch((error: unknown) => {
     preparation.logger.debug(messageOf(error));
   });
 }
 
-async function putTemplates(preparation: ServerPreparation, policySettings: object): Promise<void> {
+async function putTemplates(preparation: ServerPreparation, policy: RetentionPolicy): Promise<void> {
   const { configuration, names } = preparation;
   await putAcknowledged(
     preparation,
     'put component template',
     `/_component_template/${encodeURIComponent(configuration.index.prefix)}`,
-    componentTemplate(configuration, policySettings),
+    componentTemplate(
+      configuration,
+      await policy.templateSettings(preparation, 'component_template', configuration.index.prefix),
+    ),
   );
   // One after the other: the server takes them so anyway, and those that wait there would run into the time limit.
   for (const valueType of configuration.valueTypes) {
+    const policySettings = await policy.templateSettings(
+      preparation,
+      'index_template',
+      names.template(valueType),
+    );
     await putAcknowledged(
       preparation,
       'put index template',

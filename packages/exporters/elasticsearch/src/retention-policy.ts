@@ -7,14 +7,20 @@ import { indexedValueTypes } from './value-mappings.js';
 /** Servers take request lines of up to 4,096 bytes (`http.max_initial_line_length`). */
 const MAX_PATH_LIST_LENGTH = 3_000;
 
+export type TemplateKind = 'component_template' | 'index_template';
+
 export interface RetentionPolicy {
-  /** What the templates need so that new indices follow the policy. */
-  readonly indexSettings: object;
+  /** What a template needs so that new indices follow their policy. */
+  templateSettings(
+    preparation: ServerPreparation,
+    kind: TemplateKind,
+    name: string,
+  ): Promise<object> | object;
   /** Creates or updates the policy. */
   put(preparation: ServerPreparation): Promise<void>;
-  /** Makes the exporter's existing indices follow the policy. */
+  /** Makes the exporter's existing indices follow the policy, unless they have another one. */
   attach(preparation: ServerPreparation): Promise<void>;
-  /** Retention is disabled, so the exporter's indices must no longer be deleted. */
+  /** Retention is disabled, so this policy must no longer delete the exporter's indices. Other policies stay. */
   detach(preparation: ServerPreparation): Promise<void>;
 }
 

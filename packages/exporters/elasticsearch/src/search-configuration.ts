@@ -28,6 +28,8 @@ const DEFAULTS = {
   /** One or more addresses with commas between. */
   url: 'http://localhost:9200',
   requestTimeoutMs: 30_000,
+  /** False has the effect of `index.optimizeModeEnabled`. */
+  includeEnabledRecords: true,
   bulk: {
     /** Seconds that a record waits for others. */
     delay: 5,
@@ -36,11 +38,17 @@ const DEFAULTS = {
     /** Bytes. */
     memoryLimit: 10 * 1024 * 1024,
   },
-  authentication: { username: '', password: '' },
-  retention: { enabled: false, minimumAge: '30d', policyName: 'zeebe-record-retention-policy' },
+  authentication: { username: '', password: '', apiKey: '', apiKeyFile: '' },
+  retention: {
+    enabled: false,
+    managePolicy: true,
+    minimumAge: '30d',
+    policyName: 'zeebe-record-retention-policy',
+  },
   index: {
     prefix: 'zeebe-record',
     createTemplate: true,
+    templatePriority: 20,
     /** NaN: as the template of the value type says. */
     numberOfShards: Number.NaN,
     numberOfReplicas: Number.NaN,
@@ -81,7 +89,11 @@ export function readSearchConfiguration(
     throw new Error(`${name} numberOfShards must be >= 1. Current value: ${index.numberOfShards}`);
   if (index.numberOfReplicas < 0)
     throw new Error(`${name} numberOfReplicas must be >= 0. Current value: ${index.numberOfReplicas}`);
-  if ((retention.enabled || name === 'Elasticsearch') && !/^[0-9]+[dhms]$/.test(retention.minimumAge)) {
+  if (
+    retention.managePolicy &&
+    (retention.enabled || name === 'Elasticsearch') &&
+    !/^[0-9]+[dhms]$/.test(retention.minimumAge)
+  ) {
     throw new Error(
       `${name} minimumAge '${retention.minimumAge}' must match pattern '^[0-9]+[dhms]$', but didn't.`,
     );
@@ -93,7 +105,10 @@ export function readSearchConfiguration(
   }
   for (const warning of ineffectiveArguments(given, name)) logger.warn(`${name} ${warning}`);
   const isOn = new Map<string, unknown>(Object.entries(index));
-  const wanted = index.optimizeModeEnabled ? indexed.filter((each) => READ_BY_OPTIMIZE.has(each)) : indexed;
+  const wanted =
+    index.optimizeModeEnabled || !given.includeEnabledRecords
+      ? indexed.filter((each) => READ_BY_OPTIMIZE.has(each))
+      : indexed;
   return {
     ...given,
     recordFormat,
@@ -111,7 +126,10 @@ function ineffectiveArguments(
   name: SearchProduct['name'],
 ): readonly string[] {
   const warnings: string[] = [];
-  if ((authentication.username === '') !== (authentication.password === '')) {
+  if (authentication.apiKey + authentication.apiKeyFile !== '') {
+    if (authentication.username !== '')
+      warnings.push('authentication.username is ignored, because an API key is set');
+  } else if ((authentication.username === '') !== (authentication.password === '')) {
     warnings.push('authentication is ignored, because it needs both a username and a password');
   }
   if (index.createTemplate) return warnings;

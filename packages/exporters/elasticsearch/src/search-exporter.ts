@@ -7,7 +7,9 @@ import type {
   RecordBatch,
 } from '@grevy/exporter-api';
 import type { Runtime } from '@grevy/protocol';
+import { apiKeySigner } from './api-key.js';
 import { sendBulk } from './bulk.js';
+import { contentFilter } from './content-filter.js';
 import { DocumentWriter } from './documents.js';
 import { IndexNames } from './index-names.js';
 import { lifecyclePolicy } from './lifecycle-policy.js';
@@ -28,6 +30,7 @@ interface Running extends Omit<ServerPreparation, 'signal'> {
   readonly partitionId: number;
   readonly runtime: Runtime;
   readonly policy: RetentionPolicy;
+  readonly accepts: ReturnType<typeof contentFilter>;
   readonly writer: DocumentWriter;
   readonly metrics: ReturnType<typeof bulkMetrics>;
 }
@@ -60,20 +63,27 @@ export class SearchExporter implements BatchExporter {
       runtime,
       policy: this.retentionPolicy(context, configuration),
       names,
+      accepts: contentFilter(context.configuration, configuration.valueTypes, logger),
       writer: new DocumentWriter(names, partitionId),
-      client: new SearchClient({ ...configuration, runtime, sign: this.signer(context) }),
+      client: new SearchClient({
+        ...configuration,
+        runtime,
+        sign: this.signer(context) ?? apiKeySigner(configuration.authentication),
+      }),
       metrics: bulkMetrics(context.metrics, this.#product),
     };
   }
 
-  async exportBatch({ records, metadata, signal }: RecordBatch): Promise<BatchResult> {
+  async exportBatch({ records: offered, metadata, signal }: RecordBatch): Promise<BatchResult> {
     if (this.#running === undefined) throw new Error('The exporter was not configured.');
-    const { client, writer, partitionId, runtime, metrics, policy } = this.#running;
+    const { client, writer, partitionId, runtime, metrics, policy, accepts } = this.#running;
     if (!this.#isPrepared) {
       await prepareServer({ ...this.#running, signal }, policy);
       this.#isPrepared = true;
     }
     const counters = new SequenceCounters(partitionId, metadata);
+    const records = accepts === undefined ? offered : offered.filter(accepts);
+    if (records.length === 0) return { metadata: counters.toMetadata() };
     const documents = writer.write(records, counters);
     metrics.size.observe(records.length);
     metrics.memorySize.set(documents.lines.length);

@@ -41,7 +41,7 @@ export function indexTemplate(
       settings: { ...settings(configuration, shardsOf(valueType)), ...policySettings },
       mappings: { properties: { value: { dynamic: 'strict', properties: propertiesOf(fields) } } },
     },
-    priority: 20,
+    priority: configuration.index.templatePriority,
     version: 1,
   };
 }

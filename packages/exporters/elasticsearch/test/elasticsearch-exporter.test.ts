@@ -1,6 +1,9 @@
 import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { ExporterConfiguration } from '@grevy/exporter-api';
 import { exampleRecord, PlayedExporter, RecordedMetrics } from '@grevy/exporter-api/testing';
@@ -34,6 +37,8 @@ async function answering(answer: (seen: Seen) => { readonly status?: number; rea
   return { seen, host: `127.0.0.1:${port}`, url: `http://127.0.0.1:${port}` };
 }
 
+const POLICY = 'zeebe-record-retention-policy';
+const withPolicy = (name?: string) => ({ settings: { index: { lifecycle: { name } } } });
 const isBulk = ({ request }: Seen) => request.startsWith('POST /_bulk');
 /** Templates take thirty requests, so there are none unless the arguments have an `index`. */
 const start = (args: Record<string, unknown>, options = {}) =>
@@ -74,6 +79,7 @@ describe('the first record', () => {
       },
     });
     expect(seen.filter(({ request }) => request.includes('_settings'))).toMatchObject([
+      { body: '' },
       { body: '{"index":{"lifecycle":{"name":"zeebe-record-retention-policy"}}}' },
     ]);
     expect(seen.filter(isBulk)).toHaveLength(2);
@@ -121,9 +127,12 @@ describe('the first record', () => {
 
   test.each([
     [{ body: { acknowledged: false } }, /^warn The server has not acknowledged/],
-    [{ status: 400 }, /^debug Failed to update indices/],
+    [{ status: 400 }, /^warn Retention is disabled, but/],
   ])('given the response %j to the end of retention, then it is only logged', async (response, message) => {
-    const exporter = await start({ url: (await answering((seen) => (isBulk(seen) ? {} : response))).url });
+    const { url } = await answering(({ request }) =>
+      request.startsWith('PUT') ? response : { body: { own: withPolicy(POLICY), errors: false } },
+    );
+    const exporter = await start({ url });
     await exporter.play(timers(1));
     expect(exporter.messages).toEqual([expect.stringMatching(message)]);
   });
@@ -133,7 +142,7 @@ describe('the first record', () => {
     const exporter = await start({ url, index: { createTemplate: false, numberofshards: '2' } });
     await exporter.play(timers(1));
     expect(seen.map(({ request }) => request.split('?')[0])).toEqual([
-      expect.stringMatching(/^PUT \/zeebe-record_job_.*\/_settings$/),
+      expect.stringMatching(/^GET \/zeebe-record_job_.*\/_settings$/),
       'POST /_bulk',
     ]);
   });
@@ -171,6 +180,90 @@ describe('the retention policy', () => {
       expect(Math.max(...requests.map(({ length }) => length))).toBeLessThan(4_096);
     },
   );
+});
+
+describe('what belongs to others', () => {
+  const INDICES = { own: withPolicy(POLICY), held: withPolicy('ten-years'), bare: withPolicy() };
+
+  test.each([
+    [{}, ['/own/_settings']],
+    [{ enabled: true }, [`/_ilm/policy/${POLICY}`, '/bare/_settings']],
+    [{ enabled: true, 'manage-policy': 'false' }, ['/bare/_settings']],
+    [{ managePolicy: false }, []],
+  ])('given the retention %j, then only %j are changed', async (retention, changed) => {
+    const { seen, url } = await answering(({ request }) =>
+      request.startsWith('GET') ? { body: INDICES } : {},
+    );
+    const exporter = await start({ url, retention });
+    await exporter.play(timers(1));
+    expect(seen.flatMap(({ request }) => /^PUT ([^?]*)/.exec(request)?.[1] ?? [])).toEqual(changed);
+    expect(exporter.messages.join().includes('keep the lifecycle policy ten-years')).toBe(changed.length > 0);
+  });
+
+  test('given that others manage the policy, then a template keeps the one that it has', async () => {
+    const path = '/_index_template/zeebe-record_timer_8.3.13';
+    const body = { index_templates: [{ index_template: { template: withPolicy('ten-years') } }] };
+    const { seen, url } = await answering(({ request }) =>
+      request.startsWith('GET') ? { body, status: request.endsWith(path) ? 200 : 404 } : {},
+    );
+    await (
+      await start({ url, index: { templatePriority: 5 }, retention: { managePolicy: false } })
+    ).play(timers(1));
+    expect(seen.filter((each) => each.body.includes('lifecycle'))).toMatchObject([
+      { request: `PUT ${path}`, body: expect.stringMatching(/ten-years.*"priority":5/) },
+    ]);
+  });
+});
+
+describe('the filters', () => {
+  const VARIABLES = [
+    { name: 'order', value: '{}', bpmnProcessId: 'shop', scopeKey: 1 },
+    { name: 'orderIban', value: '"DE"', bpmnProcessId: 'shop', scopeKey: 2 },
+    { name: 'salary', value: '-1', bpmnProcessId: 'payroll', scopeKey: 1 },
+  ];
+
+  test.each([
+    [
+      { variableNameInclusionStartWith: ['order'], 'variable-name-exclusion-end-with': { 0: 'Iban' } },
+      ['order'],
+    ],
+    [{ variableNameExclusionExact: 'order, salary' }, ['orderIban']],
+    [{ variableValueTypeInclusion: ['Object', 'NUMBER'] }, ['order', 'salary']],
+    [{ rootVariableNameInclusionExact: 'salary' }, ['orderIban', 'salary']],
+    [{ exportLocalVariablesEnabled: false, bpmnProcessIdExclusion: ['payroll'] }, ['order']],
+    [{ bpmnProcessIdInclusion: ['other'] }, undefined],
+  ])('given %j, then the server gets %j', async (index, names) => {
+    const { seen, url } = await answering(() => ({}));
+    const exporter = await start({ url, index: { createTemplate: false, ...index } });
+    await exporter.play(
+      VARIABLES.map((value, at) =>
+        exampleRecord('VARIABLE', { position: at + 1, value: { ...value, processInstanceKey: 1 } }),
+      ),
+    );
+    expect(seen.find(isBulk)?.body.match(/(?<="name":")\w+/g)).toEqual(names);
+  });
+
+  test('given an unknown type, then the exporter does not start', async () => {
+    await expect(start({ index: { variableValueTypeExclusion: 'Text' } })).rejects.toThrow("one is 'Text'");
+  });
+});
+
+test('sends an API key, and follows its file', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'grevy-api-key-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const apiKeyFile = join(directory, 'key');
+  const { seen, url } = await answering(() => ({}));
+  await (await start({ url, authentication: { apiKey: 'id:key' } })).play(timers(1));
+  const exporter = await start({ url, authentication: { apiKeyFile } });
+  for (const position of [1, 2]) {
+    writeFileSync(apiKeyFile, `\uFEFFkey${position}\r\n`);
+    await exporter.play([exampleRecord('TIMER', { position })]);
+  }
+  expect(seen.filter(isBulk).map(({ headers }) => headers.authorization)).toEqual([
+    'ApiKey aWQ6a2V5',
+    'ApiKey key1',
+    'ApiKey key2',
+  ]);
 });
 
 describe('an item that fails', () => {

@@ -16,6 +16,9 @@ const TEMPLATE_PRIORITY = 20;
 /** All partitions put the policy at the same time, and all but one get a conflict. */
 const MAX_PUT_ATTEMPTS = 3;
 
+/** Where an explanation names the policy of an index. An index that ISM has not visited yet may have only the second. */
+const POLICY_FIELDS = ['policy_id', 'index.plugins.index_state_management.policy_id'] as const;
+
 /** Says which new indices get the policy. */
 interface IsmTemplate {
   readonly index_patterns: readonly string[];
@@ -42,13 +45,17 @@ interface IndexResults {
   readonly failed_indices?: readonly { readonly index_name: string; readonly reason: string }[];
 }
 
-type Explanation = Readonly<Record<string, { readonly policy_id?: string | null } | undefined>>;
+type Explanation = Readonly<
+  Record<string, Partial<Record<(typeof POLICY_FIELDS)[number], string | null>> | undefined>
+>;
 
 export class IsmPolicy implements RetentionPolicy {
-  /** ISM finds new indices by the patterns in the policy. */
-  readonly indexSettings = {};
-
   constructor(private readonly description: string) {}
+
+  /** ISM finds new indices by the patterns in the policy. */
+  templateSettings(): object {
+    return {};
+  }
 
   async put(preparation: ServerPreparation): Promise<void> {
     for (let attempt = 1; ; attempt++) {
@@ -64,11 +71,13 @@ export class IsmPolicy implements RetentionPolicy {
 
   async attach(preparation: ServerPreparation): Promise<void> {
     const patterns = ownIndexPatterns(preparation.names, preparation.configuration);
+    const { managePolicy } = preparation.configuration.retention;
+    if (!managePolicy) await warnUnlessUsable(preparation);
     try {
       const notAdded = await applyToIndices(preparation, 'add', patterns);
       // An index keeps the version of the policy that it was given, so a new age has to be passed on.
       const managed = await managedByThisPolicy(preparation, [...notAdded.keys()]);
-      const notChanged = await applyToIndices(preparation, 'change_policy', managed);
+      const notChanged = await applyToIndices(preparation, 'change_policy', managePolicy ? managed : []);
       const failures = [...[...notAdded].filter(([index]) => !managed.includes(index)), ...notChanged];
       warnOfFailures(preparation, new Map(failures));
     } catch (error) {
@@ -84,11 +93,8 @@ export class IsmPolicy implements RetentionPolicy {
     const others = templatesOfOthers(preparation, stored);
     if (patternsOf(others).length === patternsOf(templates).length) return;
     try {
-      await applyToIndices(
-        preparation,
-        'remove',
-        ownIndexPatterns(preparation.names, preparation.configuration),
-      );
+      const patterns = ownIndexPatterns(preparation.names, preparation.configuration);
+      await applyToIndices(preparation, 'remove', await managedByThisPolicy(preparation, patterns));
       const policy = { description: this.description, default_state, states };
       await writePolicy(preparation, { ...policy, ism_template: others.length > 0 ? others : null }, stored);
     } catch (error) {
@@ -186,8 +192,19 @@ async function managedByThisPolicy(
 ): Promise<readonly string[]> {
   const explanation: Explanation = {};
   for (const list of pathLists(indices))
-    Object.assign(explanation, await send(preparation, 'GET', `explain/${list}`));
-  return indices.filter((index) => explanation[index]?.policy_id === policyName(preparation));
+    Object.assign(explanation, await send(preparation, 'GET', `explain/${list}`).catch(ignoreNotFound));
+  return Object.keys(explanation).filter((index) =>
+    POLICY_FIELDS.some((field) => explanation[index]?.[field] === policyName(preparation)),
+  );
+}
+
+/** The exporter's user need not be permitted to read a policy that others manage. */
+async function warnUnlessUsable(preparation: ServerPreparation): Promise<void> {
+  const stored = await storedPolicy(preparation).catch(() => null);
+  if (stored === null || patternsOf(stored?.policy.ism_template).length > 0) return;
+  preparation.logger.warn(
+    `The ISM policy ${policyName(preparation)} is missing or has no ism_template, so new indices do not get it (retention.managePolicy is false)`,
+  );
 }
 
 function warnOfFailures(preparation: ServerPreparation, failures: ReadonlyMap<string, string>): void {

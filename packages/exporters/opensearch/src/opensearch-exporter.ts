@@ -30,8 +30,10 @@ export class OpensearchExporter extends SearchExporter {
 
   protected override signer({ configuration, logger }: BatchExporterContext): SignRequest | undefined {
     const sign = awsSignature(configuration, process.env);
-    const { authentication } = configuration.instantiate({ authentication: { username: '' } });
-    if (sign !== undefined && authentication.username !== '') {
+    const { authentication } = configuration.instantiate({
+      authentication: { username: '', apiKey: '', apiKeyFile: '' },
+    });
+    if (sign !== undefined && Object.values(authentication).some((value) => value !== '')) {
       logger.warn('Opensearch authentication is ignored, because aws.enabled signs the requests instead');
     }
     return sign;

@@ -116,6 +116,29 @@ test('stops deleting when retention is disabled, but not for another prefix that
   expect([coversNew(OLD), coversNew('other_job_8.9.0_2026-01-01')]).toEqual([false, true]);
 });
 
+test('removes only its own policy when retention is disabled', async () => {
+  const held = 'zeebe-record_timer_8.3.13_2023-01-01';
+  const { ism, exportWith } = await openSearch({ [OLD]: null, [held]: { id: 'audit' } });
+  await exportWith({ retention: { enabled: true } });
+
+  await exportWith({});
+
+  expect(ism.indices).toEqual({ [OLD]: null, [held]: { id: 'audit' } });
+});
+
+test('attaches a policy that others manage, and neither writes nor removes it', async () => {
+  const { ism, exportWith } = await openSearch();
+  const retention = { enabled: true, managePolicy: false };
+  expect(await exportWith({ retention })).toEqual([expect.stringContaining('is missing')]);
+  await exportWith({ retention: { enabled: true, minimumAge: '3650d' } });
+  ism.indices[OLD] = null;
+
+  expect(await exportWith({ retention })).toEqual([]);
+  await exportWith({ retention: { ...retention, enabled: false } });
+
+  expect([ism.version, ism.indices]).toEqual([1, { [OLD]: { id: POLICY, age: '3650d' } }]);
+});
+
 test('needs ISM only if retention is enabled', async () => {
   const { ism, exportWith } = await openSearch();
   ism.status = 400;
@@ -173,7 +196,7 @@ test.each([
   ['leaves the policy to the partition that changes it', {}, 409, 0, 1],
   ['changes the policy even if it has no index', {}, 404, 0, 2],
 ])('without retention, %s', async (_, retention, forbiddenStatus, warnings, version) => {
-  const { ism, exportWith } = await openSearch();
+  const { ism, exportWith } = await openSearch({ [OLD]: null });
   await exportWith({ retention: { enabled: true, ...retention } });
   Object.assign(ism, { forbidden: 'remove', forbiddenStatus });
   expect(await exportWith({})).toEqual(Array(warnings).fill(expect.stringContaining('may still delete')));
