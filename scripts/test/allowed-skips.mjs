@@ -16,6 +16,10 @@ const REASONS = [
     tests: { 'e2e/install/kubernetes.test.ts': 'in Kubernetes' },
   },
   {
+    reason: 'It starts a second Kafka, so only `npm run test:release` switches it on.',
+    tests: { 'e2e/exporters/secured-kafka.test.ts': '' },
+  },
+  {
     reason: 'They download and build Keycloak, so only `npm run test:release` switches them on.',
     tests: { 'e2e/manual/provider/keycloak.test.ts': '', 'e2e/security/keycloak.test.ts': '' },
   },

@@ -2,14 +2,19 @@
 import { once } from 'node:events';
 import { isIP, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
-import { connect as connectTls } from 'node:tls';
+import { connect as connectTls, type SecureContext } from 'node:tls';
 import type { Endpoint, Network } from '@grevy/connectors';
 
 /** The library wants its socket at once, and the policy takes time. This stream stands in for the socket until then. */
 export class BrokerSocket extends Duplex {
   #socket: Socket | undefined;
 
-  async open(network: Network, endpoint: Endpoint, usesTls: boolean): Promise<void> {
+  async open(
+    network: Network,
+    endpoint: Endpoint,
+    usesTls: boolean,
+    secureContext?: SecureContext,
+  ): Promise<void> {
     const plain = await network.connect(endpoint);
     if (this.destroyed) {
       plain.destroy();
@@ -18,7 +23,7 @@ export class BrokerSocket extends Duplex {
     const { host } = endpoint;
     plain.setKeepAlive(true).setNoDelay(true);
     const socket = usesTls
-      ? connectTls({ socket: plain, host, ...(isIP(host) === 0 && { servername: host }) })
+      ? connectTls({ socket: plain, host, secureContext, ...(isIP(host) === 0 && { servername: host }) })
       : plain;
     this.#socket = socket;
     socket.on('data', (chunk) => this.push(chunk));

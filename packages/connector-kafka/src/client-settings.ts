@@ -1,4 +1,5 @@
 /** The inputs that producer and consumer share, and the settings of the client that follow from them (spec 34 §7). */
+import type { SecureContext } from 'node:tls';
 import {
   ConnectorInputError,
   type Endpoint,
@@ -36,9 +37,18 @@ export const CLIENT_INPUTS = {
 };
 
 /** `withKafka` adds the password that `sasl.jaas.config` may have. */
-export const CLIENT_CREDENTIALS = ['authentication.password', 'additionalProperties.sasl.password'];
+export const CLIENT_CREDENTIALS = [
+  'authentication.password',
+  'additionalProperties.sasl.password',
+  'additionalProperties.ssl.keystore.key',
+  'additionalProperties.ssl.key.password',
+];
 
-export interface ClientSettings extends ClientSecurity {
+interface Security extends Omit<ClientSecurity, 'createTlsContext'> {
+  readonly secureContext?: SecureContext;
+}
+
+export interface ClientSettings extends Security {
   readonly servers: readonly Endpoint[];
   readonly clientId: string;
 }
@@ -79,7 +89,7 @@ function checkSerialization(properties: JsonObject): void {
 function securityOf(
   { username, password }: InputValues<typeof CLIENT_INPUTS>['authentication'],
   properties: JsonObject,
-): ClientSecurity {
+): Security {
   if ((username === undefined) !== (password === undefined)) {
     throw invalidInput(
       `authentication.${username === undefined ? 'username' : 'password'}`,
@@ -89,10 +99,12 @@ function securityOf(
   }
   const login = { 'security.protocol': 'SASL_SSL', 'sasl.username': username, 'sasl.password': password };
   try {
-    return readClientProperties(
+    // A model may name no file, or it could use the keys of the server and of other tenants. Its certificates come from secrets.
+    const { createTlsContext, ...security } = readClientProperties(
       { ...(username !== undefined && login), ...properties },
       "the input 'additionalProperties'",
     );
+    return { ...security, ...(createTlsContext && { secureContext: createTlsContext() }) };
   } catch (error) {
     throw new ConnectorInputError(messageOf(error));
   }

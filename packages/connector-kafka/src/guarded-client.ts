@@ -21,7 +21,7 @@ export const RETRY = { retries: KAFKA_RETRIES, initialRetryTime: KAFKA_FIRST_RET
  * @param onLoggedError gets the errors that the library handles by itself
  */
 export async function withKafka<T>(
-  { servers, ignored, ...settings }: ClientSettings,
+  { servers, ignored, secureContext, ...settings }: ClientSettings,
   { network, log, mask, signal }: Pick<ConnectorContext, 'network' | 'log' | 'mask' | 'signal'>,
   work: (kafka: Kafka, stopped: AbortSignal) => Promise<T>,
   onLoggedError: (message: string) => void = () => undefined,
@@ -39,7 +39,7 @@ export async function withKafka<T>(
     const socket = new BrokerSocket();
     sockets.add(socket.once('close', () => sockets.delete(socket)));
     socket
-      .open(network, { host: decodeURIComponent(host), port }, settings.ssl === true)
+      .open(network, { host: decodeURIComponent(host), port }, settings.ssl === true, secureContext)
       .then(onConnect, (error: unknown) => {
         if (error instanceof ConnectorInputError) stop.abort(error);
         socket.destroy(new Error(messageOf(error)));

@@ -56,3 +56,11 @@ it.each([
 ])('rejects %j', (inputs, message) => {
   expect(() => settingsOf(inputs)).toThrow(message);
 });
+
+it('reads no file that a model names', () => {
+  const settings = settingsOf({
+    authentication,
+    additionalProperties: { 'ssl.keystore.location': 'own.pem' },
+  });
+  expect([settings.secureContext, settings.ignored]).toEqual([undefined, ['ssl.keystore.location']]);
+});

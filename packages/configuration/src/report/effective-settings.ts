@@ -16,7 +16,7 @@ export interface EffectiveSetting {
 export const MASK = '***';
 /** Names whose values are secret. The URL of a chat's webhook has its secret in the path. */
 export const SECRET_NAME =
-  /password|passwd|secret|token|credential|authorization|access-?_?key|api-?_?key|private-?_?key$|notifications\.\w+\.url$/i;
+  /password|passwd|secret|token|credential|authorization|access-?_?key|api-?_?key|(private-?_?|keystore\.)key$|notifications\.\w+\.url$/i;
 /** `https://user:password@host` or `nats://token@host` */
 const USER_INFO = /\/\/[^/\s]*@/g;
 /** A secret within a value, as in the properties of a Kafka client or the query of a URL. */

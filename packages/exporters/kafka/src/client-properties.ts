@@ -1,8 +1,11 @@
 /** How the client connects and logs in, from the properties of Kafka's Java client that existing configurations have. */
 import type { KafkaConfig, SASLOptions } from 'kafkajs';
 import { logicalLines, propertyOf, unescaped } from './java-properties.js';
+import { type ReadFile, readTlsProperties, type TlsProperties } from './tls-properties.js';
 
 export interface ClientSecurity extends Pick<KafkaConfig, 'ssl' | 'sasl'> {
+  /** Undefined without TLS, and for TLS with the default certificate authorities and no client certificate. */
+  readonly createTlsContext?: TlsProperties['createContext'];
   /** Properties without effect here. */
   readonly ignored: readonly string[];
 }
@@ -32,19 +35,24 @@ const PLAIN_BACKSLASHES = /(?<!\\)(?!(?:\\{4})+(?!\\))\\+(?![\\"'=:#! ]|u[\da-fA
 /**
  * @param config the text of a properties file, or the properties as a map
  * @param source where users have written them, for messages
+ * @param readFile without it, the properties that name files are ignored
  * @throws {Error} for a way to log in that is incomplete or not supported; it never quotes a password
  */
 export function readClientProperties(
   config: unknown,
   source = "the argument 'producer.config'",
+  readFile?: ReadFile,
 ): ClientSecurity {
   const properties = new Map(typeof config === 'string' ? propertiesOfText(config) : propertiesOfMap(config));
   const protocol = (properties.get(PROTOCOL) ?? 'PLAINTEXT').toUpperCase();
   if (!PROTOCOLS.includes(protocol)) throw unexpected(properties, PROTOCOL, PROTOCOLS, source);
   const usesSasl = protocol.startsWith('SASL');
-  const used = [PROTOCOL, ...(usesSasl ? SASL_PROPERTIES : [])];
+  const ssl = protocol.endsWith('SSL');
+  const tls = ssl ? readTlsProperties(properties, readFile) : undefined;
+  const used = [PROTOCOL, ...(tls?.used ?? []), ...(usesSasl ? SASL_PROPERTIES : [])];
   return {
-    ssl: protocol.endsWith('SSL'),
+    ssl,
+    ...(tls && { createTlsContext: tls.createContext }),
     ...(usesSasl ? { sasl: saslOptions(properties, source) } : {}),
     ignored: [...properties.keys()].filter((name) => !used.includes(name)),
   };

@@ -4,6 +4,9 @@
  *
  * Invariant: records of a partition go to one partition of their topic, in order.
  */
+import { readFileSync } from 'node:fs';
+import { isIP } from 'node:net';
+import { connect, type SecureContext } from 'node:tls';
 import type {
   BatchExporter,
   BatchExporterContext,
@@ -12,12 +15,12 @@ import type {
   RecordBatch,
   RefusedRecord,
 } from '@grevy/exporter-api';
-import { Kafka, logLevel, type Message, type Producer } from 'kafkajs';
+import { type ISocketFactory, Kafka, logLevel, type Message, type Producer } from 'kafkajs';
 import { readClientProperties } from './client-properties.js';
 import { correctKafkaJs } from './library-corrections.js';
 import { readKafkaConfiguration, topicOf, type KafkaConfiguration } from './kafka-configuration.js';
 import { describedFailure, failureKind } from './kafka-failure.js';
-import { MAX_BATCH_JSON_BYTES } from './limits.js';
+import { KEEP_ALIVE_DELAY_MS, MAX_BATCH_JSON_BYTES } from './limits.js';
 
 /** The only errors that can come from what is in a record. */
 const TOO_LARGE: ReadonlySet<string> = new Set(['MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE']);
@@ -33,7 +36,11 @@ export class KafkaExporter implements BatchExporter {
   configure(context: BatchExporterContext): void {
     const configuration = readKafkaConfiguration(context.configuration);
     const { producer, routes, maxBatchSize, flushIntervalMs } = configuration;
-    const { ignored, ...security } = readClientProperties(producer.config);
+    const { ignored, createTlsContext, ...security } = readClientProperties(
+      producer.config,
+      undefined,
+      readFileSync,
+    );
     if (ignored.length > 0)
       context.logger.warn(`Without effect in the argument 'producer.config': ${ignored.join(', ')}`);
     const types = new Set([...routes.values()].flatMap((route) => [...route.types]));
@@ -51,6 +58,7 @@ export class KafkaExporter implements BatchExporter {
     correctKafkaJs(import.meta.url);
     this.#kafka = new Kafka({
       ...security,
+      ...(createTlsContext && { socketFactory: tlsSockets(createTlsContext) }),
       clientId: `${producer.clientId}-${context.partitionId}`,
       brokers: producer.servers.split(',').map((server) => server.trim()),
       requestTimeout: producer.requestTimeoutMs,
@@ -111,6 +119,19 @@ export class KafkaExporter implements BatchExporter {
     await producer.connect();
     return producer;
   }
+}
+
+/** The library's own sockets would keep the certificates of the start. */
+function tlsSockets(createContext: () => SecureContext): ISocketFactory {
+  return ({ host, port, onConnect }) => {
+    const options = {
+      host,
+      port,
+      secureContext: createContext(),
+      ...(isIP(host) === 0 && { servername: host }),
+    };
+    return connect(options, onConnect).setKeepAlive(true, KEEP_ALIVE_DELAY_MS);
+  };
 }
 
 function messagesByTopic(
