@@ -154,3 +154,17 @@ test('the recipients of one task are limited', () => {
 
   expect(lines.slice(MAX_RECIPIENTS)).toEqual([expect.stringContaining('it has 205 recipients')]);
 });
+
+test('somebody who has left gets no mail, not even at a configured address', () => {
+  const rules = {
+    authentication: OIDC,
+    remembered: [
+      { username: 'ana', groupIds: ['sales'], leftAt: 1 },
+      { username: 'ben', groupIds: ['sales'] },
+    ],
+    userAddresses: [{ name: 'ana', address: 'ana@example.org' }],
+  };
+
+  expect(notified({ candidateGroups: ['sales'] }, rules)).toEqual(['ben@example.com']);
+  expect(notified({ assignee: 'ana' }, rules)).toEqual(["user 'ana' has left"]);
+});

@@ -7,3 +7,4 @@ export * from './ready-roles.js';
 export * from './security-notes.js';
 export type { Membership } from '@grevy/identity';
 export type { ContainerType, OwnerType, PermissionOn, ResourceType, UserTaskProperty } from '@grevy/protocol';
+export * from './people-requests.js';

@@ -1,5 +1,6 @@
 /** `grevy tasks`: lists, claims and completes user tasks. */
 import type { UserTask } from '@grevy/api';
+import { tasksWaitingFor } from '@grevy/api/identity';
 import type { RestClient } from '../rest/rest-client.js';
 import { formatDate } from '../terminal/format-date.js';
 import { jsonObjectArgument } from '../terminal/json-argument.js';
@@ -10,6 +11,8 @@ import { printListing, type ListingOptions } from './listing.js';
 
 export interface TasksOptions extends ListingOptions {
   readonly assignee?: string;
+  /** The tasks that wait for this user by name. */
+  readonly user?: string;
   readonly unassigned?: boolean;
   readonly group?: string;
   readonly process?: string;
@@ -39,7 +42,7 @@ const COLUMNS: readonly Column<UserTask>[] = [
 ];
 
 export function tasks(rest: RestClient, options: TasksOptions): Promise<void> {
-  const { assignee, unassigned, group, process, businessId } = options;
+  const { assignee, user, unassigned, group, process, businessId } = options;
   return printListing(
     rest,
     {
@@ -47,6 +50,7 @@ export function tasks(rest: RestClient, options: TasksOptions): Promise<void> {
       filter: {
         state: { $in: OPEN_STATES },
         ...(assignee !== undefined && { assignee }),
+        ...(user !== undefined && tasksWaitingFor(user)),
         ...(unassigned === true && { assignee: { $exists: false } }),
         ...(group !== undefined && { candidateGroup: group }),
         ...(process !== undefined && { processDefinitionId: process }),

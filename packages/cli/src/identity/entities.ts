@@ -12,12 +12,13 @@ import {
   searchPathOf,
   type StoredType,
 } from '@grevy/api/identity';
-import { type ListingOptions, printListing } from '../commands/listing.js';
+import { printListing } from '../commands/listing.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { type OutputOptions, printResult } from '../terminal/output.js';
 import { confirmRemoval, type RemovalOptions } from './own-admin-role.js';
 import { readPassword } from './password.js';
+import { hasProvider, listPeople, type PeopleOptions } from './people.js';
 
 export interface SaveOptions extends OutputOptions {
   readonly firstAdmin?: boolean;
@@ -27,7 +28,9 @@ export interface SaveOptions extends OutputOptions {
 
 type Values = Readonly<Record<string, string>>;
 
-export function list(type: StoredType, rest: RestClient, options: ListingOptions): Promise<void> {
+export async function list(type: StoredType, rest: RestClient, options: PeopleOptions): Promise<void> {
+  const isFiltered = options.search !== undefined || options.left === true;
+  if (type === 'USER' && (isFiltered || (await hasProvider(rest)))) return listPeople(rest, options);
   const { id, fields } = IDENTITY_KINDS[type];
   return printListing<IdentityItem>(
     rest,

@@ -106,7 +106,7 @@ function addEntityCommands(parent: Command, type: StoredType): void {
         return value === undefined ? [] : [[name, value]];
       }),
     );
-  parent
+  const list = parent
     .command('list')
     .description(`List the ${pluralOf(type)}`)
     .option(...LIMIT)
@@ -137,6 +137,9 @@ function addEntityCommands(parent: Command, type: StoredType): void {
     update.addOption(option());
   }
   if (type === 'USER') {
+    list.option('--search <words>', 'only those with these words in the name or the username');
+    list.option('--left', 'only those who have left');
+    addDepartureCommands(parent);
     create.option('--first-admin', 'create the first administrator, which needs no credentials');
     update.option('--password', 'read a new password from a prompt or from standard input');
   }
@@ -145,6 +148,18 @@ function addEntityCommands(parent: Command, type: StoredType): void {
     .action((id: string, options: RemovalOptions, self: Command) =>
       onRest(self, async (rest) => (await entities()).remove({ type, id }, rest, options)),
     );
+}
+
+function addDepartureCommands(parent: Command): void {
+  for (const [name, action, description] of [
+    ['leave', 'markAsLeft', "Mark a provider's user as having left, and list their open tasks"],
+    ['return', 'markAsReturned', 'Remove the mark that a user has left'],
+  ] as const) {
+    commandOnOne(parent, 'USER', name, description).action(
+      (username: string, options: OutputOptions, self: Command) =>
+        onRest(self, async (rest) => (await import('./people.js'))[action](username, rest, options)),
+    );
+  }
 }
 
 function addMemberCommands(parent: Command, type: ContainerType): void {

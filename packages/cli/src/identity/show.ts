@@ -24,17 +24,20 @@ import { type Column, tableText } from '../terminal/table.js';
 import { accessOf, INCOMPLETE_ACCESS, warnIfUnchecked } from './authorizations.js';
 import { formatReadyRoles } from './ready-roles.js';
 import { formatMembers, membersOf } from './members.js';
+import { formatPerson, hasProvider, personNamed } from './people.js';
 
 export async function show(identity: Identity, rest: RestClient, options: OutputOptions): Promise<void> {
-  const item = await rest.send<IdentityItem>('GET', pathOf(identity));
+  const person =
+    identity.type === 'USER' && (await hasProvider(rest)) ? await personNamed(identity.id, rest) : undefined;
+  const item = person === undefined ? await rest.send<IdentityItem>('GET', pathOf(identity)) : {};
   const members = isContainer(identity) ? await membersOf(identity, rest) : undefined;
   const access = isOwner(identity) ? await accessOf(identity, rest).catch(unlessForbidden) : undefined;
   const sections = [
-    formatFields(identity, item),
+    person === undefined ? formatFields(identity, item) : formatPerson(person),
     ...(members === undefined ? [] : [formatMembers(members)]),
     ...(isOwner(identity) ? formatAccess(identity, access) : []),
   ];
-  printResult(options, sections.join('\n\n'), { ...item, members, ...access });
+  printResult(options, sections.join('\n\n'), { ...item, ...person, members, ...access });
   await warnIfUnchecked(rest, options);
 }
 

@@ -9,15 +9,13 @@ import {
   searchPathOf,
   type StoredType,
 } from '@grevy/api/identity';
-import { useState } from 'preact/hooks';
-import { go } from '../address.js';
-import { Field } from '../parts/field.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { toIdentity } from './address.js';
 import { EditDialog } from './edit-dialog.js';
 import { searchAll, useIdentityData } from './identity-data.js';
 import { Loaded, Page, Table } from './parts.js';
+import { PeopleList } from './people.js';
 import { isExternal, noteOn, titleOf } from './words.js';
 
 export function IdentityList({ type, security }: { type: StoredType; security: SecuritySettings }) {
@@ -56,7 +54,7 @@ export function IdentityList({ type, security }: { type: StoredType; security: S
   );
   return (
     <Page title={titleOf(type)} note={noteOn(type, security)} actions={isStored && create}>
-      {!isStored && <UserLookup />}
+      {!isStored && <PeopleList />}
       <Loaded query={items}>
         {(rows) => (
           <Table
@@ -68,21 +66,5 @@ export function IdentityList({ type, security }: { type: StoredType; security: S
         )}
       </Loaded>
     </Page>
-  );
-}
-
-function UserLookup() {
-  const [username, setUsername] = useState('');
-  const open = (event: Event) => {
-    event.preventDefault();
-    go(toIdentity({ type: 'USER', id: username.trim() }));
-  };
-  return (
-    <form class="lookup" onSubmit={open}>
-      <Field label="Username" value={username} onChange={setUsername} />
-      <button type="submit" disabled={username.trim() === ''}>
-        Show permissions
-      </button>
-    </form>
   );
 }

@@ -24,11 +24,13 @@ import { WriteButton } from '../parts/write-button.js';
 import { get } from '../server/request.js';
 import type { Needs } from '../sign-in/permissions.js';
 import { AuthorizationTable } from './authorizations.js';
+import { DepartureButton, OpenTasks } from './departure.js';
 import { EditDialog } from './edit-dialog.js';
 import { GrantDialog } from './grant-dialog.js';
 import { searchAll, useIdentityData } from './identity-data.js';
 import { AddMemberDialog, JoinDialog } from './membership-dialogs.js';
 import { IdentityLink, Loaded, Page, Section, Table } from './parts.js';
+import { PersonFields, usePerson } from './people.js';
 import { GRANTS, GrantRoleDialog } from './ready-role-dialogs.js';
 import { ReadyRoleTable } from './ready-roles.js';
 import { DeleteDialog, RemoveMemberDialog } from './removal-dialogs.js';
@@ -51,6 +53,7 @@ export function IdentityPage({ identity, security }: { identity: Identity; secur
   const { value: item, rejection } = useIdentityData(isExternal(type, security) ? undefined : id, (signal) =>
     get<IdentityItem>(pathOf(identity), signal),
   );
+  const person = usePerson(type === 'USER' && isExternal(type, security) ? id : undefined);
   const isFixed = isBuiltIn(identity);
   const actions = item !== undefined && type !== 'CLIENT' && !isFixed && (
     <>
@@ -71,10 +74,10 @@ export function IdentityPage({ identity, security }: { identity: Identity; secur
   const isMissing = rejection?.status === 404;
   return (
     <Page
-      title={item?.['name'] || id}
+      title={item?.['name'] || person?.name || id}
       badge={isFixed ? `built-in ${noun}` : noun}
       note={noteOn(type, security)}
-      actions={actions}
+      actions={person === undefined ? actions : <DepartureButton person={person} />}
     >
       {rejection !== undefined && (
         <p class="nothing">{isMissing ? `There is no ${formatIdentity(identity)}.` : rejection.message}</p>
@@ -93,6 +96,8 @@ export function IdentityPage({ identity, security }: { identity: Identity; secur
             ))}
         </dl>
       )}
+      {person !== undefined && <PersonFields person={person} />}
+      {person !== undefined && <OpenTasks username={id} />}
       {isFixed && (
         <p class="nothing">
           This {noun} cannot be changed or deleted. You can add members

@@ -97,16 +97,18 @@ interface TableProps<Row> {
   readonly textOf: (row: Row) => string;
   readonly action?: (row: Row) => ComponentChildren;
   readonly whenEmpty: string;
+  /** False if the rows are only a page of a longer list. */
+  readonly hasFilter?: boolean;
 }
 
-export function Table<Row>({ rows, columns, textOf, action, whenEmpty }: TableProps<Row>) {
+export function Table<Row>({ rows, columns, textOf, action, whenEmpty, hasFilter = true }: TableProps<Row>) {
   const [filter, setFilter] = useState('');
   if (rows.length === 0) return <p class="nothing">{whenEmpty}</p>;
   const words = filter.toLowerCase().split(/\s+/);
   const found = rows.filter((row) => words.every((word) => textOf(row).toLowerCase().includes(word)));
   return (
     <>
-      {(rows.length >= FILTER_FROM_ROWS || filter !== '') && (
+      {hasFilter && (rows.length >= FILTER_FROM_ROWS || filter !== '') && (
         <input
           class="small row-filter"
           aria-label="Filter"

@@ -3,6 +3,7 @@ import type { SecuritySettings } from '@grevy/api';
 import { type Identity, type IdentityItem, idOf, searchPathOf, STORED_TYPES } from '@grevy/api/identity';
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { useNames } from '../people/names.js';
 import { searchAll, useIdentityData } from './identity-data.js';
 import { isExternal } from './words.js';
 
@@ -29,5 +30,6 @@ export function StoredNames({
 /** The function returns the ID for one without a name. */
 export function useStoredName(): (identity: Identity) => string {
   const names = useContext(Names);
-  return ({ type, id }) => names?.get(`${type} ${id}`) || id;
+  const people = useNames();
+  return ({ type, id }) => names?.get(`${type} ${id}`) || (type === 'USER' ? people.user(id) : id);
 }

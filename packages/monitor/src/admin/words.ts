@@ -21,7 +21,7 @@ export function noteOn(type: IdentityType, security: SecuritySettings): string |
     case 'USER':
       return storesUsers
         ? undefined
-        : 'Users come from your OpenID Connect provider and are managed there. Here you give them groups, roles and permissions by their username. Their tokens may give them more, through mapping rules or a groups claim.';
+        : 'Users come from your OpenID Connect provider and are managed there. Their names, groups and mapping rules are shown as of their last sign-in.';
     case 'CLIENT':
       return 'Clients come from an OpenID Connect provider. Their tokens may give them more, through mapping rules or a groups claim.';
     case 'GROUP':

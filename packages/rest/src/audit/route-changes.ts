@@ -68,7 +68,7 @@ const COLLECTIONS: Readonly<Record<string, Collection>> = {
 
 type Action = Partial<Subject> & { readonly operationType?: AuditedOperation };
 
-/** By the last two segments of the path or by the last one. Without an operation type, the method decides. */
+/** By the last two segments of the path or by the last one, which may follow a method. Without an operation type, the method decides. */
 const ACTIONS: Readonly<Record<string, Action>> = {
   'jobs/activation': { operationType: 'UPDATE', kind: 'Job activation' },
   'jobs/batch-update': { entityType: 'BATCH', operationType: 'CREATE' },
@@ -82,6 +82,8 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   'import/hold': { operationType: 'SUSPEND', kind: 'Export' },
   'hold/lift': { operationType: 'RESUME', kind: 'Export' },
   'import/state': { operationType: 'EVALUATE', kind: 'Export' },
+  'PUT departure': { operationType: 'SUSPEND' },
+  'DELETE departure': { operationType: 'RESUME' },
   activation: { entityType: 'PROCESS_INSTANCE', operationType: 'MODIFY', kind: 'Ad-hoc activation' },
   assignee: { operationType: 'UNASSIGN' },
   assignment: { operationType: 'ASSIGN' },
@@ -133,7 +135,8 @@ export function changeOfRoute({ method, path }: Route, request: NamedInRequest):
   const [entity, member] = Object.entries(request.path).filter(
     ([name]) => name !== 'tenantId' || subject.entityType === 'TENANT',
   );
-  const action = ACTIONS[segments.slice(-2).join('/')] ?? ACTIONS[segments.at(-1) ?? ''];
+  const last = segments.at(-1) ?? '';
+  const action = ACTIONS[segments.slice(-2).join('/')] ?? ACTIONS[`${method} ${last}`] ?? ACTIONS[last];
   const change: AuditedChange = {
     ...subject,
     operationType: BY_METHOD[method] ?? 'UNKNOWN',

@@ -80,7 +80,7 @@ export class ClaimSources {
     const { identity, settings } = this.gateway;
     const groups = this.groupsClaim === undefined ? [] : [this.groupsClaim];
     if (settings.authentication.mode !== 'oidc') return groups;
-    const mapped = await identity.current().then(
+    const mapped = await Promise.resolve(identity.data ?? identity.current()).then(
       ({ mappingRules }) => mappingRules.map(({ claimName }) => claimName),
       () => earlier.map(({ path }) => path),
     );

@@ -1,0 +1,95 @@
+/** The users of an OpenID Connect provider, as the directory of people knows them. */
+import type { ListedPeople, Person } from '@grevy/api';
+import { PEOPLE_SEARCH_PATH } from '@grevy/api/identity';
+import { useState } from 'preact/hooks';
+import { numberText } from '../format/numbers.js';
+import { timeText } from '../format/times.js';
+import { Field } from '../parts/field.js';
+import { post } from '../server/request.js';
+import { toIdentity } from './address.js';
+import { useIdentityData } from './identity-data.js';
+import { type Column, Loaded, Table } from './parts.js';
+
+const NAME: Column<Person> = {
+  title: 'Name',
+  cell: ({ username, name, departureDate }) => (
+    <>
+      <a class="link" href={toIdentity({ type: 'USER', id: username })}>
+        <bdi>{name ?? username}</bdi>
+      </a>
+      {departureDate !== null && <span class="soft"> · has left</span>}
+    </>
+  ),
+};
+
+const FIELDS: readonly Column<Person>[] = [
+  { title: 'Email', cell: ({ email }) => email },
+  { title: 'Groups', cell: ({ groupIds }) => groupIds.join(', ') },
+  { title: 'As of', cell: ({ signInDate }) => signInDate && timeText(signInDate) },
+];
+
+export function PeopleList() {
+  const [text, setText] = useState('');
+  const search = text.trim();
+  const people = useIdentityData(`people ${search}`, (signal) =>
+    post<ListedPeople>(PEOPLE_SEARCH_PATH, { search }, signal),
+  );
+  return (
+    <>
+      <div class="lookup">
+        <Field label="Name or username" value={text} onChange={setText} />
+      </div>
+      <Loaded query={people}>
+        {({ items, totalItems }) => (
+          <>
+            <Table
+              rows={items}
+              columns={[NAME, ...FIELDS]}
+              textOf={({ username }) => username}
+              hasFilter={false}
+              whenEmpty="Nobody was found. People appear here after their first sign-in."
+            />
+            {totalItems > items.length && (
+              <p class="nothing">{numberText(totalItems - items.length)} more. Type a part of the name.</p>
+            )}
+          </>
+        )}
+      </Loaded>
+      {search !== '' && (
+        <p class="nothing">
+          <a class="link" href={toIdentity({ type: 'USER', id: search })}>
+            Show the permissions of the username ‘{search}’
+          </a>
+        </p>
+      )}
+    </>
+  );
+}
+
+export function usePerson(username: string | undefined): Person | undefined {
+  return useIdentityData(username, (signal) => post<ListedPeople>(PEOPLE_SEARCH_PATH, { username }, signal))
+    .value?.items[0];
+}
+
+export function PersonFields({ person }: { person: Person }) {
+  const { username, departureDate } = person;
+  const fields = [
+    { title: 'Username', value: username },
+    ...FIELDS.map(({ title, cell }) => ({ title, value: cell(person) })),
+    { title: 'Has left', value: departureDate && timeText(departureDate) },
+  ];
+  return (
+    <dl class="fields">
+      {fields
+        .filter(({ value }) => value)
+        .map(({ title, value }) => (
+          <div key={title}>
+            <dt>{title}</dt>
+            <dd>
+              <bdi>{value}</bdi>
+            </dd>
+          </div>
+        ))}
+    </dl>
+  );
+}
