@@ -59,7 +59,7 @@ export async function markAsLeft(username: string, rest: RestClient, options: Ou
   await rest.send('PUT', departurePathOf(username));
   if (options.json !== true)
     process.stderr.write(
-      `The user '${username}' has left, and gets no more mail or hand-overs. Their open tasks that you may see:\n`,
+      `The user '${username}' has left, and gets no more mail or tasks. Their open tasks that you may see:\n`,
     );
   await tasks(rest, { ...options, user: username });
 }
@@ -70,5 +70,5 @@ export async function markAsReturned(
   options: OutputOptions,
 ): Promise<void> {
   await rest.send('DELETE', departurePathOf(username));
-  printResult(options, `The user '${username}' gets mail and hand-overs again.`, { username });
+  printResult(options, `The user '${username}' gets mail and tasks again.`, { username });
 }

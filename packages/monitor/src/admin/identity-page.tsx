@@ -207,7 +207,7 @@ function Access({
               <RemoveButton container={containerOf(row)} member={owner} security={security} />
             )
           }
-          whenEmpty="Not a member of anything."
+          whenEmpty="No stored memberships."
         />
       </Section>
       <Section title={`What this ${IDENTITY_KINDS[owner.type].noun} may do`} action={grant}>

@@ -75,9 +75,9 @@ export class IssuerSessions implements SignInMethod {
       runtime,
     );
     const readUserInfo = (accessToken: string, subject: string) =>
-      this.#issuer
-        .userInfo(accessToken, subject)
-        .catch((error: unknown) => void log.refused({ cause: causeOf(error) }));
+      this.#issuer.userInfo(accessToken, subject).catch((error: unknown): undefined => {
+        log.refused({ cause: causeOf(error) });
+      });
     this.#claimSources = new ClaimSources(gateway, groupsClaimIn(gateway, settings), readUserInfo, runtime);
     this.#renewals = new TokenRenewals(
       (refreshToken) => this.#renew(refreshToken),

@@ -98,7 +98,7 @@ export const PEOPLE_OPERATIONS = [
   operation({
     method: 'PUT',
     path: '/grevy/people/{username}/departure',
-    summary: 'Mark a person as having left, which stops mail and hand-overs and keeps the name',
+    summary: 'Mark a person as having left, which stops mail and assignments and keeps the name',
     writes: true,
     permission: 'USER.UPDATE',
     resourceId: ({ path }) => path.username,
