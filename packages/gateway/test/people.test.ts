@@ -90,6 +90,16 @@ it('keeps what a bearer token leaves out, but never the verification of another 
   expect(await entry()).toMatchObject({ name: 'rb', email: '' });
 });
 
+it('reads a missing groups claim as no groups only in a session whose sources have all responded', async () => {
+  await signIn({ name: 'Rita' });
+  await signIn({ name: 'Rita' }, { groupIds: undefined });
+  await signIn({}, { groupIds: undefined, idClaims: {}, isIncomplete: true });
+  expect(await entry()).toMatchObject({ name: 'Rita', groupIds: ['a', 'b'] });
+
+  await signIn({}, { groupIds: undefined, idClaims: {} });
+  expect((await entry()).groupIds).toEqual([]);
+});
+
 it.each([{ azp: 'backend' }, { preferred_username: 'service-account-backend' }])(
   'ignores the program %j',
   async (claims) => {
@@ -109,6 +119,31 @@ it('deletes those who no longer sign in, however many they are', async () => {
   expect([...(await people.current()).ids('USER')]).toEqual(['u-1']);
   await pass(PEOPLE_RETRY_MS);
   expect(engine.state.people.size).toBe(1);
+});
+
+it('keeps only the name of somebody who has left in use, beyond the retention and until a new sign-in', async () => {
+  const known = async () => {
+    const directory = await people.current();
+    const members = directory.usersOf([['GROUP', 'a']]);
+    return [directory.nameOf('USER', 'u-1'), directory.ids('USER').size, members.size];
+  };
+  await signIn({ name: 'Rita' });
+  await signIn({ name: 'Sam' }, { username: 'u-2' });
+  await pass(DAY_MS);
+  const leftAt = runtime.now();
+  engine.send('PERSON', 'LEAVE', NO_KEY, { username: 'u-1', leftAt });
+  await pass(400 * DAY_MS);
+
+  await signIn({ name: 'A bearer token' });
+  await signIn({ name: 'A renewed session' }, { idClaims: {} });
+  await signIn({ name: 'A delayed sign-in' }, { idClaims: {}, startedAtMs: leftAt - 1 });
+  engine.send('PERSON', 'REMEMBER', NO_KEY, { username: 'u-1', signedInAt: runtime.now() });
+  engine.send('PERSON', 'LEAVE', NO_KEY, { username: 'u-1', leftAt: runtime.now() });
+  expect(await known()).toEqual(['Rita', 0, 0]);
+  expect(engine.replayed().state.people.get('u-1').leftAt).toBe(leftAt);
+
+  await signIn({ name: 'Rita Berg' }, { idClaims: {}, startedAtMs: runtime.now() });
+  expect(await known()).toEqual(['Rita Berg', 1, 1]);
 });
 
 it('forgets everybody with a purge', async () => {
