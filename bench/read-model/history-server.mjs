@@ -6,6 +6,7 @@ import { startRestApi } from '../../packages/rest/dist/index.js';
 import { SYSTEM_RUNTIME as runtime } from '../../packages/runtime/dist/index.js';
 import { listProblems } from '../../packages/server/dist/problems/list-problems.js';
 import { AnsweringBus } from '../gateway/answering-bus.mjs';
+import { HEALTHY_SERVER } from './healthy-server.mjs';
 
 /** A request that has failed would be measured as a fast one. */
 function fail(fields, message) {
@@ -17,8 +18,6 @@ function fail(fields, message) {
 export async function serveHistory(directory) {
   const history = await startReadModel({ directory, runtime });
   const bus = new AnsweringBus();
-  const state = { partitions: async () => [{ partitionId: 1, position: 0 }] };
-  const survey = { workers: async () => [] };
   const gateway = await startGateway({ bus, host: '127.0.0.1', port: 0 });
   const api = await startRestApi({
     host: '127.0.0.1',
@@ -29,7 +28,7 @@ export async function serveHistory(directory) {
     pagesDirectory: fileURLToPath(new URL('../../packages/grevy/dist/monitor', import.meta.url)),
     readModel: history.readModel,
     listProblems: (readModel, access) =>
-      listProblems({ readModel, bus, state, clock: runtime, survey }, access),
+      listProblems({ ...HEALTHY_SERVER, readModel, clock: runtime }, access),
     gateway: gateway.services,
     runtime,
     logger: { ...SILENT, warn: console.error, error: fail },

@@ -10,9 +10,10 @@ import { cpuTimer } from '../harness/cpu-time.mjs';
 import { print } from '../harness/result.mjs';
 import { sizeOf } from '../harness/settings.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
+import { HEALTHY_SERVER } from './healthy-server.mjs';
 
 const JOBS = sizeOf('WAITING', 100_000);
-const PROCESSES = 10;
+const PROCESSES = sizeOf('PROCESSES', 500);
 const RUNS = 7;
 
 const model = (id) => `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
@@ -31,22 +32,21 @@ partition.onRecord = (record) => {
   if (record.position % 10_000 === 0) projection.write();
 };
 
-async function medianCpuMs(kind) {
+async function medianCpuMs(kind, workers = []) {
   projection.write();
   // Collecting the garbage of the engine must not count towards the list.
   globalThis.gc();
   const history = await startReadModel({ directory, runtime });
   const sources = {
+    ...HEALTHY_SERVER,
     readModel: {
       ask: (name, { isPeriodic: _isPeriodic, ...query }, access) =>
         history.readModel.ask(name, query, access),
       search: (...request) => history.readModel.search(...request),
       reached: (...request) => history.readModel.reached(...request),
     },
-    bus: { topology: () => ({ partitionsCount: 1 }) },
-    state: { partitions: async () => [{ partitionId: 1, position: 0 }] },
     clock: { now: () => nowMs + 60_000 },
-    survey: { workers: async () => [] },
+    survey: { workers: async () => workers },
   };
   const times = [];
   while (times.length < RUNS) {
@@ -67,6 +67,9 @@ for (let index = 0; index < PROCESSES; index += 1) partition.deploy('model.bpmn'
 for (let index = 0; index < JOBS; index += 1, nowMs += Math.ceil(600_000 / JOBS))
   partition.create(`p${index % PROCESSES}`);
 const withoutWorker = await medianCpuMs('unserved-jobs');
+const stalled = await medianCpuMs('growing-backlogs', [
+  { jobType: 'work', tenantIds: ['<default>'], isPolling: true },
+]);
 
 partition.send('JOB_POLICY', 'PAUSE', NO_KEY, { jobType: 'work' });
 const paused = await medianCpuMs('growing-backlogs');
@@ -75,4 +78,4 @@ const failure = { retries: 2, retryBackoff: 3_600_000, errorMessage: 'Request fa
 for (const key of partition.jobs) partition.send('JOB', 'FAIL', key, failure);
 const backingOff = await medianCpuMs('failing-jobs');
 
-print({ jobs: JOBS, cpuMsPerList: { withoutWorker, paused, backingOff } });
+print({ jobs: JOBS, cpuMsPerList: { withoutWorker, stalled, paused, backingOff } });

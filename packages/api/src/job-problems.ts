@@ -1,9 +1,11 @@
-/** Finds the entries of the list of problems that concern a job or a job type, for the monitor and the command line. */
+/** Finds the entries of the list of problems that concern a job, a job type or a wait state, for the monitor and the command line. */
 import type { JobTypeStatus } from './grevy/jobs.js';
 import type { ListedProblem } from './grevy/problems.js';
+import type { WaitState } from './grevy/wait-states.js';
 import { isOutOfRetries } from './plain-words.js';
 import { PROBLEM_WORDS } from './problem-words.js';
 import type { Job } from './resources/jobs.js';
+import type { ProcessOfJob } from './worker-presence.js';
 
 export function problemsOfJob(problems: readonly ListedProblem[], job: Job): readonly ListedProblem[] {
   if (job.endTime !== null) return [];
@@ -20,6 +22,30 @@ export function problemsOfJobType(
   return problems.filter(
     (problem) => problem.jobType === status.type || (status.failed > 0 && isIncidentAt(problem, status)),
   );
+}
+
+/** The problem that keeps a waiting job or an open user task from being done. */
+export function problemOfWaitState(
+  problems: readonly ListedProblem[],
+  { elementId, reason }: WaitState,
+  process: ProcessOfJob,
+): ListedProblem | undefined {
+  return problems.find((problem) => {
+    if (!isInProcess(problem, process)) return false;
+    const { kind, jobType, assignee = null, candidateUsers, candidateGroups } = problem;
+    if (reason.kind === 'JOB')
+      return (
+        jobType === reason.jobType &&
+        (kind === 'unserved-jobs' || (kind === 'growing-backlogs' && problem.isPaused !== true))
+      );
+    if (reason.kind !== 'USER_TASK' || kind !== 'unreachable-tasks') return false;
+    if (problem.elementId !== elementId || assignee !== reason.assignee) return false;
+    return (
+      assignee !== null ||
+      JSON.stringify([candidateUsers, candidateGroups]) ===
+        JSON.stringify([reason.candidateUsers, reason.candidateGroups])
+    );
+  });
 }
 
 /** `90 failing jobs, 2 incidents` */
@@ -40,6 +66,6 @@ function isIncidentAt(problem: ListedProblem, place: Job | JobTypeStatus): boole
   );
 }
 
-function isInProcess(problem: ListedProblem, place: Job | JobTypeStatus): boolean {
+function isInProcess(problem: ListedProblem, place: ProcessOfJob | JobTypeStatus): boolean {
   return problem.processDefinitionId === place.processDefinitionId && problem.tenantId === place.tenantId;
 }

@@ -16,13 +16,24 @@ function formatError({ errorType = '', errorMessage = '' }: ListedProblem): stri
   return summaryOf(incidentInPlainWords(errorType, errorMessage)) || 'No error message';
 }
 
+function formatBacklog({ isPaused, reason, worker }: ListedProblem): string {
+  if (isPaused === true) return 'Jobs are piling up behind a pause.';
+  if (reason === 'SLOW') return 'The workers complete too few jobs to work off the backlog.';
+  if (reason !== 'STALLED') return 'Under their limit, jobs arrive faster than they are activated.';
+  return worker === undefined
+    ? 'There is a worker, but the waiting jobs are not being completed.'
+    : `The worker ‘${worker}’ holds jobs and completes none. It may be hung or dead.`;
+}
+
 export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
   incidents: { title: 'Incidents by cause', counted: ['incident', 'incidents'], describe: formatError },
   'failing-jobs': {
     title: 'Failing jobs',
     counted: ['failing job', 'failing jobs'],
     describe: (problem) =>
-      problem.errorType === 'TIMED_OUT' ? 'The jobs keep timing out.' : formatError(problem),
+      problem.errorType === 'TIMED_OUT'
+        ? 'The jobs keep timing out, so they may run twice. Check the worker’s timeout.'
+        : formatError(problem),
   },
   'unserved-jobs': {
     title: 'Jobs without a worker',
@@ -35,10 +46,7 @@ export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
   'growing-backlogs': {
     title: 'Growing backlogs',
     counted: ['job in a growing backlog', 'jobs in a growing backlog'],
-    describe: ({ isPaused }) =>
-      isPaused === true
-        ? 'Jobs are piling up behind a pause.'
-        : 'Under their limit, jobs arrive faster than they are activated.',
+    describe: formatBacklog,
   },
   'stopped-loops': {
     title: 'Stopped loops',
@@ -50,14 +58,44 @@ export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
     counted: ['instance past its deadline', 'instances past their deadline'],
     describe: ({ deadline = '' }) => `Running for longer than the deadline ${deadline}`,
   },
+  'unreachable-tasks': {
+    title: 'Tasks that nobody sees',
+    counted: ['task that nobody sees', 'tasks that nobody sees'],
+    describe: ({ errorMessage = 'No known person has these tasks in their task list.' }) => errorMessage,
+  },
+  'banned-instances': {
+    title: 'Engine errors',
+    counted: ['instance with an engine error', 'instances with an engine error'],
+    describe: () => 'An error of the engine has stopped these instances. Cancel them and start new ones.',
+  },
+  'inbound-connectors': {
+    title: 'Inbound connectors',
+    counted: ['connector that is down', 'connectors that are down'],
+    describe: ({ errorMessage = 'The connector is down.' }) => errorMessage,
+  },
+  server: {
+    title: 'Server',
+    counted: ['server problem', 'server problems'],
+    describe: ({ errorMessage = '' }) => errorMessage,
+  },
 };
+
+/** The problems of these kinds have no start time, count or instances. */
+export function isOutage(kind: ProblemKind): boolean {
+  return kind === 'server' || kind === 'inbound-connectors';
+}
+
+/** The id of the read model's exporter ends with the identity of its database, which tells people nothing. */
+export function exporterName(exporterId: string): string {
+  return exporterId.replace(/^read-model-\d+$/, 'read-model');
+}
 
 /** One line for each reason. */
 export function formatUnchecked({ unchecked, totals }: ProblemList): readonly string[] {
   return [...new Set(unchecked.map(({ reason }) => reason))].map((reason) => {
-    const kinds = unchecked
-      .filter((each) => each.reason === reason)
-      .map(({ kind }) => kind.replace('-', ' '));
-    return `Could not check ${kinds.length === totals.length ? 'for problems' : kinds.join(', ')}: ${reason}`;
+    const kinds = unchecked.filter((each) => each.reason === reason).map(({ kind }) => kind);
+    const isAll =
+      kinds.filter((kind) => !isOutage(kind)).length === totals.filter(({ kind }) => !isOutage(kind)).length;
+    return `Could not check ${isAll ? 'for problems' : kinds.join(', ').replaceAll('-', ' ')}: ${reason}`;
   });
 }

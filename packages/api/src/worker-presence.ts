@@ -13,31 +13,6 @@ export function isThere({ waitsUntilDate, lastAskedDate }: Worker, now: number):
   return Math.max(Date.parse(waitsUntilDate), Date.parse(lastAskedDate) + WORKER_GONE_MS) > now;
 }
 
-/** Whether a stream of this gateway gets the waiting jobs of the process. */
-export function isStreamed(status: Partial<JobType> | undefined, process: ProcessOfJob | undefined): boolean {
-  return (status?.streams ?? 0) > 0 && unservedIn(status, process) === undefined;
-}
-
-/** Whether policies explain the waiting jobs of a type. They do not while a job could be activated and no permitted worker polls. */
-export function isHeldByPolicies(
-  { backlog = [], workers = [], unserved = [] }: Partial<JobType>,
-  now: number,
-): boolean {
-  if (backlog.every(({ policy }) => policy === null)) return false;
-  if (backlog.every(({ reason }) => reason !== 'WORKER')) return true;
-  return unserved.length === 0 && workers.some((worker) => isThere(worker, now));
-}
-
-/** @param status a server of 1.0.0 sends no `unserved` */
-export function unservedIn(
-  status: Partial<JobType> | undefined,
-  process: ProcessOfJob | undefined,
-): UnservedJobs | undefined {
-  return status?.unserved?.find(
-    (each) => each.processDefinitionId === process?.processDefinitionId && each.tenantId === process.tenantId,
-  );
-}
-
 export function formatUnserved({
   missingPermission,
   processDefinitionId,

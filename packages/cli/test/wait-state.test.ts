@@ -6,8 +6,16 @@ const PROCESS = { processDefinitionId: 'order', tenantId: 'acme' };
 const TYPES = [
   { type: 'streamed', streams: 1 },
   { type: 'polled', workers: [{ name: 'a' }, { name: 'b' }] },
-  { type: 'denied', streams: 1, unserved: [{ ...PROCESS, missingPermission: 'UPDATE_PROCESS_INSTANCE' }] },
+  { type: 'denied', streams: 1 },
 ];
+const PROBLEMS = [
+  { jobType: 'new' },
+  { jobType: 'io.camunda:http-json:1' },
+  { jobType: 'denied', missingPermission: 'UPDATE_PROCESS_INSTANCE' },
+  { jobType: 'busy', tenantId: 'other' },
+  { kind: 'growing-backlogs', jobType: 'hung', reason: 'STALLED', worker: 'till' },
+  { kind: 'unreachable-tasks', elementId: 'pay', assignee: 'eve', errorMessage: 'Eve has left.' },
+].map((problem) => ({ kind: 'unserved-jobs', ...PROCESS, ...problem }));
 const job = (jobType: string) => ({ kind: 'JOB', jobType, listenerEventType: 'UNSPECIFIED' });
 const TASK = { kind: 'USER_TASK', jobKey: '3', assignee: null, candidateUsers: [], candidateGroups: [] };
 const BACKOFF = { kind: 'JOB_BACKOFF', retryDate: DATE, retries: 2, errorMessage: 'Boom' };
@@ -29,6 +37,9 @@ it.each([
     `its resumption: suspended at ${PRINTED_DATE}`,
   ],
   [job('new'), 'a worker for jobs of type "new"; no worker is polling for them'],
+  [job('busy'), 'a worker for jobs of type "busy"'],
+  [job('hung'), expect.stringContaining('‘till’ holds jobs and completes none')],
+  [{ ...TASK, assignee: 'eve' }, 'eve to complete the user task 3. Eve has left.'],
   [job('streamed'), 'a worker for jobs of type "streamed"; a job stream is open'],
   [job('denied'), expect.stringMatching(/no worker can activate them.*UPDATE_PROCESS_INSTANCE/)],
   [job('io.camunda:http-json:1'), expect.stringContaining('connectors')],
@@ -71,5 +82,7 @@ it.each([
     'its instances: 2 of 3 done, 1 with an incident',
   ],
 ])('says what an element waits for: %j', (reason, text, place = {}) => {
-  expect(formatReason({ elementId: 'pay', reason, ...place }, TYPES, PROCESS)).toEqual(text);
+  expect(
+    formatReason({ elementId: 'pay', reason, ...place }, { jobTypes: TYPES, problems: PROBLEMS }, PROCESS),
+  ).toEqual(text);
 });

@@ -153,7 +153,13 @@ describe('the reason why an element waits', () => {
     jobTypes: [
       jobType('served', worker('a', 0), worker('b', -60)),
       jobType('left', worker('a', -60), worker('b', -90)),
+      { ...jobType('new'), lastActivationDate: null },
     ],
+    problems: ['new', 'left', 'io.camunda:http-json:1'].map((type) => ({
+      kind: 'unserved-jobs',
+      jobType: type,
+    })),
+    process: {},
     nameOf: String,
     sourcesOf: (ids) => ids,
     names: { user: String, group: String },

@@ -90,6 +90,7 @@ const POLICY = {
   backoff: null,
 };
 const DATE = new Date(NOW).toISOString();
+const UNSERVED = { ...PROCESS, kind: 'unserved-jobs', jobType: 'pay' };
 const WORKER = { lastAskedDate: DATE, waitsUntilDate: DATE };
 
 it.each([
@@ -100,26 +101,35 @@ it.each([
   [{}, { workers: [WORKER, WORKER] }, 'active', /2 workers are polling/],
   [
     {},
-    { streams: 1, unserved: [{ ...PROCESS, missingPermission: 'UPDATE' }] },
+    { streams: 1, problems: [{ ...UNSERVED, missingPermission: 'UPDATE' }] },
     'idle',
     /^No worker can activate.*UPDATE.*Failed once/,
   ],
-  [{}, { lastActivationDate: DATE }, 'idle', /last job was activated at 14:00:00. Failed once/],
+  [
+    {},
+    { lastActivationDate: DATE, problems: [UNSERVED] },
+    'idle',
+    /last job was activated at 14:00:00. Failed once/,
+  ],
   [
     { kind: 'JOB_BACKOFF', retryDate: DATE, policies: [{ ...POLICY, paused: true }] },
     {},
     'active',
     /left. The retry also waits for/,
   ],
-])('says why the job %j of the type %j waits, with its last error', (job, status, state, words) => {
-  const reason = { kind: 'JOB', jobType: 'pay', failures: 1, retries: 2, errorMessage: 'Boom', ...job };
-  const message = messageOf(
-    { elementName: 'Pay', reason },
-    { jobTypes: [{ type: 'pay', ...status }], process: PROCESS, now: NOW },
-  );
-  expect(message).toMatchObject({ state, error: 'Boom' });
-  expect(`${message.title}|${message.detail}`).toMatch(words);
-});
+  [{}, { problems: [{ ...UNSERVED, kind: 'growing-backlogs', reason: 'SLOW' }] }, 'idle', /too few jobs/],
+])(
+  'says why the job %j of the type %j waits, with its last error',
+  (job, { problems, ...status }, state, words) => {
+    const reason = { kind: 'JOB', jobType: 'pay', failures: 1, retries: 2, errorMessage: 'Boom', ...job };
+    const message = messageOf(
+      { elementName: 'Pay', reason },
+      { jobTypes: [{ type: 'pay', workers: [], ...status }], problems, process: PROCESS, now: NOW },
+    );
+    expect(message).toMatchObject({ state, error: 'Boom' });
+    expect(`${message.title}|${message.detail}`).toMatch(words);
+  },
+);
 
 it('names no ID for a permission that has none', () => {
   expect(

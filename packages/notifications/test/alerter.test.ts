@@ -302,3 +302,19 @@ test('names and error messages stay text, and no error message is stored', async
   );
   expect(Buffer.from(cluster.metadata).toString()).not.toContain('declined');
 });
+
+test('a restart of a broker raises no alert, and an unsent alert of the server is stored where 1.2 does not read it', async () => {
+  const cluster = new Cluster({ kinds: ['server'] });
+  const subject = { processDefinitionId: '', reason: 'BROKER_DOWN' };
+  const down = [cause('a', { tenantId: '', subject, message: 'Broker 2 is down.', mayBeTransient: true })];
+  expect(await cluster.pass(3, down)).toEqual([]);
+  cluster.reply = () => ({ kind: 'deferred', reason: 'later' });
+  await cluster.pass(2);
+  expect(JSON.parse(new TextDecoder().decode(cluster.metadata)).outbox).toEqual([]);
+  await cluster.failOver();
+  cluster.reply = () => ({ kind: 'sent' });
+  await cluster.pass(10);
+  expect(cluster.sent).toMatchObject([
+    { headline: 'Alert: Server – Broker down', chatLines: ['The server needs attention.', 'Error: Broker 2 is down.'] },
+  ]);
+});

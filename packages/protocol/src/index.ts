@@ -98,7 +98,13 @@ export {
   type Since,
 } from './schema/since.js';
 export { JsonDemand, StoredRecords } from './stored-records.js';
-export { PROBLEM_KINDS, type ProblemKind } from './problem-kinds.js';
+export {
+  type BacklogReason,
+  PROBLEM_KINDS,
+  type ProblemKind,
+  type ProblemReason,
+  type ServerProblemReason,
+} from './problem-kinds.js';
 export { subscriptionPartition } from './subscription-partition.js';
 export {
   ACTOR_SOURCES,

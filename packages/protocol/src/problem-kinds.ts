@@ -6,6 +6,26 @@ export const PROBLEM_KINDS = [
   'growing-backlogs',
   'stopped-loops',
   'deadlines',
+  'unreachable-tasks',
+  'banned-instances',
+  'inbound-connectors',
+  'server',
 ] as const;
 
 export type ProblemKind = (typeof PROBLEM_KINDS)[number];
+
+export type BacklogReason = 'PAUSE' | 'LIMIT' | 'STALLED' | 'SLOW';
+
+export type ServerProblemReason =
+  | 'NO_LEADER'
+  | 'BROKER_DOWN'
+  | 'DISK_FULL'
+  | 'NOT_PROCESSING'
+  | 'OVERLOADED'
+  | 'EXPORTER_STUCK'
+  | 'EXPORTING_PAUSED'
+  | 'RECORDS_REFUSED'
+  | 'BACKUP_OVERDUE'
+  | 'CERTIFICATE_EXPIRING';
+
+export type ProblemReason = BacklogReason | ServerProblemReason;

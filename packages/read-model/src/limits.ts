@@ -319,6 +319,12 @@ export const MAX_CACHED_DEADLINES = 100_000;
 /** The oldest and the newest retried jobs of an element that a check of problems reads, and how far it looks for the next job of each. */
 export const RETRIED_JOB_SAMPLE = { atEachEnd: 20, followingJobs: 100 } as const;
 
+/** The latest completions of a job type from which the list of problems judges its pace and its timeouts. */
+export const COMPLETED_JOB_SAMPLE = 200;
+
+/** The latest timeouts whose job types the list of problems examines. */
+export const JOB_TIMEOUT_SAMPLE = 1_000;
+
 /** Pause between two checks whether every partition shows a new or changed batch operation, in ms. */
 export const BATCH_OPERATION_POLL_MS = 20;
 

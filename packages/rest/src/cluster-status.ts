@@ -1,12 +1,25 @@
 /** Combines the topology, which says who is a member, with the reports of the brokers, which have the positions. */
 import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionReplica } from '@grevy/api';
-import type { ClusterTopology } from '@grevy/protocol';
-import type { BrokerReport } from './rest-services.js';
+import type { Bus, ClusterTopology } from '@grevy/protocol';
+import type { BrokerReport, ServerProblem, ServerState } from './rest-services.js';
+import { serverProblemsOf } from './server-problems.js';
 
-export function clusterStatusOf(
+type ClusterState = Omit<ClusterStatus, 'problems'>;
+
+export async function readClusterStatus(
+  bus: Pick<Bus, 'topology'>,
+  server: Pick<ServerState, 'brokers' | 'gatewayProblems'>,
+): Promise<ClusterState & { readonly problems: readonly ServerProblem[] }> {
+  const [reports, ofGateway = []] = await Promise.all([server.brokers(), server.gatewayProblems?.()]);
+  const cluster = clusterStateOf(bus.topology(), reports);
+  const reported = [...reports.flatMap(({ problems = [] }) => problems), ...ofGateway];
+  return { ...cluster, problems: serverProblemsOf(cluster, reported) };
+}
+
+function clusterStateOf(
   topology: ClusterTopology | undefined,
   reports: readonly BrokerReport[],
-): ClusterStatus {
+): ClusterState {
   if (topology === undefined) return { replicationFactor: 0, change: null, brokers: [], partitions: [] };
   const { replicationFactor, clusterSize, partitionsCount } = topology;
   const brokerIds = topology.brokerIds ?? Array.from({ length: clusterSize }, (_, nodeId) => nodeId);

@@ -1,6 +1,15 @@
 /** The Orchestration Cluster API /v2 over bus and read model. */
 export { openRestApi, type RestApi, type RestApiOptions, startRestApi } from './rest-api.js';
-export type { BrokerReport, ExporterReport, PartitionState, ServerState } from './rest-services.js';
+export type {
+  BrokerReport,
+  ExporterReport,
+  PartitionState,
+  ServerProblem,
+  ServerState,
+} from './rest-services.js';
+export { readClusterStatus } from './cluster-status.js';
+export { connectorOverviewOf, NOT_RUNNING } from './connectors/connector-overview.js';
+export { type AddressedTask, TaskReaders } from './people/task-readers.js';
 export type { RestServerSettings } from './http/rest-server.js';
 export type { BrowserSignInSettings } from './sign-in/issuer-sessions.js';
 export type { ReadSecret } from './sign-in/session-secret.js';

@@ -1,7 +1,7 @@
 /** What the operations of the API work with. */
 import type { Backup, HoldPurpose, PartitionExporter, ProblemList } from '@grevy/api';
 import type { GatewayServices, Logger } from '@grevy/gateway';
-import type { Access, Runtime } from '@grevy/protocol';
+import type { Access, Runtime, ServerProblemReason } from '@grevy/protocol';
 import type { ReadModel, Retention } from '@grevy/read-model';
 import type { ChangeNotifications } from './change-notifications.js';
 import type { ConnectorReportStore } from './connectors/connector-reports.js';
@@ -20,6 +20,8 @@ export interface ServerState {
   disk(): { readonly freeBytes: number; readonly neededBytes: number } | undefined;
   /** Of the brokers that respond. */
   brokers(): Promise<readonly BrokerReport[]>;
+  /** Those of a standalone gateway itself, which no broker reports. */
+  gatewayProblems?(): Promise<readonly ServerProblem[]>;
   /** The newest first; undefined without a store. @throws Error when the store cannot be read */
   backups(): Promise<readonly Backup[] | undefined>;
   /** That of this broker's read model; a standalone gateway has none. */
@@ -31,11 +33,21 @@ export interface ServerState {
 
 export type ExporterReport = Omit<PartitionExporter, 'refusedRecords'>;
 
+export interface ServerProblem {
+  readonly reason: ServerProblemReason;
+  /** Tells apart the problems of one reason, as the name of a broker or an exporter does. */
+  readonly subject: string;
+  /** It quotes neither data nor settings, because alerts store it. */
+  readonly message: string;
+}
+
 export interface BrokerReport {
   readonly nodeId: number;
   readonly disk: ReturnType<ServerState['disk']>;
   /** The step of the change of the cluster that is in progress, as a sentence. */
   readonly change?: string | undefined;
+  /** What only the broker itself can see. A broker of 1.2 does not send this. */
+  readonly problems?: readonly ServerProblem[];
   readonly replicas: readonly {
     readonly partitionId: number;
     readonly health: string;
@@ -54,6 +66,8 @@ export interface PartitionState {
   readonly partitionId: number;
   readonly health: string;
   readonly hold?: HoldPurpose;
+  /** An operator has paused its processing. */
+  readonly isPaused?: true;
   /** Position of the last record that is durable. */
   readonly position: number;
   /** Commands that are being processed, and how many may be; undefined without back-pressure. */

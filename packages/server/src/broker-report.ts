@@ -8,12 +8,14 @@ import {
 } from '@grevy/management';
 import type { BrokerReport, ExporterReport } from '@grevy/rest';
 import type { ServerExport } from './postgresql/server-export.js';
+import type { BrokerProblems } from './problems/broker-problems.js';
 
 export interface ReportingBroker {
   readonly broker: Broker;
   readonly nodeId: number;
   readonly neededDiskBytes: number;
   readonly postgresql?: Pick<ServerExport, 'reportsOf'> | undefined;
+  readonly problems?: Pick<BrokerProblems, 'list'> | undefined;
   refusedRecords(): Promise<readonly RefusedRecordsFile[]> | undefined;
 }
 
@@ -25,6 +27,7 @@ export async function brokerReport(reporting: ReportingBroker): Promise<BrokerRe
     nodeId,
     disk: diskOf(reporting),
     change: await changeOf(broker),
+    problems: (await reporting.problems?.list()) ?? [],
     replicas: broker.partitions.map((partition) => {
       const { health, confirmedPosition, exporting } = partition.status;
       const exporters = exporting.exporters.map((exporter) => ({

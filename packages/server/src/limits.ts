@@ -185,6 +185,9 @@ export const MAX_PROBLEM_GROUPS = 20_000;
 /** Problems of each kind that the REST API lists. Its totals, the alerts and the metrics count the others too. */
 export const MAX_LISTED_PROBLEMS = 200;
 
+/** Characters of the error of a connector or of the server that its alert has. */
+export const MAX_STORED_ALERT_MESSAGE_LENGTH = 400;
+
 /** Time that a check of problems waits for the read model to catch up. */
 export const MAX_PROBLEM_LAG_MS = 10_000;
 

@@ -34,10 +34,11 @@ export async function ledPartitions(broker: Broker, isFresh: boolean): Promise<r
   if (isFresh) await refreshStatuses(broker);
   return broker.partitions
     .filter(({ status }) => status.isFollower !== true)
-    .map(({ partitionId, status: { health, hold, confirmedPosition, flowControl } }) => ({
+    .map(({ partitionId, status: { health, hold, phase, confirmedPosition, flowControl } }) => ({
       partitionId,
       health,
       ...(hold && { hold }),
+      ...(phase === 'PAUSED' && { isPaused: true as const }),
       position: confirmedPosition,
       backPressure: Number.isFinite(flowControl.limit)
         ? { inFlight: flowControl.inFlight, limit: flowControl.limit }

@@ -209,6 +209,17 @@ test('a stopped loop is not also reported as a cause of incidents', async () => 
   await expectAlerts('spin', 'stopped-loops firing', 'stopped-loops cleared');
 });
 
+test('a task for an unknown user is reported without a masked name', async () => {
+  const step =
+    '<userTask id="step"><extensionElements><zeebe:assignmentDefinition assignee="=surname" /></extensionElements></userTask>';
+  await start('review', step, 3);
+  const sent = await expectAlerts('review', 'unreachable-tasks firing');
+  const { items } = await api.call('GET', '/grevy/problems');
+  expect(items.at(-1)).toMatchObject({ kind: 'unreachable-tasks', count: 3 });
+  expect(JSON.stringify(sent)).not.toContain('Okafor');
+  expect(items.at(-1).assignee).toBe('(hidden)');
+});
+
 test('instances miss the deadline of their own version, and a user task needs no worker', async () => {
   const startMs = Date.UTC(2200, 0, 1);
   await api.pinClock(startMs);

@@ -1,5 +1,5 @@
 // When failures and backlogs of jobs are problems: three engines with their read models, in virtual time.
-import { FULL_ACCESS, NO_KEY, PROBLEM_KINDS } from '@grevy/protocol';
+import { FULL_ACCESS, NO_KEY } from '@grevy/protocol';
 import { VirtualRuntime } from '@grevy/runtime';
 import { expect, test } from 'vitest';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
@@ -7,6 +7,8 @@ import { runQuery } from '../../read-model/src/queries/run-query.js';
 import { checkProblems } from '../src/problems/check-problems.js';
 
 const STEP_MS = 15_000;
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
 const STEPS_PER_MINUTE = 4;
 
 type Outcome = 'complete' | 'fail' | 'hang';
@@ -38,14 +40,33 @@ class Shop {
     while (seen.length < steps) {
       this.start(starts);
       for (const partition of this.partitions) this.#work(partition, outcome, timeout);
-      seen.push(await this.#problems());
+      seen.push(await this.wait(STEP_MS));
     }
     return seen;
   }
 
+  /** Takes up to so many jobs from each partition. Returns the function that completes them. */
+  take(maxJobsToActivate: number, timeout = 100 * HOUR_MS): () => void {
+    const poll = { type: 'charge', worker: 'till', timeout, maxJobsToActivate, tenantIds: ['<default>'] };
+    const taken = this.partitions.flatMap(({ engine }) =>
+      engine.send('JOB_BATCH', 'ACTIVATE', NO_KEY, poll).record.value.jobKeys.map((key) => ({ engine, key })),
+    );
+    return () => taken.forEach(({ engine, key }) => engine.send('JOB', 'COMPLETE', key, {}));
+  }
+
+  /** Returns the problems after this time. */
+  wait(durationMs: number) {
+    for (const partition of this.partitions) {
+      const { engine } = partition;
+      engine.advance(durationMs);
+      partition.catchUp(engine.records.slice(this.#projected.get(partition)));
+      this.#projected.set(partition, engine.records.length);
+    }
+    return this.#problems();
+  }
+
   #work(partition: Scenario, outcome: () => Outcome, timeout: number): void {
     const { engine } = partition;
-    const projected = this.#projected.get(partition);
     engine.send('JOB_QUEUE', 'DISPATCH', NO_KEY, { jobType: 'charge', tenantId: '<default>' });
     const poll = { type: 'charge', timeout, maxJobsToActivate: 100, tenantIds: ['<default>'] };
     for (const key of engine.send('JOB_BATCH', 'ACTIVATE', NO_KEY, poll).record.value.jobKeys) {
@@ -59,9 +80,6 @@ class Shop {
       });
       this.failures += 1;
     }
-    engine.advance(STEP_MS);
-    partition.catchUp(engine.records.slice(projected));
-    this.#projected.set(partition, engine.records.length);
   }
 
   async #problems() {
@@ -76,7 +94,12 @@ class Shop {
       clock: { now: () => this.partitions[0].engine.now },
       survey: { workers: async () => [{ jobType: 'charge', tenantIds: ['<default>'], isPolling: true }] },
     };
-    const kinds = await checkProblems(sources, PROBLEM_KINDS);
+    const kinds = await checkProblems(sources, [
+      'incidents',
+      'failing-jobs',
+      'unserved-jobs',
+      'growing-backlogs',
+    ]);
     expect(kinds.flatMap(({ unchecked }) => unchecked ?? [])).toEqual([]);
     return kinds.flatMap(({ kind, findings }) => findings.map((finding) => ({ kind, ...finding })));
   }
@@ -135,9 +158,10 @@ test('jobs that time out are a problem from the second time, also while a worker
 
 test.each([
   ['a pause with new jobs', { paused: true }, 0, 3, [{ count: 72, isPaused: true }]],
-  ['a pause without new jobs', { paused: true }, 9, 0, []],
+  ['a pause without new jobs', { paused: true }, 9, 0, [{ count: 9, reason: 'PAUSE' }]],
   ['a limit below the demand', { maxActive: 1 }, 90, 6, [{ count: 162, isPaused: false }]],
-  ['a limit that equals the demand', { maxActive: 1 }, 90, 3, []],
+  ['a limit that equals the demand', { maxActive: 1 }, 90, 3, [{ count: 90, reason: 'LIMIT' }]],
+  ['a daily rate that works off a burst', { rateActivations: 2, ratePeriodMs: 24 * HOUR_MS }, 30, 0, []],
   ['a limit that works off a burst', { maxActive: 2 }, 180, 3, []],
 ])('the backlog after six minutes of %s', async (_, policy, burst, starts, expected) => {
   const shop = new Shop();
@@ -146,4 +170,67 @@ test.each([
   const seen = await shop.run(6 * STEPS_PER_MINUTE, starts, complete);
   expect(seen.at(-1)).toMatchObject(expected.map((each) => ({ kind: 'growing-backlogs', ...each })));
   expect((expected.length === 0 ? seen : seen.slice(0, 4 * STEPS_PER_MINUTE)).flat()).toEqual([]);
+});
+
+test.each([0.05, 0.15])(
+  'a failure rate of %d leaves no backlog, although old jobs return from their backoff',
+  async (rate) => {
+    expect(
+      (await new Shop(600_000).run(60, 30, failing(rate)))
+        .flat()
+        .filter(({ kind }) => kind === 'growing-backlogs'),
+    ).toEqual([]);
+  },
+);
+
+test.each([
+  ['is too slow for the new jobs', 0, 6, MINUTE_MS, [{ reason: 'SLOW' }]],
+  ['is too slow for a few jobs an hour', 0, 6, 40 * MINUTE_MS, [{ reason: 'SLOW' }]],
+  ['would need days for a bulk', 300, 0, 50 * MINUTE_MS, [{ reason: 'SLOW' }]],
+  ['works off a bulk', 300, 1, MINUTE_MS, []],
+  ['works off a bulk of long jobs', 30, 0, 30 * MINUTE_MS, []],
+  ['keeps up with long jobs', 3, 3, 20 * MINUTE_MS, []],
+])('a worker that %s', async (_, bulk, starts, jobMs, expected) => {
+  const shop = new Shop();
+  shop.start(bulk);
+  const seen = [];
+  while (seen.length < 40) {
+    shop.start(starts);
+    const finish = shop.take(1);
+    seen.push(await shop.wait(jobMs / 2), await shop.wait(jobMs / 2));
+    finish();
+  }
+  if (expected.length === 0) expect(seen.flat()).toEqual([]);
+  expect(seen.slice(-10)).toMatchObject(Array(10).fill(expected));
+  shop.take(1_000)();
+  expect(await shop.wait(0)).toEqual([]);
+});
+
+test('a dead worker with a long lease is named, until another one makes the queue shrink', async () => {
+  const shop = new Shop();
+  shop.start(300);
+  shop.take(1);
+  expect(await shop.wait(4 * MINUTE_MS)).toEqual([]);
+  expect(await shop.wait(2 * MINUTE_MS)).toMatchObject([
+    { kind: 'growing-backlogs', count: 297, reason: 'STALLED', worker: 'till' },
+  ]);
+  shop.take(5)();
+  expect(await shop.wait(1_000)).toEqual([]);
+});
+
+test('jobs that are completed only after a timeout are failing, but not those of one restart', async () => {
+  const shop = new Shop();
+  const round = async (timeout: number) => {
+    shop.start(30);
+    const finish = shop.take(10, timeout);
+    await shop.wait(40_000);
+    shop.take(10, timeout);
+    finish();
+    return shop.wait(0);
+  };
+  expect(await round(30_000)).toEqual([]);
+  await round(30_000);
+  await round(30_000);
+  expect(await round(30_000)).toMatchObject([{ kind: 'failing-jobs', errorType: 'TIMED_OUT', count: 120 }]);
+  expect(await round(60_000)).toEqual([]);
 });

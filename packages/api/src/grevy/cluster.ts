@@ -48,6 +48,8 @@ export const clusterStatus = object({
   change: nullable(text),
   brokers: listOf(clusterBroker),
   partitions: listOf(clusterPartition),
+  /** The entries of the kind `server` in the list of problems, as sentences. They need no read model here. */
+  problems: listOf(text),
 });
 
 const backup = object({

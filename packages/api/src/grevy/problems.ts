@@ -12,9 +12,9 @@ const common = object({
   tenantId: text,
   processDefinitionId: text,
   processDefinitionName: nullable(text),
-  /** Of incidents, jobs or instances. */
+  /** Of incidents, jobs, tasks or instances; 1 for a connector or the server. */
   count: int64,
-  /** When the oldest of them was created, or failed first. */
+  /** When the oldest of them was created, or failed first. For a connector or the server, the time of the check. */
   sinceDate: date,
   /** The search that lists the affected instances of the process. */
   search: text,
@@ -28,7 +28,7 @@ const details = object({
   jobType: optional(text),
   /** The type of the incidents; for failing jobs, FAILED or TIMED_OUT. */
   errorType: optional(text),
-  /** Of the newest incident, or the commonest error of the jobs. */
+  /** Of the newest incident, the commonest error of the jobs, or what is wrong with a task, a connector or the server. */
   errorMessage: optional(text),
   /** The instance that has this message. */
   processInstanceKey: optional(key),
@@ -46,13 +46,21 @@ const details = object({
   backingOff: optional(int64),
   /** The permission that the workers lack on the process. */
   missingPermission: optional(text),
-  /** Whether a pause holds the backlog, rather than a limit. */
+  /** Whether a pause holds the backlog. */
   isPaused: optional(flag),
   /** As the model has it. */
   deadline: optional(text),
+  /** The cause of a backlog or of a problem of the server, such as STALLED or DISK_FULL. */
+  reason: optional(text),
+  /** The worker that holds jobs of a stalled backlog. */
+  worker: optional(text),
+  /** Whom the unreachable tasks name. */
+  assignee: optional(text),
+  candidateUsers: optional(listOf(text)),
+  candidateGroups: optional(listOf(text)),
 });
 
-/** A problem concerns one process of one tenant, with all its versions on all partitions. */
+/** A problem concerns one process of one tenant, with all its versions on all partitions. For the server, both IDs are empty. */
 export type ListedProblem = Result<typeof common> & Partial<Result<typeof details>>;
 
 export const problemList = object({

@@ -5,7 +5,6 @@ import type {
   HoldPurpose,
   Incident,
   Items,
-  JobType,
   ProcessInstance,
   SearchPage,
   Variable,
@@ -14,7 +13,7 @@ import type {
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { linesOf } from '@grevy/api/error-messages';
 import type { RestClient } from '../rest/rest-client.js';
-import { formatError, formatReason } from '../rest/wait-state.js';
+import { formatError, formatReason, waitContextOf } from '../rest/wait-state.js';
 import { MAX_SHOWN_VARIABLES, WATCH_PAUSE_MS } from '../limits.js';
 import { keyArgument } from '../terminal/key-argument.js';
 import { lineWidth, printResult, type OutputOptions } from '../terminal/output.js';
@@ -82,10 +81,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
   const { instance, waitsFor, variables, incidents } = view;
   const { processInstanceKey: key, parentProcessInstanceKey: parent, endDate } = instance;
   const { processDefinitionVersionTag: versionTag, businessId, tags } = instance;
-  const needsWorkers = waitsFor.some(({ reason }) => reason.kind === 'JOB');
-  const { items: jobTypes } = needsWorkers
-    ? await rest.send<Items<JobType>>('GET', '/grevy/job-types')
-    : { items: [] };
+  const context = await waitContextOf(waitsFor, rest);
   // An older server does not know near misses, and the rest is of use without them.
   const messages = waitsFor.some(({ reason }) => reason.kind === 'MESSAGE')
     ? await searchMessages(rest, { processInstanceKey: key }).catch(() => undefined)
@@ -110,7 +106,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
     tableText(
       [
         { title: 'WAITS AT', cell: (place) => place.elementId },
-        { title: 'FOR', cell: (place) => formatReason(place, jobTypes, instance) },
+        { title: 'FOR', cell: (place) => formatReason(place, context, instance) },
       ],
       waitsFor,
       Infinity,

@@ -1,6 +1,6 @@
 /** `grevy problems`: the problems that need an operator. */
 import type { ListedProblem, ProblemList } from '@grevy/api';
-import { formatUnchecked, PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { formatUnchecked, isOutage, PROBLEM_WORDS } from '@grevy/api/problem-words';
 import type { RestClient } from '../rest/rest-client.js';
 import { CommandFailure } from '../terminal/failure.js';
 import { formatDate } from '../terminal/format-date.js';
@@ -15,7 +15,7 @@ const COLUMNS: readonly Column<ListedProblem>[] = [
   TENANT_COLUMN,
   { title: 'PROCESS', cell: (row) => row.processDefinitionId },
   { title: 'AT', cell: (row) => row.jobType ?? row.elementId ?? '' },
-  { title: 'SINCE', cell: (row) => formatDate(row.sinceDate) },
+  { title: 'SINCE', cell: (row) => (isOutage(row.kind) ? '' : formatDate(row.sinceDate)) },
   // A newer server may know further kinds.
   {
     title: 'PROBLEM',

@@ -45,7 +45,18 @@ export class ProblemReport {
     for (const problem of list.items) {
       const { kind, tenantId, processDefinitionId, jobType, search, lastDate, missingPermission } = problem;
       if (kind === 'unserved-jobs' && isStarting) continue;
-      if (isNew(kind, tenantId, processDefinitionId, jobType, search, lastDate, missingPermission))
+      if (
+        isNew(
+          kind,
+          tenantId,
+          processDefinitionId,
+          jobType,
+          search,
+          lastDate,
+          missingPermission,
+          problem.reason,
+        )
+      )
         printLine(this.#formatProblem(problem, polledTypes));
     }
     for (const line of formatUnchecked(list)) if (isNew(line)) printLine(line);
@@ -64,6 +75,7 @@ export class ProblemReport {
   #formatProblem(problem: ListedProblem, polledTypes: ReadonlySet<string>): string {
     const { kind, count, jobType, elementId, processDefinitionId, processInstanceKey, search } = problem;
     const { counted: nouns, describe } = PROBLEM_WORDS[kind];
+    if (kind === 'server') return `${describe(problem)}\n  ${this.monitorUrl}/cluster`;
     const type = jobType === undefined ? '' : ` of the type '${jobType}'`;
     const element = elementId === undefined ? '' : ` at '${elementId}'`;
     const [similar] =

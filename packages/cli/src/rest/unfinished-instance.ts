@@ -1,7 +1,7 @@
 /** What is said when nobody has seen the result of an instance in time: which one goes on, and what it waits for. */
-import type { Items, JobType, ProcessInstance, SearchPage, WaitState } from '@grevy/api';
+import type { Items, ProcessInstance, SearchPage, WaitState } from '@grevy/api';
 import type { RestClient } from './rest-client.js';
-import { formatReason } from './wait-state.js';
+import { formatReason, waitContextOf } from './wait-state.js';
 
 /** Dates of the server's answers are whole seconds. */
 const CLOCK_PRECISION_MS = 1_000;
@@ -39,11 +39,9 @@ export async function unfinishedInstance(
 
 async function waitingLines(instance: ProcessInstance, rest: RestClient): Promise<readonly string[]> {
   const key = instance.processInstanceKey;
-  const [waiting, jobTypes] = await Promise.all([
-    rest.send<Items<WaitState>>('GET', `/grevy/process-instances/${key}/waiting-reasons`),
-    rest.send<Items<JobType>>('GET', '/grevy/job-types'),
-  ]);
+  const waiting = await rest.send<Items<WaitState>>('GET', `/grevy/process-instances/${key}/waiting-reasons`);
+  const context = await waitContextOf(waiting.items, rest);
   return waiting.items.map(
-    (place) => `It waits at ${place.elementId} for ${formatReason(place, jobTypes.items, instance)}`,
+    (place) => `It waits at ${place.elementId} for ${formatReason(place, context, instance)}`,
   );
 }

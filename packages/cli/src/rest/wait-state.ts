@@ -1,11 +1,28 @@
 /** Why a place of an instance waits, in one line for people. */
-import type { JobType, WaitingReason, WaitState } from '@grevy/api';
+import type { Items, JobType, ListedProblem, WaitingReason, WaitState } from '@grevy/api';
 import { connectorAdvice } from '@grevy/api/connector-types';
 import { summaryOf } from '@grevy/api/error-messages';
 import { citeBackoffPolicy, citeHoldingPolicy, citeLimits } from '@grevy/api/job-policy-words';
 import { formatListenerEvent, incidentInPlainWords } from '@grevy/api/plain-words';
+import { problemOfWaitState } from '@grevy/api/job-problems';
+import { PROBLEM_WORDS } from '@grevy/api/problem-words';
+import type { ProcessOfJob } from '@grevy/api/worker-presence';
 import { formatDate } from '../terminal/format-date.js';
-import { formatUnserved, isStreamed, type ProcessOfJob, unservedIn } from '@grevy/api/worker-presence';
+import { listedProblems } from './listed-problems.js';
+import type { RestClient } from './rest-client.js';
+
+interface WaitContext {
+  readonly jobTypes: readonly JobType[];
+  readonly problems: readonly ListedProblem[];
+}
+
+export async function waitContextOf(places: readonly WaitState[], rest: RestClient): Promise<WaitContext> {
+  const has = (kind: WaitingReason['kind']) => places.some(({ reason }) => reason.kind === kind);
+  return {
+    jobTypes: has('JOB') ? (await rest.send<Items<JobType>>('GET', '/grevy/job-types')).items : [],
+    problems: has('JOB') || has('USER_TASK') ? await listedProblems(rest, {}) : [],
+  };
+}
 
 /** What is wrong, in one line and without a stack trace. */
 export function formatError({
@@ -19,10 +36,12 @@ export function formatError({
 }
 
 export function formatReason(
-  { elementId, elementType, reason, missingPermission }: WaitState,
-  jobTypes: readonly JobType[],
+  place: WaitState,
+  { jobTypes, problems }: WaitContext,
   process: ProcessOfJob,
 ): string {
+  const { elementId, elementType, reason, missingPermission } = place;
+  const problem = formatProblem(problemOfWaitState(problems, place, process));
   switch (reason.kind) {
     case 'BANNED':
       return `nothing any more: an error of the engine has stopped the instance: ${reason.message}`;
@@ -35,7 +54,7 @@ export function formatReason(
       const policy = citeHoldingPolicy(reason.policies, status);
       if (policy !== undefined) return `the ${policy} to release its job${listenerOf(reason)}`;
       const limits = citeLimits(reason.policies).map((limit) => `, under the ${limit}`);
-      return `a worker${reason.isLeased === true ? ' with leases' : ''} for jobs of type "${reason.jobType}"${listenerOf(reason)}${limits.join('')}; ${workersAsking(reason.jobType, jobTypes, process)}`;
+      return `a worker${reason.isLeased === true ? ' with leases' : ''} for jobs of type "${reason.jobType}"${listenerOf(reason)}${limits.join('')}${problem || workersOf(status)}`;
     }
     case 'JOB_ACTIVATED':
       return `worker "${reason.worker}", which has the job of type "${reason.jobType}"${listenerOf(reason)} until ${formatDate(reason.deadline)}`;
@@ -44,7 +63,7 @@ export function formatReason(
       return `the next retry at ${formatDate(reason.retryDate)}, ${reason.retries} left${policy === undefined ? '' : `, under the ${policy}`}; failed with: ${summaryOf(reason.errorMessage)}`;
     }
     case 'USER_TASK':
-      return `${people(reason)} to complete the user task ${reason.jobKey}`;
+      return `${people(reason)} to complete the user task ${reason.jobKey}${problem}`;
     case 'TIMER':
       return `the timer${of(reason.targetElementId, elementId)}, due ${formatDate(reason.dueDate)}`;
     case 'MESSAGE':
@@ -80,15 +99,19 @@ function listenerOf({ listenerEventType: type }: { readonly listenerEventType: s
   return type === 'UNSPECIFIED' ? '' : ` (${formatListenerEvent(type)} listener)`;
 }
 
-function workersAsking(type: string, jobTypes: readonly JobType[], process: ProcessOfJob): string {
-  const status = jobTypes.find((each) => each.type === type);
-  if (isStreamed(status, process)) return 'a job stream is open';
-  const unserved = unservedIn(status, process);
-  if (unserved !== undefined) return `no worker can activate them. ${formatUnserved(unserved)}`;
-  const workers = status?.workers ?? [];
-  return workers.length === 0
-    ? ['no worker is polling for them', connectorAdvice(type) ?? []].flat().join('. ')
-    : `polled by ${workers.map(({ name }) => `"${name}"`).join(', ')}`;
+function formatProblem(problem: ListedProblem | undefined): string {
+  if (problem === undefined) return '';
+  const description = PROBLEM_WORDS[problem.kind].describe(problem);
+  if (problem.kind !== 'unserved-jobs') return `. ${description}`;
+  return problem.missingPermission === undefined
+    ? ['; no worker is polling for them', connectorAdvice(problem.jobType ?? '') ?? []].flat().join('. ')
+    : `; no worker can activate them. ${description}`;
+}
+
+/** Those of one gateway. Only the list of problems can say that there is none. */
+function workersOf({ streams = 0, workers = [] }: Partial<JobType> = {}): string {
+  if (streams > 0) return '; a job stream is open';
+  return workers.length === 0 ? '' : `; polled by ${workers.map(({ name }) => `"${name}"`).join(', ')}`;
 }
 
 function people({

@@ -1,5 +1,6 @@
 /** The brokers, the partitions with their replicas, the exporters and the backups. */
 import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionExporter } from '@grevy/api';
+import { exporterName } from '@grevy/api/problem-words';
 import { counted, gigabytes, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { BuildVersion } from '../parts/build-version.js';
@@ -7,7 +8,6 @@ import { State } from '../parts/icon.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
 import { Backups } from './backups.js';
-import { exporterName, problemsOf } from './problems.js';
 
 const POLL_INTERVAL_MS = 2_000;
 
@@ -55,8 +55,7 @@ export function Cluster() {
 }
 
 function Summary({ cluster }: { cluster: ClusterStatus }) {
-  const { brokers, partitions, replicationFactor, change } = cluster;
-  const problems = problemsOf(cluster);
+  const { brokers, partitions, replicationFactor, change, problems } = cluster;
   const up = brokers.filter(({ state }) => state !== 'DOWN').length;
   return (
     <section class="summary">

@@ -1,17 +1,12 @@
 /** Why a place waits, in words, and what moves it. */
-import type { JobType, WaitingReason, WaitState, Worker } from '@grevy/api';
+import type { JobType, ListedProblem, WaitingReason, WaitState, Worker } from '@grevy/api';
 import { CONNECTOR_NAMES, connectorAdvice, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import { summaryOf } from '@grevy/api/error-messages';
 import { citeBackoffPolicy, citeHoldingPolicy, citeLimits } from '@grevy/api/job-policy-words';
 import { formatListenerEvent, incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
-import {
-  formatUnserved,
-  isHeldByPolicies,
-  isStreamed,
-  isThere,
-  type ProcessOfJob,
-  unservedIn,
-} from '@grevy/api/worker-presence';
+import { problemOfWaitState } from '@grevy/api/job-problems';
+import { PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { formatUnserved, isThere, type ProcessOfJob } from '@grevy/api/worker-presence';
 import type { StateName } from '../parts/icon.js';
 import type { Names } from '../people/names.js';
 import { counted, numberText } from './numbers.js';
@@ -47,6 +42,7 @@ export interface ReasonMessages {
 interface MonitorContext {
   /** Undefined until they are known. */
   readonly jobTypes: readonly JobType[] | undefined;
+  readonly problems: readonly ListedProblem[] | undefined;
   readonly process: ProcessOfJob | undefined;
   /** Of an element or flow of this process. */
   nameOf(id: string): string;
@@ -65,7 +61,7 @@ const JOB_ACTIONS: Readonly<Record<string, readonly ActionName[]>> = {
 
 /** In a suspended instance no wait ends, by itself or by hand, and no worker is missing. */
 export function whileSuspended(place: WaitState, around: MonitorContext): ReasonMessages {
-  const words = messageOf(place, { ...around, jobTypes: undefined });
+  const words = messageOf(place, { ...around, jobTypes: undefined, problems: undefined });
   if (words.state === 'suspended') return words;
   const state = words.state === 'incident' ? words.state : 'wait';
   return { ...words, state, outlook: 'Continues after the instance is resumed.', actions: [] };
@@ -74,6 +70,7 @@ export function whileSuspended(place: WaitState, around: MonitorContext): Reason
 export function messageOf(place: WaitState, around: MonitorContext): ReasonMessages {
   const { elementType, reason } = place;
   const elementName = subjectOf(place);
+  const problem = around.process && problemOfWaitState(around.problems ?? [], place, around.process);
   switch (reason.kind) {
     case 'BANNED':
       return {
@@ -96,7 +93,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
     case 'INCIDENT':
       return incident(elementName, reason);
     case 'JOB':
-      return job(elementName, reason, around);
+      return job(elementName, reason, around, problem);
     case 'JOB_ACTIVATED':
       return {
         state: 'active',
@@ -115,6 +112,15 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
         actions: [],
       };
     case 'USER_TASK':
+      if (problem !== undefined) {
+        return {
+          state: 'idle',
+          title: `Nobody sees ${elementName}`,
+          short: 'Nobody sees this task',
+          detail: PROBLEM_WORDS[problem.kind].describe(problem),
+          actions: ['complete-task'],
+        };
+      }
       return {
         state: 'active',
         title: `${elementName} is waiting for a user`,
@@ -276,7 +282,8 @@ function failedText(failures: number): string {
 function job(
   elementName: string,
   reason: Extract<WaitingReason, { kind: 'JOB' }>,
-  { jobTypes, process, now }: MonitorContext,
+  { jobTypes, now }: MonitorContext,
+  problem: ListedProblem | undefined,
 ): ReasonMessages {
   const { jobType: type, failures } = reason;
   const actions = [...(JOB_ACTIONS[reason.jobKind] ?? WITH_JOB), 'prioritize' as const];
@@ -310,40 +317,22 @@ function job(
       actions,
     };
   }
-  if (
-    jobTypes === undefined ||
-    isStreamed(status, process) ||
-    (status !== undefined && isHeldByPolicies(status, now))
-  ) {
-    // The workers are not known yet, or they are there and a policy or their stream paces them.
+  const description =
+    problem === undefined ? pollingText(status, now) : [PROBLEM_WORDS[problem.kind].describe(problem)];
+  const detail = [...description, ...notes].join(' ');
+  if (problem?.kind !== 'unserved-jobs') {
     return {
-      state: 'active',
+      state: problem === undefined ? 'active' : 'idle',
       title: `${elementName} is waiting for a worker`,
       short: `Waiting for a worker: ${type}`,
-      detail: notes.join(' '),
+      detail,
       ...lastErrorOf(reason),
       actions,
     };
   }
-  const unserved = unservedIn(status, process);
-  if (unserved !== undefined) {
+  if (problem.missingPermission !== undefined) {
     const title = `No worker can activate ‘${type}’`;
-    const detail = [formatUnserved(unserved), ...notes].join(' ');
     return { state: 'idle', title, short: title, detail, ...lastErrorOf(reason), actions };
-  }
-  const workers = (status?.workers ?? []).filter((worker) => isThere(worker, now));
-  if (workers.length > 0) {
-    return {
-      state: 'active',
-      title: `${elementName} is waiting for a worker`,
-      short: `Waiting for a worker: ${type}`,
-      detail: [
-        `${workers.length === 1 ? '1 worker is polling' : `${workers.length} workers are polling`} for ‘${type}’.`,
-        ...notes,
-      ].join(' '),
-      ...lastErrorOf(reason),
-      actions,
-    };
   }
   const connector = CONNECTOR_NAMES.get(type);
   const title =
@@ -355,11 +344,21 @@ function job(
     state: 'idle',
     title,
     short: title,
-    detail: [advice ?? [], lastWorkerText(status), notes].flat().join(' '),
+    detail: [advice ?? [], status === undefined ? [] : lastWorkerText(status, problem, now), notes]
+      .flat()
+      .join(' '),
     ...lastErrorOf(reason),
     outlook: `The instance continues when ${connector === undefined ? 'a worker starts' : 'the connectors start'}.`,
     actions,
   };
+}
+
+/** The workers of one gateway. Only the list of problems can say that there is none. */
+function pollingText(status: JobType | undefined, now: number): readonly string[] {
+  const count = status?.workers.filter((worker) => isThere(worker, now)).length ?? 0;
+  return status && count > 0
+    ? [`${counted(count, 'worker is', 'workers are')} polling for ‘${status.type}’.`]
+    : [];
 }
 
 /** Workers are known since the server's start only. */
@@ -367,13 +366,15 @@ export function lastWorkerOf(status: JobType | undefined): Worker | undefined {
   return [...(status?.workers ?? [])].sort((a, b) => a.lastAskedDate.localeCompare(b.lastAskedDate)).at(-1);
 }
 
-function lastWorkerText(status: JobType | undefined): string {
+function lastWorkerText(status: JobType, process: ProcessOfJob, now: number): string {
   const last = lastWorkerOf(status);
+  if (last !== undefined && isThere(last, now))
+    return formatUnserved({ ...process, missingPermission: null });
   if (last !== undefined) {
     const name = last.name === '' ? '' : `, ${last.name},`;
     return `The last worker${name} stopped polling at ${timeText(last.lastAskedDate)}.`;
   }
-  const { lastActivationDate = null } = status ?? {};
+  const { lastActivationDate } = status;
   return lastActivationDate === null
     ? 'No worker has polled yet.'
     : `The last job was activated at ${timeText(lastActivationDate)}.`;

@@ -42,10 +42,17 @@ export function Home() {
   const seesAll =
     useMissingPermission(...NEEDS.readInstances('*'), ...NEEDS.readDefinition('*')) === undefined;
   const readsAllInstances = useMissingPermission(...NEEDS.readInstances('*')) === undefined;
-  if (seesAll && isUnused === true && hasStarted === false && definitions !== undefined) {
+  const needsAttention = problems !== undefined && problems.items.length + problems.unchecked.length > 0;
+  // A full disk or a connector that is down may be why nothing has started.
+  if (
+    !problems?.items.length &&
+    seesAll &&
+    isUnused === true &&
+    hasStarted === false &&
+    definitions !== undefined
+  ) {
     return <FirstStart definition={definitions.items.at(-1)} />;
   }
-  const needsAttention = problems !== undefined && problems.items.length + problems.unchecked.length > 0;
   // An instance counts here even if its incident is in a called process that the person may not read.
   const blocked = processes?.reduce((sum, process) => sum + process.activeInstancesWithIncidentCount, 0);
   const isQuiet =

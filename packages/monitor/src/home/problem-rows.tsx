@@ -2,11 +2,11 @@
 import type { JobType, ListedProblem, ProblemKind, SearchPage } from '@grevy/api';
 import { connectorAdvice } from '@grevy/api/connector-types';
 import { isOutOfRetries } from '@grevy/api/plain-words';
-import { PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { isOutage, PROBLEM_WORDS } from '@grevy/api/problem-words';
 import { isThere } from '@grevy/api/worker-presence';
 import type { ComponentChildren, FunctionComponent } from 'preact';
-import { useContext, useEffect } from 'preact/hooks';
-import { DEFAULT_TENANT, toInstance, toJobTypes, toProcess } from '../address.js';
+import { useContext } from 'preact/hooks';
+import { DEFAULT_TENANT, toCluster, toConnectors, toInstance, toJobTypes, toProcess } from '../address.js';
 import { BatchRetry } from '../dialogs/batch-retry.js';
 import { counted, numberText } from '../format/numbers.js';
 import { lastWorkerOf } from '../format/reasons.js';
@@ -17,14 +17,20 @@ import { openDialog } from '../parts/stage.js';
 import { CanWrite, WriteButton } from '../parts/write-button.js';
 import { post } from '../server/request.js';
 import { useJobTypes } from '../server/use-job-types.js';
-import { anyChange, never, useQuery } from '../server/use-query.js';
+import { usePolledQuery } from '../server/use-polled-query.js';
+import { anyChange } from '../server/use-query.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import { NEEDS } from '../sign-in/needs.js';
+import { toList } from '../tasklist/list-address.js';
+
+/** Each count of instances is a search, so only the largest problems get one. */
+const INSTANCE_COUNTS = { rows: 3, intervalMs: 30_000 };
 
 interface KindProps {
   readonly problem: ListedProblem;
   /** Explains why jobs have no worker. */
   readonly status?: JobType | undefined;
+  readonly countsInstances?: boolean;
 }
 
 const ROWS: Readonly<Record<ProblemKind, FunctionComponent<KindProps>>> = {
@@ -34,6 +40,10 @@ const ROWS: Readonly<Record<ProblemKind, FunctionComponent<KindProps>>> = {
   'growing-backlogs': GrowingBacklog,
   'stopped-loops': Incidents,
   deadlines: Row,
+  'unreachable-tasks': UnreachableTasks,
+  'banned-instances': ({ problem }) => <Row problem={problem} sign="incident" />,
+  'inbound-connectors': ({ problem }) => <Row problem={problem} sign="incident" to={toConnectors()} />,
+  server: ({ problem }) => <Row problem={problem} sign="incident" to={toCluster()} />,
 };
 
 export function ProblemRows({ problems }: { problems: readonly ListedProblem[] }) {
@@ -47,7 +57,14 @@ export function ProblemRows({ problems }: { problems: readonly ListedProblem[] }
         const { kind, tenantId, processDefinitionId, jobType, causeId, deadline } = problem;
         const OfKind = ROWS[kind];
         const key = JSON.stringify([tenantId, processDefinitionId, jobType ?? causeId ?? deadline ?? index]);
-        return <OfKind key={key} problem={problem} status={jobTypes?.find(({ type }) => type === jobType)} />;
+        return (
+          <OfKind
+            key={key}
+            problem={problem}
+            status={jobTypes?.find(({ type }) => type === jobType)}
+            countsInstances={index < INSTANCE_COUNTS.rows}
+          />
+        );
       })}
     </ul>
   );
@@ -57,6 +74,7 @@ interface RowProps extends Pick<KindProps, 'problem'> {
   readonly sign?: 'incident' | 'idle';
   readonly description?: string | undefined;
   readonly instances?: number | undefined;
+  readonly to?: string;
   readonly when?: ComponentChildren;
   /** The action. */
   readonly children?: ComponentChildren;
@@ -67,16 +85,17 @@ function Row({
   sign = 'idle',
   description = PROBLEM_WORDS[problem.kind].describe(problem),
   instances = problem.instances,
+  to = toProcess(problem.processDefinitionId, problem.search, undefined, problem.tenantId),
   when = <p>Since {clockText(problem.sinceDate)}</p>,
   children,
 }: RowProps) {
   const { processDefinitionId, tenantId, elementId, jobType, count } = problem;
-  const to = toProcess(processDefinitionId, problem.search, undefined, tenantId);
+  const hasCount = !isOutage(problem.kind);
   return (
     <li class={`need n-${sign}`} data-row tabIndex={-1} data-open={to}>
       <span class="need-count num">
         <State name={sign} size={14} label="" />
-        {numberText(count)}
+        {hasCount && numberText(count)}
       </span>
       <div class="need-text">
         <a class="title" href={to} title={description}>
@@ -92,12 +111,12 @@ function Row({
         <p>
           {problem.processDefinitionName ?? processDefinitionId}
           {elementId !== undefined && ` › ${problem.elementName ?? elementId}`}
-          {tenantId !== DEFAULT_TENANT && ` · ${tenantId}`}
+          {tenantId !== DEFAULT_TENANT && tenantId !== '' && ` · ${tenantId}`}
           {instances !== undefined && instances < count && ` · in ${counted(instances, 'instance')}`}
           {problem.hasOneMessage === false && ' · messages vary'}
         </p>
       </div>
-      <div class="need-when">{when}</div>
+      {hasCount && <div class="need-when">{when}</div>}
       {children !== undefined && <div class="need-act">{children}</div>}
     </li>
   );
@@ -171,15 +190,31 @@ function GrowingBacklog({ problem }: KindProps) {
   return (
     <Row problem={problem}>
       <a class="button" href={toJobTypes(problem.jobType)}>
-        View policies
+        {problem.reason === 'PAUSE' || problem.reason === 'LIMIT' ? 'View policies' : 'View workers'}
       </a>
     </Row>
   );
 }
 
-function UnservedJobs({ problem, status }: KindProps) {
+/** The task list hands several tasks over at once. */
+function UnreachableTasks({ problem }: KindProps) {
+  const { processDefinitionId: process, elementName, elementId, assignee = null, candidateGroups } = problem;
+  const filters = { process, task: elementName || elementId, assignee, group: candidateGroups?.[0] };
+  const mayOpen = useDeniedText(NEEDS.openTasklist()) === undefined;
+  return (
+    <Row problem={problem}>
+      {mayOpen && (
+        <a class="button" href={toList({ view: 'all', filters })}>
+          Reassign…
+        </a>
+      )}
+    </Row>
+  );
+}
+
+function UnservedJobs({ problem, status, countsInstances = false }: KindProps) {
   const { jobType = '', missingPermission } = problem;
-  const instances = useInstanceCount(problem);
+  const instances = useInstanceCount(problem, countsInstances);
   // The last poll says nothing while other processes or tenants are served.
   const isAbandoned = status?.workers.every((worker) => !isThere(worker, Date.now())) === true;
   if (missingPermission !== undefined) return <Row problem={problem} instances={instances} />;
@@ -193,22 +228,23 @@ function UnservedJobs({ problem, status }: KindProps) {
   );
 }
 
-/** One instance may have several of the jobs. Undefined if there are too many instances to count them. */
-function useInstanceCount({
-  jobType,
-  processDefinitionId,
-  tenantId,
-  count,
-}: ListedProblem): number | undefined {
+/** One instance may have several of the jobs. Undefined if there are too many instances to count them, or the count is out of date. */
+function useInstanceCount(
+  { jobType, processDefinitionId, tenantId, count }: ListedProblem,
+  isWanted: boolean,
+): number | undefined {
   const filter = { state: 'ACTIVE', waitingJobType: jobType, processDefinitionId, tenantId };
-  const { value, reload } = useQuery(
-    count > 1 ? jobType : undefined,
-    (signal) =>
-      post<SearchPage<unknown>>('/process-instances/search', { filter, page: { limit: 1 } }, signal),
-    never,
+  const { value } = usePolledQuery(
+    isWanted && count > 1 ? jobType : undefined,
+    async (signal) => ({
+      ...(
+        await post<SearchPage<unknown>>('/process-instances/search', { filter, page: { limit: 1 } }, signal)
+      ).page,
+      jobs: count,
+    }),
+    INSTANCE_COUNTS.intervalMs,
   );
-  useEffect(reload, [count]);
-  return value?.page.hasMoreTotalItems === false ? value.page.totalItems : undefined;
+  return value?.jobs === count && !value.hasMoreTotalItems ? value.totalItems : undefined;
 }
 
 function AskedLast({ status }: { status: JobType }) {

@@ -1,18 +1,23 @@
 /** The list of problems, with a section for each kind. */
 import type { ListedProblem, ProblemList } from '@grevy/api';
-import { formatUnchecked, PROBLEM_WORDS } from '@grevy/api/problem-words';
+import { formatUnchecked, isOutage, PROBLEM_WORDS } from '@grevy/api/problem-words';
 import { useState } from 'preact/hooks';
 import { toInstances } from '../address.js';
 import { counted } from '../format/numbers.js';
 import { ProblemRows } from './problem-rows.js';
 
-/** Of each kind. The others are shown on request. */
-const FIRST_PROBLEMS = 20;
+/** The kinds share these rows, so that none is pushed out of sight. The other problems are shown on request. */
+const FIRST_PROBLEMS = { ofOnlyKind: 20, ofAllKinds: 8, minOfKind: 2 };
 
 export const NOT_CHECKED = 'Not everything could be checked';
 
 export function Problems({ list }: { list: ProblemList }) {
-  const totals = list.totals.filter(({ problems }) => problems > 0);
+  const totals = list.totals
+    .filter(({ problems }) => problems > 0)
+    .sort((one, other) => rankOf(one) - rankOf(other));
+  const { ofOnlyKind, ofAllKinds, minOfKind } = FIRST_PROBLEMS;
+  const first =
+    totals.length === 1 ? ofOnlyKind : Math.max(minOfKind, Math.floor(ofAllKinds / totals.length));
   const headline = totals.map(({ kind, count }) => counted(count, ...PROBLEM_WORDS[kind].counted));
   return (
     <>
@@ -26,6 +31,7 @@ export function Problems({ list }: { list: ProblemList }) {
         <Section
           key={total.kind}
           total={total}
+          first={first}
           items={list.items.filter(({ kind }) => kind === total.kind)}
         />
       ))}
@@ -33,14 +39,20 @@ export function Problems({ list }: { list: ProblemList }) {
   );
 }
 
+/** A problem of the server or of a connector may cause the others. */
+function rankOf({ kind }: SectionProps['total']): number {
+  return kind === 'server' ? 0 : isOutage(kind) ? 1 : 2;
+}
+
 interface SectionProps {
+  readonly first: number;
   readonly total: ProblemList['totals'][number];
   readonly items: readonly ListedProblem[];
 }
 
-function Section({ total: { kind, count }, items }: SectionProps) {
-  const [limit, setLimit] = useState(FIRST_PROBLEMS);
-  const shown = items.slice(0, limit);
+function Section({ total: { kind, count }, items, first }: SectionProps) {
+  const [isUnfolded, setUnfolded] = useState(kind === 'server');
+  const shown = isUnfolded ? items : items.slice(0, first);
   const others = shown.reduce((rest, problem) => rest - problem.count, count);
   const words = PROBLEM_WORDS[kind];
   return (
@@ -51,7 +63,7 @@ function Section({ total: { kind, count }, items }: SectionProps) {
         <p class="soft more">
           Not shown: {counted(others, ...words.counted)}.{' '}
           {shown.length < items.length ? (
-            <button type="button" class="link" onClick={() => setLimit(Infinity)}>
+            <button type="button" class="link" onClick={() => setUnfolded(true)}>
               Show more
             </button>
           ) : (

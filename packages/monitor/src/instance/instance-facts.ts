@@ -7,6 +7,7 @@ import type {
   Items,
   JobType,
   ListedInstance,
+  ListedProblem,
   ProcessInstance,
   SearchPage,
   WaitState,
@@ -14,7 +15,7 @@ import type {
 import { modelOf } from '../diagram/model.js';
 import type { MovedElement } from '../dialogs/move-tokens.js';
 import { get, post } from '../server/request.js';
-import { isThere, unservedIn } from '@grevy/api/worker-presence';
+import { problemOfWaitState } from '@grevy/api/job-problems';
 import type { HistoryRows } from './history-rows.js';
 
 export interface InstanceFacts {
@@ -30,21 +31,26 @@ export interface InstanceFacts {
   readonly history: HistoryRows;
   /** Undefined until they are known. */
   readonly jobTypes: readonly JobType[] | undefined;
+  readonly problems: readonly ListedProblem[] | undefined;
   readonly runningElements: readonly MovedElement[];
 }
 
 /** A long history comes later than the rest. */
-export type FactsWithoutHistory = Omit<InstanceFacts, 'history' | 'runningElements' | 'jobTypes'>;
+export type FactsWithoutHistory = Omit<
+  InstanceFacts,
+  'history' | 'runningElements' | 'jobTypes' | 'problems'
+>;
 
 export function withHistory(
   facts: FactsWithoutHistory,
   history: HistoryRows = NO_ROWS,
   jobTypes: readonly JobType[] | undefined,
+  problems: readonly ListedProblem[] | undefined,
 ): InstanceFacts {
   const runningElements = history.rows
     .filter(({ entry }) => entry.state === 'ACTIVE' && !entry.hasChildren)
     .map(({ entry }) => entry);
-  return { ...facts, history, runningElements, jobTypes };
+  return { ...facts, history, runningElements, jobTypes, problems };
 }
 
 const NO_ROWS: HistoryRows = { rows: [], hasMore: false };
@@ -96,19 +102,11 @@ export function momentAt(
 /** Elements whose jobs nobody asks for. */
 export function idleElementIdsOf(facts: InstanceFacts | undefined): ReadonlySet<string> {
   if (facts?.instance.state === 'SUSPENDED') return new Set();
-  const now = Date.now();
-  const idleTypes = new Set(
-    (facts?.jobTypes ?? [])
-      .filter(
-        (status) =>
-          unservedIn(status, facts?.instance) !== undefined ||
-          (status.streams === 0 && !status.workers.some((worker) => isThere(worker, now))),
-      )
-      .map(({ type }) => type),
-  );
   return new Set(
     facts?.places
-      .filter(({ reason }) => reason.kind === 'JOB' && idleTypes.has(reason.jobType))
+      .filter(
+        (place) => problemOfWaitState(facts.problems ?? [], place, facts.instance)?.kind === 'unserved-jobs',
+      )
       .map(({ elementId }) => elementId),
   );
 }

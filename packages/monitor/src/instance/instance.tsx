@@ -13,6 +13,7 @@ import { openDialog } from '../parts/stage.js';
 import { CanWrite } from '../parts/write-button.js';
 import { never, ofInstance, useQuery } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
+import { useProblems } from '../server/use-problems.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import { AgentConversations } from './agent-conversations.js';
@@ -46,7 +47,13 @@ export function InstancePage({ instanceKey, query }: { instanceKey: string; quer
   knownDefinition.current = found?.instance.processDefinitionKey;
   const history = useHistoryRows(instanceKey, knownDefinition.current);
   const jobTypes = useJobTypes(concerns);
-  const facts = useMemo(() => found && withHistory(found, history, jobTypes), [found, history, jobTypes]);
+  const needsSomebody =
+    found?.places.some(({ reason }) => reason.kind === 'JOB' || reason.kind === 'USER_TASK') === true;
+  const problems = useProblems(concerns, needsSomebody).value?.items;
+  const facts = useMemo(
+    () => found && withHistory(found, history, jobTypes, problems),
+    [found, history, jobTypes, problems],
+  );
   const definitionKey = facts?.instance.processDefinitionKey;
   const model = useQuery(definitionKey, () => modelOf(definitionKey ?? ''), never);
   if (rejection !== undefined) {

@@ -59,6 +59,7 @@ export function Why({
   const around = {
     names: useNames(),
     jobTypes: facts?.jobTypes,
+    problems: facts?.problems,
     process: facts?.instance,
     nameOf: (id: string) => nameIn(model, id),
     sourcesOf: (ids: readonly string[]) => ids.map((id) => nameIn(model, model?.flows.get(id)?.source ?? id)),

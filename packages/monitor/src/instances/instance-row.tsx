@@ -1,5 +1,5 @@
 /** One instance in a list: its case, its current element, and what it waits for. */
-import type { JobType, ListedInstance, ProcessInstance, WaitState } from '@grevy/api';
+import type { JobType, ListedProblem, ListedInstance, ProcessInstance, WaitState } from '@grevy/api';
 import { OUTCOME_WORDS, outcomeOf } from '../format/outcome.js';
 import { toInstance } from '../address.js';
 import { State } from '../parts/icon.js';
@@ -16,6 +16,7 @@ interface InstanceRowProps {
   /** From 1, the head of the table included. */
   readonly number: number;
   readonly jobTypes: readonly JobType[] | undefined;
+  readonly problems: readonly ListedProblem[] | undefined;
   readonly showsProcess: boolean;
   /** Whether its time is that of its end. */
   readonly showsEnd: boolean;
@@ -30,6 +31,7 @@ export function InstanceRow({
   place,
   number,
   jobTypes,
+  problems,
   showsProcess,
   showsEnd,
   showsKey,
@@ -44,6 +46,7 @@ export function InstanceRow({
       ? undefined
       : messageOf(place, {
           jobTypes,
+          problems,
           process: instance,
           names,
           nameOf: (id) => id,

@@ -1,5 +1,5 @@
 /** Instances that match a filter, with what each waits for. New rows do not jump in: they wait until somebody wants them. */
-import type { FirstWaitingReason, JobType, ListedInstance, WaitState } from '@grevy/api';
+import type { FirstWaitingReason, JobType, ListedProblem, ListedInstance, WaitState } from '@grevy/api';
 import type { InstanceOrder, Term } from '@grevy/api/search';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
@@ -55,6 +55,7 @@ interface InstanceTableProps {
   readonly showsProcess: boolean;
   /** Undefined until they are known. */
   readonly jobTypes: readonly JobType[] | undefined;
+  readonly problems: readonly ListedProblem[] | undefined;
   readonly concerns: Concerns;
   /** What the badges of an element count, if the list has all instances at that element. */
   readonly tokens?: number | undefined;
@@ -67,6 +68,7 @@ export function InstanceTable({
   where,
   showsProcess,
   jobTypes,
+  problems,
   concerns,
   tokens = 0,
 }: InstanceTableProps) {
@@ -262,6 +264,7 @@ export function InstanceTable({
                 place={places.get(instance.processInstanceKey)}
                 number={visible.first + index + 2}
                 jobTypes={jobTypes}
+                problems={problems}
                 showsKey={hasCases}
                 showsProcess={showsProcess}
                 showsEnd={order.field === 'endDate'}

@@ -1,6 +1,7 @@
 /** The instances of all processes. */
 import { anyChange } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
+import { useProblems } from '../server/use-problems.js';
 import { filterTextOf } from './filter.js';
 import { InstanceTable } from './instance-table.js';
 
@@ -18,6 +19,7 @@ export function Instances({ query }: { query: URLSearchParams }) {
         where="All processes"
         showsProcess
         jobTypes={useJobTypes(anyChange)}
+        problems={useProblems().value?.items}
         concerns={anyChange}
       />
     </main>

@@ -232,6 +232,7 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
             where={name}
             showsProcess={false}
             jobTypes={jobTypes}
+            problems={problems}
             concerns={concerns}
             tokens={text === withElement(DEFAULT_FILTER, element) ? tokensAt(element, numbers) : undefined}
           />

@@ -1,6 +1,7 @@
 /** The page of a process of which no definition is found: it does not exist, or this person may read only its instances. */
 import { InstanceTable } from '../instances/instance-table.js';
 import { useJobTypes } from '../server/use-job-types.js';
+import { useProblems } from '../server/use-problems.js';
 import { anyChange } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { useMissingPermission } from '../sign-in/permissions.js';
@@ -17,6 +18,7 @@ interface WithoutDefinitionProps {
 export function WithoutDefinition({ processDefinitionId, tenantId, text }: WithoutDefinitionProps) {
   const mayReadDefinition = useMissingPermission(...NEEDS.readDefinition(processDefinitionId)) === undefined;
   const jobTypes = useJobTypes(anyChange);
+  const problems = useProblems().value?.items;
   if (mayReadDefinition) {
     return (
       <main class="process">
@@ -37,6 +39,7 @@ export function WithoutDefinition({ processDefinitionId, tenantId, text }: Witho
         where={processDefinitionId}
         showsProcess={false}
         jobTypes={jobTypes}
+        problems={problems}
         concerns={anyChange}
       />
     </main>

@@ -6,6 +6,11 @@ import { anyChange, type Concerns, type QueryState } from './use-query.js';
 
 const POLL_INTERVAL_MS = 5_000;
 
-export function useProblems(concerns: Concerns = anyChange): QueryState<ProblemList> {
-  return usePolledQuery('problems', (signal) => get('/grevy/problems', signal), POLL_INTERVAL_MS, concerns);
+export function useProblems(concerns: Concerns = anyChange, isNeeded = true): QueryState<ProblemList> {
+  return usePolledQuery(
+    isNeeded ? 'problems' : undefined,
+    (signal) => get('/grevy/problems', signal),
+    POLL_INTERVAL_MS,
+    concerns,
+  );
 }

@@ -1,10 +1,15 @@
 /** Puts the event of an alert into words. Names and error messages come from users, so each is made one line of plain text. */
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { labelled, type Notice, oneLine } from '../channels/notice.js';
-import type { AlertExporterArguments } from '../settings.js';
+import type { AlertExporterArguments, AlertKind } from '../settings.js';
 import type { AlertSubject, Condition, ErrorMessage } from './alert-source.js';
 import { ALERT_TEXTS } from './alert-texts.js';
 import { type AlertEvent, idOfAlertEvent } from './alert.js';
+
+const PAGES: Readonly<Partial<Record<AlertKind, string>>> = {
+  server: '/cluster',
+  'inbound-connectors': '/connectors',
+};
 
 export function alertNotice(
   event: AlertEvent,
@@ -16,27 +21,35 @@ export function alertNotice(
     atMs,
     alert: { id, kind, tenantId, condition, count, repetitions },
   } = event;
-  const { states, kinds, summary, manyCauses, grown, labels, openMonitor } = ALERT_TEXTS[language];
+  const { states, kinds, summary, manyCauses, grown, reasons, labels, openMonitor } = ALERT_TEXTS[language];
   const texts = condition ? kinds[kind] : summary;
   const subject: Partial<AlertSubject> = condition?.subject ?? {};
   const process = subject.processName || subject.processDefinitionId;
   const element = subject.elementName || subject.elementId;
-  const names = condition ? [process ?? [], subject.jobType ?? element ?? []].flat() : [summary.title];
+  const reason = subject.reason && reasons[subject.reason];
+  const errorText = condition?.message ?? error?.text;
+  const names = condition
+    ? [process || [], subject.jobType ?? element ?? reason ?? []].flat()
+    : [summary.title];
   const isFiring = state === 'firing';
   const hasGrown = isFiring && condition !== undefined && repetitions !== undefined;
   const sentence = hasGrown ? grown : (subject.causes === undefined ? texts : manyCauses)[state];
   const facts = [
-    ...labelled(texts.counted, isFiring ? count.toLocaleString(language) : undefined),
+    ...labelled(
+      texts.counted,
+      isFiring && condition?.message === undefined ? count.toLocaleString(language) : undefined,
+    ),
     ...labelled(manyCauses.counted, isFiring ? subject.causes?.toLocaleString(language) : undefined),
     ...labelled(labels.process, process),
     ...labelled(labels.element, element),
-    ...labelled(labels.error, error?.text || subject.errorType),
+    ...labelled(labels.error, errorText || subject.errorType),
     ...labelled(labels.jobType, subject.jobType),
+    ...labelled(labels.reason, isFiring && kind !== 'server' ? reason : undefined),
     ...labelled(labels.missingPermission, isFiring ? subject.missingPermission : undefined),
     ...labelled(labels.deadline, subject.deadline),
     ...labelled(labels.tenant, tenantId === DEFAULT_TENANT_ID ? undefined : tenantId),
   ];
-  const errorMessage = error && oneLine(error.text);
+  const errorMessage = errorText && oneLine(errorText);
   return {
     id: idOfAlertEvent(event),
     type: `grevy.alert.${state}`,
@@ -44,7 +57,10 @@ export function alertNotice(
     headline: `${states[state]}: ${[kinds[kind].title, ...names.map(oneLine)].join(' – ')}`,
     emailLines: [sentence, '', ...facts],
     chatLines: [sentence, ...facts],
-    link: { label: openMonitor, url: monitorUrl + (condition ? pathOf(condition, error) : '') },
+    link: {
+      label: openMonitor,
+      url: monitorUrl + (PAGES[kind] ?? (condition ? pathOf(condition, error) : '')),
+    },
     data: {
       alert: {
         id,

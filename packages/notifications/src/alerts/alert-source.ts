@@ -1,4 +1,5 @@
 /** The port through which the exporter of alerts reads the conditions that hold in the whole cluster. */
+import type { ProblemReason } from '@grevy/protocol';
 import type { AlertKind } from '../settings.js';
 
 /** What an alert is about. It is stored, so it must not have error messages or other values of instances. */
@@ -13,6 +14,8 @@ export interface AlertSubject {
   readonly missingPermission?: string | null;
   /** As the model has it. */
   readonly deadline?: string;
+  /** The cause of a backlog or of a problem of the server. */
+  readonly reason?: ProblemReason;
   /** The number of causes, if the alert stands for many causes at one element. */
   readonly causes?: number;
 }
@@ -33,6 +36,12 @@ export interface Condition {
   readonly incident?: { readonly key: string; readonly causeId: string | null };
   /** One of the failing jobs, whose message stands for all. */
   readonly jobKey?: string;
+  /** One of the unreachable tasks. */
+  readonly userTaskKey?: string;
+  /** What is wrong with a connector or the server. It has no values of instances, and can be sent without the read model. */
+  readonly message?: string;
+  /** A restart or routine maintenance causes the same, so the alert waits as for a missing worker. */
+  readonly mayBeTransient?: boolean;
   /** The condition may or may not hold, so it neither raises an alert nor lets one clear. */
   readonly isUncertain?: boolean;
 }

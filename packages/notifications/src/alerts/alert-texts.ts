@@ -1,4 +1,5 @@
 /** The words of alerts in each language. */
+import type { ProblemReason } from '@grevy/protocol';
 import type { AlertKind, NotificationLanguage } from '../settings.js';
 import type { AlertEvent } from './alert.js';
 
@@ -11,8 +12,12 @@ interface AlertTexts {
   readonly summary: KindTexts;
   readonly manyCauses: Omit<KindTexts, 'title'>;
   readonly grown: string;
+  readonly reasons: Readonly<Record<ProblemReason, string>>;
   readonly labels: Readonly<
-    Record<'process' | 'element' | 'error' | 'jobType' | 'missingPermission' | 'deadline' | 'tenant', string>
+    Record<
+      'process' | 'element' | 'error' | 'reason' | 'jobType' | 'missingPermission' | 'deadline' | 'tenant',
+      string
+    >
   >;
   readonly openMonitor: string;
 }
@@ -42,8 +47,8 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       'growing-backlogs': {
         title: 'Growing backlog',
         counted: 'Waiting jobs',
-        firing: 'Jobs are piling up under a pause or a limit of a job policy.',
-        cleared: 'This backlog is no longer growing under a job policy.',
+        firing: 'Old jobs are waiting, and their queue does not shrink.',
+        cleared: 'This backlog is shrinking or gone, unless its jobs now lack a worker.',
       },
       'stopped-loops': {
         title: 'Loop stopped',
@@ -56,6 +61,30 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         counted: 'Instances',
         firing: 'Running instances are older than the deadline of their process.',
         cleared: 'No running instance is past this deadline any more.',
+      },
+      'unreachable-tasks': {
+        title: 'Tasks that nobody sees',
+        counted: 'Tasks',
+        firing: 'No known person has these tasks in their task list.',
+        cleared: 'Somebody sees these tasks now, or they no longer wait.',
+      },
+      'banned-instances': {
+        title: 'Engine error',
+        counted: 'Instances',
+        firing: 'An error of the engine has stopped instances.',
+        cleared: 'No instance of this process is stopped by an engine error any more.',
+      },
+      'inbound-connectors': {
+        title: 'Connector down',
+        counted: 'Connectors',
+        firing: 'An inbound connector receives no events.',
+        cleared: 'This connector is no longer reported as down.',
+      },
+      server: {
+        title: 'Server',
+        counted: 'Problems',
+        firing: 'The server needs attention.',
+        cleared: 'The server no longer reports this problem.',
       },
     },
     summary: {
@@ -70,10 +99,27 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       cleared: 'Each of these causes has ended, or has an alert of its own by now.',
     },
     grown: 'This problem has grown at least tenfold.',
+    reasons: {
+      PAUSE: 'The jobs are paused',
+      LIMIT: 'A limit holds the jobs back',
+      STALLED: 'The workers complete none of these jobs',
+      SLOW: 'The workers are too slow',
+      NO_LEADER: 'No leader',
+      BROKER_DOWN: 'Broker down',
+      DISK_FULL: 'Disk full',
+      NOT_PROCESSING: 'Not processing',
+      OVERLOADED: 'Overloaded',
+      EXPORTER_STUCK: 'Exporter stuck',
+      EXPORTING_PAUSED: 'Exporting paused',
+      RECORDS_REFUSED: 'Records rejected',
+      BACKUP_OVERDUE: 'Backup overdue',
+      CERTIFICATE_EXPIRING: 'Certificate expiring',
+    },
     labels: {
       process: 'Process',
       element: 'Element',
       error: 'Error',
+      reason: 'Cause',
       jobType: 'Job type',
       missingPermission: 'Permission that the workers lack',
       deadline: 'Deadline',
@@ -105,8 +151,8 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       'growing-backlogs': {
         title: 'Wachsender Rückstau',
         counted: 'Wartende Jobs',
-        firing: 'Jobs stauen sich, während eine Job-Policy sie pausiert oder begrenzt.',
-        cleared: 'Dieser Rückstau wächst nicht mehr wegen einer Job-Policy.',
+        firing: 'Alte Jobs warten, und ihr Rückstau wird nicht kleiner.',
+        cleared: 'Dieser Rückstau schrumpft oder ist abgebaut, sofern seinen Jobs jetzt kein Worker fehlt.',
       },
       'stopped-loops': {
         title: 'Schleife angehalten',
@@ -119,6 +165,30 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         counted: 'Instanzen',
         firing: 'Laufende Instanzen haben die Frist ihres Prozesses überschritten.',
         cleared: 'Keine laufende Instanz überschreitet diese Frist mehr.',
+      },
+      'unreachable-tasks': {
+        title: 'Aufgaben, die niemand sieht',
+        counted: 'Aufgaben',
+        firing: 'Keine bekannte Person hat diese Aufgaben in ihrer Aufgabenliste.',
+        cleared: 'Jemand sieht diese Aufgaben jetzt, oder sie warten nicht mehr.',
+      },
+      'banned-instances': {
+        title: 'Fehler der Engine',
+        counted: 'Instanzen',
+        firing: 'Ein Fehler der Engine hat Instanzen angehalten.',
+        cleared: 'Keine Instanz dieses Prozesses ist mehr durch einen Fehler der Engine angehalten.',
+      },
+      'inbound-connectors': {
+        title: 'Connector ausgefallen',
+        counted: 'Connectoren',
+        firing: 'Ein eingehender Connector empfängt keine Ereignisse.',
+        cleared: 'Dieser Connector wird nicht mehr als ausgefallen gemeldet.',
+      },
+      server: {
+        title: 'Server',
+        counted: 'Probleme',
+        firing: 'Der Server hat ein Problem.',
+        cleared: 'Der Server meldet dieses Problem nicht mehr.',
       },
     },
     summary: {
@@ -133,10 +203,27 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       cleared: 'Jede dieser Ursachen ist behoben oder hat inzwischen einen eigenen Alarm.',
     },
     grown: 'Dieses Problem ist mindestens auf das Zehnfache gewachsen.',
+    reasons: {
+      PAUSE: 'Die Jobs sind pausiert',
+      LIMIT: 'Ein Limit hält die Jobs zurück',
+      STALLED: 'Die Worker schließen keinen dieser Jobs ab',
+      SLOW: 'Die Worker sind zu langsam',
+      NO_LEADER: 'Kein Leader',
+      BROKER_DOWN: 'Broker ausgefallen',
+      DISK_FULL: 'Festplatte voll',
+      NOT_PROCESSING: 'Keine Verarbeitung',
+      OVERLOADED: 'Überlastet',
+      EXPORTER_STUCK: 'Exporter hängt',
+      EXPORTING_PAUSED: 'Export pausiert',
+      RECORDS_REFUSED: 'Records abgelehnt',
+      BACKUP_OVERDUE: 'Backup überfällig',
+      CERTIFICATE_EXPIRING: 'Zertifikat läuft ab',
+    },
     labels: {
       process: 'Prozess',
       element: 'Element',
       error: 'Fehler',
+      reason: 'Ursache',
       jobType: 'Job-Typ',
       missingPermission: 'Fehlende Berechtigung der Worker',
       deadline: 'Frist',

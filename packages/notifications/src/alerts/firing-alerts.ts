@@ -67,8 +67,10 @@ export class FiringAlerts {
     state.alerts = state.alerts.filter((alert) => !cleared.includes(alert));
     const grown = firing.flatMap((alert) => this.#repeatIfGrown(alert, holding.get(alert.condition?.key)));
 
-    const delayMs = kind === 'unserved-jobs' ? timing.unservedAfterMs : 0;
-    const due = unreported.filter(({ key, isUncertain }) => isUncertain !== true && hasLasted(key, delayMs));
+    const due = unreported.filter(
+      ({ key, isUncertain, mayBeTransient = kind === 'unserved-jobs' }) =>
+        isUncertain !== true && hasLasted(key, mayBeTransient ? timing.unservedAfterMs : 0),
+    );
     this.#storedBytes = bytesOf(state);
     const fired = [...largestFirstByTenant(due)].flatMap(([tenantId, ofTenant]) =>
       this.#fireWithinQuota({ kind, tenantId }, ofTenant),

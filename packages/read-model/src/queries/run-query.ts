@@ -1,6 +1,10 @@
 /** The definition of each query by its name. A query in `Queries` does not compile until it has one. */
 import type { Access } from '@grevy/protocol';
 import { INCIDENT_CAUSES } from './problems/incident-causes.js';
+import { ADDRESSED_TASKS } from './problems/addressed-tasks.js';
+import { BANNED_INSTANCES } from './problems/banned-instances.js';
+import { LATE_JOBS } from './problems/late-jobs.js';
+import { QUEUE_FLOWS } from './problems/queue-flows.js';
 import { HELD_JOBS } from './problems/held-jobs.js';
 import { RETRIED_JOBS } from './problems/retried-jobs.js';
 import { JOB_QUEUES } from './problems/job-queues.js';
@@ -119,6 +123,10 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'existing-instances': EXISTING_INSTANCES,
   'held-documents': HELD_DOCUMENTS,
   'incident-causes': INCIDENT_CAUSES,
+  'addressed-tasks': ADDRESSED_TASKS,
+  'banned-instances': BANNED_INSTANCES,
+  'late-jobs': LATE_JOBS,
+  'queue-flows': QUEUE_FLOWS,
   'held-jobs': HELD_JOBS,
   'retried-jobs': RETRIED_JOBS,
   'job-queues': JOB_QUEUES,

@@ -35,6 +35,7 @@ CREATE TABLE IF NOT EXISTS rateWindows (limitKey INTEGER PRIMARY KEY, activation
 -- How often each job has timed out. The timeouts that an older release has projected are missing. Retention removes the rows whose
 -- jobs an older release has removed.
 CREATE TABLE IF NOT EXISTS jobTimeouts (job INTEGER PRIMARY KEY, count INTEGER NOT NULL, firstMs INTEGER NOT NULL);
+CREATE INDEX IF NOT EXISTS jobTimeoutsByTime ON jobTimeouts (firstMs);
 
 -- The list of problems counts jobs without reading or sorting their rows. SQLite maintains the indexes under every release.
 CREATE INDEX IF NOT EXISTS runnableJobs ON jobs (phase, type, element, createdMs, instance) WHERE ${IS_RUNNABLE_JOB};

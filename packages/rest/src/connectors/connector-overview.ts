@@ -9,7 +9,7 @@ interface Replica {
   readonly listener: ReportedListener;
 }
 
-const NOT_RUNNING = 'The process that ran this connector has stopped, or cannot reach the server.';
+export const NOT_RUNNING = 'The process that ran this connector has stopped, or cannot reach the server.';
 
 export function connectorOverviewOf(all: readonly AgedConnectorReport[], access: Access): ConnectorOverview {
   const reports = all.filter(

@@ -1,7 +1,12 @@
-/** Who could open a task in the task list after it was handed over to them (spec 32 §4). */
+/** Who may read a task, and who could open it in the task list after it was handed over to them (spec 32 §4). */
 import type { UserTask } from '@grevy/api';
 import type { Holder, PeopleDirectory, PersonType } from '@grevy/gateway';
 import { ANY_RESOURCE, partsOfPermission, type Permission, type UserTaskProperty } from '@grevy/protocol';
+
+export type AddressedTask = Pick<
+  UserTask,
+  'tenantId' | 'processDefinitionId' | 'assignee' | 'candidateUsers' | 'candidateGroups'
+>;
 
 export class TaskReaders {
   readonly #usernames = new Map<string, ReadonlySet<string>>();
@@ -23,7 +28,7 @@ export class TaskReaders {
   /** A group can open a task if one of its members can. */
   #canOpenAll(type: PersonType, id: string, tasks: readonly UserTask[]): boolean {
     if (type === 'USER') return tasks.every((task) => this.#canOpen(id, { ...task, assignee: id }));
-    const members = [...this.#membersOf(id)];
+    const members = [...this.membersOf(id)];
     // Afterwards each task names only the group, so one task of each process stands for the others.
     const samples = new Map(tasks.map((task) => [`${task.tenantId} ${task.processDefinitionId}`, task]));
     return [...samples.values()]
@@ -32,23 +37,28 @@ export class TaskReaders {
   }
 
   #canOpen(username: string, task: UserTask): boolean {
+    const hasTaskList =
+      !this.checksPermissions || this.#holdersOf('COMPONENT.ACCESS', 'tasklist').has(username);
+    return hasTaskList && this.canRead(username, task);
+  }
+
+  canRead(username: string, task: AddressedTask): boolean {
     if (!this.directory.hasTenant(['USER', username], task.tenantId)) return false;
     if (!this.checksPermissions) return true;
     const has = (permission: Permission, resource: string) =>
       this.#holdersOf(permission, resource).has(username);
     const readsAs = (property: UserTaskProperty, isNamed: boolean) =>
       isNamed && has('USER_TASK.READ', property);
-    const isInGroup = (groupId: string) => this.#membersOf(groupId).has(username);
+    const isInGroup = (groupId: string) => this.membersOf(groupId).has(username);
     return (
-      has('COMPONENT.ACCESS', 'tasklist') &&
-      (has('PROCESS_DEFINITION.READ_USER_TASK', task.processDefinitionId) ||
-        readsAs('assignee', task.assignee === username) ||
-        readsAs('candidateUsers', task.candidateUsers.includes(username)) ||
-        readsAs('candidateGroups', task.candidateGroups.some(isInGroup)))
+      has('PROCESS_DEFINITION.READ_USER_TASK', task.processDefinitionId) ||
+      readsAs('assignee', task.assignee === username) ||
+      readsAs('candidateUsers', task.candidateUsers.includes(username)) ||
+      readsAs('candidateGroups', task.candidateGroups.some(isInGroup))
     );
   }
 
-  #membersOf(groupId: string): ReadonlySet<string> {
+  membersOf(groupId: string): ReadonlySet<string> {
     return this.#remembered(`GROUP ${groupId}`, () => [['GROUP', groupId]]);
   }
 

@@ -53,6 +53,8 @@ it('gives no all-clear to a caller who may read nothing', async () => {
   const { items, totals, unchecked } = await problemsOf(caller('nils', {}));
   expect(items).toEqual([]);
   expect(unchecked).toEqual(
-    totals.map(({ kind }) => ({ kind, reason: expect.stringContaining('READ_PROCESS_INSTANCE') })),
+    totals
+      .filter(({ kind }) => kind !== 'server')
+      .map(({ kind }) => ({ kind, reason: expect.stringContaining('READ_PROCESS_INSTANCE') })),
   );
 });

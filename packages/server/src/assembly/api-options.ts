@@ -46,7 +46,8 @@ export function restOptionsOf(
     gateway,
     readModel,
     listWorkers: () => survey.workers(),
-    listProblems: (readModel, access) => listProblems({ readModel, bus, state, clock, survey }, access),
+    listProblems: (readModel, access) =>
+      listProblems({ readModel, bus, state, clock, survey, gateway }, access),
     documents,
     installationSecret,
     server: state,

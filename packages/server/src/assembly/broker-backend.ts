@@ -35,6 +35,7 @@ import { registerQuarantineMetrics } from '../metrics/quarantine-metrics.js';
 import { registerReadModelMetrics } from '../metrics/read-model-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
 import type { ServerNotifications } from '../notifications/server-notifications.js';
+import { BrokerProblems } from '../problems/broker-problems.js';
 import { fillReplicaReadModel } from '../read-model/fill-gap.js';
 import { historyOfCluster, historyOfSingleBroker } from '../read-model/history-of-brokers.js';
 import { startReplicaReadModels } from '../read-model/replica-read-models.js';
@@ -83,6 +84,7 @@ export class BrokerBackend implements ServedBackend {
   #backups: ServerBackups | undefined;
   #documents: ServerDocuments | undefined;
   #notifications: ServerNotifications | undefined;
+  #problems: BrokerProblems | undefined;
   #scaling: BrokerScaling | undefined;
   #scrubber: Scrubber | undefined;
   #erasure: ErasureSchedule | undefined;
@@ -153,7 +155,7 @@ export class BrokerBackend implements ServedBackend {
         const [gateway, cluster] = [gateways.services, this.#cluster?.requests];
         const survey = new WorkerSurvey({ gateway, broker, cluster, runtime: SYSTEM_RUNTIME });
         if (history !== undefined) {
-          const problems = { readModel: history.readModel, bus, state, clock, survey };
+          const problems = { readModel: history.readModel, bus, state, clock, survey, gateway };
           registerProblemMetrics(metrics.registry, problems, isReporting);
           this.#notifications?.start({ broker, history, gateway, problems });
         }
@@ -164,6 +166,7 @@ export class BrokerBackend implements ServedBackend {
 
   async close(): Promise<void> {
     this.#scrubber?.close();
+    this.#problems?.close();
     await this.#erasure?.close();
     await this.#scaling?.close();
     this.#backups?.scheduler.close();
@@ -216,6 +219,13 @@ export class BrokerBackend implements ServedBackend {
       history: this.#caseHistory(broker),
     }));
     this.#backups = await this.#startBackups(broker, documents.builtIn);
+    this.#problems = new BrokerProblems({
+      broker,
+      nodeId: cluster?.requests.nodeId ?? 0,
+      backups: this.#backups?.scheduler,
+      certificates: this.#certificates,
+      runtime: SYSTEM_RUNTIME,
+    });
     const scaling = (this.#scaling = new BrokerScaling({ broker, cluster, backups: this.#backups, logger }));
     const refusedRecords = this.#refusedRecords.start(broker, cluster?.requests, logger);
     const secret = await openSecretFile(this.#secretFile, SYSTEM_RUNTIME.now(), logger);
@@ -366,6 +376,7 @@ export class BrokerBackend implements ServedBackend {
       nodeId: this.#cluster?.requests.nodeId ?? 0,
       neededDiskBytes: this.#neededDiskBytes,
       postgresql: this.#engine.postgresql,
+      problems: this.#problems,
       refusedRecords: () => this.#refusedRecords.own?.list(),
     };
   }

@@ -14,6 +14,7 @@ import type { StandaloneGatewaySettings } from '../configuration/cluster-options
 import { ServerDocuments } from '../documents/server-documents.js';
 import { brokersOfCluster, CoordinatedRefusedRecords } from '../exporters/coordinated-refused-records.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
+import { certificateProblems } from '../problems/broker-problems.js';
 import { historyOfCluster } from '../read-model/history-of-brokers.js';
 import { ScalingClient } from '../scaling/scaling-client.js';
 import { registerNatsMetrics } from '../metrics/nats-metrics.js';
@@ -75,6 +76,7 @@ export class RemoteBackend implements ServedBackend {
         partitions: (isFresh) => partitionsOfCluster(requests, isFresh),
         disk: () => undefined,
         brokers: () => reportsOfBrokers(requests, SYSTEM_RUNTIME),
+        gatewayProblems: () => certificateProblems(certificates, 'this gateway', SYSTEM_RUNTIME.now()),
         backups: () => listBackups(backupsOfBrokers(requests)),
         connectors: connectorReportsOfBrokers(requests, SYSTEM_RUNTIME),
       },

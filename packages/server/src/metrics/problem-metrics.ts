@@ -1,12 +1,8 @@
 /** The list of problems as metrics. One broker reports the whole cluster. */
 import { PROBLEM_KINDS } from '@grevy/protocol';
 import type { Registry } from 'prom-client';
-import {
-  type CheckedKind,
-  checkProblems,
-  type ProblemSources,
-  withoutDoubts,
-} from '../problems/check-problems.js';
+import { type CheckedKind, checkProblems, withoutDoubts } from '../problems/check-problems.js';
+import type { ProblemSources } from '../problems/problem-check.js';
 import { registerScrapedMetrics, resultInTime, type ScrapedMetric } from './scraped-metrics.js';
 
 const METRICS: readonly ScrapedMetric<readonly CheckedKind[]>[] = [

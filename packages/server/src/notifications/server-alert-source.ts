@@ -1,10 +1,13 @@
 /** Gives the exporters of alerts the problems of the whole cluster, in the form in which alerts store them. */
+import { createHash } from 'node:crypto';
 import { summaryOf } from '@grevy/api/error-messages';
 import type { AlertSource, Condition, ConditionReading, ErrorMessage } from '@grevy/notifications';
 import { FULL_ACCESS, type ProblemKind } from '@grevy/protocol';
 import { HIDDEN_TEXT } from '@grevy/read-model';
-import { checkProblems, type ProblemSources } from '../problems/check-problems.js';
-import type { Finding } from '../problems/problem-check.js';
+import { MAX_STORED_ALERT_MESSAGE_LENGTH } from '../limits.js';
+import { checkProblems } from '../problems/check-problems.js';
+import type { Finding, ProblemSources } from '../problems/problem-check.js';
+import { TaskAudience } from '../problems/task-audience.js';
 
 export class ServerAlertSource implements AlertSource {
   constructor(
@@ -20,10 +23,15 @@ export class ServerAlertSource implements AlertSource {
     }));
   }
 
-  async errorMessage({ incident, jobKey }: Condition): Promise<ErrorMessage | undefined> {
+  async errorMessage({ incident, jobKey, userTaskKey }: Condition): Promise<ErrorMessage | undefined> {
+    const access = { ...FULL_ACCESS, maskedVariables: this.maskedVariables };
+    if (userTaskKey !== undefined) {
+      const task = await this.sources.readModel.find('user-tasks', userTaskKey, access);
+      const text = task && (await TaskAudience.of(this.sources.gateway)).explain(task, access);
+      return text === undefined ? undefined : { text, isMasked: false };
+    }
     const key = incident?.key ?? jobKey;
     if (key === undefined) return undefined;
-    const access = { ...FULL_ACCESS, maskedVariables: this.maskedVariables };
     const message = (await this.sources.readModel.find(incident ? 'incidents' : 'jobs', key, access))
       ?.errorMessage;
     return typeof message === 'string'
@@ -35,8 +43,9 @@ export class ServerAlertSource implements AlertSource {
 function conditionOf(finding: Finding): Condition {
   const { key, tenantId, count, search, incidentKey, jobKey, causeId = null } = finding;
   const { elementId, elementName = null, errorType, jobType, missingPermission = null, deadline } = finding;
+  const { userTaskKey, reason, errorMessage } = finding;
   return {
-    key,
+    key: createHash('sha256').update(key).digest('base64').slice(0, 22),
     tenantId,
     subject: {
       processDefinitionId: finding.processDefinitionId,
@@ -45,12 +54,16 @@ function conditionOf(finding: Finding): Condition {
       ...(errorType !== undefined && { errorType }),
       ...(jobType !== undefined && { jobType, missingPermission }),
       ...(deadline !== undefined && { deadline }),
+      ...(reason !== undefined && { reason }),
     },
     count,
     oldestMs: Date.parse(finding.sinceDate),
     search,
     ...(incidentKey !== undefined && { incident: { key: incidentKey, causeId } }),
     ...(jobKey !== undefined && { jobKey }),
+    ...(userTaskKey !== undefined && { userTaskKey }),
+    ...(errorMessage !== undefined && { message: errorMessage.slice(0, MAX_STORED_ALERT_MESSAGE_LENGTH) }),
+    ...(finding.mayBeTransient === true && { mayBeTransient: true }),
     ...(finding.doubt !== undefined && { isUncertain: true }),
   };
 }

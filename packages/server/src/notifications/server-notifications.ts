@@ -10,7 +10,7 @@ import {
 } from '@grevy/notifications';
 import { builtInExporter } from '../exporters/built-in-exporters.js';
 import { MAX_NOTIFICATION_EXPORTER_LAG } from '../limits.js';
-import type { ProblemSources } from '../problems/check-problems.js';
+import type { ProblemSources } from '../problems/problem-check.js';
 import type { NotificationSettings } from './notification-settings.js';
 import { ServerAlertSource } from './server-alert-source.js';
 import { ServerTaskSource, type TaskSourceDependencies } from './server-task-source.js';

@@ -1,23 +1,19 @@
 /** Finds the problems of the whole cluster. The REST API, the alerts and the metrics all start from this result (ADR 301). */
-import {
-  type Access,
-  type Bus,
-  FULL_ACCESS,
-  partitionsInUse,
-  type ProblemKind,
-  type Runtime,
-} from '@grevy/protocol';
+import { type Access, FULL_ACCESS, partitionsInUse, type ProblemKind } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import type { Queries, ReadModel } from '@grevy/read-model';
-import type { ServerState } from '@grevy/rest';
+import type { Queries } from '@grevy/read-model';
 import { MAX_PROBLEM_GROUPS, MAX_PROBLEM_LAG_MS } from '../limits.js';
+import { BANNED_INSTANCES } from './kinds/banned-instances.js';
 import { DEADLINES } from './kinds/deadlines.js';
 import { FAILING_JOBS } from './kinds/failing-jobs.js';
 import { GROWING_BACKLOGS } from './kinds/growing-backlogs.js';
+import { INBOUND_CONNECTORS } from './kinds/inbound-connectors.js';
 import { INCIDENTS } from './kinds/incidents.js';
+import { SERVER } from './kinds/server.js';
 import { STOPPED_LOOPS } from './kinds/stopped-loops.js';
+import { UNREACHABLE_TASKS } from './kinds/unreachable-tasks.js';
 import { UNSERVED_JOBS } from './kinds/unserved-jobs.js';
-import type { CheckContext, Finding, ProblemCheck } from './problem-check.js';
+import type { CheckContext, Finding, ProblemCheck, ProblemSources } from './problem-check.js';
 
 const CHECKS: Readonly<Record<ProblemKind, ProblemCheck>> = {
   incidents: INCIDENTS,
@@ -26,15 +22,11 @@ const CHECKS: Readonly<Record<ProblemKind, ProblemCheck>> = {
   'growing-backlogs': GROWING_BACKLOGS,
   'stopped-loops': STOPPED_LOOPS,
   deadlines: DEADLINES,
+  'unreachable-tasks': UNREACHABLE_TASKS,
+  'banned-instances': BANNED_INSTANCES,
+  'inbound-connectors': INBOUND_CONNECTORS,
+  server: SERVER,
 };
-
-export interface ProblemSources extends Pick<CheckContext, 'survey'> {
-  readonly readModel: ReadModel;
-  readonly bus: Pick<Bus, 'topology'>;
-  readonly state: Pick<ServerState, 'partitions'>;
-  /** The engine's clock, which may be controlled. */
-  readonly clock: Pick<Runtime, 'now'>;
-}
 
 export interface CheckedKind {
   readonly kind: ProblemKind;
@@ -52,33 +44,41 @@ export async function checkProblems(
   kinds: readonly ProblemKind[],
   sender?: Access['sender'],
 ): Promise<readonly CheckedKind[]> {
-  const { readModel, bus, clock, survey } = sources;
+  const { readModel, bus, clock } = sources;
   const nowMs = clock.now();
-  const lag = await lagOf(sources).catch(messageOf);
+  let lagging: Promise<string | undefined> | undefined;
+  const results = new Map<string, Promise<unknown>>();
+  const checks = new Map<ProblemKind, Promise<CheckedKind>>();
+  const findingsOf = async (kind: ProblemKind) => (await checks.get(kind))?.findings ?? [];
   const checkKind = async (kind: ProblemKind): Promise<CheckedKind> => {
-    const { featureLevel = 0, toleratesLag = false, find } = CHECKS[kind];
+    const { featureLevel = 0, toleratesLag = false, needsNoReadModel = false, find } = CHECKS[kind];
+    const lag = needsNoReadModel ? undefined : await (lagging ??= lagOf(sources).catch(messageOf));
     if (lag !== undefined && !toleratesLag) return { kind, findings: [], unchecked: lag };
     if (featureLevel > (bus.topology()?.lowerFeatureLevel ?? Infinity))
       return { kind, findings: [], unchecked: 'Not all brokers are known to have been upgraded.' };
     let unchecked = lag;
     const ask: CheckContext['ask'] = async (name, fields) => {
       const query = { ...fields, limit: MAX_PROBLEM_GROUPS } as Queries[typeof name]['query'];
-      const groups = await readModel.ask(
-        name,
-        query,
-        'isPeriodic' in fields ? FULL_ACCESS : { ...FULL_ACCESS, sender },
-      );
+      // Kinds that share a query see the same result.
+      const id = name + JSON.stringify(fields);
+      if (!results.has(id))
+        results.set(
+          id,
+          readModel.ask(name, query, 'isPeriodic' in fields ? FULL_ACCESS : { ...FULL_ACCESS, sender }),
+        );
+      const groups = (await results.get(id)) as Queries[typeof name]['result'];
       if (groups.length >= MAX_PROBLEM_GROUPS)
         unchecked = `There are ${MAX_PROBLEM_GROUPS} causes or more (MAX_PROBLEM_GROUPS).`;
       return groups;
     };
-    const findings = await find({ nowMs, kinds, ask, survey }).catch((error: unknown) => {
+    const findings = await find({ ...sources, nowMs, kinds, ask, findingsOf }).catch((error: unknown) => {
       unchecked ??= messageOf(error);
       return [];
     });
     return { kind, findings, unchecked };
   };
-  return Promise.all(kinds.map(checkKind));
+  for (const kind of kinds) checks.set(kind, checkKind(kind));
+  return Promise.all(checks.values());
 }
 
 /** Says why the read model does not show the present state. */

@@ -3,6 +3,7 @@ import type { ListedProblem, ProblemList } from '@grevy/api';
 import { causeOf } from '@grevy/api/error-messages';
 import {
   type Access,
+  FULL_ACCESS,
   hasAccessToTenant,
   isPermitted,
   isPermittedAnywhere,
@@ -12,15 +13,20 @@ import {
 import { messageOf } from '@grevy/protocol/message-of';
 import { type Filter, isCauseMasked, type Query, type ReadModel } from '@grevy/read-model';
 import { MAX_LISTED_PROBLEMS } from '../limits.js';
-import { type CheckedKind, checkProblems, type ProblemSources, withoutDoubts } from './check-problems.js';
-import type { Finding } from './problem-check.js';
+import { type CheckedKind, checkProblems, withoutDoubts } from './check-problems.js';
+import type { Finding, ProblemSources } from './problem-check.js';
 import { sumOf } from './summed-groups.js';
+import { TaskAudience } from './task-audience.js';
 
 const READ = 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE';
+const READ_DEFINITION = 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION';
+const KINDS_OF_PROCESSES = PROBLEM_KINDS.filter((kind) => kind !== 'server');
 
 export async function listProblems(sources: ProblemSources, access: Access): Promise<ProblemList> {
-  const kinds = await visibleKinds(sources, access);
-  const items = await Promise.all(kinds.map((checked) => itemsOf(checked, sources.readModel, access)));
+  const kinds = (
+    await Promise.all([visibleKinds(sources, access), visibleServerKind(sources, access)])
+  ).flat();
+  const items = await Promise.all(kinds.map((checked) => itemsOf(checked, sources, access)));
   return {
     items: items.flat(),
     totals: kinds.map(({ kind, findings }) => ({
@@ -38,11 +44,11 @@ async function visibleKinds(sources: ProblemSources, access: Access): Promise<re
   const readsAll = isPermitted(permissions, READ);
   if (!readsAll && !isPermittedAnywhere(permissions, READ)) {
     const unchecked = 'This needs the permission READ_PROCESS_INSTANCE on a process.';
-    return PROBLEM_KINDS.map((kind) => ({ kind, findings: [], unchecked }));
+    return KINDS_OF_PROCESSES.map((kind) => ({ kind, findings: [], unchecked }));
   }
   const isVisible = ({ tenantId, processDefinitionId }: Finding) =>
     hasAccessToTenant(access, tenantId) && isPermitted(permissions, READ, processDefinitionId);
-  const kinds = (await checkProblems(sources, PROBLEM_KINDS, sender)).map((checked) =>
+  const kinds = (await checkProblems(sources, KINDS_OF_PROCESSES, sender)).map((checked) =>
     withoutDoubts({ ...checked, findings: checked.findings.filter(isVisible) }),
   );
   if (readsAll || kinds.some(({ findings }) => findings.some(({ incidentKey }) => incidentKey !== undefined)))
@@ -50,6 +56,15 @@ async function visibleKinds(sources: ProblemSources, access: Access): Promise<re
   const hidden = await hiddenIncidents(sources.readModel, access).catch(messageOf);
   return kinds.map((each) =>
     each.kind === 'incidents' ? { ...each, unchecked: each.unchecked ?? hidden } : each,
+  );
+}
+
+async function visibleServerKind(sources: ProblemSources, access: Access): Promise<readonly CheckedKind[]> {
+  const unchecked = 'The server has a problem. Its details need the permission READ on SYSTEM.';
+  return (await checkProblems(sources, ['server'])).map((checked) =>
+    checked.findings.length === 0 || isPermitted(access.permissions, 'SYSTEM.READ')
+      ? checked
+      : { ...checked, findings: [], unchecked },
   );
 }
 
@@ -68,7 +83,7 @@ async function hiddenIncidents(readModel: ReadModel, access: Access): Promise<st
 
 async function itemsOf(
   { kind, findings }: CheckedKind,
-  readModel: ReadModel,
+  { readModel, gateway }: ProblemSources,
   access: Access,
 ): Promise<readonly ListedProblem[]> {
   const largest = findings
@@ -76,9 +91,9 @@ async function itemsOf(
       (one, other) => other.count - one.count || Date.parse(one.sinceDate) - Date.parse(other.sinceDate),
     )
     .slice(0, MAX_LISTED_PROBLEMS);
-  const rowsOf = async <Entity extends 'incidents' | 'jobs'>(
+  const rowsOf = async <Entity extends 'incidents' | 'jobs' | 'user-tasks'>(
     entity: Entity,
-    field: 'incidentKey' | 'jobKey',
+    field: 'incidentKey' | 'jobKey' | 'userTaskKey',
     reader = access,
   ) => {
     const values = largest.flatMap((finding) => finding[field] ?? []);
@@ -96,12 +111,46 @@ async function itemsOf(
     access.maskedVariables.length === 0
       ? incidents
       : await rowsOf('incidents', 'incidentKey', withoutMasks(access));
+  // Waiting reasons show whom a task names to every reader of its instance, too.
+  const tasks = await rowsOf('user-tasks', 'userTaskKey', {
+    ...access,
+    permissions: FULL_ACCESS.permissions,
+  });
+  const audience = tasks.length === 0 ? undefined : await TaskAudience.of(gateway).catch(() => undefined);
   return largest.map(
-    ({ key: _key, doubt: _doubt, incidentKey, jobKey, causeId, hasOneMessage, ...finding }) => {
+    ({
+      key: _key,
+      doubt: _doubt,
+      mayBeTransient: _mayBeTransient,
+      incidentKey,
+      jobKey,
+      userTaskKey,
+      causeId,
+      hasOneMessage,
+      ...finding
+    }) => {
+      const task = tasks.find((each) => each.userTaskKey === userTaskKey);
+      if (task !== undefined) {
+        const { assignee, candidateUsers, candidateGroups, processInstanceKey } = task;
+        const named = assignee === null ? { candidateUsers, candidateGroups } : { assignee };
+        return {
+          kind,
+          ...finding,
+          ...named,
+          processInstanceKey,
+          errorMessage: audience?.explain(task, access),
+        };
+      }
+      // The error of a connector may quote its settings in the model.
+      if (
+        kind === 'inbound-connectors' &&
+        !isPermitted(access.permissions, READ_DEFINITION, finding.processDefinitionId)
+      )
+        return { kind, ...finding, errorMessage: undefined };
       const row =
         incidents.find((each) => each.incidentKey === incidentKey) ??
         jobs.find((each) => each.jobKey === jobKey);
-      const errorMessage = row?.errorMessage ?? undefined;
+      const errorMessage = row?.errorMessage ?? finding.errorMessage;
       const problem = { kind, ...finding, errorMessage, processInstanceKey: row?.processInstanceKey };
       const whole = unmasked.find((each) => each.incidentKey === incidentKey)?.errorMessage;
       if (causeId === undefined || errorMessage === undefined || whole === undefined) return problem;

@@ -1,25 +1,48 @@
 /** What the check of one kind of problem gets, and what it returns. */
 import type { ListedProblem } from '@grevy/api';
-import type { ProblemKind } from '@grevy/protocol';
-import type { ProblemGroup, Queries } from '@grevy/read-model';
+import type { GatewayServices } from '@grevy/gateway';
+import type { Bus, ProblemKind, ProblemReason, Runtime } from '@grevy/protocol';
+import type { Queries, ReadModel } from '@grevy/read-model';
+import type { ServerState } from '@grevy/rest';
 import type { WorkerSurvey } from '../cluster/worker-survey.js';
 
-/** A problem without its error message, which is read later and masked for its reader. */
-export interface Finding extends Omit<ListedProblem, 'kind' | 'errorMessage' | 'processInstanceKey'> {
-  /** Identifies the problem within its kind. Alerts store it. It may be a hash of a masked value, so it is never sent. */
+export interface ProblemSources {
+  readonly readModel: ReadModel;
+  readonly bus: Pick<Bus, 'topology'>;
+  readonly state: Pick<ServerState, 'partitions' | 'brokers' | 'gatewayProblems' | 'connectors'>;
+  readonly gateway: Pick<GatewayServices, 'people' | 'settings'>;
+  readonly survey: Pick<WorkerSurvey, 'workers'>;
+  /** The engine's clock, which may be controlled. */
+  readonly clock: Pick<Runtime, 'now'>;
+}
+
+/** A problem without the texts that may quote variables. These are read later, and masked for their reader. */
+export interface Finding extends Omit<ListedProblem, 'kind' | 'processInstanceKey'> {
+  /** Identifies the problem within its kind. Alerts store its hash. It may have a masked value, so it is never sent. */
   readonly key: string;
+  readonly reason?: ProblemReason;
   /** The incident or the job whose error message stands for all. */
   readonly incidentKey?: string | undefined;
   readonly jobKey?: string | undefined;
+  /** The task whose assignee and candidates stand for all. */
+  readonly userTaskKey?: string | undefined;
+  /** A restart or routine maintenance causes the same, so an alert waits. */
+  readonly mayBeTransient?: boolean;
   /** Why it is unknown whether this is a problem. */
   readonly doubt?: string | undefined;
 }
 
-export type ProblemQueryName = {
-  [Name in keyof Queries]: Queries[Name]['result'] extends readonly ProblemGroup[] ? Name : never;
-}[keyof Queries];
+export type ProblemQueryName =
+  | 'incident-causes'
+  | 'retried-jobs'
+  | 'late-jobs'
+  | 'job-queues'
+  | 'queue-flows'
+  | 'missed-deadlines'
+  | 'addressed-tasks'
+  | 'banned-instances';
 
-export interface CheckContext {
+export interface CheckContext extends Omit<ProblemSources, 'readModel' | 'clock'> {
   /** The engine's time. */
   readonly nowMs: number;
   /** The kinds that are checked together with this one. */
@@ -29,13 +52,15 @@ export interface CheckContext {
     name: Name,
     query: Omit<Queries[Name]['query'], 'limit'>,
   ) => Promise<Queries[Name]['result']>;
-  readonly survey: Pick<WorkerSurvey, 'workers'>;
+  /** The findings of another kind; none unless it is checked together with this one. */
+  readonly findingsOf: (kind: ProblemKind) => Promise<readonly Finding[]>;
 }
 
 export interface ProblemCheck {
-  /** An older broker knows neither the queries nor the stored alerts of a newer kind. */
+  /** An older broker does not know the queries of a newer kind. */
   readonly featureLevel?: number;
   /** The incidents in a lagging read model have happened, whereas its jobs and instances may have ended in time. */
   readonly toleratesLag?: true;
+  readonly needsNoReadModel?: true;
   readonly find: (context: CheckContext) => Promise<readonly Finding[]>;
 }

@@ -1,5 +1,4 @@
 /** Adds up the groups that the read model returns for each partition and version, so that each problem is one finding. */
-import { createHash } from 'node:crypto';
 import { lineOf } from '@grevy/api/search';
 import type { IncidentCause, JobGroup, ProblemGroup } from '@grevy/read-model';
 import type { Finding } from './problem-check.js';
@@ -25,7 +24,7 @@ export function summed<Group extends ProblemGroup>(
       const largest = maxBy(groups, ({ count }) => count);
       const { oldestMs } = maxBy(groups, (group) => -group.oldestMs);
       const finding = {
-        key: createHash('sha256').update(identity).digest('base64').slice(0, 22),
+        key: identity,
         tenantId: largest.tenantId,
         processDefinitionId: largest.processDefinitionId,
         processDefinitionName: largest.processName,
@@ -59,7 +58,10 @@ export function searchOf(terms: Readonly<Record<string, string>>): string {
   return lineOf(Object.entries(terms).map(([name, value]) => ({ name, value })));
 }
 
-export function processOf({ tenantId, processDefinitionId }: ProblemGroup): string {
+export function processOf({
+  tenantId,
+  processDefinitionId,
+}: Pick<ProblemGroup, 'tenantId' | 'processDefinitionId'>): string {
   return JSON.stringify([tenantId, processDefinitionId]);
 }
 
@@ -67,8 +69,13 @@ export function groupBy<Item, Key>(
   items: readonly Item[],
   keyOf: (item: Item) => Key,
 ): ReadonlyMap<Key, readonly Item[]> {
-  const groups = new Map<Key, Item[]>(items.map((item) => [keyOf(item), []]));
-  for (const item of items) groups.get(keyOf(item))?.push(item);
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
   return groups;
 }
 

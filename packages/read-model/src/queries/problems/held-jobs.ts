@@ -1,4 +1,4 @@
-/** Counts the jobs that wait under a pause or a limit, and how many have lately joined and left each queue. */
+/** Counts the jobs that wait under a pause or a limit, and how many have lately joined and left each queue. Only servers of 1.2 ask. */
 import { IS_COMPLETED_JOB, IS_RUNNABLE_JOB, JobPhase } from '../../entities/jobs/row.js';
 import { canRun, IS_PAUSED, IS_RESTRICTED, JOB_COLUMNS, JOB_JOINS, type JobGroup } from './job-group.js';
 import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js';

@@ -21,6 +21,8 @@ const hasPolicy = (condition: string) => `EXISTS (
 
 export const IS_PAUSED = hasPolicy("policy ->> 'paused'");
 
+export const HAS_RATE = hasPolicy("policy ->> 'rate' IS NOT NULL");
+
 /** By a pause, a limit or a rate. */
 export const IS_RESTRICTED = hasPolicy('isRestricting');
 

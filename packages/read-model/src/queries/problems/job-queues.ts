@@ -2,28 +2,38 @@
 import { USER_TASK_JOB_TYPE } from '@grevy/protocol';
 import { IS_RUNNABLE_JOB, JobPhase } from '../../entities/jobs/row.js';
 import { canRun, IS_PAUSED, IS_RESTRICTED, JOB_COLUMNS, JOB_JOINS, type JobGroup } from './job-group.js';
-import { problemGroupsQuery } from './problem-group.js';
+import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js';
+
+export interface JobQueuesQuery extends ProblemGroupsQuery {
+  /** A server of 1.2 would take paused jobs for jobs without a worker, so they are returned only on request. */
+  readonly withPaused?: true;
+}
 
 export interface JobQueue extends JobGroup {
   /** The name of the worker that has activated the jobs; null for waiting jobs. */
   readonly holder: string | null;
-  /** 1 if a policy limits the activations of the jobs. The alerts of a broker of 1.1.0 need it. */
+  /** 1 if a policy limits the activations of the jobs. */
   readonly isLimited: number;
+  /** A broker of 1.2 sends none of the following. */
+  readonly isPaused?: number;
+  /** When the holder last activated or extended one of the jobs. */
+  readonly heldSinceMs?: number | null;
 }
 
 const COUNTS = `count(*) AS count, min(createdMs) AS oldestMs FROM jobs INDEXED BY runnableJobs WHERE ${IS_RUNNABLE_JOB}`;
 
 /** The activated jobs come first, so that the limit cannot hide a busy worker. */
-export const JOB_QUEUES = problemGroupsQuery<JobQueue>((database, { limit }, visible) =>
-  database
-    .prepare<JobQueue>(
-      `SELECT ${JOB_COLUMNS}, holder, count, oldestMs, ${IS_RESTRICTED} AS isLimited
+export const JOB_QUEUES = problemGroupsQuery<JobQueue, JobQueuesQuery>(
+  (database, { limit, withPaused = false }, visible) =>
+    database
+      .prepare<JobQueue>(
+        `SELECT ${JOB_COLUMNS}, holder, count, oldestMs, heldSinceMs, ${IS_RESTRICTED} AS isLimited, ${IS_PAUSED} AS isPaused
        FROM (
-         SELECT type, element, worker AS holder, ${COUNTS} AND phase = ${JobPhase.ACTIVATED} GROUP BY 1, 2, 3
-         UNION ALL SELECT type, element, NULL, ${COUNTS} AND phase = ${JobPhase.WAITING} AND ${canRun(database)} GROUP BY 1, 2) j
+         SELECT type, element, worker AS holder, max(updatedMs) AS heldSinceMs, ${COUNTS} AND phase = ${JobPhase.ACTIVATED} GROUP BY 1, 2, 3
+         UNION ALL SELECT type, element, NULL, NULL, ${COUNTS} AND phase = ${JobPhase.WAITING} AND ${canRun(database)} GROUP BY 1, 2) j
        ${JOB_JOINS}
-       WHERE n.name <> ? AND ${visible.sql} AND (holder IS NOT NULL OR NOT ${IS_PAUSED})
+       WHERE n.name <> ? AND ${visible.sql} AND (? OR holder IS NOT NULL OR NOT isPaused)
        ORDER BY holder IS NULL, count DESC LIMIT ?`,
-    )
-    .all(USER_TASK_JOB_TYPE, ...visible.parameters, limit),
+      )
+      .all(USER_TASK_JOB_TYPE, ...visible.parameters, Number(withPaused), limit),
 );

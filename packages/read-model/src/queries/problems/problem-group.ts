@@ -23,7 +23,7 @@ export interface ProblemGroup {
 /** For a statement that joins `definitions d` and `processes p`. */
 export const PROCESS_COLUMNS = 'p.tenantId, p.processId AS processDefinitionId, d.name AS processName';
 
-export function problemGroupsQuery<Group extends ProblemGroup, Query = ProblemGroupsQuery>(
+export function problemGroupsQuery<Group, Query = ProblemGroupsQuery>(
   run: (database: Database, query: Query, visible: Condition) => readonly Group[],
 ): QueryDefinition<Query, readonly Group[]> {
   return {

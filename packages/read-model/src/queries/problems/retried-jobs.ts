@@ -48,6 +48,13 @@ export const RETRIED_JOBS = problemGroupsQuery<RetriedJobs>((database, { limit }
        iif(state = ${JOB_STATES.indexOf('TIMED_OUT')}, NULL, substr(coalesce(errorMessage, ''), 1, ${MAX_FAILURE_MESSAGE_LENGTH})) AS message
      FROM jobs j LEFT JOIN jobTimeouts t ON t.job = j.key WHERE key IN (${keysAtEnd('ASC')} UNION ${keysAtEnd('DESC')})`,
   );
+  // The jobs of an outage share their message, and finding its cause costs more than reading them.
+  const hashes = new Map<string, string>();
+  const causeHashOf = (message: string) => {
+    const hash = hashes.get(message) ?? causeIdOf(causeOf(message));
+    hashes.set(message, hash);
+    return hash;
+  };
   return database
     .prepare<GroupRow>(
       `SELECT ${JOB_COLUMNS}, j.*
@@ -60,18 +67,18 @@ export const RETRIED_JOBS = problemGroupsQuery<RetriedJobs>((database, { limit }
       return {
         ...group,
         oldestMs: Math.min(...rows.map(({ firstMs }) => firstMs)),
-        sample: rows.map(retriedJobOf),
+        sample: rows.map((row) => retriedJobOf(row, causeHashOf)),
       };
     });
 });
 
-function retriedJobOf({ key, phase, failures, isInStreak, message }: JobRow): RetriedJob {
+function retriedJobOf({ key, phase, failures, isInStreak, message }: JobRow, causeHashOf: (message: string) => string): RetriedJob {
   return {
     key: keyTextOf(key),
     // A job that was restored after a gap in the history has no rows of failures.
     failures: Math.max(1, failures),
     isBackingOff: phase === JobPhase.BACKING_OFF,
     isInStreak: isInStreak === 1,
-    causeHash: message === null ? null : causeIdOf(causeOf(message)),
+    causeHash: message === null ? null : causeHashOf(message),
   };
 }

@@ -1,7 +1,7 @@
 /** The state of the cluster for those who cannot reach the management port, such as a browser. */
 import { backupList, clusterStatus } from '@grevy/api';
 import { messageOf } from '@grevy/protocol/message-of';
-import { clusterStatusOf } from '../../cluster-status.js';
+import { readClusterStatus } from '../../cluster-status.js';
 import { operation } from '../../operation.js';
 import { unavailable } from '../../problem.js';
 import { ok } from '../../response.js';
@@ -15,8 +15,8 @@ export const CLUSTER_STATUS_OPERATIONS = [
     permission: 'SYSTEM.READ',
     response: ok(clusterStatus),
     handle: async (_request, { services }) => {
-      const reports = await services.server.brokers();
-      return clusterStatusOf(services.gateway.bus.topology(), reports);
+      const cluster = await readClusterStatus(services.gateway.bus, services.server);
+      return { ...cluster, problems: cluster.problems.map(({ message }) => message) };
     },
   }),
   operation({

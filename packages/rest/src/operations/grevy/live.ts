@@ -43,7 +43,7 @@ export const LIVE_OPERATIONS = [
     handle: async (_request, { services, signIn, access }) => {
       const { server, readModel, runtime, isReadOnly } = services;
       const progress = (await readModel?.progress()) ?? [];
-      const partitions = (await server.partitions()).map((partition) => {
+      const partitions = (await server.partitions()).map(({ isPaused: _isPaused, ...partition }) => {
         const shown = progress.find(({ partitionId }) => partitionId === partition.partitionId);
         const isBehind = (shown?.position ?? 0) < partition.position;
         const completeSinceMs = shown?.completeSinceMs;

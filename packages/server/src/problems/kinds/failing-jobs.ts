@@ -1,10 +1,11 @@
 /**
  * Jobs that keep failing or timing out, and still have retries. An outage fails consecutive jobs, whereas transient failures are
  * scattered among successes. The problem therefore lasts until the failed jobs have been retried, even if newer jobs succeed.
+ * A timeout that is too short leaves few open jobs, because each is completed after all. It shows in the completed jobs.
  */
 import { FEATURE_LEVELS } from '@grevy/protocol';
-import type { RetriedJob, RetriedJobs } from '@grevy/read-model';
-import type { ProblemCheck } from '../problem-check.js';
+import type { LateJobs, RetriedJob, RetriedJobs } from '@grevy/read-model';
+import type { Finding, ProblemCheck } from '../problem-check.js';
 import { findingOfJobs, groupBy, maxBy, searchOf, summed, sumOf } from '../summed-groups.js';
 
 /** Of one job, or of the jobs in streaks together. */
@@ -12,33 +13,44 @@ const MIN_FAILURES = 5;
 /** The share of failed jobs that are in a streak estimates the failure rate. */
 const MIN_FAILURE_RATE = 1 / 3;
 const MIN_DURATION_MS = 15_000;
+/** Of the jobs that were completed after a timeout. The engine finds timeouts about once in `resolutionMs`. */
+const LATE = { periodMs: 3_600_000, minJobs: 10, inTimeToClear: 5, resolutionMs: 1_000 };
 
 export const FAILING_JOBS: ProblemCheck = {
   featureLevel: FEATURE_LEVELS.GREVY_1_2,
-  async find({ ask, nowMs }) {
-    const retried = await ask('retried-jobs', { isPeriodic: true });
-    // Each element is judged alone, because the elements of one connector's job type call different targets.
-    const failing = summed(retried, ({ jobType, elementId }) => [jobType, elementId])
-      .filter(({ groups, oldestMs }) => nowMs - oldestMs >= MIN_DURATION_MS && keepsFailing(sampleOf(groups)))
-      .flatMap(({ groups }) => groups);
-    return summed(failing, ({ jobType }) => [jobType]).map((jobs) => {
-      const byCause = groupBy(sampleOf(jobs.groups), ({ causeHash }) => causeHash);
-      const [causeHash, commonest] = maxBy([...byCause], ([, { length }]) => length);
-      const backingOff = sumOf(jobs.groups, (group) => group.backingOff);
-      const { elementId } = jobs.largest;
-      return {
-        ...findingOfJobs(jobs),
-        // The search by job type finds no activated jobs.
-        ...(backingOff === 0 &&
-          elementId !== undefined && { search: searchOf({ state: 'active', at: elementId }) }),
-        ...(causeHash === null
-          ? { errorType: 'TIMED_OUT' }
-          : { errorType: 'FAILED', jobKey: commonest.at(-1)?.key }),
-        backingOff,
-      };
-    });
+  async find({ ask, bus, nowMs }) {
+    const knowsLateJobs = (bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_1_3;
+    const [retried, late] = await Promise.all([
+      ask('retried-jobs', { isPeriodic: true }),
+      knowsLateJobs ? ask('late-jobs', { sinceMs: nowMs - LATE.periodMs }) : [],
+    ]);
+    const findings = [...lateFindings(late), ...retriedFindings(retried, nowMs)];
+    return [...new Map(findings.map((finding) => [finding.key, finding])).values()];
   },
 };
+
+function retriedFindings(retried: readonly RetriedJobs[], nowMs: number): readonly Finding[] {
+  // Each element is judged alone, because the elements of one connector's job type call different targets.
+  const failing = summed(retried, ({ jobType, elementId }) => [jobType, elementId])
+    .filter(({ groups, oldestMs }) => nowMs - oldestMs >= MIN_DURATION_MS && keepsFailing(sampleOf(groups)))
+    .flatMap(({ groups }) => groups);
+  return summed(failing, ({ jobType }) => [jobType]).map((jobs) => {
+    const byCause = groupBy(sampleOf(jobs.groups), ({ causeHash }) => causeHash);
+    const [causeHash, commonest] = maxBy([...byCause], ([, { length }]) => length);
+    const backingOff = sumOf(jobs.groups, (group) => group.backingOff);
+    const { elementId } = jobs.largest;
+    return {
+      ...findingOfJobs(jobs),
+      // The search by job type finds no activated jobs.
+      ...(backingOff === 0 &&
+        elementId !== undefined && { search: searchOf({ state: 'active', at: elementId }) }),
+      ...(causeHash === null
+        ? { errorType: 'TIMED_OUT' }
+        : { errorType: 'FAILED', jobKey: commonest.at(-1)?.key }),
+      backingOff,
+    };
+  });
+}
 
 function sampleOf(groups: readonly RetriedJobs[]): readonly RetriedJob[] {
   return groups.flatMap(({ sample }) => sample);
@@ -50,4 +62,28 @@ function keepsFailing(sample: readonly RetriedJob[]): boolean {
   // A worker that is restarted lets all its jobs time out once, so one failure is excused once the retry is due.
   const counted = sumOf(inStreaks, ({ failures, isBackingOff }) => (isBackingOff ? failures : failures - 1));
   return counted >= MIN_FAILURES && inStreaks.length >= sample.length * MIN_FAILURE_RATE;
+}
+
+function lateFindings(all: readonly LateJobs[]): readonly Finding[] {
+  const late = summed(all, ({ jobType, elementId }) => [jobType, elementId])
+    .filter(({ groups }) => keepsTimingOut(groups))
+    .flatMap(({ groups }) => groups.filter(({ count }) => count > 0));
+  return summed(late, ({ jobType }) => [jobType]).map((jobs) => ({
+    ...findingOfJobs(jobs),
+    search: searchOf({ state: 'any', element: jobs.largest.elementId ?? '' }),
+    errorType: 'TIMED_OUT',
+    backingOff: 0,
+  }));
+}
+
+function keepsTimingOut(groups: readonly LateJobs[]): boolean {
+  const late = groups.filter(({ count }) => count > 0);
+  const inTime = groups.flatMap(({ inTimeEndedMs }) => inTimeEndedMs);
+  if (sumOf(late, ({ count }) => count) < Math.max(LATE.minJobs, inTime.length)) return false;
+  const { lastEndedMs } = maxBy(late, (group) => group.lastEndedMs);
+  if (inTime.filter((endedMs) => endedMs > lastEndedMs).length >= LATE.inTimeToClear) return false;
+  // The jobs of a worker that was restarted all time out within one timeout.
+  const spanMs =
+    Math.max(...late.map(({ newestMs }) => newestMs)) - Math.min(...late.map(({ oldestMs }) => oldestMs));
+  return spanMs > 2 * Math.max(LATE.resolutionMs, ...late.map(({ timeoutMs }) => timeoutMs ?? 0));
 }

@@ -1,32 +1,129 @@
-/** Jobs that pile up under a pause or a limit. A limit that works off a burst does what it was set for, and is no problem. */
-import { FEATURE_LEVELS } from '@grevy/protocol';
-import type { HeldJobs } from '@grevy/read-model';
-import type { ProblemCheck } from '../problem-check.js';
-import { findingOfJobs, summed, sumOf } from '../summed-groups.js';
+/**
+ * Old jobs wait, and their queue does not shrink. A queue has the jobs of one type and tenant, because the jobs of one process
+ * may wait behind the bulk of another. Jobs under a limit are a queue of their own, because the others overtake them.
+ */
+import { type BacklogReason, FEATURE_LEVELS } from '@grevy/protocol';
+import type { JobQueue, QueueFlow } from '@grevy/read-model';
+import type { Finding, ProblemCheck } from '../problem-check.js';
+import { findingOfJobs, groupBy, maxBy, summed, sumOf } from '../summed-groups.js';
 
-/** The time over which growth is measured. It begins after the burst of the oldest job. */
-const PERIOD_MS = 4 * 60_000;
-/** Jobs that arrive within this time are one burst. */
+const HOUR_MS = 3_600_000;
+/** A queue is measured over half the age of its oldest job, within these limits, so that slow queues show a trend too. */
+const PERIOD_MS = { min: 4 * 60_000, max: HOUR_MS };
+/** Jobs that arrive within this time are one burst. The period begins after the burst of the oldest job. */
 const BURST_MS = 60_000;
+const OLD_MS = PERIOD_MS.min + BURST_MS;
 /** A queue of constant length must not come and go by chance. */
-const MIN_JOINED_PER_LEFT = 1.1;
+const MIN_LEFT_PER_JOINED = 1.1;
+/** A nightly bulk must be gone before the next one, unless a limit sets its pace. */
+const MAX_DRAIN_MS = 24 * HOUR_MS;
+/** See `mayBeLongJobs`. A round is as many jobs as the workers hold. */
+const LONG_JOBS = { maxDrainMs: 6 * HOUR_MS, roundsByChance: 3 };
+
+interface Queue {
+  readonly oldest: JobQueue;
+  readonly waiting: readonly JobQueue[];
+  /** The jobs that workers have taken from it. */
+  readonly held: readonly JobQueue[];
+}
 
 export const GROWING_BACKLOGS: ProblemCheck = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_2,
-  async find({ ask, nowMs }) {
-    const sinceMs = nowMs - PERIOD_MS;
-    return summed(await ask('held-jobs', { sinceMs }), ({ jobType }) => [jobType])
-      .filter(({ groups, oldestMs }) => oldestMs < sinceMs - BURST_MS && keepsGrowing(groups, oldestMs))
-      .map((jobs) => ({ ...findingOfJobs(jobs), isPaused: hasPause(jobs.groups) }));
+  featureLevel: FEATURE_LEVELS.GREVY_1_3,
+  async find({ ask, findingsOf, state, nowMs }) {
+    const halted = (await state.partitions()).find(
+      ({ health, hold, isPaused }) => health === 'UNHEALTHY' || hold !== undefined || isPaused,
+    );
+    if (halted !== undefined) throw new Error(`Partition ${halted.partitionId} is not processing.`);
+    const all = await ask('job-queues', { isPeriodic: true, withPaused: true });
+    const isOld = ({ holder, oldestMs }: JobQueue) => holder === null && nowMs - oldestMs > OLD_MS;
+    if (!all.some(isOld)) return [];
+    // A missing worker is the explanation that has a kind of its own.
+    const unserved = new Set(
+      (await findingsOf('unserved-jobs')).filter(({ doubt }) => doubt === undefined).map(placeOf),
+    );
+    const served = all.filter((jobs) => jobs.isPaused !== 1 && !unserved.has(placeOf(jobs)));
+    const queues = queuesOf(served, nowMs).filter(({ oldest }) => isOld(oldest));
+    const query = {
+      queues: queues.map(
+        ({ oldest }) => [oldest.jobType, nowMs - periodOf(nowMs - oldest.oldestMs)] as const,
+      ),
+      latestSinceMs: nowMs - PERIOD_MS.min,
+      minAgeMs: BURST_MS,
+    };
+    const flows = groupBy(queues.length === 0 ? [] : await ask('queue-flows', query), ({ queue }) => queue);
+
+    const stuck = new Map<JobQueue, Pick<Finding, 'reason' | 'worker'>>();
+    for (const jobs of all)
+      if (jobs.holder === null && jobs.isPaused === 1) stuck.set(jobs, { reason: 'PAUSE' });
+    queues.forEach((queue, index) => {
+      const { tenantId, jobType, isLimited } = queue.oldest;
+      const own = (flows.get(index) ?? []).filter(
+        (flow) =>
+          flow.tenantId === tenantId &&
+          flow.isLimited === isLimited &&
+          !unserved.has(placeOf({ ...flow, jobType })),
+      );
+      const reason = reasonOf(queue, own, nowMs);
+      const worker = (reason === 'STALLED' && queue.held[0]?.holder) || undefined;
+      if (reason !== undefined) for (const jobs of queue.waiting) stuck.set(jobs, { reason, worker });
+    });
+    return summed([...stuck.keys()], ({ jobType }) => [jobType])
+      .filter(({ groups }) => groups.some(isOld))
+      .map((jobs) =>
+        Object.assign(findingOfJobs(jobs), stuck.get(jobs.largest), {
+          isPaused: jobs.largest.isPaused === 1,
+        }),
+      );
   },
 };
 
-function keepsGrowing(queues: readonly HeldJobs[], oldestMs: number): boolean {
-  if (queues.every(({ newestMs }) => newestMs - oldestMs < BURST_MS)) return false;
-  // Nothing leaves a paused queue, so a lull does not end the problem.
-  return hasPause(queues) || sumOf(queues, ({ joined, left }) => joined - left * MIN_JOINED_PER_LEFT) > 0;
+/** The IDs of tenants and processes have no spaces. */
+function placeOf(jobs: Pick<Finding, 'tenantId' | 'processDefinitionId' | 'jobType'>): string {
+  return `${jobs.tenantId} ${jobs.processDefinitionId} ${jobs.jobType}`;
 }
 
-function hasPause(queues: readonly HeldJobs[]): boolean {
-  return queues.some(({ isPaused }) => isPaused === 1);
+function queuesOf(all: readonly JobQueue[], nowMs: number): readonly Queue[] {
+  const byQueue = groupBy(all, ({ tenantId, isLimited, jobType }) => `${tenantId} ${isLimited} ${jobType}`);
+  return [...byQueue.values()].flatMap((groups) => {
+    const waiting = groups.filter(({ holder }) => holder === null);
+    const held = groups.filter(({ holder, oldestMs }) => holder !== null && nowMs - oldestMs > BURST_MS);
+    return waiting.length === 0 ? [] : { waiting, held, oldest: maxBy(waiting, ({ oldestMs }) => -oldestMs) };
+  });
+}
+
+function periodOf(ageMs: number): number {
+  return Math.min(Math.max(Math.round(ageMs / 2), PERIOD_MS.min), PERIOD_MS.max);
+}
+
+/** Undefined if the queue is being worked off. */
+function reasonOf(queue: Queue, flows: readonly QueueFlow[], nowMs: number): BacklogReason | undefined {
+  if (flows.every(({ hasWaited }) => hasWaited === 0)) return undefined;
+  const isLimited = queue.oldest.isLimited === 1;
+  const shrinkingPerMs = sumOf(
+    flows,
+    ({ left, joined, sinceMs }) => (left - joined * MIN_LEFT_PER_JOINED) / (nowMs - sinceMs),
+  );
+  if (shrinkingPerMs > (isLimited ? 0 : countOf(queue.waiting) / MAX_DRAIN_MS)) return undefined;
+  const isMoving = flows.some(({ left }) => left > 0);
+  if (mayBeLongJobs(queue, isMoving, nowMs)) return undefined;
+  if (isMoving) return isLimited ? 'LIMIT' : 'SLOW';
+  if (queue.held.length > 0 || flows.every(({ hasRate }) => hasRate === 0)) return 'STALLED';
+  // A rate such as 100 a day lets nothing leave for longer than the period.
+  return flows.some(({ joined }) => joined > 0) ? 'LIMIT' : undefined;
+}
+
+/**
+ * Until a long job ends, its worker looks like a hung one, and a short queue of such jobs grows by chance. Each job takes at least
+ * as long as the present ones have been held, so the doubt ends when the queue would take too long even at that pace.
+ */
+function mayBeLongJobs({ waiting, held }: Queue, isMoving: boolean, nowMs: number): boolean {
+  if (held.length === 0) return false;
+  const rounds = Math.ceil(countOf(waiting) / countOf(held));
+  if (isMoving && rounds > LONG_JOBS.roundsByChance) return false;
+  const heldMs = nowMs - Math.max(...held.map(({ heldSinceMs }) => heldSinceMs ?? 0));
+  return rounds * Math.max(heldMs, PERIOD_MS.min) < LONG_JOBS.maxDrainMs;
+}
+
+function countOf(groups: readonly JobQueue[]): number {
+  return sumOf(groups, ({ count }) => count);
 }

@@ -6,7 +6,8 @@ import { findingOfJobs, groupBy, processOf, summed } from '../summed-groups.js';
 
 export const UNSERVED_JOBS: ProblemCheck = {
   async find({ ask, survey }) {
-    const queues = await ask('job-queues', { isPeriodic: true });
+    const all = await ask('job-queues', { isPeriodic: true, withPaused: true });
+    const queues = all.filter(({ holder, isPaused }) => holder !== null || isPaused !== 1);
     const waiting = [...groupBy(queues, ({ jobType }) => jobType)].filter(([, ofType]) =>
       ofType.some(({ holder }) => holder === null),
     );

@@ -1,8 +1,11 @@
-// From the topology and the reports of the brokers to what the cluster page says.
+// From the topology and the reports of the brokers to the problems of the server.
 import { expect, it } from 'vitest';
-import { clusterStatusOf } from '../../rest/src/cluster-status.js';
-import { problemsOf } from '../src/cluster/problems.js';
+import { readClusterStatus } from '../src/cluster-status.js';
+import { serverProblemsOf } from '../src/server-problems.js';
 
+const statusOf = (members, reports) =>
+  readClusterStatus({ topology: () => members }, { brokers: async () => reports });
+const problemsOf = ({ problems }) => problems.map(({ message }) => message);
 const member = (nodeId: number, leader: boolean) => ({
   nodeId,
   host: `host-${nodeId}`,
@@ -16,17 +19,17 @@ const report = (nodeId: number, position: number, exporters = [], refusedRecords
   refusedRecords,
 });
 
-it('has the step of a change that any broker reports, which is not a problem', () => {
+it('has the step of a change that any broker reports, which is not a problem', async () => {
   const members = topology(member(0, true), member(1, false), member(2, false));
   const change = 'Step 1 of 4: Add broker 3';
-  const cluster = clusterStatusOf(members, [report(0, 9), { ...report(1, 9), change }, report(2, 9)]);
+  const cluster = await statusOf(members, [report(0, 9), { ...report(1, 9), change }, report(2, 9)]);
   expect(cluster.change).toBe(change);
   expect(problemsOf(cluster)).toEqual([]);
-  expect(clusterStatusOf(members, [report(0, 9)]).change).toBeNull();
+  expect((await statusOf(members, [report(0, 9)])).change).toBeNull();
 });
 
-it('measures the lag of followers against the leader', () => {
-  const cluster = clusterStatusOf(topology(member(0, false), member(1, true), member(2, false)), [
+it('measures the lag of followers against the leader', async () => {
+  const cluster = await statusOf(topology(member(0, false), member(1, true), member(2, false)), [
     report(0, 60),
     report(1, 100),
     report(2, 101),
@@ -39,8 +42,8 @@ it('measures the lag of followers against the leader', () => {
   expect(problemsOf(cluster)).toEqual([]);
 });
 
-it('names a missing leader, a silent broker and one that is down', () => {
-  const cluster = clusterStatusOf(topology(member(0, false), member(1, false)), [report(0, 60)]);
+it('names a missing leader, a silent broker and one that is down', async () => {
+  const cluster = await statusOf(topology(member(0, false), member(1, false)), [report(0, 60)]);
   expect(cluster.partitions[0].replicas.map(({ lag }) => lag)).toEqual([null, null]);
   expect(problemsOf(cluster)).toEqual([
     expect.stringContaining('Partition 1 has no leader'),
@@ -49,29 +52,29 @@ it('names a missing leader, a silent broker and one that is down', () => {
   ]);
 });
 
-it('names a blocked exporter, and the refused records that a former leader keeps', () => {
-  const cluster = clusterStatusOf(topology(member(0, true), member(1, false), member(2, false)), [
+it('names a blocked exporter, and the refused records that a former leader keeps', async () => {
+  const cluster = await statusOf(topology(member(0, true), member(1, false), member(2, false)), [
     report(0, 9, [{ exporterId: 'search', state: 'BLOCKED', lag: 5 }]),
     report(1, 9, [], [{ partitionId: 1, exporterId: 'search', records: 2 }]),
     report(2, 9),
   ]);
   expect(problemsOf(cluster)).toEqual([
-    expect.stringContaining('‘search’ of partition 1 is blocked'),
+    expect.stringContaining('‘search’ is blocked'),
     expect.stringContaining('has rejected 2 records'),
   ]);
 });
 
-it('names a full disk, stopped and paused exporters, and a gateway without brokers', () => {
+it('names a full disk, stopped and paused exporters, and a gateway without brokers', async () => {
   const brokers = [9, 10].map((freeBytes, nodeId) => ({ nodeId, disk: { freeBytes, neededBytes: 10 } }));
   const partitions = ['STOPPED', 'SOFT_PAUSED'].map((state) => ({
     partitionId: 1,
-    replicas: [{ role: 'LEADER', health: 'HEALTHY' }],
+    replicas: [{ nodeId: 0, role: 'LEADER', health: 'UNHEALTHY' }],
     exporters: [{ exporterId: 'read-model-7', state, refusedRecords: 0 }],
   }));
-  expect(problemsOf({ brokers, partitions })).toEqual([
-    'The disk of broker 0 is full.',
-    expect.stringContaining('‘read-model’ of partition 1 is stopped'),
+  expect(problemsOf({ problems: serverProblemsOf({ brokers, partitions }, []) })).toEqual([
+    expect.stringContaining('The disk of broker 0 is full.'),
+    expect.stringContaining('‘read-model’ is stopped'),
     expect.stringContaining('Exporting is paused'),
   ]);
-  expect(problemsOf({ brokers: [], partitions })).toEqual(['The gateway is not connected to any broker.']);
+  expect(problemsOf(await statusOf(undefined, []))).toEqual(['The gateway is not connected to any broker.']);
 });

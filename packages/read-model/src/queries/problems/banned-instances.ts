@@ -1,0 +1,18 @@
+/** Lists the running instances that an error of the engine has stopped. They are rare, so each is a group of its own. */
+import { keyTextOf } from '../result-rows.js';
+import { type ProblemGroup, problemGroupsQuery, PROCESS_COLUMNS } from './problem-group.js';
+
+export interface BannedInstance extends ProblemGroup {
+  readonly processInstanceKey: string;
+}
+
+export const BANNED_INSTANCES = problemGroupsQuery<BannedInstance>((database, { limit }, visible) =>
+  database
+    .prepare<ProblemGroup & { key: number }>(
+      `SELECT ${PROCESS_COLUMNS}, 1 AS count, oldestMs, i.key
+       FROM (SELECT key, definition, startedMs AS oldestMs FROM bannedInstances CROSS JOIN processInstances USING (key) WHERE state = 0) i
+       CROSS JOIN definitions d ON d.key = i.definition CROSS JOIN processes p ON p.id = d.process WHERE ${visible.sql} LIMIT ?`,
+    )
+    .all(...visible.parameters, limit)
+    .map(({ key, ...group }) => ({ ...group, processInstanceKey: keyTextOf(key) })),
+);

@@ -1,0 +1,78 @@
+/** What is wrong with the brokers, the most urgent first. One cause is one problem, however many partitions it affects. */
+import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionExporter } from '@grevy/api';
+import { exporterName } from '@grevy/api/problem-words';
+import type { ServerProblem } from './rest-services.js';
+
+/** @param reported what the brokers have found themselves */
+export function serverProblemsOf(
+  { brokers, partitions }: Pick<ClusterStatus, 'brokers' | 'partitions'>,
+  reported: readonly ServerProblem[],
+): readonly ServerProblem[] {
+  if (brokers.length === 0)
+    return [{ reason: 'NO_LEADER', subject: '', message: 'The gateway is not connected to any broker.' }];
+  const all = [
+    ...leaderProblems(partitions),
+    ...brokers.flatMap((broker) => brokerProblem(broker, partitions) ?? []),
+    ...exporterProblems(partitions.flatMap(({ exporters }) => exporters)),
+    ...reported,
+  ];
+  return all.filter(
+    (problem) =>
+      problem === all.find(({ reason, subject }) => reason === problem.reason && subject === problem.subject),
+  );
+}
+
+function leaderProblems(partitions: readonly ClusterPartition[]): readonly ServerProblem[] {
+  const ids = partitions
+    .filter(({ replicas }) => replicas.every(({ role }) => role !== 'LEADER'))
+    .map(({ partitionId }) => partitionId);
+  if (ids.length === 0) return [];
+  const message =
+    ids.length === 1
+      ? `Partition ${ids.join()} has no leader, so its instances are blocked.`
+      : `Partitions ${ids.join(', ')} have no leader, so their instances are blocked.`;
+  return [{ reason: 'NO_LEADER', subject: '', message }];
+}
+
+function brokerProblem(
+  { nodeId, state, disk }: ClusterBroker,
+  partitions: readonly ClusterPartition[],
+): ServerProblem | undefined {
+  const subject = `broker ${nodeId}`;
+  if (state === 'DOWN') return { reason: 'BROKER_DOWN', subject, message: `Broker ${nodeId} is down.` };
+  if (state === 'NO_RESPONSE') {
+    const message = `Broker ${nodeId} does not report its state. It is overloaded, or cannot be reached.`;
+    return { reason: 'BROKER_DOWN', subject, message };
+  }
+  if (disk !== null && disk.freeBytes < disk.neededBytes) {
+    const message = `The disk of ${subject} is full. Its partitions reject commands and fire no timers until there is more free space.`;
+    return { reason: 'DISK_FULL', subject, message };
+  }
+  const unhealthy = partitions.flatMap(({ partitionId, replicas }) =>
+    replicas
+      .filter((replica) => replica.nodeId === nodeId && replica.health !== 'HEALTHY')
+      .map(({ health }) => `Partition ${partitionId} is ${health.toLowerCase()} on ${subject}.`),
+  );
+  return unhealthy.length === 0
+    ? undefined
+    : { reason: 'NOT_PROCESSING', subject, message: unhealthy.join(' ') };
+}
+
+function* exporterProblems(exporters: readonly PartitionExporter[]): Iterable<ServerProblem> {
+  const refused = new Map<string, number>();
+  for (const { exporterId, state, refusedRecords } of exporters) {
+    const subject = exporterName(exporterId);
+    if (refusedRecords > 0) refused.set(subject, (refused.get(subject) ?? 0) + refusedRecords);
+    if (state === 'BLOCKED' || state === 'STOPPED') {
+      const message = `The exporter ‘${subject}’ is ${state.toLowerCase()}. Check the leader’s log for the cause.`;
+      yield { reason: 'EXPORTER_STUCK', subject, message };
+    } else if (state !== 'EXPORTING') {
+      const message = 'Exporting is paused, so the log grows until it is resumed.';
+      yield { reason: 'EXPORTING_PAUSED', subject: '', message };
+    }
+  }
+  for (const [subject, count] of refused) {
+    const message = `The target of the exporter ‘${subject}’ has rejected ${count} record${count === 1 ? '' : 's'}.`;
+    yield { reason: 'RECORDS_REFUSED', subject, message };
+  }
+}

@@ -1,0 +1,136 @@
+/** The problems that only a broker itself can see. It sends them with its report. */
+import type { Broker } from '@grevy/broker';
+import type { PartitionStatus } from '@grevy/management';
+import { holdReason, type Runtime, type Timer } from '@grevy/protocol';
+import { exporterName } from '@grevy/api/problem-words';
+import type { ServerProblem } from '@grevy/rest';
+import type { BackupScheduler } from '../backup/backup-scheduler.js';
+import type { ServedCertificates } from '../served-certificates.js';
+
+const MINUTE_MS = 60_000;
+const SHED_MS = MINUTE_MS;
+/** An exporter that hangs, or never acknowledges, reports no error. */
+const EXPORTER_IDLE_MINUTES = 10;
+/** These two are as in the alert rules of the chart. */
+const BACKUP_LATE_MS = 120 * MINUTE_MS;
+const CERTIFICATE_WARNING_MS = 7 * 24 * 60 * MINUTE_MS;
+
+interface BrokerProblemsOptions {
+  readonly broker: Pick<Broker, 'partitions' | 'stalls'>;
+  readonly nodeId: number;
+  readonly backups: Pick<BackupScheduler, 'status'> | undefined;
+  readonly certificates: Pick<ServedCertificates, 'list'>;
+  readonly runtime: Runtime;
+}
+
+export class BrokerProblems {
+  /** For how many minutes each exporter that is behind has stayed at its position. */
+  #idleMinutes: ReadonlyMap<string, number> = new Map();
+  #timer: Timer;
+
+  constructor(private readonly options: BrokerProblemsOptions) {
+    this.#timer = this.#countIdleMinutesLater();
+  }
+
+  async list(): Promise<readonly ServerProblem[]> {
+    const { nodeId, certificates, runtime } = this.options;
+    return [
+      ...this.#processingProblems(),
+      ...this.#exporterProblems(),
+      ...this.#backupProblems(),
+      ...(await certificateProblems(certificates, `broker ${nodeId}`, runtime.now())),
+    ];
+  }
+
+  close(): void {
+    this.#timer.cancel();
+  }
+
+  get #led(): readonly { readonly partitionId: number; readonly status: PartitionStatus }[] {
+    return this.options.broker.partitions.filter(({ status }) => status.isFollower !== true);
+  }
+
+  *#processingProblems(): Iterable<ServerProblem> {
+    const { broker, nodeId } = this.options;
+    const [reason, subject] = ['NOT_PROCESSING', `broker ${nodeId}`] as const;
+    for (const stall of broker.stalls)
+      yield { reason, subject, message: `Broker ${nodeId} is stalled. ${stall}.` };
+    for (const { status } of this.#led) {
+      // A full disk pauses a partition too, and makes it unhealthy.
+      if (status.phase === 'PAUSED' && status.health === 'HEALTHY')
+        yield { reason, subject, message: `Processing is paused on ${subject} until it is resumed.` };
+      if (status.hold !== undefined)
+        yield { reason, subject: 'hold', message: holdReason(status.hold === 'EXPORT') };
+      if (status.shedStarts?.some(({ forMs }) => forMs >= SHED_MS) === true) {
+        const message =
+          'Back-pressure keeps delaying or rejecting new instances, because there is more work than the brokers can do.';
+        yield { reason: 'OVERLOADED', subject: '', message };
+      }
+    }
+  }
+
+  *#exporterProblems(): Iterable<ServerProblem> {
+    for (const { subject, place } of this.#exportersBehind()) {
+      if ((this.#idleMinutes.get(place) ?? 0) <= EXPORTER_IDLE_MINUTES) continue;
+      const message = `The exporter ‘${subject}’ has acknowledged no record for over ${EXPORTER_IDLE_MINUTES} minutes, so the log grows.`;
+      yield { reason: 'EXPORTER_STUCK', subject, message };
+    }
+  }
+
+  *#backupProblems(): Iterable<ServerProblem> {
+    const { dueMs = Infinity, failures = 0, isStoreUp = true } = this.options.backups?.status ?? {};
+    const cause = isStoreUp
+      ? failures > 0
+        ? ' The last attempt has failed.'
+        : ''
+      : ' The store cannot be read.';
+    if (this.options.runtime.now() - dueMs < (cause === '' ? BACKUP_LATE_MS : 0)) return;
+    yield {
+      reason: 'BACKUP_OVERDUE',
+      subject: '',
+      message: `A backup has been due since ${formatTime(dueMs)}.${cause}`,
+    };
+  }
+
+  #exportersBehind(): readonly { readonly subject: string; readonly place: string }[] {
+    return this.#led.flatMap(({ partitionId, status: { exporting, confirmedPosition } }) =>
+      exporting.exporters
+        .filter(
+          ({ acknowledgedPosition }) =>
+            exporting.phase === 'EXPORTING' && Math.max(0, acknowledgedPosition) < confirmedPosition,
+        )
+        .map(({ id, acknowledgedPosition }) => ({
+          subject: exporterName(id),
+          place: `${partitionId} ${acknowledgedPosition} ${id}`,
+        })),
+    );
+  }
+
+  #countIdleMinutesLater(): Timer {
+    return this.options.runtime.after(MINUTE_MS, () => {
+      this.#idleMinutes = new Map(
+        this.#exportersBehind().map(({ place }) => [place, (this.#idleMinutes.get(place) ?? 0) + 1]),
+      );
+      this.#timer = this.#countIdleMinutesLater();
+    });
+  }
+}
+
+/** Ports and brokers that share a certificate share its problem. */
+export async function certificateProblems(
+  certificates: BrokerProblemsOptions['certificates'],
+  owner: string,
+  nowMs: number,
+): Promise<readonly ServerProblem[]> {
+  return (await certificates.list())
+    .filter(({ expiresMs }) => expiresMs - nowMs < CERTIFICATE_WARNING_MS)
+    .map(({ port, expiresMs }) => ({
+      reason: 'CERTIFICATE_EXPIRING',
+      subject: String(expiresMs),
+      message: `The certificate of the ${port} port of ${owner} ${expiresMs > nowMs ? 'expires' : 'expired'} at ${formatTime(expiresMs)}.`,
+    }));
+}
+
+function formatTime(ms: number): string {
+  return `${new Date(ms).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+}

@@ -1,0 +1,31 @@
+/** Inbound connectors that are down in any process that runs them, because each may have its own share of a topic. */
+import { FULL_ACCESS } from '@grevy/protocol';
+import { connectorOverviewOf, NOT_RUNNING } from '@grevy/rest';
+import type { Finding, ProblemCheck } from '../problem-check.js';
+import { RUNNING, searchOf } from '../summed-groups.js';
+
+export const INBOUND_CONNECTORS: ProblemCheck = {
+  needsNoReadModel: true,
+  async find({ state, nowMs }) {
+    const { items } = connectorOverviewOf(await state.connectors.list(), FULL_ACCESS);
+    const findings = new Map<string, Finding>();
+    for (const { tenantId, processDefinitionId, elements, problems } of items) {
+      const [elementId, errorMessage] = [elements[0]?.elementId, problems[0]?.problem];
+      if (errorMessage === undefined) continue;
+      const key = JSON.stringify([tenantId, processDefinitionId, elementId]);
+      findings.set(key, {
+        key,
+        tenantId,
+        processDefinitionId,
+        processDefinitionName: null,
+        count: 1,
+        sinceDate: new Date(nowMs).toISOString(),
+        search: searchOf({ state: RUNNING }),
+        elementId,
+        errorMessage,
+        mayBeTransient: errorMessage === NOT_RUNNING,
+      });
+    }
+    return [...findings.values()];
+  },
+};

@@ -1,0 +1,33 @@
+/** Open user tasks that are in no known person's inbox. That an operator can find them among all tasks does not count. */
+import { FEATURE_LEVELS } from '@grevy/protocol';
+import type { ProblemCheck } from '../problem-check.js';
+import { searchOf, summed } from '../summed-groups.js';
+import { addresseesOf, TaskAudience } from '../task-audience.js';
+
+/** The time that a new colleague has to sign in at the provider for the first time. */
+const FIRST_SIGN_IN_MS = 24 * 3_600_000;
+
+export const UNREACHABLE_TASKS: ProblemCheck = {
+  featureLevel: FEATURE_LEVELS.GREVY_1_3,
+  async find({ ask, gateway, nowMs }) {
+    // Without sign-in, everybody chooses a name and groups.
+    if (gateway.settings.authentication.mode === 'none') return [];
+    const open = await ask('addressed-tasks', { isPeriodic: true });
+    if (open.length === 0) return [];
+    const audience = await TaskAudience.of(gateway);
+    if (!audience.hasPeople) return [];
+    const unreachable = open.filter((tasks) => !audience.reaches(tasks));
+    return summed(unreachable, (tasks) => [tasks.elementId, addresseesOf(tasks)])
+      .filter(
+        ({ largest, oldestMs }) =>
+          nowMs - oldestMs >= FIRST_SIGN_IN_MS || !audience.mayReachNewcomer(largest),
+      )
+      .map(({ finding, largest: { elementId, elementName, userTaskKey } }) => ({
+        ...finding,
+        search: searchOf({ state: 'active', at: elementId }),
+        elementId,
+        elementName: elementName ?? undefined,
+        userTaskKey,
+      }));
+  },
+};
