@@ -69,6 +69,16 @@ describe('a listener', () => {
     expect(services.secrets.ofServer.load).toHaveBeenCalledTimes(5);
   });
 
+  it('stays down while each attempt takes seconds to fail', async () => {
+    const listen = () => new Promise((_, reject) => setTimeout(reject, 4000, new Error('No match')));
+    const { problems } = await running([elementOf(1)], { listen });
+    await advance(10_000);
+    for (let second = 0; second < 25; second++) {
+      await advance(1000);
+      expect(problems()).toEqual(['No match']);
+    }
+  });
+
   it('is restarted after the shortest pause once it has run for a minute', async () => {
     const [starts, lifetimes] = [[], [1000, 61_000, 1000, 1000]];
     const listen = () =>

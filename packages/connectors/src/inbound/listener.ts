@@ -92,23 +92,27 @@ export class Listener {
   }
 
   async #run(lazy: LazyInboundConnector): Promise<void> {
+    let recoveryMs = FIRST_LISTENER_RETRY_MS;
     for (let retries = 0; !this.#retiring.signal.aborted;) {
       const { signal } = (this.#restarting = new AbortController());
       const startedAt = performance.now();
-      const problem = await this.#attempt(lazy, signal).then(
+      const problem = await this.#attempt(lazy, signal, recoveryMs).then(
         () => 'The connector has stopped listening.',
         errorMessageOf,
       );
       this.#onStarted();
       if (signal.aborted) continue;
       this.#report(problem);
-      if (performance.now() - startedAt > MAX_LISTENER_RETRY_MS) retries = 0;
+      const lastedMs = performance.now() - startedAt;
+      if (lastedMs > MAX_LISTENER_RETRY_MS) retries = 0;
+      // A consumer takes seconds to reach the message that stops it again, and must not count as up meanwhile.
+      recoveryMs = Math.max(FIRST_LISTENER_RETRY_MS, retries === 0 ? 0 : 2 * lastedMs);
       const pauseMs = backoffMs(retries++, FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS);
       await pause(pauseMs, undefined, { signal }).catch(() => undefined);
     }
   }
 
-  async #attempt(lazy: LazyInboundConnector, restarting: AbortSignal): Promise<void> {
+  async #attempt(lazy: LazyInboundConnector, restarting: AbortSignal, recoveryMs: number): Promise<void> {
     const [connector] = await Promise.all([lazy.load(), this.#loadSecrets()]);
     if (restarting.aborted) return;
     this.#secrets.credentials.declare(connector.credentials);
@@ -117,7 +121,7 @@ export class Listener {
     // An attempt that fails at once for the same reason is not worth two more lines in the log.
     const recovery = setTimeout(() => {
       if (!this.#isReportedByConnector) this.#report(undefined);
-    }, FIRST_LISTENER_RETRY_MS);
+    }, recoveryMs);
     const refresh = setInterval(() => void this.#loadSecrets(), SECRET_REFRESH_MS);
     this.#isReportedByConnector = false;
     try {
