@@ -1,5 +1,4 @@
 /** Counts the running instances that are older than the deadline of their version. The deadline is read from the deployed file. */
-import { createHash } from 'node:crypto';
 import { inflateRawSync } from 'node:zlib';
 import { DEADLINE_PROPERTY, deadlineMsOf } from '@grevy/protocol/process-deadline';
 import { BoundedMap } from '@grevy/runtime';
@@ -51,19 +50,22 @@ export const MISSED_DEADLINES = problemGroupsQuery<MissedDeadline, DeadlinesQuer
       .slice(0, query.limit),
 );
 
-/** By a hash of the file, because the read models of one thread may use the same key for different files. */
-const cachedDeadlines = new BoundedMap<string, string>(MAX_CACHED_DEADLINES);
+/** By the key of the version. The read models of one thread may use the same key for different files. */
+const cachedDeadlines = new WeakMap<Database, BoundedMap<number, string>>();
 
 /** Empty for a process without a valid deadline. */
 function deadlineOf(database: Database, key: number, processId: string): string {
+  const cache = cachedDeadlines.get(database) ?? new BoundedMap<number, string>(MAX_CACHED_DEADLINES);
+  cachedDeadlines.set(database, cache);
+  const cached = cache.get(key);
+  if (cached !== undefined) return cached;
   const file = database
     .prepare<Pick<ResourceRow, 'content'>>('SELECT content FROM resources WHERE key = ?')
     .get(key);
   if (file === undefined) return '';
-  const hash = createHash('sha256').update(file.content).update(processId).digest('base64');
-  const value = cachedDeadlines.get(hash) ?? deadlineIn(inflateRawSync(file.content), processId);
+  const value = deadlineIn(inflateRawSync(file.content), processId);
   const deadline = deadlineMsOf(value) === undefined ? '' : value.trim();
-  cachedDeadlines.set(hash, deadline);
+  cache.set(key, deadline);
   return deadline;
 }
 
