@@ -2,6 +2,10 @@
 import { EventEmitter } from 'node:events';
 import { VirtualRuntime } from '@grevy/runtime';
 import { expect, test } from 'vitest';
+import { filterOf, INSTANCE_TERMS } from '@grevy/api/search';
+import { FULL_ACCESS } from '@grevy/protocol';
+import { Scenario } from '@grevy/test-support/read-model/scenario';
+import { runQuery } from '../../read-model/src/queries/run-query.js';
 import { WorkerSurvey } from '../src/cluster/worker-survey.js';
 import { MAX_PROBLEM_GROUPS, WORKER_SURVEY } from '../src/limits.js';
 import { checkProblems } from '../src/problems/check-problems.js';
@@ -121,4 +125,17 @@ test('beside a broker of 1.1, only the newer kinds are unchecked', async () => {
     'growing-backlogs',
   ]);
   expect(kinds.map(({ unchecked }) => unchecked?.includes('upgraded'))).toEqual([undefined, true, true]);
+});
+
+test('instances that an error of the engine has stopped are listed with a search that finds them', async () => {
+  const scenario = new Scenario();
+  scenario.deploy('process order\n  start: startEvent\n  pay: serviceTask type=charge\n  f: start -> pay');
+  for (let count = 0; count < 3; count++) scenario.create('order');
+  scenario.catchUp();
+  const { database } = scenario;
+  database.exec("INSERT INTO bannedInstances SELECT key, 1, 'Boom' FROM processInstances LIMIT 2");
+  const ask = async (name, query) => runQuery(database, name, query, FULL_ACCESS);
+  const [{ findings }] = await checkProblems(sourcesWith({ ask }), ['banned-instances']);
+  expect(findings).toMatchObject([{ processDefinitionId: 'order', count: 2 }]);
+  expect(filterOf([findings[0].search], INSTANCE_TERMS).processInstanceKey.$in).toHaveLength(2);
 });

@@ -58,3 +58,17 @@ it('gives no all-clear to a caller who may read nothing', async () => {
       .map(({ kind }) => ({ kind, reason: expect.stringContaining('READ_PROCESS_INSTANCE') })),
   );
 });
+
+it('says that the server has a problem, but tells the details only to those who may read the system', async () => {
+  const disk = { freeBytes: 1, neededBytes: 2 };
+  const full = await server.startOtherGateway({
+    replace: ({ state }) => ({
+      state: { ...state, brokers: async () => (await state.brokers()).map((report) => ({ ...report, disk })) },
+    }),
+  });
+  const listOf = async (headers) => (await send(full, 'GET', '/grevy/problems', { headers })).body;
+  expect((await listOf(ADMIN)).items.at(-1)).toMatchObject({ kind: 'server', reason: 'DISK_FULL' });
+  const list = await listOf(READER);
+  expect(list.unchecked).toEqual([{ kind: 'server', reason: expect.stringContaining('has a problem') }]);
+  expect(JSON.stringify(list)).not.toMatch(/disk/i);
+});

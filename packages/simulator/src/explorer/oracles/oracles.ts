@@ -6,6 +6,7 @@ import { deadEndsOracle } from './dead-ends.js';
 import { errorsOracle } from './errors.js';
 import { jobActivationsOracle } from './job-activations.js';
 import { jobPoliciesOracle } from './job-policies.js';
+import { problemsOracle } from './problems.js';
 import { replayOracle } from './replay.js';
 import { searchesOracle } from './searches/searches-oracle.js';
 import { secretsOracle } from './secrets.js';
@@ -24,6 +25,8 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   jobPoliciesOracle,
   secretsOracle,
   suspensionOracle,
+  // Before the oracle of dead ends, which cancels all instances.
+  problemsOracle,
   deadEndsOracle,
   searchesOracle,
 ];

@@ -24,7 +24,7 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'POST /grevy/sign-in',
     'POST /grevy/sign-out',
   ],
-  'It also depends on the workers at the gateways, which no record names.': ['GET /grevy/problems'],
+  'It has an oracle of its own.': ['GET /grevy/problems'],
   'It returns a file or evaluates an expression, and neither searches nor counts.': [
     'GET /resources/{resourceKey}',
     'GET /resources/{resourceKey}/content',
