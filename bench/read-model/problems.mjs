@@ -13,7 +13,7 @@ import { temporaryDirectory } from '../harness/temporary-directory.mjs';
 import { HEALTHY_SERVER } from './healthy-server.mjs';
 
 const JOBS = sizeOf('WAITING', 100_000);
-const PROCESSES = sizeOf('PROCESSES', 500);
+const PROCESSES = sizeOf('PROCESSES', 10);
 const RUNS = 7;
 
 const model = (id) => `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"

@@ -161,7 +161,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
   it('leads from every number of the home page to a list of that length', async () => {
     page = await browser.open('');
     await page.locator('.procs a.day').first().waitFor();
-    await page.getByText('Incidents by cause').waitFor();
+    await page.locator('#incidents + ul + p').getByText('Show more').click();
     const incidents = await totalOf('incidents', { state: 'ACTIVE' });
     expect(numberIn(await page.locator('h1').innerText())).toBe(incidents);
     const links = await page.evaluate(() => [
@@ -183,7 +183,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
 
   it('has one row with one line for each cause, across versions', async () => {
     page = await browser.open('', NARROW, 'dark');
-    await page.getByText('Incidents by cause').waitFor();
+    await page.locator('#incidents + ul + p').getByText('Show more').click();
     const titles = await page.locator('.n-incident .title').allTextContents();
     const rowsOf = (start: string) => titles.filter((title) => title.startsWith(start)).length;
     const starts = [

@@ -1,5 +1,5 @@
 // What the pages of a task, an instance and a preview load.
-import { NOW, pass, rejected, renderHook, serve } from './mock-page.js';
+import { pass, rejected, renderHook, serve } from './mock-page.js';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { contentOf, startFormOf } from '../src/forms/form-content.js';
 import { conversationSources, turnsOf } from '../src/instance/conversations.js';
@@ -113,23 +113,18 @@ describe('an instance', () => {
   });
 
   it('is idle where no worker can take a job, unless it is suspended', () => {
-    const [gone, present] = [0, NOW]
-      .map((ms) => new Date(ms).toISOString())
-      .map((date) => ({ lastAskedDate: date, waitsUntilDate: date }));
-    const jobTypes = Object.entries({
-      left: { workers: [gone] },
-      polled: { workers: [gone, present] },
-      streamed: { streams: 1 },
-      denied: { streams: 1, unserved: [instance] },
-      taken: {},
-    }).map(([type, status]) => ({ type, streams: 0, workers: [], ...status }));
-    const places = jobTypes.map(({ type }) => ({
+    const problems = ['left', 'denied', 'taken'].map((jobType) => ({
+      ...instance,
+      kind: 'unserved-jobs',
+      jobType,
+    }));
+    const places = ['left', 'polled', 'denied', 'taken'].map((type) => ({
       elementId: type,
       reason: { kind: type === 'taken' ? 'JOB_ACTIVATED' : 'JOB', jobType: type },
     }));
     expect(
       ['ACTIVE', 'SUSPENDED'].map((state) => [
-        ...idleElementIdsOf({ instance: { ...instance, state }, jobTypes, places }),
+        ...idleElementIdsOf({ instance: { ...instance, state }, problems, places }),
       ]),
     ).toEqual([['left', 'denied'], []]);
   });

@@ -315,6 +315,9 @@ test('a restart of a broker raises no alert, and an unsent alert of the server i
   cluster.reply = () => ({ kind: 'sent' });
   await cluster.pass(10);
   expect(cluster.sent).toMatchObject([
-    { headline: 'Alert: Server – Broker down', chatLines: ['The server needs attention.', 'Error: Broker 2 is down.'] },
+    {
+      headline: 'Alert: Server – Broker down',
+      chatLines: ['The server needs attention.', 'Error: Broker 2 is down.'],
+    },
   ]);
 });

@@ -7,7 +7,7 @@ import { counted } from '../format/numbers.js';
 import { ProblemRows } from './problem-rows.js';
 
 /** The kinds share these rows, so that none is pushed out of sight. The other problems are shown on request. */
-const FIRST_PROBLEMS = { ofOnlyKind: 20, ofAllKinds: 8, minOfKind: 2 };
+const FIRST_PROBLEMS = { ofOnlyKind: 20, ofAllKinds: 10, minOfKind: 2 };
 
 export const NOT_CHECKED = 'Not everything could be checked';
 

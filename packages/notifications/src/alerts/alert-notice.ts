@@ -27,7 +27,7 @@ export function alertNotice(
   const process = subject.processName || subject.processDefinitionId;
   const element = subject.elementName || subject.elementId;
   const reason = subject.reason && reasons[subject.reason];
-  const errorText = condition?.message ?? error?.text;
+  const errorText = (state === 'firing' ? condition?.message : undefined) ?? error?.text;
   const names = condition
     ? [process || [], subject.jobType ?? element ?? reason ?? []].flat()
     : [summary.title];

@@ -63,7 +63,10 @@ it('says that the server has a problem, but tells the details only to those who 
   const disk = { freeBytes: 1, neededBytes: 2 };
   const full = await server.startOtherGateway({
     replace: ({ state }) => ({
-      state: { ...state, brokers: async () => (await state.brokers()).map((report) => ({ ...report, disk })) },
+      state: {
+        ...state,
+        brokers: async () => (await state.brokers()).map((report) => ({ ...report, disk })),
+      },
     }),
   });
   const listOf = async (headers) => (await send(full, 'GET', '/grevy/problems', { headers })).body;

@@ -72,7 +72,10 @@ export const RETRIED_JOBS = problemGroupsQuery<RetriedJobs>((database, { limit }
     });
 });
 
-function retriedJobOf({ key, phase, failures, isInStreak, message }: JobRow, causeHashOf: (message: string) => string): RetriedJob {
+function retriedJobOf(
+  { key, phase, failures, isInStreak, message }: JobRow,
+  causeHashOf: (message: string) => string,
+): RetriedJob {
   return {
     key: keyTextOf(key),
     // A job that was restored after a gap in the history has no rows of failures.
