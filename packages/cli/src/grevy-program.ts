@@ -23,6 +23,7 @@ import type { DmnOptions } from './commands/dmn.js';
 import type { FeelOptions } from './commands/feel.js';
 import { addCompleteCommand, addCompletionCommand } from './completion/completion-commands.js';
 import type { CancelOptions } from './commands/cancel.js';
+import type { DeployOptions } from './commands/deploy.js';
 import { addMonitoringCommands, onRest } from './commands/monitoring-commands.js';
 import { addServerCommands } from './commands/server-commands.js';
 import { addJobPolicyCommands } from './commands/job-policy-commands.js';
@@ -278,9 +279,10 @@ function addGatewayCommands(program: Command): void {
       '<files...>',
       'files, or folders with such files; their paths become the names of the resources',
     )
+    .option('--tenant <id>', 'deploy for this tenant instead of the default one')
     .option('--watch', 'deploy again whenever a model changes, until Ctrl-C')
     .option('--json', 'print JSON')
-    .action(async (files: readonly string[], options: OutputOptions & { watch?: true }, self: Command) => {
+    .action(async (files: readonly string[], options: DeployOptions, self: Command) => {
       const run = options.watch
         ? (await import('./commands/deploy-watch.js')).deployOnChange
         : (await import('./commands/deploy.js')).deploy;

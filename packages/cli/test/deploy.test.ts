@@ -54,6 +54,13 @@ it('deploys all files in one call, and names every resource', async () => {
   ]);
 });
 
+it('deploys for the tenant that is named, and never for an empty one', async () => {
+  const calls = gateway(DEPLOYED);
+  expect((await grevy('deploy a.bpmn --tenant=')).stderr).toContain('--tenant needs');
+  await grevy('deploy a.bpmn --tenant north');
+  expect(calls).toMatchObject([[{ tenantId: 'north' }]]);
+});
+
 it.each([
   [{ ...DEPLOYED, omittedWarnings: 1 }, [PROCESS, NOTE], /^$/],
   ['INVALID_ARGUMENT', [NOTE, containing('! grevy: No')], /^\{"error".*"INVALID_ARGUMENT"/],

@@ -4,14 +4,14 @@ import { DEPLOY_RETRY_MS, MODEL_POLL_MS } from '../limits.js';
 import { isGatewayError, reportOf } from '../terminal/failure.js';
 import { FilePoller, pauseUntilStopped } from '../terminal/file-poller.js';
 import type { GatewayOptions } from '../terminal/gateway-options.js';
-import { printFailure, type OutputOptions } from '../terminal/output.js';
-import { deploy } from './deploy.js';
+import { printFailure } from '../terminal/output.js';
+import { deploy, type DeployOptions } from './deploy.js';
 
 /** @throws when the paths name no models at the start; later failures are printed, and watching goes on */
 export async function deployOnChange(
   paths: readonly string[],
   gateway: GatewayOptions,
-  options: OutputOptions,
+  options: DeployOptions,
 ): Promise<void> {
   await readModelFiles(...paths);
   const isRunningAfter = pauseUntilStopped();

@@ -9,18 +9,26 @@ import {
 } from '@grevy/client';
 import { inPlainWords } from '@grevy/api/plain-words';
 import { isGenericFile } from '@grevy/protocol/resource-name';
-import { CommandFailure, isGatewayError } from '../terminal/failure.js';
+import { CommandFailure, isGatewayError, UsageFailure } from '../terminal/failure.js';
 import { GREVY_CLIENT, withClient, type GatewayOptions } from '../terminal/gateway-options.js';
 import { printModelNotes } from '../terminal/model-notes.js';
 import { ProgressLine } from '../terminal/progress-line.js';
 import { printResult, type OutputOptions } from '../terminal/output.js';
 
+export interface DeployOptions extends OutputOptions {
+  readonly tenant?: string;
+  readonly watch?: boolean;
+}
+
 /** A resource is named after its path as given: the same path again is a new version of the same resource. */
 export async function deploy(
   paths: readonly string[],
   gateway: GatewayOptions,
-  options: OutputOptions,
+  options: DeployOptions,
 ): Promise<void> {
+  // An unset variable in a script must not deploy to the default tenant.
+  if (options.tenant === '') throw new UsageFailure('--tenant needs the ID of a tenant');
+  const tenant = options.tenant === undefined ? {} : { tenantId: options.tenant };
   const progress = new ProgressLine(options.json !== true);
   const files = await findModelFiles(...paths);
   const resources: ModelFile[] = [];
@@ -33,7 +41,7 @@ export async function deploy(
     progress.clear();
   }
   const { omittedWarnings, ...response } = await withClient(gateway, GREVY_CLIENT, (client) =>
-    progress.during(`Deploying ${files.length} files`, client.deployResource({ resources })),
+    progress.during(`Deploying ${files.length} files`, client.deployResource({ resources, ...tenant })),
   ).catch(async (error: unknown) => {
     if (!isGatewayError(error) || error.code !== 'INVALID_ARGUMENT') throw error;
     // That a model was made for another engine is often why it is rejected.
