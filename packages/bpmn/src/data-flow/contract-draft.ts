@@ -1,7 +1,8 @@
 /** Drafts a contract. The models are analysed with one that declares nothing, and each unwritten variable is given to a writer. */
 import { callersByProcessId, caughtErrorCodes } from './caught-errors.js';
 import type { Contract, Payload, SchemaObject, SchemaType } from './contract.js';
-import { DataFlow, type PlacedRead } from './data-flow.js';
+import { ContractFlow } from './contract-flow.js';
+import type { DataFlow, PlacedRead } from './data-flow.js';
 import { startsProcess, type ElementData } from './element-data.js';
 import { Exchanges, type Exchange, type Section } from './exchanges.js';
 import { groupBy } from './group-by.js';
@@ -37,7 +38,7 @@ export function draftContract(models: ModelData): ContractDraft {
       name !== undefined &&
       (section === 'processes' ? startsProcess(by) && (isUndeclared || by.form) : isUndeclared),
   );
-  const flow = new DataFlow({ ...models, contract: emptyContract(writers) });
+  const flow = new ContractFlow(models, emptyContract(writers));
   const unwritten = unwrittenByWriter(flow, writers);
   const received = (uses: readonly Exchange[]): SchemaObject =>
     objectSchema(uses.flatMap(({ by, job }) => (job && job !== by.job ? [] : (unwritten.get(by) ?? []))));

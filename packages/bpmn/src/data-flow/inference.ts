@@ -91,6 +91,12 @@ export class Inference {
     return this.#infer({ kind: 'chain', base: { kind: 'variable', name }, steps }, scope);
   }
 
+  string(value: string): Shape {
+    return this.source === 'decision' || this.source === 'process with contract'
+      ? stringLiteral(value)
+      : orElse(stringLiteral(value), 'string');
+  }
+
   #operand(node: Node, scope: Scope): Operand {
     const last = node.kind === 'chain' ? node.steps.at(-1) : node;
     const name = last?.kind === 'variable' || last?.kind === 'path' ? last.name : undefined;
@@ -262,10 +268,7 @@ export class Inference {
   }
 
   #literal({ value }: LiteralNode): Shape {
-    if (typeof value === 'string')
-      return this.source === 'decision' || this.source === 'process with contract'
-        ? stringLiteral(value)
-        : orElse(stringLiteral(value), 'string');
+    if (typeof value === 'string') return this.string(value);
     if (value === null) return NULL;
     if (typeof value === 'boolean') return BOOLEAN;
     return isNumber(value) ? NUMBER : isTemporal(value) ? TEMPORAL : UNKNOWN;

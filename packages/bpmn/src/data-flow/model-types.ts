@@ -2,10 +2,11 @@
 import type { ExecutableProcess } from '../model/elements.js';
 import type { JobDefinition } from '../model/job-definition.js';
 import { callersByProcessId, caughtErrorCodes } from './caught-errors.js';
-import { DataFlow } from './data-flow.js';
+import { ContractFlow } from './contract-flow.js';
 import type { ElementData } from './element-data.js';
 import type { Section } from './exchanges.js';
 import { groupBy } from './group-by.js';
+import { InferredFlow } from './inferred-flow.js';
 import type { ModelData } from './model-data.js';
 import { SchemaShapes } from './schema-shapes.js';
 import { mergeFields, STRING, type Fields, type ObjectShape, type Shape } from './shape.js';
@@ -47,9 +48,9 @@ interface Job {
 
 export function modelTypesOf(models: ModelData): ModelTypes {
   const { elements, contract } = models;
-  const flow = new DataFlow(models);
+  const flow = contract ? new ContractFlow(models, contract) : new InferredFlow(models);
   const variables = new TypedVariables(flow);
-  const shapes = flow.exchanges?.shapes ?? new SchemaShapes(models.budget);
+  const shapes = flow instanceof ContractFlow ? flow.exchanges.shapes : new SchemaShapes(models.budget);
   const declared = (section: Exclude<Section, 'jobs'>, name = '', form?: Fields): ObjectShape | undefined => {
     const payload = contract?.[section].get(name);
     const shape = payload && shapes.variablesOf(payload);

@@ -1,7 +1,8 @@
 /** Finds the variables that a process reads ahead of a migrated instance, but writes only in steps that the instance has passed. */
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { ControlFlow, Point } from './control-flow.js';
-import { DataFlow, type PlacedRead } from './data-flow.js';
+import { InferredFlow } from './inferred-flow.js';
+import type { DataFlow, PlacedRead } from './data-flow.js';
 import type { ElementData } from './element-data.js';
 import { groupBy } from './group-by.js';
 import { isMappingOfUnknownResult } from './mistakes/unknown-writers.js';
@@ -47,7 +48,7 @@ export class SkippedWrites {
     private readonly process: ExecutableProcess,
     models: ModelData,
   ) {
-    const flow = new DataFlow(models);
+    const flow = new InferredFlow(models);
     this.#controlFlow = flow.controlFlowOf(process);
     this.#uses = usesOf(flow);
   }

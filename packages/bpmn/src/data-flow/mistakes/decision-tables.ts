@@ -47,7 +47,7 @@ export function* decisionTableMistakes(flow: DataFlow): Generator<Mistake> {
     }
     for (const [xml, message, evidence] of problems) {
       // A project without a contract keeps passing a strict check.
-      const isCertain = evidence === 'proven' && flow.exchanges !== undefined;
+      const isCertain = evidence === 'proven' && flow.models.contract !== undefined;
       yield { kind: 'decision-table', place: { file, xml }, message, isCertain };
     }
   }

@@ -1,7 +1,9 @@
 /** All that `grevy check` learns from the data-flow analysis. */
 import { Budget } from '../budget.js';
-import { DataFlow } from '../data-flow.js';
+import { ContractFlow } from '../contract-flow.js';
+import type { DataFlow } from '../data-flow.js';
 import { groupBy } from '../group-by.js';
+import { InferredFlow } from '../inferred-flow.js';
 import type { ModelData } from '../model-data.js';
 import { reachabilityOf } from '../reachability.js';
 import { findViolations } from '../violations/find-violations.js';
@@ -28,11 +30,11 @@ const BROKEN_PATHS: readonly Mistake['kind'][] = ['unreachable', 'missing-flow']
 
 /** Mistakes are missing if the budget of the models is exhausted afterwards. */
 export function* findMistakes(models: ModelData): Generator<Mistake> {
-  const flow = new DataFlow(models);
-  if (flow.exchanges === undefined) {
-    yield* mistakesOfModels(flow);
+  if (models.contract === undefined) {
+    yield* mistakesOfModels(new InferredFlow(models));
     return;
   }
+  const flow = new ContractFlow(models, models.contract);
   const violations = [...findViolations(flow, flow.exchanges)];
   yield* violations;
   const judged = new Set(violations.map(({ place }) => place.field ?? place.xml));

@@ -1,4 +1,5 @@
 /** Finds a misspelt option in a decision table that no comparison reveals, because another rule still gives the right one. */
+import { ContractFlow } from '../contract-flow.js';
 import type { DataFlow } from '../data-flow.js';
 import { constantsOf, type Column } from '../decision-tables/table.js';
 import { literalOf } from '../literals.js';
@@ -9,9 +10,10 @@ import { similarNames } from './similar-names.js';
 const WORDS = /\p{L}\p{Ll}{2,}|\p{Lu}{5,}/gu;
 
 /** The options that a model tests or that the contract lists. Without a contract, a worker may expect any, so there are none. */
-export function expectedOptions({ reads, exchanges }: DataFlow): ReadonlySet<string> {
+export function expectedOptions(flow: DataFlow): ReadonlySet<string> {
   const options = new Set<string>();
-  if (exchanges === undefined) return options;
+  if (!(flow instanceof ContractFlow)) return options;
+  const { reads, exchanges } = flow;
   for (const { read } of reads) {
     const literal = read.kind === 'comparison' && literalOf(read.other);
     if (typeof literal === 'string') options.add(literal);

@@ -1,5 +1,5 @@
 /** Finds the writers that the contract lacks, and the entries of the contract that no model uses. */
-import type { DataFlow } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
 import { throwsEvent } from '../element-data.js';
 import type { Exchange, Exchanges } from '../exchanges.js';
 import type { Mistake } from '../mistakes/mistake.js';
@@ -7,7 +7,7 @@ import { NOUNS, suggestion } from './violation.js';
 
 const CONSEQUENCE = 'so names that nobody writes are not reported behind this element.';
 
-export function* contractGaps(flow: DataFlow, exchanges: Exchanges): Generator<Mistake> {
+export function* contractGaps(flow: ContractFlow, exchanges: Exchanges): Generator<Mistake> {
   const { contract, all } = exchanges;
   for (const [section, noun] of NOUNS) {
     const uses = all.filter((exchange) => exchange.section === section);
@@ -51,7 +51,7 @@ function undeclared(
 }
 
 function* unmatchedErrors(
-  { models }: DataFlow,
+  { models }: ContractFlow,
   { contract, all, caughtErrors, throws }: Exchanges,
 ): Generator<Mistake> {
   const used = new Set(all.flatMap(({ job, name }) => (job ? name : [])));

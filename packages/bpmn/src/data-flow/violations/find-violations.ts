@@ -1,5 +1,5 @@
 /** All that `grevy check` learns from a contract (docs/reference/contract.md). */
-import type { DataFlow } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
 import type { Exchanges } from '../exchanges.js';
 import type { Mistake } from '../mistakes/mistake.js';
 import { contractGaps } from './contract-gaps.js';
@@ -10,7 +10,7 @@ import { listed } from './violation.js';
 import { wrongReads } from './wrong-reads.js';
 import { wrongResults } from './wrong-results.js';
 
-export function* findViolations(flow: DataFlow, exchanges: Exchanges): Generator<Mistake> {
+export function* findViolations(flow: ContractFlow, exchanges: Exchanges): Generator<Mistake> {
   yield* contractGaps(flow, exchanges);
   for (const find of [wrongReads, wrongResults, unmetNeeds, unhandledOptions, lostVariables]) {
     for (const { position, without, message, ...violation } of find(flow, exchanges)) {

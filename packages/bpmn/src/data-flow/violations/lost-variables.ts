@@ -1,5 +1,5 @@
 /** Finds misspelt targets that no read reveals, because the intended variable is optional or keeps an older value. */
-import type { DataFlow } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
 import type { ElementData } from '../element-data.js';
 import type { Exchanges } from '../exchanges.js';
 import { followers } from '../followers.js';
@@ -10,7 +10,7 @@ import type { Violation } from './violation.js';
 /** The task list shows this variable as the name of a case. */
 const DISPLAY_NAME = 'taskContextDisplayName';
 
-export function* lostVariables(flow: DataFlow, { all, byElement }: Exchanges): Generator<Violation> {
+export function* lostVariables(flow: ContractFlow, { all, byElement }: Exchanges): Generator<Violation> {
   const used = new Set([
     DISPLAY_NAME,
     ...flow.reads.flatMap(({ read }) =>
@@ -39,7 +39,7 @@ function evidenceOf(
   name: string,
   { by, source, point }: Write,
   used: ReadonlySet<string>,
-  flow: DataFlow,
+  flow: ContractFlow,
 ): string | undefined {
   const meant = similarNames(name, used).find(
     (other) => other.name === DISPLAY_NAME || (other.isTypo && !differInStyle(name, other.name)),
@@ -57,7 +57,7 @@ function evidenceOf(
   return `The form edits '${copied}', but the process keeps its old value.`;
 }
 
-function isStuckInLoop(counter: string, { element, process }: ElementData, flow: DataFlow): boolean {
+function isStuckInLoop(counter: string, { element, process }: ElementData, flow: ContractFlow): boolean {
   if (!('outgoing' in element) || !flow.models.budget.spend(process.elementsById.size)) return false;
   const later: ReadonlySet<unknown> = followers([element]);
   return later.has(element) && flow.writes.get(counter)?.every(({ by }) => !later.has(by.element)) === true;

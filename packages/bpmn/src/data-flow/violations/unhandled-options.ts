@@ -1,13 +1,13 @@
 /** Finds gateways that choose by the options of one value, and have neither a flow for one of them nor a default flow. */
 import { readExpression } from '@grevy/feel/syntax';
-import type { DataFlow } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
 import { pathOf } from '../dead-flows.js';
 import { literalOf } from '../literals.js';
 import type { Shape } from '../shape.js';
 import { optionsOf } from './misfits.js';
 import type { Violation } from './violation.js';
 
-export function* unhandledOptions(flow: DataFlow): Generator<Violation> {
+export function* unhandledOptions(flow: ContractFlow): Generator<Violation> {
   for (const by of flow.models.elements) {
     const { element, file, xml } = by;
     if (!('defaultFlow' in element) || element.defaultFlow !== undefined) continue;

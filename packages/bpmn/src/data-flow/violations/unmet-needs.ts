@@ -1,5 +1,5 @@
 /** Finds the jobs, called processes, messages and signals that lack their input, and the forms that contradict the contract. */
-import type { DataFlow } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
 import { startsProcess } from '../element-data.js';
 import type { Exchange, Exchanges } from '../exchanges.js';
 import type { Position } from '../reaching-writes.js';
@@ -14,7 +14,7 @@ const ABSENCES: Readonly<Record<Exclude<Value['presence'], 'present'>, string>> 
   optional: 'which its writer may omit',
 };
 
-export function* unmetNeeds(flow: DataFlow, { all }: Exchanges): Generator<Violation> {
+export function* unmetNeeds(flow: ContractFlow, { all }: Exchanges): Generator<Violation> {
   for (const exchange of all) {
     const { by, section, supplies } = exchange;
     yield* formMisfits(flow, exchange);
@@ -53,7 +53,12 @@ export function* unmetNeeds(flow: DataFlow, { all }: Exchanges): Generator<Viola
  * An optional number, date or choice needs no such rule, because its shape includes null.
  * @param isMapped the name is the source of an output mapping of the form's task
  */
-function comesFromOptionalText(flow: DataFlow, name: string, position: Position, isMapped = false): boolean {
+function comesFromOptionalText(
+  flow: ContractFlow,
+  name: string,
+  position: Position,
+  isMapped = false,
+): boolean {
   const writes = [...flow.reaching.originsOf(name, position).keys()].filter((each) => each !== 'unwritten');
   return (
     writes.length > 0 &&
@@ -72,7 +77,7 @@ function comesFromOptionalText(flow: DataFlow, name: string, position: Position,
   );
 }
 
-function positionOfInput(flow: DataFlow, { by, job }: Exchange): Position {
+function positionOfInput(flow: ContractFlow, { by, job }: Exchange): Position {
   if (job === undefined) return flow.passedOnBy(by);
   const position = flow.positionOf(by, isOwnStage(by, job) ? job : stageOfJob(by, job));
   // An instance is created with its variables, before the listeners of its process run.
@@ -84,7 +89,7 @@ function positionOfInput(flow: DataFlow, { by, job }: Exchange): Position {
 }
 
 /** The task list sends only the fields of the form. */
-function* formMisfits(flow: DataFlow, { by, job, receives }: Exchange): Generator<Violation> {
+function* formMisfits(flow: ContractFlow, { by, job, receives }: Exchange): Generator<Violation> {
   if (by.form === undefined || receives === undefined || job !== undefined) return;
   const fields = by.form.submitted(startsProcess(by) ? 'whole' : 'partial');
   const found = { place: { file: by.file, xml: by.xml }, position: flow.positionOf(by, 'active') };

@@ -1,5 +1,6 @@
 /** Judges each variable, field, operand and comparison in the processes, decisions and forms. */
-import type { DataFlow, PlacedRead } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
+import type { PlacedRead } from '../data-flow.js';
 import { inputColumnsOf, textIn } from '../decision-variables.js';
 import { groupBy } from '../group-by.js';
 import { kindOfLiteral, literalOf } from '../literals.js';
@@ -12,7 +13,7 @@ import { listed, suggestion, type Violation } from './violation.js';
 type Problem = Omit<Violation, 'place' | 'position'>;
 type ReadOf<Kind> = Extract<Read, { kind: Kind }>;
 
-export function* wrongReads(flow: DataFlow): Generator<Violation> {
+export function* wrongReads(flow: ContractFlow): Generator<Violation> {
   const used = flow.reads.filter(({ by }) => by !== undefined);
   for (const reads of groupBy(used, ({ text, place }) => text ?? place.field ?? place.xml).values()) {
     const users = new Set(reads.map(({ by }) => by));
@@ -42,7 +43,7 @@ function problemOf(
   placed: PlacedRead,
   next: Read | undefined,
   position: Position,
-  flow: DataFlow,
+  flow: ContractFlow,
 ): Problem | undefined {
   const { read } = placed;
   switch (read.kind) {
@@ -82,7 +83,7 @@ function variableProblem(
   read: ReadOf<'variable'>,
   placed: PlacedRead,
   position: Position,
-  flow: DataFlow,
+  flow: ContractFlow,
 ): Problem | undefined {
   const { name, value, scope } = read;
   if (value === undefined || read.mayBeField || name === 'camunda') return undefined;
@@ -103,7 +104,7 @@ function missingVariable(
   visible: readonly Fields[],
   { text }: PlacedRead,
   { scope, process }: Position,
-  flow: DataFlow,
+  flow: ContractFlow,
 ): Problem {
   const writes = flow.writes.get(name) ?? [];
   flow.models.budget.spend(writes.length);
@@ -136,7 +137,7 @@ function missingVariable(
 function toleratesNull(
   name: string,
   { by, text, place: { xml, field } }: PlacedRead,
-  { exchanges }: DataFlow,
+  { exchanges }: ContractFlow,
 ): boolean {
   if (field !== undefined || text?.name === 'condition' || by === undefined) return true;
   if (text === undefined) {
@@ -151,7 +152,7 @@ function toleratesNull(
   const [target = ''] = text.xml.attribute('target')?.split('.') ?? [];
   return (
     by.element.elementType === 'USER_TASK' ||
-    exchanges?.byElement.get(by)?.some(({ supplies }) => supplies?.fields.has(target)) === true
+    exchanges.byElement.get(by)?.some(({ supplies }) => supplies?.fields.has(target)) === true
   );
 }
 

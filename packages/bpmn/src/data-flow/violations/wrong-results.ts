@@ -1,6 +1,6 @@
 /** Finds expressions whose result raises an incident at their place, such as a condition that can be null. */
 import type { ExpectedResult } from '../../warnings/failing-constants.js';
-import type { DataFlow } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
 import { ACCEPTED_KINDS } from '../mistakes/wrong-types.js';
 import { asStored, kindOf, kindsOf, type Shape } from '../shape.js';
 import { formatKinds } from './misfits.js';
@@ -8,7 +8,7 @@ import { listed, type Violation } from './violation.js';
 
 const NULLABLE: readonly ExpectedResult[] = ['assignee', 'business-id', 'task-date'];
 
-export function* wrongResults(flow: DataFlow): Generator<Violation> {
+export function* wrongResults(flow: ContractFlow): Generator<Violation> {
   for (const by of flow.models.elements) {
     for (const text of by.texts) {
       const accepted = ACCEPTED_KINDS[text.expected];

@@ -1,0 +1,82 @@
+/** The data flow without a contract. Programs may write anything, so a variable has the union of all shapes that the models write to it. */
+import type { ProcessElement } from '../model/elements.js';
+import { Budget } from './budget.js';
+import { DataFlow } from './data-flow.js';
+import { writesUnknownVariables, type Assignment, type ElementData } from './element-data.js';
+import { Inference } from './inference.js';
+import type { ModelData } from './model-data.js';
+import { withNullFrom } from './origins.js';
+import type { Position } from './reaching-writes.js';
+import { lookUp, presentValue, type Read, type Scope, type Value } from './scope.js';
+import { isUnknown, NEVER, orElse, UNKNOWN, type Shape } from './shape.js';
+
+export class InferredFlow extends DataFlow {
+  constructor(models: ModelData) {
+    // The paths only refine the result, so they must not use up its budget.
+    super(models, new Budget());
+    this.analyse();
+  }
+
+  callersOf(): readonly Position[] {
+    return [];
+  }
+
+  protected throwersOf(): readonly ProcessElement[] {
+    return [];
+  }
+
+  protected receivesInto(): boolean {
+    return false;
+  }
+
+  protected write(by: ElementData): void {
+    for (const name of Object.keys(by.example ?? {})) this.add(by, 'result', name, { isOptional: true });
+    if (writesUnknownVariables(by)) this.addUnlisted(by, 'result');
+    this.writeAssignments(by);
+    for (const name of by.connectorResults)
+      this.add(by, 'result', name, { infer: () => UNKNOWN, isOptional: true });
+    const { local, result } = this.scopesOf(by);
+    // An output mapping reads a field that was not submitted as null.
+    const isMapped = by.element !== by.process.noneStartEvent && result !== local;
+    this.writeForm(
+      by,
+      (_, field) => () => (isMapped && field.isOptional ? orElse(field.shape, 'null') : field.shape),
+    );
+  }
+
+  /** The output mapping `total` = `total` passes on the result of a worker, and says nothing about its shape. */
+  protected override assignedBy(by: ElementData, assignment: Assignment): Shape {
+    const { kind, variable, path, source } = assignment;
+    const { outer, result } = this.scopesOf(by);
+    const isCopy = kind === 'output' && path.length === 0 && source.feel?.trim() === variable;
+    return isCopy && lookUp(result, variable) === lookUp(outer, variable)
+      ? NEVER
+      : super.assignedBy(by, assignment);
+  }
+
+  protected inference(onRead?: (read: Read) => void): Inference {
+    return new Inference(this.models.budget, onRead);
+  }
+
+  protected resolve(name: string, scope: Scope, position: Position): Value | undefined {
+    const shape = lookUp(scope, name)?.shape;
+    if (shape === undefined || isUnknown(shape)) return undefined;
+    return presentValue(withNullFrom(name, shape, this.reaching.originsOf(name, position), this.pathBudget));
+  }
+
+  protected resolveTarget(): undefined {
+    return undefined;
+  }
+
+  protected scopeOfLinked(scope: Scope): Scope {
+    return scope;
+  }
+
+  protected patched(_name: string, patch: Shape): Shape {
+    return patch;
+  }
+
+  protected stored(shape: Shape): Shape {
+    return shape;
+  }
+}
