@@ -8,6 +8,7 @@ import {
   type MessageVariables,
   type ProcessId,
   type ProcessTypes,
+  type Unchecked,
   type SignalName,
   type SignalVariables,
   type Variables,
@@ -49,8 +50,8 @@ export interface StartOptions<P extends string = string> extends ActorOption {
 /** The variables are required if one of them is. */
 export type StartArguments<P extends string> =
   Record<string, never> extends ProcessTypes<P>['start']
-    ? [variables?: ProcessTypes<P>['start'] | undefined, options?: StartOptions<P> | undefined]
-    : [variables: ProcessTypes<P>['start'], options?: StartOptions<P> | undefined];
+    ? [variables?: ProcessTypes<P>['start'] | Unchecked | undefined, options?: StartOptions<P> | undefined]
+    : [variables: ProcessTypes<P>['start'] | Unchecked, options?: StartOptions<P> | undefined];
 
 export type PublishArguments<M extends string> = IfRequired<
   MessageVariables<M>,

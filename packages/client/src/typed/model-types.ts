@@ -21,7 +21,7 @@ type Lookup<Table, Key extends string, Untyped> = IfTyped<
 >;
 
 interface ProcessRow<Start, All, Id> {
-  start: Sent<Start & Partial<Without<All, keyof Start>>>;
+  start: Exclude<Sent<Start & Partial<Without<All, keyof Start>>>, Unchecked>;
   variables: Received<All>;
   variableName: VariableName<All>;
   elementId: Name<Id>;

@@ -18,6 +18,10 @@ export type Unchecked = string & { readonly unchecked: true };
  * @example
  * await client.publishMessage({ name: unchecked('of-another-team'), variables: { any: 1 } });
  */
+export function unchecked(name: string): Unchecked;
+// The result also fits an annotation such as `ProcessTypes<'order'>['start']`.
+// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- inferred from the place of the call
+export function unchecked<Expected = unknown>(variables: Variables): Unchecked & Expected;
 export function unchecked(nameOrVariables: Variables): Unchecked {
   return nameOrVariables as Unchecked;
 }

@@ -9,7 +9,7 @@ import type {
   ProcessTypes,
   SignalVariables,
 } from './model-types.js';
-import type { ElementId, ErrorCode, IfTyped, JobType } from './names.js';
+import type { ElementId, ErrorCode, IfTyped, JobType, Unchecked } from './names.js';
 import type { AnyVariables } from './variables.js';
 
 /** A request whose variables may be an object. */
@@ -31,7 +31,7 @@ export type WithAnyVariables<R extends { readonly variables?: string }> = Sendin
 
 export type Creation<P extends string> = Sending<
   messages.CreateProcessInstanceRequest,
-  ProcessTypes<P>['start'],
+  ProcessTypes<P>['start'] | Unchecked,
   {
     bpmnProcessId?: P;
     startInstructions?: readonly { readonly elementId?: ProcessTypes<P>['elementId'] }[];

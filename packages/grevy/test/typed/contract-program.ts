@@ -1,5 +1,5 @@
 // A program for the process that has the contract in `order/`.
-import type { GrevyClient, JobContext } from 'grevy/client';
+import { unchecked, type GrevyClient, type JobContext, type ProcessTypes } from 'grevy/client';
 import type { TestEngine } from 'grevy/testing';
 
 declare const client: GrevyClient;
@@ -42,3 +42,11 @@ engine.jobs('charge').throwError('DECLINED'); // error: DECLINED
 await engine.jobAt('charge').complete(); // error: Expected 1-2 arguments
 await engine.userTasks.complete('review', { approved: true });
 await engine.userTasks.complete('review'); // error: Expected 2-3 arguments
+
+async function place(order: ProcessTypes<'order'>['start']) {
+  order.amount.toFixed();
+  await engine.start('order', order);
+  await client.createProcessInstance({ bpmnProcessId: 'order', variables: order });
+}
+await place(unchecked({ other: 1 }));
+await place({}); // error: amount
