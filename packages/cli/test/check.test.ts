@@ -50,8 +50,6 @@ describe('grevy check', () => {
     expect(await check({ 'Order.BPMN': order })).toEqual({
       exitCode: 1,
       stdout: [
-        "Order.BPMN:5: note: ship: Needs a worker for the job type 'ship'.",
-        '',
         `Order.BPMN:4: error: "Charge card" (charge): Must have exactly one 'zeebe:taskDefinition' extension element`,
         '',
         'Job types that need a worker: ship',
@@ -104,6 +102,37 @@ describe('grevy check', () => {
       stdout: expect.stringContaining(
         "a.form:6: warning: salary: The property 'validate.requierd' is unknown",
       ),
+    });
+  });
+
+  it.each([
+    ['risk', 'warning'],
+    ['amount', 'note'],
+    ['D1', undefined],
+  ])('judges a decision that requires "Risk" and reads %s', async (name, severity) => {
+    const graph = dmn('d', name)
+      .replace(
+        '<literalE',
+        '<informationRequirement><requiredDecision href="#D1"/></informationRequirement>$&',
+      )
+      .replace(
+        '</definitions',
+        '<decision id="D1" name="Risk"><literalExpression><text>1</text></literalExpression></decision>$&',
+      );
+    expect(await findings({ 'a.dmn': graph })).toMatchObject(
+      severity ? [{ severity, message: expect.stringContaining("Read 'D1'") }] : [],
+    );
+  });
+
+  it('accepts a finding in a project that declares no variables', async () => {
+    const files = {
+      'a.bpmn': bpmn('order', [START]),
+      'a.dmn': dmn('discount', 'rebate(1)'),
+      'contract.yaml': 'accept: [{ kind: unknown-function, element: discount, reason: Never called }]',
+    };
+    expect(await check(files, '--strict')).toEqual({
+      exitCode: 0,
+      stdout: expect.stringMatching(/^Accepted findings: 1\n/),
     });
   });
 

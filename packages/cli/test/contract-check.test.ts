@@ -34,6 +34,7 @@ const CONTRACT = JSON.stringify({
     price: { returns: schema({ fee: z.number() }), throws: { LATE: schema({ days: z.number() }) } },
     bill: { reads: schema({ fee: z.number() }) },
     reward: { reads: schema({ tier: z.literal('gold'), customer: z.object({ name: z.string() }) }) },
+    book: { reads: schema({ note: z.iso.datetime().nullable() }) },
     mail: { reads: schema({ note: z.string() }) },
     paint: { reads: schema({ motif: z.enum(['planet', 'plant']).optional() }) },
     offer: {
@@ -125,6 +126,10 @@ it.each([
     'r: serviceTask type=reward in.tier=gold in.customer.nmae="=id"; s > r',
     /^missing-input: .*'customer.name'/,
   ],
+  [
+    `price; b: boundaryEvent attachedTo=price error=LATE; ${script('days')}; s > price; b > x`,
+    /'days' is local to 'b'/,
+  ],
   [`${FORK}; f > bill`, /^missing-input/],
   ['price; bill; b: boundaryEvent attachedTo=price error=LATE; s > price; b > bill', /s → price → b → bill/],
   ['price; b: boundaryEvent attachedTo=price error=LAET; s > price', /Nothing throws .* 'LATE'/],
@@ -173,7 +178,7 @@ it.each([
   `${FORK}; j: parallelGateway; f > j; price > j > bill`,
   `${script('null')}; f: parallelGateway; j: parallelGateway; price; bill; s > x > f > price > j > bill; f > j`,
   'u: subProcess {; i: startEvent; price; e: task; i > price; i > e; }; bill; s > u > bill',
-  `price; b: boundaryEvent attachedTo=price error=LATE; ${script('days')}; s > price; b > x`,
+  `price; b: boundaryEvent attachedTo=price error=LATE out.days="=days"; ${script('days')}; s > price; b > x`,
   'u: subProcess {; i: startEvent; price; e: endEvent error=E; i > price > e; }; b: boundaryEvent attachedTo=u error=E; bill; s > u; b > bill',
   'm: receiveTask message=paid correlationKey="=id"; bill; s > m > bill',
   't: serviceTask type=bill listeners=start:price; s > t',
@@ -189,6 +194,48 @@ it.each([
   `${read('fee != null')}; u: subProcess triggeredByEvent=true {; i: startEvent onMessage=paid correlationKey="=id" interrupting=false; bill; i > bill; }`,
   'u: adHocSubProcess type=io.camunda.agenticai:aiagent-job-worker:1 {; t: serviceTask type=bill in.fee="=toolCall.fee"; }; s > u',
 ])('accepts %s', async (text) => expect(await findingsOf(text)).toEqual([]));
+
+const AGENT =
+  'a: serviceTask type=io.camunda:agent:1 header.resultVariable=agent in.context="=agent.context"; s > a';
+const TEMPLATE =
+  't: serviceTask type=io.camunda:http-json:1 in.body="=if key = null then other else key"; s > t';
+
+async function severitiesOf(text, accept?) {
+  const contract = await parseContract('c', JSON.stringify({ ...JSON.parse(CONTRACT), accept }));
+  const { findings } = checkReport(checkModels(localFiles(processOf(text)), RUNTIME, contract));
+  return findings
+    .filter(({ file, type, suspected }) => (file !== 'c' || suspected) && !type)
+    .map(({ severity }) => severity)
+    .join();
+}
+
+it.each([
+  [TEMPLATE, 'warning,warning'],
+  [AGENT, 'warning'],
+  [`${AGENT}; price; a > price > a`, 'warning'],
+  [read('if customer.city = null then 1 else 2'), 'warning'],
+  [read('tier = "silver"'), 'warning'],
+  [billed('if express then tip else 0'), 'warning'],
+  [`price; ${branch('express and tip > 5', 'price')}`, 'warning'],
+  [`price; bill; ${detour('express', 'price', 'bill')}`, 'warning'],
+  [`price; ${branch('tip > 5', 'price')}`, 'error'],
+  [read('[key = null, key + 1]'), 'error'],
+  [billed('id'), 'error'],
+  ['bill; s > bill', 'error'],
+])('has an error only with a proof: %s', async (text, severities) => {
+  expect(await severitiesOf(text)).toBe(severities);
+});
+
+it.each([
+  [{ name: 'key' }, 'note,warning'],
+  [{ element: 't' }, 'note,note'],
+  [{ element: 's', name: 'key' }, 'warning,warning,note'],
+  [{ element: 't', kind: 'type-mismatch' }, 'warning,warning,note'],
+])('accepts only the findings that match %j, and notes an entry without one', async (entry, severities) => {
+  expect(await severitiesOf(TEMPLATE, [{ kind: 'unwritten', reason: 'Optional', ...entry }])).toBe(
+    severities,
+  );
+});
 
 it('reports the entries that no model uses', async () => {
   expect(await check(processOf('a; s > a'), 'processes: {p: }\njobs: {a: {throws: {E: }}, b: }')).toEqual([
@@ -324,6 +371,29 @@ describe('a form field that a job requires', () => {
   });
 
   it.each([
+    ['note', 'date and time(note)'],
+    ['string(now() + duration("P1D"))', 'date and time(now(), "Z")'],
+    ['today()', 'T00:00:00Z'],
+    ['date and time(note)', undefined],
+  ])('compares %s with the format date-time', async (feel, advice) => {
+    const field = { type: 'datetime', subtype: 'datetime', timeSerializingFormat: 'utc_offset' };
+    expect(
+      await findingsOf(`${TASK}; b: serviceTask type=book in.note='=${feel}'; s > u > b`, form(field)),
+    ).toEqual(advice ? [expect.stringContaining(advice)] : []);
+  });
+
+  it.each([
+    { validate: { required: '=amount > 1' } },
+    { validate: { required: 'false' } },
+    { defaultValue: '=id' },
+    { validate: { minLength: 5, maxLength: 2 } },
+  ])('cannot work with %j', async (field) => {
+    expect(await findingsOf(`${TASK}; s > u`, form(field))).toEqual([
+      expect.stringMatching(/^form-property/),
+    ]);
+  });
+
+  it.each([
     [DIRECT, { validate: { required: true } }],
     [DIRECT, { defaultValue: 'none' }],
     [`${script('id', 'note')}; ${TASK}; mail; s > x > u > mail`, {}],
@@ -347,6 +417,10 @@ describe('a draft', () => {
       processes: { p: { start: { required: ['amount'], properties: { amount: { type: 'number' } } } } },
       jobs: { t: { reads: { required: ['mode'] }, returns: { required: ['answer'] }, throws: { E: {} } } },
     });
+  });
+
+  it.each([TEMPLATE, AGENT, `${AGENT}; price; a > price > a`])('invents no start variable for %s', (text) => {
+    expect(draftOf(processOf(text)).processes).toEqual({ p: { start: {} } });
   });
 
   it('passes the check', async () => {

@@ -42,6 +42,12 @@ test.each([
   ['messages:\n  m:\n    required: [amuont]\n    properties: { amount: {} }', 3, "Did you mean 'amount'?"],
   ['messages:\n  m:\n    $ref: #/$defs/A', 3, 'in quotes'],
   ['messages:\n  m:\n    $ref: "#/$defs/A"', 3, 'does not exist'],
+  ['messages:\n  m:\n    properties:\n      a: { min: 1 }', 4, "Did you mean 'minimum'"],
+  ['messages:\n  m:\n    properties:\n      a: { format: datetime }', 4, "Did you mean 'date-time'"],
+  ['messages:\n  m: {\n    // always\n    required: [a] }', 3, "begins with '#'"],
+  ['accept:\n- { kind: unwritten, name: a }', 2, "needs a 'reason'"],
+  ['accept:\n- { kind: unwritten, reason: r }', 2, "needs the 'element'"],
+  ['accept:\n- { kind: rejected, name: a, reason: r }', 2, 'can be accepted'],
   ['messages:\n  m: { type: string }', 2, "must be 'object'"],
   ['messages:\n  m: &m { not: *m }', undefined, 'more than 200 levels'],
 ])('%j is a mistake in line %s: %s', async (text, line, cause) => {
@@ -68,4 +74,18 @@ test('a model has the nearest contract within its project', async () => {
   expect(await read('b/p.bpmn')).toEqual({ problems: [], unrelatedFiles: [] });
   expect(await read('c/p.bpmn')).toEqual({ problems: [], unrelatedFiles: [join(folder, 'c/contract.json')] });
   expect((await read('a/p.bpmn', 'q.bpmn')).problems[0]?.message).toContain('also have the contract');
+});
+
+test('comments in JSON, definitions, nullable and an empty description are read', async () => {
+  const text = `{"definitions": {"Url": {"enum": ["http://a/*"], "nullable": true, "description": null}},
+    "messages": {"m": { // every "message has one
+      "required": [/* the link */ "url"], "properties": {"url": {"$ref": "#/definitions/Url"}}}}}`;
+  const { schema } = (await parseContract('contract.json', text)).contract.messages.get('m');
+  const accepts = new Ajv2020({ strictTypes: false }).compile(schema);
+  expect(['http://a/*', null, 'b', undefined].map((url) => accepts({ url }))).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ]);
 });

@@ -27,7 +27,9 @@ export const SIGNATURES: ReadonlyMap<string, Signature> = new Map(
       [BOOLEAN, 'list', 'is empty,list contains'],
       [BOOLEAN, 'boolean', 'not'],
       [BOOLEAN, undefined, 'is defined,all,any'],
-      [TEMPORAL, undefined, 'now,today,date,time,date and time,duration,years and months duration'],
+      [{ ...TEMPORAL, times: ['zoned'] }, undefined, 'now'],
+      [{ ...TEMPORAL, times: ['date'] }, undefined, 'today,date'],
+      [TEMPORAL, undefined, 'time,date and time,duration,years and months duration'],
       [listOf(STRING), 'string', 'split,extract'],
       [orElse(STRING, 'unproven-null'), undefined, 'started by,completed by'],
     ] as const

@@ -1,4 +1,5 @@
 /** Drafts a contract. The models are analysed with one that declares nothing, and each unwritten variable is given to a writer. */
+import { isConnectorJob } from '../warnings/external-needs.js';
 import { callersByProcessId, caughtErrorCodes } from './caught-errors.js';
 import type { Contract, Payload, SchemaObject, SchemaType } from './contract.js';
 import { ContractFlow } from './contract-flow.js';
@@ -11,6 +12,7 @@ import { ACCEPTED_KINDS } from './mistakes/wrong-types.js';
 import type { ModelData } from './model-data.js';
 import { isNullable } from './nulls.js';
 import { kindOf, type Kind, type Shape } from './shape.js';
+import { expectsAbsence } from './violations/wrong-reads.js';
 
 /** The content of a contract file. */
 export type ContractDraft = Readonly<Record<Section, Readonly<Record<string, object>>>>;
@@ -86,7 +88,7 @@ function emptyContract(writers: readonly Exchange[]): Contract {
 
 /** By the element that receives the variables, or by the code of their error. */
 function unwrittenByWriter(
-  flow: DataFlow,
+  flow: ContractFlow,
   writers: readonly Exchange[],
 ): ReadonlyMap<ElementData | string | undefined, readonly Property[]> {
   const receivers = new Map(
@@ -115,11 +117,12 @@ function unwrittenByWriter(
     const { read, by } = placed;
     if (read.kind !== 'variable' || read.mayBeField || read.name === 'camunda') return [];
     const { name, value, isGuarded } = read;
-    const isShown = placed.place.field !== undefined;
+    // A writer for a variable that may be absent would be an invention, and would hide the warning about the read.
+    const isOfTemplate =
+      read.isConditional === true && by?.job !== undefined && isConnectorJob(by.xml, by.job.type.text);
+    const isResult = placed.text?.xml.localName === 'output' && by !== undefined && receivers.has(by.element);
     const isNeeded =
-      value?.presence === 'missing'
-        ? !(isShown && flow.writes.has(name))
-        : value?.presence === 'skipped' && !isGuarded && !isShown;
+      value?.presence === 'missing' && (isResult || !(isOfTemplate || expectsAbsence(placed, flow)));
     const type = SCHEMA_TYPES[kinds.get(name) ?? 'unknown'];
     const schema = { ...(type && { type }), description: `Read by ${by?.element.id}` };
     return (isNeeded ? writersOf(name, placed) : []).map((writer) => ({

@@ -39,7 +39,9 @@ export class ContractFlow extends DataFlow {
   }
 
   protected receivesInto(scope: 'local' | 'result', element: ProcessElement): boolean {
-    return scope === 'local' && 'incoming' in element && element.listeners.start.length > 0;
+    // The variables of an error pass a boundary event only through an output mapping (spec 10 §5.3).
+    if (scope === 'result') return element.elementType === 'BOUNDARY_EVENT' && element.eventType === 'ERROR';
+    return 'incoming' in element && element.listeners.start.length > 0;
   }
 
   protected write(by: ElementData): void {

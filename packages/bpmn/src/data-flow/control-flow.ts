@@ -32,6 +32,7 @@ export class ControlFlow {
   readonly #points = new Map<ProcessElement, Map<Stage, Point>>();
   /** The points whose order against other points the graph does not tell, such as those behind a fork. */
   readonly #concurrent = new Set<Point>();
+  readonly #ends = new Map<ProcessElement, Point>();
   readonly #later = new Map<Point, ReadonlySet<Point>>();
   /** Behind any compensation throw event. */
   readonly #compensating: Point;
@@ -128,11 +129,23 @@ export class ControlFlow {
       link(isTriggered && holder.elementType === 'PROCESS' ? this.started : this.at(holder, 'active'), entry);
   }
 
+  /** Where a scope waits for all of its paths to end. */
+  #endOf(scope: ProcessElement): Point {
+    const known = this.#ends.get(scope);
+    if (known !== undefined) return known;
+    const end = newPoint(scope, 'result');
+    link(end, this.at(scope, 'result'));
+    this.#ends.set(scope, end);
+    return end;
+  }
+
   #linkExit(node: FlowNode): void {
     const exit = this.at(node, 'exit');
-    const end = this.at(drawnScopeOf(node), 'result');
+    const scope = drawnScopeOf(node);
+    const end = this.#endOf(scope);
     if ('event' in node && 'target' in node.event) link(exit, this.at(node.event.target, 'entry'));
-    else if (node.outgoing.length === 0 && canEndScope(node)) link(exit, end);
+    else if (node.outgoing.length === 0 && canEndScope(node))
+      link(exit, interruptsScope(node) ? this.at(scope, 'result') : end);
     if (forks(node)) {
       this.#concurrent.add(exit);
       end.follows = 'some';
@@ -194,6 +207,10 @@ function withSuccessors(points: Set<Point>): ReadonlySet<Point> {
 function forks(node: FlowNode): boolean {
   if (node.elementType === 'EXCLUSIVE_GATEWAY' || node.elementType === 'EVENT_BASED_GATEWAY') return false;
   return node.outgoing.length > 1 || ('attachedTo' in node && !node.interrupting);
+}
+
+function interruptsScope(node: FlowNode): boolean {
+  return node.elementType === 'EVENT_SUB_PROCESS' || node.eventType === 'TERMINATE';
 }
 
 /** Compensation and an event sub-process that does not interrupt only run beside another path. */

@@ -62,6 +62,20 @@ export class DecisionVariables implements Field {
     return (this.#result ??= this.resultIn(EMPTY_SCOPE));
   }
 
+  /** The name under which the decisions that require this one read its result. */
+  get resultName(): string {
+    return variableOf(this.xml) ?? this.id;
+  }
+
+  /** The names that the decision's own logic reads. */
+  readNames(): ReadonlySet<string> {
+    const names = new Set<string>();
+    this.#evaluate(EMPTY_SCOPE, (read) => {
+      if (read.kind === 'variable') names.add(read.name);
+    });
+    return names;
+  }
+
   resultIn(scope: Scope): Shape {
     return orDeclared(this.#evaluate(scope), childrenOf(this.xml, 'variable')[0]);
   }
@@ -94,11 +108,11 @@ export class DecisionVariables implements Field {
       if (this.budget.isExhausted) return;
       decision.wasRead = true;
       decision.#evaluate(scope, onRead);
-      for (const required of decision.#required()) all.add(required);
+      for (const required of decision.required()) all.add(required);
     }
   }
 
-  #required(): readonly DecisionVariables[] {
+  required(): readonly DecisionVariables[] {
     this.budget.spend(this.xml.children.length);
     return this.xml.children
       .filter(
@@ -109,7 +123,7 @@ export class DecisionVariables implements Field {
   }
 
   #evaluate(parent: Scope, onRead?: OnRead): Shape {
-    const fields = new Map(this.#required().map((each) => [variableOf(each.xml) ?? each.id, each]));
+    const fields = new Map(this.required().map((each) => [each.resultName, each]));
     return this.#logicIn(this.xml, { parent, fields }, onRead);
   }
 

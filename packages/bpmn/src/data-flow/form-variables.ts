@@ -31,6 +31,7 @@ import {
   type Fields,
   type PathEntry,
   type Shape,
+  type TimeText,
 } from './shape.js';
 
 /** A field, with what it inherits from the groups around it up to its row. */
@@ -177,7 +178,7 @@ function shapeOf(field: FormField, isRequired: boolean, budget: Budget): Shape {
     case 'number':
       return orEmpty(field.properties['serializeToString'] === true ? STRING : NUMBER);
     case 'datetime':
-      return orEmpty(STRING);
+      return orEmpty({ ...STRING, times: [timeTextOf(field)] });
     case 'select':
     case 'radio':
       return orEmpty(optionShapeOf(field));
@@ -195,6 +196,12 @@ function shapeOf(field: FormField, isRequired: boolean, budget: Budget): Shape {
       return isRequired ? shape : orElse(shape, 'unproven-null');
     }
   }
+}
+
+function timeTextOf({ properties: { subtype = 'date', timeSerializingFormat: zone } }: FormField): TimeText {
+  if (subtype === 'date') return 'date';
+  if (subtype === 'time') return 'form time';
+  return zone === 'utc_offset' || zone === 'utc_normalized' ? 'form date-time' : 'local form date-time';
 }
 
 function optionShapeOf(field: FormField): Shape {

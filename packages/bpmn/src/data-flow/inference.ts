@@ -97,6 +97,11 @@ export class Inference {
       : orElse(stringLiteral(value), 'string');
   }
 
+  #report(read: Read): void {
+    const { tested, expectsNull } = this.#assumed;
+    this.onRead?.({ ...read, isConditional: expectsNull || tested.length > 0 });
+  }
+
   #operand(node: Node, scope: Scope): Operand {
     const last = node.kind === 'chain' ? node.steps.at(-1) : node;
     const name = last?.kind === 'variable' || last?.kind === 'path' ? last.name : undefined;
@@ -203,7 +208,7 @@ export class Inference {
       !accepted.includes(kind) &&
       !accepted.includes('unknown')
     )
-      this.onRead?.({ kind: 'operand', operand, of, accepted });
+      this.#report({ kind: 'operand', operand, of, accepted });
     return operand.shape;
   }
 
@@ -264,7 +269,8 @@ export class Inference {
     const shapes = strictArguments(name, operands).map(({ shape }) => shape);
     if (item && AGGREGATES.includes(name)) shapes.push(this.#expect(item, `${name}()`, 'number'));
     if (item && (name === 'all' || name === 'any')) shapes.push(this.#expect(item, `${name}()`, 'boolean'));
-    return withNullsOf(shapes, signature.result);
+    const times = name === 'string' ? first?.shape.times : undefined;
+    return withNullsOf(shapes, times ? { ...STRING, times } : signature.result);
   }
 
   #literal({ value }: LiteralNode): Shape {
@@ -290,7 +296,7 @@ export class Inference {
     const isChosen = value?.chosenBy.some((each) => tested.includes(each)) === true;
     const isGuarded = expectsNull || isChosen || nonNull.some(([first]) => first === name);
     this.readNames.push(name);
-    this.onRead?.({ kind: 'variable', name, scope, found, mayBeField: isOpen, value, isGuarded });
+    this.#report({ kind: 'variable', name, scope, found, mayBeField: isOpen, value, isGuarded });
     if (isOpen) return UNKNOWN;
     const shape = narrowed(name, value?.shape ?? valueOf(found), nonNull);
     return isChosen ? withUnprovenNull(shape) : shape;
@@ -334,7 +340,7 @@ export class Inference {
       );
     const others = shape.object?.others;
     const field = shape.object?.fields.get(name) ?? (others && { shape: others, isOptional: true });
-    if (field === undefined) this.onRead?.({ kind: 'missing-field', name, owner });
+    if (field === undefined) this.#report({ kind: 'missing-field', name, owner });
     if (kindOf(shape) !== 'object') return orElse(valueOf(field), 'unknown');
     return withNullsOf([shape], valueOf(field));
   }
@@ -382,7 +388,7 @@ export class Inference {
 
   #compare(operand: Operand, other: Node, scope: Scope, isEquality: boolean): void {
     if (other.kind === 'literal' || (other.kind === 'variable' && lookUp(scope, other.name) === undefined))
-      this.onRead?.({ kind: 'comparison', operand, other, isEquality });
+      this.#report({ kind: 'comparison', operand, other, isEquality });
   }
 }
 
@@ -390,7 +396,9 @@ function resultOfArithmetic(operands: readonly Operand[], operators: readonly st
   const kinds = operands.map(({ shape }) => kindOf(shape));
   // The quotient of two durations is a number.
   if (operands.some(({ shape }) => shape.scalars.has('temporal')))
-    return operators.includes('/') ? orElse(TEMPORAL, 'unknown') : TEMPORAL;
+    return operators.includes('/')
+      ? orElse(TEMPORAL, 'unknown')
+      : { ...TEMPORAL, times: operands[0]?.shape.times };
   if (operators.every((operator) => operator === '+'))
     return kinds.includes('string') ? STRING : kinds.includes('number') ? NUMBER : UNKNOWN;
   // A variable is JSON, so it is no duration. The result of an unknown function may be one.

@@ -127,6 +127,8 @@ export function valueFrom(name: string, origins: Origins, budget: Budget): Value
         : gap.facts.includes('optional')
           ? 'optional'
           : 'skipped',
+    isStored: true,
+    tested: [...tested],
     isExact: cases.every((each) => each === gap || each.isExact),
     chosenBy: cases.flatMap(({ shape, chosenBy }) => (isNullable(shape) ? chosenBy : [])),
   };
@@ -145,7 +147,7 @@ export function withNullFrom(name: string, shape: Shape, origins: Origins, budge
   );
 }
 
-function guardsIn(facts: readonly Fact[]): readonly Guard[] {
+export function guardsIn(facts: readonly Fact[]): readonly Guard[] {
   return facts.filter((fact) => typeof fact !== 'string');
 }
 

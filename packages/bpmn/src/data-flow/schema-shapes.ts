@@ -73,6 +73,7 @@ export class SchemaShapes {
       const { prefixItems = [], items = prefixItems.length === 0 } = schema;
       return listOf(this.#either([...prefixItems, ...(items === false ? [] : [items])].map(convert)));
     }
+    if (type === 'string') return { ...scalar(type), format: schema['format'] };
     if (type !== 'object') return scalar(type);
     if (impliedType(schema) !== 'object') return { ...NEVER, object: ANY_OBJECT };
     const { properties = {}, additionalProperties = false, patternProperties = {} } = schema;

@@ -26,10 +26,14 @@ export interface Value {
   readonly isExact: boolean;
   /** The variables whose conditions decide whether this one is null. */
   readonly chosenBy: readonly string[];
+  /** The value is that of a variable in the engine, and not the target of an earlier mapping. */
+  readonly isStored?: boolean;
+  /** The variables that the gateways on its way have tested. */
+  readonly tested: readonly string[];
 }
 
 export function presentValue(shape: Shape): Value {
-  return { shape, written: shape, presence: 'present', isExact: false, chosenBy: [] };
+  return { shape, written: shape, presence: 'present', isExact: false, chosenBy: [], tested: [] };
 }
 
 export const EMPTY_SCOPE: Scope = { parent: undefined, fields: new Map() };
@@ -68,7 +72,12 @@ export interface Place {
   readonly line?: number;
 }
 
-export type Read =
+export type Read = ReadSubject & {
+  /** The expression tests for null here, or gets here only under a condition. */
+  readonly isConditional?: boolean;
+};
+
+type ReadSubject =
   | {
       readonly kind: 'variable';
       readonly name: string;

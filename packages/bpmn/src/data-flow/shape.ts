@@ -8,6 +8,9 @@ import { groupBy } from './group-by.js';
  */
 export type ScalarType = 'string' | 'number' | 'boolean' | 'temporal' | 'null' | 'unproven-null' | 'unknown';
 
+/** How FEEL or a form writes a point in time. A `zoned` one has a zone ID, and those of forms have no seconds. */
+export type TimeText = 'date' | 'zoned' | 'form date-time' | 'local form date-time' | 'form time';
+
 export interface Shape {
   readonly scalars: ReadonlySet<ScalarType>;
   /** The strings that the models name. Without the scalar type `string`, the value is no other string. */
@@ -16,6 +19,9 @@ export interface Shape {
   readonly constants?: ReadonlySet<number | boolean>;
   /** A contract allows no number with a fraction. */
   readonly isInteger?: boolean;
+  readonly times?: readonly TimeText[] | undefined;
+  /** The `format` of a string in a contract. */
+  readonly format?: unknown;
   readonly object?: ObjectShape;
   readonly item?: Shape;
   /** A filter may have removed some alternatives of the item. */
@@ -98,7 +104,11 @@ export function union(alternatives: readonly Shape[]): Shape {
   const counted = shapes.filter(({ scalars }) => scalars.has('number') || scalars.has('boolean'));
   const isListed = counted.length > 0 && counted.every(({ constants }) => constants);
   const isInteger = counted.length > 0 && counted.every((shape) => shape.isInteger);
+  const times = [...new Set(shapes.flatMap((shape) => shape.times ?? []))];
+  const formats = new Set(shapes.filter(({ scalars }) => scalars.has('string')).map(({ format }) => format));
   return measured({
+    ...(times.length > 0 && { times }),
+    ...(formats.size === 1 && { format: [...formats][0] }),
     scalars: new Set(shapes.flatMap(({ scalars }) => [...scalars])),
     strings: new Set(shapes.flatMap(({ strings }) => [...strings])),
     ...(isListed && { constants: new Set(counted.flatMap(({ constants = [] }) => [...constants])) }),

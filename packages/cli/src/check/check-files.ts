@@ -1,7 +1,11 @@
 /** Reads model files and checks them as one deployment, for `grevy check` and `grevy preview`. */
 import { readModelFiles } from '@grevy/client';
 import { checkModels } from '@grevy/gateway/model-check/check-models';
-import { readContract, type ReadContract } from '@grevy/gateway/model-check/contract/read-contract';
+import {
+  contractFileOf,
+  readContract,
+  type ReadContract,
+} from '@grevy/gateway/model-check/contract/read-contract';
 import type { CheckedFile } from '@grevy/gateway/model-check/finding';
 import type { LocalFile } from '@grevy/gateway/model-check/read-models';
 import { checkReport, type CheckReport } from '@grevy/gateway/model-check/report';
@@ -22,8 +26,8 @@ export function distinctPaths(paths: readonly string[]): readonly string[] {
 }
 
 /** `grevy check models/*` names the contract too. */
-function withoutContract(paths: readonly string[], { contract, problems }: ReadContract): readonly string[] {
-  const file = contract?.file ?? problems[0]?.file;
+function withoutContract(paths: readonly string[], contract: ReadContract): readonly string[] {
+  const file = contractFileOf(contract);
   return distinctPaths(paths).filter((path) => file === undefined || resolve(path) !== resolve(file));
 }
 

@@ -1,17 +1,21 @@
 /** The result of a check, for people. */
+import { HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import type { CheckReport, ReportedFinding } from '@grevy/gateway/model-check/report';
 import { MAX_FINDING_LENGTH } from '../limits.js';
 import { formatText } from '../terminal/format-text.js';
 
-/** Notes come first and errors last, where a terminal still shows them. */
+/** Notes come first and errors last, where a terminal still shows them. Workers and built-in connectors are only summed up. */
 export function formatReport({ findings, summary }: CheckReport): string {
   const { files, rejectedFiles, errors, warnings, jobTypes, connectorTypes } = summary;
+  const open = findings.filter(({ accepted }) => accepted === undefined);
+  const listed = open.filter(({ severity, type }) => severity !== 'note' || type === undefined);
+  const needsConnectors = open.some(({ severity, kind }) => severity === 'note' && kind === 'connector');
   const groups = (['note', 'suspected', 'warning', 'error'] as const).map((wanted) =>
-    findings
+    listed
       .filter(({ severity, suspected }) => (suspected ? 'suspected' : severity) === wanted)
-      .map(formatFinding),
+      .map(wanted === 'warning' ? formatWithKind : formatFinding),
   );
-  const suspicions = findings.filter(({ suspected }) => suspected).length;
+  const suspicions = open.filter(({ suspected }) => suspected).length;
   const verdict =
     rejectedFiles === 0
       ? errors === 0
@@ -21,6 +25,8 @@ export function formatReport({ findings, summary }: CheckReport): string {
   const totals = [
     ...(jobTypes.length === 0 ? [] : [`Job types that need a worker: ${jobTypes.join(', ')}`]),
     ...(connectorTypes.length === 0 ? [] : [`Connectors: ${connectorTypes.join(', ')}`]),
+    ...(needsConnectors ? [HOW_TO_START_CONNECTORS] : []),
+    ...(open.length === findings.length ? [] : [`Accepted findings: ${findings.length - open.length}`]),
     ...(suspicions === 0
       ? []
       : [`Probable mistakes: ${suspicions}. They are the last notes above, and do not fail the check.`]),
@@ -38,6 +44,11 @@ export function formatFinding({ file, line, severity, elementId, label, message 
     label === undefined ? elementId : `"${label}"${elementId === undefined ? '' : ` (${elementId})`}`;
   const place = line === undefined ? file : `${file}:${line}`;
   return [place, severity, ...(element === undefined ? [] : [element]), abridged(message)].join(': ');
+}
+
+/** The contract accepts a finding by its kind. */
+export function formatWithKind(finding: ReportedFinding): string {
+  return `${formatFinding(finding)} [${finding.kind}]`;
 }
 
 /** A message that quotes a long expression has its reason at the end. */

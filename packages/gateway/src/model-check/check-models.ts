@@ -8,7 +8,8 @@ import { ModelPlaces, placeOf } from '../model-warnings/model-place.js';
 import { problemInPlainWords } from '@grevy/api/plain-words';
 import { CONNECTOR_NAMES, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import { parseXml, type XmlDocument } from '@grevy/xml';
-import type { ReadContract } from './contract/read-contract.js';
+import { unusedAcceptances, withAcceptance } from './contract/acceptances.js';
+import { contractFileOf, type ReadContract } from './contract/read-contract.js';
 import { dataFlowFindings } from './data-flow-findings.js';
 import type { CheckedFile, Finding } from './finding.js';
 import { lackingInputFindings } from './lacking-inputs.js';
@@ -27,8 +28,9 @@ const NO_CONTRACT: Finding = {
 export function checkModels(
   files: readonly LocalFile[],
   runtime: FeelRuntime,
-  { contract, problems, unrelatedFiles = [] }: ReadContract = { problems: [] },
+  read: ReadContract = { problems: [] },
 ): readonly CheckedFile[] {
+  const { contract, problems, unrelatedFiles = [], acceptances = [] } = read;
   const models = readModels(files, runtime);
   const targets = new ReferenceTargets(models);
   // A rejected file would make its variables look unwritten, and its entries unused.
@@ -39,15 +41,20 @@ export function checkModels(
       (a, b) => (a.line ?? 0) - (b.line ?? 0),
     ),
   }));
-  const file = contract?.file ?? problems[0]?.file;
+  const file = contractFileOf(read);
   const invalid = problems
     .slice(0, MAX_MODEL_WARNINGS)
     .map(({ line, message }): Finding => ({ line, kind: 'invalid-contract', message }));
+  const own = mistakes.get(file ?? '') ?? invalid;
+  const unused = unusedAcceptances(acceptances, [...checked.flatMap(({ findings }) => findings), ...own]);
   return [
     ...checked,
-    ...(file === undefined ? [] : [{ file, findings: mistakes.get(file) ?? invalid }]),
+    ...(file === undefined ? [] : [{ file, findings: [...own, ...unused] }]),
     ...unrelatedFiles.map((unrelated) => ({ file: unrelated, findings: [NO_CONTRACT] })),
-  ];
+  ].map((each) => ({
+    ...each,
+    findings: each.findings.map((finding) => withAcceptance(finding, acceptances)),
+  }));
 }
 
 /** Two expressions on one line may have the same fault. */

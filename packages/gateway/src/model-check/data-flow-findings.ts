@@ -20,13 +20,14 @@ export function dataFlowFindings(
   );
   // Each has its own limit, so that suspicions cannot displace a warning.
   const counts = { certain: 0, suspected: 0 };
-  for (const { kind, place, message, path, isCertain = false } of findMistakes(data)) {
+  for (const { kind, place, message, path, isCertain = false, isUnproven } of findMistakes(data)) {
     if (counts[isCertain ? 'certain' : 'suspected']++ >= MAX_MODEL_WARNINGS) continue;
     findings.get(place.file)?.push({
       ...modelPlaceOf(place, forms.get(place.file)),
       kind,
       message: shortened(message),
       ...(path && { path }),
+      ...(isUnproven && { unproven: true }),
       ...(!isCertain && { suspected: true }),
     });
   }

@@ -4,7 +4,7 @@ import type { ModelPlace } from '../model-warnings/model-place.js';
 
 export type Severity = 'error' | 'warning' | 'note';
 
-/** An error rejects the deployment or breaks the contract. A model with a warning deploys, but may not run as drawn. */
+/** An error rejects the deployment or is a proven violation of the contract. A model with a warning deploys, but may not run as drawn. */
 const SEVERITIES = {
   unreadable: 'error',
   rejected: 'error',
@@ -12,7 +12,7 @@ const SEVERITIES = {
   unwritten: 'error',
   'read-before-write': 'error',
   'type-mismatch': 'error',
-  'impossible-option': 'error',
+  'impossible-option': 'warning',
   'missing-input': 'error',
   undeclared: 'warning',
   'unused-entry': 'warning',
@@ -38,10 +38,18 @@ const SEVERITIES = {
   unreachable: 'warning',
   'missing-flow': 'warning',
   'decision-table': 'warning',
+  'unread-decision': 'warning',
   incomplete: 'warning',
+  'breaking-change': 'warning',
+  unchecked: 'warning',
 } as const satisfies Record<string, Severity>;
 
 export type FindingKind = keyof typeof SEVERITIES;
+
+/** No reason makes up for a file that cannot be used. */
+export const ACCEPTABLE_KINDS = Object.keys(SEVERITIES).filter(
+  (kind) => !['unreadable', 'rejected', 'invalid-contract'].includes(kind),
+);
 
 export interface Finding extends ModelPlace {
   readonly kind: FindingKind;
@@ -52,11 +60,16 @@ export interface Finding extends ModelPlace {
   readonly type?: string;
   /** The model is probably wrong, but may be meant so. Such a finding is a note, and does not fail a strict check. */
   readonly suspected?: true;
+  /** A condition may make the model right. Such a finding is a warning. */
+  readonly unproven?: true;
+  /** The reason with which the contract accepts the finding, which makes it a note. */
+  readonly accepted?: string;
 }
 
 /** A connector that Grevy has only needs to be started, as a worker does. */
-export function severityOf({ kind, type = '', suspected }: Finding): Severity {
-  if (suspected) return 'note';
+export function severityOf({ kind, type = '', suspected, unproven, accepted }: Finding): Severity {
+  if (suspected || accepted !== undefined) return 'note';
+  if (unproven) return 'warning';
   return kind === 'connector' && CONNECTOR_NAMES.has(type) ? 'note' : SEVERITIES[kind];
 }
 

@@ -16,6 +16,7 @@ import { misspeltVariables } from './misspelt-variables.js';
 import type { Mistake } from './mistake.js';
 import { staticPaths } from './static-paths.js';
 import { uncaughtEvents } from './uncaught-events.js';
+import { unreadDecisions } from './unread-decisions.js';
 import { wrongTypes } from './wrong-types.js';
 
 /** A contract replaces these suspicions by proofs. */
@@ -59,6 +60,7 @@ function* mistakesOfModels(flow: DataFlow): Generator<Mistake> {
     staticPaths,
     forgottenFlows,
     decisionTableMistakes,
+    unreadDecisions,
   ]) {
     for (const mistake of find(flow)) {
       // Without all writes and reads, correct variables would look misspelt.

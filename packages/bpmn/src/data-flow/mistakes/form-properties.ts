@@ -56,6 +56,12 @@ const ENUMERATIONS = Object.entries({
 });
 const ONLY_EXPRESSIONS = [...CONDITIONS, 'expression', 'valuesExpression', 'columnsExpression', 'dataSource'];
 const LIMITS = ['validate.min', 'validate.max', 'validate.minLength', 'validate.maxLength'];
+const SWITCHES =
+  names(`validate.required disabled searchable serializeToString use24h disallowPassedDates showOutline
+  isRepeating allowAddRemove disableCollapse`);
+const NEVER_EVALUATED =
+  names(`defaultValue valuesKey validate.pattern decimalDigits increment timeInterval rowCount
+  defaultRepetitions nonCollapsedItems`);
 
 export function* formPropertyMistakes(form: FormVariables): Generator<Mistake> {
   const { properties, fields, place } = form;
@@ -94,6 +100,7 @@ function* problemsOf(field: FormField): Generator<Problem> {
       isCertain: similarNames(value, values).some(({ isTypo }) => isTypo),
     };
   }
+  yield* unusableValues(field);
   const { defaultValue } = properties;
   const options = new Set(optionsOf(field).map(String));
   if (typeof defaultValue === 'string' && !options.has(defaultValue)) {
@@ -111,6 +118,35 @@ function* problemsOf(field: FormField): Generator<Problem> {
     const message = `${name} '${value}' does not begin with '=', so it is not evaluated. Did you mean '=${value.replace(/^\s*=/, '')}'?`;
     yield { kind: 'missing-equals-sign', message, isCertain: name !== 'dataSource' };
   }
+}
+
+function* unusableValues(field: FormField): Generator<Problem> {
+  const found = { kind: 'form-property', isCertain: true } as const;
+  for (const name of SWITCHES) {
+    const value = propertyOf(field, name);
+    if (typeof value !== 'string' || value === '' || value === 'true') continue;
+    yield {
+      ...found,
+      message: `The property '${name}' must be true or false. The string '${value}' is not evaluated.`,
+    };
+  }
+  for (const name of NEVER_EVALUATED) {
+    const value = propertyOf(field, name);
+    // A text may be an equals sign, or a line of them.
+    if (typeof value !== 'string' || !/^=\s*[\p{L}\d"]/u.test(value)) continue;
+    yield {
+      ...found,
+      message: `The property '${name}' takes no expression, so '${value}' is not evaluated.`,
+    };
+  }
+  for (const [low, high] of [LIMITS.slice(0, 2), LIMITS.slice(2)]) {
+    const [least, most] = [low, high].map((name = '') => propertyOf(field, name));
+    if (typeof least === 'number' && typeof most === 'number' && most !== 0 && least > most)
+      yield { ...found, message: `The property '${low}' is greater than '${high}', so no entry is valid.` };
+  }
+  for (const name of ['validate', 'conditional'])
+    if (typeof field.properties[name] === 'string' && field.properties[name] !== '')
+      yield { ...found, message: `The property '${name}' must be an object, and has no effect as a string.` };
 }
 
 function* unknownProperties(value: unknown, known: ReadonlySet<string>, prefix: string): Generator<Problem> {

@@ -10,6 +10,7 @@ export interface Mistake {
     | 'unreachable'
     | 'missing-flow'
     | 'decision-table'
+    | 'unread-decision'
     | 'incomplete'
     | 'uncaught-event'
     | 'missing-equals-sign'
@@ -28,4 +29,6 @@ export interface Mistake {
   readonly path?: readonly string[];
   /** Without a contract, workers and clients can write any variable and activate any element, so most mistakes are only suspected. */
   readonly isCertain?: boolean;
+  /** A condition that the analysis does not understand may make the model right, so this is at most a warning. */
+  readonly isUnproven?: boolean | undefined;
 }

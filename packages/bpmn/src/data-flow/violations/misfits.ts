@@ -1,9 +1,10 @@
 /** Compares the shape of a value with the shape that the contract demands. An unknown value fits everything. */
 import { kindsOf, type Kind, type ObjectShape, type Shape } from '../shape.js';
+import { formatMismatch } from './time-formats.js';
 import { listed, suggestion, type Violation } from './violation.js';
 
 /** The message continues a sentence such as "The job type 'charge' needs". */
-export type Misfit = Pick<Violation, 'kind' | 'message'>;
+export type Misfit = Pick<Violation, 'kind' | 'message' | 'isUnproven'>;
 
 const KIND_NAMES: Readonly<Record<Kind, string>> = {
   string: 'a string',
@@ -27,11 +28,17 @@ export function* misfits(name: string, given: Shape, needed: Shape, isExact: boo
   );
   const expected = `'${name}' as ${formatKinds(accepted)}`;
   if (kinds.length > 0) {
-    yield { kind: 'type-mismatch', message: `${expected}, but gets ${formatKinds(kinds)}.` };
+    yield {
+      kind: 'type-mismatch',
+      message: `${expected}, but gets ${formatKinds(kinds)}.`,
+      isUnproven: kinds.length < kindsOf(given).size,
+    };
     return;
   }
+  const mismatch = formatMismatch(name, given, needed);
+  if (mismatch !== undefined) yield { kind: 'type-mismatch', message: mismatch, isUnproven: true };
   if (given.scalars.has('null') && !needed.scalars.has('null'))
-    yield { kind: 'type-mismatch', message: `${expected}, but it can be null.` };
+    yield { kind: 'type-mismatch', message: `${expected}, but it can be null.`, isUnproven: true };
   const [option] = failing(optionsOf(given), (each) => allows(needed, each));
   if (option !== undefined && optionsOf(needed).length > 0)
     yield {
@@ -59,7 +66,11 @@ export function* misfitsOfFields(
         message: `'${prefix}${name}', which is missing.${suggestion(name, given.fields)}`,
       };
     if (field?.isDeclaredOptional === true && isExact)
-      yield { kind: 'missing-input', message: `'${prefix}${name}', which its writer may omit.` };
+      yield {
+        kind: 'missing-input',
+        message: `'${prefix}${name}', which its writer may omit.`,
+        isUnproven: true,
+      };
   }
 }
 

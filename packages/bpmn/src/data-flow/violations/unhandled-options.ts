@@ -24,12 +24,19 @@ export function* unhandledOptions(flow: ContractFlow): Generator<Violation> {
     const handled = new Set(tests.map((test) => test?.option));
     if (presence === 'skipped' && !handled.has(null)) {
       const message = `One path leads here without writing '${name}', but this gateway has no flow for null and no default flow.`;
-      yield { kind: 'read-before-write', place: { file, xml }, message, position, without: name };
+      yield {
+        kind: 'read-before-write',
+        place: { file, xml },
+        message,
+        position,
+        without: name,
+        isUnproven: true,
+      };
     }
     const option = shape && isExact ? optionsOf(shape).find((each) => !handled.has(each)) : undefined;
     if (option === undefined) continue;
     const message = `'${path}' can be ${JSON.stringify(option)}, but this gateway has no flow for that and no default flow.`;
-    yield { kind: 'impossible-option', place: { file, xml }, message, position };
+    yield { kind: 'impossible-option', place: { file, xml }, message, position, variable: name };
   }
 }
 

@@ -22,7 +22,7 @@ export function* unmetNeeds(flow: ContractFlow, { all }: Exchanges): Generator<V
     const needs = `The ${NOUNS.get(section)} '${exchange.name}' needs`;
     for (const [name, { shape, isOptional }] of supplies?.fields ?? []) {
       if (!flow.models.budget.spend(shape.size)) return;
-      const { presence, written, isExact } = flow.valueAt(name, found.position);
+      const { presence, written, isExact, tested } = flow.valueAt(name, found.position);
       if (presence !== 'present' && isOptional !== true) {
         const advice = presence === 'missing' ? suggestion(name, ...namesIn(found.position.scope)) : '';
         yield {
@@ -30,6 +30,8 @@ export function* unmetNeeds(flow: ContractFlow, { all }: Exchanges): Generator<V
           kind: 'missing-input',
           message: `${needs} '${name}', ${ABSENCES[presence]}.${advice}`,
           without: name,
+          isUnproven:
+            presence === 'missing' ? tested.includes(name) : presence === 'skipped' || tested.length > 0,
         };
       }
       const needsText = isOptional !== true && shape.scalars.has('string') && !shape.scalars.has('null');
@@ -40,10 +42,10 @@ export function* unmetNeeds(flow: ContractFlow, { all }: Exchanges): Generator<V
         comesFromOptionalText(flow, name, found.position)
       ) {
         const message = `${needs} '${name}', but its form field is optional. Require the field, or make the variable optional in the contract.`;
-        yield { ...found, kind: 'missing-input', message };
+        yield { ...found, kind: 'missing-input', message, variable: name, isUnproven: true };
       }
-      for (const { kind, message } of misfits(name, written, shape, isExact))
-        yield { ...found, kind, message: `${needs} ${message}` };
+      for (const { message, ...misfit } of misfits(name, written, shape, isExact))
+        yield { ...found, ...misfit, variable: name, message: `${needs} ${message}` };
     }
   }
 }
@@ -77,7 +79,7 @@ function comesFromOptionalText(
   );
 }
 
-function positionOfInput(flow: ContractFlow, { by, job }: Exchange): Position {
+export function positionOfInput(flow: ContractFlow, { by, job }: Exchange): Position {
   if (job === undefined) return flow.passedOnBy(by);
   const position = flow.positionOf(by, isOwnStage(by, job) ? job : stageOfJob(by, job));
   // An instance is created with its variables, before the listeners of its process run.
@@ -93,6 +95,6 @@ function* formMisfits(flow: ContractFlow, { by, job, receives }: Exchange): Gene
   if (by.form === undefined || receives === undefined || job !== undefined) return;
   const fields = by.form.submitted(startsProcess(by) ? 'whole' : 'partial');
   const found = { place: { file: by.file, xml: by.xml }, position: flow.positionOf(by, 'active') };
-  for (const { kind, message } of misfitsOfFields('', { fields, extent: 'whole' }, receives, true))
-    yield { ...found, kind, message: `From the form of this element, the contract needs ${message}` };
+  for (const { message, ...misfit } of misfitsOfFields('', { fields, extent: 'whole' }, receives, true))
+    yield { ...found, ...misfit, message: `From the form of this element, the contract needs ${message}` };
 }

@@ -1,9 +1,10 @@
-/** A mistake that the contract proves, with a path on which an instance meets it. */
+/** A mistake that the contract reveals, with a path on which an instance meets it. */
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 import type { Section } from '../exchanges.js';
 import type { Mistake } from '../mistakes/mistake.js';
 import { similarNames } from '../mistakes/similar-names.js';
 import type { Position } from '../reaching-writes.js';
+import type { Read } from '../scope.js';
 
 export const NOUNS: ReadonlyMap<Section, string> = new Map([
   ['processes', 'process'],
@@ -13,10 +14,13 @@ export const NOUNS: ReadonlyMap<Section, string> = new Map([
   ['userTasks', 'user task'],
 ]);
 
-export interface Violation extends Pick<Mistake, 'kind' | 'place' | 'message'> {
+export interface Violation extends Pick<Mistake, 'kind' | 'place' | 'message' | 'isUnproven'> {
   readonly position?: Position | undefined;
   /** The variable whose writes the path avoids. */
   readonly without?: string | undefined;
+  /** The variable whose value is wrong, if it is a single one. */
+  readonly variable?: string | undefined;
+  readonly read?: Read;
 }
 
 /** A sentence with a space before it, or nothing. */

@@ -20,17 +20,40 @@ export function* wrongReads(flow: ContractFlow): Generator<Violation> {
     const found = reads.flatMap((placed, at) => {
       const position = flow.positionOfRead(placed);
       const problem = position && problemOf(placed, reads[at + 1]?.read, position, flow);
-      return problem ? { placed, violation: { ...problem, place: placed.place, position } } : [];
+      if (problem === undefined) return [];
+      const { read, place } = placed;
+      const isUnproven = mayBeIntended(placed, flow);
+      return { placed, violation: { ...problem, place, position, read, isUnproven } };
     });
     for (const same of groupBy(found, ({ placed }) => subjectOf(placed.read)).values()) {
       // A shared form may show a variable, and a shared decision may test an option, that only one of its users has.
       const isWrongForAll = new Set(same.map(({ placed }) => placed.by)).size === users.size;
-      const first = same.find(
+      const wrong = same.filter(
         ({ violation: { kind, place } }) => isWrongForAll || (!place.field && kind !== 'impossible-option'),
       );
+      const first = wrong.find(({ violation }) => !violation.isUnproven) ?? wrong[0];
       if (first !== undefined) yield first.violation;
     }
   }
+}
+
+/** Whether a model may read like this on purpose, as the template of a connector does with an input that was left empty. */
+function mayBeIntended(placed: PlacedRead, flow: ContractFlow): boolean {
+  const { read } = placed;
+  if (read.kind !== 'variable') return read.kind !== 'comparison' && read.isConditional === true;
+  return read.isConditional === true || read.value?.presence !== 'missing' || expectsAbsence(placed, flow);
+}
+
+/** A connector may read its own earlier result, and a form may show a variable that is written later. */
+export function expectsAbsence({ read, by, place }: PlacedRead, { writes }: ContractFlow): boolean {
+  if (read.kind !== 'variable') return false;
+  const { name, value, isGuarded } = read;
+  return (
+    isGuarded ||
+    value?.tested.includes(name) === true ||
+    by?.connectorResults.includes(name) === true ||
+    (place.field !== undefined && writes.has(name))
+  );
 }
 
 function subjectOf(read: Read): string {
@@ -134,7 +157,7 @@ function missingVariable(
 }
 
 /** A form shows nothing for null, a rule may test for it, and a copy is judged where it is used. */
-function toleratesNull(
+export function toleratesNull(
   name: string,
   { by, text, place: { xml, field } }: PlacedRead,
   { exchanges }: ContractFlow,

@@ -17,8 +17,10 @@ export function* wrongResults(flow: ContractFlow): Generator<Violation> {
       // A conditional event waits while its condition is null, and a skipped write has a finding of its own.
       let mayBeNull = NULLABLE.includes(text.expected) || text.name === 'condition';
       const nullable = new Set<string>();
+      let isUnproven = false;
       const { shape } = flow.evaluate(by, text, (read) => {
         if (read.kind !== 'variable' || read.value === undefined) return;
+        isUnproven ||= read.isConditional === true || read.value.tested.length > 0;
         mayBeNull ||= read.value.presence === 'skipped';
         if (!read.isGuarded && read.value.shape.scalars.has('null')) nullable.add(`'${read.name}'`);
       });
@@ -26,7 +28,13 @@ export function* wrongResults(flow: ContractFlow): Generator<Violation> {
       if (problem === undefined) continue;
       const needed = text.expected === 'strings' ? 'a list of strings' : formatKinds(accepted);
       const message = `${text.name} needs ${needed}, but the expression ${problem}.`;
-      yield { kind: 'type-mismatch', place: { file: by.file, xml: text.xml }, message, position };
+      yield {
+        kind: 'type-mismatch',
+        place: { file: by.file, xml: text.xml },
+        message,
+        position,
+        isUnproven: isUnproven && shape.scalars.has('null'),
+      };
     }
   }
 }

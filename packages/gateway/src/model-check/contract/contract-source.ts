@@ -22,7 +22,7 @@ export class ContractSource {
 
   /** JSON is YAML too, so one parser gives the lines of both. */
   static async parse(file: string, text: string): Promise<ContractSource> {
-    const { isMap, isNode, isSeq, LineCounter, parseDocument } = (await import('yaml')).default;
+    const { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } = (await import('yaml')).default;
     const source = new ContractSource(file);
     const lineCounter = new LineCounter();
     const index = (node: unknown, path: Path): void => {
@@ -32,14 +32,21 @@ export class ContractSource {
         const inner = [...path, String(key)];
         const isRepeated = source.#lines.has(keyOf(inner));
         source.#lines.set(keyOf(inner), lineCounter.linePos((isNode(start) && start.range?.[0]) || 0).line);
-        if (isRepeated) source.report(inner, 'is given twice.');
+        // YAML reads such a comment, together with the word behind it, as a name.
+        if (isScalar(start) && start.type === 'PLAIN' && /(?:^|\s)\/[/*]/.test(String(start.value)))
+          source.report(inner, "is read as a name. A comment in YAML begins with '#'.");
+        else if (isRepeated) source.report(inner, 'is given twice.');
         else index(value, inner);
       }
     };
     try {
       // The parser's own search for repeated keys takes quadratic time.
       const options = { lineCounter, merge: true, prettyErrors: false, uniqueKeys: false };
-      const document = parseDocument(text.replace(/\r\n?/g, '\n'), { ...options, logLevel: 'error' });
+      const lines = text.replace(/\r\n?/g, '\n');
+      const document = parseDocument(/\.json$/i.test(file) ? withoutComments(lines) : lines, {
+        ...options,
+        logLevel: 'error',
+      });
       const [error] = document.errors;
       if (error === undefined) {
         index(document.contents, []);
@@ -86,6 +93,13 @@ export class ContractSource {
     const subject = path.length === 0 ? 'The contract' : `'${path.join('.')}'`;
     this.problems.push({ file: this.file, line: this.lineOf(path), message: `${subject} ${predicate}` });
   }
+}
+
+/** Editors allow comments in JSON. Their line breaks stay, so that problems have the right lines. */
+function withoutComments(json: string): string {
+  return json.replace(/"(?:[^"\\\n]|\\.)*"?|\/\/.*|\/\*[^]*?(?:\*\/|$)/g, (token) =>
+    token.startsWith('"') ? token : token.replace(/./g, ' '),
+  );
 }
 
 export function isMapping(value: unknown): value is Mapping {

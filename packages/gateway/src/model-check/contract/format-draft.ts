@@ -2,7 +2,7 @@
 import type { ContractDraft } from '@grevy/bpmn/data-flow';
 
 const INSTRUCTIONS = `# The variables that programs exchange with the processes, in JSON Schema. Forms declare their own fields.
-# This is a draft: it lists each variable that the models read but do not write, including misspelt ones.
+# This is a draft: it lists each variable that the models need but do not write, including misspelt ones.
 # Move each to its real writer, complete its type, and add the variables that only workers use.
 `;
 

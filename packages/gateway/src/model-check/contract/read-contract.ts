@@ -5,6 +5,7 @@ import { decodeText } from '@grevy/runtime/text-file';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { MAX_CONTRACT_BYTES } from '../../limits.js';
+import { readAcceptances, type Acceptance } from './acceptances.js';
 import { ContractSource, isMapping, type ContractProblem, type Path } from './contract-source.js';
 import { SchemaReader } from './schema-reader.js';
 
@@ -14,6 +15,7 @@ export interface ReadContract {
   /** Absent if the models have no contract, or if it has problems. */
   readonly contract?: Contract;
   readonly problems: readonly ContractProblem[];
+  readonly acceptances?: readonly Acceptance[];
   /** Files that have a contract's name but none of its sections, such as the sample data of a process about contracts. */
   readonly unrelatedFiles?: readonly string[];
 }
@@ -65,13 +67,23 @@ export async function parseContract(file: string, text: string): Promise<ReadCon
   if (isUnrelated(source.valueAt([]))) return { problems: [], unrelatedFiles: [file] };
   try {
     const contract = contractOf(source);
+    const acceptances = readAcceptances(source);
     // A schema is read again as the target of a reference.
     const problems = [...new Map(source.problems.map((problem) => [problem.message, problem])).values()];
-    return problems.length === 0 ? { contract, problems } : { problems };
+    if (problems.length > 0) return { problems };
+    // A project may accept findings without declaring its variables.
+    const keys = source.keysAt([]);
+    const onlyAccepts = keys.includes('accept') && !keys.some((key) => SECTIONS.has(key));
+    return { ...(!onlyAccepts && { contract }), problems, acceptances };
   } catch (error) {
     if (error instanceof RangeError) return unreadable(file, error.message);
     throw error;
   }
+}
+
+/** The path of the file that was read as the contract. */
+export function contractFileOf({ contract, problems, acceptances }: ReadContract): string | undefined {
+  return (contract ?? problems[0] ?? acceptances?.[0])?.file;
 }
 
 function contractOf(source: ContractSource): Contract {
@@ -79,8 +91,11 @@ function contractOf(source: ContractSource): Contract {
   const payload = schemas.payload.bind(schemas);
   const entries = <Entry>(path: Path, read: (path: Path) => Entry): ReadonlyMap<string, Entry> =>
     new Map(source.keysAt(path).map((name) => [name, read([...path, name])]));
-  source.keysAt([], [...SECTIONS, '$defs', '$schema']);
-  entries(['$defs'], (path) => schemas.schema(path));
+  source.keysAt(
+    [],
+    [...SECTIONS, 'accept', '$defs', 'definitions', '$schema', '$id', '$comment', 'title', 'description'],
+  );
+  for (const key of ['$defs', 'definitions']) entries([key], (path) => schemas.schema(path));
   return {
     file: source.file,
     processes: entries(['processes'], (path) => {
@@ -103,6 +118,7 @@ function contractOf(source: ContractSource): Contract {
 }
 
 function isUnrelated(root: unknown): boolean {
+  if (isMapping(root) && [root['accept']].flat().some(isMapping)) return false;
   const keys = isMapping(root) || Array.isArray(root) ? Object.keys(root) : [];
   return keys.length > 0 && !keys.some((key) => SECTIONS.has(key) || similarNames(key, SECTIONS).length > 0);
 }

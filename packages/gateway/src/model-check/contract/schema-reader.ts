@@ -25,12 +25,27 @@ const KEYWORDS_BY_KIND = [
   ['number', 'minimum maximum exclusiveMinimum exclusiveMaximum multipleOf minLength maxLength'],
   ['number', 'minItems maxItems minContains maxContains minProperties maxProperties'],
   ['string', 'format title description $comment contentEncoding contentMediaType'],
-  ['boolean', 'uniqueItems deprecated readOnly writeOnly'],
+  ['boolean', 'uniqueItems deprecated readOnly writeOnly nullable'],
   ['any', 'const default examples dependentRequired'],
   ['dropped', '$schema $id discriminator example'],
 ] as const;
 const KEYWORDS = new Map(
   KEYWORDS_BY_KIND.flatMap(([kind, names]) => names.split(' ').map((name) => [name, kind] as const)),
+);
+/** The rules of other schema languages, which JSON Schema would ignore. */
+const FOREIGN_RULES = new Map(
+  Object.entries({
+    'min ge gte': "'minimum', 'minLength' or 'minItems'",
+    'max le lte': "'maximum', 'maxLength' or 'maxItems'",
+    'gt positive': "'exclusiveMinimum'",
+    lt: "'exclusiveMaximum'",
+    length: "'minLength' and 'maxLength'",
+    'regex regexp matches': "'pattern'",
+    'values choices': "'enum'",
+    unique: "'uniqueItems'",
+    mandatory: "'required'",
+    dependencies: "'dependentRequired' or 'dependentSchemas'",
+  }).flatMap(([names, meant]) => names.split(' ').map((name) => [name, meant] as const)),
 );
 
 export class SchemaReader {
@@ -74,7 +89,10 @@ export class SchemaReader {
       return true;
     }
     const entries = Object.keys(value).map((key) => [key, this.#keyword(key, value, path)] as const);
-    return Object.fromEntries(entries.filter(([, read]) => read !== undefined));
+    const { nullable, ...schema } = Object.fromEntries(entries.filter(([, read]) => read !== undefined));
+    // OpenAPI 3.0 has this keyword instead of the type `null`. The set of variables itself is never null.
+    const isPayload = path.length === rootLength(path) && KEYWORDS.get(path[0] ?? '') !== 'definitions';
+    return nullable === true && !isPayload ? { anyOf: [schema, { type: 'null' }] } : schema;
   }
 
   /** @returns undefined for a keyword that is left out */
@@ -119,6 +137,9 @@ export class SchemaReader {
       case 'number':
       case 'string':
       case 'boolean':
+        if (value === null && kind === 'string') return undefined;
+        if (keyword === 'format' && /^date_?time$/i.test(String(value)))
+          source.report(path, "is unknown, so nothing would check it. Did you mean 'date-time'?");
         if (typeof value !== kind) source.report(path, `must be a ${kind}.`);
         return value;
       case 'any':
@@ -136,7 +157,7 @@ export class SchemaReader {
     const [meant] = similarNames(key, KEYWORDS);
     const report = (advice: string): void =>
       this.source.report(path, `is no keyword of JSON Schema. ${advice}`);
-    if (key === 'nullable') report("Add 'null' to the list of types.");
+    if (FOREIGN_RULES.has(key)) report(`Did you mean ${FOREIGN_RULES.get(key)}?`);
     else if (meant !== undefined) report(`Did you mean '${meant.name}'?`);
     else if (
       isMapping(value) ? Object.keys(value).some((each) => KEYWORDS.has(each)) : TYPES.includes(String(value))

@@ -1,0 +1,71 @@
+/** The section `accept` of a contract: findings that somebody has judged, each with a reason. */
+import { ACCEPTABLE_KINDS, type Finding } from '../finding.js';
+import { choice, type ContractSource } from './contract-source.js';
+
+export interface Acceptance {
+  readonly file: string;
+  readonly line: number;
+  readonly kind: string;
+  readonly element: string | undefined;
+  /** A variable, an option, a job type or another name that the message quotes. */
+  readonly name: string | undefined;
+  readonly reason: string;
+}
+
+const KEYS = ['kind', 'element', 'name', 'reason'];
+
+export function readAcceptances(source: ContractSource): readonly Acceptance[] {
+  const entries = source.valueAt(['accept']) ?? [];
+  if (!Array.isArray(entries))
+    source.report(['accept'], `must be a list of entries with ${KEYS.join(', ')}.`);
+  return (Array.isArray(entries) ? entries : []).map((_, index) => {
+    const path = ['accept', String(index)];
+    source.keysAt(path, KEYS);
+    const [kind = '', element, name, reason = ''] = KEYS.map((key) => {
+      const value = source.valueAt([...path, key]);
+      if (typeof value === 'string') return value.trim();
+      if (value !== undefined) source.report([...path, key], 'must be a string.');
+      return undefined;
+    });
+    if (!ACCEPTABLE_KINDS.includes(kind))
+      source.report(
+        [...path, 'kind'],
+        `must be a kind of finding that can be accepted. ${choice(kind, ACCEPTABLE_KINDS)}`,
+      );
+    if (!element && !name)
+      source.report(path, "needs the 'element' of the finding, or a 'name' in its message.");
+    if (reason === '') source.report(path, "needs a 'reason'.");
+    return { file: source.file, line: source.lineOf(path), kind, element, name, reason };
+  });
+}
+
+export function withAcceptance<Found extends Finding>(
+  finding: Found,
+  acceptances: readonly Acceptance[],
+): Found {
+  const accepted = acceptances.find((each) => accepts(each, finding))?.reason;
+  return accepted === undefined ? finding : { ...finding, accepted };
+}
+
+/** An entry that has outlived its finding would hide the next one. Only a dry run has the findings of a release. */
+export function unusedAcceptances(
+  acceptances: readonly Acceptance[],
+  findings: readonly Finding[],
+): readonly Finding[] {
+  return acceptances
+    .filter(({ kind }) => kind !== 'breaking-change' && kind !== 'unchecked')
+    .filter((each) => !findings.some((finding) => accepts(each, finding)))
+    .map(({ line }) => ({
+      line,
+      kind: 'unused-entry',
+      message: 'This entry accepts no finding.',
+      suspected: true,
+    }));
+}
+
+function accepts({ kind, element, name }: Acceptance, finding: Finding): boolean {
+  if (kind !== finding.kind || (element !== undefined && element !== finding.elementId)) return false;
+  // A finding about a misspelling of the name is another one.
+  const [subject = ''] = finding.message.split(' Did you mean ');
+  return name === undefined || subject.includes(`'${name}'`) || subject.includes(`"${name}"`);
+}
