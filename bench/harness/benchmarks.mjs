@@ -22,6 +22,7 @@ export const BENCHMARKS = {
   dmn: { file: 'dmn/decision-table.mjs', quick: { CALLS: 20 } },
   'unit-tests': { file: 'testing/unit-tests.mjs', quick: { TESTS: 3 } },
   'save-to-deploy': { file: 'testing/save-to-deploy.mjs', quick: { SAVES: 1 } },
+  'release-dry-run': { file: 'testing/release-dry-run.mjs', quick: { VERSIONS: 2, INSTANCES: 20 } },
   calls: { file: 'gateway/calls.mjs', quick: { CALLS: 100, ROUNDS: 1 } },
   gateway: { file: 'gateway/long-polls.mjs', quick: { POLLS: 50 } },
   questions: { file: 'read-model/questions.mjs', quick: { INSTANCES: 1_000, ROUNDS: 1 } },

@@ -31,12 +31,13 @@ export function formatMissingVariable({
   writtenBy,
   readBy,
 }: Omit<MissingVariable, 'processInstanceKeys'>): string {
+  if (writtenBy === '') return `'${name}' is missing. The target needs it at '${readBy}'.`;
   return `'${name}' is missing. The target reads it at '${readBy}', but writes it at '${writtenBy}', which is already passed.`;
 }
 
 /** @param instances their number with its noun */
 export function formatUncheckedVariables(instances: string): string {
-  return `The variables of ${instances} were not checked. Either you may not read the instances or the target, or the server could not analyse them.`;
+  return `The variables of ${instances} were not checked. Either you may not read the instances or the target, or the models or the contract could not be analysed.`;
 }
 
 /** The engine cannot resubscribe an event of which only the correlation key has changed. */

@@ -26,6 +26,7 @@ export * from './grevy/live.js';
 export type { MissingHistory } from './grevy/missing-history.js';
 export * from './grevy/messages.js';
 export * from './grevy/migration.js';
+export * from './grevy/running-versions.js';
 export * from './grevy/modification.js';
 export * from './grevy/requests.js';
 export * from './grevy/job-activity.js';

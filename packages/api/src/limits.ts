@@ -85,3 +85,6 @@ export const MAX_IMPORT_ITEMS = 1_000;
 
 /** Variables that one export of the history may name. */
 export const MAX_EXPORTED_VARIABLES = 1_000;
+
+/** The variables and fields by which one request groups instances. */
+export const MAX_STATE_PATHS = 5_000;

@@ -280,13 +280,21 @@ function addGatewayCommands(program: Command): void {
       'files, or folders with such files; their paths become the names of the resources',
     )
     .option('--tenant <id>', 'deploy for this tenant instead of the default one')
+    .addOption(
+      new Option(
+        '--dry-run',
+        'deploy nothing, and fail if the files would break running instances',
+      ).conflicts('watch'),
+    )
     .option('--watch', 'deploy again whenever a model changes, until Ctrl-C')
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: DeployOptions, self: Command) => {
-      const run = options.watch
-        ? (await import('./commands/deploy-watch.js')).deployOnChange
-        : (await import('./commands/deploy.js')).deploy;
-      await run(files, gatewayOf(self), options);
+      const run = options.dryRun
+        ? (await import('./commands/deploy-dry-run.js')).deployDryRun
+        : options.watch
+          ? (await import('./commands/deploy-watch.js')).deployOnChange
+          : (await import('./commands/deploy.js')).deploy;
+      await run(files, FlagValues.of(self), options);
     });
   program
     .command('init')
@@ -356,8 +364,8 @@ function addGatewayCommands(program: Command): void {
       const command = await import('./commands/business-id.js');
       await command.assignBusinessId(key, id, gatewayOf(self), options);
     });
-  for (const command of [status, deploy, businessId]) addGatewayFlags(command);
-  for (const command of [create, cancel]) addServerFlags(command);
+  for (const command of [status, businessId]) addGatewayFlags(command);
+  for (const command of [deploy, create, cancel]) addServerFlags(command);
   for (const command of [status, deploy, create, cancel]) {
     // `create` and `create instance` both have a flag `--version`: what stands behind the second is its own.
     command.enablePositionalOptions();

@@ -129,3 +129,6 @@ export const DOCUMENTS_PER_DELETION = 20;
 
 /** The cases that `grevy erase` sends in one request, so that each response can confirm their erasure. */
 export const CASES_PER_ERASURE = 100;
+
+/** After this time, a deployment starts no further request for its warnings about running instances. */
+export const RELEASE_WARNINGS_TIMEOUT_MS = 10_000;

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { GatewayError, GrevyClient } from '@grevy/client';
 import { expect, it } from 'vitest';
-import { containing, grevy } from './mock-api.js';
+import { containing, grevy, rejected } from './mock-api.js';
 import { inFolderWith, mockSignals, onTerminal, progressOf, skipPauses, stub } from './mock-process.js';
 
 const OLD_MODEL = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="t"
@@ -59,6 +59,25 @@ it('deploys for the tenant that is named, and never for an empty one', async () 
   expect((await grevy('deploy a.bpmn --tenant=')).stderr).toContain('--tenant needs');
   await grevy('deploy a.bpmn --tenant north');
   expect(calls).toMatchObject([[{ tenantId: 'north' }]]);
+});
+
+it.each([
+  [rejected(403), 'No (CODE)', 'not checked'],
+  [rejected(404), 'Grevy 1.3', ''],
+  [
+    { items: [{ processDefinitionKey: '5', instances: 2, deployedWith: [] }] },
+    'This version was not checked',
+    'not checked',
+  ],
+])('fails a dry run but deploys if the running versions are %j', async (response, failure, note) => {
+  const calls = gateway(DEPLOYED);
+  const routes = { 'GET /grevy/running-versions?tenantId=north': response };
+  const { exitCode, output } = await grevy('deploy c.txt --tenant north --dry-run', routes);
+  expect([exitCode, output[0], calls]).toEqual([1, containing(failure), []]);
+  expect(await grevy('deploy c.txt --tenant north', routes)).toMatchObject({
+    exitCode: 0,
+    stderr: note && containing(note),
+  });
 });
 
 it.each([

@@ -90,6 +90,16 @@ describe('grevy dev', { timeout: 180_000 }, () => {
     await Promise.all(cleanUps.map((cleanUp) => cleanUp()));
   });
 
+  it('warns of what a saved model breaks for a running instance', async () => {
+    const model = (type) => modelToXml(`process p\ns: startEvent\nt: serviceTask type=${type}\nf: s -> t`);
+    const { printed, save } = startProject({ 'models/p.bpmn': model('old') });
+    const [, address] = await printed(/gRPC\): (127.0.0.1:\d+)\n[^]*Ctrl-C/);
+    const starter = new GrevyClient({ address });
+    await starter.createProcessInstance({ bpmnProcessId: 'p' }).finally(() => starter.close());
+    save('models/p.bpmn', model('new'));
+    await printed(/p, version 1, 1 instance .*warning: .*job type 'old'[^]*Deployed process p, version 2/);
+  });
+
   it('releases the jobs of the worker that it restarts, and not those of another program', async () => {
     let finish;
     const other = client.openWorker({

@@ -34,6 +34,7 @@ beforeEach(() => {
   const [gatewayAddress, restAddress] = [5, 6].map((port) => ({ host: '127.0.0.1', port }));
   server = {
     running: { gatewayAddress, restAddress, stop: () => record('> stop server') },
+    instances: { versions: () => [] },
     deploy: () => ({ processesMetadata, decisionsMetadata: [], formMetadata: [], resourceMetadata: [] }),
     releaseAbandonedJobs: async () => undefined,
   };

@@ -377,3 +377,6 @@ export const EXPORTED_CHARACTERS_PER_SNAPSHOT = 8_000_000;
 
 /** An export has this many characters of an error message. A worker's failure is shorter, but the errors that it throws need not be. */
 export const MAX_EXPORTED_MESSAGE_LENGTH = 32_768;
+
+/** The distinct states of one version's instances that a read model lists. */
+export const MAX_INSTANCE_STATES = 10_000;

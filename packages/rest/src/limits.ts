@@ -240,3 +240,6 @@ export const MAX_DOCUMENTS_ERASED_IN_REQUEST = 200;
 
 /** The minutes for which the completions and failures of job types are counted. */
 export const JOB_ACTIVITY_MINUTES = 30;
+
+/** A process with its forms, decisions and called processes, in base64. */
+export const MAX_BOUND_MODELS_BYTES = 32 * 1024 * 1024;

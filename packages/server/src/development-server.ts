@@ -3,9 +3,10 @@ import type { Job, ProblemList } from '@grevy/api';
 import type { Caller } from '@grevy/gateway';
 import { deployResources, type DeployResources } from '@grevy/gateway/commands/deploy-resources';
 import { releaseJobs } from '@grevy/gateway/commands/recover-jobs';
+import type { RunningServer } from '@grevy/gateway/model-check/release/running-server';
 import { DEFAULT_TENANT_ID, type DeploymentValue, FULL_ACCESS } from '@grevy/protocol';
 import type { Filter, Query, ReadModel } from '@grevy/read-model';
-import type { RestApiOptions } from '@grevy/rest';
+import { boundModels, type RestApiOptions } from '@grevy/rest';
 import { MAX_LISTED_PROBLEMS, MAX_PROBLEM_GROUPS, MAX_PROBLEM_LAG_MS } from './limits.js';
 import type { Server, ServerOptions } from './server-options.js';
 import { startListening } from './server.js';
@@ -41,6 +42,19 @@ export class DevelopmentServer {
     return (await deployResources.execute(request, OWNER, this.api.gateway)).deployment;
   }
 
+  get instances(): RunningServer {
+    const { readModel, api } = this;
+    return {
+      versions: async () => {
+        await this.#catchUp();
+        return readModel.ask('running-versions', { tenantId: DEFAULT_TENANT_ID }, FULL_ACCESS);
+      },
+      modelsOf: (key) => boundModels(key, readModel, api.gateway, OWNER),
+      statesOf: (processDefinitionKey, request) =>
+        readModel.ask('instance-states', { processDefinitionKey, ...request }, FULL_ACCESS),
+    };
+  }
+
   problems(): Promise<ProblemList> {
     return this.api.listProblems(this.readModel, FULL_ACCESS);
   }
@@ -67,9 +81,8 @@ export class DevelopmentServer {
 
   /** Releases the active jobs of workers that have gone. A stream or a poll that is still open belongs to another program. */
   async releaseAbandonedJobs(): Promise<JobRelease> {
-    const { gateway, server } = this.api;
-    for (const { partitionId, position } of await server.partitions(true))
-      await this.readModel.reached(partitionId, position, MAX_PROBLEM_LAG_MS);
+    const { gateway } = this.api;
+    await this.#catchUp();
     const queues = await this.readModel.ask('job-queues', { limit: MAX_PROBLEM_GROUPS }, FULL_ACCESS);
     const polls = gateway.longPolling.waitingByType();
     const streams = gateway.jobStreams.all().map(({ spec }) => spec);
@@ -82,5 +95,10 @@ export class DevelopmentServer {
       else released += await releaseJobs.execute({ worker, jobType }, OWNER, gateway);
     }
     return { released, kept };
+  }
+
+  async #catchUp(): Promise<void> {
+    for (const { partitionId, position } of await this.api.server.partitions(true))
+      await this.readModel.reached(partitionId, position, MAX_PROBLEM_LAG_MS);
   }
 }

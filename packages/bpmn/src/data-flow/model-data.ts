@@ -12,7 +12,8 @@ import { FormVariables } from './form-variables.js';
 /** A file that a deployment accepts. */
 export type ModelSource = { readonly file: string } & (
   | { readonly kind: 'bpmn'; readonly xml: XmlDocument; readonly processes: readonly ExecutableProcess[] }
-  | { readonly kind: 'dmn'; readonly xml: XmlDocument }
+  /** With `decisionId`, the file's other decisions count only as its requirements. */
+  | { readonly kind: 'dmn'; readonly xml: XmlDocument; readonly decisionId?: string }
   | { readonly kind: 'form'; readonly json: string }
 );
 
@@ -33,7 +34,9 @@ export function readModelData(sources: readonly ModelSource[], contract?: Contra
   );
   const linked = new Map(forms.map((form) => [form.properties['id'], form]));
   const decisions = sources.flatMap((source) =>
-    source.kind === 'dmn' ? decisionsOf(source.file, source.xml.root, budget) : [],
+    source.kind === 'dmn'
+      ? decisionsOf(source.file, source.xml.root, budget).filter(({ id }) => id === (source.decisionId ?? id))
+      : [],
   );
   const models = sources.filter((source) => source.kind === 'bpmn');
   const elements = models.flatMap(({ file, xml, processes }) => {

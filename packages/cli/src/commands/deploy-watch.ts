@@ -3,14 +3,14 @@ import { findModelFiles, readModelFiles } from '@grevy/client';
 import { DEPLOY_RETRY_MS, MODEL_POLL_MS } from '../limits.js';
 import { isGatewayError, reportOf } from '../terminal/failure.js';
 import { FilePoller, pauseUntilStopped } from '../terminal/file-poller.js';
-import type { GatewayOptions } from '../terminal/gateway-options.js';
+import type { FlagValues } from '../terminal/flag-options.js';
 import { printFailure } from '../terminal/output.js';
 import { deploy, type DeployOptions } from './deploy.js';
 
 /** @throws when the paths name no models at the start; later failures are printed, and watching goes on */
 export async function deployOnChange(
   paths: readonly string[],
-  gateway: GatewayOptions,
+  flags: FlagValues,
   options: DeployOptions,
 ): Promise<void> {
   await readModelFiles(...paths);
@@ -27,7 +27,7 @@ export async function deployOnChange(
     const current = (await poller.poll())?.fingerprint;
     if (current === undefined || current === deployed) continue;
     try {
-      await deploy(paths, gateway, options);
+      await deploy(paths, flags, options);
     } catch (error) {
       const isRetried = isGatewayError(error) && ['UNAVAILABLE', 'DEADLINE_EXCEEDED'].includes(error.code);
       if (isRetried && isUnreachable) continue;

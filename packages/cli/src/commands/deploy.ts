@@ -8,40 +8,53 @@ import {
   type ModelWarning,
 } from '@grevy/client';
 import { inPlainWords } from '@grevy/api/plain-words';
+import type { LocalFile } from '@grevy/gateway/model-check/read-models';
 import { isGenericFile } from '@grevy/protocol/resource-name';
+import { releaseWarnings } from '../release/deployment-target.js';
 import { CommandFailure, isGatewayError, UsageFailure } from '../terminal/failure.js';
-import { GREVY_CLIENT, withClient, type GatewayOptions } from '../terminal/gateway-options.js';
+import type { FlagValues } from '../terminal/flag-options.js';
+import { GREVY_CLIENT, gatewayOptions, withClient } from '../terminal/gateway-options.js';
 import { printModelNotes } from '../terminal/model-notes.js';
 import { ProgressLine } from '../terminal/progress-line.js';
 import { printResult, type OutputOptions } from '../terminal/output.js';
 
 export interface DeployOptions extends OutputOptions {
   readonly tenant?: string;
+  readonly dryRun?: boolean;
   readonly watch?: boolean;
 }
 
 /** A resource is named after its path as given: the same path again is a new version of the same resource. */
 export async function deploy(
   paths: readonly string[],
-  gateway: GatewayOptions,
+  flags: FlagValues,
   options: DeployOptions,
 ): Promise<void> {
-  // An unset variable in a script must not deploy to the default tenant.
-  if (options.tenant === '') throw new UsageFailure('--tenant needs the ID of a tenant');
-  const tenant = options.tenant === undefined ? {} : { tenantId: options.tenant };
+  const tenant = tenantOf(options);
   const progress = new ProgressLine(options.json !== true);
   const files = await findModelFiles(...paths);
-  const resources: ModelFile[] = [];
+  const read: LocalFile[] = [];
   try {
     for (const [index, file] of files.entries()) {
       progress.show(`Reading ${index + 1} of ${files.length}: ${file}`);
-      resources.push(...(await readModelFiles(file)));
+      for (const model of await readModelFiles(file)) read.push({ ...model, path: file });
     }
   } finally {
     progress.clear();
   }
-  const { omittedWarnings, ...response } = await withClient(gateway, GREVY_CLIENT, (client) =>
-    progress.during(`Deploying ${files.length} files`, client.deployResource({ resources, ...tenant })),
+  const resources = read.map(({ name, content }) => ({ name, content }));
+  let warnings: readonly string[] = [];
+  const { omittedWarnings, ...response } = await withClient(
+    gatewayOptions(flags),
+    GREVY_CLIENT,
+    async (client) => {
+      // Afterwards, the bindings would select the new files already.
+      warnings = await releaseWarnings(read, flags, { ...client.settings, ...tenant });
+      return progress.during(
+        `Deploying ${files.length} files`,
+        client.deployResource({ resources, ...tenant }),
+      );
+    },
   ).catch(async (error: unknown) => {
     if (!isGatewayError(error) || error.code !== 'INVALID_ARGUMENT') throw error;
     // That a model was made for another engine is often why it is rejected.
@@ -50,11 +63,18 @@ export async function deploy(
   });
   if (omittedWarnings !== undefined) response.warnings = await warningsOf(resources);
   if (options.json !== true) printModelNotes(response);
+  for (const warning of warnings) process.stderr.write(`${warning}\n`);
   // The gRPC response has no entry for an RPA script or a generic file.
   const linked = resources.flatMap(({ name, content }) =>
     name.endsWith('.rpa') ? `RPA script ${name}` : isGenericFile(name, content) ? `file ${name}` : [],
   );
   printResult(options, [...response.deployments.map(formatDeployment), ...linked].join('\n'), response);
+}
+
+/** An unset variable in a script must not select the default tenant. */
+export function tenantOf({ tenant }: DeployOptions): { readonly tenantId?: string } {
+  if (tenant === '') throw new UsageFailure('--tenant needs the ID of a tenant');
+  return tenant === undefined ? {} : { tenantId: tenant };
 }
 
 /** The places come last, so a long rejection may have lost them on its way. */

@@ -27,6 +27,7 @@ import {
 import { both, type Filter, RUNNING_INSTANCES } from '@grevy/api/search';
 import { messageOf } from '@grevy/protocol/message-of';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../limits.js';
+import { runningServerAt } from '../release/rest-server.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { isInt64 } from '../terminal/key-argument.js';
@@ -46,6 +47,7 @@ export interface MigrateOptions extends BatchOptions {
   readonly resubscribe?: readonly string[];
   /** Ids of elements in the target, also with commas between them. */
   readonly recreateJob?: readonly string[];
+  readonly contract?: string;
 }
 
 interface Plan {
@@ -84,8 +86,14 @@ export async function migrate(
   };
   const outdated = both(running, { processDefinitionKey: { $neq: target.processDefinitionKey } });
   const results: MigrationResult[] = [];
-  const check = (rows: readonly ProcessInstance[]) =>
-    dryRun(rows, plan, rest, new ProgressLine(options.json !== true));
+  const check = async (rows: readonly ProcessInstance[]): Promise<DryRun> => {
+    const result = await dryRun(rows, plan, rest, new ProgressLine(options.json !== true));
+    const { withContractVariables } = await import('../release/migration-contract.js');
+    return {
+      ...result,
+      ...(await withContractVariables(result, options.contract, rows, plan, runningServerAt(rest))),
+    };
+  };
   const destination = `to version ${target.version} of ${target.processDefinitionId}`;
   await runBatchOperation<ProcessInstance>(
     rest,

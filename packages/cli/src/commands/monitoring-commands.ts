@@ -160,6 +160,10 @@ export function addMonitoringCommands(program: Command): void {
       (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
     )
     .option(
+      '--contract <file>',
+      'the contract that a dry run checks variables with (default: that of ./models or of this folder)',
+    )
+    .option(
       '--dry-run',
       'only say how many instances would move, why the others would not, and which events and job types have changed',
     )

@@ -1,13 +1,15 @@
 /** Checks the saved models, deploys them and writes their types. */
 import { findModelFiles } from '@grevy/client';
+import type { LocalFile } from '@grevy/gateway/model-check/read-models';
 import type { DeploymentValue } from '@grevy/protocol';
 import type { DevelopmentServer } from '@grevy/server/development';
 import { existsSync } from 'node:fs';
 import { checkFiles } from '../check/check-files.js';
 import { formatFinding } from '../check/report.js';
 import { types } from '../commands/types.js';
+import { formatReleaseFindings, releaseFindings } from '../release/release-report.js';
 import { counted } from '../terminal/counted.js';
-import { printLine } from './dev-output.js';
+import { printError, printLine } from './dev-output.js';
 import { findTypesFile } from './types-file.js';
 
 export class ProjectModels {
@@ -19,10 +21,12 @@ export class ProjectModels {
   async apply(server: DevelopmentServer): Promise<void> {
     const { files, report } = await checkFiles(await findModelFiles(...this.paths));
     for (const finding of report.findings)
-      if (finding.severity !== 'note' || finding.suspected) printLine(formatFinding(finding));
+      if (finding.severity !== 'note' || (finding.suspected && !finding.accepted))
+        printLine(formatFinding(finding));
     const { errors } = report.summary;
     if (errors > 0) return printLine(`Nothing was deployed, because of ${counted(errors, 'error')}.`);
 
+    await printReleaseWarnings(files, server).catch(printError);
     const versions = versionsOf(await server.deploy(files));
     const changed = [...versions].filter(([name, version]) => this.#deployed.get(name) !== version);
     for (const [name, version] of changed) printLine(`Deployed ${name}, version ${version}.`);
@@ -34,6 +38,14 @@ export class ProjectModels {
       this.#typesFile = await findTypesFile();
     if (this.#typesFile !== undefined) await types(this.paths, { out: this.#typesFile });
   }
+}
+
+async function printReleaseWarnings(
+  files: readonly LocalFile[],
+  { instances }: DevelopmentServer,
+): Promise<void> {
+  const findings = await releaseFindings(files, await instances.versions(), instances);
+  for (const line of formatReleaseFindings(findings, 'warning')) printLine(line);
 }
 
 function versionsOf(deployment: DeploymentValue): ReadonlyMap<string, number> {

@@ -53,7 +53,7 @@ export function modelDataOf(models: readonly ReadModel[], contract?: Contract): 
   );
 }
 
-function sourceOf({ path: file, content, resource }: ReadModel): ModelSource | undefined {
+export function sourceOf({ path: file, content, resource }: ReadModel): ModelSource | undefined {
   if (resource?.kind === 'form') return { file, kind: 'form', json: new TextDecoder().decode(content) };
   if (resource?.kind !== 'bpmn' && resource?.kind !== 'dmn') return undefined;
   const parsed = parseXml(content);

@@ -1,4 +1,5 @@
 /** Everything that a gateway reads or evaluates for a caller. Inputs and results are plain data, so they can cross threads. */
+import type { BoundModel } from '@grevy/api';
 import { type FeelRuntime, STEPS_PER_MS } from '@grevy/feel';
 import { checkModels } from '../model-check/check-models.js';
 import type { LocalFile } from '../model-check/read-models.js';
@@ -6,14 +7,12 @@ import { checkReport } from '../model-check/report.js';
 import type { ModelFile } from '../model-warnings/model-warnings.js';
 import { withPlaces } from '../model-warnings/rejection-places.js';
 import { evaluateExpression, type ExpressionOutcome, type ExpressionRequest } from './evaluate-expression.js';
+import { findLinks, type Link } from '../model-check/release/linked-models.js';
 import {
-  findLinkedModels,
   findSkippedWrites,
-  type LinkedModel,
   type MigratedInstances,
-  type MigrationTarget,
   type SkippedWritesByInstance,
-} from './migration-target.js';
+} from '../model-check/release/migration-target.js';
 import { screenDeployment, type Screening } from './screen-deployment.js';
 
 interface Signatures {
@@ -22,7 +21,7 @@ interface Signatures {
   /** The result is JSON: a text is copied between threads much faster than thousands of objects. */
   checkModels: { input: readonly LocalFile[]; result: string };
   evaluateExpression: { input: ExpressionRequest; result: ExpressionOutcome };
-  findLinkedModels: { input: MigrationTarget; result: readonly LinkedModel[] };
+  findLinks: { input: Pick<BoundModel, 'id' | 'base64'>; result: readonly Link[] };
   findSkippedWrites: { input: MigratedInstances; result: SkippedWritesByInstance };
 }
 
@@ -46,7 +45,7 @@ const TASKS: { readonly [Name in TaskName]: (input: InputOf<Name>, runtime: Feel
       return JSON.stringify({ ok: report.summary.errors === 0, ...report });
     },
     evaluateExpression,
-    findLinkedModels,
+    findLinks,
     findSkippedWrites,
   };
 

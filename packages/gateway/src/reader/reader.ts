@@ -36,7 +36,7 @@ export class Reader {
       screenDeployment: deployments,
       placeErrors: deployments,
       checkModels: checks,
-      findLinkedModels: checks,
+      findLinks: checks,
       findSkippedWrites: checks,
       evaluateExpression: createThread(limits, runtime),
     };

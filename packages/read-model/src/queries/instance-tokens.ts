@@ -64,7 +64,7 @@ export const INSTANCE_TOKENS: QueryDefinition<InstanceTokensQuery, readonly Inst
   mask: hasNoValues,
 };
 
-function tokensOf(database: Database, processInstanceKey: string): InstanceTokens {
+export function tokensOf(database: Database, processInstanceKey: string): InstanceTokens {
   const instance = keyOf(processInstanceKey);
   const scopes = database.prepare<{ scope: number | null; names: string }>(NAMES).all(instance);
   const namesIn = new Map(scopes.map(({ scope, names }) => [scope, JSON.parse(names) as readonly string[]]));

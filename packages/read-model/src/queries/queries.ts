@@ -11,7 +11,9 @@ import type {
   IncidentGroup,
   IncidentTrendEntry,
   InstanceAt,
+  InstanceGroup,
   InstanceSteps,
+  RunningVersion,
   JobFailure,
   MessageOverview,
   SlowestInstances,
@@ -79,7 +81,9 @@ import type { TaskWorkloadQuery, WorkloadCounts } from './task-workload.js';
 import type { TenantUsage, UsageQuery } from './usage.js';
 import type { VariableChangesQuery } from './variable-changes.js';
 import type { InstanceTokens, InstanceTokensQuery } from './instance-tokens.js';
-import type { LinkedFile, LinkedModelsQuery } from './linked-models.js';
+import type { InstanceStatesQuery } from './instance-states.js';
+import type { BoundFile, BoundFilesQuery } from './bound-files.js';
+import type { RunningVersionsQuery } from './running-versions.js';
 import type { VariableNamesQuery } from './variable-names.js';
 import type { VariableValues, VariableValuesQuery } from './variable-values.js';
 import type { PlacedWaitState, WaitStatesQuery } from './wait-states/wait-states.js';
@@ -139,7 +143,9 @@ export interface Queries {
   readonly 'variable-changes': QueryType<VariableChangesQuery, readonly VariableChange[]>;
   readonly 'variable-names': QueryType<VariableNamesQuery, readonly string[]>;
   readonly 'instance-tokens': QueryType<InstanceTokensQuery, readonly InstanceTokens[]>;
-  readonly 'linked-models': QueryType<LinkedModelsQuery, readonly LinkedFile[]>;
+  readonly 'instance-states': QueryType<InstanceStatesQuery, readonly InstanceGroup[]>;
+  readonly 'bound-files': QueryType<BoundFilesQuery, readonly BoundFile[]>;
+  readonly 'running-versions': QueryType<RunningVersionsQuery, readonly RunningVersion[]>;
   readonly 'variable-values': QueryType<VariableValuesQuery, readonly VariableValues[]>;
   readonly 'wait-states': QueryType<WaitStatesQuery, Page<PlacedWaitState>>;
   readonly 'waiting-reasons': QueryType<WaitingReasonsQuery, readonly WaitState[]>;

@@ -52,7 +52,9 @@ import { SUBSCRIPTION_STATISTICS } from './subscription-statistics.js';
 import { USAGE } from './usage.js';
 import { VARIABLE_CHANGES } from './variable-changes.js';
 import { INSTANCE_TOKENS } from './instance-tokens.js';
-import { LINKED_MODELS } from './linked-models.js';
+import { INSTANCE_STATES } from './instance-states.js';
+import { BOUND_FILES } from './bound-files.js';
+import { RUNNING_VERSIONS } from './running-versions.js';
 import { VARIABLE_NAMES } from './variable-names.js';
 import { VARIABLE_VALUES } from './variable-values.js';
 import { WAIT_STATES } from './wait-states/wait-states.js';
@@ -109,7 +111,9 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'variable-changes': VARIABLE_CHANGES,
   'variable-names': VARIABLE_NAMES,
   'instance-tokens': INSTANCE_TOKENS,
-  'linked-models': LINKED_MODELS,
+  'instance-states': INSTANCE_STATES,
+  'bound-files': BOUND_FILES,
+  'running-versions': RUNNING_VERSIONS,
   'variable-values': VARIABLE_VALUES,
   'wait-states': WAIT_STATES,
   'waiting-reasons': WAITING_REASONS,

@@ -28,6 +28,7 @@ import { PEOPLE_OPERATIONS } from './grevy/people.js';
 import { INSTANCE_OPERATIONS } from './grevy/instances.js';
 import { LIVE_OPERATIONS } from './grevy/live.js';
 import { MESSAGE_OVERVIEW_OPERATION } from './grevy/messages.js';
+import { RUNNING_VERSION_OPERATIONS } from './grevy/running-versions.js';
 import { MIGRATION_OPERATIONS } from './grevy/migration.js';
 import { BATCH_COUNT_OPERATIONS } from './grevy/batch-counts.js';
 import { DOCUMENT_ADMINISTRATION_OPERATIONS } from './grevy/documents.js';
@@ -108,6 +109,7 @@ const SINGLE: readonly Operation[] = [
   ...JOB_RECOVERY_OPERATIONS,
   MESSAGE_OVERVIEW_OPERATION,
   ...DEFINITION_OPERATIONS,
+  ...RUNNING_VERSION_OPERATIONS,
   PROBLEMS_OPERATION,
   ...PERFORMANCE_OPERATIONS,
   ...INCIDENT_JOB_AND_COMMAND_OPERATIONS,

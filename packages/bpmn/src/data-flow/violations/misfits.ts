@@ -4,7 +4,10 @@ import { formatMismatch } from './time-formats.js';
 import { listed, suggestion, type Violation } from './violation.js';
 
 /** The message continues a sentence such as "The job type 'charge' needs". */
-export type Misfit = Pick<Violation, 'kind' | 'message' | 'isUnproven'>;
+export type Misfit = Pick<Violation, 'kind' | 'message' | 'isUnproven'> & {
+  readonly name: string;
+  readonly option?: unknown;
+};
 
 const KIND_NAMES: Readonly<Record<Kind, string>> = {
   string: 'a string',
@@ -30,19 +33,22 @@ export function* misfits(name: string, given: Shape, needed: Shape, isExact: boo
   if (kinds.length > 0) {
     yield {
       kind: 'type-mismatch',
+      name,
       message: `${expected}, but gets ${formatKinds(kinds)}.`,
       isUnproven: kinds.length < kindsOf(given).size,
     };
     return;
   }
   const mismatch = formatMismatch(name, given, needed);
-  if (mismatch !== undefined) yield { kind: 'type-mismatch', message: mismatch, isUnproven: true };
+  if (mismatch !== undefined) yield { kind: 'type-mismatch', name, message: mismatch, isUnproven: true };
   if (given.scalars.has('null') && !needed.scalars.has('null'))
-    yield { kind: 'type-mismatch', message: `${expected}, but it can be null.`, isUnproven: true };
+    yield { kind: 'type-mismatch', name, message: `${expected}, but it can be null.`, isUnproven: true };
   const [option] = failing(optionsOf(given), (each) => allows(needed, each));
   if (option !== undefined && optionsOf(needed).length > 0)
     yield {
       kind: 'impossible-option',
+      name,
+      option,
       message: `'${name}' to be ${formatOptions(needed)}, but it can be ${JSON.stringify(option)}.`,
     };
   if (given.item && needed.item)
@@ -63,11 +69,13 @@ export function* misfitsOfFields(
     if (field === undefined && given.extent !== 'partial')
       yield {
         kind: 'missing-input',
+        name: prefix + name,
         message: `'${prefix}${name}', which is missing.${suggestion(name, given.fields)}`,
       };
     if (field?.isDeclaredOptional === true && isExact)
       yield {
         kind: 'missing-input',
+        name: prefix + name,
         message: `'${prefix}${name}', which its writer may omit.`,
         isUnproven: true,
       };

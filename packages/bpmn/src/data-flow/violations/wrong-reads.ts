@@ -56,7 +56,7 @@ export function expectsAbsence({ read, by, place }: PlacedRead, { writes }: Cont
   );
 }
 
-function subjectOf(read: Read): string {
+export function subjectOf(read: Read): string {
   if ('name' in read) return `${read.kind} ${read.name}`;
   return JSON.stringify([read.kind, read.operand.name, 'other' in read && literalOf(read.other)]);
 }

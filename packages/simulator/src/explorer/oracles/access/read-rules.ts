@@ -148,6 +148,19 @@ export const READ_RULES: Rules = {
     ...below(`GET /grevy${INSTANCE}`, '/waiting-reasons', '/steps', '/history', '/moment'),
     `POST ${INSTANCE}/incidents/search`,
   ),
+  // The caller also needs the tenant.
+  'GET /grevy/running-versions': all(needs('PROCESS_DEFINITION', READ), () => undefined),
+  [`POST /grevy${DEFINITION}/instance-states`]: onDefinition(READ),
+  [`GET /grevy${DEFINITION}/models`]: all(
+    onDefinition(READ_DEFINITION),
+    sufficient(
+      all(
+        needs('PROCESS_DEFINITION', READ_DEFINITION),
+        needs('DECISION_DEFINITION', 'READ_DECISION_DEFINITION'),
+        needs('RESOURCE', 'READ'),
+      ),
+    ),
+  ),
   [`GET /grevy${INSTANCE}/records`]: readsRecords(),
   ...each(
     readsPart('elementInstanceKey'),

@@ -31,6 +31,7 @@ import {
   visibleVariables,
 } from './scoped-searches.js';
 import { getOf, searchOf } from './search-check.js';
+import { instanceStates, runningVersions } from './running-versions.js';
 import { startTimers } from './start-timers.js';
 import * as definitions from './statistics/definition-statistics.js';
 import * as elements from './statistics/element-statistics.js';
@@ -100,6 +101,8 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'GET /grevy/scopes/{scopeKey}/history': histories.historyOfScope,
   'GET /grevy/variables/{variableKey}/changes': histories.variableChanges,
   'GET /grevy/process-definitions/{processDefinitionKey}/start-timers': startTimers,
+  'GET /grevy/running-versions': runningVersions,
+  'POST /grevy/process-definitions/{processDefinitionKey}/instance-states': instanceStates,
   'GET /grevy/jobs/{jobKey}/failures': histories.jobFailures,
 
   'GET /process-instances/{processInstanceKey}/statistics/wait-states': waitStatesByElement,

@@ -32,6 +32,7 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /forms/{formKey}',
     'GET /process-definitions/{processDefinitionKey}/xml',
     'GET /process-definitions/{processDefinitionKey}/form',
+    'GET /grevy/process-definitions/{processDefinitionKey}/models',
     'GET /decision-definitions/{decisionDefinitionKey}/xml',
     'GET /decision-requirements/{decisionRequirementsKey}/xml',
     'GET /user-tasks/{userTaskKey}/form',

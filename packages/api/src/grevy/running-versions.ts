@@ -1,0 +1,59 @@
+/** What `grevy deploy --dry-run` reads: the versions that have instances, their models, and the states of the instances. */
+import { MAX_STATE_PATHS } from '../limits.js';
+import { listOf, object } from '../schema/composites.js';
+import type { Result } from '../schema/result.js';
+import { choice, flag, integer, key, text } from '../schema/scalars.js';
+import { optional } from '../schema/schema.js';
+
+export const runningVersion = object({
+  processDefinitionKey: key,
+  processDefinitionId: text,
+  version: integer,
+  latestProcessDefinitionKey: key,
+  /** The IDs of the processes that were deployed together with some version of this one. */
+  deployedWith: listOf(text),
+  instances: integer,
+});
+
+/** A version of a process, form or decision. */
+export const boundModel = object({
+  key,
+  kind: choice('process', 'form', 'decision'),
+  id: text,
+  base64: text,
+  /** The model that each element would use now. */
+  links: listOf(object({ elementId: text, key })),
+});
+
+export const instanceStatesRequest = object({
+  /** The variables and fields to describe, such as `["order", "total"]`. */
+  paths: optional(listOf(listOf(text), MAX_STATE_PATHS), []),
+  processInstanceKeys: optional(listOf(key)),
+});
+
+/** The running instances that are in the same state. */
+export const instanceGroup = object({
+  count: integer,
+  /** One of them. */
+  processInstanceKey: key,
+  tokens: listOf(
+    object({
+      elementId: text,
+      isMultiInstanceBody: flag,
+      isRepeated: flag,
+      locals: listOf(object({ name: text, elementId: text })),
+    }),
+  ),
+  jobs: listOf(object({ type: text, elementId: text })),
+  /** The requested paths that exist in the root scope. A masked value is `unknown`. */
+  values: listOf(
+    object({
+      path: listOf(text),
+      type: choice('string', 'number', 'boolean', 'null', 'object', 'list', 'unknown'),
+    }),
+  ),
+});
+
+export type RunningVersion = Result<typeof runningVersion>;
+export type BoundModel = Result<typeof boundModel>;
+export type InstanceGroup = Result<typeof instanceGroup>;

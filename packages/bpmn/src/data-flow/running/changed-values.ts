@@ -1,0 +1,172 @@
+/** Finds the fields, types and options that no longer fit between a running version and a release. */
+import type { ContractFlow } from '../contract-flow.js';
+import type { ElementData } from '../element-data.js';
+import { literalOf } from '../literals.js';
+import type { Position } from '../reaching-writes.js';
+import type { Shape } from '../shape.js';
+import type { Write } from '../variable.js';
+import { misfits, optionsOf, type Misfit } from '../violations/misfits.js';
+import { unhandledOptions } from '../violations/unhandled-options.js';
+import { unmetNeeds } from '../violations/unmet-needs.js';
+import type { Violation } from '../violations/violation.js';
+import { subjectOf, wrongReads } from '../violations/wrong-reads.js';
+import { wrongResults } from '../violations/wrong-results.js';
+import { formatReader } from './absent-variables.js';
+import { writesIn, type Need } from './needs.js';
+import type { Comparison, Hazard } from './release.js';
+import { closureOf, type RunningFlow } from './running-flow.js';
+
+type WrongValue = Violation & { readonly by: ElementData; readonly position: Position };
+
+/** All running versions are compared with the same release. */
+const WRONG_VALUES = new WeakMap<ContractFlow, ReadonlyMap<string, WrongValue>>();
+
+export function* changedValues({ release, before, after }: Comparison): Generator<Hazard> {
+  const { flow } = after;
+  const isDeclared = ({ by, source }: Write): boolean =>
+    !source &&
+    (flow.exchanges.throws.has(by.element) ||
+      flow.exchanges.byElement.get(by)?.some(({ receives }) => receives) === true);
+  for (const [key, wrong] of wrongValuesOf(flow)) {
+    const { by, position, variable, read, message } = wrong;
+    const sources = sourcesOf(wrong, before, after);
+    const input = after.needs.find((need) => need.input && need.by === by && need.name === variable);
+    const isOld = wrongValuesOf(before.flow).has(key);
+    // A mistake that the old links have too is new only if the contract causes it, and the new version has adapted.
+    if (isOld && (wrongValuesOf(release.flow).has(key) || !(input || sources.some(isDeclared)))) continue;
+    if (
+      read?.kind === 'comparison' &&
+      wrong.kind === 'impossible-option' &&
+      !divertsOption(wrong, isOld ? release.flow : before.flow, flow)
+    )
+      continue;
+    const replaced = sources.filter(
+      (write) => isDeclared(write) || (!isOld && release.replacedAt(write.by, after)),
+    );
+    const cause = isOld
+      ? undefined
+      : [...replaced.map((write) => write.by), by]
+          .map((each) => release.replacedAt(each, after))
+          .find(Boolean);
+    const isNewReader = !isOld && release.files.has(wrong.place.file);
+    yield {
+      kind: 'breaking-change',
+      by,
+      message: `With the new ${cause ?? 'contract'}: ${message} Keep what this version relies on, or migrate the instances.`,
+      hits: (outlook) =>
+        (input ? outlook.reaches(input) : outlook.ahead.has(position.point)) &&
+        (isNewReader || replaced.length === 0 || replaced.some((write) => outlook.willMeet(write))),
+    };
+  }
+}
+
+/** A writer and its reader change together, but some instances have the old writer's value already. */
+export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
+  const { release, before, after } = comparison;
+  for (const need of after.needs) {
+    const { name, by, input, feel = '' } = need;
+    const [old] = before.needsByKey.get(need.key) ?? [];
+    if (old === undefined || !(input || release.files.has(need.place.file))) continue;
+    const matters = ({ name: path, option, isUnproven }: Misfit): boolean => {
+      // The fields and types of a worker's input are compared with the stored values instead.
+      if (option === undefined) return !input && !isUnproven && feel.includes(path);
+      if (input) return misfits(name, need.shape, input.shape, true).next().done === true;
+      const isTestedIn = ({ flow }: RunningFlow): boolean =>
+        flow.reads.some(
+          (each) =>
+            each.by?.element.id === by.element.id &&
+            'other' in each.read &&
+            literalOf(each.read.other) === option,
+        );
+      return isTestedIn(before) && !isTestedIn(after);
+    };
+    for (const { message } of [...misfits(name, old.shape, input?.shape ?? need.shape, true)].filter(matters))
+      yield {
+        kind: 'breaking-change',
+        by,
+        message: `${formatReader(need, comparison)} needs ${message} Accept the old value too.`,
+        hits: (outlook) => outlook.arrivesUnwritten(need),
+      };
+  }
+}
+
+/** By a key that is the same in every version. Whether a variable is absent depends on the instance, so that is left out. */
+function wrongValuesOf(flow: ContractFlow): ReadonlyMap<string, WrongValue> {
+  const known = WRONG_VALUES.get(flow);
+  if (known !== undefined) return known;
+  const found = new Map<string, WrongValue>();
+  for (const find of [wrongReads, wrongResults, unmetNeeds, unhandledOptions]) {
+    for (const violation of find(flow, flow.exchanges)) {
+      const { position, without, read, kind, message } = violation;
+      const by = position && flow.dataOf(position.point.element);
+      if (!by || without !== undefined || read?.kind === 'variable') continue;
+      found.set(JSON.stringify([by.process.id, by.element.id, kind, read ? subjectOf(read) : message]), {
+        ...violation,
+        by,
+        position,
+      });
+    }
+  }
+  WRONG_VALUES.set(flow, found);
+  return found;
+}
+
+/** The writes that a value comes from, behind the mappings and scripts of the running version that pass it on. */
+function sourcesOf(
+  { position, variable, place, read }: WrongValue,
+  before: RunningFlow,
+  { flow, needs, process }: RunningFlow,
+): readonly Write[] {
+  const operand =
+    read && ('owner' in read ? read.owner.name : 'operand' in read ? read.operand.name : undefined);
+  // Each test narrows the variables that the element reads, unless it would leave none.
+  const tests: readonly ((need: Need) => boolean)[] = [
+    (need) => need.place.xml === place.xml,
+    ({ name, shape }) => name === operand || hasField(shape, operand),
+    ({ key, name, shape }) =>
+      !misfits(name, shape, before.needsByKey.get(key)?.[0]?.shape ?? shape, true).next().done,
+  ];
+  const suspects = tests.reduce(
+    (left, test) => (left.some(test) ? left.filter(test) : left),
+    needs.filter(({ point }) => point === position.point),
+  );
+  const direct =
+    variable === undefined
+      ? suspects.flatMap(({ writes }) => writes)
+      : writesIn(flow.reaching.originsOf(variable, position));
+  const isCopy = ({ source, by }: Write): boolean => source?.feel !== undefined && by.process === process;
+  const copied = (write: Write): readonly Write[] =>
+    needs.flatMap((need) => (isCopy(write) && need.place.xml === write.source?.xml ? need.writes : []));
+  return [...closureOf(direct, copied)].filter((write) => !isCopy(write));
+}
+
+function hasField({ object, item }: Shape, wanted: string | undefined): boolean {
+  return [...((object ?? item?.object)?.fields ?? [])].some(
+    ([name, { shape }]) => name === wanted || hasField(shape, wanted),
+  );
+}
+
+/** The comparisons with literals in an element's process. */
+function testsOf({ reads }: ContractFlow, { process }: ElementData) {
+  return reads.flatMap(({ read, by }) =>
+    read.kind === 'comparison' && by?.process.id === process.id ? read : [],
+  );
+}
+
+/**
+ * A test for an option that is gone does no harm by itself. It does if another option takes its place and misses the test.
+ * @param other tests the replacement, or does not have it yet
+ */
+function divertsOption({ by, read }: WrongValue, other: ContractFlow, flow: ContractFlow): boolean {
+  if (read?.kind !== 'comparison') return false;
+  const testsIn = (each: ContractFlow) =>
+    testsOf(each, by).filter(({ operand }) => operand.name === read.operand.name);
+  const [tests, otherTests] = [testsIn(flow), testsIn(other)];
+  return optionsOf(read.operand.shape)
+    .filter((option) => !tests.some((test) => literalOf(test.other) === option))
+    .some((option) =>
+      otherTests.some(
+        (test) => literalOf(test.other) === option || !optionsOf(test.operand.shape).includes(option),
+      ),
+    );
+}

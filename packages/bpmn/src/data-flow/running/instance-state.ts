@@ -1,0 +1,41 @@
+/** What the analysis knows of a running instance. */
+
+/** An active element, or a sequence flow on which a token waits. */
+export interface Token {
+  readonly elementId: string;
+  readonly isMultiInstanceBody: boolean;
+  /** Resolving the element's incident evaluates its expressions again. */
+  readonly isRepeated: boolean;
+  /** The local variables of the element and of the scopes around it. */
+  readonly locals: readonly { readonly name: string; readonly elementId: string }[];
+}
+
+export interface InstanceState {
+  /** The names in the root scope. */
+  readonly variables: readonly string[];
+  readonly tokens: readonly Token[];
+  /** The open jobs. After a migration, their types may differ from those in the model. */
+  readonly jobs?: readonly { readonly type: string; readonly elementId: string }[];
+  /** The variables and fields that exist in the root scope, among those that the analysis has asked for. */
+  readonly values?: readonly {
+    readonly path: readonly string[];
+    readonly type: 'string' | 'number' | 'boolean' | 'null' | 'object' | 'list' | 'unknown';
+  }[];
+}
+
+/** The state after a migration. */
+export function withMappedIds(
+  state: InstanceState,
+  mappings: readonly { readonly sourceElementId: string; readonly targetElementId: string }[],
+): InstanceState {
+  const targetIds = new Map(mappings.map((each) => [each.sourceElementId, each.targetElementId]));
+  const mapped = <Part extends { readonly elementId: string }>(part: Part): Part => ({
+    ...part,
+    elementId: targetIds.get(part.elementId) ?? part.elementId,
+  });
+  return {
+    ...state,
+    tokens: state.tokens.map((token) => ({ ...mapped(token), locals: token.locals.map(mapped) })),
+    jobs: state.jobs?.map(mapped) ?? [],
+  };
+}

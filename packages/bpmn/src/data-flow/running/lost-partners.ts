@@ -1,0 +1,81 @@
+/** Finds the job types, messages and signals that a release has given up, and the errors that only its own models catch. */
+import { USER_TASK_JOB_TYPE } from '../../model/job-definition.js';
+import { isConnectorJob } from '../../warnings/external-needs.js';
+import { throwsEvent } from '../element-data.js';
+import type { Exchange, Section } from '../exchanges.js';
+import { NOUNS } from '../violations/violation.js';
+import type { Outlook } from './outlook.js';
+import type { BreakingChange, Comparison, Hazard, Release } from './release.js';
+
+/** Whether the application's previous release was responsible for an element's job type, message or signal. */
+export type WasServed = (use: Pick<Exchange, 'by' | 'section' | 'name'>) => boolean;
+
+export function* lostPartners({ release, after }: Comparison, wasServed: WasServed): Generator<Hazard> {
+  const { all, contract, caughtErrors } = after.flow.exchanges;
+  for (const exchange of all) {
+    const { by, section, name, job } = exchange;
+    if (name === undefined || section === 'processes' || section === 'userTasks') continue;
+    const hits = (outlook: Outlook): boolean => outlook.awaits(exchange);
+    // The models may exchange a message or a signal among themselves, and a worker sends that of its element.
+    const isInternal =
+      !job &&
+      (by.job !== undefined ||
+        all.some(
+          (other) =>
+            other.section === section &&
+            other.name === name &&
+            !other.by.job &&
+            throwsEvent(other.by) !== throwsEvent(by),
+        ));
+    if (!isInternal && wasServed(exchange))
+      for (const lost of unserved(by, section, name, release)) yield { ...lost, hits };
+    for (const [code, payload] of (job && contract.jobs.get(name)?.throws) ?? []) {
+      // Otherwise a process that has called this one may catch it, or the incident is intended.
+      const isCaughtInRelease = release.models.elements.some(
+        ({ process, element, texts }) =>
+          process.id === after.process.id &&
+          release.flow.exchanges.throws.has(element) &&
+          texts.some(({ text }) => text === code),
+      );
+      if (caughtErrors.has(payload) || !isCaughtInRelease) continue;
+      const message = `The job type '${name}' throws the error '${code}', which this version does not catch. Migrate the instances before the worker throws it.`;
+      yield { kind: 'breaking-change', by, message, hits };
+    }
+  }
+}
+
+/** A migrated job keeps its type, so no running version need name it. */
+export function unservedJobs(
+  { state, version: { flow, process } }: Outlook,
+  release: Release,
+  wasServed: WasServed,
+): readonly BreakingChange[] {
+  return (state.jobs ?? []).flatMap(({ type: name, elementId }) => {
+    const by = flow.models.elements.find((each) => each.process === process && each.element.id === elementId);
+    return by?.job?.type.kind === 'static' && wasServed({ by, section: 'jobs', name })
+      ? unserved(by, 'jobs', name, release)
+      : [];
+  });
+}
+
+function unserved(
+  by: Exchange['by'],
+  section: Section,
+  name: string,
+  { flow: { exchanges } }: Release,
+): readonly BreakingChange[] {
+  if (
+    name === USER_TASK_JOB_TYPE ||
+    isConnectorJob(by.xml, name) ||
+    by.process.inboundProperties.has(by.element.id)
+  )
+    return [];
+  if (
+    exchanges.contract[section].has(name) ||
+    exchanges.all.some((use) => use.section === section && use.name === name)
+  )
+    return [];
+  const partner = section === 'jobs' ? 'worker' : throwsEvent(by) ? 'receiver' : 'sender';
+  const message = `The release no longer has the ${NOUNS.get(section)} '${name}'. Keep its ${partner} and its entry in the contract, or migrate the instances.`;
+  return [{ kind: 'breaking-change', by, message }];
+}

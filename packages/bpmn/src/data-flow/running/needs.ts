@@ -1,0 +1,92 @@
+/** Lists the variables that the models read and that workers need, each with the writes that can supply it. */
+import type { ContractFlow } from '../contract-flow.js';
+import type { Point } from '../control-flow.js';
+import { textIn } from '../decision-variables.js';
+import type { ElementData } from '../element-data.js';
+import type { Exchange } from '../exchanges.js';
+import { guardsIn, type Origins } from '../origins.js';
+import type { Position } from '../reaching-writes.js';
+import type { Place, Value } from '../scope.js';
+import type { Shape } from '../shape.js';
+import type { Write } from '../variable.js';
+import { positionOfInput } from '../violations/unmet-needs.js';
+import { expectsAbsence, toleratesNull } from '../violations/wrong-reads.js';
+
+export interface Need {
+  /** The same in all versions in which this element needs this variable. */
+  readonly key: string;
+  readonly name: string;
+  readonly by: ElementData;
+  readonly place: Place;
+  /** A token meets the need when it arrives here. */
+  readonly point: Point;
+  readonly origins: Origins;
+  readonly writes: readonly Write[];
+  /** Of the value where the variable is present. */
+  readonly shape: Shape;
+  /** Absent in a form and for the input of a worker. */
+  readonly feel?: string | undefined;
+  readonly presence: Value['presence'];
+  /** The reader copes without the variable, or a condition keeps instances without it away. */
+  readonly isOptional: boolean;
+  /** Present if the contract demands the variable. */
+  readonly input?: { readonly exchange: Exchange; readonly shape: Shape };
+}
+
+export function* needsOf(flow: ContractFlow): Generator<Need> {
+  for (const placed of flow.reads) {
+    const { read, by, place, text } = placed;
+    const position = flow.positionOfRead(placed);
+    if (!by || !position || read.kind !== 'variable' || read.mayBeField || read.name === 'camunda') continue;
+    const { name, value } = read;
+    if (value?.isStored !== true || (place.field && by.form?.submitted('partial').has(name))) continue;
+    const isOptional = expectsAbsence(placed, flow) || (!text && toleratesNull(name, placed, flow));
+    // A task gets its form when it is created.
+    const { point } = place.field ? flow.positionOf(by, 'active') : position;
+    yield {
+      ...needAt(flow, by, name, position, isOptional),
+      point,
+      place,
+      feel: text?.feel ?? (place.xml && textIn(place.xml)),
+    };
+  }
+  for (const exchange of flow.exchanges.all) {
+    for (const [name, { shape, isOptional = false }] of exchange.supplies?.fields ?? []) {
+      const need = needAt(flow, exchange.by, name, positionOfInput(flow, exchange), isOptional);
+      yield { ...need, key: `${need.key} input`, input: { exchange, shape } };
+    }
+  }
+}
+
+function needAt(
+  flow: ContractFlow,
+  by: ElementData,
+  name: string,
+  position: Position,
+  isOptional: boolean,
+): Need {
+  const origins = flow.reaching.originsOf(name, position);
+  const writes = writesIn(origins);
+  const { presence, written: shape } = flow.valueAt(name, position);
+  const unwritten = origins.get('unwritten');
+  const isTested = guardsIn(unwritten ?? []).some(({ nonNull }) => nonNull.some(([first]) => first === name));
+  // The task list submits every field, so an instance without one has had another form.
+  const isFormField = unwritten?.includes('uncertain') === true && writes.every((write) => write.by.form);
+  const isAvoided = unwritten !== undefined && presence === 'present' && writes.length > 0 && !isFormField;
+  return {
+    key: JSON.stringify([by.process.id, by.element.id, name]),
+    name,
+    by,
+    place: { file: by.file, xml: by.xml },
+    point: position.point,
+    origins,
+    writes,
+    shape,
+    presence,
+    isOptional: isOptional || isTested || isAvoided,
+  };
+}
+
+export function writesIn(origins: Origins): readonly Write[] {
+  return [...origins.keys()].filter((origin) => typeof origin !== 'string');
+}

@@ -1,0 +1,191 @@
+/** What an instance has passed, what it can still reach, and which variables it will have there. */
+import type { ProcessElement } from '../../model/elements.js';
+import type { Point } from '../control-flow.js';
+import type { ElementData } from '../element-data.js';
+import type { Exchange } from '../exchanges.js';
+import { isOwnStage } from '../stages.js';
+import type { Write } from '../variable.js';
+import { positionOfInput } from '../violations/unmet-needs.js';
+import type { InstanceState, Token } from './instance-state.js';
+import type { Need } from './needs.js';
+import { closureOf, earlierPoints, type RunningFlow } from './running-flow.js';
+
+export class Outlook {
+  readonly ahead: ReadonlySet<Point>;
+  readonly #passed: ReadonlySet<Point>;
+  /** The last point that each token has passed. */
+  readonly #positions: readonly { readonly last: Point; readonly locals: Token['locals'] }[];
+
+  /** @param hasNewLinks the forms and called processes are newer than those of the tasks and calls that are open */
+  constructor(
+    readonly version: RunningFlow,
+    readonly state: InstanceState,
+    private readonly hasNewLinks = false,
+  ) {
+    const { flow, process } = version;
+    this.#positions = [
+      ...state.tokens.flatMap((token) =>
+        this.#lastPointOf(token).map((last) => ({ last, locals: token.locals })),
+      ),
+      { last: this.#beforeListener(process) ?? flow.controlFlowOf(process).started, locals: [] },
+    ];
+    const current = this.#positions.map(({ last }) => last);
+    this.#passed = closureOf(current, earlierPoints);
+    this.ahead = closureOf(current.flatMap(pendingPoints), (point) => this.#laterPoints(point));
+  }
+
+  /** Whether the instance waits for a job, a message or a signal, or may do so later. */
+  awaits(exchange: Exchange): boolean {
+    const { point } = positionOfInput(this.version.flow, exchange);
+    return (
+      this.ahead.has(point) || this.#positions.some(({ last }) => last === point && this.#isOpen(exchange))
+    );
+  }
+
+  reaches({ point, input }: Need): boolean {
+    return input ? this.awaits(input.exchange) : this.ahead.has(point);
+  }
+
+  /** Whether an element is a task that has its form already, or is in a called process that has started. */
+  isUnderWay(by: ElementData): boolean {
+    return [...(by.form ? [by] : []), ...this.version.callsTo(by.process)].some(({ element }) =>
+      this.#positions.some(({ last }) => last.element === element && last.stage === 'active'),
+    );
+  }
+
+  hasPassed(write: Write): boolean {
+    return this.#pointsOf(write).some((point) => this.#passed.has(point));
+  }
+
+  /** Whether a write can still happen with a form, a decision or a called process that the instance has yet to look up. */
+  willMeet({ by, point, source }: Write): boolean {
+    return this.ahead.has(by.form && !source ? this.version.flow.positionOf(by, 'active').point : point);
+  }
+
+  /** Whether the instance can arrive at a need without its variable. */
+  lacks(need: Need): boolean {
+    const isPresent = this.state.variables.includes(need.name) && this.version.inherits(need.by.process);
+    return !isPresent && this.arrivesUnwritten(need);
+  }
+
+  /** Whether the instance can arrive at a need with the variable of the root scope as it is now. */
+  arrivesUnwritten(need: Need): boolean {
+    if (!this.reaches(need)) return false;
+    const { name, by, point, input, presence } = need;
+    const isDemanded = input !== undefined && !need.isOptional;
+    const writes = need.writes.filter(
+      (write) => !(isDemanded && write.isDeclaredOptional) && !(this.hasNewLinks && this.isFixed(write)),
+    );
+    // A write that is still to come may be on a parallel branch, so it need not lie on every path to the read.
+    const isSupplied = writes.some(
+      (write) =>
+        this.ahead.has(write.point) &&
+        !this.hasPassed(write) &&
+        this.version.preceding(point).has(write.point),
+    );
+    if (isSupplied && !(isDemanded && presence !== 'present')) return false;
+    const stops = new Set(writes.flatMap((write) => this.#pointsOf(write)));
+    const unwritten = (points: readonly Point[]): readonly Point[] =>
+      points.filter((each) => !stops.has(each));
+    const readers = [by, ...this.version.callsTo(by.process)];
+    const isVisible = (local: Token['locals'][number]): boolean =>
+      local.name === name && readers.some(({ element }) => isWithin(element, local.elementId));
+    return this.#positions.some(
+      ({ last, locals }) =>
+        !locals.some(isVisible) &&
+        ((input !== undefined && last === point) ||
+          closureOf(unwritten(pendingPoints(last)), (each) => unwritten(this.#laterPoints(each))).has(point)),
+    );
+  }
+
+  /** Whether a write belongs to the form of an open task, or to a called process that has started. */
+  isFixed({ by, source }: Write): boolean {
+    return (source === undefined || by.process !== this.version.process) && this.isUnderWay(by);
+  }
+
+  /** Whether a program that may send any variable still comes before a need. */
+  meetsUnknownWriter({ point, origins }: Need): boolean {
+    const { flow } = this.version;
+    return (
+      origins.has('undeclared') &&
+      [...flow.reaching.unlistedWriters].some(([at, { from }]) => !from && this.precedes(at, point))
+    );
+  }
+
+  /** Whether the instance, or one that it has called, may still pass a point on its way to another. */
+  precedes(point: Point, later: Point): boolean {
+    if (!this.version.preceding(later).has(point)) return false;
+    const by = this.version.flow.dataOf(point.element);
+    return this.ahead.has(point) || (by !== undefined && this.isUnderWay(by));
+  }
+
+  /** The writes of a called process arrive at the end of its call activities. */
+  #pointsOf({ point, by }: Write): readonly Point[] {
+    const calls = this.version.callsTo(by.process);
+    return [point, ...calls.map((call) => this.version.flow.positionOf(call, 'result').point)];
+  }
+
+  #isOpen({ by, job, name }: Exchange): boolean {
+    const { jobs } = this.state;
+    if (!job || !jobs || ('task' in by.element && !by.element.task.listeners.creating.includes(job)))
+      return true;
+    return jobs.some(
+      ({ type, elementId }) => elementId === by.element.id && (job === by.job || type === name),
+    );
+  }
+
+  /** The inner instances of a multi-instance activity stand for its body. */
+  #lastPointOf({ elementId, isMultiInstanceBody, isRepeated }: Token): readonly Point[] {
+    const { process, flow } = this.version;
+    const element = process.elementsById.get(elementId);
+    if (element === undefined) return [];
+    const isAtEntry = isMultiInstanceBody || element.elementType === 'SEQUENCE_FLOW';
+    const point = flow
+      .controlFlowOf(process)
+      .at(element, isAtEntry ? 'entry' : isRepeated ? 'loop' : 'active');
+    const hasInstances = this.state.tokens.some(
+      (other) => other.elementId === elementId && !other.isMultiInstanceBody,
+    );
+    return isMultiInstanceBody && hasInstances && !isRepeated
+      ? []
+      : [this.#beforeListener(point.element) ?? point];
+  }
+
+  /** Undefined unless an execution listener of the element is running. */
+  #beforeListener(element: ProcessElement): Point | undefined {
+    const { flow } = this.version;
+    const by = flow.dataOf(element);
+    const open = by?.listeners.find(
+      (job) =>
+        isOwnStage(by, job) &&
+        this.state.jobs?.some(({ type, elementId }) => elementId === element.id && type === job.type.text),
+    );
+    return by && open && flow.positionOf(by, open).point.predecessors[0];
+  }
+
+  #laterPoints({ successors, element, stage }: Point): readonly Point[] {
+    // A parallel multi-instance activity starts no further instance when one completes.
+    const isParallel =
+      'flowScope' in element && 'loop' in element.flowScope && !element.flowScope.loop.isSequential;
+    // Compensation runs only the handlers of activities that were completed.
+    if (element.elementType === 'PROCESS')
+      return successors.filter(
+        (next) => next.follows !== 'all' || next.predecessors.some((each) => this.#passed.has(each)),
+      );
+    return [
+      ...(isParallel && stage !== 'loop' ? successors.filter((next) => next.stage !== 'item') : successors),
+      ...(stage === 'active' ? this.version.calledPoint(element, 'entry') : []),
+    ];
+  }
+}
+
+/** An active sub-process has passed its start event, and the tokens inside it say what is still to come there. */
+function pendingPoints({ successors }: Point): readonly Point[] {
+  return successors.filter(
+    ({ element, stage }) => element.elementType !== 'START_EVENT' || stage !== 'entry',
+  );
+}
+
+function isWithin(element: ProcessElement, scopeId: string): boolean {
+  return element.id === scopeId || ('flowScope' in element && isWithin(element.flowScope, scopeId));
+}

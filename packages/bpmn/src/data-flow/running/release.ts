@@ -1,0 +1,59 @@
+/** The files and the contract of a release, and a running version before and after it. */
+import { ContractFlow } from '../contract-flow.js';
+import type { ElementData } from '../element-data.js';
+import type { ModelData } from '../model-data.js';
+import { needsOf, type Need } from './needs.js';
+import type { Outlook } from './outlook.js';
+import { contractOfRunning, type RunningFlow } from './running-flow.js';
+
+export class Release {
+  readonly flow: ContractFlow;
+  /** By their keys. */
+  readonly needs: ReadonlyMap<string, Need>;
+  readonly files: ReadonlySet<string>;
+
+  constructor(readonly models: ModelData) {
+    this.flow = new ContractFlow(
+      models,
+      contractOfRunning(models, () => true),
+    );
+    this.needs = new Map([...needsOf(this.flow)].map((need) => [need.key, need]));
+    const parts = [
+      ...models.elements,
+      ...models.decisions.values(),
+      ...models.forms.map(({ place }) => place),
+    ];
+    this.files = new Set(parts.map(({ file }) => file));
+  }
+
+  hasProcess(id: string): boolean {
+    return this.models.processes.some((process) => process.id === id);
+  }
+
+  /** The called process, form or decision of the release that an element belongs to or uses, in words. */
+  replacedAt({ file, process, form, texts }: ElementData, { flow }: RunningFlow): string | undefined {
+    if (this.files.has(file)) return `process '${process.id}'`;
+    if (form && this.files.has(form.place.file)) return `form '${String(form.properties['id'])}'`;
+    const decision = flow.models.decisions.get(texts.find(({ name }) => name === 'decisionId')?.text ?? '');
+    return decision && this.files.has(decision.file) ? `decision '${decision.id}'` : undefined;
+  }
+}
+
+/** Both flows have the contract of the release, because a server does not know the earlier one. */
+export interface Comparison {
+  readonly release: Release;
+  readonly before: RunningFlow;
+  readonly after: RunningFlow;
+}
+
+export interface BreakingChange {
+  readonly kind: 'breaking-change' | 'unchecked';
+  readonly by: ElementData;
+  /** With a remedy. */
+  readonly message: string;
+}
+
+/** A change that breaks some instances, depending on where they are. */
+export interface Hazard extends BreakingChange {
+  readonly hits: (after: Outlook, before: Outlook) => boolean;
+}

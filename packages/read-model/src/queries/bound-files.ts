@@ -1,0 +1,79 @@
+/** The forms, decisions and processes that the bindings of a process definition select now, in its tenant (spec 30 §6.2). */
+import type { BoundModel } from '@grevy/api';
+import type { Access } from '@grevy/protocol';
+import { parseXml } from '@grevy/xml';
+import { READ_DEFINITIONS } from '../search/permissions.js';
+import type { Database } from '../storage/sqlite.js';
+import { fileOf } from './definition-resource.js';
+import { hasNoValues, type QueryDefinition } from './query-definition.js';
+import { isDefinitionVisible, keyOf, keyTextOf } from './result-rows.js';
+
+interface FileLink extends Pick<BoundModel, 'kind' | 'id'> {
+  readonly elementIds: readonly string[];
+  readonly binding:
+    { readonly type: 'latest' | 'deployment' } | { readonly type: 'versionTag'; readonly versionTag: string };
+}
+
+export interface BoundFilesQuery {
+  readonly processDefinitionKey: string;
+  /** The caller's permission on these is not checked, so they must come from the definition's file. */
+  readonly links: readonly FileLink[];
+}
+
+export type BoundFile = Omit<BoundModel, 'links'> & Pick<FileLink, 'elementIds'>;
+
+const IN_TENANT = `isDeleted = 0
+  AND tenantId = (SELECT p.tenantId FROM definitions d JOIN processes p ON p.id = d.process WHERE d.key = ?2)`;
+
+const VERSIONS = {
+  form: `SELECT key, key AS file FROM forms WHERE formId = ?1 AND ${IN_TENANT}`,
+  decision: `SELECT key, requirements AS file FROM decisions WHERE decisionId = ?1 AND ${IN_TENANT}`,
+  process: `SELECT key, key AS file FROM definitions d JOIN processes p ON p.id = d.process WHERE processId = ?1 AND ${IN_TENANT}`,
+};
+
+const DEPLOYMENT = '(SELECT coalesce(min(f.deployment), ?2) FROM deployedFiles f WHERE f.key = ?2)';
+
+const ORDERS = {
+  latest: 'version DESC LIMIT 1',
+  versionTag: 'version DESC',
+  // The files of a deployment have the keys directly before its own, or after it if the deployment was imported.
+  deployment: `(key < ${DEPLOYMENT}) = (?2 < ${DEPLOYMENT}) OR ?2 = ${DEPLOYMENT} DESC, abs(key - ${DEPLOYMENT}) LIMIT 1`,
+};
+
+export const BOUND_FILES: QueryDefinition<BoundFilesQuery, readonly BoundFile[]> = {
+  permission: READ_DEFINITIONS,
+  run: (database: Database, { processDefinitionKey, links }: BoundFilesQuery, access: Access) =>
+    isDefinitionVisible(database, processDefinitionKey, access)
+      ? links.flatMap((link) => boundFile(database, keyOf(processDefinitionKey), link) ?? [])
+      : [],
+  merge: (query, shards) => shards.askDefinitions(query),
+  mask: hasNoValues,
+};
+
+function boundFile(
+  database: Database,
+  definition: number,
+  { binding, ...link }: FileLink,
+): BoundFile | undefined {
+  const versions = database
+    .prepare<{ key: number; file: number }>(`${VERSIONS[link.kind]} ORDER BY ${ORDERS[binding.type]}`)
+    .all(link.id, definition);
+  for (const { key, file } of versions) {
+    const bytes = fileOf(database, file);
+    if (bytes && (binding.type !== 'versionTag' || versionTagIn(bytes, link) === binding.versionTag))
+      return { ...link, key: keyTextOf(key), base64: bytes.toString('base64') };
+  }
+  return undefined;
+}
+
+/** The tables of forms and decisions have no version tags. */
+function versionTagIn(bytes: Buffer, { kind, id }: Omit<FileLink, 'binding'>): unknown {
+  if (kind === 'form')
+    return (JSON.parse(new TextDecoder().decode(bytes)) as { versionTag?: unknown }).versionTag;
+  const parsed = parseXml(bytes);
+  return (parsed.ok ? parsed.document.root.children : [])
+    .find((element) => element.attribute('id') === id)
+    ?.children.flatMap(({ children }) => children)
+    .find(({ localName }) => localName === 'versionTag')
+    ?.attribute('value');
+}

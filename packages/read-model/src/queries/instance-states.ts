@@ -1,0 +1,154 @@
+/** Groups the running instances of a process definition by their tokens, their open jobs and the types of some variables. */
+import type { InstanceGroup } from '@grevy/api';
+import type { Access } from '@grevy/protocol';
+import { MAX_INSTANCE_STATES } from '../limits.js';
+import { QueryError } from '../query.js';
+import { READ_INSTANCES } from '../search/permissions.js';
+import { IS_READ } from '../storage/long-search.js';
+import type { Database } from '../storage/sqlite.js';
+import { ACTIVE } from '../storage/states.js';
+import { tokensOf } from './instance-tokens.js';
+import type { QueryDefinition } from './query-definition.js';
+import { isDefinitionVisible, keyOf, keyTextOf } from './result-rows.js';
+
+export interface InstanceStatesQuery {
+  readonly processDefinitionKey: string;
+  readonly paths: readonly (readonly string[])[];
+  readonly processInstanceKeys?: readonly string[] | undefined;
+}
+
+interface InstanceRow {
+  readonly key: number;
+  /** Equal for instances with the same tokens. */
+  readonly places: string;
+  readonly jobs: string;
+  readonly variables: string;
+}
+
+/** The element is null in the root scope. The text is the value's first character, unless fields of it are requested. */
+type StoredVariable = readonly [name: string, element: number | null, text: string];
+type Value = InstanceGroup['values'][number];
+
+const INSTANCES_PER_READ = 100;
+
+const INSTANCES = `
+  SELECT p.key,
+    json_array(p.tokens, (
+      SELECT group_concat(DISTINCT json_array(i.element, i.type, i.tokens, (SELECT n.job IS NULL FROM incidents n WHERE n.key = i.incident)))
+      FROM elementInstances i INDEXED BY elementInstancesByScope WHERE i.instance = p.key AND i.state = ${ACTIVE})) AS places,
+    (SELECT '[' || coalesce(group_concat(DISTINCT json_object('type', n.name, 'elementId', e.elementId)), '') || ']'
+      FROM jobs j INDEXED BY jobsByInstance CROSS JOIN names n ON n.id = j.type CROSS JOIN elements e ON e.id = j.element
+      WHERE j.instance = p.key AND j.phase < 4) AS jobs,
+    (SELECT '[' || coalesce(group_concat(DISTINCT json_array(n.name, s.element,
+        iif(v.scope IS NULL AND v.value GLOB '{*' AND n.name IN (SELECT value FROM json_each(?3)),
+          coalesce((SELECT value FROM largeValues WHERE key = v.key), iif(v.isTruncated, '', v.value)), substr(v.value, 1, 1)))), '') || ']'
+      FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name LEFT JOIN elementInstances s ON s.key = v.scope
+      WHERE ${IS_READ} AND v.instance = p.key AND +n.name IN (SELECT value FROM json_each(?2)) AND (v.scope IS NULL OR s.state = ${ACTIVE})) AS variables
+  FROM json_each(?1) k CROSS JOIN processInstances p ON p.key = k.value`;
+
+const KEYS = `
+  SELECT json_group_array(key) AS keys FROM processInstances INDEXED BY runningInstancesByDefinition
+  WHERE ${IS_READ} AND definition = ?1 AND state = ${ACTIVE} AND (?2 IS NULL OR key IN (SELECT value FROM json_each(?2)))`;
+
+/** By the first character of the JSON text. Every other one begins a number. */
+const TYPES: Readonly<Record<string, Value['type']>> = {
+  '"': 'string',
+  t: 'boolean',
+  f: 'boolean',
+  n: 'null',
+  '{': 'object',
+  '[': 'list',
+  '': 'unknown',
+};
+
+export const INSTANCE_STATES: QueryDefinition<InstanceStatesQuery, readonly InstanceGroup[]> = {
+  permission: READ_INSTANCES,
+  run: instanceStates,
+  merge: async (query, shards) => (await shards.askAll(query)).flat(),
+  // The names of the fields inside a masked value are a part of that value.
+  maskQuery: (query, { names }) =>
+    Promise.resolve({
+      ...query,
+      paths: query.paths.filter((path) => !path.slice(0, -1).some((name) => names.has(name))),
+    }),
+  mask: (groups, _query, { names }) => {
+    const masked = ({ path, type }: Value): Value => ({
+      path,
+      type: path.some((name) => names.has(name)) ? 'unknown' : type,
+    });
+    return Promise.resolve(groups.map((group) => ({ ...group, values: group.values.map(masked) })));
+  },
+};
+
+function instanceStates(
+  database: Database,
+  query: InstanceStatesQuery,
+  access: Access,
+): readonly InstanceGroup[] {
+  if (!isDefinitionVisible(database, query.processDefinitionKey, access)) return [];
+  const pathsByName = new Map<string | undefined, InstanceStatesQuery['paths']>();
+  for (const path of query.paths) pathsByName.set(path[0], [...(pathsByName.get(path[0]) ?? []), path]);
+  const groups = new Map<string, InstanceGroup>();
+  for (const { key, places, jobs, variables } of instancesOf(database, query)) {
+    const stored = (JSON.parse(variables) as StoredVariable[]).sort(([a], [b]) =>
+      a < b ? -1 : Number(a > b),
+    );
+    const values = stored.flatMap(([name, element, text]) =>
+      element === null ? valuesIn(text, pathsByName.get(name)) : [],
+    );
+    const locals = stored.flatMap(([name, element]) => (element === null ? [] : [name, element]));
+    const state = places + jobs + JSON.stringify([values, locals]);
+    const group = groups.get(state) ?? {
+      count: 0,
+      processInstanceKey: keyTextOf(key),
+      tokens: tokensOf(database, keyTextOf(key)).tokens,
+      jobs: JSON.parse(jobs) as InstanceGroup['jobs'],
+      values,
+    };
+    if (groups.set(state, { ...group, count: group.count + 1 }).size > MAX_INSTANCE_STATES)
+      throw new QueryError(
+        `The instances of this version are in more than ${MAX_INSTANCE_STATES} different states.`,
+      );
+  }
+  return [...groups.values()];
+}
+
+/** A few at a time, because their objects may be large. */
+function* instancesOf(
+  database: Database,
+  { processDefinitionKey, processInstanceKeys, paths }: InstanceStatesQuery,
+): Generator<InstanceRow> {
+  const selected = processInstanceKeys ? JSON.stringify(processInstanceKeys.map(keyOf)) : null;
+  const found = database.prepare<{ keys: string }>(KEYS).get(keyOf(processDefinitionKey), selected);
+  const keys = JSON.parse(found?.keys ?? '[]') as readonly number[];
+  const names = [paths, paths.filter(({ length }) => length > 1)].map((some) =>
+    JSON.stringify(some.map(([name]) => name)),
+  );
+  for (let first = 0; first < keys.length; first += INSTANCES_PER_READ)
+    yield* database
+      .prepare<InstanceRow>(INSTANCES)
+      .all(JSON.stringify(keys.slice(first, first + INSTANCES_PER_READ)), ...names);
+}
+
+function valuesIn(text: string, paths: InstanceStatesQuery['paths'] = []): readonly Value[] {
+  const object: unknown = text.length > 1 ? JSON.parse(text) : undefined;
+  return paths.flatMap((path): Value | readonly Value[] => {
+    if (path.length === 1) return { path, type: TYPES[text.charAt(0)] ?? 'number' };
+    const field = path
+      .slice(1)
+      .reduce<unknown>(
+        (owner, name) =>
+          typeof owner === 'object' && owner !== null && Object.hasOwn(owner, name)
+            ? Reflect.get(owner, name)
+            : undefined,
+        object,
+      );
+    return field === undefined ? [] : { path, type: typeOf(field) };
+  });
+}
+
+function typeOf(value: unknown): Value['type'] {
+  const type = typeof value;
+  if (type === 'string' || type === 'number' || type === 'boolean') return type;
+  return value === null ? 'null' : Array.isArray(value) ? 'list' : 'object';
+}

@@ -1,0 +1,84 @@
+/** What the check of a release reads (ADR 315). */
+import {
+  boundModel,
+  instanceGroup,
+  instanceStatesRequest,
+  listOf,
+  object,
+  optional,
+  runningVersion,
+  text,
+  type BoundModel,
+} from '@grevy/api';
+import { isPermitted, type Permission, unauthorizedReadReason } from '@grevy/protocol';
+import { boundModels } from '../../bound-models.js';
+import type { Call } from '../../call.js';
+import { jsonBody } from '../../http/request-body.js';
+import { operation } from '../../operation.js';
+import { READS_DEFINITIONS, READS_INSTANCES } from '../../permissions.js';
+import { forbidden } from '../../problem.js';
+import { ok } from '../../response.js';
+import { queryItems } from './query-items.js';
+
+export const RUNNING_VERSION_OPERATIONS = [
+  operation({
+    method: 'GET',
+    path: '/grevy/running-versions',
+    summary: 'All process definitions of a tenant that have running instances',
+    writes: false,
+    // A list without the processes that the caller may not read would let a release pass unchecked.
+    permission: 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE',
+    query: { tenantId: optional(text, '') },
+    response: ok(object({ items: listOf(runningVersion) })),
+    handle: async ({ query }, call) => {
+      const tenantId = call.services.gateway.tenants.ofRequest(
+        'ListRunningVersions',
+        query.tenantId,
+        call.access,
+      );
+      await call.currentReadModel();
+      return queryItems('running-versions', { tenantId }, call);
+    },
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/process-definitions/{processDefinitionKey}/models',
+    summary:
+      'The file of a process, and those of the forms, decisions and processes that its bindings select now',
+    writes: false,
+    permission: READS_DEFINITIONS,
+    response: ok(object({ items: listOf(boundModel) })),
+    handle: async ({ path }, call) => {
+      const items = await boundModels(
+        path.processDefinitionKey,
+        await call.readModel(),
+        call.services.gateway,
+        call,
+      );
+      for (const model of items) checkReadable(model, items, call);
+      return { items };
+    },
+  }),
+  operation({
+    method: 'POST',
+    path: '/grevy/process-definitions/{processDefinitionKey}/instance-states',
+    summary: 'Group the running instances by their tokens, their open jobs and the types of some variables',
+    writes: false,
+    permission: READS_INSTANCES,
+    body: jsonBody(instanceStatesRequest),
+    response: ok(object({ items: listOf(instanceGroup) })),
+    handle: ({ path, body }, call) => queryItems('instance-states', { ...path, ...body }, call),
+  }),
+];
+
+/** Those who may read all tasks of a process see its forms anyway. */
+function checkReadable({ kind, id, key }: BoundModel, models: readonly BoundModel[], { access }: Call): void {
+  if (kind === 'process') return;
+  const permission: Permission =
+    kind === 'form' ? 'RESOURCE.READ' : 'DECISION_DEFINITION.READ_DECISION_DEFINITION';
+  const showsForm = (process: BoundModel): boolean =>
+    process.links.some((link) => link.key === key) &&
+    isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_USER_TASK', process.id);
+  if (!isPermitted(access.permissions, permission, id) && !(kind === 'form' && models.some(showsForm)))
+    throw forbidden(unauthorizedReadReason(permission));
+}
