@@ -432,7 +432,7 @@ it('checks the variables of a migration only for a caller who may read the insta
 it('lists the running versions only for a caller who may read every instance', async () => {
   const statusFor = async (id: string) => {
     const headers = caller('releaser', onAll(['PROCESS_DEFINITION.READ_PROCESS_INSTANCE'], [id]));
-    return (await send(server, 'GET', '/grevy/running-versions', { headers })).status;
+    return (await send(server, 'GET', '/grevy/running-versions?tenantId=<default>', { headers })).status;
   };
   expect([await statusFor('kept'), await statusFor('*')]).toEqual([403, 200]);
 });

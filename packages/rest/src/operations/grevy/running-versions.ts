@@ -5,7 +5,6 @@ import {
   instanceStatesRequest,
   listOf,
   object,
-  optional,
   runningVersion,
   text,
   type BoundModel,
@@ -28,7 +27,7 @@ export const RUNNING_VERSION_OPERATIONS = [
     writes: false,
     // A list without the processes that the caller may not read would let a release pass unchecked.
     permission: 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE',
-    query: { tenantId: optional(text, '') },
+    query: { tenantId: text },
     response: ok(object({ items: listOf(runningVersion) })),
     handle: async ({ query }, call) => {
       const tenantId = call.services.gateway.tenants.ofRequest(
