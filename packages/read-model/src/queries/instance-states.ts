@@ -19,10 +19,10 @@ export interface InstanceStatesQuery {
 
 interface InstanceRow {
   readonly key: number;
-  /** Equal for instances with the same tokens. */
-  readonly places: string;
-  readonly jobs: string;
-  readonly variables: string;
+  readonly tokens: string | null;
+  readonly elements: string | null;
+  readonly jobs: string | null;
+  readonly variables: string | null;
 }
 
 /** The element is null in the root scope. The text is the value's first character, unless fields of it are requested. */
@@ -31,17 +31,17 @@ type Value = InstanceGroup['values'][number];
 
 const INSTANCES_PER_READ = 100;
 
+/** The lists have a line for each row. DISTINCT would create a temporary table for each instance, which costs more than all else. */
 const INSTANCES = `
-  SELECT p.key,
-    json_array(p.tokens, (
-      SELECT group_concat(DISTINCT json_array(i.element, i.type, i.tokens, (SELECT n.job IS NULL FROM incidents n WHERE n.key = i.incident)))
-      FROM elementInstances i INDEXED BY elementInstancesByScope WHERE i.instance = p.key AND i.state = ${ACTIVE})) AS places,
-    (SELECT '[' || coalesce(group_concat(DISTINCT json_object('type', n.name, 'elementId', e.elementId)), '') || ']'
+  SELECT p.key, p.tokens,
+    (SELECT group_concat(json_array(i.element, i.type, i.tokens, (SELECT n.job IS NULL FROM incidents n WHERE n.key = i.incident)), char(10))
+      FROM elementInstances i INDEXED BY elementInstancesByScope WHERE i.instance = p.key AND i.state = ${ACTIVE}) AS elements,
+    (SELECT group_concat(json_object('type', n.name, 'elementId', e.elementId), char(10))
       FROM jobs j INDEXED BY jobsByInstance CROSS JOIN names n ON n.id = j.type CROSS JOIN elements e ON e.id = j.element
       WHERE j.instance = p.key AND j.phase < 4) AS jobs,
-    (SELECT '[' || coalesce(group_concat(DISTINCT json_array(n.name, s.element,
+    (SELECT group_concat(json_array(n.name, s.element,
         iif(v.scope IS NULL AND v.value GLOB '{*' AND n.name IN (SELECT value FROM json_each(?3)),
-          coalesce((SELECT value FROM largeValues WHERE key = v.key), iif(v.isTruncated, '', v.value)), substr(v.value, 1, 1)))), '') || ']'
+          iif(v.isTruncated, coalesce((SELECT value FROM largeValues WHERE key = v.key), ''), v.value), substr(v.value, 1, 1))), char(10))
       FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name LEFT JOIN elementInstances s ON s.key = v.scope
       WHERE ${IS_READ} AND v.instance = p.key AND +n.name IN (SELECT value FROM json_each(?2)) AND (v.scope IS NULL OR s.state = ${ACTIVE})) AS variables
   FROM json_each(?1) k CROSS JOIN processInstances p ON p.key = k.value`;
@@ -89,20 +89,18 @@ function instanceStates(
   const pathsByName = new Map<string | undefined, InstanceStatesQuery['paths']>();
   for (const path of query.paths) pathsByName.set(path[0], [...(pathsByName.get(path[0]) ?? []), path]);
   const groups = new Map<string, InstanceGroup>();
-  for (const { key, places, jobs, variables } of instancesOf(database, query)) {
-    const stored = (JSON.parse(variables) as StoredVariable[]).sort(([a], [b]) =>
-      a < b ? -1 : Number(a > b),
-    );
+  for (const { key, tokens, elements, jobs, variables } of instancesOf(database, query)) {
+    const stored = JSON.parse(distinct(variables)) as readonly StoredVariable[];
     const values = stored.flatMap(([name, element, text]) =>
       element === null ? valuesIn(text, pathsByName.get(name)) : [],
     );
     const locals = stored.flatMap(([name, element]) => (element === null ? [] : [name, element]));
-    const state = places + jobs + JSON.stringify([values, locals]);
+    const state = distinct(elements) + distinct(jobs) + JSON.stringify([tokens, values, locals]);
     const group = groups.get(state) ?? {
       count: 0,
       processInstanceKey: keyTextOf(key),
       tokens: tokensOf(database, keyTextOf(key)).tokens,
-      jobs: JSON.parse(jobs) as InstanceGroup['jobs'],
+      jobs: JSON.parse(distinct(jobs)) as InstanceGroup['jobs'],
       values,
     };
     if (groups.set(state, { ...group, count: group.count + 1 }).size > MAX_INSTANCE_STATES)
@@ -128,6 +126,11 @@ function* instancesOf(
     yield* database
       .prepare<InstanceRow>(INSTANCES)
       .all(JSON.stringify(keys.slice(first, first + INSTANCES_PER_READ)), ...names);
+}
+
+/** The lines as a JSON list, sorted and each once. */
+function distinct(lines: string | null): string {
+  return `[${[...new Set(lines?.split('\n'))].sort().join()}]`;
 }
 
 function valuesIn(text: string, paths: InstanceStatesQuery['paths'] = []): readonly Value[] {

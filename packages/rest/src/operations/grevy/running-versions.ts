@@ -9,12 +9,12 @@ import {
   text,
   type BoundModel,
 } from '@grevy/api';
-import { isPermitted, type Permission, unauthorizedReadReason } from '@grevy/protocol';
+import { isPermitted, type Permission, perResource, unauthorizedReadReason } from '@grevy/protocol';
 import { boundModels } from '../../bound-models.js';
 import type { Call } from '../../call.js';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
-import { READS_DEFINITIONS, READS_INSTANCES } from '../../permissions.js';
+import { READS_INSTANCES } from '../../permissions.js';
 import { forbidden } from '../../problem.js';
 import { ok } from '../../response.js';
 import { queryItems } from './query-items.js';
@@ -45,7 +45,7 @@ export const RUNNING_VERSION_OPERATIONS = [
     summary:
       'The file of a process, and those of the forms, decisions and processes that its bindings select now',
     writes: false,
-    permission: READS_DEFINITIONS,
+    permission: perResource('PROCESS_DEFINITION.READ_PROCESS_DEFINITION', 'DECISION_DEFINITION.READ_DECISION_DEFINITION', 'RESOURCE.READ'),
     response: ok(object({ items: listOf(boundModel) })),
     handle: async ({ path }, call) => {
       const items = await boundModels(
