@@ -47,7 +47,9 @@ for (let version = 1; version <= VERSIONS; version++) {
 }
 await client.close();
 // This request times out until the history has caught up.
-while ((await fetch(`http://${server.restAddress}/v2/grevy/running-versions?tenantId=<default>`)).status === 504);
+while (
+  (await fetch(`http://${server.restAddress}/v2/grevy/running-versions?tenantId=<default>`)).status === 504
+);
 await server.whenQuiet();
 
 const folder = temporaryDirectory();

@@ -13,7 +13,8 @@ it('groups instances by the types of the requested values, and tells nothing of 
     { order: [] },
   ])
     await send(server, 'POST', '/process-instances', { body: { processDefinitionId: 'p', variables } });
-  const [{ processDefinitionKey }] = (await send(server, 'GET', '/grevy/running-versions?tenantId=<default>')).body.items;
+  const [{ processDefinitionKey }] = (await send(server, 'GET', '/grevy/running-versions?tenantId=<default>'))
+    .body.items;
 
   const { body } = await send(
     server,

@@ -45,7 +45,11 @@ export const RUNNING_VERSION_OPERATIONS = [
     summary:
       'The file of a process, and those of the forms, decisions and processes that its bindings select now',
     writes: false,
-    permission: perResource('PROCESS_DEFINITION.READ_PROCESS_DEFINITION', 'DECISION_DEFINITION.READ_DECISION_DEFINITION', 'RESOURCE.READ'),
+    permission: perResource(
+      'PROCESS_DEFINITION.READ_PROCESS_DEFINITION',
+      'DECISION_DEFINITION.READ_DECISION_DEFINITION',
+      'RESOURCE.READ',
+    ),
     response: ok(object({ items: listOf(boundModel) })),
     handle: async ({ path }, call) => {
       const items = await boundModels(
