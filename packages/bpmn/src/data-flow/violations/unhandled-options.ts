@@ -1,13 +1,13 @@
 /** Finds gateways that choose by the options of one value, and have neither a flow for one of them nor a default flow. */
 import { readExpression } from '@grevy/feel/syntax';
-import type { DataFlow } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
 import { pathOf } from '../dead-flows.js';
 import { literalOf } from '../literals.js';
 import type { Shape } from '../shape.js';
 import { optionsOf } from './misfits.js';
 import type { Violation } from './violation.js';
 
-export function* unhandledOptions(flow: DataFlow): Generator<Violation> {
+export function* unhandledOptions(flow: ContractFlow): Generator<Violation> {
   for (const by of flow.models.elements) {
     const { element, file, xml } = by;
     if (!('defaultFlow' in element) || element.defaultFlow !== undefined) continue;
@@ -24,12 +24,19 @@ export function* unhandledOptions(flow: DataFlow): Generator<Violation> {
     const handled = new Set(tests.map((test) => test?.option));
     if (presence === 'skipped' && !handled.has(null)) {
       const message = `One path leads here without writing '${name}', but this gateway has no flow for null and no default flow.`;
-      yield { kind: 'read-before-write', place: { file, xml }, message, position, without: name };
+      yield {
+        kind: 'read-before-write',
+        place: { file, xml },
+        message,
+        position,
+        without: name,
+        isUnproven: true,
+      };
     }
     const option = shape && isExact ? optionsOf(shape).find((each) => !handled.has(each)) : undefined;
     if (option === undefined) continue;
     const message = `'${path}' can be ${JSON.stringify(option)}, but this gateway has no flow for that and no default flow.`;
-    yield { kind: 'impossible-option', place: { file, xml }, message, position };
+    yield { kind: 'impossible-option', place: { file, xml }, message, position, variable: name };
   }
 }
 

@@ -1,5 +1,5 @@
 /** Finds the jobs, called processes, messages and signals that lack their input, and the forms that contradict the contract. */
-import type { DataFlow } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
 import { startsProcess } from '../element-data.js';
 import type { Exchange, Exchanges } from '../exchanges.js';
 import type { Position } from '../reaching-writes.js';
@@ -14,7 +14,7 @@ const ABSENCES: Readonly<Record<Exclude<Value['presence'], 'present'>, string>> 
   optional: 'which its writer may omit',
 };
 
-export function* unmetNeeds(flow: DataFlow, { all }: Exchanges): Generator<Violation> {
+export function* unmetNeeds(flow: ContractFlow, { all }: Exchanges): Generator<Violation> {
   for (const exchange of all) {
     const { by, section, supplies } = exchange;
     yield* formMisfits(flow, exchange);
@@ -22,7 +22,7 @@ export function* unmetNeeds(flow: DataFlow, { all }: Exchanges): Generator<Viola
     const needs = `The ${NOUNS.get(section)} '${exchange.name}' needs`;
     for (const [name, { shape, isOptional }] of supplies?.fields ?? []) {
       if (!flow.models.budget.spend(shape.size)) return;
-      const { presence, written, isExact } = flow.valueAt(name, found.position);
+      const { presence, written, isExact, tested } = flow.valueAt(name, found.position);
       if (presence !== 'present' && isOptional !== true) {
         const advice = presence === 'missing' ? suggestion(name, ...namesIn(found.position.scope)) : '';
         yield {
@@ -30,6 +30,8 @@ export function* unmetNeeds(flow: DataFlow, { all }: Exchanges): Generator<Viola
           kind: 'missing-input',
           message: `${needs} '${name}', ${ABSENCES[presence]}.${advice}`,
           without: name,
+          isUnproven:
+            presence === 'missing' ? tested.includes(name) : presence === 'skipped' || tested.length > 0,
         };
       }
       const needsText = isOptional !== true && shape.scalars.has('string') && !shape.scalars.has('null');
@@ -40,10 +42,10 @@ export function* unmetNeeds(flow: DataFlow, { all }: Exchanges): Generator<Viola
         comesFromOptionalText(flow, name, found.position)
       ) {
         const message = `${needs} '${name}', but its form field is optional. Require the field, or make the variable optional in the contract.`;
-        yield { ...found, kind: 'missing-input', message };
+        yield { ...found, kind: 'missing-input', message, variable: name, isUnproven: true };
       }
-      for (const { kind, message } of misfits(name, written, shape, isExact))
-        yield { ...found, kind, message: `${needs} ${message}` };
+      for (const { message, ...misfit } of misfits(name, written, shape, isExact))
+        yield { ...found, ...misfit, variable: name, message: `${needs} ${message}` };
     }
   }
 }
@@ -53,7 +55,12 @@ export function* unmetNeeds(flow: DataFlow, { all }: Exchanges): Generator<Viola
  * An optional number, date or choice needs no such rule, because its shape includes null.
  * @param isMapped the name is the source of an output mapping of the form's task
  */
-function comesFromOptionalText(flow: DataFlow, name: string, position: Position, isMapped = false): boolean {
+function comesFromOptionalText(
+  flow: ContractFlow,
+  name: string,
+  position: Position,
+  isMapped = false,
+): boolean {
   const writes = [...flow.reaching.originsOf(name, position).keys()].filter((each) => each !== 'unwritten');
   return (
     writes.length > 0 &&
@@ -72,7 +79,7 @@ function comesFromOptionalText(flow: DataFlow, name: string, position: Position,
   );
 }
 
-function positionOfInput(flow: DataFlow, { by, job }: Exchange): Position {
+export function positionOfInput(flow: ContractFlow, { by, job }: Exchange): Position {
   if (job === undefined) return flow.passedOnBy(by);
   const position = flow.positionOf(by, isOwnStage(by, job) ? job : stageOfJob(by, job));
   // An instance is created with its variables, before the listeners of its process run.
@@ -84,10 +91,10 @@ function positionOfInput(flow: DataFlow, { by, job }: Exchange): Position {
 }
 
 /** The task list sends only the fields of the form. */
-function* formMisfits(flow: DataFlow, { by, job, receives }: Exchange): Generator<Violation> {
+function* formMisfits(flow: ContractFlow, { by, job, receives }: Exchange): Generator<Violation> {
   if (by.form === undefined || receives === undefined || job !== undefined) return;
   const fields = by.form.submitted(startsProcess(by) ? 'whole' : 'partial');
   const found = { place: { file: by.file, xml: by.xml }, position: flow.positionOf(by, 'active') };
-  for (const { kind, message } of misfitsOfFields('', { fields, extent: 'whole' }, receives, true))
-    yield { ...found, kind, message: `From the form of this element, the contract needs ${message}` };
+  for (const { message, ...misfit } of misfitsOfFields('', { fields, extent: 'whole' }, receives, true))
+    yield { ...found, ...misfit, message: `From the form of this element, the contract needs ${message}` };
 }

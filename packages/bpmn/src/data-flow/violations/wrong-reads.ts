@@ -1,5 +1,6 @@
 /** Judges each variable, field, operand and comparison in the processes, decisions and forms. */
-import type { DataFlow, PlacedRead } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
+import type { PlacedRead } from '../data-flow.js';
 import { inputColumnsOf, textIn } from '../decision-variables.js';
 import { groupBy } from '../group-by.js';
 import { kindOfLiteral, literalOf } from '../literals.js';
@@ -12,27 +13,50 @@ import { listed, suggestion, type Violation } from './violation.js';
 type Problem = Omit<Violation, 'place' | 'position'>;
 type ReadOf<Kind> = Extract<Read, { kind: Kind }>;
 
-export function* wrongReads(flow: DataFlow): Generator<Violation> {
+export function* wrongReads(flow: ContractFlow): Generator<Violation> {
   const used = flow.reads.filter(({ by }) => by !== undefined);
   for (const reads of groupBy(used, ({ text, place }) => text ?? place.field ?? place.xml).values()) {
     const users = new Set(reads.map(({ by }) => by));
     const found = reads.flatMap((placed, at) => {
       const position = flow.positionOfRead(placed);
       const problem = position && problemOf(placed, reads[at + 1]?.read, position, flow);
-      return problem ? { placed, violation: { ...problem, place: placed.place, position } } : [];
+      if (problem === undefined) return [];
+      const { read, place } = placed;
+      const isUnproven = mayBeIntended(placed, flow);
+      return { placed, violation: { ...problem, place, position, read, isUnproven } };
     });
     for (const same of groupBy(found, ({ placed }) => subjectOf(placed.read)).values()) {
       // A shared form may show a variable, and a shared decision may test an option, that only one of its users has.
       const isWrongForAll = new Set(same.map(({ placed }) => placed.by)).size === users.size;
-      const first = same.find(
+      const wrong = same.filter(
         ({ violation: { kind, place } }) => isWrongForAll || (!place.field && kind !== 'impossible-option'),
       );
+      const first = wrong.find(({ violation }) => !violation.isUnproven) ?? wrong[0];
       if (first !== undefined) yield first.violation;
     }
   }
 }
 
-function subjectOf(read: Read): string {
+/** Whether a model may read like this on purpose, as the template of a connector does with an input that was left empty. */
+function mayBeIntended(placed: PlacedRead, flow: ContractFlow): boolean {
+  const { read } = placed;
+  if (read.kind !== 'variable') return read.kind !== 'comparison' && read.isConditional === true;
+  return read.isConditional === true || read.value?.presence !== 'missing' || expectsAbsence(placed, flow);
+}
+
+/** A connector may read its own earlier result, and a form may show a variable that is written later. */
+export function expectsAbsence({ read, by, place }: PlacedRead, { writes }: ContractFlow): boolean {
+  if (read.kind !== 'variable') return false;
+  const { name, value, isGuarded } = read;
+  return (
+    isGuarded ||
+    value?.tested.includes(name) === true ||
+    by?.connectorResults.includes(name) === true ||
+    (place.field !== undefined && writes.has(name))
+  );
+}
+
+export function subjectOf(read: Read): string {
   if ('name' in read) return `${read.kind} ${read.name}`;
   return JSON.stringify([read.kind, read.operand.name, 'other' in read && literalOf(read.other)]);
 }
@@ -42,7 +66,7 @@ function problemOf(
   placed: PlacedRead,
   next: Read | undefined,
   position: Position,
-  flow: DataFlow,
+  flow: ContractFlow,
 ): Problem | undefined {
   const { read } = placed;
   switch (read.kind) {
@@ -82,7 +106,7 @@ function variableProblem(
   read: ReadOf<'variable'>,
   placed: PlacedRead,
   position: Position,
-  flow: DataFlow,
+  flow: ContractFlow,
 ): Problem | undefined {
   const { name, value, scope } = read;
   if (value === undefined || read.mayBeField || name === 'camunda') return undefined;
@@ -103,7 +127,7 @@ function missingVariable(
   visible: readonly Fields[],
   { text }: PlacedRead,
   { scope, process }: Position,
-  flow: DataFlow,
+  flow: ContractFlow,
 ): Problem {
   const writes = flow.writes.get(name) ?? [];
   flow.models.budget.spend(writes.length);
@@ -133,10 +157,10 @@ function missingVariable(
 }
 
 /** A form shows nothing for null, a rule may test for it, and a copy is judged where it is used. */
-function toleratesNull(
+export function toleratesNull(
   name: string,
   { by, text, place: { xml, field } }: PlacedRead,
-  { exchanges }: DataFlow,
+  { exchanges }: ContractFlow,
 ): boolean {
   if (field !== undefined || text?.name === 'condition' || by === undefined) return true;
   if (text === undefined) {
@@ -151,7 +175,7 @@ function toleratesNull(
   const [target = ''] = text.xml.attribute('target')?.split('.') ?? [];
   return (
     by.element.elementType === 'USER_TASK' ||
-    exchanges?.byElement.get(by)?.some(({ supplies }) => supplies?.fields.has(target)) === true
+    exchanges.byElement.get(by)?.some(({ supplies }) => supplies?.fields.has(target)) === true
   );
 }
 

@@ -1,6 +1,6 @@
 /** Finds expressions whose result raises an incident at their place, such as a condition that can be null. */
 import type { ExpectedResult } from '../../warnings/failing-constants.js';
-import type { DataFlow } from '../data-flow.js';
+import type { ContractFlow } from '../contract-flow.js';
 import { ACCEPTED_KINDS } from '../mistakes/wrong-types.js';
 import { asStored, kindOf, kindsOf, type Shape } from '../shape.js';
 import { formatKinds } from './misfits.js';
@@ -8,7 +8,7 @@ import { listed, type Violation } from './violation.js';
 
 const NULLABLE: readonly ExpectedResult[] = ['assignee', 'business-id', 'task-date'];
 
-export function* wrongResults(flow: DataFlow): Generator<Violation> {
+export function* wrongResults(flow: ContractFlow): Generator<Violation> {
   for (const by of flow.models.elements) {
     for (const text of by.texts) {
       const accepted = ACCEPTED_KINDS[text.expected];
@@ -17,8 +17,10 @@ export function* wrongResults(flow: DataFlow): Generator<Violation> {
       // A conditional event waits while its condition is null, and a skipped write has a finding of its own.
       let mayBeNull = NULLABLE.includes(text.expected) || text.name === 'condition';
       const nullable = new Set<string>();
+      let isUnproven = false;
       const { shape } = flow.evaluate(by, text, (read) => {
         if (read.kind !== 'variable' || read.value === undefined) return;
+        isUnproven ||= read.isConditional === true || read.value.tested.length > 0;
         mayBeNull ||= read.value.presence === 'skipped';
         if (!read.isGuarded && read.value.shape.scalars.has('null')) nullable.add(`'${read.name}'`);
       });
@@ -26,7 +28,13 @@ export function* wrongResults(flow: DataFlow): Generator<Violation> {
       if (problem === undefined) continue;
       const needed = text.expected === 'strings' ? 'a list of strings' : formatKinds(accepted);
       const message = `${text.name} needs ${needed}, but the expression ${problem}.`;
-      yield { kind: 'type-mismatch', place: { file: by.file, xml: text.xml }, message, position };
+      yield {
+        kind: 'type-mismatch',
+        place: { file: by.file, xml: text.xml },
+        message,
+        position,
+        isUnproven: isUnproven && shape.scalars.has('null'),
+      };
     }
   }
 }
