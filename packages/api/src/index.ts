@@ -27,6 +27,7 @@ export type { MissingHistory } from './grevy/missing-history.js';
 export * from './grevy/messages.js';
 export * from './grevy/migration.js';
 export * from './grevy/modification.js';
+export * from './grevy/next-step.js';
 export * from './grevy/requests.js';
 export * from './grevy/job-activity.js';
 export * from './grevy/job-policies.js';

@@ -85,3 +85,9 @@ export const MAX_IMPORT_ITEMS = 1_000;
 
 /** Variables that one export of the history may name. */
 export const MAX_EXPORTED_VARIABLES = 1_000;
+
+/** How long a wait for the next step of an instance lasts unless its request says otherwise, in ms. */
+export const DEFAULT_STEP_WAIT_MS = 10_000;
+
+/** The elements, and the variables, that such a wait may name. */
+export const MAX_NAMES_OF_STEP_WAIT = 100;

@@ -126,3 +126,6 @@ export const DOCUMENTS_PER_DELETION = 20;
 
 /** The cases that `grevy erase` sends in one request, so that each response can confirm their erasure. */
 export const CASES_PER_ERASURE = 100;
+
+/** How long after the timeout of a long poll its response may arrive, in ms. */
+export const LONG_POLL_GRACE_MS = 10_000;

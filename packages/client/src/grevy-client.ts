@@ -21,8 +21,10 @@ import { WAITING_CALL_GRACE_MS } from './limits.js';
 import type { DeploymentWarnings } from '@grevy/protocol/model-warnings';
 import type * as messages from '@grevy/protocol/gateway-messages/client';
 import { DocumentClient } from './rest/document-client.js';
+import type { WaitForNextStepRequest, WaitForNextStepResponse } from './rest/next-step.js';
 import {
   forcedCancellationCall,
+  instanceKeyText,
   suspensionCall,
   type SuspensionRequest,
 } from './rest/process-instance-requests.js';
@@ -147,6 +149,28 @@ export class GrevyClient implements JobGateway {
       { timeoutMs: requestTimeout + WAITING_CALL_GRACE_MS, ...options },
     );
     return withResult(response, () => this.parseVariables(response.variables));
+  }
+
+  /**
+   * Waits until the instance, or one that it has called, has an open user task or an incident or has reached one of `elementIds`, or
+   * until the instance has ended. A timeout is a status and no error. The call only reads, and goes to the REST API.
+   */
+  async waitForNextStep(
+    {
+      processInstanceKey,
+      requestTimeout = this.settings.requestTimeoutMs,
+      ...request
+    }: WaitForNextStepRequest,
+    options?: CallOptions,
+  ): Promise<WaitForNextStepResponse> {
+    const body = JSON.stringify({ ...request, requestTimeout });
+    const call = { processInstanceKey: instanceKeyText(processInstanceKey), body };
+    const timeoutMs = requestTimeout + WAITING_CALL_GRACE_MS;
+    const bytes = await this.#rest.call('WaitForNextStep', call, { timeoutMs, ...options });
+    const json = new TextDecoder().decode(bytes as Uint8Array);
+    // The application's JSON mapper applies to the variables alone.
+    const variables = this.parseVariables(json)['variables'] as JsonObject;
+    return { ...(JSON.parse(json) as WaitForNextStepResponse), variables };
   }
 
   /** Only for a root instance without one, and only while business ids need not be unique. */

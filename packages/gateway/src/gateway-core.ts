@@ -28,6 +28,7 @@ import type { SecretSource } from './secrets/secret-source.js';
 import { SecretStore } from './secrets/secret-store.js';
 import { DEFAULT_SETTINGS } from './default-settings.js';
 import { type GatewaySettings, checkSettings } from './settings.js';
+import { type AwaitStep, StepWaits } from './step-waits.js';
 import { Tenants } from './tenants.js';
 import type { RestCallSources } from './rest-calls.js';
 
@@ -40,6 +41,8 @@ export interface GatewayCoreOptions extends RestCallSources {
   readonly authenticate?: Authenticate;
   /** For deleting a resource with its history; undefined without a read model. */
   readonly resourceHistory?: ResourceHistory | undefined;
+  /** Undefined without a read model. */
+  readonly awaitStep?: AwaitStep | undefined;
   /** Instead of the files and variables that `settings.secrets` names. */
   readonly secretSource?: SecretSource | undefined;
   readonly logger?: Logger;
@@ -132,6 +135,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     expressionTimeoutMs: settings.expressionTimeoutMs,
     createThread: options.createReaderThread,
   });
+  const stepWaits = new StepWaits(options.awaitStep, runtime);
   let closing = false;
   const services: GatewayServices = {
     bus,
@@ -145,6 +149,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     people,
     passwords,
     signOuts,
+    stepWaits,
     settings,
     longPolling,
     jobStreams,
@@ -180,6 +185,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
       closing = true;
       longPolling.close();
       jobStreams.close();
+      stepWaits.close();
       await Promise.all([calls.idle(graceMs), connectionsClosed?.()]);
       await audit.close();
       commands.close();

@@ -46,9 +46,11 @@ import { requestMemoryExhausted, reserveRequestMemory } from './request-memory.j
 import { STREAMING_RPCS, UNARY_RPCS } from './rpc/rpc-tables.js';
 import { StreamResponses } from './rpc/stream-responses.js';
 import type { UnaryAnswer, UnaryRpc } from './rpc/unary-rpc.js';
+import type { StepWaits } from './step-waits.js';
 
 export interface GatewayServices extends CommandServices, Authentication {
   readonly signOuts: Pick<SignOuts, 'add' | 'has' | 'onSignOut'>;
+  readonly stepWaits: Pick<StepWaits, 'serve'>;
   /** Is told about the calls of callers that are known. */
   readonly observer: GatewayObserver | undefined;
   /** Whether the gateway takes no more calls. */

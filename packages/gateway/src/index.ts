@@ -62,6 +62,7 @@ export { compileIdPattern } from './identity/identity-values.js';
 export { violationsOfReadyRole } from './identity/ready-role-values.js';
 export { problemsOfInitialData } from './identity/initial-data.js';
 export { areUsersStored, isConfinedToOwnTenants, requireStoredUsers } from './identity/management-rules.js';
+export type { AwaitStep } from './step-waits.js';
 export { readBody, type DocumentCalls, type UserTaskRow, type UserTaskSearch } from './rest-calls.js';
 export type { SecretSettings, SecretSource } from './secrets/secret-source.js';
 export { requestMemoryExhausted, reserveRequestMemory } from './request-memory.js';

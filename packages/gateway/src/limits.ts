@@ -414,3 +414,9 @@ export const MAX_CONTRACT_SCHEMAS = 500_000;
 
 /** The levels of a contract file. A `$ref` adds none. */
 export const MAX_CONTRACT_DEPTH = 200;
+
+/** Waits for the next step of an instance that one gateway holds. They leave some connections of the REST API for other requests. */
+export const MAX_OPEN_STEP_WAITS = 8_000;
+
+/** The longest timeout of such a wait, in ms. */
+export const MAX_STEP_WAIT_MS = 3_600_000;

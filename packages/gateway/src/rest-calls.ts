@@ -1,5 +1,6 @@
 /** The handlers of the calls that only the REST API has, for a client in the same process. They need no port (ADR 44). */
 import {
+  nextStepRequest,
   Place,
   userTaskAssignmentRequest,
   userTaskCompletionRequest,
@@ -90,6 +91,11 @@ const HANDLERS: { readonly [N in RestCallName]: Handler<RestCalls[N]> } = {
   SuspendProcessInstance: instanceChange('SUSPEND', suspendProcessInstance),
   ResumeProcessInstance: instanceChange('RESUME', resumeProcessInstance),
   CancelWithOptions: instanceChange('CANCEL', cancelProcessInstance),
+  WaitForNextStep: async ({ processInstanceKey, body }, { call, services }) => {
+    const caller = await admit(READING, () => undefined, call, services);
+    const request = { ...readBody(nextStepRequest, body), processInstanceKey };
+    return Buffer.from(await services.stepWaits.serve(request, caller, (leave) => call.onCancelled(leave)));
+  },
   UploadDocument: documentCall('UploadDocument'),
   DownloadDocument: documentCall('DownloadDocument'),
   CreateDocumentLink: documentCall('CreateDocumentLink'),

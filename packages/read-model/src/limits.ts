@@ -377,3 +377,6 @@ export const EXPORTED_CHARACTERS_PER_SNAPSHOT = 8_000_000;
 
 /** An export has this many characters of an error message. A worker's failure is shorter, but the errors that it throws need not be. */
 export const MAX_EXPORTED_MESSAGE_LENGTH = 32_768;
+
+/** Items in each list of an instance's next step. The result says if there are more. */
+export const MAX_ITEMS_OF_STEP = 1_000;

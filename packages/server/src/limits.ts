@@ -202,3 +202,18 @@ export const MIN_MANAGEMENT_TOKEN_LENGTH = 16;
 
 /** How long a repeated restore that was complete waits for brokers that may not have heard so. They may also have ended. */
 export const RESTORE_CONFIRMATION_TIMEOUT_MS = 30_000;
+
+/** Reads that the waits for next steps have in progress at one partition. Further ones queue in the gateway. */
+export const STEP_READS_IN_FLIGHT = 8;
+
+/** How long one such read waits for the read model to catch up, and the pause after a read that has failed, in ms. */
+export const STEP_CATCH_UP_MS = 5_000;
+export const STEP_RETRY_MS = 500;
+
+/** While parallel tasks are still being created, a wait reads again after this pause in ms, at most so many times. */
+export const STEP_REREAD_MS = 100;
+export const MAX_STEP_REREADS = 30;
+
+/** The pause between two checks of all awaited instances, in ms: while notifications are incomplete, and otherwise. */
+export const MIN_INSTANCE_CHECK_PAUSE_MS = 1_000;
+export const MAX_INSTANCE_CHECK_PAUSE_MS = 5_000;

@@ -59,6 +59,7 @@ import type { PartitionNetwork } from './partition/partition-network.js';
 import { dueMoments } from './partition/pass-time.js';
 import { adHocSubProcessesAt } from './process/active-elements.js';
 import { incidentsAt } from './process/incident-at.js';
+import { stepAwaiter } from './process/next-step.js';
 import { ProcessInstance } from './process/process-instance.js';
 import { waitingTimer, type WaitingTimer } from './process/waiting-timer.js';
 import { readProjectFiles, type ProjectFiles } from './project-files.js';
@@ -142,6 +143,7 @@ export class TestEngine {
     bus.connect(this.#partitions);
     this.#gateway = openGateway({
       bus,
+      awaitStep: stepAwaiter(this.#partitions),
       searchUserTasks: (request, access) => Promise.resolve(searchUserTasks(this.records, request, access)),
       settings: {
         multiTenancyEnabled: tenants !== undefined,

@@ -3,7 +3,7 @@ import type { Items, JobPolicy, SearchPage } from '@grevy/api';
 import { formatPolicy, formatPolicyName, hasSameScope, type PolicyScope } from '@grevy/api/job-policy-words';
 import { DEFAULT_TENANT_ID, type JobPolicyDefinition } from '@grevy/protocol';
 import { type RestClient, RestFailure } from '../rest/rest-client.js';
-import { parseDuration } from '../terminal/duration.js';
+import { durationArgument } from '../terminal/duration-argument.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { type OutputOptions, printResult } from '../terminal/output.js';
 import type { Column } from '../terminal/table.js';
@@ -123,7 +123,7 @@ function backoffOf(
   { backoff, backoffFactor, maxBackoff }: PolicyOptions,
   stored: JobPolicy | undefined,
 ): JobPolicyDefinition['backoff'] {
-  const initialDelayMs = edited(stored?.backoff?.initialDelayMs, backoff, durationOf);
+  const initialDelayMs = edited(stored?.backoff?.initialDelayMs, backoff, durationArgument);
   if (initialDelayMs === undefined) {
     if ((backoffFactor ?? maxBackoff) === undefined) return undefined;
     throw new UsageFailure('--backoff-factor and --max-backoff need a --backoff');
@@ -131,21 +131,13 @@ function backoffOf(
   return {
     initialDelayMs,
     factor: edited(stored?.backoff?.factor, backoffFactor, numberOf),
-    maxDelayMs: edited(stored?.backoff?.maxDelayMs, maxBackoff, durationOf),
+    maxDelayMs: edited(stored?.backoff?.maxDelayMs, maxBackoff, durationArgument),
   };
 }
 
 function numberOf(text: string): number {
   if (/^\d{1,15}(\.\d+)?$/.test(text)) return Number(text);
   throw new UsageFailure(`Expected a number or "none", but got "${text}"`);
-}
-
-function durationOf(text: string): number {
-  try {
-    return parseDuration(text);
-  } catch {
-    throw new UsageFailure(`Expected a duration such as 500ms, 10s, 5m or 24h, but got "${text}"`);
-  }
 }
 
 /** `100/1m`, or shorter `100/m`. */
@@ -155,6 +147,6 @@ function rateOf(text: string): NonNullable<JobPolicy['rate']> {
     throw new UsageFailure(`Expected a rate such as 100/1m, but got "${text}"`);
   return {
     activations: numberOf(activations),
-    periodMs: durationOf(/^[a-z]+$/.test(period) ? `1${period}` : period),
+    periodMs: durationArgument(/^[a-z]+$/.test(period) ? `1${period}` : period),
   };
 }

@@ -17,6 +17,7 @@ import type { ResolveOptions, RetryOptions } from './resolve.js';
 import type { EraseOptions } from './erase.js';
 import type { SuspensionOptions } from './suspend.js';
 import type { CompleteTaskOptions, TasksOptions } from './tasks.js';
+import type { WaitOptions } from './wait.js';
 
 export function addMonitoringCommands(program: Command): void {
   const problems = program
@@ -186,11 +187,32 @@ export function addMonitoringCommands(program: Command): void {
     ...jobCommands(program, onRest),
     ...suspensionCommands(program),
     eraseCommand(program),
+    waitCommand(program),
   ]) {
     addServerFlags(command);
     // `resolve` has a command of zbctl below it: what stands behind that is its own.
     command.enablePositionalOptions();
   }
+}
+
+function waitCommand(program: Command): Command {
+  const repeated = (value: string, earlier: readonly string[] = []) => [...earlier, value];
+  return program
+    .command('wait')
+    .summary('Wait for the next step of a process instance')
+    .description(
+      'Wait until a process instance has an open user task or an incident, has reached an element, or has ended. Fails at the timeout.',
+    )
+    .argument('<key>', 'key of the process instance')
+    .option('--element <id>', 'also wait for this element; repeat it for several', repeated)
+    .option('--after <key>', 'ignore this task or element instance, and the elements before it')
+    .option('--variable <name>', 'show this variable; repeat it for several', repeated)
+    .option('--timeout <duration>', 'how long to wait, at most 1h', '1m')
+    .option('--json', 'print the JSON response of the REST API')
+    .action(async (key: string, options: WaitOptions, self: Command) => {
+      const command = await import('./wait.js');
+      await onRest(self, (rest) => command.wait(key, rest, options));
+    });
 }
 
 function eraseCommand(program: Command): Command {

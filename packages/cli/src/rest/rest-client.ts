@@ -1,6 +1,7 @@
 /** The API `/v2` of a server, which knows what has happened (docs/reference/rest.md). */
 import { inPlainWords } from '@grevy/api/plain-words';
 import { GatewayError, type RestRequest, type RestResponse, type RestTransport } from '@grevy/client';
+import { LONG_POLL_GRACE_MS } from '../limits.js';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
 import { CommandFailure } from '../terminal/failure.js';
 
@@ -41,6 +42,16 @@ export class RestClient {
     const text = new TextDecoder().decode(response.body);
     const answer = parsed(text);
     if (response.error === undefined && (answer !== undefined || text === '')) return answer as Answer;
+    throw failureOfResponse(this.transport.root, response.status, answer);
+  }
+
+  /** A request that the server holds for up to its `requestTimeout`. @returns the JSON text of the response */
+  async longPoll(path: string, body: { readonly requestTimeout: number }): Promise<string> {
+    const timeoutMs = Math.max(0, body.requestTimeout) + LONG_POLL_GRACE_MS;
+    const response = await this.#responseTo({ method: 'POST', path, body: JSON.stringify(body), timeoutMs });
+    const text = new TextDecoder().decode(response.body);
+    const answer = parsed(text);
+    if (response.error === undefined && answer !== undefined) return text;
     throw failureOfResponse(this.transport.root, response.status, answer);
   }
 

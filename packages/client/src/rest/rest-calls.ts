@@ -42,6 +42,15 @@ const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
     }),
     isIdempotent: true,
   },
+  WaitForNextStep: {
+    request: ({ processInstanceKey, body }) => ({
+      method: 'POST',
+      path: `/grevy/process-instances/${processInstanceKey}/next-step`,
+      body,
+    }),
+    response: 'bytes',
+    isIdempotent: true,
+  },
   UploadDocument: {
     request: ({ content, metadata, ...query }) => ({
       method: 'POST',

@@ -22,7 +22,7 @@ export class Rejection extends Error {
 export class Unreachable extends Error {}
 
 const ROOT = `${BASE_PATH}/v2`;
-const SEARCH = /\/(search|count)$|\/statistics\/|^\/grevy\/answers$/;
+const SEARCH = /\/(search|count|next-step)$|\/statistics\/|^\/grevy\/answers$/;
 /** So long after a command of this page, its effect may not have been told by an event. */
 const FOLLOW_MS = 2_000;
 

@@ -17,6 +17,7 @@ import { toInbox } from './address.js';
 import { assign } from './commands.js';
 import { useDraft } from './drafts.js';
 import { DraftMessage, Message, Problem } from './messages.js';
+import { offerNextTask } from './next-task.js';
 import { Page } from './page.js';
 import { mayClaim, mayUpdate, needsToComplete } from './permissions.js';
 import { formatProblem } from './problems.js';
@@ -72,7 +73,9 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
   useEffect(() => () => void (isShown.current = false), []);
   const completion = useCompletion(task, username, mayClaim(user, task), () => {
     draft.remove();
-    tell({ text: texts.task.completed(nameOf(task)) });
+    const text = texts.task.completed(nameOf(task));
+    tell({ text });
+    void offerNextTask(task.rootProcessInstanceKey ?? task.processInstanceKey, username, text);
     // The person may have opened another task while this one was checked.
     if (isShown.current) onFinished();
   });

@@ -175,6 +175,7 @@ export const ENGLISH = {
     complete: 'Complete',
     checking: 'Being checked…',
     completed: (name: string) => `Completed: ${name}`,
+    continueWith: (name: string) => `Continue with: ${name}`,
     isCompleted: 'This task is completed.',
     isCanceled: 'This task was canceled. It needs no more work.',
     isTaken: (name: string) => `${name} has this task.`,

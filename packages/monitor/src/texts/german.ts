@@ -242,6 +242,7 @@ export const GERMAN: Texts = {
     complete: 'Abschließen',
     checking: 'Wird geprüft…',
     completed: (name) => `Abgeschlossen: ${name}`,
+    continueWith: (name) => `Weiter mit: ${name}`,
     isCompleted: 'Diese Aufgabe ist abgeschlossen.',
     isCanceled: 'Diese Aufgabe wurde abgebrochen. Es ist nichts mehr zu tun.',
     isTaken: (name) => `${name} hat diese Aufgabe.`,

@@ -70,6 +70,8 @@ import type { ElementTimes, ElementTimesQuery } from './performance/element-time
 import type { ProcessPaths, ProcessPathsQuery } from './performance/process-paths.js';
 import type { ProcessTrend, ProcessTrendQuery } from './performance/process-trend.js';
 import type { SlowestInstancesQuery } from './performance/slowest-instances.js';
+import type { InstanceFingerprintsQuery } from './instance-fingerprints.js';
+import type { NextStepQuery, NextStepResult } from './next-step.js';
 import type { FoundRequest, RequestsQuery } from './requests.js';
 import type { SequenceFlowsQuery } from './sequence-flows.js';
 import type { StartForm, StartFormQuery } from './start-form.js';
@@ -126,6 +128,8 @@ export interface Queries {
   readonly 'process-paths': QueryType<ProcessPathsQuery, ProcessPaths>;
   readonly 'process-trend': QueryType<ProcessTrendQuery, ProcessTrend>;
   readonly requests: QueryType<RequestsQuery, readonly FoundRequest[]>;
+  readonly 'next-step': QueryType<NextStepQuery, NextStepResult>;
+  readonly 'instance-fingerprints': QueryType<InstanceFingerprintsQuery, readonly string[]>;
   readonly 'sequence-flows': QueryType<SequenceFlowsQuery, readonly TakenFlow[]>;
   readonly 'slowest-instances': QueryType<SlowestInstancesQuery, SlowestInstances>;
   readonly 'start-form': QueryType<StartFormQuery, StartForm>;

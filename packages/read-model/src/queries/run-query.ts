@@ -28,6 +28,7 @@ import { INCIDENT_GROUPS } from './incident-groups.js';
 import { INCIDENT_STATISTICS } from './incident-statistics.js';
 import { INCIDENT_TREND } from './incident-trend.js';
 import { INSTANCE_AT } from './instance-at.js';
+import { INSTANCE_FINGERPRINTS } from './instance-fingerprints.js';
 import { INSTANCE_HISTORY } from './instance-history.js';
 import { INSTANCE_RECORDS } from './instance-records.js';
 import { INSTANCE_STEPS } from './instance-steps.js';
@@ -38,6 +39,7 @@ import { JOB_STATISTICS } from './job-statistics.js';
 import { TASK_WORKLOAD } from './task-workload.js';
 import { JOB_TYPES } from './job-types.js';
 import { LOOK_UP } from './look-up.js';
+import { NEXT_STEP } from './next-step.js';
 import { ELEMENT_TIMES } from './performance/element-times.js';
 import { PROCESS_PATHS } from './performance/process-paths.js';
 import { PROCESS_TREND } from './performance/process-trend.js';
@@ -84,6 +86,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'incident-statistics': INCIDENT_STATISTICS,
   'incident-trend': INCIDENT_TREND,
   'instance-at': INSTANCE_AT,
+  'instance-fingerprints': INSTANCE_FINGERPRINTS,
   'instance-history': INSTANCE_HISTORY,
   'instance-records': INSTANCE_RECORDS,
   'instance-steps': INSTANCE_STEPS,
@@ -96,6 +99,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'look-up': LOOK_UP,
   'message-overview': MESSAGE_OVERVIEW,
   'near-miss-candidates': NEAR_MISS_CANDIDATES,
+  'next-step': NEXT_STEP,
   'process-paths': PROCESS_PATHS,
   'process-trend': PROCESS_TREND,
   requests: REQUESTS,

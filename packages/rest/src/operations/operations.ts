@@ -36,6 +36,7 @@ import { AUDIT_GROUP_OPERATIONS } from './grevy/audit-groups.js';
 import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
 import { JOB_POLICY_CHANGE_OPERATIONS } from './grevy/job-policy-changes.js';
 import { JOB_RECOVERY_OPERATIONS } from './grevy/job-recovery.js';
+import { NEXT_STEP_OPERATION } from './grevy/next-step.js';
 import { REQUEST_OPERATIONS } from './grevy/requests.js';
 import { TIMER_OPERATIONS } from './grevy/timers.js';
 import { AUTHORIZATION_OPERATIONS } from './identity/authorizations.js';
@@ -101,6 +102,7 @@ const SINGLE: readonly Operation[] = [
   ...INSTANCE_OPERATIONS,
   ...MIGRATION_OPERATIONS,
   ...REQUEST_OPERATIONS,
+  NEXT_STEP_OPERATION,
   ...TIMER_OPERATIONS,
   ...JOB_POLICY_CHANGE_OPERATIONS,
   ...JOB_RECOVERY_OPERATIONS,

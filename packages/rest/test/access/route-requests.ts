@@ -130,7 +130,7 @@ export function requestsFor(operation: Operation, tenantValues: Known): readonly
 
   const bodiesOf = (shape: Shape): readonly Body[] => {
     if (shape.oneOf) return shape.oneOf.map(resolved).flatMap(bodiesOf);
-    const plain = objectOf(shape, []);
+    const plain = objectOf(shape, operation.path.endsWith('/next-step') ? ['requestTimeout'] : []);
     const full = objectOf(shape, Object.keys(shape.properties ?? {}).filter(isWanted));
     const filter = resolved(shape.properties?.filter ?? {});
     const filtered = Object.keys(filter.properties ?? {})

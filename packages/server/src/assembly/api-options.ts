@@ -9,6 +9,7 @@ import type {
   ServerState,
 } from '@grevy/rest';
 import type { WorkerSurvey } from '../cluster/worker-survey.js';
+import { stepAwaiter } from '../next-step/await-step.js';
 import { listProblems } from '../problems/list-problems.js';
 import { gatewayResourceHistory } from '../read-model/resource-history.js';
 import { userTaskSearch } from '../read-model/user-task-search.js';
@@ -26,10 +27,12 @@ export interface RestBackend extends RunningBackend {
 export function gatewayOptionsOf(
   { bus, readModel, state }: RunningBackend,
   runtime?: Runtime,
-): Pick<RunningBackend, 'bus'> & Pick<GatewayCoreOptions, 'resourceHistory' | 'searchUserTasks'> {
+): Pick<RunningBackend, 'bus'> &
+  Pick<GatewayCoreOptions, 'resourceHistory' | 'searchUserTasks' | 'awaitStep'> {
   return {
     bus,
     resourceHistory: gatewayResourceHistory(readModel, bus, () => state.partitions(true), runtime),
+    awaitStep: readModel && stepAwaiter(readModel, bus, () => state.partitions(true), runtime),
     searchUserTasks: userTaskSearch(readModel, () => state.partitions(true)),
   };
 }

@@ -13,6 +13,7 @@ export interface GatewaysOptions extends Pick<
   | 'observer'
   | 'resourceHistory'
   | 'searchUserTasks'
+  | 'awaitStep'
 > {
   readonly bus: Bus & CommandTarget;
 }

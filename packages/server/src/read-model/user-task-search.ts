@@ -1,13 +1,8 @@
 /** Lets clients in the same process find user tasks in the read model. */
-import { GrpcError, StatusCode, type UserTaskSearch } from '@grevy/gateway';
-import {
-  type LogEnds,
-  QueryError,
-  QueryLimitError,
-  type ReadModel,
-  ReadModelUnavailableError,
-} from '@grevy/read-model';
+import type { UserTaskSearch } from '@grevy/gateway';
+import type { LogEnds, ReadModel } from '@grevy/read-model';
 import { USER_TASK_SEARCH_CATCH_UP_MS } from '../limits.js';
+import { gatewayErrorOf } from './gateway-error.js';
 
 /**
  * Undefined without a read model.
@@ -27,11 +22,7 @@ export function userTaskSearch(
       const { items, ...page } = await readModel.search('user-tasks', request, access);
       return { items, page };
     } catch (error) {
-      if (error instanceof QueryLimitError) throw new GrpcError(StatusCode[error.status], error.message);
-      if (error instanceof QueryError) throw new GrpcError(StatusCode.INVALID_ARGUMENT, error.message);
-      if (error instanceof ReadModelUnavailableError)
-        throw new GrpcError(StatusCode.UNAVAILABLE, error.message);
-      throw error;
+      throw gatewayErrorOf(error);
     }
   };
 }

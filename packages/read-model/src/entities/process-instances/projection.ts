@@ -80,6 +80,8 @@ function startInstance(tables: Tables, event: Event, since: number): ProcessInst
   if (known === undefined && since > 0) countStart(tables, value.tenantId, timestamp);
   const caller = row.parentElement === null ? undefined : tables.elementInstances.find(row.parentElement);
   if (caller !== undefined) tables.elementInstances.change(caller, { called: key });
+  // A wait for the parent's next step does not know this instance yet, which may start in a later batch than its call activity.
+  if (parent !== null) tables.changes.touch(parent, tables.processInstances.find(parent)?.definition);
   return row;
 }
 

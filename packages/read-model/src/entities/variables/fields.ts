@@ -47,7 +47,7 @@ function visibleFrom(elementInstanceKey: Json): Condition {
  * The visible variables that no variable of an inner scope hides. An inner scope is younger than the scopes around it, so it has
  * the higher key.
  */
-function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Condition {
+export function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Condition {
   const hiding = `SELECT 1 FROM variables nearer INDEXED BY variablesByInstance
     WHERE nearer.instance = variables.instance AND nearer.name = variables.name
     AND nearer.scope > coalesce(variables.scope, 0) AND nearer.scope IN (${scopesAround(elementInstanceKey)}) AND ${nearerExists}`;

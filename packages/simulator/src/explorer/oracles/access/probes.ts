@@ -44,7 +44,8 @@ export function drawProbe(records: readonly AnyRecord[], random: () => number): 
     records.filter((each) => each.recordType === 'EVENT' && KEY_SOURCES[name]?.(each) === true),
     random,
   );
-  return event && { api: 'rest', operation, path: { [name]: keyToText(event.key) } };
+  const withoutWaiting = operation.endsWith('/next-step') && { body: { requestTimeout: 0 } };
+  return event && { api: 'rest', operation, path: { [name]: keyToText(event.key) }, ...withoutWaiting };
 }
 
 export function anyOf<Item>(items: readonly Item[], random: () => number): Item | undefined {

@@ -104,6 +104,8 @@ export const READ_RULES: Rules = {
     anywhere('PROCESS_DEFINITION', READ),
     any(anywhere('PROCESS_DEFINITION', 'READ_USER_TASK'), anywhere('USER_TASK', 'READ')),
   ),
+  // The starter and the readers of its tasks may wait too.
+  'POST /grevy/process-instances/{processInstanceKey}/next-step': sufficient(onInstance(READ)),
   'POST /grevy/requests/search': narrowed,
   'GET /grevy/requests/{processInstanceKey}': onKey(
     'processInstanceKey',

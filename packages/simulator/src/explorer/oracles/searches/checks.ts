@@ -21,6 +21,7 @@ import { IDENTITY_CHECKS } from './identity-searches.js';
 import { inbox } from './inbox.js';
 import type { Check } from './inspection.js';
 import * as histories from './instance-history.js';
+import { nextStep } from './next-step.js';
 import * as people from './people.js';
 import * as requests from './requests.js';
 import {
@@ -74,6 +75,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
 
   'GET /grevy/startable-processes': requests.startableProcesses,
   'POST /grevy/requests/search': requests.ownRequests,
+  'POST /grevy/process-instances/{processInstanceKey}/next-step': nextStep,
 
   'GET /process-definitions/{processDefinitionKey}': getOf(PROCESS_DEFINITIONS),
   'GET /process-instances/{processInstanceKey}': getOf(PROCESS_INSTANCES),

@@ -1,0 +1,33 @@
+// `grevy wait` against a server.
+import { expect, it, onTestFinished } from 'vitest';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+
+it(
+  'prints the step with exact variables, or fails with what the instance waits for',
+  { tags: 'long' },
+  async () => {
+    const api = await startEmbeddedApi();
+    onTestFinished(() => api.stop());
+    await deployed(
+      api,
+      modelToXml('process order\n  start: startEvent\n  pay: serviceTask type=pay\n  f1: start -> pay'),
+    );
+    const body = '{"processDefinitionId":"order","variables":{"id":9007199254740993}}';
+    const key = (await send(api, 'POST', '/process-instances', { body })).body.processInstanceKey;
+    const wait = (flags) =>
+      run('grevy', ['wait', key, ...flags.split(' '), '--restAddress', `http://${api.restAddress}`]);
+
+    expect((await wait('--element pay --variable id')).stdout).toMatch(
+      /reached an element\nElement \d+: pay\nVariables: {"id":9007199254740993}\n$/,
+    );
+    expect(JSON.parse((await wait('--element pay --json')).stdout).status).toBe('ELEMENT');
+    expect(await wait('--timeout 10ms')).toMatchObject({
+      exitCode: 1,
+      stdout: expect.stringContaining('jobs of type "pay"'),
+    });
+    expect((await wait('--timeout soon')).exitCode).toBe(2);
+  },
+);

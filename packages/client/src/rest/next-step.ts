@@ -1,0 +1,40 @@
+/** The request and the response of `client.waitForNextStep`. */
+import type { Int64Input } from '@grevy/protocol/gateway-messages/client';
+import type { JsonObject } from '../json-mapper.js';
+import type { UserTask } from './user-task-messages.js';
+
+export interface WaitForNextStepRequest {
+  readonly processInstanceKey: Int64Input;
+  /** The wait also ends when one of these elements has been reached, even if the instance has left it since. */
+  readonly elementIds?: readonly string[];
+  /** The key of the previous task or element instance. Neither that task nor an element that was reached until then counts. */
+  readonly afterKey?: string | undefined;
+  /** None by default. */
+  readonly fetchVariables?: readonly string[];
+  /** How long the gateway waits, in ms; the client's request timeout by default. With 0 it does not wait. */
+  readonly requestTimeout?: number;
+}
+
+export interface StepElement {
+  readonly elementId: string;
+  readonly elementInstanceKey: string;
+  readonly processInstanceKey: string;
+}
+
+export interface WaitForNextStepResponse {
+  /** The first that applies. `ENDED` stands for an end that is in missing history. */
+  readonly status: 'COMPLETED' | 'TERMINATED' | 'ENDED' | 'USER_TASK' | 'INCIDENT' | 'ELEMENT' | 'TIMEOUT';
+  readonly userTasks: readonly UserTask[];
+  readonly incidents: readonly (StepElement & {
+    readonly incidentKey: string;
+    readonly errorType: string;
+    readonly errorMessage: string;
+  })[];
+  readonly elements: readonly StepElement[];
+  /** Empty unless the status is `TIMEOUT`. A server's `reason` has a `kind` with details, and the test engine's a `description`. */
+  readonly waitingFor: readonly { readonly elementId: string; readonly reason: JsonObject }[];
+  /** Whether the server's limit has cut off one of the lists. */
+  readonly hasMoreItems: boolean;
+  /** As the first task sees them, or else as the instance has them. */
+  readonly variables: JsonObject;
+}

@@ -1,0 +1,67 @@
+/** The open waits for the next step of an instance, over REST and in the same process: their limits, and what ends them early. */
+import type { NextStepRequest } from '@grevy/api';
+import { type Access, documentFromEntries, type JsonText, type Runtime } from '@grevy/protocol';
+import { onAccessEnd } from './auth/open-calls.js';
+import type { Caller } from './caller.js';
+import { invalidArgument, noReadModel, shuttingDown } from './errors.js';
+import { GrpcError, StatusCode } from './grpc/status.js';
+import { MAX_OPEN_STEP_WAITS, MAX_STEP_WAIT_MS } from './limits.js';
+
+export interface FoundStep {
+  /** The response without its variables. */
+  readonly step: object;
+  /** The values are JSON text. Of two with the same name, the later one applies. */
+  readonly variables: readonly { readonly name: string; readonly value: string }[];
+}
+
+/** A gateway knows no instances, so whoever assembles it supplies the waiting. It rejects with a `GrpcError`, or the signal's reason. */
+export type AwaitStep = (request: NextStepRequest, access: Access, signal: AbortSignal) => Promise<FoundStep>;
+
+export class StepWaits {
+  readonly #open = new Set<AbortController>();
+  #isClosed = false;
+
+  constructor(
+    private readonly awaitStep: AwaitStep | undefined,
+    private readonly runtime: Runtime,
+  ) {}
+
+  /** @returns the response as JSON text, in which the numbers of variables are exact */
+  async serve(
+    request: NextStepRequest,
+    caller: Caller,
+    onGone: (listener: () => void) => void,
+  ): Promise<string> {
+    const { requestTimeout } = request;
+    if (this.awaitStep === undefined) throw noReadModel();
+    if (this.#isClosed) throw shuttingDown();
+    if (requestTimeout > MAX_STEP_WAIT_MS)
+      throw invalidArgument(
+        `The value for requestTimeout is '${requestTimeout}' but must be at most ${MAX_STEP_WAIT_MS}.`,
+      );
+    if (this.#open.size >= MAX_OPEN_STEP_WAITS) {
+      const message = `This gateway has ${MAX_OPEN_STEP_WAITS} open waits (MAX_OPEN_STEP_WAITS). Please try again later, or at another gateway.`;
+      throw new GrpcError(StatusCode.RESOURCE_EXHAUSTED, message);
+    }
+    const wait = new AbortController();
+    const leave = () => wait.abort(new GrpcError(StatusCode.CANCELLED, 'The client has gone.'));
+    if (caller.gone) leave();
+    else onGone(leave);
+    const stopWatching = onAccessEnd(caller, this.runtime, (reason) => wait.abort(reason));
+    this.#open.add(wait);
+    try {
+      const { step, variables } = await this.awaitStep(request, caller.access, wait.signal);
+      wait.signal.throwIfAborted();
+      const values = new Map(variables.map(({ name, value }) => [name, value as JsonText]));
+      return `${JSON.stringify(step).slice(0, -1)},"variables":${documentFromEntries([...values])}}`;
+    } finally {
+      this.#open.delete(wait);
+      stopWatching();
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const wait of this.#open) wait.abort(shuttingDown());
+  }
+}

@@ -1,0 +1,31 @@
+/** A short text for each process instance, which changes whenever its next step may have changed. It is cheap for thousands at once. */
+import type { Database } from '../storage/sqlite.js';
+import { internalQuery } from './erasure/internal-query.js';
+import type { QueryDefinition } from './query-definition.js';
+import { keyOf } from './result-rows.js';
+
+export interface InstanceFingerprintsQuery {
+  readonly partitionId: number;
+  readonly processInstanceKeys: readonly string[];
+}
+
+export const INSTANCE_FINGERPRINTS: QueryDefinition<InstanceFingerprintsQuery, readonly string[]> = {
+  ...internalQuery((database, { processInstanceKeys }: InstanceFingerprintsQuery) =>
+    fingerprintsOf(database, processInstanceKeys.map(keyOf)),
+  ),
+  merge: (query, shards) => shards.askPartition(query.partitionId, query),
+};
+
+const FINGERPRINTS = `
+  SELECT json_group_array(concat_ws(' ', i.state, i.incidents, i.definition,
+    (SELECT max(e.key) FROM elementInstances e INDEXED BY elementInstancesByScope WHERE e.instance = i.key),
+    (SELECT max(called.key) FROM processInstances called WHERE called.parent = i.key),
+    (SELECT group_concat(concat_ws(' ', t.state, t.assignee, t.candidateUsers, t.candidateGroups))
+      FROM userTasks t INDEXED BY userTasksByInstance WHERE t.instance = i.key AND t.endedMs IS NULL))) AS list
+  FROM json_each(?) listed LEFT JOIN processInstances i ON i.key = listed.value`;
+
+/** In the order of the keys. An unknown instance has the empty text. */
+export function fingerprintsOf(database: Database, keys: readonly number[]): readonly string[] {
+  const row = database.prepare<{ list: string }>(FINGERPRINTS).get(JSON.stringify(keys));
+  return JSON.parse(row?.list ?? '[]') as readonly string[];
+}

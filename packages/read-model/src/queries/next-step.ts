@@ -1,0 +1,213 @@
+/** The step that a process instance has come to, with the instances that it has called, as far as the caller may know it (ADR 316). */
+import type { NextStep, NextStepRequest, RowOf, UserTask, WaitState, WholeVariable } from '@grevy/api';
+import { type Access, BPMN_ELEMENT_TYPES, type Key, partitionOfKey, withAllPermissions } from '@grevy/protocol';
+import { ENTITIES } from '../entities/entities.js';
+import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
+import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
+import { effectiveIn } from '../entities/variables/fields.js';
+import { MAX_ITEMS_OF_STEP } from '../limits.js';
+import type { Masking } from '../masking/masking.js';
+import type { EntityKind } from '../query.js';
+import { resultCounter } from '../result-size.js';
+import { matchingCondition } from '../search/matching.js';
+import { rowsIn, textOfRows } from '../search/rows.js';
+import { find } from '../search/search.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
+import { ACTIVE, COMPLETED, type UnknownOutcome } from '../storage/states.js';
+import { fingerprintsOf } from './instance-fingerprints.js';
+import { maskEachEntry, type QueryDefinition } from './query-definition.js';
+import { isVisible, keyOf, keyTextOf } from './result-rows.js';
+import { waitingReasons } from './waiting-reasons.js';
+
+export interface NextStepQuery {
+  readonly request: NextStepRequest;
+  /** A replica that does not show this position of the instance's partition gives `behind`. */
+  readonly minPosition: number;
+  readonly hasTimedOut: boolean;
+}
+
+export type NextStepResult =
+  | { readonly kind: 'behind' | 'unknown' | 'forbidden' }
+  /** It has the running instances by their keys, whatever the caller may read, so it must not leave the server. */
+  | { readonly kind: 'pending'; readonly fingerprints: Readonly<Record<string, string>> }
+  | {
+      readonly kind: 'step';
+      readonly step: Omit<NextStep, 'variables'>;
+      /** Of two with the same name, the later one applies. */
+      readonly variables: readonly WholeVariable[];
+      readonly waitingInstanceKeys: readonly string[];
+      /** Whether the engine seems to be still creating parallel tasks. */
+      readonly mayGrow: boolean;
+    };
+
+export const NEXT_STEP: QueryDefinition<NextStepQuery, NextStepResult> = {
+  permission: 'of-each-kind',
+  run: nextStep,
+  merge: (query, shards) => shards.askOwner(query.request.processInstanceKey, query),
+  mask: maskStep,
+};
+
+const TREE = `WITH RECURSIVE tree (key) AS (
+  VALUES (?) UNION ALL SELECT i.key FROM tree CROSS JOIN processInstances i ON i.parent = tree.key)`;
+const RUNNING = `${TREE} SELECT key FROM tree CROSS JOIN processInstances USING (key) WHERE state = ${ACTIVE}`;
+const TASKS = `${TREE} SELECT t.key FROM tree CROSS JOIN userTasks t INDEXED BY userTasksByInstance ON t.instance = tree.key`;
+/** A task cannot be completed while its listeners run. */
+const OPEN_TASKS = `${TASKS} WHERE t.state = ${USER_TASK_STATES.indexOf('CREATED')} AND t.key != ?`;
+const INCIDENTS = `${TREE} SELECT n.key FROM tree
+  CROSS JOIN incidents n INDEXED BY incidentsByInstance ON n.instance = tree.key WHERE n.state = ${ACTIVE}`;
+const ELEMENTS = `${TREE} SELECT e.key FROM tree
+  CROSS JOIN elementInstances e INDEXED BY elementInstancesByScope ON e.instance = tree.key CROSS JOIN elements m ON m.id = e.element
+  WHERE e.key > ? AND m.elementId IN (SELECT value FROM json_each(?))`;
+/** The engine spreads many parallel tasks over several batches. Between those, some scope lacks the children that it will have. */
+const CHILDREN = 'FROM elementInstances c INDEXED BY elementInstancesByScope WHERE c.instance';
+const UNFILLED_SCOPE = `${TREE} SELECT e.key FROM tree
+  CROSS JOIN elementInstances e INDEXED BY elementInstancesByScope ON e.instance = tree.key
+  WHERE e.state = ${ACTIVE} AND e.incidents = 0 AND CASE e.type
+    WHEN ${BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY')}
+      THEN (SELECT count(*) < e.cardinality AND total(c.state = ${ACTIVE}) != 1 ${CHILDREN} = e.instance AND c.scope = e.key)
+    WHEN ${BPMN_ELEMENT_TYPES.indexOf('SUB_PROCESS')}
+      THEN NOT EXISTS (SELECT 1 ${CHILDREN} = e.instance AND c.scope = e.key AND c.state = ${ACTIVE})
+    WHEN ${BPMN_ELEMENT_TYPES.indexOf('CALL_ACTIVITY')} THEN NOT EXISTS (SELECT 1 ${CHILDREN} = e.called AND c.state = ${ACTIVE})
+    ELSE e.type = ${BPMN_ELEMENT_TYPES.indexOf('START_EVENT')} END LIMIT 1`;
+const INSTANCE = `SELECT i.*, s.username FROM processInstances i
+  LEFT JOIN instanceStarters s ON s.instance = i.key WHERE i.key = ?`;
+
+type InstanceRow = ProcessInstanceRow & UnknownOutcome & { readonly username: string | null };
+
+function nextStep(
+  database: Database,
+  { request, minPosition, hasTimedOut }: NextStepQuery,
+  access: Access,
+): NextStepResult {
+  const { processInstanceKey, elementIds, afterKey = '', fetchVariables } = request;
+  const key = keyOf(processInstanceKey);
+  const progress = database.prepare<{ position: number }>('SELECT position FROM partitions WHERE id = ?');
+  if ((progress.get(partitionOfKey(key as Key))?.position ?? 0) < minPosition) return { kind: 'behind' };
+  const instance = database.prepare<InstanceRow>(INSTANCE).get(key);
+  if (instance === undefined || !isVisible(database, processInstanceKey, withAllPermissions(access)))
+    return { kind: 'unknown' };
+
+  const read = <Kind extends EntityKind>(kind: Kind, keys: string, ...parameters: readonly SqlValue[]) =>
+    readableRows(database, kind, keys, [key, ...parameters], access);
+  const isReader = isVisible(database, processInstanceKey, access);
+  // The task list shows requesters whether their request is delayed or has ended (ADR 205).
+  const knowsState = isReader || (access.sender?.kind === 'user' && access.sender.name === instance.username);
+  if (!knowsState && read('user-tasks', TASKS).length === 0) return { kind: 'forbidden' };
+  const userTasks = read('user-tasks', OPEN_TASKS, keyOf(afterKey));
+  const incidents = read('incidents', INCIDENTS);
+  const elements =
+    elementIds.length === 0
+      ? []
+      : read('element-instances', ELEMENTS, keyOf(afterKey), JSON.stringify(elementIds));
+
+  let status: NextStep['status'] = 'TIMEOUT';
+  if (knowsState && instance.state !== ACTIVE) status = endOf(instance);
+  else if (userTasks.length > 0) status = 'USER_TASK';
+  else if (incidents.length > 0 || (knowsState && instance.incidents > 0)) status = 'INCIDENT';
+  else if (elements.length > 0) status = 'ELEMENT';
+
+  const waiting = status === 'TIMEOUT' ? keysOf(database, RUNNING, [key]) : [];
+  const waitingInstanceKeys = waiting.map((each) => keyTextOf(each));
+  if (status === 'TIMEOUT' && !hasTimedOut) {
+    const texts = fingerprintsOf(database, waiting);
+    return {
+      kind: 'pending',
+      fingerprints: Object.fromEntries(waitingInstanceKeys.map((each, index) => [each, texts[index] ?? ''])),
+    };
+  }
+  let waitingFor: readonly WaitState[] = [];
+  for (const each of waitingInstanceKeys) {
+    if (waitingFor.length > MAX_ITEMS_OF_STEP) break;
+    waitingFor = waitingFor.concat(waitingReasons(database, { processInstanceKey: each }, access));
+  }
+  const step = {
+    status,
+    userTasks: userTasks.slice(0, MAX_ITEMS_OF_STEP),
+    incidents: incidents.slice(0, MAX_ITEMS_OF_STEP),
+    elements: elements
+      .slice(0, MAX_ITEMS_OF_STEP)
+      .map(({ elementId, elementInstanceKey, processInstanceKey }) => ({
+        elementId,
+        elementInstanceKey,
+        processInstanceKey,
+      })),
+    waitingFor: waitingFor.slice(0, MAX_ITEMS_OF_STEP),
+    hasMoreItems: [userTasks, incidents, elements, waitingFor].some(
+      ({ length }) => length > MAX_ITEMS_OF_STEP,
+    ),
+  };
+  // Whoever may read a task may read its variables (spec 32 §4).
+  const scopes = [
+    ...(isReader ? [{ processInstanceKey, elementInstanceKey: processInstanceKey }] : []),
+    ...userTasks.slice(0, 1),
+  ];
+  const variables = variablesIn(database, scopes, fetchVariables, withAllPermissions(access));
+  const mayGrow = status === 'USER_TASK' && !step.hasMoreItems && keysOf(database, UNFILLED_SCOPE, [key]).length > 0;
+  return { kind: 'step', step, variables, waitingInstanceKeys, mayGrow };
+}
+
+function endOf({ state, isOutcomeUnknown }: InstanceRow): NextStep['status'] {
+  if (isOutcomeUnknown === 1) return 'ENDED';
+  return state === COMPLETED ? 'COMPLETED' : 'TERMINATED';
+}
+
+function keysOf(database: Database, sql: string, parameters: readonly SqlValue[]): readonly number[] {
+  return database
+    .prepare<{ key: number }>(sql)
+    .all(...parameters)
+    .map(({ key }) => key);
+}
+
+/** Those rows among the `candidates` that a search would show the caller, the oldest first. */
+function readableRows<Kind extends EntityKind>(
+  database: Database,
+  kind: Kind,
+  candidates: string,
+  parameters: readonly SqlValue[],
+  access: Access,
+): readonly RowOf<Kind>[] {
+  const entity = ENTITIES[kind];
+  const readable = matchingCondition(database, entity, { kind: 'all', filters: [] }, access);
+  const sql = `SELECT key FROM ${entity.table} NOT INDEXED WHERE key IN (${candidates}) AND ${readable.sql}
+    ORDER BY key LIMIT ${MAX_ITEMS_OF_STEP + 1}`;
+  const keys = keysOf(database, sql, [...parameters, ...readable.parameters]);
+  return rowsIn(
+    textOfRows(database, entity, entity.fields, keys),
+    entity,
+    entity.fields,
+  ) as readonly RowOf<Kind>[];
+}
+
+function variablesIn(
+  database: Database,
+  scopes: readonly Pick<UserTask, 'processInstanceKey' | 'elementInstanceKey'>[],
+  names: readonly string[],
+  access: Access,
+): readonly WholeVariable[] {
+  if (names.length === 0) return [];
+  const keys = scopes.flatMap(({ processInstanceKey, elementInstanceKey }) => {
+    const sql = `SELECT key FROM variables INDEXED BY variablesByInstance WHERE instance = ? AND ${effectiveIn(elementInstanceKey).sql}
+      AND name IN (SELECT n.id FROM json_each(?) wanted CROSS JOIN names n ON n.name = wanted.value)`;
+    return keysOf(database, sql, [keyOf(processInstanceKey), JSON.stringify(names)]);
+  });
+  const count = resultCounter();
+  return [...new Set(keys)].map(
+    (key) => count(find(database, ENTITIES.variables, keyTextOf(key), access)) as WholeVariable,
+  );
+}
+
+async function maskStep(
+  result: NextStepResult,
+  query: NextStepQuery,
+  masking: Masking,
+): Promise<NextStepResult> {
+  if (result.kind !== 'step') return result;
+  const { step, waitingInstanceKeys } = result;
+  const [userTasks, incidents, variables, waitingFor] = await Promise.all([
+    maskEachEntry(step.userTasks, query, masking),
+    maskEachEntry(step.incidents, query, masking),
+    maskEachEntry(result.variables, query, masking),
+    masking.ofInstances(step.waitingFor, waitingInstanceKeys),
+  ]);
+  return { ...result, step: { ...step, userTasks, incidents, waitingFor }, variables };
+}

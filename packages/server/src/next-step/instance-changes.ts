@@ -1,0 +1,76 @@
+/**
+ * Wakes the waits of one partition when their instances change. A notification may name only some instances, and one can get lost
+ * in a failover. One query for the fingerprints of all awaited instances finds those changes, so a resting wait never reads.
+ */
+import { FULL_ACCESS, type Runtime, type Timer } from '@grevy/protocol';
+import type { Change, ReadModel } from '@grevy/read-model';
+import { MAX_INSTANCE_CHECK_PAUSE_MS, MIN_INSTANCE_CHECK_PAUSE_MS } from '../limits.js';
+
+type Wake = () => void;
+
+export class InstanceChanges {
+  /** By the key of an instance, its waits with the fingerprint that each has read. */
+  readonly #waits = new Map<string, Map<Wake, string | undefined>>();
+  #stopListening: (() => void) | undefined;
+  #timer: Timer | undefined;
+  #checkDueMs = 0;
+  #isChecking = false;
+
+  constructor(
+    private readonly partitionId: number,
+    private readonly readModel: Pick<ReadModel, 'ask' | 'onChange'>,
+    private readonly runtime: Runtime,
+  ) {}
+
+  /** Adds the wait, or replaces its fingerprint. Without one, only a notification wakes it. */
+  subscribe(key: string, wake: Wake, fingerprint?: string): void {
+    if (this.#waits.size === 0) {
+      this.#stopListening = this.readModel.onChange((change) => this.#notify(change));
+      this.#checkDueMs = this.runtime.monotonicMs() + MAX_INSTANCE_CHECK_PAUSE_MS;
+      this.#planCheck();
+    }
+    this.#waits.set(
+      key,
+      (this.#waits.get(key) ?? new Map<Wake, string | undefined>()).set(wake, fingerprint),
+    );
+  }
+
+  unsubscribe(key: string, wake: Wake): void {
+    const waits = this.#waits.get(key);
+    waits?.delete(wake);
+    if (waits?.size === 0) this.#waits.delete(key);
+    if (this.#waits.size > 0) return;
+    this.#stopListening?.();
+    this.#timer?.cancel();
+  }
+
+  #notify({ processInstanceKeys, isIncomplete }: Change): void {
+    for (const key of processInstanceKeys) for (const wake of this.#waits.get(key)?.keys() ?? []) wake();
+    if (isIncomplete) this.#checkDueMs = 0;
+  }
+
+  #planCheck(): void {
+    this.#timer = this.runtime.after(MIN_INSTANCE_CHECK_PAUSE_MS, () => {
+      this.#planCheck();
+      if (!this.#isChecking && this.runtime.monotonicMs() >= this.#checkDueMs) void this.#check();
+    });
+  }
+
+  async #check(): Promise<void> {
+    this.#isChecking = true;
+    this.#checkDueMs = this.runtime.monotonicMs() + MAX_INSTANCE_CHECK_PAUSE_MS;
+    try {
+      const query = { partitionId: this.partitionId, processInstanceKeys: [...this.#waits.keys()] };
+      const current = await this.readModel.ask('instance-fingerprints', query, FULL_ACCESS);
+      query.processInstanceKeys.forEach((key, index) => {
+        for (const [wake, known] of this.#waits.get(key) ?? [])
+          if (known !== undefined && known !== current[index]) wake();
+      });
+    } catch {
+      // Each wait reads at its timeout, and reports a failure that lasts until then.
+      this.#checkDueMs = 0;
+    } finally {
+      this.#isChecking = false;
+    }
+  }
+}

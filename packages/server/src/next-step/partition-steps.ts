@@ -1,0 +1,114 @@
+/**
+ * Waits for the next steps of the instances of one partition (ADR 316).
+ *
+ * Invariant: a response shows everything that the partition had confirmed when the wait began, through whichever gateway.
+ */
+import type { NextStepRequest } from '@grevy/api';
+import type { Access, Runtime } from '@grevy/protocol';
+import {
+  type LogEnds,
+  type NextStepResult,
+  type ReadModel,
+  ReadModelUnavailableError,
+} from '@grevy/read-model';
+import { sleep } from '@grevy/runtime';
+import { MAX_STEP_REREADS, STEP_REREAD_MS, STEP_CATCH_UP_MS, STEP_READS_IN_FLIGHT, STEP_RETRY_MS } from '../limits.js';
+import { InstanceChanges } from './instance-changes.js';
+
+export class PartitionSteps {
+  readonly #changes: InstanceChanges;
+  readonly #queued: (() => void)[] = [];
+  #readsInFlight = 0;
+  /** The leader's last response, and how many waits had begun before it was asked. All of those can use the response. */
+  #confirmed = { position: 0, waits: 0 };
+  #waits = 0;
+
+  /** @param ledPartitions asks the leaders how far their logs are */
+  constructor(
+    private readonly partitionId: number,
+    private readonly readModel: ReadModel,
+    private readonly ledPartitions: () => Promise<LogEnds['partitions']>,
+    private readonly runtime: Runtime,
+  ) {
+    this.#changes = new InstanceChanges(partitionId, readModel, runtime);
+  }
+
+  /** @throws ReadModelUnavailableError if the partition cannot be read at the timeout */
+  async wait(request: NextStepRequest, access: Access, signal: AbortSignal): Promise<NextStepResult> {
+    const { runtime } = this;
+    const number = (this.#waits += 1);
+    const deadlineMs = runtime.monotonicMs() + request.requestTimeout;
+    const timeLeftMs = () => Math.max(0, deadlineMs - runtime.monotonicMs());
+    let woken = new AbortController();
+    const wake = () => woken.abort(null);
+    const read = async (): Promise<NextStepResult> => {
+      signal.throwIfAborted();
+      const minPosition = await this.#catchUp(number);
+      signal.throwIfAborted();
+      woken = new AbortController();
+      const query = { request, minPosition, hasTimedOut: timeLeftMs() === 0 };
+      const result = await this.readModel.ask('next-step', query, access);
+      if (result.kind === 'behind') throw this.#unavailable('has not caught up with its log');
+      return result;
+    };
+    let keys = new Set([request.processInstanceKey]);
+    this.#changes.subscribe(request.processInstanceKey, wake);
+    signal.addEventListener('abort', wake);
+    try {
+      for (let rereads = 0; ; ) {
+        try {
+          const result = await this.#inTurn(read);
+          if (result.kind === 'step' && result.mayGrow && timeLeftMs() > 0 && rereads++ < MAX_STEP_REREADS) {
+            await sleep(runtime, STEP_REREAD_MS, signal);
+            continue;
+          }
+          if (result.kind !== 'pending') return result;
+          const known = keys;
+          keys = new Set([request.processInstanceKey, ...Object.keys(result.fingerprints)]);
+          for (const key of known) if (!keys.has(key)) this.#changes.unsubscribe(key, wake);
+          for (const key of keys) this.#changes.subscribe(key, wake, result.fingerprints[key]);
+          // A called instance may have changed between the read and its subscription.
+          if ([...keys].every((key) => known.has(key)))
+            await sleep(runtime, Math.ceil(timeLeftMs()), woken.signal);
+        } catch (error) {
+          if (!(error instanceof ReadModelUnavailableError) || timeLeftMs() === 0) throw error;
+          await sleep(runtime, Math.min(STEP_RETRY_MS, timeLeftMs()), signal);
+        }
+      }
+    } finally {
+      for (const key of keys) this.#changes.unsubscribe(key, wake);
+    }
+  }
+
+  /** @returns a position that includes all that was confirmed before the wait with this number began */
+  async #catchUp(number: number): Promise<number> {
+    if (this.#confirmed.waits >= number) return this.#confirmed.position;
+    const waits = this.#waits;
+    const leaders = (await this.ledPartitions()).filter(
+      ({ partitionId }) => partitionId === this.partitionId,
+    );
+    if (leaders.length === 0) throw this.#unavailable('has no leader at present');
+    const position = Math.max(...leaders.map((leader) => leader.position));
+    // The query checks the position itself, because another replica may answer it.
+    await this.readModel.reached(this.partitionId, position, STEP_CATCH_UP_MS);
+    if (waits > this.#confirmed.waits) this.#confirmed = { position, waits };
+    return position;
+  }
+
+  /** A signal or a common timeout wakes thousands of waits at once, which must not crowd out other queries. */
+  async #inTurn<Result>(read: () => Promise<Result>): Promise<Result> {
+    if (this.#readsInFlight < STEP_READS_IN_FLIGHT) this.#readsInFlight += 1;
+    else await new Promise<void>((resolve) => this.#queued.push(resolve));
+    try {
+      return await read();
+    } finally {
+      const next = this.#queued.shift();
+      if (next === undefined) this.#readsInFlight -= 1;
+      else next();
+    }
+  }
+
+  #unavailable(reason: string): Error {
+    return new ReadModelUnavailableError(`Partition ${this.partitionId} ${reason}. Please try again later.`);
+  }
+}

@@ -1,0 +1,122 @@
+/** `client.waitForNextStep` in a test engine, which has no read model. The timeout is real time, and the engine's clock stays. */
+import type { NextStepRequest } from '@grevy/api';
+import type { StepElement, WaitForNextStepResponse } from '@grevy/client';
+import { type AwaitStep, GrpcError, StatusCode } from '@grevy/gateway';
+import {
+  type Access,
+  hasAccessToTenant,
+  type Key,
+  keyFromText,
+  keyToText,
+  NO_KEY,
+  type ProcessInstanceValue,
+  type RecordOf,
+} from '@grevy/protocol';
+import { sleep, SYSTEM_RUNTIME } from '@grevy/runtime';
+import { POLL_INTERVAL_MS } from '../limits.js';
+import type { MemoryPartitions } from '../partition/memory-partitions.js';
+import { recordedUserTasks } from '../user-tasks/recorded-user-tasks.js';
+import { waitingTokens } from './waiting-token.js';
+
+type Step = Omit<WaitForNextStepResponse, 'variables'>;
+
+export function stepAwaiter(partitions: MemoryPartitions): AwaitStep {
+  return async (request, access, signal) => {
+    const deadlineMs = SYSTEM_RUNTIME.monotonicMs() + request.requestTimeout;
+    for (;;) {
+      signal.throwIfAborted();
+      const found = currentStep(partitions, request, access);
+      if (found.step.status !== 'TIMEOUT' || SYSTEM_RUNTIME.monotonicMs() >= deadlineMs) return found;
+      await sleep(SYSTEM_RUNTIME, POLL_INTERVAL_MS, signal);
+    }
+  };
+}
+
+function currentStep(partitions: MemoryPartitions, request: NextStepRequest, access: Access) {
+  const root = keyOf(request.processInstanceKey);
+  const after = keyOf(request.afterKey);
+  const { scopes, incidents, writes, end } = historyOf(partitions, root);
+  const tenantId = scopes.get(root)?.tenantId;
+  if (tenantId === undefined || !hasAccessToTenant(access, tenantId))
+    throw new GrpcError(
+      StatusCode.NOT_FOUND,
+      `Expected to find a process instance with key '${request.processInstanceKey}', but there is none`,
+    );
+  const userTasks = recordedUserTasks(partitions.records)
+    .map(({ row }) => row)
+    .filter(
+      (task) =>
+        task.state === 'CREATED' &&
+        scopes.has(keyOf(task.processInstanceKey)) &&
+        keyOf(task.userTaskKey) !== after,
+    );
+  const elements = [...scopes]
+    .filter(
+      ([key, value]) =>
+        key > after && key !== value.processInstanceKey && request.elementIds.includes(value.elementId),
+    )
+    .map(([key, value]) => elementOf(key, value));
+
+  let status: Step['status'] = 'TIMEOUT';
+  if (end !== undefined) status = end;
+  else if (userTasks.length > 0) status = 'USER_TASK';
+  else if (incidents.length > 0) status = 'INCIDENT';
+  else if (elements.length > 0) status = 'ELEMENT';
+
+  const waitingFor = [...scopes]
+    .filter(([key, { processInstanceKey }]) => status === 'TIMEOUT' && key === processInstanceKey)
+    .flatMap(([key]) => waitingTokens(partitions.partitionOf(root).state, key))
+    .map(({ elementId, reason }) => ({ elementId, reason: { description: reason } }));
+  const around = (key: Key = NO_KEY): readonly Key[] =>
+    scopes.has(key) ? [...around(scopes.get(key)?.flowScopeKey), key] : [];
+  const variables = [root, ...around(keyOf(userTasks[0]?.elementInstanceKey))].flatMap((key) =>
+    writes.filter(({ scopeKey, name }) => scopeKey === key && request.fetchVariables.includes(name)),
+  );
+  return {
+    step: { status, userTasks, incidents, elements, waitingFor, hasMoreItems: false } satisfies Step,
+    variables,
+  };
+}
+
+/** Of the instance and of those that it has called. */
+function historyOf({ records }: MemoryPartitions, root: Key) {
+  const scopes = new Map<Key, ProcessInstanceValue>();
+  const incidents = new Map<Key, Step['incidents'][number]>();
+  const writes: RecordOf<'VARIABLE'>['value'][] = [];
+  let end: Step['status'] | undefined;
+  for (const { recordType, valueType, key, intent, value } of records) {
+    if (recordType !== 'EVENT') continue;
+    if (valueType === 'VARIABLE' && intent !== 'MIGRATED') writes.push(value);
+    if (
+      valueType === 'PROCESS_INSTANCE' &&
+      (value.processInstanceKey === root || scopes.has(value.parentProcessInstanceKey))
+    ) {
+      if (intent === 'ELEMENT_ACTIVATING' || intent === 'ELEMENT_MIGRATED') scopes.set(key, value);
+      if (key === root && intent === 'ELEMENT_COMPLETED') end = 'COMPLETED';
+      if (key === root && intent === 'ELEMENT_TERMINATED') end = 'TERMINATED';
+    }
+    if (valueType === 'INCIDENT' && scopes.has(value.processInstanceKey)) {
+      const { errorType, errorMessage, elementInstanceKey } = value;
+      if (intent === 'RESOLVED') incidents.delete(key);
+      else
+        incidents.set(key, {
+          ...elementOf(elementInstanceKey, value),
+          incidentKey: keyToText(key),
+          errorType,
+          errorMessage,
+        });
+    }
+  }
+  return { scopes, incidents: [...incidents.values()], writes, end };
+}
+
+function elementOf(
+  key: Key,
+  { elementId, processInstanceKey }: Pick<ProcessInstanceValue, 'elementId' | 'processInstanceKey'>,
+): StepElement {
+  return { elementId, elementInstanceKey: keyToText(key), processInstanceKey: keyToText(processInstanceKey) };
+}
+
+function keyOf(text = ''): Key {
+  return keyFromText(text) ?? NO_KEY;
+}
