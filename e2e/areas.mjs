@@ -37,7 +37,7 @@ export const AREAS = {
     ...inPackage('gateway', 'routing'),
     ...inPackage('log', 'stream'),
     ...inPackage('notifications', 'alerts', 'delivery'),
-    ...inPackage('server', 'problems'),
+    ...inPackage('server', 'next-step', 'problems'),
   ],
   gateway: [
     'packages/gateway',

@@ -25,6 +25,11 @@ export const BENCHMARKS = {
   calls: { file: 'gateway/calls.mjs', quick: { CALLS: 100, ROUNDS: 1 } },
   gateway: { file: 'gateway/long-polls.mjs', quick: { POLLS: 50 } },
   questions: { file: 'read-model/questions.mjs', quick: { INSTANCES: 1_000, ROUNDS: 1 } },
+  'next-step': {
+    file: 'read-model/next-step.mjs',
+    quick: { WAITS: 20, STEPS: 2, INSTANCES: 100 },
+    isSlow: true,
+  },
   inbox: { file: 'read-model/inbox.mjs', quick: { TASKS: 500 } },
   'history-export': { file: 'read-model/export.mjs', quick: { INSTANCES: 400 }, isSlow: true },
   retention: { file: 'read-model/retention.mjs', quick: { INSTANCES: 200 } },

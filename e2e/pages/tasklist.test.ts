@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { CHROMIUM, drawn, expectMarkIsVisible, MonitorBrowser } from '@grevy/test-support/browser/browser';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { button, expectUsable, Office, PIXEL, view } from './office.js';
 
 const MARKUP = '<b>2026</b> *fair* [x](https://a.example) <img src=x onerror=alert(1)>';
@@ -430,6 +431,32 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     await button(mara, 'Complete').click();
     expect((await sent).postDataJSON()).toEqual({ variables: { total: 1042.1, who: 'Ann' } });
     await mara.getByText('Completed: computed').waitFor();
+  });
+
+  it('offers the next task of the same person after a start and after a completion', async () => {
+    const model = `process wizard
+  start: startEvent
+  prepare: serviceTask type=prepare-wizard
+  first: userTask native=true assignee=wanda
+  pause: intermediateCatchEvent timeDuration=PT0.5S
+  second: userTask native=true assignee=wanda
+  f1: start -> prepare
+  f2: prepare -> first
+  f3: first -> pause
+  f4: pause -> second`;
+    await office.deployText('wizard.bpmn', modelToXml(model));
+    const wanda = await office.pageOf('wanda');
+    await wanda.goto(`http://${server.restAddress}/tasklist/start/wizard`);
+    await button(wanda, 'Start').click();
+    const [{ jobKey }] = await office.activate('prepare-wizard');
+    await wanda.waitForURL('**/requests/*');
+    await office.post(`/jobs/${jobKey}/completion`, {});
+    for (const name of ['first', 'second']) {
+      await wanda.getByRole('link', { name: `Continue with: ${name}` }).click();
+      await button(wanda, 'Complete').click();
+    }
+    await wanda.getByText('Completed: second').waitFor();
+    await wanda.close();
   });
 
   it('names the files of a draft that have to be chosen again, and keeps attached ones until then', async () => {
