@@ -28,6 +28,7 @@ export * from './grevy/messages.js';
 export * from './grevy/migration.js';
 export * from './grevy/running-versions.js';
 export * from './grevy/modification.js';
+export * from './grevy/next-step.js';
 export * from './grevy/requests.js';
 export * from './grevy/job-activity.js';
 export * from './grevy/job-policies.js';

@@ -386,3 +386,6 @@ export const MAX_EXPORTED_MESSAGE_LENGTH = 32_768;
 
 /** The distinct states of one version's instances that a read model lists. */
 export const MAX_INSTANCE_STATES = 10_000;
+
+/** Items in each list of an instance's next step. The result says if there are more. */
+export const MAX_ITEMS_OF_STEP = 1_000;

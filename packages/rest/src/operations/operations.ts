@@ -38,6 +38,7 @@ import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-comm
 import { JOB_POLICY_CHANGE_OPERATIONS } from './grevy/job-policy-changes.js';
 import { CORRECTION_OPERATION } from './grevy/correction.js';
 import { JOB_RECOVERY_OPERATIONS } from './grevy/job-recovery.js';
+import { NEXT_STEP_OPERATION } from './grevy/next-step.js';
 import { REQUEST_OPERATIONS } from './grevy/requests.js';
 import { SCHEDULE_OPERATIONS } from './grevy/schedules.js';
 import { TIMER_OPERATIONS } from './grevy/timers.js';
@@ -105,6 +106,7 @@ const SINGLE: readonly Operation[] = [
   ...MIGRATION_OPERATIONS,
   ...REQUEST_OPERATIONS,
   ...SCHEDULE_OPERATIONS,
+  NEXT_STEP_OPERATION,
   ...TIMER_OPERATIONS,
   ...JOB_POLICY_CHANGE_OPERATIONS,
   CORRECTION_OPERATION,
