@@ -12,7 +12,7 @@ if (isServerBuilt()) {
   writeBuildVersion();
 } else {
   const build = fileURLToPath(new URL('./build/build.mjs', import.meta.url));
-  const { status } = spawnSync(process.execPath, [build, '--quiet'], { stdio: 'inherit' });
+  const { status } = spawnSync(process.execPath, [build], { stdio: 'inherit' });
   if (status !== 0) process.exit(status ?? 1);
 }
 // A later `--host` of the user wins over this one.

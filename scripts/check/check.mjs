@@ -60,7 +60,7 @@ const prettier = () =>
   );
 
 // The build checks the types of the source, and the other checks read what it has made.
-if (await run.build()) {
+if (await run.build('--check')) {
   await run.step('the checks', () =>
     Promise.all([oxlint(), eslint(), prettier(), run.job({ tier: 'check', files: testFiles('check') })]),
   );

@@ -89,3 +89,20 @@ export function affectedTests(tier, changes) {
     );
   });
 }
+
+/** Of the affected tests, those that have changed themselves, and the unit tests of the changed packages. */
+export function nearestTests(tier, changes) {
+  const affected = affectedTests(tier, changes);
+  if (changes === undefined) return affected;
+  const packages = new Set(changes.map(packageOfPath));
+  return affected.filter(
+    (test) => changes.includes(test) || (tier === 'unit' && packages.has(packageOfPath(test))),
+  );
+}
+
+/** A unit test runs the packages' modules. The few that serve a page take it from the last bundle, so one has to exist. */
+export function needsBundle(tier, test) {
+  return (
+    tier !== 'unit' || packageOfPath(test) === 'packages/grevy' || !isFile('packages/grevy/dist/main.js')
+  );
+}

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { AREAS, CORE } from '../../e2e/areas.mjs';
 import { ROOT } from '../workspace.mjs';
-import { affectedTests } from './affected-tests.mjs';
+import { affectedTests, nearestTests, needsBundle } from './affected-tests.mjs';
 import { LONG_RUNS } from './long-runs.mjs';
 import { areaOf, testFiles } from './tiers.mjs';
 
@@ -76,4 +76,18 @@ describe('a change', () => {
     expect(affectedTests('unit', ['package-lock.json'])).toEqual(testFiles('unit'));
     expect(affectedTests('unit', undefined)).toEqual(testFiles('unit'));
   });
+});
+
+test('the nearest tests are the unit tests of the changed packages, and the changed test files', () => {
+  const changes = ['packages/dmn/src/index.ts', 'e2e/durability/backup.test.ts'];
+
+  expect(packagesOf(nearestTests('unit', changes))).toEqual(['dmn']);
+  expect(nearestTests('system', changes)).toEqual([]);
+  expect(nearestTests('e2e', changes)).toEqual(['e2e/durability/backup.test.ts']);
+});
+
+test('of the unit tests, only those of the installed package need the bundle', () => {
+  expect(needsBundle('unit', 'packages/engine/test/transcripts.test.ts')).toBe(false);
+  expect(needsBundle('unit', 'packages/grevy/test/next-step.test.ts')).toBe(true);
+  expect(needsBundle('e2e', 'e2e/durability/backup.test.ts')).toBe(true);
 });

@@ -1,12 +1,14 @@
-// `npm run test:changed`: the tests that the change against main can affect, cheap tiers first. `--list` only names them.
+// `npm run test:changed`: the changed test files, and the unit tests of the packages that differ from main.
+// `--all` selects every test that the change can affect, in all tiers. `--list` only names the files.
 import { parseArgs } from 'node:util';
 import { changedFiles } from '../changes.mjs';
-import { affectedTests } from './affected-tests.mjs';
+import { affectedTests, nearestTests } from './affected-tests.mjs';
 import { TestRun } from './test-run.mjs';
 
-const { values } = parseArgs({ options: { list: { type: 'boolean' } } });
+const { values } = parseArgs({ options: { all: { type: 'boolean' }, list: { type: 'boolean' } } });
 const changes = changedFiles();
-const tiers = ['unit', 'system', 'e2e'].map((tier) => [tier, affectedTests(tier, changes)]);
+const select = values.all ? affectedTests : nearestTests;
+const tiers = ['unit', 'system', 'e2e'].map((tier) => [tier, select(tier, changes)]);
 const files = tiers.flatMap(([, affected]) => affected);
 
 if (values.list) {
@@ -18,8 +20,6 @@ if (values.list) {
       ? 'Git does not know the branch main here, so all tests are selected.'
       : `Changed files: ${changes.length}. Selected test files: ${files.length}.`,
   );
-  if (await run.build()) {
-    for (const [tier, affected] of tiers) await run.tier(tier, affected);
-  }
+  await run.buildAndTest(tiers);
   await run.finish();
 }

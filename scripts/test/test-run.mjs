@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { MISSING_DATA } from '@grevy/test-support/repository/public-data.mjs';
 import { ROOT } from '../workspace.mjs';
+import { needsBundle } from './affected-tests.mjs';
 import { ALLOWED_SKIPS } from './allowed-skips.mjs';
 import { problemsOf, selectedBy, slowestFiles, unexpectedSkips, verdict } from './test-report.mjs';
 import { runVitest, WORKERS } from './vitest-process.mjs';
@@ -43,8 +44,18 @@ export class TestRun {
     return status === 0;
   }
 
-  build() {
-    return this.step('the build', () => this.script('The build failed.', ['scripts/build/build.mjs']));
+  /** @param flags those of `scripts/build/build.mjs` */
+  build(...flags) {
+    return this.step('the build', () =>
+      this.script('The build failed.', ['scripts/build/build.mjs', ...flags]),
+    );
+  }
+
+  /** Builds what the files need, and runs them. @param selection pairs of a tier and its files */
+  async buildAndTest(selection) {
+    const isWhole = selection.some(([tier, files]) => files.some((file) => needsBundle(tier, file)));
+    if (!(await (isWhole ? this.build() : this.build('--modules')))) return;
+    for (const [tier, files] of selection) await this.tier(tier, files);
   }
 
   /** Runs files of one tier in one process of Vitest. */

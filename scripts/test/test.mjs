@@ -12,19 +12,16 @@ const { values, positionals: filters } = parseArgs({
 });
 const run = new TestRun();
 
-async function testMatchingFiles() {
-  const matching = (tier) =>
-    testFiles(tier).filter((path) => filters.some((filter) => path.includes(filter)));
-  const tiers = ['check', 'unit', 'system', 'e2e'].filter((tier) => matching(tier).length > 0);
-  if (tiers.length === 0) run.fail(`No test file has ${filters.join(' or ')} in its path.`);
-  for (const tier of tiers) await run.tier(tier, matching(tier));
-}
-
-if (await run.build()) {
+if (filters.length > 0) {
+  const selection = ['check', 'unit', 'system', 'e2e'].map((tier) => [
+    tier,
+    testFiles(tier).filter((path) => filters.some((filter) => path.includes(filter))),
+  ]);
+  if (selection.some(([, files]) => files.length > 0)) await run.buildAndTest(selection);
+  else run.fail(`No test file has ${filters.join(' or ')} in its path.`);
+} else if (await run.build()) {
   if (values.shard !== undefined) {
     await run.endToEnd(filesOfShard(values.shard));
-  } else if (filters.length > 0) {
-    await testMatchingFiles();
   } else {
     await run.tier('unit', testFiles('unit'), { isLong: false });
     run.note('Long tests were left out. CI runs them, and so does `npm test -- PATH`.');
