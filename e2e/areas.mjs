@@ -63,7 +63,7 @@ export const AREAS = {
     'packages/grevy',
     'scripts/build',
     'scripts/start.mjs',
-    ...inPackage('cli', 'commands/demo.ts', 'demo'),
+    ...inPackage('cli', 'commands/server/demo.ts', 'demo'),
     'scripts/release',
   ],
   journeys: ['packages'],

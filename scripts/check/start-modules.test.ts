@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
 const PACKAGES = fileURLToPath(new URL('../../packages/', import.meta.url));
-const STARTS = ['cli/dist/commands/start.js', 'server/dist/standalone-gateway.js'];
+const STARTS = ['cli/dist/commands/server/start.js', 'server/dist/standalone-gateway.js'];
 
 interface Entry {
   readonly default: string;
@@ -55,7 +55,7 @@ it('starts a gateway without the engine and LMDB', () => {
 
 it('starts a server without the client, or a feature that has to be switched on', () => {
   const loaded = new Set<string>();
-  for (const start of ['cli/dist/index.js', 'cli/dist/commands/start.js', 'server/dist/server.js'])
+  for (const start of ['cli/dist/index.js', 'cli/dist/commands/server/start.js', 'server/dist/server.js'])
     load(resolve(PACKAGES, start), loaded);
 
   const optional = /\/(client|cluster|connectors|import|notifications|testing)\/dist\/index|^node:http2/;

@@ -15,28 +15,28 @@ import {
 } from './terminal/gateway-options.js';
 import { addGatewayFlags, addServerFlags, formatHelp } from './terminal/help-layout.js';
 import { printFailure, type OutputOptions } from './terminal/output.js';
-import type { ContractOptions } from './commands/contract.js';
-import type { TypesOptions } from './commands/types.js';
-import type { CheckOptions } from './commands/check.js';
-import type { CreateOptions } from './commands/create.js';
-import type { DmnOptions } from './commands/dmn.js';
-import type { FeelOptions } from './commands/feel.js';
+import type { ContractOptions } from './commands/models/contract.js';
+import type { TypesOptions } from './commands/models/types.js';
+import type { CheckOptions } from './commands/models/check.js';
+import type { CreateOptions } from './commands/instances/create.js';
+import type { DmnOptions } from './commands/models/dmn.js';
+import type { FeelOptions } from './commands/models/feel.js';
 import { addCompleteCommand, addCompletionCommand } from './completion/completion-commands.js';
-import type { CancelOptions } from './commands/cancel.js';
-import type { DeployOptions } from './commands/deploy.js';
+import type { CancelOptions } from './commands/instances/cancel.js';
+import type { DeployOptions } from './commands/deployments/deploy.js';
 import { addMonitoringCommands, onRest } from './commands/monitoring-commands.js';
-import { addServerCommands } from './commands/server-commands.js';
-import { addJobPolicyCommands } from './commands/job-policy-commands.js';
-import { addDocumentCommands } from './commands/document-commands.js';
-import { addScheduleCommands } from './commands/schedule-commands.js';
-import { addTimerCommands } from './commands/timer-commands.js';
+import { addServerCommands } from './commands/server/server-commands.js';
+import { addJobPolicyCommands } from './commands/jobs/job-policy-commands.js';
+import { addDocumentCommands } from './commands/documents/document-commands.js';
+import { addScheduleCommands } from './commands/events/schedule-commands.js';
+import { addTimerCommands } from './commands/events/timer-commands.js';
 import { TEMPLATE_NAMES, type TemplateName } from './init/templates.js';
-import type { CoverageOptions } from './commands/coverage.js';
-import type { LayoutOptions } from './commands/layout.js';
-import type { PreviewOptions } from './commands/preview.js';
-import { addReplayCommand } from './commands/replay-command.js';
-import type { SimulateOptions } from './commands/simulate.js';
-import type { TestEngineOptions } from './commands/test-engine.js';
+import type { CoverageOptions } from './commands/testing/coverage.js';
+import type { LayoutOptions } from './commands/models/layout.js';
+import type { PreviewOptions } from './commands/models/preview.js';
+import { addReplayCommand } from './commands/testing/replay-command.js';
+import type { SimulateOptions } from './commands/testing/simulate.js';
+import type { TestEngineOptions } from './commands/testing/test-engine.js';
 import { addIdentityCommands } from './identity/identity-commands.js';
 import { addImportCommands } from './import/import-commands.js';
 import { buildVersion, GREVY_VERSION } from './version.js';
@@ -153,7 +153,7 @@ function addTestCommands(program: Command): void {
     .option('--output <directory>', 'where index.html and lcov.info are written', 'coverage/processes')
     .passThroughOptions()
     .action(async (command: readonly string[], options: CoverageOptions) => {
-      const { coverage } = await import('./commands/coverage.js');
+      const { coverage } = await import('./commands/testing/coverage.js');
       await coverage(command, options);
     });
   program
@@ -172,7 +172,7 @@ function addTestCommands(program: Command): void {
     .option('--message-ttl <duration>', 'time to live of messages, such as 1h', '0s')
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: SimulateOptions) => {
-      const { simulate } = await import('./commands/simulate.js');
+      const { simulate } = await import('./commands/testing/simulate.js');
       await simulate(files, options);
     });
   addReplayCommand(program);
@@ -189,7 +189,7 @@ function addTestCommands(program: Command): void {
     .option('--rest-port <port>', 'port for the REST API and the monitor (default 8080)')
     .option('--management-port <port>', 'port for the clock and the purge (default 9600)')
     .action(async (options: TestEngineOptions) => {
-      const { testEngine } = await import('./commands/test-engine.js');
+      const { testEngine } = await import('./commands/testing/test-engine.js');
       await testEngine(options);
     });
 }
@@ -201,7 +201,7 @@ function addGatewayCommands(program: Command): void {
     .description('Show the brokers and partitions of the cluster')
     .option('--json', 'print JSON')
     .action(async (options: OutputOptions, self: Command) => {
-      const command = await import('./commands/status.js');
+      const command = await import('./commands/cluster/status.js');
       await command.status(gatewayOf(self), options);
     });
   program
@@ -214,7 +214,7 @@ function addGatewayCommands(program: Command): void {
     .option('--print', 'print the draft instead of writing it')
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: ContractOptions) => {
-      const { contract } = await import('./commands/contract.js');
+      const { contract } = await import('./commands/models/contract.js');
       await contract(files, options);
     });
   program
@@ -228,7 +228,7 @@ function addGatewayCommands(program: Command): void {
     .option('--check', 'write nothing, and exit with 1 if the file is out of date')
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: TypesOptions) => {
-      const { types } = await import('./commands/types.js');
+      const { types } = await import('./commands/models/types.js');
       await types(files, options);
     });
   program
@@ -241,7 +241,7 @@ function addGatewayCommands(program: Command): void {
     .option('--strict', 'exit with 1 for a warning, too')
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: CheckOptions) => {
-      const { check } = await import('./commands/check.js');
+      const { check } = await import('./commands/models/check.js');
       await check(files, options);
     });
   program
@@ -254,7 +254,7 @@ function addGatewayCommands(program: Command): void {
     .option('--check', 'change nothing, and exit with 1 if a diagram is incomplete')
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: LayoutOptions) => {
-      const { layout } = await import('./commands/layout.js');
+      const { layout } = await import('./commands/models/layout.js');
       await layout(files, options);
     });
   program
@@ -268,7 +268,7 @@ function addGatewayCommands(program: Command): void {
     .option('--form-origins <origins>', 'origins whose images and pages forms may show, separated by commas')
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: PreviewOptions) => {
-      const { preview } = await import('./commands/preview.js');
+      const { preview } = await import('./commands/models/preview.js');
       await preview(files, options);
     });
   const deploy = program
@@ -292,10 +292,10 @@ function addGatewayCommands(program: Command): void {
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: DeployOptions, self: Command) => {
       const run = options.dryRun
-        ? (await import('./commands/deploy-dry-run.js')).deployDryRun
+        ? (await import('./commands/deployments/deploy-dry-run.js')).deployDryRun
         : options.watch
-          ? (await import('./commands/deploy-watch.js')).deployOnChange
-          : (await import('./commands/deploy.js')).deploy;
+          ? (await import('./commands/deployments/deploy-watch.js')).deployOnChange
+          : (await import('./commands/deployments/deploy.js')).deploy;
       await run(files, FlagValues.of(self), options);
     });
   program
@@ -309,7 +309,7 @@ function addGatewayCommands(program: Command): void {
       new Option('--template <name>', 'which project is written').choices(TEMPLATE_NAMES).default('order'),
     )
     .action(async (folder: string, { template }: { readonly template: TemplateName }) => {
-      const { init } = await import('./commands/init.js');
+      const { init } = await import('./commands/projects/init.js');
       await init(folder, template);
     });
   program
@@ -318,7 +318,7 @@ function addGatewayCommands(program: Command): void {
     .description('Print an example process: grevy example > order.bpmn')
     .option('--forms <folder>', 'write a process with a user task and two forms into this folder instead')
     .action(async ({ forms }: { readonly forms?: string }) => {
-      const { example } = await import('./commands/example.js');
+      const { example } = await import('./commands/projects/example.js');
       await example(forms);
     });
   const create = program
@@ -334,7 +334,7 @@ function addGatewayCommands(program: Command): void {
     .option('--fetch-variables <names>', 'print only these variables, separated by commas')
     .option('--json', 'print JSON')
     .action(async (process: string, options: CreateOptions, self: Command) => {
-      const command = await import('./commands/create.js');
+      const command = await import('./commands/instances/create.js');
       await command.create(process, FlagValues.of(self), options);
     });
   const cancel = program
@@ -347,7 +347,7 @@ function addGatewayCommands(program: Command): void {
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
     .action(async (words: readonly string[], options: CancelOptions, self: Command) => {
-      const command = await import('./commands/cancel.js');
+      const command = await import('./commands/instances/cancel.js');
       const [key = '', second] = words;
       if (isInteger(key) && second === undefined && options.dryRun !== true) {
         if (options.skipListeners === true)
@@ -363,7 +363,7 @@ function addGatewayCommands(program: Command): void {
     .argument('<id>', 'id by which your business knows the instance, such as an order number')
     .option('--json', 'print JSON')
     .action(async (key: string, id: string, options: OutputOptions, self: Command) => {
-      const command = await import('./commands/business-id.js');
+      const command = await import('./commands/instances/business-id.js');
       await command.assignBusinessId(key, id, gatewayOf(self), options);
     });
   for (const command of [status, businessId]) addGatewayFlags(command);
@@ -390,7 +390,7 @@ function addLanguageCommands(program: Command): void {
     .option('--jsonl', 'process requests from standard input, one JSON object per line')
     .option('--json', 'print JSON')
     .action(async (expression: string | undefined, options: FeelOptions) => {
-      const { feel } = await import('./commands/feel.js');
+      const { feel } = await import('./commands/models/feel.js');
       await feel(expression, options);
     });
   program
@@ -405,7 +405,7 @@ function addLanguageCommands(program: Command): void {
     .option('--jsonl', 'process requests from standard input, one JSON object per line')
     .option('--json', 'print JSON')
     .action(async (file: string | undefined, options: DmnOptions) => {
-      const { dmn } = await import('./commands/dmn.js');
+      const { dmn } = await import('./commands/models/dmn.js');
       await dmn(file, options);
     });
 }

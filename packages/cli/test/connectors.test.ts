@@ -3,7 +3,7 @@ import { startConnectors } from '@grevy/connectors';
 import { put } from '@grevy/test-support/mocks/temporary-files';
 import v8 from 'node:v8';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { connectors } from '../src/commands/connectors.js';
+import { connectors } from '../src/commands/server/connectors.js';
 import { prepareConnectors } from '../src/connectors/beside-server.js';
 import { addConnectorOptions, addManagementOptions } from '../src/connectors/connector-options.js';
 import { FlagValues } from '../src/terminal/flag-options.js';

@@ -3,7 +3,7 @@ import { GrevyClient, RestTransport } from '@grevy/client';
 import { startServer } from '@grevy/server';
 import timers from 'node:timers/promises';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { demo } from '../src/commands/demo.js';
+import { demo } from '../src/commands/server/demo.js';
 import { LiveShop } from '../src/demo/live-shop.js';
 import { MAX_DEMO_ORDERS, MAX_STOP_MS } from '../src/limits.js';
 import {

@@ -7,7 +7,7 @@ import { EventEmitter } from 'node:events';
 import { existsSync } from 'node:fs';
 import timers from 'node:timers/promises';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { dev } from '../src/commands/dev.js';
+import { dev } from '../src/commands/projects/dev.js';
 import { ApplicationProcess } from '../src/dev/application-process.js';
 import { loadDevSettings } from '../src/dev/dev-settings.js';
 import { FileEvents } from '../src/dev/file-events.js';

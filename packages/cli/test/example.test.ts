@@ -6,7 +6,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { xmlText } from '@grevy/xml';
 import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 import { deployed } from '@grevy/test-support/rest/rest-calls';
-import { example } from '../src/commands/example.js';
+import { example } from '../src/commands/projects/example.js';
 
 it('writes a process and forms that deploy, and keeps files that exist', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'grevy-example-'));

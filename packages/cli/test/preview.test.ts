@@ -2,7 +2,7 @@
 import { readPreviewPage } from '@grevy/server/preview-page';
 import timers from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
-import { preview } from '../src/commands/preview.js';
+import { preview } from '../src/commands/models/preview.js';
 import { MODEL_POLL_MS, MODEL_SETTLE_MS } from '../src/limits.js';
 import { inFolderWith } from './mock-process.js';
 import {

@@ -1,8 +1,8 @@
 // Texts and settings that commands derive from several brokers, findings or flags.
 import { expect, it } from 'vitest';
 import { formatFinding } from '../src/check/report.js';
-import { formatStatus } from '../src/commands/format-topology.js';
-import { startFlags } from '../src/commands/start-flags.js';
+import { formatStatus } from '../src/commands/cluster/format-topology.js';
+import { startFlags } from '../src/commands/server/start-flags.js';
 import { firstOf, formatReport, formatVerdict } from '../src/import/format-report.js';
 import { MAX_LISTED_SUBJECTS } from '../src/limits.js';
 import { failedJobNote } from '../src/rest/failed-job.js';

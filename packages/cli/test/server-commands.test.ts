@@ -5,12 +5,12 @@ import { restrictUmask } from '@grevy/runtime';
 import * as server from '@grevy/server';
 import { loadConfiguration } from '@grevy/server/configuration';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { acceptLoss } from '../src/commands/accept-loss.js';
-import { restoreHistory } from '../src/commands/restore-history.js';
-import { restore } from '../src/commands/restore.js';
-import { start } from '../src/commands/start.js';
-import { testEngine } from '../src/commands/test-engine.js';
-import { verifyBackup } from '../src/commands/verify-backup.js';
+import { acceptLoss } from '../src/commands/cluster/accept-loss.js';
+import { restoreHistory } from '../src/commands/history/restore-history.js';
+import { restore } from '../src/commands/backups/restore.js';
+import { start } from '../src/commands/server/start.js';
+import { testEngine } from '../src/commands/testing/test-engine.js';
+import { verifyBackup } from '../src/commands/backups/verify-backup.js';
 import { MAX_STOP_MS } from '../src/limits.js';
 import { stopSignal } from '../src/terminal/stop-signals.js';
 

@@ -5,19 +5,19 @@ import type { RestClient } from '../rest/rest-client.js';
 import { FlagValues } from '../terminal/flag-options.js';
 import { addServerFlags } from '../terminal/help-layout.js';
 import type { OutputOptions } from '../terminal/output.js';
-import type { AuditOptions } from './audit.js';
-import type { InstanceOptions } from './instance.js';
-import type { IncidentsOptions } from './incidents.js';
-import type { InstancesOptions } from './instances.js';
-import { jobCommands } from './job-commands.js';
+import type { AuditOptions } from './history/audit.js';
+import type { InstanceOptions } from './instances/instance.js';
+import type { IncidentsOptions } from './incidents/incidents.js';
+import type { InstancesOptions } from './instances/instances.js';
+import { jobCommands } from './jobs/job-commands.js';
 import type { ListingOptions } from './listing.js';
-import type { MessagesOptions } from './messages.js';
-import type { MigrateOptions } from './migrate.js';
-import type { ResolveOptions, RetryOptions } from './resolve.js';
-import type { EraseOptions } from './erase.js';
-import type { SuspensionOptions } from './suspend.js';
-import type { CompleteTaskOptions, TasksOptions } from './tasks.js';
-import type { WaitOptions } from './wait.js';
+import type { MessagesOptions } from './events/messages.js';
+import type { MigrateOptions } from './instances/migrate.js';
+import type { ResolveOptions, RetryOptions } from './incidents/resolve.js';
+import type { EraseOptions } from './history/erase.js';
+import type { SuspensionOptions } from './instances/suspend.js';
+import type { CompleteTaskOptions, TasksOptions } from './instances/tasks.js';
+import type { WaitOptions } from './instances/wait.js';
 
 export function addMonitoringCommands(program: Command): void {
   const problems = program
@@ -28,7 +28,7 @@ export function addMonitoringCommands(program: Command): void {
     )
     .option('--json', 'print JSON')
     .action(async (options: OutputOptions, self: Command) => {
-      const command = await import('./problems.js');
+      const command = await import('./incidents/problems.js');
       await onRest(self, (rest) => command.listProblems(rest, options));
     });
   const processes = listing(program, 'processes', 'Show processes and their running instances')
@@ -37,7 +37,7 @@ export function addMonitoringCommands(program: Command): void {
     )
     .argument('[process]', 'id of a process')
     .action(async (process: string | undefined, options: ListingOptions, self: Command) => {
-      const command = await import('./processes.js');
+      const command = await import('./deployments/processes.js');
       await onRest(self, (rest) => command.processes(process, rest, options));
     });
   const instances = searching(program, 'instances', 'Show process instances', INSTANCE_TERMS)
@@ -46,7 +46,7 @@ export function addMonitoringCommands(program: Command): void {
       'started, ended, key, process or businessId, also with :desc (default started:desc)',
     )
     .action(async (words: readonly string[], options: InstancesOptions, self: Command) => {
-      const command = await import('./instances.js');
+      const command = await import('./instances/instances.js');
       await onRest(self, (rest) => command.instances(words, rest, options));
     });
   const instance = program
@@ -57,19 +57,19 @@ export function addMonitoringCommands(program: Command): void {
     .option('--watch', 'keep showing it until it ends')
     .option('--json', 'print JSON')
     .action(async (key: string, options: InstanceOptions, self: Command) => {
-      const command = await import('./instance.js');
+      const command = await import('./instances/instance.js');
       await onRest(self, (rest) => command.instance(key, rest, options));
     });
   const incidents = searching(program, 'incidents', 'Show incidents and their causes', INCIDENT_TERMS)
     .option('--by-cause', 'show one row for all incidents with the same cause')
     .addOption(new Option('--trace', 'show whole messages with their stack traces').conflicts('byCause'))
     .action(async (words: readonly string[], options: IncidentsOptions, self: Command) => {
-      const command = await import('./incidents.js');
+      const command = await import('./incidents/incidents.js');
       await onRest(self, (rest) => command.incidents(words, rest, options));
     });
   const jobs = searching(program, 'jobs', 'Show jobs and their workers', JOB_TERMS).action(
     async (words: readonly string[], options: ListingOptions, self: Command) => {
-      const command = await import('./jobs.js');
+      const command = await import('./jobs/jobs.js');
       await onRest(self, (rest) => command.jobs(words, rest, options));
     },
   );
@@ -93,7 +93,7 @@ export function addMonitoringCommands(program: Command): void {
     .option('--limit <number>', 'rows of each table (default 50)')
     .option('--json', 'print the JSON response of the REST API')
     .action(async (name: string | undefined, options: MessagesOptions, self: Command) => {
-      const command = await import('./messages.js');
+      const command = await import('./events/messages.js');
       await onRest(self, (rest) => command.messages(name, rest, options));
     });
   const audit = listing(program, 'audit', 'Show who has changed what, or has tried to')
@@ -102,7 +102,7 @@ export function addMonitoringCommands(program: Command): void {
     .option('--process <id>', 'only those of this process')
     .option('--instance <key>', 'only those of this process instance')
     .action(async (options: AuditOptions, self: Command) => {
-      const command = await import('./audit.js');
+      const command = await import('./history/audit.js');
       await onRest(self, (rest) => command.audit(rest, options));
     });
   const tasks = taskCommands(program);
@@ -111,14 +111,14 @@ export function addMonitoringCommands(program: Command): void {
       'Resolve incidents: those of an instance, or all that a search finds. Failed jobs are retried.',
     )
     .action(async (words: readonly string[], options: ResolveOptions, self: Command) => {
-      const command = await import('./resolve.js');
+      const command = await import('./incidents/resolve.js');
       await onRest(self, (rest) => command.resolve(words, rest, options));
     });
   const retry = changing(program, 'retry', 'Retry failed jobs')
     .description('Retry failed jobs: those of an instance, or all that a search finds')
     .option('--retries <number>', 'retries for each job (default 1)')
     .action(async (words: readonly string[], options: RetryOptions, self: Command) => {
-      const command = await import('./resolve.js');
+      const command = await import('./incidents/resolve.js');
       await onRest(self, (rest) => command.retry(words, rest, options));
     });
   const move = program
@@ -130,7 +130,7 @@ export function addMonitoringCommands(program: Command): void {
     .argument('<to>', 'id of the element to start')
     .option('--json', 'print JSON')
     .action(async (key: string, from: string, to: string, options: OutputOptions, self: Command) => {
-      const command = await import('./move.js');
+      const command = await import('./instances/move.js');
       await onRest(self, (rest) => command.move(key, from, to, rest, options));
     });
   const migrate = program
@@ -171,7 +171,7 @@ export function addMonitoringCommands(program: Command): void {
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
     .action(async (words: readonly string[], options: MigrateOptions, self: Command) => {
-      const command = await import('./migrate.js');
+      const command = await import('./instances/migrate.js');
       await onRest(self, (rest) => command.migrate(words, rest, options));
     });
   for (const command of [
@@ -214,7 +214,7 @@ function waitCommand(program: Command): Command {
     .option('--timeout <duration>', 'how long to wait, at most 1h', '1m')
     .option('--json', 'print the JSON response of the REST API')
     .action(async (key: string, options: WaitOptions, self: Command) => {
-      const command = await import('./wait.js');
+      const command = await import('./instances/wait.js');
       await onRest(self, (rest) => command.wait(key, rest, options));
     });
 }
@@ -236,7 +236,7 @@ function eraseCommand(program: Command): Command {
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
     .action(async (words: readonly string[], options: EraseOptions, self: Command) => {
-      const command = await import('./erase.js');
+      const command = await import('./history/erase.js');
       await onRest(self, (rest) => command.erase(words, rest, options));
     });
 }
@@ -266,7 +266,7 @@ function suspensionCommands(program: Command): readonly Command[] {
       .option('--yes', 'do not ask for confirmation')
       .option('--json', 'print JSON')
       .action(async (words: readonly string[], options: SuspensionOptions, self: Command) => {
-        const command = await import('./suspend.js');
+        const command = await import('./instances/suspend.js');
         await onRest(self, (rest) => command.changeSuspension(name, words, rest, options));
       }),
   );
@@ -282,7 +282,7 @@ function taskCommands(program: Command): readonly Command[] {
     .option('--process <id>', 'only those of this process')
     .option('--business-id <id>', 'only those with this business id')
     .action(async (options: TasksOptions, self: Command) => {
-      const command = await import('./tasks.js');
+      const command = await import('./instances/tasks.js');
       await onRest(self, (rest) => command.tasks(rest, options));
     });
   const claim = tasks
@@ -292,7 +292,7 @@ function taskCommands(program: Command): readonly Command[] {
     .argument('<assignee>', 'name of the person')
     .option('--json', 'print JSON')
     .action(async (key: string, assignee: string, options: OutputOptions, self: Command) => {
-      const command = await import('./tasks.js');
+      const command = await import('./instances/tasks.js');
       await onRest(self, (rest) => command.claimTask(key, assignee, rest, options));
     });
   const complete = tasks
@@ -303,7 +303,7 @@ function taskCommands(program: Command): readonly Command[] {
     .option('--action <word>', 'what was done, such as approve; listeners and the audit log see it')
     .option('--json', 'print JSON')
     .action(async (key: string, options: CompleteTaskOptions, self: Command) => {
-      const command = await import('./tasks.js');
+      const command = await import('./instances/tasks.js');
       await onRest(self, (rest) => command.completeTask(key, rest, options));
     });
   return [tasks, claim, complete];

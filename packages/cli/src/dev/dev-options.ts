@@ -1,5 +1,5 @@
 /** The flags of `grevy dev`. */
-import type { StartOptions } from '../commands/start-flags.js';
+import type { StartOptions } from '../commands/server/start-flags.js';
 import type { ConnectorFlags } from '../connectors/connector-options.js';
 
 export interface DevOptions

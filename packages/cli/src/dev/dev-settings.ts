@@ -4,7 +4,7 @@ import { configurationFile, type LoadedConfiguration } from '@grevy/server/confi
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
-import { configured } from '../commands/start.js';
+import { configured } from '../commands/server/start.js';
 import { UsageFailure } from '../terminal/failure.js';
 import type { DevOptions } from './dev-options.js';
 

@@ -6,7 +6,7 @@ import type { DevelopmentServer } from '@grevy/server/development';
 import { existsSync } from 'node:fs';
 import { checkFiles } from '../check/check-files.js';
 import { formatFinding } from '../check/report.js';
-import { types } from '../commands/types.js';
+import { types } from '../commands/models/types.js';
 import { formatReleaseFindings, releaseFindings } from '../release/release-report.js';
 import { counted } from '../terminal/counted.js';
 import { printError, printLine } from './dev-output.js';

@@ -2,7 +2,7 @@
 import type { Log, RunningConnectors } from '@grevy/connectors';
 import { openToOthers, serverLog, type Server, type ServerOptions } from '@grevy/server';
 import { DevelopmentServer } from '@grevy/server/development';
-import { formatAddress, openedAddress, startFailure } from '../commands/start.js';
+import { formatAddress, openedAddress, startFailure } from '../commands/server/start.js';
 import { printLine } from './dev-output.js';
 import type { DevSettings } from './dev-settings.js';
 import { ProblemReport } from './problem-report.js';

@@ -2,7 +2,7 @@
 import type { ListedPeople, Person, SecuritySettings } from '@grevy/api';
 import { departurePathOf, PEOPLE_SEARCH_PATH, SECURITY_PATH } from '@grevy/api/identity';
 import { limitOf, type ListingOptions, printRows } from '../commands/listing.js';
-import { tasks } from '../commands/tasks.js';
+import { tasks } from '../commands/instances/tasks.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { formatDate } from '../terminal/format-date.js';

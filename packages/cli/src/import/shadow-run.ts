@@ -7,7 +7,7 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { isTimeZone, type ShadowProcess, type ShadowReport } from '@grevy/testing/replay';
 import { rename } from '@grevy/runtime/rename';
 import { TENANT_COLUMN } from '../commands/tenant-column.js';
-import { readResources } from '../commands/test-files.js';
+import { readResources } from '../commands/testing/test-files.js';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { formatText } from '../terminal/format-text.js';
 import { lineWidth, printResult, type OutputOptions } from '../terminal/output.js';

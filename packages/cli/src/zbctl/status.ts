@@ -1,5 +1,5 @@
 /** `zbctl status`: the brokers and partitions of the cluster. */
-import { formatTopology } from '../commands/format-topology.js';
+import { formatTopology } from '../commands/cluster/format-topology.js';
 import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { none } from './arguments.js';
 import type { ZbctlCommand } from './zbctl-command.js';

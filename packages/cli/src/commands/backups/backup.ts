@@ -1,0 +1,99 @@
+/** `grevy backup create|list|delete`: the backups of a running server, through its management port. */
+import { setTimeout } from 'node:timers/promises';
+import { BACKUP_POLL_MS } from '../../limits.js';
+import { managementRequest, type ManagementOptions } from '../../management/management-client.js';
+import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
+import { lineWidth, printResult, type OutputOptions } from '../../terminal/output.js';
+import { ProgressLine } from '../../terminal/progress-line.js';
+import { formatDate } from '../../terminal/format-date.js';
+import { tableText, type Column } from '../../terminal/table.js';
+import { formatMissingPeriod, formatMissingPeriods, type MissingPeriod } from '../history/format-missing-history.js';
+
+export interface BackupOptions extends ManagementOptions, OutputOptions {}
+
+export interface CreateBackupOptions extends BackupOptions {
+  readonly wait: boolean;
+}
+
+/** What this command reads of a backup (spec 15 §13.3). */
+interface Backup {
+  readonly backupId: number;
+  readonly state: string;
+  readonly failureReason?: string;
+  readonly missingHistory?: readonly MissingPeriod[];
+  readonly details: readonly { readonly createdAt?: string }[];
+}
+
+const BACKUPS = '/actuator/backups';
+
+const COLUMNS: readonly Column<Backup>[] = [
+  { title: 'ID', cell: ({ backupId }) => String(backupId) },
+  { title: 'STATE', cell: ({ state }) => state },
+  {
+    title: 'CREATED',
+    cell: ({ details }) => formatDate(details.flatMap(({ createdAt }) => createdAt ?? []).sort()[0] ?? null),
+  },
+  { title: 'REASON', cell: (backup) => backup.failureReason ?? historyNote(backup), canBeCut: true },
+];
+
+/**
+ * @param id by default the current time, which is higher than the id of every earlier backup, also of a deleted one
+ * @throws CommandFailure when the server rejects the backup, or it fails
+ */
+export async function createBackup(id: string | undefined, options: CreateBackupOptions): Promise<void> {
+  const backupId = id === undefined ? Date.now() : backupIdOf(id);
+  await managementRequest(options, 'POST', BACKUPS, { backupId });
+  if (!options.wait) {
+    const text = `Backup ${backupId} has started. "grevy backup list" shows its state.`;
+    printResult(options, text, { backupId, state: 'IN_PROGRESS' });
+    return;
+  }
+  const progress = new ProgressLine(options.json !== true);
+  const backup = await progress.during(`Taking backup ${backupId}`, finishedBackup(backupId, options));
+  if (backup.state !== 'COMPLETED') {
+    throw new CommandFailure(`Backup ${backupId} has failed: ${backup.failureReason ?? backup.state}`);
+  }
+  const { missingHistory } = backup;
+  const text =
+    missingHistory === undefined
+      ? `Backup ${backupId} is complete.`
+      : `Backup ${backupId} is taken, but its history is incomplete:\n${formatMissingPeriods(missingHistory)}\n` +
+        'Keep an earlier backup, and restore the history from it with "grevy history restore".';
+  printResult(options, text, backup);
+}
+
+export async function listBackups(options: BackupOptions): Promise<void> {
+  const backups = await managementRequest<readonly Backup[]>(options, 'GET', BACKUPS);
+  const text = backups.length === 0 ? 'There are no backups.' : tableText(COLUMNS, backups, lineWidth());
+  printResult(options, text, backups);
+}
+
+/** @throws CommandFailure when there is no such backup */
+export async function deleteBackup(id: string, options: BackupOptions): Promise<void> {
+  const backupId = backupIdOf(id);
+  // The server reports success for a backup that does not exist, which would hide a mistyped id.
+  await managementRequest(options, 'GET', `${BACKUPS}/${backupId}`);
+  await managementRequest(options, 'DELETE', `${BACKUPS}/${backupId}`);
+  printResult(options, `Backup ${backupId} is deleted.`, { backupId, deleted: true });
+}
+
+function historyNote({ missingHistory }: Backup): string {
+  return missingHistory === undefined
+    ? ''
+    : `Incomplete history: ${missingHistory.map(formatMissingPeriod).join(', ')}`;
+}
+
+async function finishedBackup(backupId: number, options: BackupOptions): Promise<Backup> {
+  for (;;) {
+    const backup = await managementRequest<Backup>(options, 'GET', `${BACKUPS}/${backupId}`);
+    if (backup.state !== 'IN_PROGRESS') return backup;
+    await setTimeout(BACKUP_POLL_MS);
+  }
+}
+
+export function backupIdOf(text: string): number {
+  if (/^[1-9]\d*$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
+  throw new UsageFailure(
+    `The id of a backup is a number from 1 to ${Number.MAX_SAFE_INTEGER}, not '${text}'`,
+  );
+}

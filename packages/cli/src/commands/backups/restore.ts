@@ -1,0 +1,53 @@
+/** `grevy restore`: a backup becomes a data directory. */
+import { restoreBackup, type RestoreOptions } from '@grevy/server';
+import { UsageFailure } from '../../terminal/failure.js';
+import { failCommand, settingsOfServer, type StoppedServerOptions } from '../server/stopped-server.js';
+
+export interface RestoreCommandOptions extends StoppedServerOptions {
+  readonly backupId: string;
+}
+
+/** @throws CommandFailure when the backup is not whole, or the data directory is not empty */
+export async function restore({ backupId, ...server }: RestoreCommandOptions): Promise<void> {
+  const id = backupIdOf(backupId);
+  const { dataDirectory, backups, partitionCount = 1, cluster, gateway, broker } = restoreSettings(server);
+  const report = (text: string): void => console.log(text);
+  const clusterId = gateway?.settings?.clusterId;
+  const options = {
+    backupId: id,
+    backups,
+    dataDirectory,
+    partitionCount,
+    clusterId,
+    cluster,
+    lowestKeyCounter: broker?.partitions?.engine?.lowestKeyCounter,
+    report,
+  };
+  const isNew = await restoreBackup(options).catch(failCommand);
+  report(
+    isNew
+      ? `Backup ${backupId} is restored in ${dataDirectory}.`
+      : `Backup ${backupId} was already restored in ${dataDirectory}, so nothing was changed. To go back to it once more, restore into an empty data directory.`,
+  );
+}
+
+/** @throws UsageFailure when it is no number */
+export function backupIdOf(option: string): number {
+  if (/^[1-9]\d{0,15}$/.test(option)) return Number(option);
+  throw new UsageFailure(`--backup-id is a number, not '${option}'`);
+}
+
+/** @throws UsageFailure when the settings have no backup store or no data directory */
+export function restoreSettings(
+  server: StoppedServerOptions,
+): ReturnType<typeof settingsOfServer> & Pick<RestoreOptions, 'dataDirectory' | 'backups'> {
+  const { dataDirectory, backups, ...settings } = settingsOfServer(server);
+  if (backups === undefined) {
+    throw new UsageFailure(
+      'No backup store is configured: set zeebe.broker.data.backup.store and its directory.',
+    );
+  }
+  if (dataDirectory === undefined)
+    throw new UsageFailure('A backup cannot be restored into an ephemeral server.');
+  return { ...settings, dataDirectory, backups };
+}

@@ -1,0 +1,31 @@
+/** `grevy log accept-loss`: a partition of a cluster goes on with what is left of its log. */
+import { acceptLoss as accept } from '@grevy/server';
+import { sharesLogs } from '@grevy/server/configuration';
+import { UsageFailure } from '../../terminal/failure.js';
+import { failCommand, settingsOfServer, type StoppedServerOptions } from '../server/stopped-server.js';
+
+export interface AcceptLossCommandOptions extends StoppedServerOptions {
+  readonly partition?: string;
+}
+
+/** @throws CommandFailure when no state can be rebuilt, or the broker still runs */
+export async function acceptLoss(options: AcceptLossCommandOptions): Promise<void> {
+  const { dataDirectory, cluster, backups, broker } = settingsOfServer(options);
+  if (!sharesLogs(cluster) || dataDirectory === undefined) {
+    throw new UsageFailure(
+      'These are not the settings of a broker in a cluster. A single broker has the only replica of its log: restore a backup.',
+    );
+  }
+  const { partition } = options;
+  const partitionId =
+    partition === undefined ? undefined : partitionIdOf(partition, cluster.settings.partitionsCount);
+  const lowestKeyCounter = broker?.partitions?.engine?.lowestKeyCounter;
+  const report = (text: string): void => console.log(text);
+  await accept({ partitionId, dataDirectory, cluster, backups, lowestKeyCounter, report }).catch(failCommand);
+}
+
+function partitionIdOf(text: string, partitionsCount: number): number {
+  const partitionId = /^\d+$/.test(text) ? Number(text) : 0;
+  if (partitionId >= 1 && partitionId <= partitionsCount) return partitionId;
+  throw new UsageFailure(`--partition is a number from 1 to ${partitionsCount}, not '${text}'`);
+}

@@ -1,0 +1,61 @@
+/** `grevy deploy --dry-run FILE|FOLDER…`: says what a release would break for the instances that are running. */
+import { findModelFiles } from '@grevy/client';
+import { ACCEPTABLE_KINDS } from '@grevy/gateway/model-check/finding';
+import { messageOf } from '@grevy/protocol/message-of';
+import { checkFiles } from '../../check/check-files.js';
+import { formatFinding } from '../../check/report.js';
+import { knowsRestAddress } from '../../release/deployment-target.js';
+import { formatReleaseFindings, releaseFindings } from '../../release/release-report.js';
+import { runningServerAt } from '../../release/rest-server.js';
+import { RestFailure } from '../../rest/rest-client.js';
+import { withRest } from '../../rest/with-rest.js';
+import { counted } from '../../terminal/counted.js';
+import { CommandFailure } from '../../terminal/failure.js';
+import type { FlagValues } from '../../terminal/flag-options.js';
+import { printResult } from '../../terminal/output.js';
+import { SilentFailure } from '../../zbctl/zbctl-command.js';
+import { tenantOf, type DeployOptions } from './deploy.js';
+
+const UNCHECKED = 'The running instances could not be checked.';
+
+/** @throws SilentFailure after the report, if it has a finding that the contract does not accept */
+export async function deployDryRun(
+  paths: readonly string[],
+  flags: FlagValues,
+  options: DeployOptions,
+): Promise<void> {
+  const { tenantId } = tenantOf(options);
+  const { files, report } = await checkFiles(await findModelFiles(...paths));
+  const errors = report.findings.filter(
+    ({ kind, severity }) => severity === 'error' && !ACCEPTABLE_KINDS.includes(kind),
+  );
+  if (errors.length > 0)
+    throw new CommandFailure(
+      [`${UNCHECKED} The files have errors:`, ...errors.map(formatFinding)].join('\n'),
+    );
+  await withRest(flags, async (rest, { settings }) => {
+    if (!knowsRestAddress(flags, settings))
+      throw new CommandFailure(
+        `${UNCHECKED} Name the REST API of ${settings.address} with --restAddress or ZEEBE_REST_ADDRESS.`,
+      );
+    const server = runningServerAt(rest, tenantId ?? settings.tenantId);
+    const versions = await server.versions().catch((error: unknown) => {
+      const isOlder = error instanceof RestFailure && error.status === 404;
+      throw new CommandFailure(
+        `${UNCHECKED} ${isOlder ? 'A dry run needs a server of Grevy 1.3 or newer.' : messageOf(error)}`,
+      );
+    });
+    const findings = await releaseFindings(files, versions, server);
+    const lines = formatReleaseFindings(findings, 'error');
+    const instances = versions.reduce((sum, version) => sum + version.instances, 0);
+    const accepted = findings.length > lines.length ? `, ${findings.length - lines.length} accepted` : '';
+    const total = `${counted(instances, 'running instance')} of ${counted(versions.length, 'version')}: ${counted(lines.length, 'finding')}${accepted}. Nothing was deployed.`;
+    const ok = lines.length === 0;
+    printResult(options, [...lines, total].join('\n'), {
+      ok,
+      findings,
+      summary: { versions: versions.length, instances },
+    });
+    if (!ok) throw new SilentFailure();
+  });
+}

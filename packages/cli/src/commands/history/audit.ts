@@ -1,0 +1,44 @@
+/** `grevy audit`: who has changed what, or has tried to. */
+import type { AuditLog } from '@grevy/api';
+import { auditWordsOf } from '@grevy/api/audit-words';
+import type { RestClient } from '../../rest/rest-client.js';
+import { formatDate } from '../../terminal/format-date.js';
+import { keyArgument } from '../../terminal/key-argument.js';
+import type { Column } from '../../terminal/table.js';
+import { printListing, type ListingOptions } from '../listing.js';
+
+export interface AuditOptions extends ListingOptions {
+  readonly actor?: string;
+  readonly failed?: boolean;
+  readonly process?: string;
+  readonly instance?: string;
+}
+
+const COLUMNS: readonly Column<AuditLog>[] = [
+  { title: 'TIME', cell: (row) => formatDate(row.timestamp) },
+  { title: 'ACTOR', cell: (row) => row.actorId ?? '', canBeCut: true },
+  { title: 'CHANGE', cell: (row) => auditWordsOf(row).change, canBeCut: true },
+  { title: 'TENANT', cell: (row) => row.tenantId ?? '', canBeCut: true },
+  { title: 'RESULT', cell: (row) => (row.result === 'FAIL' ? 'failed' : 'done') },
+  { title: 'DETAIL', cell: (row) => auditWordsOf(row).detail, canBeCut: true },
+];
+
+export function audit(rest: RestClient, options: AuditOptions): Promise<void> {
+  const { actor, failed, process, instance } = options;
+  return printListing(
+    rest,
+    {
+      path: '/audit-logs/search',
+      filter: {
+        ...(actor !== undefined && { actorId: actor }),
+        ...(failed === true && { result: 'FAIL' }),
+        ...(process !== undefined && { processDefinitionId: process }),
+        ...(instance !== undefined && { processInstanceKey: keyArgument(instance) }),
+      },
+      sort: [{ field: 'timestamp', order: 'DESC' }],
+      plural: 'audit log entries',
+      columns: COLUMNS,
+    },
+    options,
+  );
+}

@@ -1,0 +1,94 @@
+/** The group `grevy history`. Its commands are loaded when they run. */
+import { EXPORT_CONTENTS, EXPORT_FORMATS, type ExportContent } from '@grevy/api/history-exports';
+import { INSTANCE_TERMS, searchHelp } from '@grevy/api/search';
+import { Argument, type Command, Option } from 'commander';
+import { addServerFlags } from '../../terminal/help-layout.js';
+import type { ExportHistoryOptions } from './export-history.js';
+import type { HistoryOptions } from './history.js';
+import { onRest } from '../monitoring-commands.js';
+import type { RestoreHistoryOptions } from './restore-history.js';
+
+/** @returns the command `restore`, which still needs the options that name a server's data and settings */
+export function addHistoryCommands(program: Command): Command {
+  const history = program
+    .command('history')
+    .summary('Export the history, or restore lost history')
+    .description(
+      'Export the history as CSV or JSON lines. Show which periods it lacks after a read model was lost or damaged, restore them from a backup, or accept the loss.',
+    );
+  addExportCommand(history);
+  const status = history
+    .command('status')
+    .description(
+      'List the periods that the history of a running server lacks. It needs MANAGEMENT_ENDPOINT_HISTORY_ENABLED=true.',
+    )
+    .action(async (options: HistoryOptions) => {
+      const { showMissingHistory } = await import('./history.js');
+      await showMissingHistory(options);
+    });
+  const restore = history
+    .command('restore')
+    .summary('Add the missing history from a backup')
+    .description(
+      'Add the missing history from a backup to the data of a stopped broker. Running instances and newer history stay as they are. In a cluster, the other replicas then fetch it from this broker.',
+    )
+    .option('--backup-id <number>', 'the backup (default: the newest one with complete history)')
+    .option('--json', 'print JSON')
+    .action(async (options: RestoreHistoryOptions) => {
+      const { restoreHistory } = await import('./restore-history.js');
+      await restoreHistory(options);
+    });
+  const acceptLoss = history
+    .command('accept-loss')
+    .summary('Stop reporting the missing history')
+    .description(
+      'Stop reporting what the history of a running server lacks now. Retention may then delete the last backup that has it. It needs MANAGEMENT_ENDPOINT_HISTORY_ENABLED=true.',
+    )
+    .action(async (options: HistoryOptions) => {
+      const { acceptHistoryLoss } = await import('./history.js');
+      await acceptHistoryLoss(options);
+    });
+  for (const command of [status, acceptLoss]) {
+    command
+      .option('--management-address <address>', 'management port of a broker', '127.0.0.1:9600')
+      .option('--json', 'print JSON');
+  }
+  return restore;
+}
+
+function addExportCommand(history: Command): void {
+  const command = history
+    .command('export')
+    .summary('Write instances, user tasks or the event log to a file')
+    .description(
+      'Write the process instances that a search finds, their user tasks or their event log to a file. The file appears only ' +
+        `when it is complete.\n\n${searchHelp(INSTANCE_TERMS)}`,
+    )
+    .addArgument(new Argument('<content>', 'what each row is').choices(EXPORT_CONTENTS))
+    .argument('[search...]', 'search terms for the instances, such as process:order')
+    .requiredOption('-o, --output <file>', 'the file, or - for standard output')
+    .addOption(
+      new Option(
+        '--format <format>',
+        'csv is safe in a spreadsheet, and raw-csv changes no value (default: by the name of the file)',
+      ).choices(EXPORT_FORMATS),
+    )
+    .option(
+      '--variables <names>',
+      'variables of the instance to include, such as total,customer.city',
+      (names: string, earlier: string | undefined) => (earlier === undefined ? names : `${earlier},${names}`),
+    )
+    .option('--json', 'print JSON')
+    .action(
+      async (
+        content: ExportContent,
+        words: readonly string[],
+        options: ExportHistoryOptions,
+        self: Command,
+      ) => {
+        const { exportHistory } = await import('./export-history.js');
+        await onRest(self, (rest) => exportHistory(content, words, rest, options));
+      },
+    );
+  addServerFlags(command);
+}

@@ -1,0 +1,29 @@
+/** `grevy history status|accept-loss`: the missing history of a running server, through its management port. */
+import { managementRequest, type ManagementOptions } from '../../management/management-client.js';
+import { printResult, type OutputOptions } from '../../terminal/output.js';
+import { formatMissingPeriods, type MissingPeriod } from './format-missing-history.js';
+
+export interface HistoryOptions extends ManagementOptions, OutputOptions {}
+
+interface Report {
+  readonly missingHistory: readonly MissingPeriod[];
+}
+
+const HISTORY = '/actuator/history';
+const NOTHING_MISSING = 'No history is missing, or its loss has been accepted.';
+
+export async function showMissingHistory(options: HistoryOptions): Promise<void> {
+  const { missingHistory } = await managementRequest<Report>(options, 'GET', HISTORY);
+  const text =
+    `The history is incomplete:\n${formatMissingPeriods(missingHistory)}\n` +
+    'Restore it with "grevy history restore", or accept the loss with "grevy history accept-loss".';
+  printResult(options, missingHistory.length === 0 ? NOTHING_MISSING : text, { missingHistory });
+}
+
+export async function acceptHistoryLoss(options: HistoryOptions): Promise<void> {
+  const { missingHistory } = await managementRequest<Report>(options, 'POST', `${HISTORY}/accept-loss`);
+  const text =
+    `The loss of this history is accepted:\n${formatMissingPeriods(missingHistory)}\n` +
+    'After the next backup, retention may delete the older backups that have it.';
+  printResult(options, missingHistory.length === 0 ? NOTHING_MISSING : text, { accepted: missingHistory });
+}

@@ -1,0 +1,60 @@
+/** `grevy incidents`: what stands still, and why; the newest first. */
+import type { Incident } from '@grevy/api';
+import { filterOf, INCIDENT_TERMS } from '@grevy/api/search';
+import { linesOf } from '@grevy/api/error-messages';
+import type { RestClient } from '../../rest/rest-client.js';
+import { formatError } from '../../rest/wait-state.js';
+import { formatDate } from '../../terminal/format-date.js';
+import type { Column } from '../../terminal/table.js';
+import { printCauses } from './incident-causes.js';
+import { printListing, type ListingOptions } from '../listing.js';
+import { TENANT_COLUMN } from '../tenant-column.js';
+
+export interface IncidentsOptions extends ListingOptions {
+  readonly byCause?: boolean;
+  readonly trace?: boolean;
+}
+
+export const INCIDENT_COLUMNS: readonly Column<Incident>[] = [
+  { title: 'KEY', cell: (row) => row.incidentKey },
+  { title: 'INSTANCE', cell: (row) => row.processInstanceKey },
+  { title: 'PROCESS', cell: (row) => row.processDefinitionId, canBeCut: true },
+  TENANT_COLUMN,
+  { title: 'ELEMENT', cell: (row) => row.elementId, canBeCut: true },
+  { title: 'SINCE', cell: (row) => formatDate(row.creationTime) },
+  { title: 'ERROR', cell: formatError, canBeCut: true },
+];
+
+export function incidents(
+  words: readonly string[],
+  rest: RestClient,
+  options: IncidentsOptions,
+): Promise<void> {
+  if (options.byCause === true) return printCauses(words, rest, options);
+  return printListing<Incident>(
+    rest,
+    {
+      path: '/incidents/search',
+      filter: activeIncidents(words),
+      sort: [{ field: 'creationTime', order: 'DESC' }],
+      plural: 'incidents',
+      columns: INCIDENT_COLUMNS,
+      ...(options.trace === true && { format: (rows) => rows.map(formatWithTrace).join('\n\n') }),
+    },
+    options,
+  );
+}
+
+function formatWithTrace(incident: Incident): string {
+  const { incidentKey, processInstanceKey, processDefinitionId, elementId, errorType, creationTime } =
+    incident;
+  return [
+    `Incident ${incidentKey} of instance ${processInstanceKey}`,
+    `${errorType} at ${elementId} of ${processDefinitionId} since ${formatDate(creationTime)}`,
+    ...linesOf(incident.errorMessage).map(({ text }) => `  ${text}`),
+  ].join('\n');
+}
+
+export function activeIncidents(words: readonly string[]) {
+  return { ...filterOf(words, INCIDENT_TERMS), state: 'ACTIVE' };
+}

@@ -1,0 +1,37 @@
+/** `grevy problems`: the problems that need an operator. */
+import type { ListedProblem, ProblemList } from '@grevy/api';
+import { formatUnchecked, isOutage, PROBLEM_WORDS } from '@grevy/api/problem-words';
+import type { RestClient } from '../../rest/rest-client.js';
+import { CommandFailure } from '../../terminal/failure.js';
+import { formatDate } from '../../terminal/format-date.js';
+import type { OutputOptions } from '../../terminal/output.js';
+import type { Column } from '../../terminal/table.js';
+import { printItems } from '../listing.js';
+import { TENANT_COLUMN } from '../tenant-column.js';
+
+const COLUMNS: readonly Column<ListedProblem>[] = [
+  { title: 'KIND', cell: (row) => row.kind },
+  { title: 'COUNT', cell: (row) => String(row.count) },
+  TENANT_COLUMN,
+  { title: 'PROCESS', cell: (row) => row.processDefinitionId },
+  { title: 'AT', cell: (row) => row.jobType ?? row.elementId ?? '' },
+  { title: 'SINCE', cell: (row) => (isOutage(row.kind) ? '' : formatDate(row.sinceDate)) },
+  // A newer server may know further kinds.
+  {
+    title: 'PROBLEM',
+    cell: (row) => (row.kind in PROBLEM_WORDS ? PROBLEM_WORDS[row.kind].describe(row) : ''),
+    canBeCut: true,
+  },
+];
+
+/** @throws CommandFailure if a kind could not be checked, so that a script cannot take an incomplete list for good news */
+export async function listProblems(rest: RestClient, options: OutputOptions): Promise<void> {
+  const list = await rest.send<ProblemList>('GET', '/grevy/problems');
+  const { items, totals, unchecked } = list;
+  if (options.json === true || items.length > 0 || unchecked.length === 0)
+    printItems(list, 'problems', COLUMNS, options);
+  const total = totals.reduce((sum, { problems }) => sum + problems, 0);
+  if (options.json !== true && total > items.length)
+    process.stderr.write(`The largest ${items.length} of ${total} problems.\n`);
+  if (unchecked.length > 0) throw new CommandFailure(formatUnchecked(list).join('\n'));
+}

@@ -1,0 +1,172 @@
+/**
+ * Changes to everything that a search finds: chosen first, counted, asked about, then done one by one.
+ *
+ * Invariant: only what was counted is changed. What comes up in the meantime is not.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import type { SearchPage } from '@grevy/api';
+import type { Filter } from '@grevy/api/search';
+import { RestFailure, type RestClient } from '../../rest/rest-client.js';
+import {
+  BUSY_PAUSE_MS,
+  CHANGES_IN_FLIGHT,
+  DEFAULT_LISTED_ROWS,
+  MAX_BUSY_RESPONSES,
+  MAX_LISTED_ROWS,
+  MAX_SELECTED_ROWS,
+} from '../../limits.js';
+import { confirm } from '../../terminal/confirm.js';
+import { counted } from '../../terminal/counted.js';
+import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
+import { lineWidth, printResult, type OutputOptions } from '../../terminal/output.js';
+import { ProgressLine } from '../../terminal/progress-line.js';
+import { tableText, type Column } from '../../terminal/table.js';
+
+export interface BatchOptions extends OutputOptions {
+  readonly dryRun?: boolean;
+  readonly yes?: boolean;
+}
+
+export interface Change<Row> {
+  /** Of the search, below `/v2`. */
+  readonly path: string;
+  readonly filter: Filter;
+  /** For a change that does not apply to all rows of the search. The command names those that are left out, and fails. */
+  readonly narrow?: ((found: readonly Row[]) => Narrowed<Row>) | undefined;
+  /** By which the rows are ordered and named. */
+  readonly keyField: keyof Row & string;
+  readonly columns: readonly Column<Row>[];
+  /** As in `Cancel`, and `Cancelled` when it is done. */
+  readonly verb: string;
+  readonly done: string;
+  /** As in `process instance`. */
+  readonly noun: string;
+  /** As in `to version 2 of order`. */
+  readonly destination?: string;
+  /** Named by its key: nobody need be asked. */
+  readonly isCertain: boolean;
+  readonly apply: (row: Row) => Promise<unknown>;
+  /** Prints the result of a dry run, where that is more than the list of rows. */
+  readonly preview?: (rows: readonly Row[]) => Promise<void>;
+  /** Lines that a person should read before confirming. */
+  readonly warnings?: (rows: readonly Row[]) => Promise<readonly string[]>;
+  /** What the result has besides the counts: lines for people, and fields for JSON. */
+  readonly report?: () => { readonly lines: readonly string[]; readonly fields: object };
+}
+
+export interface Narrowed<Row> {
+  readonly rows: readonly Row[];
+  readonly leftOut: readonly Failed[];
+}
+
+interface Failed {
+  readonly key: string;
+  readonly message: string;
+}
+
+/** @throws CommandFailure if something could not be changed, with the reasons */
+export async function runBatchOperation<Row extends object>(
+  rest: RestClient,
+  change: Change<Row>,
+  options: BatchOptions,
+): Promise<void> {
+  const { verb, done, noun, columns } = change;
+  const isForPeople = options.json !== true;
+  const found = await selected(rest, change);
+  const { rows, leftOut } = change.narrow?.(found) ?? { rows: found, leftOut: [] };
+  const notes = leftOut.length === 0 ? [] : [reasons(leftOut, noun, 'would be left out')];
+  const destination = change.destination === undefined ? '' : ` ${change.destination}`;
+  const what = `${counted(rows.length, noun)}${destination}`;
+  if (options.dryRun === true && change.preview !== undefined) return change.preview(rows);
+  if (options.dryRun === true) {
+    const shown = rows.slice(0, DEFAULT_LISTED_ROWS);
+    const more =
+      rows.length > shown.length ? `\n… and ${counted(rows.length - shown.length, noun)} more` : '';
+    const table = rows.length === 0 ? '' : `${tableText(columns, shown, lineWidth())}${more}\n`;
+    const text = [`${table}This would ${verb.toLowerCase()} ${what}.`, ...notes].join('\n');
+    printResult(options, text, { items: rows, ...(leftOut.length > 0 && { leftOut }) });
+    return;
+  }
+  if (rows.length > 0 && options.yes !== true && !change.isCertain) {
+    const question = [...notes, ...((await change.warnings?.(rows)) ?? []), `${verb} ${what}`].join('\n');
+    await confirm(question, isForPeople, 'Confirm with --yes, or preview with --dry-run');
+  }
+  const failed = [...leftOut, ...(await applied(rows, change, new ProgressLine(isForPeople)))];
+  const count = rows.length + leftOut.length;
+  const result = { selected: count, changed: count - failed.length, failed };
+  const { lines = [], fields = {} } = change.report?.() ?? {};
+  const summary = `${done} ${counted(result.changed, noun)}${destination}.`;
+  printResult(options, [summary, ...lines].join('\n'), { ...result, ...fields });
+  if (failed.length > 0) throw new CommandFailure(reasons(failed, noun, 'could not be changed'));
+}
+
+async function selected<Row extends object>(
+  rest: RestClient,
+  { path, filter, keyField, noun }: Change<Row>,
+): Promise<readonly Row[]> {
+  const rows: Row[] = [];
+  const sort = [{ field: keyField }];
+  let after: string | undefined;
+  for (;;) {
+    const page = { limit: MAX_LISTED_ROWS, ...(after === undefined ? {} : { after }) };
+    const found = await rest.send<SearchPage<Row>>('POST', path, { filter, sort, page });
+    rows.push(...found.items);
+    if (found.items.length < MAX_LISTED_ROWS || found.page.endCursor === null) return rows;
+    if (rows.length >= MAX_SELECTED_ROWS) {
+      throw new UsageFailure(
+        `The search finds more than ${counted(MAX_SELECTED_ROWS, noun)} (MAX_SELECTED_ROWS); narrow it and do one part after the other`,
+      );
+    }
+    after = found.page.endCursor;
+  }
+}
+
+async function applied<Row extends object>(
+  rows: readonly Row[],
+  { apply, keyField }: Change<Row>,
+  progress: ProgressLine,
+): Promise<readonly Failed[]> {
+  const failed: Failed[] = [];
+  const waiting = rows.values();
+  let ended = 0;
+  const work = async (): Promise<void> => {
+    // All workers take from the same rows.
+    for (const row of waiting) {
+      const message = await problemOf(() => apply(row));
+      if (message !== undefined) failed.push({ key: String(row[keyField]), message });
+      progress.show(`${++ended} of ${rows.length}, ${failed.length} failed`);
+    }
+  };
+  await Promise.all(Array.from({ length: CHANGES_IN_FLIGHT }, work)).finally(() => progress.clear());
+  return failed;
+}
+
+/** Why the server refuses; undefined if it does not. One that is busy is asked again. */
+async function problemOf(send: () => Promise<unknown>): Promise<string | undefined> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      await send();
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof RestFailure)) throw error;
+      const isBusy = error.status === 429 || error.status === 503;
+      if (!isBusy || attempt === MAX_BUSY_RESPONSES) return error.message;
+      await delay(BUSY_PAUSE_MS);
+    }
+  }
+}
+
+/** The most frequent first; keys differ in each message, so the first one stands for all alike. */
+function reasons(failed: readonly Failed[], noun: string, outcome: string): string {
+  const groups = new Map<string, { count: number; readonly first: Failed }>();
+  for (const each of failed) {
+    const kind = each.message.replaceAll(/\d{16,}/g, '#');
+    const group = groups.get(kind);
+    if (group === undefined) groups.set(kind, { count: 1, first: each });
+    else group.count++;
+  }
+  const lines = [...groups.values()]
+    .sort((left, right) => right.count - left.count)
+    .map(({ count, first }) => `  ${count}, such as ${first.key}: ${first.message}`);
+  return [`${counted(failed.length, noun)} ${outcome}:`, ...lines].join('\n');
+}

@@ -1,0 +1,75 @@
+/** `grevy cancel`: ends one process instance, or all that a search finds. */
+import type { ProcessInstance } from '@grevy/api';
+import { both, RUNNING_INSTANCES } from '@grevy/api/search';
+import type { RestClient } from '../../rest/rest-client.js';
+import { GREVY_CLIENT, withClient, type GatewayOptions } from '../../terminal/gateway-options.js';
+import { keyArgument } from '../../terminal/key-argument.js';
+import { printResult, type OutputOptions } from '../../terminal/output.js';
+import { selectInstances } from './instance-selection.js';
+import { INSTANCE_COLUMNS } from './instances.js';
+import { runBatchOperation, type BatchOptions, type Narrowed } from './batch-operation.js';
+
+export interface CancelOptions extends BatchOptions {
+  readonly skipListeners?: boolean;
+}
+
+/** Needs the gateway alone. */
+export async function cancel(key: string, gateway: GatewayOptions, options: OutputOptions): Promise<void> {
+  const processInstanceKey = keyArgument(key);
+  await withClient(gateway, GREVY_CLIENT, (client) => client.cancelProcessInstance({ processInstanceKey }));
+  printResult(options, `Cancelled process instance ${key}`, { processInstanceKey });
+}
+
+/** Only the REST API has this option. */
+export async function cancelWithoutListeners(
+  key: string,
+  rest: RestClient,
+  options: OutputOptions,
+): Promise<void> {
+  const processInstanceKey = keyArgument(key);
+  await rest.send('POST', `/process-instances/${processInstanceKey}/cancellation`, { skipListeners: true });
+  printResult(options, `Cancelled process instance ${key} without listeners`, { processInstanceKey });
+}
+
+export async function cancelFound(
+  words: readonly string[],
+  rest: RestClient,
+  options: CancelOptions,
+): Promise<void> {
+  const body = options.skipListeners === true ? { skipListeners: true } : undefined;
+  return runBatchOperation<ProcessInstance>(
+    rest,
+    {
+      path: '/process-instances/search',
+      filter: both(await selectInstances(words, rest), RUNNING_INSTANCES),
+      narrow: rootInstances,
+      keyField: 'processInstanceKey',
+      columns: INSTANCE_COLUMNS,
+      verb: 'Cancel',
+      done: 'Cancelled',
+      noun: 'process instance',
+      ...(body && { destination: 'without listeners' }),
+      isCertain: false,
+      apply: ({ processInstanceKey }) =>
+        rest.send('POST', `/process-instances/${processInstanceKey}/cancellation`, body),
+    },
+    options,
+  );
+}
+
+/** A called instance ends only with its caller. */
+function rootInstances(found: readonly ProcessInstance[]): Narrowed<ProcessInstance> {
+  const keys = new Set<string | null>(found.map((row) => row.processInstanceKey));
+  return {
+    rows: found.filter((row) => row.parentProcessInstanceKey === null),
+    leftOut: found.flatMap(
+      ({ processInstanceKey: key, parentProcessInstanceKey: parent, rootProcessInstanceKey: root }) =>
+        parent === null || keys.has(parent) || keys.has(root)
+          ? []
+          : {
+              key,
+              message: `It was called by another instance. Cancel its root instance ${root ?? parent}.`,
+            },
+    ),
+  };
+}

@@ -1,0 +1,139 @@
+/** `grevy instance KEY`: where a process instance stands, why it waits there, its variables and incidents. */
+import { holdReason } from '@grevy/protocol';
+import { setTimeout as delay } from 'node:timers/promises';
+import type {
+  HoldPurpose,
+  Incident,
+  Items,
+  ProcessInstance,
+  SearchPage,
+  Variable,
+  WaitState,
+} from '@grevy/api';
+import { isOutOfRetries } from '@grevy/api/plain-words';
+import { linesOf } from '@grevy/api/error-messages';
+import type { RestClient } from '../../rest/rest-client.js';
+import { formatError, formatReason, waitContextOf } from '../../rest/wait-state.js';
+import { MAX_SHOWN_VARIABLES, WATCH_PAUSE_MS } from '../../limits.js';
+import { keyArgument } from '../../terminal/key-argument.js';
+import { lineWidth, printResult, type OutputOptions } from '../../terminal/output.js';
+import { ScreenView } from '../../terminal/screen-view.js';
+import { formatDate } from '../../terminal/format-date.js';
+import { formatLines } from '../../terminal/format-text.js';
+import { tableText } from '../../terminal/table.js';
+import { entityOf } from '../entity.js';
+import { formatState } from './instances.js';
+import { formatNearMisses, searchMessages } from '../events/messages.js';
+
+export interface InstanceOptions extends OutputOptions {
+  readonly watch?: boolean;
+}
+
+interface InstanceView {
+  readonly instance: ProcessInstance;
+  readonly waitsFor: readonly WaitState[];
+  readonly hold?: HoldPurpose | undefined;
+  readonly variables: readonly Variable[];
+  /** Also those of called instances. */
+  readonly incidents: readonly Incident[];
+}
+
+/** @param key of the instance, or of anything in it: an element instance, a job, an incident */
+export async function instance(key: string, rest: RestClient, options: InstanceOptions): Promise<void> {
+  const processInstanceKey = (await entityOf(keyArgument(key), rest))?.processInstanceKey ?? key;
+  if (options.watch !== true) {
+    const view = await viewOf(processInstanceKey, rest);
+    printResult(options, options.json === true ? '' : await formatView(view, rest), view);
+    return;
+  }
+  const screen = new ScreenView();
+  for (;;) {
+    const view = await viewOf(processInstanceKey, rest);
+    // One line for each change, so that programs can follow.
+    screen.show(options.json === true ? JSON.stringify(view) : formatLines(await formatView(view, rest)));
+    if (view.instance.endDate !== null) return;
+    await delay(WATCH_PAUSE_MS);
+  }
+}
+
+async function viewOf(key: string, rest: RestClient): Promise<InstanceView> {
+  const path = `/process-instances/${key}`;
+  const [instance, waiting, variables, incidents] = await Promise.all([
+    rest.send<ProcessInstance>('GET', path),
+    rest.send<Items<WaitState> & Pick<InstanceView, 'hold'>>('GET', `/grevy${path}/waiting-reasons`),
+    rest.send<SearchPage<Variable>>('POST', '/variables/search', {
+      filter: { processInstanceKey: key },
+      sort: [{ field: 'name' }],
+      page: { limit: MAX_SHOWN_VARIABLES },
+    }),
+    rest.send<SearchPage<Incident>>('POST', `${path}/incidents/search`, { filter: { state: 'ACTIVE' } }),
+  ]);
+  return {
+    instance,
+    waitsFor: waiting.items,
+    hold: waiting.hold,
+    variables: variables.items,
+    incidents: incidents.items,
+  };
+}
+
+async function formatView(view: InstanceView, rest: RestClient): Promise<string> {
+  const { instance, waitsFor, variables, incidents } = view;
+  const { processInstanceKey: key, parentProcessInstanceKey: parent, endDate } = instance;
+  const { processDefinitionVersionTag: versionTag, businessId, tags } = instance;
+  const context = await waitContextOf(waitsFor, rest);
+  // An older server does not know near misses, and the rest is of use without them.
+  const messages = waitsFor.some(({ reason }) => reason.kind === 'MESSAGE')
+    ? await searchMessages(rest, { processInstanceKey: key }).catch(() => undefined)
+    : undefined;
+  const open = messages?.subscriptions.filter(({ closeDate }) => closeDate === null) ?? [];
+  const width = lineWidth();
+  const elsewhere = incidents.filter(({ processInstanceKey }) => processInstanceKey !== key);
+  const traced = incidents.find(({ errorMessage }) => linesOf(errorMessage).length > 1);
+  const remedy = incidents.every(({ errorType }) => isOutOfRetries(errorType)) ? 'retry' : 'resolve';
+  const sections = [
+    [
+      `Process instance ${key} of ${instance.processDefinitionId}, version ${instance.processDefinitionVersion}`,
+      ...(versionTag === null ? [] : [`Version tag: ${versionTag}`]),
+      ...(businessId === null ? [] : [`Business id: ${businessId}`]),
+      ...(tags.length === 0 ? [] : [`Tags: ${tags.join(', ')}`]),
+      `State: ${formatState(instance)}`,
+      ...(view.hold === undefined ? [] : [holdReason(view.hold === 'EXPORT')]),
+      `Started: ${formatDate(instance.startDate)}`,
+      ...(endDate === null ? [] : [`Ended: ${formatDate(endDate)}`]),
+      ...(parent === null ? [] : [`Called by: ${parent}`]),
+    ].join('\n'),
+    tableText(
+      [
+        { title: 'WAITS AT', cell: (place) => place.elementId },
+        { title: 'FOR', cell: (place) => formatReason(place, context, instance) },
+      ],
+      waitsFor,
+      Infinity,
+    ),
+    formatNearMisses(open.flatMap(({ nearMisses }) => nearMisses)),
+    tableText(
+      [
+        { title: 'INCIDENT', cell: (row) => row.incidentKey },
+        { title: 'IN CALLED INSTANCE', cell: (row) => row.processInstanceKey },
+        { title: 'ELEMENT', cell: (row) => row.elementId },
+        { title: 'ERROR', cell: formatError },
+      ],
+      elsewhere,
+      Infinity,
+    ),
+    tableText(
+      [
+        { title: 'VARIABLE', cell: (row) => row.name },
+        { title: 'VALUE', cell: (row) => `${row.value}${row.isTruncated ? '…' : ''}`, canBeCut: true },
+        { title: 'ONLY IN', cell: ({ scopeKey }) => (scopeKey === key ? '' : scopeKey) },
+      ],
+      variables,
+      width,
+    ),
+    traced === undefined ? '' : `The whole message: grevy incidents --trace key:${traced.incidentKey}`,
+    instance.state === 'SUSPENDED' ? `To let it go on: grevy resume ${key}` : '',
+    incidents.length === 0 ? '' : `When the cause is fixed: grevy ${remedy} ${key}`,
+  ];
+  return sections.filter((section) => section !== '').join('\n\n');
+}

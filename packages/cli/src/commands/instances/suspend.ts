@@ -1,0 +1,61 @@
+/** `grevy suspend` and `grevy resume`: stop one process instance or all that a search finds, and let them go on. */
+import type { ProcessInstance } from '@grevy/api';
+import { both } from '@grevy/api/search';
+import type { RestClient } from '../../rest/rest-client.js';
+import { printResult } from '../../terminal/output.js';
+import { type BatchOptions, runBatchOperation } from './batch-operation.js';
+import { selectInstances } from './instance-selection.js';
+import { INSTANCE_COLUMNS } from './instances.js';
+
+export interface SuspensionOptions extends BatchOptions {
+  readonly withCalled?: boolean;
+}
+
+const CHANGES = {
+  suspend: { verb: 'Suspend', done: 'Suspended', pathEnd: 'suspension', from: 'ACTIVE', to: 'SUSPENDED' },
+  resume: { verb: 'Resume', done: 'Resumed', pathEnd: 'resumption', from: 'SUSPENDED', to: 'ACTIVE' },
+} as const;
+
+export async function changeSuspension(
+  name: keyof typeof CHANGES,
+  words: readonly string[],
+  rest: RestClient,
+  options: SuspensionOptions,
+): Promise<void> {
+  const { verb, done, pathEnd, from } = CHANGES[name];
+  const includeCalledInstances = options.withCalled === true;
+  const send = (key: string) =>
+    rest.send('POST', `/process-instances/${key}/${pathEnd}`, { includeCalledInstances });
+  const withCalled = includeCalledInstances ? ' with called instances' : '';
+  const [key = '', second] = words;
+  if (/^\d+$/.test(key) && second === undefined && options.dryRun !== true) {
+    await send(key);
+    printResult(options, `${done} process instance ${key}${withCalled}`, { processInstanceKey: key });
+    return;
+  }
+  await runBatchOperation<ProcessInstance>(
+    rest,
+    {
+      path: '/process-instances/search',
+      filter: both(await selectInstances(words, rest), { state: from }),
+      keyField: 'processInstanceKey',
+      columns: INSTANCE_COLUMNS,
+      verb,
+      done,
+      noun: 'process instance',
+      ...(includeCalledInstances && { destination: withCalled.trim() }),
+      isCertain: false,
+      apply: ({ processInstanceKey }) =>
+        send(processInstanceKey).catch(async (error: unknown) => {
+          // The search may have found the caller too, which has taken this instance with it.
+          if (!includeCalledInstances || (await stateOf(processInstanceKey, rest)) !== CHANGES[name].to)
+            throw error;
+        }),
+    },
+    options,
+  );
+}
+
+async function stateOf(key: string, rest: RestClient): Promise<ProcessInstance['state']> {
+  return (await rest.send<ProcessInstance>('GET', `/process-instances/${key}`)).state;
+}

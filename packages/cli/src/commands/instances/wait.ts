@@ -1,0 +1,57 @@
+/** `grevy wait KEY`: waits for the next step of a process instance. */
+import type { NextStep } from '@grevy/api';
+import { EXACT_JSON } from '@grevy/client';
+import type { RestClient } from '../../rest/rest-client.js';
+import { formatError } from '../../rest/wait-state.js';
+import { durationArgument } from '../../terminal/duration-argument.js';
+import { CommandFailure } from '../../terminal/failure.js';
+import { keyArgument } from '../../terminal/key-argument.js';
+import { printResult, type OutputOptions } from '../../terminal/output.js';
+import { instance } from './instance.js';
+
+export interface WaitOptions extends OutputOptions {
+  readonly element?: readonly string[];
+  readonly variable?: readonly string[];
+  readonly after?: string;
+  readonly timeout: string;
+}
+
+const HEADLINES: Readonly<Record<Exclude<NextStep['status'], 'TIMEOUT'>, string>> = {
+  COMPLETED: 'has completed',
+  TERMINATED: 'was canceled',
+  ENDED: 'has ended',
+  USER_TASK: 'has an open user task',
+  INCIDENT: 'has an incident',
+  ELEMENT: 'has reached an element',
+};
+
+export async function wait(key: string, rest: RestClient, options: WaitOptions): Promise<void> {
+  const requestTimeout = Math.ceil(durationArgument(options.timeout));
+  const body = {
+    elementIds: options.element,
+    fetchVariables: options.variable,
+    afterKey: options.after,
+    requestTimeout,
+  };
+  const json = await rest.longPoll(`/grevy/process-instances/${keyArgument(key)}/next-step`, body);
+  const { status, userTasks, incidents, elements, waitingFor, hasMoreItems, variables } = EXACT_JSON.parse(
+    json,
+  ) as NextStep;
+  // The server's text is printed as it is, so that numbers stay exact.
+  if (options.json === true) printResult({}, json, undefined);
+  if (status === 'TIMEOUT') {
+    if (options.json !== true && waitingFor.length > 0) await instance(key, rest, {});
+    throw new CommandFailure(
+      `Process instance ${key} has not reached a next step within ${options.timeout}.`,
+    );
+  }
+  const lines = [
+    `Process instance ${key} ${HEADLINES[status]}`,
+    ...userTasks.map((task) => `User task ${task.userTaskKey}: ${task.name ?? task.elementId}`),
+    ...incidents.map((each) => `Incident ${each.incidentKey} at ${each.elementId}: ${formatError(each)}`),
+    ...elements.map((each) => `Element ${each.elementInstanceKey}: ${each.elementId}`),
+    ...(hasMoreItems ? ['There are more than these.'] : []),
+    ...(options.variable === undefined ? [] : [`Variables: ${EXACT_JSON.stringify(variables)}`]),
+  ];
+  if (options.json !== true) printResult({}, lines.join('\n'), undefined);
+}

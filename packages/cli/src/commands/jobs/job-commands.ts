@@ -1,0 +1,68 @@
+/** The commands that change jobs, and the one that lists the secrets which jobs can be given. */
+import { Option, type Command } from 'commander';
+import type { RestClient } from '../../rest/rest-client.js';
+import type { RecoveryOptions } from './job-recovery.js';
+import type { EndJobOptions, PrioritizeOptions } from './jobs.js';
+import type { SecretsOptions } from './secrets.js';
+
+type OnRest = (command: Command, use: (rest: RestClient) => Promise<void>) => Promise<void>;
+
+export function jobCommands(program: Command, onRest: OnRest): readonly Command[] {
+  const prioritize = program
+    .command('prioritize')
+    .summary('Change the priority of jobs')
+    .description(
+      'Change the priority of one job, of the jobs of an instance, or of all open jobs that a search finds',
+    )
+    .argument('<key...>', 'key of a job or an instance, or search terms as for "grevy jobs"')
+    .requiredOption('--to <priority>', 'the new priority; workers that poll get higher ones first')
+    .option('--dry-run', 'only show what would be done')
+    .option('--yes', 'do not ask for confirmation')
+    .option('--json', 'print JSON')
+    .action(async (words: readonly string[], options: PrioritizeOptions, self: Command) => {
+      const command = await import('./jobs.js');
+      await onRest(self, (rest) => command.prioritize(words, rest, options));
+    });
+  const endJob = program
+    .command('end-job')
+    .summary('Complete or fail a job in place of its worker')
+    .description('Complete a job, fail it or throw an error for it, also if a worker has a lease on it')
+    .argument('<key>', 'key of the job')
+    .option('--variables <json>', 'its result: a JSON object, @FILE, or -')
+    .option('--fail <message>', 'fail it without retries, which raises an incident')
+    .addOption(new Option('--error <code>', 'throw a BPMN error').conflicts('fail'))
+    .option('--json', 'print JSON')
+    .action(async (key: string, options: EndJobOptions, self: Command) => {
+      const command = await import('./jobs.js');
+      await onRest(self, (rest) => command.endJob(key, rest, options));
+    });
+  const recovery = (name: string, action: 'retryNow' | 'release') =>
+    program
+      .command(name)
+      .option('--process <id>', 'only the jobs of this process')
+      .option('--tenant <id>', 'only the jobs of this tenant')
+      .option('--json', 'print JSON')
+      .action(async (subject: string, options: RecoveryOptions, self: Command) => {
+        const command = await import('./job-recovery.js');
+        await onRest(self, (rest) => command[action](subject, rest, options));
+      });
+  const retryNow = recovery('retry-now', 'retryNow')
+    .description('End the backoff of failed jobs')
+    .argument('<type>', 'a job type, or the key of a job or an instance');
+  const release = recovery('release', 'release')
+    .summary('Release the jobs of a dead worker')
+    .description('Make the jobs of a dead worker available again, without waiting for their timeout')
+    .argument('<worker>', 'the name of the worker, as "grevy jobs" shows it')
+    .option('--type <type>', 'only the jobs of this type')
+    .option('--yes', 'do not ask for confirmation');
+  const secrets = program
+    .command('secrets')
+    .description('Show the secrets that models can refer to, without their values')
+    .option('--tenant <id>', 'those of this tenant instead of the default one')
+    .option('--json', 'print JSON')
+    .action(async (options: SecretsOptions, self: Command) => {
+      const command = await import('./secrets.js');
+      await onRest(self, (rest) => command.secrets(rest, options));
+    });
+  return [prioritize, endJob, retryNow, release, secrets];
+}

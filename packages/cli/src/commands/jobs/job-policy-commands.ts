@@ -1,0 +1,57 @@
+/** `grevy job-types`, and the commands below `grevy job-policy`. */
+import type { Command } from 'commander';
+import { addServerFlags } from '../../terminal/help-layout.js';
+import type { OutputOptions } from '../../terminal/output.js';
+import type { PolicyOptions, ScopeOptions } from './job-policies.js';
+import { onRest } from '../monitoring-commands.js';
+
+const CHANGES = [
+  ['pause', 'Stop handing out jobs; the active ones can still finish'],
+  ['resume', 'End a pause'],
+  ['delete', 'Delete a policy, with its pause'],
+] as const;
+
+export function addJobPolicyCommands(program: Command): void {
+  const types = program
+    .command('job-types')
+    .summary('Show the open jobs by type')
+    .description('Show the open jobs by type, with their workers and the reasons for which they wait')
+    .action(async (options: OutputOptions, self: Command) => {
+      const command = await import('./job-types.js');
+      await onRest(self, (rest) => command.listJobTypes(rest, options));
+    });
+  const group = program.command('job-policy').description('Pause, limit and back off the jobs of a type');
+  group
+    .command('list')
+    .description('Show the job policies')
+    .action(async (options: OutputOptions, self: Command) => {
+      const command = await import('./job-policies.js');
+      await onRest(self, (rest) => command.listPolicies(rest, options));
+    });
+  const onScope = (name: string, description: string) =>
+    group
+      .command(name)
+      .description(description)
+      .argument('<type>', 'the job type')
+      .option('--process <id>', 'only the jobs of this process')
+      .option('--element <id>', 'only the jobs of this element of the process')
+      .option('--tenant <id>', 'the jobs of this tenant instead of the default one');
+  onScope('set', 'Create or change a policy. The fields that you do not name stay as they are.')
+    .option('--backoff <duration>', 'delay after the first failure, such as 10s, or "none"')
+    .option('--backoff-factor <number>', 'growth of the delay with each failure (default 2)')
+    .option('--max-backoff <duration>', 'the longest delay (default 1h)')
+    .option('--max-timeouts <number>', 'the timeout that raises an incident, or "none"')
+    .option('--max-active <number>', 'activated jobs in the whole cluster, or "none"')
+    .option('--rate <number/duration>', 'activations in the whole cluster, such as 100/1m, or "none"')
+    .action(async (type: string, options: PolicyOptions, self: Command) => {
+      const command = await import('./job-policies.js');
+      await onRest(self, (rest) => command.setPolicy(type, rest, options));
+    });
+  for (const [change, description] of CHANGES) {
+    onScope(change, description).action(async (type: string, options: ScopeOptions, self: Command) => {
+      const command = await import('./job-policies.js');
+      await onRest(self, (rest) => command.changePolicy(change, type, rest, options));
+    });
+  }
+  for (const command of [types, ...group.commands]) addServerFlags(command.option('--json', 'print JSON'));
+}

@@ -1,0 +1,72 @@
+/** `grevy retry-now` and `grevy release`, and the part of `grevy retry` that ends backoffs. */
+import type { RecoveredJobs } from '@grevy/api';
+import { type RestClient, RestFailure } from '../../rest/rest-client.js';
+import { confirmOnTerminal } from '../../terminal/confirm.js';
+import { counted } from '../../terminal/counted.js';
+import { isInt64 } from '../../terminal/key-argument.js';
+import { type OutputOptions, printResult } from '../../terminal/output.js';
+import type { BatchOptions } from '../instances/batch-operation.js';
+import { entityOf } from '../entity.js';
+
+export interface RecoveryOptions extends OutputOptions {
+  readonly type?: string;
+  readonly process?: string;
+  readonly tenant?: string;
+  readonly yes?: boolean;
+}
+
+const RETRY_PATH = '/grevy/jobs/retry-now';
+
+export async function retryNow(typeOrKey: string, rest: RestClient, options: RecoveryOptions): Promise<void> {
+  const jobs = (await jobsOfKey(typeOrKey, rest)) ?? { jobType: typeOrKey };
+  const result = await rest.send<RecoveredJobs>('POST', RETRY_PATH, { ...filterOf(options), ...jobs });
+  printResult(options, formatEndedBackoffs(result.count), result);
+}
+
+export async function release(worker: string, rest: RestClient, options: RecoveryOptions): Promise<void> {
+  await confirmOnTerminal(
+    `If any worker named "${worker}" is still running, its jobs will run twice. Release them`,
+    options,
+  );
+  const result = await rest.send<RecoveredJobs>('POST', '/grevy/jobs/release', {
+    ...filterOf(options),
+    worker,
+  });
+  printResult(options, `Released ${counted(result.count, 'job')}.`, result);
+}
+
+/** Returns the number of backoffs. A rejection, as by an older server, must not keep `grevy retry` from resolving incidents. */
+export async function endBackoffsOf(
+  key: string,
+  rest: RestClient,
+  { dryRun }: BatchOptions,
+): Promise<number> {
+  const jobs = await jobsOfKey(key, rest);
+  if (jobs === undefined) return 0;
+  if (dryRun === true) {
+    process.stderr.write('Jobs that are backing off would be retried too.\n');
+    return 0;
+  }
+  try {
+    return (await rest.send<RecoveredJobs>('POST', RETRY_PATH, jobs)).count;
+  } catch (error) {
+    if (!(error instanceof RestFailure)) throw error;
+    if (error.status !== 404) process.stderr.write(`Could not end backoffs: ${error.message}\n`);
+    return 0;
+  }
+}
+
+export function formatEndedBackoffs(count: number): string {
+  return `Ended the backoff of ${counted(count, 'job')}.`;
+}
+
+/** Undefined unless the word is the key of a job or of a process instance. */
+async function jobsOfKey(word: string, rest: RestClient): Promise<object | undefined> {
+  const kind = isInt64(word) ? (await entityOf(word, rest))?.kind : undefined;
+  if (kind === 'jobs') return { jobKey: word };
+  return kind === 'process-instances' ? { processInstanceKey: word } : undefined;
+}
+
+function filterOf({ type, process, tenant }: RecoveryOptions): object {
+  return { jobType: type, processDefinitionId: process, tenantId: tenant };
+}

@@ -1,0 +1,119 @@
+/** `grevy jobs`, `grevy prioritize` and `grevy end-job`: the jobs that wait for a worker, or are with one. */
+import type { Job, SearchPage } from '@grevy/api';
+import { both, filterOf, JOB_TERMS, OPEN_JOB_STATES, selectionOf } from '@grevy/api/search';
+import { summaryOf } from '@grevy/api/error-messages';
+import { formatProblemCounts, problemsOfJob } from '@grevy/api/job-problems';
+import { listedProblems } from '../../rest/listed-problems.js';
+import type { RestClient } from '../../rest/rest-client.js';
+import { UsageFailure } from '../../terminal/failure.js';
+import { formatDate } from '../../terminal/format-date.js';
+import { jsonObjectArgument } from '../../terminal/json-argument.js';
+import { isInteger, keyArgument } from '../../terminal/key-argument.js';
+import { printResult, type OutputOptions } from '../../terminal/output.js';
+import type { Column } from '../../terminal/table.js';
+import { runBatchOperation, type BatchOptions } from '../instances/batch-operation.js';
+import { printListing, type ListingOptions } from '../listing.js';
+
+const COLUMNS: readonly Column<Job>[] = [
+  { title: 'KEY', cell: (row) => row.jobKey },
+  { title: 'TYPE', cell: (row) => row.type, canBeCut: true },
+  { title: 'STATE', cell: (row) => row.state.toLowerCase().replaceAll('_', ' ') },
+  { title: 'RETRIES', cell: (row) => String(row.retries) },
+  { title: 'PRIORITY', cell: (row) => String(row.priority) },
+  { title: 'INSTANCE', cell: (row) => row.processInstanceKey },
+  { title: 'ELEMENT', cell: (row) => row.elementId ?? '', canBeCut: true },
+  { title: 'WORKER', cell: (row) => row.worker, canBeCut: true },
+  { title: 'UNTIL', cell: (row) => formatDate(row.isActivated === false ? row.retryDate : row.deadline) },
+  { title: 'ERROR', cell: (row) => summaryOf(row.errorMessage ?? ''), canBeCut: true },
+];
+
+export async function jobs(
+  words: readonly string[],
+  rest: RestClient,
+  options: ListingOptions,
+): Promise<void> {
+  const filter = { state: { $in: OPEN_JOB_STATES }, ...filterOf(words, JOB_TERMS) };
+  const problems = await listedProblems(rest, options);
+  return printListing(
+    rest,
+    {
+      path: '/jobs/search',
+      filter,
+      sort: [{ field: 'jobKey', order: 'DESC' }],
+      plural: 'jobs',
+      columns: [
+        ...COLUMNS,
+        {
+          title: 'PROBLEM',
+          cell: (row) => formatProblemCounts(problemsOfJob(problems, row)),
+          canBeCut: true,
+        },
+      ],
+    },
+    options,
+  );
+}
+
+export interface PrioritizeOptions extends BatchOptions {
+  readonly to: string;
+}
+
+/** A number alone is the key of a job, or of the instance whose jobs are meant. */
+export async function prioritize(
+  words: readonly string[],
+  rest: RestClient,
+  options: PrioritizeOptions,
+): Promise<void> {
+  const priority = Number(options.to);
+  if (!isInteger(options.to) || (priority | 0) !== priority)
+    throw new UsageFailure(`--to needs an integer from -2147483648 to 2147483647, but was "${options.to}"`);
+  const [first = '', second] = words;
+  const isOneKey = second === undefined && isInteger(first);
+  const isJob =
+    isOneKey &&
+    (await rest.send<SearchPage<Job>>('POST', '/jobs/search', { filter: { jobKey: keyArgument(first) } }))
+      .items.length > 0;
+  await runBatchOperation<Job>(
+    rest,
+    {
+      path: '/jobs/search',
+      filter: both(isJob ? { jobKey: first } : selectionOf(words, JOB_TERMS), {
+        endTime: { $exists: false },
+      }),
+      keyField: 'jobKey',
+      columns: COLUMNS,
+      verb: 'Set',
+      done: 'Set',
+      noun: 'job',
+      destination: `to the priority ${priority}`,
+      isCertain: isOneKey,
+      apply: ({ jobKey }) => rest.send('PATCH', `/jobs/${jobKey}`, { changeset: { priority } }),
+    },
+    options,
+  );
+}
+
+export interface EndJobOptions extends OutputOptions {
+  readonly variables?: string;
+  readonly fail?: string;
+  readonly error?: string;
+}
+
+/** Does what a worker would, also while a worker has a lease on the job. */
+export async function endJob(key: string, rest: RestClient, options: EndJobOptions): Promise<void> {
+  const jobKey = keyArgument(key);
+  const variables = await jsonObjectArgument(options.variables ?? '{}', '--variables');
+  const { path, fields, done } = outcomeOf(options);
+  // The variables stay text, so that numbers keep their digits.
+  const body = `{"variables":${variables},${JSON.stringify({ ...fields, ignoreLease: true }).slice(1)}`;
+  await rest.sendText('POST', `/jobs/${jobKey}/${path}`, body);
+  printResult(options, `${done} job ${jobKey}`, { jobKey });
+}
+
+function outcomeOf({ fail, error }: EndJobOptions) {
+  if (fail !== undefined)
+    return { path: 'failure', fields: { retries: 0, errorMessage: fail }, done: 'Failed' };
+  if (error !== undefined)
+    return { path: 'error', fields: { errorCode: error }, done: 'Threw the error for' };
+  return { path: 'completion', fields: {}, done: 'Completed' };
+}

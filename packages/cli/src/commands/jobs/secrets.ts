@@ -1,0 +1,14 @@
+/** `grevy secrets`: the references that models can use. It never shows a value. */
+import type { RestClient } from '../../rest/rest-client.js';
+import { printResult, type OutputOptions } from '../../terminal/output.js';
+
+export interface SecretsOptions extends OutputOptions {
+  readonly tenant?: string;
+}
+
+export async function secrets(rest: RestClient, options: SecretsOptions): Promise<void> {
+  const listed = await rest.send<{ readonly references: readonly string[] }>('POST', '/secrets/list', {
+    tenantId: options.tenant,
+  });
+  printResult(options, listed.references.join('\n') || 'No secrets.', listed);
+}

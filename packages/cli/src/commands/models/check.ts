@@ -1,0 +1,19 @@
+/** `grevy check PATH…`: says without a server what would be rejected or ignored, and what the models need to run. */
+import { findModelFiles } from '@grevy/client';
+import { checkFiles } from '../../check/check-files.js';
+import { formatReport } from '../../check/report.js';
+import { printResult, type OutputOptions } from '../../terminal/output.js';
+import { SilentFailure } from '../../zbctl/zbctl-command.js';
+
+export interface CheckOptions extends OutputOptions {
+  readonly strict?: boolean;
+}
+
+/** @throws SilentFailure after the report, if it has an error, or a warning with `strict` */
+export async function check(paths: readonly string[], options: CheckOptions): Promise<void> {
+  const { report } = await checkFiles(await findModelFiles(...paths));
+  const { errors, warnings } = report.summary;
+  const ok = errors === 0 && (options.strict !== true || warnings === 0);
+  printResult(options, formatReport(report), { ok, ...report });
+  if (!ok) throw new SilentFailure();
+}

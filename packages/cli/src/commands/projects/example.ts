@@ -1,0 +1,32 @@
+/** `grevy example [--forms FOLDER]`: a process to try things with. */
+import { existsSync } from 'node:fs';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { LEAVE_REQUEST_FILES } from '../../example/leave-request.js';
+import { ORDER_PROCESS } from '../../example/order-process.js';
+import { CommandFailure } from '../../terminal/failure.js';
+import { formatLines } from '../../terminal/format-text.js';
+
+/** @param folder for the example with forms, which has several files; undefined prints the one without */
+export async function example(folder: string | undefined): Promise<void> {
+  if (folder === undefined) {
+    // The shell chooses the encoding of the file: the `>` of Windows PowerShell writes UTF-16.
+    process.stdout.write(ORDER_PROCESS.replace(' encoding="UTF-8"', ''));
+    return;
+  }
+  const files = Object.entries(LEAVE_REQUEST_FILES).map(([name, text]) => ({
+    path: join(folder, name),
+    text,
+  }));
+  const existing = files.find(({ path }) => existsSync(path));
+  if (existing !== undefined)
+    throw new CommandFailure(`${existing.path} exists. Choose another folder, or remove the file.`);
+  await mkdir(folder, { recursive: true });
+  for (const { path, text } of files) await writeFile(path, text);
+  const paths = files.map(({ path }) => `  ${path}\n`).join('');
+  process.stdout.write(
+    formatLines(
+      `Wrote a leave request with two forms:\n${paths}\nDeploy all three with grevy deploy, then open /tasklist on the REST port.\n`,
+    ),
+  );
+}

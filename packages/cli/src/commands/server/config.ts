@@ -1,0 +1,45 @@
+/** `grevy config`: the configuration that `grevy start` would run with, and where each value comes from. */
+import { ConfigurationError, configurationSchema, type EffectiveSetting } from '@grevy/configuration';
+import { UsageFailure } from '../../terminal/failure.js';
+import {
+  configurationSources,
+  loadConfiguration,
+  type LoadedConfiguration,
+} from '@grevy/server/configuration';
+
+export interface ConfigOptions {
+  readonly config?: string;
+  readonly schema?: boolean;
+  readonly json?: boolean;
+}
+
+/** Prints to standard output; what does nothing is said on standard error. @throws UsageFailure for what cannot work */
+export function config(options: ConfigOptions): void {
+  if (options.schema === true) {
+    print(JSON.stringify(configurationSchema(), undefined, 2));
+    return;
+  }
+  const { effective } = loadSettings(options);
+  print(options.json === true ? JSON.stringify(effective, undefined, 2) : effective.map(line).join('\n'));
+}
+
+/** Names the settings that do nothing on standard error. @throws UsageFailure */
+export function loadSettings(options: Pick<ConfigOptions, 'config'>): LoadedConfiguration {
+  try {
+    const loaded = loadConfiguration(configurationSources(options.config, process.env));
+    for (const notice of loaded.notices) process.stderr.write(`grevy: ${notice}\n`);
+    return loaded;
+  } catch (error) {
+    if (error instanceof ConfigurationError) throw new UsageFailure(error.message);
+    throw error;
+  }
+}
+
+function line({ path, value, origin, hasEffect }: EffectiveSetting): string {
+  const comment = hasEffect || origin === 'default' ? origin : `${origin}, without effect`;
+  return `${path}: ${value === '' ? '~' : JSON.stringify(value)} # ${comment}`;
+}
+
+function print(text: string): void {
+  process.stdout.write(`${text}\n`);
+}

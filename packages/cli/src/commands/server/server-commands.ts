@@ -1,0 +1,203 @@
+/** The commands that run a server, or work on its data and settings. Each is loaded when it runs. */
+import type { Command } from 'commander';
+import { addConnectorOptions, addManagementOptions } from '../../connectors/connector-options.js';
+import type { DevOptions } from '../../dev/dev-options.js';
+import { REST_ADDRESS_FLAG } from '../../terminal/gateway-options.js';
+import { addFlags, FlagValues } from '../../terminal/flag-options.js';
+import { addGatewayFlags } from '../../terminal/help-layout.js';
+import type { AcceptLossCommandOptions } from '../cluster/accept-loss.js';
+import { addBackupCommands } from '../backups/backup-commands.js';
+import { addClusterCommands } from '../cluster/cluster-commands.js';
+import type { ConfigOptions } from './config.js';
+import type { ConnectorsCommandOptions } from './connectors.js';
+import type { DemoOptions } from './demo.js';
+import { addHistoryCommands } from '../history/history-commands.js';
+import { addNotificationCommands } from '../exporters/notification-commands.js';
+import { addPostgresqlCommands } from '../exporters/postgresql-commands.js';
+import { addRefusedCommands } from '../exporters/refused-commands.js';
+import type { RestoreCommandOptions } from '../backups/restore.js';
+import type { StartOptions } from './start-flags.js';
+
+const DATA = [
+  '--data <directory>',
+  'data directory (ZEEBE_BROKER_DATA_DIRECTORY, default ./grevy-data)',
+] as const;
+const CONFIG = [
+  '--config <file>',
+  'YAML file with settings (GREVY_CONFIG, default config/application.yaml if it exists)',
+] as const;
+
+export function addServerCommands(program: Command): void {
+  const startCommand = program
+    .command('start')
+    .summary('Run the server')
+    .description('Run the server until Ctrl-C. A second Ctrl-C stops it immediately.')
+    .option(...DATA)
+    .option('--ephemeral', 'keep everything in memory only')
+    .option('--controlled-clock', 'let tests move the clock and purge all data (ZEEBE_CLOCK_CONTROLLED)')
+    .option('--host <host>', 'address to listen on (ZEEBE_GATEWAY_NETWORK_HOST, default 0.0.0.0)')
+    .option('--port <port>', 'port for clients (ZEEBE_GATEWAY_NETWORK_PORT, default 26500)')
+    .option('--management-port <port>', 'port for health and metrics (MANAGEMENT_SERVER_PORT, default 9600)')
+    .option(
+      '--rest-port <port>',
+      'port for the REST API and the monitor (GREVY_REST_PORT, default 8080 or the next free one)',
+    )
+    .option('--read-only', 'reject changes through the REST API and the monitor')
+    .option('--mcp', 'serve tools for AI agents under /mcp/cluster and /mcp/processes (CAMUNDA_MCP_ENABLED)')
+    .option('--no-read-model', 'keep no history: faster, but searches do not work')
+    .option('--no-monitor', 'do not serve the monitor under /operate')
+    .option('--connectors', 'run the connectors too, such as REST calls and webhooks')
+    .option('--postgresql <url>', 'export the history to this database (GREVY_POSTGRESQL_URL)')
+    .option('--records <file>', 'write every record to this file as a line of JSON')
+    .option('--nats-url <list>', 'servers of an external NATS (GREVY_NATS_URL)')
+    .option('--json', 'write the log as lines of JSON')
+    .option(...CONFIG)
+    .action(async (options: StartOptions) => {
+      const { start } = await import('./start.js');
+      await start(options);
+    });
+  addConnectorOptions(startCommand);
+  addDevCommand(program);
+  program
+    .command('demo')
+    .summary('Run a server with a living example')
+    .description(
+      'Run a temporary server on 127.0.0.1 with an example process, its workers, tasks, incidents and a week of history, until Ctrl-C. It reads no settings and keeps no data.',
+    )
+    .option('--port <port>', 'port for clients (default: a free one)')
+    .option(
+      '--rest-port <port>',
+      'port for the monitor, the task list and the REST API (default: 8090, or a free one if that is taken)',
+    )
+    .option('--json', 'print the addresses as JSON')
+    .action(async (options: DemoOptions) => {
+      const { demo } = await import('./demo.js');
+      await demo(options);
+    });
+  program
+    .command('gateway')
+    .summary('Run a standalone gateway')
+    .description('Run a gateway in front of the brokers of a cluster until Ctrl-C. It stores no data.')
+    .option(
+      '--contact-points <list>',
+      'host:port of brokers, with their internal port (ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS, default 127.0.0.1:26502)',
+    )
+    .option('--host <host>', 'address to listen on (ZEEBE_GATEWAY_NETWORK_HOST, default 0.0.0.0)')
+    .option('--port <port>', 'port for clients (ZEEBE_GATEWAY_NETWORK_PORT, default 26500)')
+    .option('--management-port <port>', 'port for health and metrics (MANAGEMENT_SERVER_PORT, default 9600)')
+    .option(
+      '--rest-port <port>',
+      'port for the REST API and the monitor (GREVY_REST_PORT, default 8080 or the next free one)',
+    )
+    .option('--read-only', 'reject changes through the REST API and the monitor')
+    .option('--mcp', 'serve tools for AI agents under /mcp/cluster and /mcp/processes (CAMUNDA_MCP_ENABLED)')
+    .option('--nats-url <list>', 'servers of an external NATS (GREVY_NATS_URL)')
+    .option('--json', 'write the log as lines of JSON')
+    .option(...CONFIG)
+    .action(async (options: StartOptions) => {
+      const { start } = await import('./start.js');
+      await start({ ...options, isGatewayAlone: true });
+    });
+  addConnectorsCommand(program);
+  addClusterCommands(program);
+  addBackupCommands(program).option(...CONFIG);
+  program
+    .command('restore')
+    .summary('Restore a backup')
+    .description(
+      'Put a backup into an empty data directory. The brokers of a cluster restore at the same time, each with its own settings.',
+    )
+    .requiredOption('--backup-id <number>', 'the backup, as "grevy backup list" shows it')
+    .option(...DATA)
+    .option(...CONFIG)
+    .action(async (options: RestoreCommandOptions) => {
+      const { restore } = await import('../backups/restore.js');
+      await restore(options);
+    });
+  addHistoryCommands(program)
+    .option(...DATA)
+    .option(...CONFIG);
+  program
+    .command('log')
+    .summary('Repair the log of a cluster')
+    .description('Repair the log of a partition in a cluster whose brokers are stopped.')
+    .command('accept-loss')
+    .summary('Continue without the lost records')
+    .description(
+      'Let partitions continue with what is left of their logs, and with new keys. All brokers run it at the same time, each with its own settings.',
+    )
+    .option('--partition <number>', 'the partition whose log has lost records (default: all)')
+    .option(...DATA)
+    .option(...CONFIG)
+    .action(async (options: AcceptLossCommandOptions) => {
+      const { acceptLoss } = await import('../cluster/accept-loss.js');
+      await acceptLoss(options);
+    });
+  addRefusedCommands(program);
+  addNotificationCommands(program).option(...CONFIG);
+  addPostgresqlCommands(program).option(...CONFIG);
+  program
+    .command('config')
+    .summary('Show the configuration')
+    .description(
+      'Show every setting with its value and where it comes from: a file, a variable or the default. Secrets are masked.',
+    )
+    .option(...CONFIG)
+    .option('--schema', 'print a JSON schema of the file instead')
+    .option('--json', 'print JSON')
+    .action(async (options: ConfigOptions) => {
+      const { config } = await import('./config.js');
+      config(options);
+    });
+}
+
+function addDevCommand(program: Command): void {
+  const repeated = (path: string, earlier: readonly string[] = []): readonly string[] => [...earlier, path];
+  const devCommand = program
+    .command('dev')
+    .summary('Run a server and your application while you edit')
+    .description(
+      'Run a server on 127.0.0.1 and the application until Ctrl-C. Check and deploy saved models, write their types, apply saved settings, restart the application when its code changes, and print failures and incidents. The data is in the folder .dev.',
+    )
+    .argument('[command...]', 'runs the application (default: tsx src/main.ts, if that file exists)')
+    .option(
+      '--models <path>',
+      'file or folder with models; repeatable (default: models, or else the current folder)',
+      repeated,
+    )
+    .option(
+      '--watch <path>',
+      "file or folder that restarts the application; repeatable (default: the project's source files)",
+      repeated,
+    )
+    .option('--port <port>', 'port for clients (default 26500)')
+    .option('--rest-port <port>', 'port for the REST API and the monitor (default 8080 or the next free one)')
+    .option('--management-port <port>', 'port for health and metrics (default 9600)')
+    .option('--connectors', 'run the connectors too, such as REST calls and webhooks')
+    .option(...CONFIG)
+    .passThroughOptions()
+    .action(async (command: readonly string[], options: DevOptions) => {
+      const { dev } = await import('../projects/dev.js');
+      await dev(command, options);
+    });
+  addConnectorOptions(devCommand);
+}
+
+function addConnectorsCommand(program: Command): void {
+  const command = program
+    .command('connectors')
+    .summary('Run the connectors')
+    .description(
+      'Run the connectors that models call, such as REST, against a gateway until Ctrl-C. Several may run side by side. Secrets come from the variables SECRET_NAME.',
+    )
+    .option('--rest-address <url>', REST_ADDRESS_FLAG.description)
+    .option('--json', 'write the log as lines of JSON')
+    .action(async (options: ConnectorsCommandOptions) => {
+      const { connectors } = await import('./connectors.js');
+      await connectors(options, FlagValues.of(command));
+    });
+  addConnectorOptions(addManagementOptions(command));
+  // The spelling of the commands that follow zbctl works here too.
+  addFlags(command, [{ ...REST_ADDRESS_FLAG, hidden: true }]);
+  addGatewayFlags(command);
+}

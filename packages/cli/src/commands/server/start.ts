@@ -1,0 +1,179 @@
+/** `grevy start` and `grevy gateway`: run the server, or a gateway without a broker, until Ctrl-C. */
+import { ConfigurationError } from '@grevy/configuration';
+import { restrictUmask, tuneGarbageCollection } from '@grevy/runtime';
+import { CommandFailure, ExitCode, reportOf, UsageFailure } from '../../terminal/failure.js';
+import { MAX_STOP_MS } from '../../limits.js';
+import { openToOthers, serverLog, startServer, startStandaloneGateway, type Server } from '@grevy/server';
+import {
+  configurationSources,
+  loadConfiguration,
+  type LoadedConfiguration,
+} from '@grevy/server/configuration';
+import { startFlags, type StartOptions } from './start-flags.js';
+import { stopSignal } from '../../terminal/stop-signals.js';
+import { GREVY_VERSION } from '../../version.js';
+
+/** @throws CommandFailure when a port is taken, or the data directory is in use, damaged or of a newer format */
+export async function start(options: StartOptions): Promise<void> {
+  restrictUmask();
+  const configuration = configured(options);
+  const { server: settings } = configuration;
+  const logs = serverLog(configuration.log);
+  const log = logs.logger('grevy.server');
+  log.info(`Starting Grevy ${GREVY_VERSION}`);
+  for (const notice of configuration.notices) log.warn(notice);
+  const { version, origin } = configuration.compatibility;
+  log.info(`Compatibility: ${version} (${origin}). Clients and exporters see this version of Camunda.`);
+  // On a terminal a hundred settings would hide everything else.
+  const settingsLevel = configuration.log.format === 'text' ? 'debug' : 'info';
+  log[settingsLevel]({ settings: configuration.effective }, 'The effective configuration');
+  const startConnectors =
+    options.connectors === true
+      ? await (
+          await import('../../connectors/beside-server.js')
+        ).prepareConnectors(options, settings, logs.logger('grevy.connectors'))
+      : undefined;
+  const signal = stopSignal(() => log.warn('Stopping immediately: unacknowledged commands are lost'));
+  const stop = new AbortController();
+  void signal.then(() => stop.abort());
+  const { standaloneGateway } = configuration;
+  const all = {
+    ...settings,
+    logger: logs.logger('grevy.broker'),
+    gatewayLogger: logs.logger('grevy.gateway'),
+    managementLogger: logs.management,
+    loggers: logs.levels,
+    stopped: stop.signal,
+  };
+  const starting =
+    standaloneGateway === undefined ? startServer(all) : startStandaloneGateway(all, standaloneGateway);
+  // A broker may have to wait for others before it serves.
+  const server = await Promise.race([starting, signal.then(() => undefined)]).catch((error: unknown) => {
+    throw startFailure(error, settings);
+  });
+  tuneGarbageCollection();
+  const connectors =
+    server &&
+    (await startConnectors?.(server).catch(async (error: unknown) => {
+      limitStop(log);
+      await server.stop();
+      throw error;
+    }));
+  if (server !== undefined) tellReady(log, server, configuration);
+  log.info(
+    `${await signal}: stopping. Calls in progress are completed; press Ctrl-C again to stop immediately.`,
+  );
+  limitStop(log);
+  // Their jobs need the server to finish.
+  await connectors?.stop();
+  // A start that was cut off has freed everything when it fails.
+  await starting.then(
+    (started) => started.stop(),
+    () => undefined,
+  );
+  log.info('Stopped');
+}
+
+function tellReady(
+  log: { info(text: string): void; warn(text: string): void },
+  server: Pick<Server, 'gatewayAddress' | 'restAddress' | 'managementAddress'>,
+  { server: settings, standaloneGateway }: LoadedConfiguration,
+): void {
+  if (standaloneGateway === undefined) log.info(whereDataIs(settings.dataDirectory));
+  log.info(`Gateway (gRPC): ${formatAddress(server.gatewayAddress)}`);
+  const { restAddress } = server;
+  const hasTls = settings.rest?.tls !== undefined;
+  const contextPath = settings.rest?.contextPath ?? '';
+  if (restAddress !== undefined) {
+    log.info(`API /v2 (${hasTls ? 'HTTPS' : 'HTTP'}): ${formatAddress(restAddress)}${contextPath}`);
+  }
+  if (restAddress !== undefined && settings.rest?.pagesDirectory !== undefined) {
+    const origin = `${hasTls ? 'https' : 'http'}://${formatAddress(openedAddress(restAddress))}`;
+    log.info(`Monitor: ${origin}${contextPath}/operate`);
+    log.info(`Task list: ${origin}${contextPath}/tasklist`);
+  }
+  if (restAddress !== undefined && settings.rest?.hasMcp === true) {
+    log.info(
+      `MCP server: ${hasTls ? 'https' : 'http'}://${formatAddress(openedAddress(restAddress))}${contextPath}/mcp/cluster`,
+    );
+  }
+  log.info(`Management (HTTP): ${formatAddress(server.managementAddress)}`);
+  const warning = openToOthers(settings);
+  if (warning !== undefined) log.warn(warning);
+  log.info(standaloneGateway === undefined ? 'Broker is ready!' : 'Gateway is ready!');
+}
+
+function whereDataIs(dataDirectory: string | undefined): string {
+  return dataDirectory === undefined
+    ? 'Everything is kept in memory and gone after a stop (--ephemeral)'
+    : `Data directory: ${dataDirectory}`;
+}
+
+/** @throws UsageFailure for settings that cannot work */
+export function configured(options: StartOptions, environment = process.env): LoadedConfiguration {
+  try {
+    return loadConfiguration({
+      ...configurationSources(options.config, environment),
+      flags: startFlags(options),
+    });
+  } catch (error) {
+    if (error instanceof ConfigurationError) throw new UsageFailure(error.message, { cause: error });
+    throw error;
+  }
+}
+
+/** A stop that hangs, or that leaves a thread or a connection open, would otherwise keep the process alive for ever. */
+export function limitStop(log: { error(text: string): void }): void {
+  setTimeout(() => {
+    log.error(
+      `The server did not stop within ${MAX_STOP_MS} ms (MAX_STOP_MS); it is ended now. The next start recovers.`,
+    );
+    process.exit(ExitCode.FAILURE);
+  }, MAX_STOP_MS).unref();
+}
+
+/** Browsers open no address that stands for all. */
+export function openedAddress({ host, port }: Server['gatewayAddress']): Server['gatewayAddress'] {
+  return { host: ['0.0.0.0', '::', '127.0.0.1'].includes(host) ? 'localhost' : host, port };
+}
+
+export function formatAddress({ host, port }: Server['gatewayAddress']): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+}
+
+export function startFailure(error: unknown, settings: LoadedConfiguration['server']): CommandFailure {
+  const { message } = reportOf(error);
+  const advice = adviceFor(error, message, settings);
+  return new CommandFailure(advice === undefined ? message : `${message}\n${advice}`, { cause: error });
+}
+
+function adviceFor(
+  error: unknown,
+  message: string,
+  settings: LoadedConfiguration['server'],
+): string | undefined {
+  const code = error instanceof Error && 'code' in error ? error.code : undefined;
+  if (code === 'EADDRINUSE' || /EADDRINUSE|Cannot listen|No address added/.test(message)) {
+    return (
+      `Is another server running? Stop it, or choose other ports with --port (now ${settings.port}) and ` +
+      `--management-port (now ${settings.managementPort}); 0 picks a free port.`
+    );
+  }
+  if (code === 'EACCES' || code === 'EPERM') {
+    return 'This user may not use that port or directory: choose another with --port, --management-port or --data.';
+  }
+  if (code === 'OTHER_PARTITION_COUNT') {
+    return (
+      'The settings are camunda.cluster.partition-count, which earlier builds ignored, ' +
+      'and zeebe.broker.cluster.partitionsCount. The first wins.'
+    );
+  }
+  const { dataDirectory } = settings;
+  if (dataDirectory !== undefined && message.includes(`mkdir '${dataDirectory}`)) {
+    return `--data (now ${dataDirectory}) needs a directory that can be written to.`;
+  }
+  if (code === 'ENOTFOUND' || code === 'EADDRNOTAVAIL') {
+    return 'This machine has no such address to listen on: choose another with --host; 0.0.0.0 means all interfaces.';
+  }
+  return undefined;
+}

@@ -1,0 +1,99 @@
+/** `grevy replay FILE --as-test`: makes a test of what a process instance went through on a server. */
+import { open } from 'node:fs/promises';
+import { basename, extname } from 'node:path';
+import { findModelFiles } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
+import { encodingOf } from '@grevy/runtime/text-file';
+import {
+  RefusedStep,
+  replay as replayInstance,
+  UnknownInstance,
+  type ReplayedInstance,
+} from '@grevy/testing/replay';
+import { MAX_REPLAYED_BYTES } from '../../limits.js';
+import { CommandFailure } from '../../terminal/failure.js';
+import { readResources, testingPackage, writeTest } from './test-files.js';
+
+export interface ReplayOptions {
+  readonly instance?: string;
+  readonly asTest?: boolean;
+  readonly timeZone?: string;
+}
+
+/**
+ * @param models files to use instead of those in the records
+ * @throws CommandFailure when the records are none, or a test cannot repeat them
+ */
+export async function replay(
+  file: string,
+  models: readonly string[],
+  { instance: instanceKey, asTest = false, timeZone }: ReplayOptions,
+): Promise<void> {
+  const text = await textOf(file);
+  const resources = models.length === 0 ? undefined : await readResources(await findModelFiles(...models));
+  const replayed = run(() =>
+    replayInstance(text, {
+      instanceKey,
+      timeZone,
+      nameOf: ownName,
+      importFrom: testingPackage(),
+      ...(resources === undefined ? {} : { resources }),
+    }),
+  );
+  const { key, processId, truncatedLine } = replayed;
+  if (truncatedLine !== undefined) {
+    process.stderr.write(`Note: the last line (${truncatedLine}) is incomplete and was skipped.\n`);
+  }
+  if (timeZone === undefined && replayed.timeZone !== 'UTC') {
+    process.stderr.write(
+      `Note: the records fit the time zone ${replayed.timeZone}, which the replay uses. Name another one with --time-zone.\n`,
+    );
+  }
+  if (!asTest) {
+    process.stdout.write(
+      `Instance ${key} of ${processId} takes the same path again. Write a test of it with --as-test.\n`,
+    );
+    return;
+  }
+  if (resources === undefined) {
+    for (const { name, content } of replayed.resources) await writeTest(ownName(name, key), content);
+  }
+  await writeTest(`${basename(processId)}-${key}.test.ts`, replayed.test);
+}
+
+function run(make: () => ReplayedInstance): ReplayedInstance {
+  try {
+    return make();
+  } catch (error) {
+    const isExpected =
+      error instanceof RefusedStep || error instanceof UnknownInstance || error instanceof SyntaxError;
+    if (!isExpected) throw error;
+    const hint = error instanceof UnknownInstance ? '\nChoose one with --instance KEY.' : '';
+    throw new CommandFailure(error.message + hint, { cause: error });
+  }
+}
+
+/** `models/order.bpmn` becomes `order-2251799813685252.bpmn`: the project may have a newer one of the first name. */
+function ownName(name: string, key: string): string {
+  const ending = extname(name);
+  return `${basename(name.replaceAll('\\', '/'), ending)}-${key}${ending}`;
+}
+
+async function textOf(path: string): Promise<string> {
+  const file = await open(path).catch((error: unknown) => {
+    throw new CommandFailure(`${path} cannot be read: ${messageOf(error)}`);
+  });
+  try {
+    const { size } = await file.stat();
+    if (size > MAX_REPLAYED_BYTES) {
+      throw new CommandFailure(
+        `${path} is larger than ${MAX_REPLAYED_BYTES / 1024 ** 2} MB. Take the lines of the instance out of it, with those of PROCESS and DECISION_REQUIREMENTS: grep -e KEY -e CREATED`,
+      );
+    }
+    const bytes = await file.readFile();
+    // Decoding is lenient, because a truncated file may end in the middle of a character.
+    return new TextDecoder(encodingOf(bytes)).decode(bytes);
+  } finally {
+    await file.close();
+  }
+}
