@@ -1,6 +1,6 @@
 /** Distributed commands that were not acknowledged: sent again in ever longer intervals (spec 12 §12.12.2). */
 import { isKey, type CommandRequest } from '@grevy/protocol';
-import { distributedRequest } from '../behaviours/command-distribution.js';
+import { distributedRequest } from '../behaviours/partitions/command-distribution.js';
 import type { EngineState } from '../state/engine-state.js';
 
 /** Cycles after which a command is sent again; from the last on, in every multiple of it. */

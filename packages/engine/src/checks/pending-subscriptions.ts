@@ -3,15 +3,15 @@
  * so it is sent again, as long as there is no answer.
  */
 import { NO_KEY, type Key } from '@grevy/protocol';
-import { pendingClaimCommands } from '../behaviours/business-id-claims.js';
-import { nextCommandOfCatchUp } from '../behaviours/catch-up.js';
+import { pendingClaimCommands } from '../behaviours/instances/business-id-claims.js';
+import { nextCommandOfCatchUp } from '../behaviours/instances/catch-up.js';
 import {
   closeCommand,
   correlateCommand,
   openCommand,
   openedAcknowledgement,
-} from '../behaviours/message-protocol.js';
-import { nextCommandOfQueue } from '../behaviours/message-queue.js';
+} from '../behaviours/messages/message-protocol.js';
+import { nextCommandOfQueue } from '../behaviours/messages/message-queue.js';
 import type { AddressedCommand } from '../delivery/addressed-command.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { DueCommand } from './due-command.js';

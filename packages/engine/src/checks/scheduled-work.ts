@@ -1,6 +1,6 @@
 /** The kinds of work that fall due, and whether the command for one piece of it could take effect (ADR 266). */
 import { NO_KEY, type Key } from '@grevy/protocol';
-import { waitsForEvent } from '../behaviours/event-triggers.js';
+import { waitsForEvent } from '../behaviours/events/event-triggers.js';
 import type { EngineState } from '../state/engine-state.js';
 import { instanceOfTimer } from '../state/timers.js';
 import type { DueCheck } from './due-command.js';

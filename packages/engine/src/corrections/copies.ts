@@ -10,9 +10,9 @@ import {
   type Lookup,
 } from '@grevy/feel';
 import { type JsonText, secretReferenceOf } from '@grevy/protocol';
-import { camundaOfScope } from '../behaviours/camunda-variable.js';
-import { evaluationContextOf } from '../behaviours/expressions.js';
-import { resultText } from '../behaviours/result-text.js';
+import { camundaOfScope } from '../behaviours/variables/camunda-variable.js';
+import { evaluationContextOf } from '../behaviours/variables/expressions.js';
+import { resultText } from '../behaviours/variables/result-text.js';
 import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { isFailure } from '../failure.js';

@@ -1,8 +1,8 @@
 /** Decides what a correction means for the local variables of one scope (spec 13 §9.7). Nothing is written here. */
 import { type FeelValue, fromJson, type Lookup } from '@grevy/feel';
 import { documentFromEntries, JSON_NULL, type JsonText, stringAt } from '@grevy/protocol';
-import { variablesOf } from '../behaviours/expressions.js';
-import { LOOP_COUNTER } from '../behaviours/loop-input.js';
+import { variablesOf } from '../behaviours/variables/expressions.js';
+import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
 import type { ElementContext } from '../elements/element.js';
 import { type Copy, inputCopiesOf, textOf } from './copies.js';
 

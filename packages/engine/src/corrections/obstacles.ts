@@ -1,6 +1,6 @@
 /** Finds what would keep a correction from the retried step. The texts name variables but no values, which may be masked. */
 import { documentEntries, EMPTY_DOCUMENT, type IncidentValue, keyToText } from '@grevy/protocol';
-import { variablesOf } from '../behaviours/expressions.js';
+import { variablesOf } from '../behaviours/variables/expressions.js';
 import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { variableOf } from '../state/variable-scopes.js';

@@ -9,13 +9,13 @@ import {
   activateElements,
   completeAdHocSubProcess,
   evaluateActiveElements,
-} from '../behaviours/ad-hoc-instructions.js';
-import { createAdHocVariables, nextOutput, type NextOutput } from '../behaviours/ad-hoc-variables.js';
-import { terminateOrActivateBoundaryEvent } from '../behaviours/boundary-events.js';
-import { evaluateBoolean } from '../behaviours/expressions.js';
-import { createJob, evaluateJob, type EvaluatedJob } from '../behaviours/job-creation.js';
-import { cancelJobOf } from '../behaviours/jobs.js';
-import { propagateOutputCollection } from '../behaviours/loop-output.js';
+} from '../behaviours/activities/ad-hoc-instructions.js';
+import { createAdHocVariables, nextOutput, type NextOutput } from '../behaviours/activities/ad-hoc-variables.js';
+import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
+import { evaluateBoolean } from '../behaviours/variables/expressions.js';
+import { createJob, evaluateJob, type EvaluatedJob } from '../behaviours/jobs/job-creation.js';
+import { cancelJobOf } from '../behaviours/jobs/jobs.js';
+import { propagateOutputCollection } from '../behaviours/activities/loop-output.js';
 import { InvariantError, isFailure, type Failure } from '../failure.js';
 import { isActive } from '../state/element-instance.js';
 import { scopeHooks } from './container.js';

@@ -3,7 +3,7 @@
  * Its activation is written directly by behaviours/event-triggers.ts; no command asks for it.
  */
 import type { BoundaryEvent } from '@grevy/bpmn';
-import { scheduleParkedTimers } from '../behaviours/timer-cycles.js';
+import { scheduleParkedTimers } from '../behaviours/events/timer-cycles.js';
 import { InvariantError } from '../failure.js';
 import type { ElementProcessor } from './element.js';
 

@@ -4,10 +4,10 @@
  */
 import type { Binding, DecisionTask } from '@grevy/bpmn';
 import { documentFromEntries } from '@grevy/protocol';
-import { resolveBinding } from '../behaviours/bindings.js';
-import { writeEvaluation } from '../behaviours/decisions.js';
-import { storeResult } from '../behaviours/event-triggers.js';
-import { evaluateString, variablesOf } from '../behaviours/expressions.js';
+import { resolveBinding } from '../behaviours/activities/bindings.js';
+import { writeEvaluation } from '../behaviours/activities/decisions.js';
+import { storeResult } from '../behaviours/events/event-triggers.js';
+import { evaluateString, variablesOf } from '../behaviours/variables/expressions.js';
 import { Failure, isFailure } from '../failure.js';
 import type { ElementContext, ElementProcessor } from './element.js';
 

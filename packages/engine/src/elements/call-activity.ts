@@ -1,7 +1,7 @@
 /** Call activity: starts another process and waits for it (spec 11 §11.9). */
 import type { CallActivity } from '@grevy/bpmn';
-import { terminateOrActivateBoundaryEvent } from '../behaviours/boundary-events.js';
-import { evaluateCall, startCalledProcess, type Call } from '../behaviours/called-processes.js';
+import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
+import { evaluateCall, startCalledProcess, type Call } from '../behaviours/activities/called-processes.js';
 import { canTerminate } from '../state/element-instance.js';
 import type { ElementProcessor } from './element.js';
 import { requestTermination } from './transitions.js';

@@ -1,8 +1,8 @@
 /** What process, sub-process and event sub-process share as flow scopes (spec 10 §2.6, §3.5.1). */
 import { NO_KEY } from '@grevy/protocol';
-import { activateInterruptingEventSubProcess } from '../behaviours/event-sub-processes.js';
-import { fireInclusiveJoins } from '../behaviours/inclusive-join.js';
-import { isInterruptedByInstruction } from '../behaviours/runtime-instructions.js';
+import { activateInterruptingEventSubProcess } from '../behaviours/events/event-sub-processes.js';
+import { fireInclusiveJoins } from '../behaviours/tokens/inclusive-join.js';
+import { isInterruptedByInstruction } from '../behaviours/instances/runtime-instructions.js';
 import { isActive, isTerminating } from '../state/element-instance.js';
 import type { ContainerProcessor, ElementContext, ExecutableElement } from './element.js';
 import { requestCompletion } from './transitions.js';

@@ -2,7 +2,7 @@
  * Event-based gateway: waits for the first of its events and goes on there; no sequence flow is taken (spec 11 §11.10).
  */
 import type { EventBasedGateway } from '@grevy/bpmn';
-import { activateTriggeredEvent } from '../behaviours/event-triggers.js';
+import { activateTriggeredEvent } from '../behaviours/events/event-triggers.js';
 import { invariant } from '../failure.js';
 import type { ElementProcessor } from './element.js';
 

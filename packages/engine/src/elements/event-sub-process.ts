@@ -3,7 +3,7 @@
  * the event sub-processes nested in it.
  */
 import type { EventSubProcess } from '@grevy/bpmn';
-import { terminateOrActivateBoundaryEvent } from '../behaviours/boundary-events.js';
+import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
 import { scopeHooks } from './container.js';
 import type { ContainerProcessor } from './element.js';
 import { activateChild } from './transitions.js';

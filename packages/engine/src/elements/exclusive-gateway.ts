@@ -1,6 +1,6 @@
 /** Exclusive gateway: takes the first outgoing flow whose condition is true, else the default flow (spec 10 §4.3). */
 import type { ExclusiveGateway, SequenceFlow } from '@grevy/bpmn';
-import { evaluateBoolean } from '../behaviours/expressions.js';
+import { evaluateBoolean } from '../behaviours/variables/expressions.js';
 import { Failure, isFailure } from '../failure.js';
 import type { ElementContext, ElementProcessor } from './element.js';
 

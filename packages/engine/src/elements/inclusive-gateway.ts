@@ -3,7 +3,7 @@
  * Whether a join may fire is decided before its activation (behaviours/inclusive-join.ts).
  */
 import type { InclusiveGateway, SequenceFlow } from '@grevy/bpmn';
-import { evaluateBoolean } from '../behaviours/expressions.js';
+import { evaluateBoolean } from '../behaviours/variables/expressions.js';
 import { Failure, isFailure } from '../failure.js';
 import type { ElementContext, ElementProcessor } from './element.js';
 import { NO_FLOW_MATCHES } from './exclusive-gateway.js';

@@ -3,7 +3,7 @@
  * definition (spec 10 §4.1). The element waits for JOB COMPLETE.
  */
 import type { JobTask } from '@grevy/bpmn';
-import { createJob, evaluateJob, type EvaluatedJob } from '../behaviours/job-creation.js';
+import { createJob, evaluateJob, type EvaluatedJob } from '../behaviours/jobs/job-creation.js';
 import type { ElementProcessor } from './element.js';
 
 export const jobTask: ElementProcessor<JobTask, EvaluatedJob> = {

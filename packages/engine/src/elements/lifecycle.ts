@@ -16,17 +16,17 @@
  */
 import type { SequenceFlow } from '@grevy/bpmn';
 import type { ErrorType } from '@grevy/protocol';
-import { terminateOrActivateBoundaryEvent } from '../behaviours/boundary-events.js';
-import { isAbandoned } from '../behaviours/called-processes.js';
-import { releaseThrowEvent } from '../behaviours/compensation-handlers.js';
-import { recordCompletion } from '../behaviours/compensation-subscriptions.js';
-import { subscribeToEvents, unsubscribeFromEvents } from '../behaviours/event-subscriptions.js';
-import { startNextListener } from '../behaviours/execution-listeners.js';
-import { raiseIncident, resolveElementIncident } from '../behaviours/incidents.js';
-import { fireInclusiveJoins } from '../behaviours/inclusive-join.js';
-import { cancelJobOf } from '../behaviours/jobs.js';
-import { interruptAfter } from '../behaviours/runtime-instructions.js';
-import { applyInputMappings, applyOutputMappings } from '../behaviours/variable-mappings.js';
+import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
+import { isAbandoned } from '../behaviours/activities/called-processes.js';
+import { releaseThrowEvent } from '../behaviours/events/compensation-handlers.js';
+import { recordCompletion } from '../behaviours/events/compensation-subscriptions.js';
+import { subscribeToEvents, unsubscribeFromEvents } from '../behaviours/events/event-subscriptions.js';
+import { startNextListener } from '../behaviours/jobs/execution-listeners.js';
+import { raiseIncident, resolveElementIncident } from '../behaviours/incidents/incidents.js';
+import { fireInclusiveJoins } from '../behaviours/tokens/inclusive-join.js';
+import { cancelJobOf } from '../behaviours/jobs/jobs.js';
+import { interruptAfter } from '../behaviours/instances/runtime-instructions.js';
+import { applyInputMappings, applyOutputMappings } from '../behaviours/variables/variable-mappings.js';
 import { isFailure, type Failure } from '../failure.js';
 import type { ElementContext, ElementProcessor } from './element.js';
 import {

@@ -4,19 +4,19 @@
  * have its mappings and its work.
  */
 import type { MultiInstanceBody } from '@grevy/bpmn';
-import { terminateOrActivateBoundaryEvent } from '../behaviours/boundary-events.js';
-import { isCompletionConditionFulfilled } from '../behaviours/completion-condition.js';
+import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
+import { isCompletionConditionFulfilled } from '../behaviours/activities/completion-condition.js';
 import {
   evaluateInputCollection,
   itemsOf,
   setLoopVariables,
   type InputCollection,
-} from '../behaviours/loop-input.js';
+} from '../behaviours/activities/loop-input.js';
 import {
   collectOutput,
   createOutputCollection,
   propagateOutputCollection,
-} from '../behaviours/loop-output.js';
+} from '../behaviours/activities/loop-output.js';
 import { isFailure } from '../failure.js';
 import { isTerminating } from '../state/element-instance.js';
 import { requestTerminationOfChildren } from './container.js';

@@ -1,16 +1,16 @@
 /** The process element itself: the topmost scope of a process instance (spec 10 §3, spec 11 §11.7). */
 import type { ExecutableProcess } from '@grevy/bpmn';
-import { completeCallingActivity, continueCallingActivity } from '../behaviours/called-processes.js';
-import { deleteHistoryIfDraining } from '../behaviours/drained-history.js';
-import { startNextListener } from '../behaviours/execution-listeners.js';
-import { resolveElementIncident } from '../behaviours/incidents.js';
+import { completeCallingActivity, continueCallingActivity } from '../behaviours/activities/called-processes.js';
+import { deleteHistoryIfDraining } from '../behaviours/instances/drained-history.js';
+import { startNextListener } from '../behaviours/jobs/execution-listeners.js';
+import { resolveElementIncident } from '../behaviours/incidents/incidents.js';
 import {
   messageLockOf,
   startByBufferedMessage,
   startByBufferedMessageWithId,
-} from '../behaviours/message-start-events.js';
-import { answerAwaitedResult } from '../behaviours/process-results.js';
-import { activateTriggeredStartEvent, triggeredStartEvent } from '../behaviours/process-starts.js';
+} from '../behaviours/messages/message-start-events.js';
+import { answerAwaitedResult } from '../behaviours/instances/process-results.js';
+import { activateTriggeredStartEvent, triggeredStartEvent } from '../behaviours/instances/process-starts.js';
 import { invariant } from '../failure.js';
 import type { MessageStartLock } from '../state/message-start-event-subscriptions.js';
 import { scopeHooks } from './container.js';

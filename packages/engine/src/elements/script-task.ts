@@ -4,9 +4,9 @@
  */
 import type { FeelScriptTask } from '@grevy/bpmn';
 import { documentFromEntries, type JsonText } from '@grevy/protocol';
-import { storeResult } from '../behaviours/event-triggers.js';
-import { evaluate } from '../behaviours/expressions.js';
-import { resultText } from '../behaviours/result-text.js';
+import { storeResult } from '../behaviours/events/event-triggers.js';
+import { evaluate } from '../behaviours/variables/expressions.js';
+import { resultText } from '../behaviours/variables/result-text.js';
 import { isFailure } from '../failure.js';
 import type { ElementProcessor } from './element.js';
 

@@ -1,6 +1,6 @@
 /** Send task with `zeebe:publishMessage`: publishes its message and goes on. With a task definition it is a job task. */
 import type { MessagePublication, PublishMessageTask } from '@grevy/bpmn';
-import { evaluateMessage, publishMessage, type Message } from '../behaviours/message-publication.js';
+import { evaluateMessage, publishMessage, type Message } from '../behaviours/messages/message-publication.js';
 import type { ElementProcessor } from './element.js';
 
 export const sendTask: ElementProcessor<

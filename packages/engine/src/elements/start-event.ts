@@ -3,8 +3,8 @@
  * Its completion opens the event subscriptions of its scope.
  */
 import type { StartEvent } from '@grevy/bpmn';
-import { subscribeToEvents } from '../behaviours/event-subscriptions.js';
-import { scheduleParkedTimers } from '../behaviours/timer-cycles.js';
+import { subscribeToEvents } from '../behaviours/events/event-subscriptions.js';
+import { scheduleParkedTimers } from '../behaviours/events/timer-cycles.js';
 import type { ElementProcessor } from './element.js';
 import { contextOfInstance, flowScopeOf } from './transitions.js';
 

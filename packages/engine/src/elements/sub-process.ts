@@ -3,7 +3,7 @@
  * Its event subscriptions, those of its boundary events included, are opened when its inner start event completes.
  */
 import type { SubProcess } from '@grevy/bpmn';
-import { terminateOrActivateBoundaryEvent } from '../behaviours/boundary-events.js';
+import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
 import { scopeHooks } from './container.js';
 import type { ContainerProcessor } from './element.js';
 import { activateChild } from './transitions.js';

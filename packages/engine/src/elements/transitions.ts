@@ -2,9 +2,9 @@
 import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import { EMPTY_LIST } from '@grevy/protocol/schema';
-import { deleteEndingSubscriptions } from '../behaviours/compensation-subscriptions.js';
-import { deleteHistoryIfDraining } from '../behaviours/drained-history.js';
-import { interruptAfter } from '../behaviours/runtime-instructions.js';
+import { deleteEndingSubscriptions } from '../behaviours/events/compensation-subscriptions.js';
+import { deleteHistoryIfDraining } from '../behaviours/instances/drained-history.js';
+import { interruptAfter } from '../behaviours/instances/runtime-instructions.js';
 import { InvariantError } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
 import type { ElementInstance } from '../state/element-instance.js';

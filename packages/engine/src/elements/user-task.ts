@@ -1,8 +1,8 @@
 /** A user task with `zeebe:userTask` (spec 31 §3). The element waits for its task; one without is a job task. */
 import type { NativeUserTask } from '@grevy/bpmn';
-import { terminateOrActivateBoundaryEvent } from '../behaviours/boundary-events.js';
-import { cancelUserTask, createUserTask } from '../behaviours/user-task-lifecycle.js';
-import { evaluateNativeUserTask, type UserTaskProperties } from '../behaviours/user-task-properties.js';
+import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
+import { cancelUserTask, createUserTask } from '../behaviours/user-tasks/user-task-lifecycle.js';
+import { evaluateNativeUserTask, type UserTaskProperties } from '../behaviours/user-tasks/user-task-properties.js';
 import type { ElementProcessor } from './element.js';
 
 export const userTask: ElementProcessor<NativeUserTask, UserTaskProperties> = {

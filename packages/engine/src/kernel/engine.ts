@@ -7,9 +7,9 @@
  *  3. Every accepted or rejected client command yields at least one record (spec 10 §1.1).
  */
 import type { AnyRecord, Key } from '@grevy/protocol';
-import { isDistributed } from '../behaviours/command-distribution.js';
-import { deferOversizedCommand } from '../behaviours/oversized-commands.js';
-import { deferIfSuspended } from '../behaviours/suspension.js';
+import { isDistributed } from '../behaviours/partitions/command-distribution.js';
+import { deferOversizedCommand } from '../behaviours/incidents/oversized-commands.js';
+import { deferIfSuspended } from '../behaviours/instances/suspension.js';
 import type { Chain } from '../chains/chain.js';
 import { Chains } from '../chains/chains.js';
 import { isElementCommand } from '../chains/command-kinds.js';

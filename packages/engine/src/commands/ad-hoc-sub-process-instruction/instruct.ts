@@ -10,10 +10,10 @@ import {
   completeAdHocSubProcess,
   isAdHocSubProcess,
   type AdHocViolation,
-} from '../../behaviours/ad-hoc-instructions.js';
-import { terminateDirectly } from '../../behaviours/direct-termination.js';
-import { cancelJobOf } from '../../behaviours/jobs.js';
-import { isInterruptedByInstruction } from '../../behaviours/runtime-instructions.js';
+} from '../../behaviours/activities/ad-hoc-instructions.js';
+import { terminateDirectly } from '../../behaviours/tokens/direct-termination.js';
+import { cancelJobOf } from '../../behaviours/jobs/jobs.js';
+import { isInterruptedByInstruction } from '../../behaviours/instances/runtime-instructions.js';
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf, contextOfInstance } from '../../elements/transitions.js';

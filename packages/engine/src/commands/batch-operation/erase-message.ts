@@ -1,6 +1,6 @@
 /** Executes a message among the items of an erasure: the message leaves the buffer and the history (ADR 125). */
 import type { BatchOperationItem, Key } from '@grevy/protocol';
-import { dropClaim } from '../../behaviours/business-id-claims.js';
+import { dropClaim } from '../../behaviours/instances/business-id-claims.js';
 import type { Processing } from '../../kernel/processing.js';
 import { NO_MESSAGE } from '../message-batch/expire.js';
 

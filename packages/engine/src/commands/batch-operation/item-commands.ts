@@ -8,7 +8,7 @@ import {
   type HistoryDeletionValue,
   type Key,
 } from '@grevy/protocol';
-import { flowScopesOf } from '../../behaviours/activatable-elements.js';
+import { flowScopesOf } from '../../behaviours/tokens/activatable-elements.js';
 import type { DueCommand } from '../../checks/due-command.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { AnyCommandHandler } from '../handler.js';

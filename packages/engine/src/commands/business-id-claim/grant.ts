@@ -1,12 +1,12 @@
 /** BUSINESS_ID_CLAIM GRANT and DENY: the partition that owns a unique business id replies to that of the start message (ADR 106). */
 import { type BusinessIdClaimValue, keyToText, type MessageValue, NO_KEY } from '@grevy/protocol';
-import { endCorrelation } from '../../behaviours/awaited-correlations.js';
-import { dropClaim } from '../../behaviours/business-id-claims.js';
+import { endCorrelation } from '../../behaviours/messages/awaited-correlations.js';
+import { dropClaim } from '../../behaviours/instances/business-id-claims.js';
 import {
   canStartWithGrant,
   startByBufferedMessage,
   startInstance,
-} from '../../behaviours/message-start-events.js';
+} from '../../behaviours/messages/message-start-events.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
 

@@ -1,7 +1,7 @@
 /** CATCH_UP CONTINUE and FLUSH: waits for the replies of other partitions, and then releases the earliest missed event (ADR 106). */
 import { type CatchUpValue, type Key, keyToText, partitionOfKey } from '@grevy/protocol';
-import { nextCommandOfCatchUp } from '../../behaviours/catch-up.js';
-import { releaseCommand } from '../../behaviours/suspension.js';
+import { nextCommandOfCatchUp } from '../../behaviours/instances/catch-up.js';
+import { releaseCommand } from '../../behaviours/instances/suspension.js';
 import { sendAfterBatch } from '../../delivery/addressed-command.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';

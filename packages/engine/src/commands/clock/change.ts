@@ -12,8 +12,8 @@ import {
   type EventIntentOf,
   type Key,
 } from '@grevy/protocol';
-import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/command-distribution.js';
-import { currentPartitionCount } from '../../behaviours/partitions.js';
+import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import { currentPartitionCount } from '../../behaviours/partitions/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
 

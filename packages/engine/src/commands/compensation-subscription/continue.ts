@@ -1,5 +1,5 @@
 /** COMPENSATION_SUBSCRIPTION CONTINUE: starts further handlers of a throw event that has many (spec 30 §1.4). */
-import { activateHandler, startHandlers } from '../../behaviours/compensation-handlers.js';
+import { activateHandler, startHandlers } from '../../behaviours/events/compensation-handlers.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf, flowScopeOf } from '../../elements/transitions.js';
 import { isActive } from '../../state/element-instance.js';

@@ -1,9 +1,9 @@
 /** CONDITIONAL_EVALUATION EVALUATE: each conditional start event whose condition is true starts an instance (spec 30 §3.3). */
 import { fromJson, type Lookup } from '@grevy/feel';
 import { documentEntries, keyToText, NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
-import { isConditionMet } from '../../behaviours/conditions.js';
-import { variablesOf } from '../../behaviours/expressions.js';
-import { startProcess } from '../../behaviours/process-starts.js';
+import { isConditionMet } from '../../behaviours/events/conditions.js';
+import { variablesOf } from '../../behaviours/variables/expressions.js';
+import { startProcess } from '../../behaviours/instances/process-starts.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';

@@ -10,8 +10,8 @@ import {
   type JsonDocument,
   type ValueOf,
 } from '@grevy/protocol';
-import { clusterVariablesOf } from '../../behaviours/camunda-variable.js';
-import { lookupFailure, STANDALONE, writeEvaluation } from '../../behaviours/decisions.js';
+import { clusterVariablesOf } from '../../behaviours/variables/camunda-variable.js';
+import { lookupFailure, STANDALONE, writeEvaluation } from '../../behaviours/activities/decisions.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { guarded } from '../../permissions/guarded.js';
 import type { EngineState } from '../../state/engine-state.js';

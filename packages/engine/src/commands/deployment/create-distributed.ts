@@ -5,7 +5,7 @@
  */
 import { md5 } from '@noble/hashes/legacy.js';
 import { NO_BYTES, type ProcessMetadata, type RecordOf, type ValueOf } from '@grevy/protocol';
-import { acknowledgeDistribution } from '../../behaviours/command-distribution.js';
+import { acknowledgeDistribution } from '../../behaviours/partitions/command-distribution.js';
 import type { Processing } from '../../kernel/processing.js';
 import { newDefinitionKeys, replaceStartEventSubscriptions } from './start-events.js';
 

@@ -3,9 +3,9 @@
  * A rejected deployment is taken back as a whole; only its rejection shows what would have become of the other resources.
  */
 import { NO_KEY } from '@grevy/protocol';
-import { clusterVariablesOf } from '../../behaviours/camunda-variable.js';
-import { distribute, isDistributed } from '../../behaviours/command-distribution.js';
-import { StartTimerError } from '../../behaviours/start-event-subscriptions.js';
+import { clusterVariablesOf } from '../../behaviours/variables/camunda-variable.js';
+import { distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import { StartTimerError } from '../../behaviours/events/start-event-subscriptions.js';
 import { invariant } from '../../failure.js';
 import { UpgradeNotFinishedError } from '../../kernel/errors.js';
 import type { CommandHandler } from '../handler.js';

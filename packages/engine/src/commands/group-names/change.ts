@@ -1,6 +1,6 @@
 /** GROUP_NAMES CHANGE: partition 1 tells all partitions which groups there are, and what they are called (ADR 137). */
 import { VALUE_TYPES, type GroupNamesValue, type Key, type NamedGroup } from '@grevy/protocol';
-import { acknowledgeDistribution, distribute } from '../../behaviours/command-distribution.js';
+import { acknowledgeDistribution, distribute } from '../../behaviours/partitions/command-distribution.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
 import { beginResolvingOpenTasks } from './resolve-open-tasks.js';

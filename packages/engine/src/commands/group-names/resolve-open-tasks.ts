@@ -10,7 +10,7 @@ import {
   type NamedGroup,
   RESOLVE_GROUP_NAMES_ACTION,
 } from '@grevy/protocol';
-import { resolveGroupNames } from '../../behaviours/candidate-groups.js';
+import { resolveGroupNames } from '../../behaviours/user-tasks/candidate-groups.js';
 import type { Processing } from '../../kernel/processing.js';
 import { GROUP_NAMES_PAGE_BATCH_SHARE, GROUP_NAMES_PAGE_KEYS } from '../../limits.js';
 import type { UserTask } from '../../state/user-tasks.js';

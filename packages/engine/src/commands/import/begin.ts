@@ -8,7 +8,7 @@ import {
   MAX_KEY_COUNTER,
   NO_KEY,
 } from '@grevy/protocol';
-import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions.js';
+import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions/partitions.js';
 import { UNTOUCHED_TABLES } from '../../import/table-rules.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { ImportStatus } from '../../state/imports.js';

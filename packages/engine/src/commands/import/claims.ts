@@ -6,8 +6,8 @@ import {
   subscriptionPartition,
   VALUE_TYPES,
 } from '@grevy/protocol';
-import { needsClaim } from '../../behaviours/business-id-claims.js';
-import { canStartNow } from '../../behaviours/message-start-events.js';
+import { needsClaim } from '../../behaviours/instances/business-id-claims.js';
+import { canStartNow } from '../../behaviours/messages/message-start-events.js';
 import type { Processing } from '../../kernel/processing.js';
 import { publishedMsOf } from '../../state/buffered-message.js';
 

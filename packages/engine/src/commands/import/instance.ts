@@ -7,8 +7,8 @@ import {
   type InstanceEntry,
   type Key,
 } from '@grevy/protocol';
-import { notifyJobsAvailable } from '../../behaviours/jobs.js';
-import { evaluateInputCollection } from '../../behaviours/loop-input.js';
+import { notifyJobsAvailable } from '../../behaviours/jobs/jobs.js';
+import { evaluateInputCollection } from '../../behaviours/activities/loop-input.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import { isFailure } from '../../failure.js';

@@ -16,8 +16,8 @@ import {
   acknowledgeDistribution,
   isDistributed,
   otherPartitions,
-} from '../../behaviours/command-distribution.js';
-import { cancelStartTimers } from '../../behaviours/start-event-subscriptions.js';
+} from '../../behaviours/partitions/command-distribution.js';
+import { cancelStartTimers } from '../../behaviours/events/start-event-subscriptions.js';
 import { Findings } from '../../import/findings.js';
 import { checkResource, keyOfResource } from '../../import/validation/check-resource.js';
 import type { Processing } from '../../kernel/processing.js';

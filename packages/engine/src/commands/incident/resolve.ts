@@ -1,10 +1,10 @@
 /** INCIDENT RESOLVE: the cause is fixed; the failed step is tried again (spec 10 §6, spec 13 §9.4). */
 import { keyToText, type Key } from '@grevy/protocol';
-import { areConditionsSuspended, resumeConditions } from '../../behaviours/conditions.js';
-import { resumeLoop } from '../../behaviours/incidents.js';
-import { publishWork } from '../../behaviours/jobs.js';
-import { requestRelease } from '../../behaviours/suspension.js';
-import { continueChange } from '../../behaviours/user-task-lifecycle.js';
+import { areConditionsSuspended, resumeConditions } from '../../behaviours/events/conditions.js';
+import { resumeLoop } from '../../behaviours/incidents/incidents.js';
+import { publishWork } from '../../behaviours/jobs/jobs.js';
+import { requestRelease } from '../../behaviours/instances/suspension.js';
+import { continueChange } from '../../behaviours/user-tasks/user-task-lifecycle.js';
 import { isLoopIncident } from '../../chains/loop-incident.js';
 import {
   continueActivation,

@@ -1,9 +1,9 @@
 /** JOB_BATCH ACTIVATE: a worker asks for jobs of a type (spec 13 §4). */
 import { isKey, keyToText, type Key, type ValueOf } from '@grevy/protocol';
-import { businessIdOfJob } from '../../behaviours/business-ids.js';
-import { raiseJobIncident } from '../../behaviours/incidents.js';
-import { newLeaseToken } from '../../behaviours/job-leases.js';
-import { notifyJobsAvailable, secretPlacesOfJob, variablesOfJob } from '../../behaviours/jobs.js';
+import { businessIdOfJob } from '../../behaviours/instances/business-ids.js';
+import { raiseJobIncident } from '../../behaviours/incidents/incidents.js';
+import { newLeaseToken } from '../../behaviours/jobs/job-leases.js';
+import { notifyJobsAvailable, secretPlacesOfJob, variablesOfJob } from '../../behaviours/jobs/jobs.js';
 import { admissionOf, pollQueues, tenantsOf } from '../../job-policies/polled-queues.js';
 import { isOnLastAttempt } from '../../job-policies/timeouts.js';
 import type { Processing } from '../../kernel/processing.js';

@@ -12,9 +12,9 @@ import {
   type PermitBalance,
   type PermitLedger,
 } from '@grevy/protocol';
-import { otherPartitions } from '../../behaviours/command-distribution.js';
-import { notifyJobsAvailable } from '../../behaviours/jobs.js';
-import { currentPartitionCount } from '../../behaviours/partitions.js';
+import { otherPartitions } from '../../behaviours/partitions/command-distribution.js';
+import { notifyJobsAvailable } from '../../behaviours/jobs/jobs.js';
+import { currentPartitionCount } from '../../behaviours/partitions/partitions.js';
 import { sendAfterBatch } from '../../delivery/addressed-command.js';
 import {
   allocated,

@@ -1,6 +1,6 @@
 /** JOB_QUEUE DISPATCH: one bounded step of a queue's work. The leader writes it whenever checks/job-queues.ts finds some (spec 38 §3). */
 import { isKey, NO_KEY, VALUE_TYPES, type JobQueueValue, type Key } from '@grevy/protocol';
-import { notifyJobsAvailable } from '../../behaviours/jobs.js';
+import { notifyJobsAvailable } from '../../behaviours/jobs/jobs.js';
 import { QueueView } from '../../job-policies/queue-view.js';
 import type { Processing } from '../../kernel/processing.js';
 import { JOB_QUEUE_PAGE_KEYS } from '../../limits.js';

@@ -1,6 +1,6 @@
 /** JOB_RECOVERY RETRY, RELEASE and CONTINUE: make jobs available before their backoff or their timeout has passed (spec 38 §5). */
 import { estimateRecordSize, type JobRecoveryValue, type Key, keyToText, NO_KEY } from '@grevy/protocol';
-import { notifyJobsAvailable } from '../../behaviours/jobs.js';
+import { notifyJobsAvailable } from '../../behaviours/jobs/jobs.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { JOB_RECOVERY_STEP } from '../../limits.js';

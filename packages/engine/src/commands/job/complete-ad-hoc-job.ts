@@ -1,8 +1,8 @@
 /** JOB COMPLETE for the job of an ad-hoc sub-process: its result says what the sub-process does next (spec 30 §4.5). */
 import { VALUE_TYPES, type AdHocSubProcessInstructionValue, type JobValue, type Key } from '@grevy/protocol';
-import { isAdHocSubProcess } from '../../behaviours/ad-hoc-instructions.js';
-import { assignBusinessIdOfCompletion } from '../../behaviours/business-ids.js';
-import { mergePropagating } from '../../behaviours/variables.js';
+import { isAdHocSubProcess } from '../../behaviours/activities/ad-hoc-instructions.js';
+import { assignBusinessIdOfCompletion } from '../../behaviours/instances/business-ids.js';
+import { mergePropagating } from '../../behaviours/variables/variables.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import { invariant } from '../../failure.js';

@@ -1,8 +1,8 @@
 /** JOB COMPLETE for the job of a task listener: its result may correct or deny the change of the task (spec 31 §5). */
 import { EMPTY_DOCUMENT, keyToText, VALUE_TYPES, type JobValue, type Key } from '@grevy/protocol';
-import { assignBusinessIdOfCompletion } from '../../behaviours/business-ids.js';
-import { attributeViolation } from '../../behaviours/user-task-attributes.js';
-import { canBeDenied } from '../../behaviours/user-task-lifecycle.js';
+import { assignBusinessIdOfCompletion } from '../../behaviours/instances/business-ids.js';
+import { attributeViolation } from '../../behaviours/user-tasks/user-task-attributes.js';
+import { canBeDenied } from '../../behaviours/user-tasks/user-task-lifecycle.js';
 import { invariant } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { UserTask } from '../../state/user-tasks.js';

@@ -1,11 +1,11 @@
 /** JOB COMPLETE: a worker has done the job (spec 13 §3.1). */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import { VALUE_TYPES, type JobValue, type UserTaskValue } from '@grevy/protocol';
-import { completerOf, writeActor } from '../../behaviours/actors.js';
-import { assignBusinessIdOfCompletion, assignmentRejection } from '../../behaviours/business-ids.js';
-import { storeResult } from '../../behaviours/event-triggers.js';
-import { completeListener } from '../../behaviours/execution-listeners.js';
-import { checkLease } from '../../behaviours/job-leases.js';
+import { completerOf, writeActor } from '../../behaviours/user-tasks/actors.js';
+import { assignBusinessIdOfCompletion, assignmentRejection } from '../../behaviours/instances/business-ids.js';
+import { storeResult } from '../../behaviours/events/event-triggers.js';
+import { completeListener } from '../../behaviours/jobs/execution-listeners.js';
+import { checkLease } from '../../behaviours/jobs/job-leases.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf, requestCompletion } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';

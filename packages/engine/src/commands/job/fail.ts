@@ -1,9 +1,9 @@
 /** JOB FAIL: a worker could not do the job (spec 13 §3.2). */
 import { NO_RETRIES_ERROR_TYPES } from '@grevy/protocol';
-import { raiseJobIncident } from '../../behaviours/incidents.js';
-import { checkLease } from '../../behaviours/job-leases.js';
-import { publishWork } from '../../behaviours/jobs.js';
-import { mergeLocal } from '../../behaviours/variables.js';
+import { raiseJobIncident } from '../../behaviours/incidents/incidents.js';
+import { checkLease } from '../../behaviours/jobs/job-leases.js';
+import { publishWork } from '../../behaviours/jobs/jobs.js';
+import { mergeLocal } from '../../behaviours/variables/variables.js';
 import { backoffOfFailure } from '../../job-policies/backoff.js';
 import { isUndelivered } from '../../job-policies/undelivered.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';

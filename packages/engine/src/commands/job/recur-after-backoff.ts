@@ -1,6 +1,6 @@
 /** JOB RECUR_AFTER_BACKOFF: a failed job has waited out its backoff (spec 13 §3.6). */
 import { keyToText } from '@grevy/protocol';
-import { publishWork } from '../../behaviours/jobs.js';
+import { publishWork } from '../../behaviours/jobs/jobs.js';
 import type { Job } from '../../state/job.js';
 import type { CommandHandler } from '../handler.js';
 

@@ -1,6 +1,6 @@
 /** JOB REPORT_SECRET_ERROR: a gateway could not give an activated job its secrets, so no worker has it (spec 36 §7). */
 import { keyToText } from '@grevy/protocol';
-import { raiseJobIncident } from '../../behaviours/incidents.js';
+import { raiseJobIncident } from '../../behaviours/incidents/incidents.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import { limitedErrorMessage } from './error-message.js';
 import { checkState, findJob, type KeyedJob } from './job-precondition.js';

@@ -1,7 +1,7 @@
 /** JOB TIME_OUT: a worker did not report in time (spec 13 §3.6). */
 import { jobPolicyName, keyToText, NO_RETRIES_ERROR_TYPES } from '@grevy/protocol';
-import { raiseJobIncident } from '../../behaviours/incidents.js';
-import { publishWork } from '../../behaviours/jobs.js';
+import { raiseJobIncident } from '../../behaviours/incidents/incidents.js';
+import { publishWork } from '../../behaviours/jobs/jobs.js';
 import { timeoutPolicyOf } from '../../job-policies/timeouts.js';
 import type { Job } from '../../state/job.js';
 import type { CommandHandler } from '../handler.js';

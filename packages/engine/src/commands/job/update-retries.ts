@@ -1,6 +1,6 @@
 /** JOB UPDATE_RETRIES: gives a job new retries; it does not make a failed job activatable (spec 13 §3.4). */
 import { keyToText, type Key } from '@grevy/protocol';
-import { checkLeaseIfSent } from '../../behaviours/job-leases.js';
+import { checkLeaseIfSent } from '../../behaviours/jobs/job-leases.js';
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';

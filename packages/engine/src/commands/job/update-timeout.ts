@@ -1,6 +1,6 @@
 /** JOB UPDATE_TIMEOUT: moves the deadline of an activated job, counted from now (spec 13 §3.7). */
 import { keyToText, type Key } from '@grevy/protocol';
-import { checkLeaseIfSent } from '../../behaviours/job-leases.js';
+import { checkLeaseIfSent } from '../../behaviours/jobs/job-leases.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';

@@ -1,6 +1,6 @@
 /** JOB UPDATE: changes the retries, the timeout and the priority of a job, all or nothing (spec 30 §11, spec 36 §3). */
 import { keyToText, upgradeNotFinishedMessage } from '@grevy/protocol';
-import { checkLeaseIfSent } from '../../behaviours/job-leases.js';
+import { checkLeaseIfSent } from '../../behaviours/jobs/job-leases.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import { findJob, type KeyedJob } from './job-precondition.js';

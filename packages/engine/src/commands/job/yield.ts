@@ -1,6 +1,6 @@
 /** JOB YIELD: nobody took a pushed job; workers that poll may have it (spec 13 §3.6, §5). */
-import { checkLease } from '../../behaviours/job-leases.js';
-import { notifyJobsAvailable } from '../../behaviours/jobs.js';
+import { checkLease } from '../../behaviours/jobs/job-leases.js';
+import { notifyJobsAvailable } from '../../behaviours/jobs/jobs.js';
 import type { CommandHandler } from '../handler.js';
 import { checkState, noSuchJob } from './job-precondition.js';
 

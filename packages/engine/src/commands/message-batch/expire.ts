@@ -1,6 +1,6 @@
 /** MESSAGE_BATCH EXPIRE: the time to live of these messages has ended (spec 12 §12.8). */
 import { measureRecordSize, VALUE_TYPES, type AnyRecord } from '@grevy/protocol';
-import { dropClaim } from '../../behaviours/business-id-claims.js';
+import { dropClaim } from '../../behaviours/instances/business-id-claims.js';
 import type { CommandHandler } from '../handler.js';
 
 /** The events do not repeat the messages. */

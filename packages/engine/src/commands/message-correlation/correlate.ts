@@ -17,8 +17,8 @@ import {
   type Receivers,
   receiversOf,
   requiredPermissions,
-} from '../../behaviours/message-delivery.js';
-import { enqueueMessage, mustBeQueued } from '../../behaviours/message-queue.js';
+} from '../../behaviours/messages/message-delivery.js';
+import { enqueueMessage, mustBeQueued } from '../../behaviours/messages/message-queue.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';

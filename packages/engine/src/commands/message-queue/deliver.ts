@@ -6,8 +6,8 @@ import {
   type Receivers,
   receiversOf,
   requiredPermissions,
-} from '../../behaviours/message-delivery.js';
-import { nextCommandOfQueue, queuedMessageOf } from '../../behaviours/message-queue.js';
+} from '../../behaviours/messages/message-delivery.js';
+import { nextCommandOfQueue, queuedMessageOf } from '../../behaviours/messages/message-queue.js';
 import { sendAfterBatch } from '../../delivery/addressed-command.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';

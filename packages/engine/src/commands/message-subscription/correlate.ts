@@ -1,7 +1,7 @@
 /** MESSAGE_SUBSCRIPTION CORRELATE: the element has taken the message (spec 12 §12.3.2). */
 import { keyToText } from '@grevy/protocol';
-import { messageWasTaken } from '../../behaviours/awaited-correlations.js';
-import { correlateNextMessage } from '../../behaviours/message-correlation.js';
+import { messageWasTaken } from '../../behaviours/messages/awaited-correlations.js';
+import { correlateNextMessage } from '../../behaviours/messages/message-correlation.js';
 import type { CommandHandler } from '../handler.js';
 
 export const acknowledgeCorrelation: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {

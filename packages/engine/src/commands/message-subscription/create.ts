@@ -2,8 +2,8 @@
  * MESSAGE_SUBSCRIPTION CREATE: an element waits for a message with a correlation key of this partition (spec 12 §12.3.2).
  */
 import { keyToText } from '@grevy/protocol';
-import { correlateNextMessage } from '../../behaviours/message-correlation.js';
-import { openedAcknowledgement, send } from '../../behaviours/message-protocol.js';
+import { correlateNextMessage } from '../../behaviours/messages/message-correlation.js';
+import { openedAcknowledgement, send } from '../../behaviours/messages/message-protocol.js';
 import type { CommandHandler } from '../handler.js';
 
 export const createMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {

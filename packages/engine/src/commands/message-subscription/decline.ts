@@ -4,7 +4,7 @@
  * instance of the process as if this one had not been waiting, also if it has no time to live.
  */
 import { keyToText } from '@grevy/protocol';
-import { passMessageOn } from '../../behaviours/message-correlation.js';
+import { passMessageOn } from '../../behaviours/messages/message-correlation.js';
 import type { CommandHandler } from '../handler.js';
 
 export const declineMessage: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {

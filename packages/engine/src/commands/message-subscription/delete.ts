@@ -3,8 +3,8 @@
  * repeated command ends the waiting on the other side.
  */
 import { keyToText } from '@grevy/protocol';
-import { passUnbufferedMessageOn } from '../../behaviours/message-correlation.js';
-import { closedAcknowledgement, send } from '../../behaviours/message-protocol.js';
+import { passUnbufferedMessageOn } from '../../behaviours/messages/message-correlation.js';
+import { closedAcknowledgement, send } from '../../behaviours/messages/message-protocol.js';
 import type { CommandHandler } from '../handler.js';
 
 export const deleteMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {

@@ -3,8 +3,8 @@
  * own partition or is distributed, so it may come twice, and the subscription may be gone: its message has come.
  */
 import { keyToText, type MessageSubscriptionValue } from '@grevy/protocol';
-import { acknowledgeDistribution, isDistributed } from '../../behaviours/command-distribution.js';
-import { correlateNextMessage } from '../../behaviours/message-correlation.js';
+import { acknowledgeDistribution, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import { correlateNextMessage } from '../../behaviours/messages/message-correlation.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { CommandHandler } from '../handler.js';
 

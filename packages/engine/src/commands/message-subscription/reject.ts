@@ -2,8 +2,8 @@
  * MESSAGE_SUBSCRIPTION REJECT: the element cannot take the message any more; another instance of its process may
  * (spec 12 §12.3.2).
  */
-import { isMessageFor } from '../../behaviours/inbound-events.js';
-import { correlate, passUnbufferedMessageOn, sendToElement } from '../../behaviours/message-correlation.js';
+import { isMessageFor } from '../../behaviours/messages/inbound-events.js';
+import { correlate, passUnbufferedMessageOn, sendToElement } from '../../behaviours/messages/message-correlation.js';
 import type { CommandHandler } from '../handler.js';
 
 export const rejectMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {

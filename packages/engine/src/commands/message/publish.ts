@@ -2,10 +2,10 @@
  * MESSAGE PUBLISH: a client publishes a message (spec 12 §12.2.2). It is given to elements that wait for it, starts
  * processes, and stays buffered while its time to live lasts.
  */
-import { publisherOf } from '../../behaviours/actors.js';
-import { isRepetitionOf } from '../../behaviours/inbound-events.js';
-import { deliverMessage, publicationRejection, receiversOf } from '../../behaviours/message-delivery.js';
-import { deliveredCopiesOf, enqueueMessage, mustBeQueued } from '../../behaviours/message-queue.js';
+import { publisherOf } from '../../behaviours/user-tasks/actors.js';
+import { isRepetitionOf } from '../../behaviours/messages/inbound-events.js';
+import { deliverMessage, publicationRejection, receiversOf } from '../../behaviours/messages/message-delivery.js';
+import { deliveredCopiesOf, enqueueMessage, mustBeQueued } from '../../behaviours/messages/message-queue.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { CommandHandler } from '../handler.js';
 

@@ -5,7 +5,7 @@
  * which still need the model.
  */
 import { keyToText, NO_BYTES, NO_KEY, type ProcessDrainingValue, VALUE_TYPES } from '@grevy/protocol';
-import { otherPartitions } from '../../behaviours/command-distribution.js';
+import { otherPartitions } from '../../behaviours/partitions/command-distribution.js';
 import { DEFAULT_AUTHORIZED_TENANTS, type Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
 

@@ -4,7 +4,7 @@
  * commands have no rejections (spec 10 §3.5.1).
  */
 import { VALUE_TYPES } from '@grevy/protocol';
-import { deferIfStopped } from '../../behaviours/endless-loops.js';
+import { deferIfStopped } from '../../behaviours/incidents/endless-loops.js';
 import { valueFor } from '../../elements/transitions.js';
 import { invariant } from '../../failure.js';
 import { BATCH_RESERVE_BYTES, MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';

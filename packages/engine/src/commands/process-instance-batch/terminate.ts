@@ -1,5 +1,5 @@
 /** PROCESS_INSTANCE_BATCH TERMINATE: terminates the children of a scope (spec 10 §3.5.1). */
-import { terminateChildren } from '../../behaviours/child-termination.js';
+import { terminateChildren } from '../../behaviours/tokens/child-termination.js';
 import type { CommandHandler } from '../handler.js';
 import { forceTermination } from '../process-instance/forced-termination.js';
 import { skipStuckListeners } from '../process-instance/stuck-listeners.js';

@@ -1,6 +1,6 @@
 /** PROCESS_INSTANCE_BUSINESS_ID ASSIGN: a client gives a running process instance its business id (spec 36 §6). */
 import { keyToText } from '@grevy/protocol';
-import { assignBusinessId, assignmentRejection } from '../../behaviours/business-ids.js';
+import { assignBusinessId, assignmentRejection } from '../../behaviours/instances/business-ids.js';
 import { notFound } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';

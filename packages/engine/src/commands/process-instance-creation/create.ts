@@ -3,11 +3,11 @@
  */
 import { businessIdViolation } from '@grevy/bpmn';
 import { isPermitted, keyToText, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
-import { senderOf } from '../../behaviours/actors.js';
-import { verifyHolder } from '../../behaviours/business-id-claims.js';
-import { holderOfBusinessId } from '../../behaviours/business-ids.js';
-import { ScopeSubscriptionError } from '../../behaviours/element-activation.js';
-import { mergeLocal } from '../../behaviours/variables.js';
+import { senderOf } from '../../behaviours/user-tasks/actors.js';
+import { verifyHolder } from '../../behaviours/instances/business-id-claims.js';
+import { holderOfBusinessId } from '../../behaviours/instances/business-ids.js';
+import { ScopeSubscriptionError } from '../../behaviours/tokens/element-activation.js';
+import { mergeLocal } from '../../behaviours/variables/variables.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { valueForProcess } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';

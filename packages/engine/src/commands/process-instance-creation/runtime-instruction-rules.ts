@@ -5,7 +5,7 @@ import {
   ACTIVATABLE_TYPES,
   hasActivatableType,
   isBehindEventBasedGateway,
-} from '../../behaviours/activatable-elements.js';
+} from '../../behaviours/tokens/activatable-elements.js';
 
 const PREFIX = 'Expected to create instance of process with runtime instructions but';
 

@@ -6,7 +6,7 @@ import {
   flowScopesOf,
   hasActivatableType,
   isBehindEventBasedGateway,
-} from '../../behaviours/activatable-elements.js';
+} from '../../behaviours/tokens/activatable-elements.js';
 
 type StartInstructions = ValueOf<'PROCESS_INSTANCE_CREATION'>['startInstructions'];
 

@@ -1,7 +1,7 @@
 /** Starts a process instance at given elements instead of its start event (spec 10 §3.3, S14). */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { NO_KEY, type ValueOf } from '@grevy/protocol';
-import { activateInScopes } from '../../behaviours/element-activation.js';
+import { activateInScopes } from '../../behaviours/tokens/element-activation.js';
 import type { ElementContext } from '../../elements/element.js';
 import { invariant } from '../../failure.js';
 

@@ -1,8 +1,8 @@
 /** What a subscription waits for, compared with the event of the target process that it is mapped to (spec 30 §8.6). */
 import type { CatchEvent, Expression, MessageDefinition, TimerDefinition } from '@grevy/bpmn';
 import type { ChangedEventValue, ValueOf } from '@grevy/protocol';
-import { evaluateString } from '../../behaviours/expressions.js';
-import { evaluateAwaitedMessage } from '../../behaviours/message-subscriptions.js';
+import { evaluateString } from '../../behaviours/variables/expressions.js';
+import { evaluateAwaitedMessage } from '../../behaviours/messages/message-subscriptions.js';
 import type { ElementContext } from '../../elements/element.js';
 import { invariant, isFailure } from '../../failure.js';
 

@@ -2,9 +2,9 @@
  * Whether a follow-up command of the process instance still waits in the log (spec 30 §8.3). It speaks of the source process,
  * so the client is to try again. The engine cannot see the log, and concludes it from a state in which no element rests.
  */
-import { waitsForCancelListener } from '../../behaviours/execution-listeners.js';
-import { inclusiveJoinViolation } from '../../behaviours/inclusive-join.js';
-import { isInterruptedByInstruction } from '../../behaviours/runtime-instructions.js';
+import { waitsForCancelListener } from '../../behaviours/jobs/execution-listeners.js';
+import { inclusiveJoinViolation } from '../../behaviours/tokens/inclusive-join.js';
+import { isInterruptedByInstruction } from '../../behaviours/instances/runtime-instructions.js';
 import { isActive, isTerminating, type ElementInstance } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
 import { countTakenFlows, countTokens } from '../../state/taken-sequence-flows.js';

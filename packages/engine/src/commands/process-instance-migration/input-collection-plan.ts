@@ -1,6 +1,6 @@
 /** A multi-instance body keeps its input collection, whatever the expression of the target says (spec 30 §8.3). */
 import type { ValueOf } from '@grevy/protocol';
-import { evaluateInputCollection } from '../../behaviours/loop-input.js';
+import { evaluateInputCollection } from '../../behaviours/activities/loop-input.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import { isFailure } from '../../failure.js';

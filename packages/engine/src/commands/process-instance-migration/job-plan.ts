@@ -1,9 +1,9 @@
 /** A job whose type the target process has changed is reported, or on request created anew (spec 30 §8.7). */
 import type { JobDefinition } from '@grevy/bpmn';
 import type { ChangedJobValue, JobValue, TaskListenerEvent } from '@grevy/protocol';
-import { evaluateString } from '../../behaviours/expressions.js';
-import { createJob, evaluateJob, type EvaluatedJob } from '../../behaviours/job-creation.js';
-import { cancelJobOf } from '../../behaviours/jobs.js';
+import { evaluateString } from '../../behaviours/variables/expressions.js';
+import { createJob, evaluateJob, type EvaluatedJob } from '../../behaviours/jobs/job-creation.js';
+import { cancelJobOf } from '../../behaviours/jobs/jobs.js';
 import type { ElementContext, ExecutableElement } from '../../elements/element.js';
 import { isFailure } from '../../failure.js';
 import { textOf } from './changed-events.js';

@@ -1,7 +1,7 @@
 /** One part of a migration that fits into no batch. The element instances are migrated depth first (ADR 271). */
 import { type Key, NO_KEY, type ProcessInstanceRepairValue as Repair, type ValueOf } from '@grevy/protocol';
-import { fireInclusiveJoins } from '../../behaviours/inclusive-join.js';
-import { startByBufferedMessageWithId } from '../../behaviours/message-start-events.js';
+import { fireInclusiveJoins } from '../../behaviours/tokens/inclusive-join.js';
+import { startByBufferedMessageWithId } from '../../behaviours/messages/message-start-events.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 import { isPartFull } from '../process-instance-repair/repair.js';

@@ -3,9 +3,9 @@
  * (spec 11 §11.21, spec 30 §8). Everything is checked before the first record is written.
  */
 import { keyToText, type ValueOf } from '@grevy/protocol';
-import { resolveElementIncident } from '../../behaviours/incidents.js';
-import { fireInclusiveJoins } from '../../behaviours/inclusive-join.js';
-import { startByBufferedMessageWithId } from '../../behaviours/message-start-events.js';
+import { resolveElementIncident } from '../../behaviours/incidents/incidents.js';
+import { fireInclusiveJoins } from '../../behaviours/tokens/inclusive-join.js';
+import { startByBufferedMessageWithId } from '../../behaviours/messages/message-start-events.js';
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { COMPACT_RECORD_BYTES } from '../../limits.js';

@@ -1,7 +1,7 @@
 /** Which migrations are legal, whatever is active in the process instance (checks 2 and 4 of spec 11 §11.21.1). */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { keyToText, type ValueOf } from '@grevy/protocol';
-import { catchEventsOf } from '../../behaviours/event-subscriptions.js';
+import { catchEventsOf } from '../../behaviours/events/event-subscriptions.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { elementById, type Migration } from './migration.js';
 

@@ -1,7 +1,7 @@
 /** The local variables that the engine derives from the model: an agent's tools, and output collections (spec 30 §8.2). */
 import { JsonList } from '@grevy/protocol';
-import { describeElements, ELEMENTS_VARIABLE } from '../../behaviours/ad-hoc-variables.js';
-import { setLocalVariable } from '../../behaviours/variables.js';
+import { describeElements, ELEMENTS_VARIABLE } from '../../behaviours/activities/ad-hoc-variables.js';
+import { setLocalVariable } from '../../behaviours/variables/variables.js';
 import type { ElementContext, ExecutableElement } from '../../elements/element.js';
 import { isActive } from '../../state/element-instance.js';
 import type { MappedInstance } from './migration.js';

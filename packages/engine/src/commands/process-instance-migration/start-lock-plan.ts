@@ -1,5 +1,5 @@
 /** An instance that a message has started takes the lock of its correlation key along to another process (spec 30 §8.5). */
-import { canStartByMessage, startByBufferedMessage } from '../../behaviours/message-start-events.js';
+import { canStartByMessage, startByBufferedMessage } from '../../behaviours/messages/message-start-events.js';
 import type { ElementContext } from '../../elements/element.js';
 import type { MessageStartLock } from '../../state/message-start-event-subscriptions.js';
 import { eventValue, type MappedInstance, type Migration, type Violation } from './migration.js';

@@ -9,7 +9,7 @@ import {
   evaluateAwaited,
   openSubscriptions,
   type Awaited,
-} from '../../behaviours/event-subscriptions.js';
+} from '../../behaviours/events/event-subscriptions.js';
 import type { ElementContext } from '../../elements/element.js';
 import { isFailure } from '../../failure.js';
 import { isActive, type ElementInstance } from '../../state/element-instance.js';

@@ -1,12 +1,12 @@
 /** The open subscriptions of an element instance, of all kinds, with what a migration can do to each (spec 30 §8.2). */
 import type { CatchEvent } from '@grevy/bpmn';
 import type { Key } from '@grevy/protocol';
-import type { Awaited } from '../../behaviours/event-subscriptions.js';
+import type { Awaited } from '../../behaviours/events/event-subscriptions.js';
 import {
   closeMessageSubscription,
   migrateMessageSubscription,
-} from '../../behaviours/message-subscriptions.js';
-import { cancelTimer } from '../../behaviours/timers.js';
+} from '../../behaviours/messages/message-subscriptions.js';
+import { cancelTimer } from '../../behaviours/events/timers.js';
 import type { ElementContext } from '../../elements/element.js';
 import {
   conditionChanges,

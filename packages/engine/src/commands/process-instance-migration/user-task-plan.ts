@@ -1,9 +1,9 @@
 /** What a migration does to the user task of an element instance (spec 31 §9). */
 import type { NativeUserTask } from '@grevy/bpmn';
 import type { UserTaskValue } from '@grevy/protocol';
-import { cancelJobOf } from '../../behaviours/jobs.js';
-import { userTaskValue } from '../../behaviours/user-task-lifecycle.js';
-import { evaluateAssigneeAndPriority } from '../../behaviours/user-task-properties.js';
+import { cancelJobOf } from '../../behaviours/jobs/jobs.js';
+import { userTaskValue } from '../../behaviours/user-tasks/user-task-lifecycle.js';
+import { evaluateAssigneeAndPriority } from '../../behaviours/user-tasks/user-task-properties.js';
 import type { ElementContext } from '../../elements/element.js';
 import { isFailure } from '../../failure.js';
 import { jobBasedUserTask } from '../user-task/requested-changes.js';

@@ -9,7 +9,7 @@ import {
   flowScopesOf,
   hasActivatableType,
   isBehindEventBasedGateway,
-} from '../../behaviours/activatable-elements.js';
+} from '../../behaviours/tokens/activatable-elements.js';
 import { type ElementInstance, isActive } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
 import {

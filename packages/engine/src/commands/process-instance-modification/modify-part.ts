@@ -8,7 +8,7 @@ import type {
   ProcessInstanceRepairValue as Repair,
   ValueOf,
 } from '@grevy/protocol';
-import { innerInstances, terminateDirectly } from '../../behaviours/direct-termination.js';
+import { innerInstances, terminateDirectly } from '../../behaviours/tokens/direct-termination.js';
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf, contextOfInstance } from '../../elements/transitions.js';

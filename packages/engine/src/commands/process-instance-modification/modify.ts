@@ -21,9 +21,9 @@ import {
   MultiInstanceScopeError,
   ScopeSubscriptionError,
   waitsForListeners,
-} from '../../behaviours/element-activation.js';
-import { fireInclusiveJoins } from '../../behaviours/inclusive-join.js';
-import { isInterruptedByInstruction } from '../../behaviours/runtime-instructions.js';
+} from '../../behaviours/tokens/element-activation.js';
+import { fireInclusiveJoins } from '../../behaviours/tokens/inclusive-join.js';
+import { isInterruptedByInstruction } from '../../behaviours/instances/runtime-instructions.js';
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { invariant } from '../../failure.js';

@@ -1,8 +1,8 @@
 /** A token that is moved onto a join arrives on an incoming flow, and joins the tokens that wait there (spec 30 §9.1, ADR 221). */
 import { reachableFlows, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
 import type { ActivateInstruction, Key } from '@grevy/protocol';
-import { flowScopesOf } from '../../behaviours/activatable-elements.js';
-import { otherTokens } from '../../behaviours/inclusive-join.js';
+import { flowScopesOf } from '../../behaviours/tokens/activatable-elements.js';
+import { otherTokens } from '../../behaviours/tokens/inclusive-join.js';
 import type { ElementContext } from '../../elements/element.js';
 import { valueFor } from '../../elements/transitions.js';
 import type { ElementInstance } from '../../state/element-instance.js';

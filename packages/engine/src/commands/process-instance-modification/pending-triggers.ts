@@ -1,6 +1,6 @@
 /** Drops the triggers of event sub-processes that a modification replaces or terminates before they have started (spec 31 §5.1). */
 import type { ActivateInstruction, Key } from '@grevy/protocol';
-import { writeTriggered } from '../../behaviours/event-triggers.js';
+import { writeTriggered } from '../../behaviours/events/event-triggers.js';
 import type { ElementContext } from '../../elements/element.js';
 import { contextOfInstance } from '../../elements/transitions.js';
 import { isTerminating, type ElementInstance } from '../../state/element-instance.js';

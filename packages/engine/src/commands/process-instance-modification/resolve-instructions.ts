@@ -7,7 +7,7 @@ import {
   type TerminateInstruction,
   type ValueOf,
 } from '@grevy/protocol';
-import { flowScopesOf } from '../../behaviours/activatable-elements.js';
+import { flowScopesOf } from '../../behaviours/tokens/activatable-elements.js';
 import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
 

@@ -1,10 +1,10 @@
 /** What a modification has to make up for when it takes a scope past its start listeners or its start event (spec 30 §5.3). */
 import type { ExecutableProcess } from '@grevy/bpmn';
-import { subscribeWithoutStartEvent, waitsForListeners } from '../../behaviours/element-activation.js';
-import { resolveElementIncident } from '../../behaviours/incidents.js';
-import { cancelJobOf } from '../../behaviours/jobs.js';
-import { takeStartTrigger } from '../../behaviours/process-starts.js';
-import { mergeLocal } from '../../behaviours/variables.js';
+import { subscribeWithoutStartEvent, waitsForListeners } from '../../behaviours/tokens/element-activation.js';
+import { resolveElementIncident } from '../../behaviours/incidents/incidents.js';
+import { cancelJobOf } from '../../behaviours/jobs/jobs.js';
+import { takeStartTrigger } from '../../behaviours/instances/process-starts.js';
+import { mergeLocal } from '../../behaviours/variables/variables.js';
 import type { ElementContext } from '../../elements/element.js';
 import { contextOfInstance, writeActivated } from '../../elements/transitions.js';
 import { isActive, type ElementInstance } from '../../state/element-instance.js';

@@ -4,8 +4,8 @@ import {
   terminateContents,
   terminateDirectly,
   type DirectTermination,
-} from '../../behaviours/direct-termination.js';
-import { startByBufferedMessageWithId } from '../../behaviours/message-start-events.js';
+} from '../../behaviours/tokens/direct-termination.js';
+import { startByBufferedMessageWithId } from '../../behaviours/messages/message-start-events.js';
 import { continueTermination } from '../../elements/lifecycle.js';
 import { endTerminatingProcess } from '../../elements/process.js';
 import { ELEMENTS } from '../../elements/registry.js';

@@ -1,7 +1,7 @@
 /** PROCESS_INSTANCE_REPAIR CONTINUE: applies the next part of a large migration or modification (ADR 271). */
 import { keyToText, type RecordOf } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { raiseProcessIncident } from '../../behaviours/oversized-commands.js';
+import { raiseProcessIncident } from '../../behaviours/incidents/oversized-commands.js';
 import { Failure } from '../../failure.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';

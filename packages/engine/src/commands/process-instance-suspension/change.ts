@@ -1,8 +1,8 @@
 /** PROCESS_INSTANCE_SUSPENSION SUSPEND and RESUME: a client stops a process instance, or lets it go on (spec 36 §2, ADR 221). */
 import { type Key, keyToText } from '@grevy/protocol';
-import { beginCatchUp } from '../../behaviours/catch-up.js';
-import { evaluateConditions, areConditionsSuspended } from '../../behaviours/conditions.js';
-import { changeOf, requestRelease, type SuspensionRequest } from '../../behaviours/suspension.js';
+import { beginCatchUp } from '../../behaviours/instances/catch-up.js';
+import { evaluateConditions, areConditionsSuspended } from '../../behaviours/events/conditions.js';
+import { changeOf, requestRelease, type SuspensionRequest } from '../../behaviours/instances/suspension.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';

@@ -6,8 +6,8 @@
  * after the command that has closed it.
  */
 import { isKey, type Key, NO_KEY, type ProcessInstanceSuspensionValue } from '@grevy/protocol';
-import { publishWork } from '../../behaviours/jobs.js';
-import { releaseCommand, suspensionValue } from '../../behaviours/suspension.js';
+import { publishWork } from '../../behaviours/jobs/jobs.js';
+import { releaseCommand, suspensionValue } from '../../behaviours/instances/suspension.js';
 import type { Processing } from '../../kernel/processing.js';
 import { MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';
 import { isSuspended } from '../../state/suspended-elements.js';

@@ -1,8 +1,8 @@
 /** PROCESS_INSTANCE ACTIVATE_ELEMENT: an element comes to life (spec 10 §2.3). */
 import { NO_KEY } from '@grevy/protocol';
-import { deferIfStopped, stopIfLooping } from '../../behaviours/endless-loops.js';
-import { fireInclusiveJoins } from '../../behaviours/inclusive-join.js';
-import { inheritSuspension } from '../../behaviours/suspension.js';
+import { deferIfStopped, stopIfLooping } from '../../behaviours/incidents/endless-loops.js';
+import { fireInclusiveJoins } from '../../behaviours/tokens/inclusive-join.js';
+import { inheritSuspension } from '../../behaviours/instances/suspension.js';
 import { continueActivation } from '../../elements/lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';

@@ -2,7 +2,7 @@
  * Terminates a banned process instance with events only, because the commands of its elements are dropped (ADR 271). Its own
  * listeners are skipped, and those of the instances that it has called run.
  */
-import { terminateContents } from '../../behaviours/direct-termination.js';
+import { terminateContents } from '../../behaviours/tokens/direct-termination.js';
 import { endTerminatingProcess } from '../../elements/process.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf, requestTermination } from '../../elements/transitions.js';

@@ -1,5 +1,5 @@
 /** PROCESS_INSTANCE COMPLETE_ELEMENT: an element's work is done (spec 10 §2.3). */
-import { stopIfLooping } from '../../behaviours/endless-loops.js';
+import { stopIfLooping } from '../../behaviours/incidents/endless-loops.js';
 import { continueCompletion } from '../../elements/lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';

@@ -1,5 +1,5 @@
 /** PROCESS_INSTANCE COMPLETE_EXECUTION_LISTENER: the job of a listener is done, and its element goes on (spec 30 §5.2). */
-import { raiseIncident } from '../../behaviours/incidents.js';
+import { raiseIncident } from '../../behaviours/incidents/incidents.js';
 import { continueAfterListener } from '../../elements/lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';

@@ -1,6 +1,6 @@
 /** PROCESS_INSTANCE CONTINUE_TERMINATING_ELEMENT: the `canceling` listeners of a user task are done (spec 31 §3). */
 import { keyToText } from '@grevy/protocol';
-import { terminateOrActivateBoundaryEvent } from '../../behaviours/boundary-events.js';
+import { terminateOrActivateBoundaryEvent } from '../../behaviours/events/boundary-events.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { CommandHandler } from '../handler.js';

@@ -2,9 +2,9 @@
  * Decides whether an element command is legal in the present state (the table of spec 10 §2.4).
  * Violations are normal: commands of a branch that was interrupted meanwhile are still in the queue.
  */
-import { waitsForCancelListener } from '../../behaviours/execution-listeners.js';
-import { inclusiveJoinViolation } from '../../behaviours/inclusive-join.js';
-import { isInterruptedByInstruction } from '../../behaviours/runtime-instructions.js';
+import { waitsForCancelListener } from '../../behaviours/jobs/execution-listeners.js';
+import { inclusiveJoinViolation } from '../../behaviours/tokens/inclusive-join.js';
+import { isInterruptedByInstruction } from '../../behaviours/instances/runtime-instructions.js';
 import type { ExecutableElement } from '../../elements/element.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { ElementInstance } from '../../state/element-instance.js';

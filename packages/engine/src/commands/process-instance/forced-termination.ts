@@ -1,6 +1,6 @@
 /** Ends a process instance without waiting for `canceling` and `cancel` listeners (spec 31 §5.1, ADR 221). */
 import { NO_KEY } from '@grevy/protocol';
-import { terminateContents } from '../../behaviours/direct-termination.js';
+import { terminateContents } from '../../behaviours/tokens/direct-termination.js';
 import { endTerminatingProcess } from '../../elements/process.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';

@@ -1,6 +1,6 @@
 /** An element whose own records do not fit a batch: an incident instead of a ban (spec 10 §1.5.2). */
 import { NO_KEY, type EventIntentOf, type RecordOf } from '@grevy/protocol';
-import { raiseIncident } from '../../behaviours/incidents.js';
+import { raiseIncident } from '../../behaviours/incidents/incidents.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import { Failure } from '../../failure.js';

@@ -1,10 +1,10 @@
 /** A repeated cancellation skips the `canceling` and `cancel` listeners that have an incident, and leaves the others running (ADR 221). */
 import { NO_KEY } from '@grevy/protocol';
-import { isAtItsListeners } from '../../behaviours/direct-termination.js';
-import { startNextListener } from '../../behaviours/execution-listeners.js';
-import { resolveElementIncident } from '../../behaviours/incidents.js';
-import { cancelJobOf } from '../../behaviours/jobs.js';
-import { cancelUserTaskWithoutListeners, continueChange } from '../../behaviours/user-task-lifecycle.js';
+import { isAtItsListeners } from '../../behaviours/tokens/direct-termination.js';
+import { startNextListener } from '../../behaviours/jobs/execution-listeners.js';
+import { resolveElementIncident } from '../../behaviours/incidents/incidents.js';
+import { cancelJobOf } from '../../behaviours/jobs/jobs.js';
+import { cancelUserTaskWithoutListeners, continueChange } from '../../behaviours/user-tasks/user-task-lifecycle.js';
 import type { ElementContext } from '../../elements/element.js';
 import { endTerminatingProcess } from '../../elements/process.js';
 import { ELEMENTS } from '../../elements/registry.js';

@@ -1,5 +1,5 @@
 /** PROCESS_INSTANCE TERMINATE_ELEMENT: an element is ended from outside (spec 10 §2.3, §3.5.2). */
-import { releaseListenersOfTermination } from '../../behaviours/suspension.js';
+import { releaseListenersOfTermination } from '../../behaviours/instances/suspension.js';
 import { continueTermination } from '../../elements/lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';

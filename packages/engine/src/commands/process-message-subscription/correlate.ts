@@ -1,17 +1,17 @@
 /** PROCESS_MESSAGE_SUBSCRIPTION CORRELATE: a message has arrived for an element (spec 12 §12.3.2). */
 import { EMPTY_DOCUMENT, keyToText, NO_KEY, type RejectionType, type ValueOf } from '@grevy/protocol';
-import { isMessageOutOfTurn, noteMissedEvent } from '../../behaviours/catch-up.js';
-import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/event-triggers.js';
-import { fingerprintOf } from '../../behaviours/inbound-events.js';
+import { isMessageOutOfTurn, noteMissedEvent } from '../../behaviours/instances/catch-up.js';
+import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/events/event-triggers.js';
+import { fingerprintOf } from '../../behaviours/messages/inbound-events.js';
 import {
   correlatedAcknowledgement,
   declineCommand,
   openCommand,
   rejectCommand,
   send,
-} from '../../behaviours/message-protocol.js';
-import { raiseSizeIncident } from '../../behaviours/oversized-commands.js';
-import { defer } from '../../behaviours/suspension.js';
+} from '../../behaviours/messages/message-protocol.js';
+import { raiseSizeIncident } from '../../behaviours/incidents/oversized-commands.js';
+import { defer } from '../../behaviours/instances/suspension.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';

@@ -1,6 +1,6 @@
 /** PROCESS_MESSAGE_SUBSCRIPTION CREATE: the partition of the messages has opened the subscription (spec 12 §12.3.2). */
 import { keyToText } from '@grevy/protocol';
-import { closeCommand, send } from '../../behaviours/message-protocol.js';
+import { closeCommand, send } from '../../behaviours/messages/message-protocol.js';
 import type { CommandHandler } from '../handler.js';
 
 export const acknowledgeOpening: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = {

@@ -3,7 +3,7 @@
  * messages. It subscribes again, and gets the oldest message that is still buffered (ADR 221).
  */
 import { EMPTY_DOCUMENT, keyToText, NO_KEY } from '@grevy/protocol';
-import { openCommand, send } from '../../behaviours/message-protocol.js';
+import { openCommand, send } from '../../behaviours/messages/message-protocol.js';
 import type { CommandHandler } from '../handler.js';
 
 export const reopenSubscription: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = {

@@ -20,8 +20,8 @@ import {
   acknowledgeDistribution,
   distribute,
   otherPartitions,
-} from '../../behaviours/command-distribution.js';
-import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions.js';
+} from '../../behaviours/partitions/command-distribution.js';
+import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions/partitions.js';
 import { dueListenerConfiguration } from '../../checks/global-listeners.js';
 import { OUTLASTING_COMMANDS } from '../../events/purge.js';
 import { editedPolicies } from '../../job-policies/configured-policies.js';

@@ -8,7 +8,7 @@ import {
   closeStartEventSubscriptions,
   createStartTimers,
   openStartEventSubscriptions,
-} from '../../behaviours/start-event-subscriptions.js';
+} from '../../behaviours/events/start-event-subscriptions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { reportDraining } from '../process-draining/report.js';
 

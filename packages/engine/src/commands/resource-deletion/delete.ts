@@ -11,8 +11,8 @@ import {
   type RecordOf,
   type ValueOf,
 } from '@grevy/protocol';
-import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/command-distribution.js';
-import { awaitsDefinitions } from '../../behaviours/partitions.js';
+import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import { awaitsDefinitions } from '../../behaviours/partitions/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 import { guarded, type NeededPermission } from '../../permissions/guarded.js';

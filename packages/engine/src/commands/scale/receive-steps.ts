@@ -1,8 +1,8 @@
 /** SCALE ANNOUNCE, COPY_DEFINITIONS, COPY_START_EVENTS and FINISH: what the other partitions do at the steps of scale-up.ts. */
 import { NO_KEY, VALUE_TYPES, type CopiedEntity, type EventIntentOf, type ScaleValue } from '@grevy/protocol';
-import { acknowledgeDistribution } from '../../behaviours/command-distribution.js';
-import { isReadyPartition } from '../../behaviours/partitions.js';
-import { closeStartEventSubscriptions } from '../../behaviours/start-event-subscriptions.js';
+import { acknowledgeDistribution } from '../../behaviours/partitions/command-distribution.js';
+import { isReadyPartition } from '../../behaviours/partitions/partitions.js';
+import { closeStartEventSubscriptions } from '../../behaviours/events/start-event-subscriptions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { adoptClock } from '../clock/change.js';
 import type { CommandHandler } from '../handler.js';

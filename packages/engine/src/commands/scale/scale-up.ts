@@ -18,8 +18,8 @@ import {
   type Key,
   type ScaleValue,
 } from '@grevy/protocol';
-import { distribute } from '../../behaviours/command-distribution.js';
-import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions.js';
+import { distribute } from '../../behaviours/partitions/command-distribution.js';
+import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
 import { announcedState, nextPage, type CopyPass } from './global-state.js';

@@ -1,7 +1,7 @@
 /** SCHEDULE PAUSE and RESUME (spec 12 §12.11.6). The gateway has checked the permission, because the command names its process. */
 import type { ScheduleValue } from '@grevy/protocol';
-import { dueDateWithoutMissedRuns } from '../../behaviours/timer-cycles.js';
-import { cancelTimer, moveTimer } from '../../behaviours/timers.js';
+import { dueDateWithoutMissedRuns } from '../../behaviours/events/timer-cycles.js';
+import { cancelTimer, moveTimer } from '../../behaviours/events/timers.js';
 import { isFailure } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
 import { ALL_START_TIMERS } from '../../state/paused-schedules.js';

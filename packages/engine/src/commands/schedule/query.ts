@@ -1,9 +1,9 @@
 /** SCHEDULE QUERY: the next runs of start timers. Only the partition has their time zone and the cluster variables that a cycle may read. */
 import { formatInZone, formatZone, nextOccurrence, zoneOfTimer, type Timer as Cycle } from '@grevy/bpmn';
 import { NO_KEY, type Key, type ScheduleEntry, type ScheduleValue } from '@grevy/protocol';
-import type { Evaluator } from '../../behaviours/expressions.js';
-import { PARKED_MS } from '../../behaviours/timer-cycles.js';
-import { evaluateTimer, timerDefinitionOf } from '../../behaviours/timers.js';
+import type { Evaluator } from '../../behaviours/variables/expressions.js';
+import { PARKED_MS } from '../../behaviours/events/timer-cycles.js';
+import { evaluateTimer, timerDefinitionOf } from '../../behaviours/events/timers.js';
 import { isFailure } from '../../failure.js';
 import { ExpressionBudget } from '../../kernel/expression-budget.js';
 import { ENGINE_FUNCTIONS, type Processing } from '../../kernel/processing.js';

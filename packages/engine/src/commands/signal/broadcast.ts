@@ -1,12 +1,12 @@
 /** SIGNAL BROADCAST: a client or a throw event broadcasts a signal (spec 12 §12.13.2). Signals are never buffered. */
 import type { Key, RecordOf, ValueOf } from '@grevy/protocol';
-import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/command-distribution.js';
-import { startProcess } from '../../behaviours/process-starts.js';
+import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import { startProcess } from '../../behaviours/instances/process-starts.js';
 import {
   isOfStartEvent,
   triggerInFurtherBatches,
   triggerWaitingElement,
-} from '../../behaviours/signal-triggers.js';
+} from '../../behaviours/events/signal-triggers.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';

@@ -1,12 +1,12 @@
 /** SIGNAL TRIGGER_BATCH: a signal reaches a part of the elements that waited when it was broadcast (spec 12 §12.13.2). */
 import type { ValueOf } from '@grevy/protocol';
-import { raiseSizeIncident } from '../../behaviours/oversized-commands.js';
+import { raiseSizeIncident } from '../../behaviours/incidents/oversized-commands.js';
 import {
   deferSignal,
   isOfStartEvent,
   triggerInFurtherBatches,
   triggerWaitingElement,
-} from '../../behaviours/signal-triggers.js';
+} from '../../behaviours/events/signal-triggers.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { SignalSubscription } from '../../state/signal-subscriptions.js';

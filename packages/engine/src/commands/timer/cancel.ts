@@ -1,6 +1,6 @@
 /** TIMER CANCEL: a command of old logs; elements cancel their timers themselves (spec 12 §12.11.5). */
 import { keyToText } from '@grevy/protocol';
-import { cancelTimer as writeCanceled } from '../../behaviours/timers.js';
+import { cancelTimer as writeCanceled } from '../../behaviours/events/timers.js';
 import type { CommandHandler } from '../handler.js';
 
 export const cancelTimer: CommandHandler<'TIMER'> = {

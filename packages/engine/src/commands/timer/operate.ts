@@ -1,7 +1,7 @@
 /** TIMER FIRE and RESCHEDULE: an operator triggers a waiting timer at once, or gives it another due date (ADR 221). */
 import { keyToText, NO_KEY, type Key, type RecordOf } from '@grevy/protocol';
-import { dueDateWithoutMissedRuns } from '../../behaviours/timer-cycles.js';
-import { moveTimer } from '../../behaviours/timers.js';
+import { dueDateWithoutMissedRuns } from '../../behaviours/events/timer-cycles.js';
+import { moveTimer } from '../../behaviours/events/timers.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 import { guarded, type NeededPermission, onProcess } from '../../permissions/guarded.js';

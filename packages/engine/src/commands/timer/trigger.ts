@@ -1,10 +1,10 @@
 /** TIMER TRIGGER: a timer is due (spec 12 §12.11.3). */
 import { keyToText, NO_KEY, EMPTY_DOCUMENT, type ValueOf } from '@grevy/protocol';
-import { isTimerOutOfTurn, noteMissedEvent } from '../../behaviours/catch-up.js';
-import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/event-triggers.js';
-import { startProcess } from '../../behaviours/process-starts.js';
-import { repeatTimer } from '../../behaviours/timer-cycles.js';
-import { timerDefinitionOf } from '../../behaviours/timers.js';
+import { isTimerOutOfTurn, noteMissedEvent } from '../../behaviours/instances/catch-up.js';
+import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/events/event-triggers.js';
+import { startProcess } from '../../behaviours/instances/process-starts.js';
+import { repeatTimer } from '../../behaviours/events/timer-cycles.js';
+import { timerDefinitionOf } from '../../behaviours/events/timers.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';

@@ -8,9 +8,9 @@ import {
   type Key,
   type UserTaskValue,
 } from '@grevy/protocol';
-import { completerOf, senderOf } from '../../behaviours/actors.js';
-import { differingAttributes } from '../../behaviours/user-task-attributes.js';
-import { beginChange, userTaskValue } from '../../behaviours/user-task-lifecycle.js';
+import { completerOf, senderOf } from '../../behaviours/user-tasks/actors.js';
+import { differingAttributes } from '../../behaviours/user-tasks/user-task-attributes.js';
+import { beginChange, userTaskValue } from '../../behaviours/user-tasks/user-task-lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';

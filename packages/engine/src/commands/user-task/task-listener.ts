@@ -2,9 +2,9 @@
  * USER_TASK COMPLETE_TASK_LISTENER and DENY_TASK_LISTENER: what a listener has decided takes effect (spec 31 §5). Both are
  * processed inside the completion of its job, so the change that they are for is still under way.
  */
-import { withAddedGroupsResolved } from '../../behaviours/candidate-groups.js';
-import { differingAttributes, withAttributes } from '../../behaviours/user-task-attributes.js';
-import { continueChange, denyChange } from '../../behaviours/user-task-lifecycle.js';
+import { withAddedGroupsResolved } from '../../behaviours/user-tasks/candidate-groups.js';
+import { differingAttributes, withAttributes } from '../../behaviours/user-tasks/user-task-attributes.js';
+import { continueChange, denyChange } from '../../behaviours/user-tasks/user-task-lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { CommandHandler } from '../handler.js';

@@ -1,7 +1,7 @@
 /** USER_TASK UPDATE: a client changes dates, candidates or the priority, or only records an action (spec 31 §4). */
 import type { UserTaskValue } from '@grevy/protocol';
-import { withAddedGroupsResolved } from '../../behaviours/candidate-groups.js';
-import { attributeViolation, withAttributes } from '../../behaviours/user-task-attributes.js';
+import { withAddedGroupsResolved } from '../../behaviours/user-tasks/candidate-groups.js';
+import { attributeViolation, withAttributes } from '../../behaviours/user-tasks/user-task-attributes.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { guarded } from '../../permissions/guarded.js';
 import { updateRejection } from '../../permissions/task-list-commands.js';

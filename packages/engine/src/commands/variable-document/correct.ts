@@ -1,8 +1,8 @@
 /** VARIABLE_DOCUMENT CORRECT: sets variables so that the step with an incident reads them when it is retried (spec 13 §9.7). */
 import type { MultiInstanceBody } from '@grevy/bpmn';
 import { documentFromEntries, keyToText, VALUE_TYPES } from '@grevy/protocol';
-import { evaluateInputCollection } from '../../behaviours/loop-input.js';
-import { mergeDocument } from '../../behaviours/variables.js';
+import { evaluateInputCollection } from '../../behaviours/activities/loop-input.js';
+import { mergeDocument } from '../../behaviours/variables/variables.js';
 import { planCorrection } from '../../corrections/plan-correction.js';
 import type { ElementContext } from '../../elements/element.js';
 import { isFailure } from '../../failure.js';

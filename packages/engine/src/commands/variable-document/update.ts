@@ -1,6 +1,6 @@
 /** VARIABLE_DOCUMENT UPDATE: a client sets variables of an element instance (spec 13 §8.5). */
 import { keyToText, type ValueOf } from '@grevy/protocol';
-import { mergeDocument } from '../../behaviours/variables.js';
+import { mergeDocument } from '../../behaviours/variables/variables.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';

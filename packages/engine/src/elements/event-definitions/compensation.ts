@@ -1,5 +1,5 @@
 /** Throwing a compensation: the event waits until the handlers that it has started have completed (spec 30 §1.2). */
-import { startHandlers } from '../../behaviours/compensation-handlers.js';
+import { startHandlers } from '../../behaviours/events/compensation-handlers.js';
 import type { ElementProcessor } from '../element.js';
 
 export const throwCompensation: ElementProcessor = {

@@ -6,9 +6,9 @@ import {
   isCaught,
   uncaughtErrorMessage,
   type Caught,
-} from '../../behaviours/catch-event-search.js';
-import { canTriggerElement, triggerCatchEvent } from '../../behaviours/event-triggers.js';
-import { evaluateString } from '../../behaviours/expressions.js';
+} from '../../behaviours/events/catch-event-search.js';
+import { canTriggerElement, triggerCatchEvent } from '../../behaviours/events/event-triggers.js';
+import { evaluateString } from '../../behaviours/variables/expressions.js';
 import { Failure, isFailure } from '../../failure.js';
 import type { ElementProcessor } from '../element.js';
 import { contextOfInstance } from '../transitions.js';

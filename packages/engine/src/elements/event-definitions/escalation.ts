@@ -4,9 +4,9 @@
  */
 import type { EscalationThrowDefinition } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, type ValueOf } from '@grevy/protocol';
-import { findEscalationCatchEvent } from '../../behaviours/catch-event-search.js';
-import { canTriggerElement, triggerCatchEvent } from '../../behaviours/event-triggers.js';
-import { evaluateString } from '../../behaviours/expressions.js';
+import { findEscalationCatchEvent } from '../../behaviours/events/catch-event-search.js';
+import { canTriggerElement, triggerCatchEvent } from '../../behaviours/events/event-triggers.js';
+import { evaluateString } from '../../behaviours/variables/expressions.js';
 import type { ElementProcessor } from '../element.js';
 import { contextOfInstance } from '../transitions.js';
 import type { ThrowEvent } from './throw-event.js';

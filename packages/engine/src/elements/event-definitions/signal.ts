@@ -1,7 +1,7 @@
 /** Throwing a signal: it is broadcast, and the event goes on (spec 11 §11.15, spec 12 §12.13.4). */
 import type { SignalEventDefinition } from '@grevy/bpmn';
 import { NO_KEY, utf8Size, VALUE_TYPES } from '@grevy/protocol';
-import { evaluateString } from '../../behaviours/expressions.js';
+import { evaluateString } from '../../behaviours/variables/expressions.js';
 import { MAX_COMPACT_BATCH_EXPANSION } from '../../limits.js';
 import { localDocument } from '../../state/variable-scopes.js';
 import type { ElementProcessor } from '../element.js';

@@ -8,7 +8,7 @@ import {
   type ResourceEntry,
   type ValueOf,
 } from '@grevy/protocol';
-import { clusterVariablesOf } from '../../behaviours/camunda-variable.js';
+import { clusterVariablesOf } from '../../behaviours/variables/camunda-variable.js';
 import { semanticsOf } from '../../commands/deployment/deploy-processes.js';
 import type {
   BpmnResource,

@@ -14,7 +14,7 @@ import {
   type Key,
   type UserTaskAttributes,
 } from '@grevy/protocol';
-import { catchEventsOf } from '../../behaviours/event-subscriptions.js';
+import { catchEventsOf } from '../../behaviours/events/event-subscriptions.js';
 import { IMPORT_PAGE_BATCH_SHARE, MAX_IMPORTED_TOKENS } from '../../limits.js';
 import { joinsTokens } from '../../state/taken-sequence-flows.js';
 import { checkCompensation } from './compensation-rules.js';

@@ -4,7 +4,7 @@
  */
 import type { CatchEvent, Expression } from '@grevy/bpmn';
 import { NOT_REPORTED, type JobListenerEventType } from '@grevy/protocol';
-import { catchEventsOf } from '../../behaviours/event-subscriptions.js';
+import { catchEventsOf } from '../../behaviours/events/event-subscriptions.js';
 import type { FindingKind } from '../findings.js';
 import { isContainer, type Hierarchy, type Node } from './hierarchy.js';
 

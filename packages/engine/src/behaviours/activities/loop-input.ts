@@ -1,0 +1,117 @@
+/** The input collection of a multi-instance activity, and the loop variables of its inner instances (spec 11 §11.8). */
+import type { MultiInstanceBody } from '@grevy/bpmn';
+import { type FeelValue, metered } from '@grevy/feel';
+import { JSON_NULL, type JsonText, type Key, type ValueOf } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { Failure, isFailure } from '../../failure.js';
+import { MAX_INPUT_COLLECTION_SHARE } from '../../limits.js';
+import { evaluateList, type ListResult } from '../variables/expressions.js';
+import { resultText } from '../variables/result-text.js';
+import { setLocalVariable } from '../variables/variables.js';
+
+export const LOOP_COUNTER = 'loopCounter';
+
+/** Of a UTF-16 unit in UTF-8. */
+const MAX_BYTES_PER_CHARACTER = 3;
+
+/** The collection with which a body is activated. */
+export interface InputCollection {
+  readonly length: number;
+  /** What stores it, if the model reads it only once (spec 30 §14). */
+  readonly event: ValueOf<'MULTI_INSTANCE'> | undefined;
+}
+
+export function evaluateInputCollection(
+  body: ElementContext<MultiInstanceBody>,
+  { stores } = { stores: body.element.loop.readsInputOnce },
+): InputCollection | Failure {
+  const { processing, element, key } = body;
+  const list = evaluateList(processing, element.loop.inputCollection, key);
+  if (isFailure(list)) return list;
+  const { length } = list.items;
+  if (!stores) return { length, event: undefined };
+  // The texts of all items share one limit of memory.
+  return metered(processing.expressionBudget, () => storedCollection(body, list));
+}
+
+function storedCollection(
+  body: ElementContext<MultiInstanceBody>,
+  list: ListResult,
+): InputCollection | Failure {
+  const { processing, value } = body;
+  const { length } = list.items;
+  const owner = { processInstanceKey: value.processInstanceKey, tenantId: value.tenantId };
+  const inputCollection: JsonText[] = [];
+  let freeBytes = processing.environment.limits.maxBatchBytes * MAX_INPUT_COLLECTION_SHARE;
+  for (const item of list.items) {
+    const text = itemText(body, item);
+    if (isFailure(text)) return text;
+    inputCollection.push(text);
+    freeBytes -= (text.length + 1) * MAX_BYTES_PER_CHARACTER;
+    if (freeBytes < 0 && list.sourceVariables !== undefined) {
+      const sourceVariables = [...list.sourceVariables.keys()];
+      return { length, event: { ...owner, inputCollection: [], isTooLarge: true, sourceVariables } };
+    }
+  }
+  return { length, event: { ...owner, inputCollection, isTooLarge: false, sourceVariables: [] } };
+}
+
+interface Items {
+  readonly length: number;
+  textAt(index: number): JsonText | Failure;
+}
+
+/**
+ * The items at a step of the loop: the stored ones, or else those that the variables of the scope give at present. The state
+ * decides and not the model, because a body may have been migrated.
+ */
+export function itemsOf(body: ElementContext<MultiInstanceBody>, scopeKey: Key): Items | Failure {
+  const { processing, element, key } = body;
+  const stored = processing.state.inputCollections.get(key);
+  if (stored?.isTooLarge === false) {
+    // The items were written as JSON texts.
+    return { length: stored.items.length, textAt: (index) => stored.items[index] as JsonText };
+  }
+  const storedVariable =
+    stored && ((name: string) => stored.sourceVariables.find((kept) => kept.name === name)?.value);
+  const list = evaluateList(processing, element.loop.inputCollection, scopeKey, storedVariable);
+  if (isFailure(list)) return list;
+  return { length: list.items.length, textAt: (index) => itemText(body, list.items[index] ?? null) };
+}
+
+function itemText(body: ElementContext, item: FeelValue): JsonText | Failure {
+  return resultText(body, item, 'EXTRACT_VALUE_ERROR');
+}
+
+/** Gives an inner instance its item, the variable of its output, and its number. */
+export function setLoopVariables(
+  context: ElementContext<MultiInstanceBody>,
+  inner: ElementContext,
+): Failure | undefined {
+  const { processing, element: body } = context;
+  const collection = itemsOf(context, inner.key);
+  if (isFailure(collection)) return collection;
+  const { loopCounter } = processing.state.instanceOf(inner.key);
+  if (loopCounter < 1 || loopCounter > collection.length) {
+    return new Failure(
+      'EXTRACT_VALUE_ERROR',
+      `Expected to read item at index ${loopCounter - 1} of the multiInstanceBody input collection ` +
+        `but it contains only ${collection.length} elements. ` +
+        `The input collection might be modified while iterating over it.`,
+    );
+  }
+  const { inputElement, output } = body.loop;
+  const set = (name: string, value: JsonText) =>
+    setLocalVariable(processing, inner.key, inner.value, name, value);
+  if (inputElement !== undefined) {
+    const text = collection.textAt(loopCounter - 1);
+    if (isFailure(text)) return text;
+    set(inputElement, text);
+  }
+  const outputVariable = output?.elementVariable;
+  if (outputVariable !== undefined && outputVariable !== inputElement && outputVariable !== LOOP_COUNTER) {
+    set(outputVariable, JSON_NULL);
+  }
+  set(LOOP_COUNTER, String(loopCounter) as JsonText);
+  return undefined;
+}

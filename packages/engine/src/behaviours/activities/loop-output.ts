@@ -1,0 +1,127 @@
+/**
+ * The output collection of a multi-instance activity: a variable of the body with one place per item, in the order of
+ * the input collection (spec 11 §11.8).
+ */
+import type { LoopOutput, MultiInstanceBody } from '@grevy/bpmn';
+import {
+  documentEntries,
+  documentFromEntries,
+  JsonList,
+  type JsonDocument,
+  type JsonText,
+  type Key,
+} from '@grevy/protocol';
+import type { ElementContext, ExecutableElement } from '../../elements/element.js';
+import { Failure, isFailure } from '../../failure.js';
+import type { EngineState } from '../../state/engine-state.js';
+import { listOf } from '../../state/variable.js';
+import { evaluate } from '../variables/expressions.js';
+import { resultText } from '../variables/result-text.js';
+import { mergePropagating, setListItem, setLocalVariable } from '../variables/variables.js';
+
+/** Creates the collection with a null for every item. */
+export function createOutputCollection(
+  { processing, element, key, value }: ElementContext<MultiInstanceBody>,
+  size: number,
+): void {
+  const { output } = element.loop;
+  if (output !== undefined)
+    setLocalVariable(processing, key, value, output.collection, JsonList.textOfNulls(size));
+}
+
+/** Puts the result of an inner instance that completes in its place. */
+export function collectOutput(
+  body: ElementContext<MultiInstanceBody>,
+  inner: ElementContext,
+): Failure | undefined {
+  const { output } = body.element.loop;
+  if (output === undefined) return undefined;
+  const result = evaluate(body.processing, output.element, inner.key);
+  if (isFailure(result)) return result;
+  const text = resultText(body, result.value, 'EXTRACT_VALUE_ERROR');
+  return isFailure(text) ? text : replaceOutput(body, output, inner.key, text);
+}
+
+function replaceOutput(
+  { processing, key, value }: ElementContext<MultiInstanceBody>,
+  { collection }: LoopOutput,
+  innerKey: Key,
+  result: JsonText,
+): Failure | undefined {
+  const fail = (problem: string) =>
+    new Failure(
+      'EXTRACT_VALUE_ERROR',
+      `Unable to update an item in output collection '${collection}' ${problem}. ` +
+        `This may happen when multiple BPMN elements write to the same variable.`,
+      key,
+    );
+  const variable = processing.state.localVariable(key, collection);
+  const list = variable && listOf(variable);
+  if (variable === undefined || list === undefined) {
+    return fail(`because the type of the output collection is: ${storedTypeOf(variable?.value)}`);
+  }
+  const { loopCounter } = processing.state.instanceOf(innerKey);
+  if (loopCounter > list.size) {
+    return fail(`at position ${loopCounter} because the size of the collection is: ${list.size}`);
+  }
+  const index = loopCounter - 1;
+  if (list.at(index) !== result) setListItem(processing, value, variable, list.with(index, result), index);
+  return undefined;
+}
+
+/** The type of a value that is not a list, by the names of the reference's storage format. */
+export function storedTypeOf(text: JsonText | undefined): string {
+  switch (text?.[0]) {
+    case undefined:
+    case 'n':
+      return 'NIL';
+    case 't':
+    case 'f':
+      return 'BOOLEAN';
+    case '"':
+      return 'STRING';
+    case '{':
+      return 'MAP';
+    default:
+      return /^-?\d+$/.test(text ?? '') ? 'INTEGER' : 'FLOAT';
+  }
+}
+
+/** Hands the collection of a completing body, or ad-hoc sub-process, to the scopes around it. */
+export function propagateOutputCollection(
+  { processing, key, value }: ElementContext,
+  output: Pick<LoopOutput, 'collection'> | undefined,
+): void {
+  const text = output && processing.state.localVariable(key, output.collection)?.value;
+  if (output === undefined || text === undefined) return;
+  const document = documentFromEntries([[output.collection, text]]);
+  mergePropagating(processing, value.flowScopeKey, value, document);
+}
+
+/**
+ * A called process starts with a copy of the output collections around its call activity. Bringing that copy back would undo
+ * what other instances have added since (spec 30 §4.4).
+ */
+export function withoutOutputCollections(
+  state: EngineState,
+  callActivityKey: Key,
+  result: JsonDocument,
+): JsonDocument {
+  const passedKeys: Key[] = [];
+  let kept = result;
+  for (let key: Key | undefined = callActivityKey; key !== undefined; key = state.parentScopeOf(key)) {
+    const collection = protectedCollectionOf(state.modelElement(state.instanceOf(key).value));
+    // A nearer variable of that name takes the value instead.
+    if (collection !== undefined && passedKeys.every((passed) => !state.localVariable(passed, collection))) {
+      kept = documentFromEntries(documentEntries(kept).filter(([name]) => name !== collection));
+    }
+    passedKeys.push(key);
+  }
+  return kept;
+}
+
+function protectedCollectionOf(element: ExecutableElement): string | undefined {
+  if (element.elementType === 'AD_HOC_SUB_PROCESS') return element.output?.collection;
+  const isProtected = element.elementType === 'MULTI_INSTANCE_BODY' && element.loop.protectsOutput;
+  return isProtected ? element.loop.output?.collection : undefined;
+}

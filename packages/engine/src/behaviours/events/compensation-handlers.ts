@@ -1,0 +1,132 @@
+/** A compensation throw event starts the handlers of completed activities, and waits for them (spec 30 §1.2). */
+import type { Compensation } from '@grevy/bpmn';
+import { NO_KEY, type Key } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { flowScopeOf, valueFor } from '../../elements/transitions.js';
+import { invariant } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import { BATCH_RESERVE_BYTES, MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';
+import type { CompensationSubscription } from '../../state/compensation-subscriptions.js';
+import type { ElementInstance } from '../../state/element-instance.js';
+import type { EngineState } from '../../state/engine-state.js';
+
+const INNER_INSTANCE = 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
+
+/**
+ * Takes the subscriptions that the throw event can see, and starts their handlers. When a batch has no capacity for more, the
+ * next subscription is taken all the same, so that the event keeps waiting, and a command goes on with it.
+ * @param beforeKey for that command: what has completed since the event was thrown has a higher key
+ */
+export function startHandlers(thrower: ElementContext, beforeKey: Key = NO_KEY): void {
+  const { processing } = thrower;
+  let started = 0;
+  for (const open of visibleSubscriptions(thrower)) {
+    if (beforeKey !== NO_KEY && open.key > beforeKey) continue;
+    const taken = take(thrower, open);
+    const handlerKey = taken.value.compensationHandlerInstanceKey;
+    if (handlerKey === NO_KEY) {
+      processing.event('COMPENSATION_SUBSCRIPTION', 'COMPLETED', taken.key, taken.value);
+    } else if (
+      started < MAX_CHILDREN_PER_BATCH_COMMAND &&
+      processing.batch.hasCapacityFor(BATCH_RESERVE_BYTES)
+    ) {
+      activateHandler(thrower, taken);
+      started += 1;
+    } else {
+      const commandKey = beforeKey === NO_KEY ? handlerKey : beforeKey;
+      processing.followUpInNextBatch('COMPENSATION_SUBSCRIPTION', 'CONTINUE', commandKey, taken.value);
+      return;
+    }
+  }
+}
+
+/** The token passes the boundary event, and the handler runs beside the throw event, in its flow scope. */
+export function activateHandler(thrower: ElementContext, subscription: CompensationSubscription): void {
+  const { processing, value } = thrower;
+  const { boundaryEvent, handler } = compensationOf(thrower, subscription);
+  const passed = valueFor(value, boundaryEvent, value.flowScopeKey);
+  const passedKey = processing.newKey();
+  for (const intent of [
+    'ELEMENT_ACTIVATING',
+    'ELEMENT_ACTIVATED',
+    'ELEMENT_COMPLETING',
+    'ELEMENT_COMPLETED',
+  ] as const) {
+    processing.event('PROCESS_INSTANCE', intent, passedKey, passed);
+  }
+  const handlerKey = subscription.value.compensationHandlerInstanceKey;
+  processing.followUp(
+    'PROCESS_INSTANCE',
+    'ACTIVATE_ELEMENT',
+    handlerKey,
+    valueFor(value, handler, value.flowScopeKey),
+  );
+}
+
+/** A handler has completed, or a modification has terminated it. The last one lets its throw event go on. */
+export function releaseThrowEvent(
+  processing: Processing,
+  { key, value }: CompensationSubscription,
+  intent: 'COMPLETED' | 'DELETED',
+): void {
+  const { compensationSubscriptions, elementInstances } = processing.state;
+  processing.event('COMPENSATION_SUBSCRIPTION', intent, key, value);
+  const thrower = elementInstances.get(value.throwEventInstanceKey);
+  if (thrower?.state !== 'ELEMENT_ACTIVATED' || compensationSubscriptions.isWaiting(thrower.key)) return;
+  processing.followUp('PROCESS_INSTANCE', 'COMPLETE_ELEMENT', thrower.key, thrower.value);
+}
+
+/** Those of its flow scope. From directly inside an event sub-process it also sees those of the scope around that. */
+function* visibleSubscriptions(thrower: ElementContext): Generator<CompensationSubscription> {
+  const { element, processing } = thrower;
+  invariant(
+    'event' in element && element.event.type === 'COMPENSATION',
+    `Expected '${element.id}' to throw a compensation`,
+  );
+  const activityId = 'activityId' in element.event ? element.event.activityId : undefined;
+  const { state } = processing;
+  const scope = flowScopeOf(thrower);
+  const type = scope.value.bpmnElementType;
+  if (type !== INNER_INSTANCE) yield* openInDrawnScope(state, scope, activityId);
+  if (type === INNER_INSTANCE || type === 'EVENT_SUB_PROCESS') {
+    yield* openInDrawnScope(state, state.instanceOf(scope.value.flowScopeKey), activityId);
+  }
+}
+
+/** The activities of an ad-hoc sub-process are drawn in one scope, but complete in its inner instances. */
+function* openInDrawnScope(
+  state: EngineState,
+  { key, value }: ElementInstance,
+  activityId: string | undefined,
+): Generator<CompensationSubscription> {
+  const subscriptions = state.compensationSubscriptions;
+  yield* subscriptions.openIn(key, activityId);
+  if (value.bpmnElementType !== 'AD_HOC_SUB_PROCESS') return;
+  if (activityId !== undefined) yield* subscriptions.openInCompletedChildren(key, activityId);
+  for (const child of state.childrenOf(key)) {
+    if (child.value.bpmnElementType === INNER_INSTANCE) yield* subscriptions.openIn(child.key, activityId);
+  }
+}
+
+function take(thrower: ElementContext, { key, value }: CompensationSubscription): CompensationSubscription {
+  const { processing } = thrower;
+  const taken = {
+    ...value,
+    compensationHandlerInstanceKey: value.compensationHandlerId === '' ? NO_KEY : processing.newKey(),
+    throwEventId: thrower.value.elementId,
+    throwEventInstanceKey: thrower.key,
+  };
+  processing.event('COMPENSATION_SUBSCRIPTION', 'TRIGGERED', key, taken);
+  return { key, value: taken };
+}
+
+function compensationOf({ process }: ElementContext, { value }: CompensationSubscription): Compensation {
+  const activity = process.elementsById.get(value.compensableActivityId);
+  const compensations = activity !== undefined && 'compensations' in activity ? activity.compensations : [];
+  const compensation = compensations.find(({ handler }) => handler.id === value.compensationHandlerId);
+  invariant(
+    compensation !== undefined,
+    `Expected '${value.compensableActivityId}' to have the compensation handler '${value.compensationHandlerId}'`,
+  );
+  return compensation;
+}

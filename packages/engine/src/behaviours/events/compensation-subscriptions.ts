@@ -1,0 +1,45 @@
+/** What the end of an element instance means for later compensation (spec 30 §1.2, §1.3). */
+import { VALUE_TYPES } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { BATCH_RESERVE_BYTES, MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';
+
+/** An activity that completes leaves a subscription if it has a handler, or if something inside of it has left one. */
+export function recordCompletion(context: ElementContext): void {
+  const { processing, element, key } = context;
+  const subscriptions = processing.state.compensationSubscriptions;
+  // Events and gateways are never compensated, and neither is what ran inside a process or an event sub-process that ends.
+  if ('compensations' in element) {
+    for (const { handler } of element.compensations) createSubscription(context, handler.id);
+    if (element.compensations.length > 0 || subscriptions.isEmpty) return;
+    if (subscriptions.hasOpenIn(key) && subscriptions.ofHandler(key) === undefined)
+      createSubscription(context, '');
+  }
+  deleteEndingSubscriptions(context);
+}
+
+/**
+ * Writes DELETED for the subscriptions that end with an element instance. A long loop may have left more of them than a
+ * batch holds; the rest goes with the element's last event, without records of their own.
+ */
+export function deleteEndingSubscriptions({ processing, key }: ElementContext): void {
+  const subscriptions = processing.state.compensationSubscriptions;
+  if (subscriptions.isEmpty) return;
+  const ending = [...subscriptions.endingWith(key)].slice(0, MAX_CHILDREN_PER_BATCH_COMMAND);
+  for (const subscription of ending) {
+    if (!processing.batch.hasCapacityFor(BATCH_RESERVE_BYTES)) return;
+    processing.event('COMPENSATION_SUBSCRIPTION', 'DELETED', subscription.key, subscription.value);
+  }
+}
+
+function createSubscription({ processing, key, value }: ElementContext, compensationHandlerId: string): void {
+  const subscription = VALUE_TYPES.COMPENSATION_SUBSCRIPTION.value.create({
+    processInstanceKey: value.processInstanceKey,
+    processDefinitionKey: value.processDefinitionKey,
+    compensableActivityId: value.elementId,
+    compensableActivityInstanceKey: key,
+    compensableActivityScopeKey: value.flowScopeKey,
+    compensationHandlerId,
+    tenantId: value.tenantId,
+  });
+  processing.newEvent('COMPENSATION_SUBSCRIPTION', 'CREATED', subscription);
+}

@@ -1,0 +1,44 @@
+/** Starts event sub-processes (spec 11 §11.6). */
+import type { StartEvent } from '@grevy/bpmn';
+import { NO_KEY } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { activateChild } from '../../elements/transitions.js';
+import { terminateChildren } from '../tokens/child-termination.js';
+import { unsubscribeFromEventSubProcesses } from './event-subscriptions.js';
+import { cancelJobOf } from '../jobs/jobs.js';
+
+/** The start event of an event sub-process was triggered on its enclosing scope. */
+export function triggerEventSubProcess(scope: ElementContext, start: StartEvent): void {
+  const { processing } = scope;
+  const eventSubProcess = start.flowScope;
+  const { interruptingElementId, eventScope, childCount } = processing.state.instanceOf(scope.key);
+  if (interruptingElementId !== '' && interruptingElementId !== eventSubProcess.id) return;
+  if (eventScope.triggers.length === 0 || eventSubProcess.elementType !== 'EVENT_SUB_PROCESS') return;
+  if (start.interrupting) {
+    unsubscribeFromEventSubProcesses(scope);
+    // The worker of an ad-hoc sub-process has nothing left to decide.
+    cancelJobOf(scope);
+    if (childCount > 0) {
+      const { processInstanceKey } = scope.value;
+      terminateChildren(processing, {
+        processInstanceKey,
+        batchElementInstanceKey: scope.key,
+        index: NO_KEY,
+        isForced: false,
+        skipsStuckListeners: false,
+      });
+      return;
+    }
+  }
+  activateChild(scope, eventSubProcess);
+}
+
+/**
+ * Activates the event sub-process that has interrupted the scope, which would otherwise stay empty for ever. The trigger may be
+ * gone: an instance of the same event sub-process that a client has activated can take it just before being terminated.
+ */
+export function activateInterruptingEventSubProcess(scope: ElementContext): void {
+  const { interruptingElementId } = scope.processing.state.instanceOf(scope.key);
+  const element = scope.process.elementsById.get(interruptingElementId);
+  if (element?.elementType === 'EVENT_SUB_PROCESS') activateChild(scope, element);
+}

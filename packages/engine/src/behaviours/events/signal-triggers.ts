@@ -1,0 +1,80 @@
+/** How a signal reaches the elements that wait for it: at once, or by further commands (spec 12 §12.13.2). */
+import { measureRecordSize, NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
+import { ELEMENTS } from '../../elements/registry.js';
+import { contextOf } from '../../elements/transitions.js';
+import type { Processing } from '../../kernel/processing.js';
+import { SIGNAL_TRIGGERS_PER_COMMAND } from '../../limits.js';
+import type { SignalSubscription } from '../../state/signal-subscriptions.js';
+import { canTriggerElement, catchEventById, triggerCatchEvent } from './event-triggers.js';
+import { suspensionValue } from '../instances/suspension.js';
+
+type Signal = ValueOf<'SIGNAL'>;
+
+export function isOfStartEvent({ value }: SignalSubscription): boolean {
+  return value.catchEventInstanceKey === NO_KEY;
+}
+
+/** An element that cannot take the signal now misses it, and so does one that is banned or suspended, or that the sender may not update. */
+export function triggerWaitingElement(
+  processing: Processing,
+  { key, value }: SignalSubscription,
+  signal: Signal,
+): void {
+  if (signal.isRestricted && !signal.permittedProcessIds.includes(value.bpmnProcessId)) return;
+  const { state } = processing;
+  const instance = state.elementInstances.get(value.catchEventInstanceKey);
+  if (instance === undefined) return;
+  const { processInstanceKey } = instance.value;
+  if (state.isBanned(processInstanceKey) || !canTriggerElement(processing, instance, value.catchEventId))
+    return;
+  if (state.suspensions.isOnlyForRepair(processInstanceKey))
+    deferSignal(processing, processInstanceKey, key, signal);
+  if (state.suspensions.has(processInstanceKey)) return;
+  const scope = contextOf(processing, ELEMENTS, instance.key, instance.value);
+  triggerCatchEvent(scope, catchEventById(scope, value.catchEventId), signal.variables);
+}
+
+/** Keeps the signal for one subscription until the process instance releases its deferred commands. */
+export function deferSignal(
+  processing: Processing,
+  processInstanceKey: Key,
+  subscriptionKey: Key,
+  signal: Signal,
+): void {
+  const value = { ...signal, firstSubscriptionKey: subscriptionKey, lastSubscriptionKey: subscriptionKey };
+  const deferred = suspensionValue({
+    processInstanceKey,
+    commandIntent: 'TRIGGER_BATCH',
+    commandValue: { type: 'SIGNAL', value },
+  });
+  processing.newEvent('PROCESS_INSTANCE_SUSPENSION', 'COMMAND_DEFERRED', deferred);
+}
+
+/**
+ * Divides the subscriptions among TRIGGER_BATCH commands. All are written at once, so that a later signal stands behind them on
+ * the log. A subscription that is opened meanwhile has a key above their ranges, and does not get the signal.
+ */
+export function triggerInFurtherBatches(
+  processing: Processing,
+  signalKey: Key,
+  signal: Signal,
+  subscriptions: readonly SignalSubscription[],
+): void {
+  const keys = subscriptions.map(({ key }) => key).sort((a, b) => a - b);
+  const partSize = Math.ceil(keys.length / partCount(processing, signal, keys.length));
+  for (let first = 0; first < keys.length; first += partSize) {
+    const part = keys.slice(first, first + partSize);
+    processing.followUpInNextBatch('SIGNAL', 'TRIGGER_BATCH', signalKey, {
+      ...signal,
+      firstSubscriptionKey: part[0] ?? NO_KEY,
+      lastSubscriptionKey: part.at(-1) ?? NO_KEY,
+    });
+  }
+}
+
+/** At least two, so that dividing ends. Half of the batch is left for what the broadcast writes besides. */
+function partCount({ batch }: Processing, signal: Signal, subscriptionCount: number): number {
+  const commandBytes = measureRecordSize({ valueType: 'SIGNAL', value: signal, rejectionReason: '' });
+  const fitting = Math.floor(batch.freeBytes / 2 / commandBytes);
+  return Math.max(2, Math.min(fitting, Math.ceil(subscriptionCount / SIGNAL_TRIGGERS_PER_COMMAND)));
+}

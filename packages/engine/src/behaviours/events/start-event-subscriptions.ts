@@ -1,0 +1,105 @@
+/**
+ * What a process definition waits for with its start events (spec 12 §12.7.1, §12.11.2, §12.13.3, spec 30 §3.3).
+ * Names and timers of start events see no variables but those of the cluster; the model was checked for that.
+ */
+import type { Expression } from '@grevy/bpmn';
+import { EMPTY_DOCUMENT, NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
+import { InvariantError, isFailure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import {
+  closeConditionalSubscriptions,
+  conditionalStartSubscriptionOf,
+} from './conditional-subscriptions.js';
+import { evaluateString } from '../variables/expressions.js';
+import { awaitsDefinitions } from '../partitions/partitions.js';
+import { cancelTimer, createStartTimer, evaluateFirstOccurrence } from './timers.js';
+
+/** A start timer of a deployment cannot be created although its model was accepted (spec 12 §12.10). */
+export class StartTimerError extends Error {
+  override readonly name = 'StartTimerError';
+}
+
+/** @throws StartTimerError when a timer cannot be evaluated; the whole step has to be taken back */
+export function createStartTimers(processing: Processing, definition: ValueOf<'PROCESS'>): void {
+  const process = processing.state.processModel(definition.processDefinitionKey);
+  for (const { id, event } of process.startEvents) {
+    if (event.type !== 'TIMER') continue;
+    const occurrence = evaluateFirstOccurrence(processing, event.timer, definition.processDefinitionKey);
+    if (isFailure(occurrence)) {
+      throw new StartTimerError(
+        `Expected to create timer for start event, but encountered the following error: ${occurrence.message}`,
+      );
+    }
+    createStartTimer(processing, definition, id, occurrence);
+  }
+}
+
+/** Cancels the start timers of several versions, ascending by timer key. */
+export function cancelStartTimers(processing: Processing, processDefinitionKeys: readonly Key[]): void {
+  const timers = processDefinitionKeys.flatMap((key) => [...processing.state.timers.ofOwner(key)]);
+  for (const timer of timers.sort((a, b) => a.key - b.key)) cancelTimer(processing, timer);
+}
+
+export function openStartEventSubscriptions(processing: Processing, definition: ValueOf<'PROCESS'>): void {
+  // A new partition may lack later versions and cluster variables. It gets its subscriptions from the first one (ADR 165).
+  if (awaitsDefinitions(processing)) return;
+  const { processDefinitionKey, bpmnProcessId, tenantId } = definition;
+  for (const startEvent of processing.state.processModel(processDefinitionKey).startEvents) {
+    const { id, event } = startEvent;
+    if (event.type === 'MESSAGE') {
+      processing.newEvent('MESSAGE_START_EVENT_SUBSCRIPTION', 'CREATED', {
+        processDefinitionKey,
+        bpmnProcessId,
+        startEventId: id,
+        messageName: constantName(processing, event.message.name, processDefinitionKey),
+        processInstanceKey: NO_KEY,
+        messageKey: NO_KEY,
+        correlationKey: '',
+        variables: EMPTY_DOCUMENT,
+        tenantId,
+        businessId: '',
+      });
+    } else if (event.type === 'SIGNAL') {
+      processing.newEvent('SIGNAL_SUBSCRIPTION', 'CREATED', {
+        processDefinitionKey,
+        bpmnProcessId,
+        signalName: constantName(processing, event.name, processDefinitionKey),
+        catchEventId: id,
+        catchEventInstanceKey: NO_KEY,
+        tenantId,
+      });
+    } else if (event.type === 'CONDITIONAL') {
+      const value = conditionalStartSubscriptionOf(definition, { event: startEvent, definition: event });
+      processing.newEvent('CONDITIONAL_SUBSCRIPTION', 'CREATED', value);
+    }
+  }
+}
+
+/** Closes what the newest of these versions that waits for something waits for: messages, signals, then conditions. */
+export function closeStartEventSubscriptions(
+  processing: Processing,
+  processDefinitionKeys: readonly Key[],
+): void {
+  const { messageStartEventSubscriptions, signalSubscriptions } = processing.state;
+  for (const definitionKey of processDefinitionKeys.toReversed()) {
+    for (const { key, value } of messageStartEventSubscriptions.ofDefinition(definitionKey)) {
+      processing.event('MESSAGE_START_EVENT_SUBSCRIPTION', 'DELETED', key, value);
+    }
+  }
+  for (const definitionKey of processDefinitionKeys.toReversed()) {
+    for (const { key, value } of signalSubscriptions.ofSubscriber(definitionKey)) {
+      processing.event('SIGNAL_SUBSCRIPTION', 'DELETED', key, value);
+    }
+  }
+  for (const key of processDefinitionKeys.toReversed())
+    closeConditionalSubscriptions(processing, key, () => true);
+}
+
+/** It can fail for an older version that becomes the latest again, if a cluster variable that it reads is gone. */
+function constantName(processing: Processing, expression: Expression, processDefinitionKey: Key): string {
+  const name = evaluateString(processing, expression, processDefinitionKey);
+  if (!isFailure(name)) return name;
+  throw new InvariantError(
+    `Expected the name '${expression.text}' of a start event to be a string: ${name.message}`,
+  );
+}

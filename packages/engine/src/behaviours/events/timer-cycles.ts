@@ -1,0 +1,97 @@
+/**
+ * Repeats a timer that has fired (spec 12 §12.10). If its cycle cannot be evaluated again, the next occurrence is parked, and the
+ * event that the timer has just triggered gets an incident. Resolving that incident schedules the occurrence (ADR 129).
+ */
+import {
+  dueDateAfterPause,
+  nextOccurrence,
+  type BoundaryEvent,
+  type StartEvent,
+  type TimerDefinition,
+} from '@grevy/bpmn';
+import { NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { flowScopeOf } from '../../elements/transitions.js';
+import { Failure, isFailure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import { evaluateTimer, moveTimer, timerDefinitionOf, writeTimerCreated } from './timers.js';
+
+/** The due date of a parked timer, which is the start of the year 3000. */
+export const PARKED_MS = 32_503_680_000_000;
+
+/** A timer that has fired is created anew if it repeats. `scopeKey`: its element instance or process definition. */
+export function repeatTimer(
+  processing: Processing,
+  definition: TimerDefinition,
+  scopeKey: Key,
+  fired: ValueOf<'TIMER'>,
+  firedAtMs: number,
+): void {
+  if (fired.repetitions !== -1 && fired.repetitions <= 1) return;
+  // A migration may have kept a repeating timer for an event that has no cycle.
+  if (definition.kind !== 'cycle') return;
+  const timer = evaluateTimer(processing, definition, scopeKey);
+  if (isFailure(timer)) {
+    const repetitions = fired.repetitions === -1 ? -1 : fired.repetitions - 1;
+    writeTimerCreated(processing, { ...fired, dueDate: PARKED_MS, repetitions });
+    return;
+  }
+  // An operator may fire a parked timer, whose cycle then continues from now.
+  const [dueDateMs, afterMs] =
+    fired.dueDate === PARKED_MS ? [processing.now, processing.now] : [fired.dueDate, firedAtMs];
+  const last = { dueDateMs, repetitions: fired.repetitions };
+  const next = nextOccurrence(timer, last, afterMs, processing.feelRuntime.zone);
+  writeTimerCreated(processing, { ...fired, dueDate: next.dueDateMs, repetitions: next.repetitions });
+}
+
+/** When a paused start timer is due without the runs that it has missed. Undefined if it has missed its only run. */
+export function dueDateWithoutMissedRuns(
+  processing: Processing,
+  paused: ValueOf<'TIMER'>,
+): number | Failure | undefined {
+  const { state, now, feelRuntime } = processing;
+  if (paused.dueDate > now) return paused.dueDate;
+  const definition = timerDefinitionOf(state, paused);
+  if (definition.kind !== 'cycle' || paused.repetitions === 0) return undefined;
+  const timer = evaluateTimer(processing, definition, paused.processDefinitionKey);
+  return isFailure(timer) ? timer : dueDateAfterPause(timer, paused.dueDate, now, feelRuntime.zone);
+}
+
+/** Before a timer event completes: its parked timers are scheduled, one interval from now. */
+export function scheduleParkedTimers(
+  context: ElementContext<BoundaryEvent | StartEvent>,
+): Failure | undefined {
+  const { processing, element, value } = context;
+  if (element.event.type !== 'TIMER') return undefined;
+  const definition = element.event.timer;
+  if (definition.kind !== 'cycle' || definition.expression.kind === 'static') return undefined;
+  for (const ownerKey of possibleOwnersOf(context)) {
+    const parked = [...processing.state.timers.ofOwner(ownerKey)].find(
+      ({ value: { dueDate, targetElementId, processInstanceKey } }) =>
+        dueDate === PARKED_MS &&
+        targetElementId === element.id &&
+        processInstanceKey === value.processInstanceKey,
+    );
+    if (parked === undefined) continue;
+    const timer = evaluateTimer(processing, definition, ownerKey);
+    if (isFailure(timer)) {
+      return new Failure(
+        'EXTRACT_VALUE_ERROR',
+        `Expected to reschedule repeating timer for element with id '${element.id}', but an error occurred: ${timer.message}`,
+      );
+    }
+    const { now, feelRuntime } = processing;
+    const next = nextOccurrence(timer, { dueDateMs: now, repetitions: -1 }, now, feelRuntime.zone);
+    moveTimer(processing, parked, next.dueDateMs);
+  }
+  return undefined;
+}
+
+/** An activity beside the boundary event, the scope around the event sub-process, or the process definition. */
+function possibleOwnersOf(context: ElementContext<BoundaryEvent | StartEvent>): readonly Key[] {
+  const { processing, element, value } = context;
+  if (element.elementType === 'BOUNDARY_EVENT')
+    return [...processing.state.childrenOf(value.flowScopeKey)].map(({ key }) => key);
+  const { flowScopeKey } = flowScopeOf(context).value;
+  return [flowScopeKey === NO_KEY ? value.processDefinitionKey : flowScopeKey];
+}

@@ -1,0 +1,84 @@
+/** Raises and closes incidents (spec 10 §6, spec 13 §9). */
+import { type ErrorType, type JobValue, type Key, NO_KEY, type ValueOf } from '@grevy/protocol';
+import { isLoopIncident } from '../../chains/loop-incident.js';
+import type { ElementContext } from '../../elements/element.js';
+import type { Failure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import { isTerminating } from '../../state/element-instance.js';
+import { NO_PATHS } from '../../state/element-paths.js';
+import { requestRelease } from '../instances/suspension.js';
+
+/** The element stays in its state until the incident is resolved or the element is terminated. */
+export function raiseIncident(
+  context: Pick<ElementContext, 'processing' | 'key' | 'value'>,
+  failure: Failure,
+): void {
+  const { processing, key, value } = context;
+  processing.newEvent('INCIDENT', 'CREATED', {
+    errorType: failure.errorType,
+    errorMessage: failure.message,
+    bpmnProcessId: value.bpmnProcessId,
+    processDefinitionKey: value.processDefinitionKey,
+    processInstanceKey: value.processInstanceKey,
+    elementId: value.elementId,
+    elementInstanceKey: key,
+    jobKey: NO_KEY,
+    variableScopeKey: failure.variableScopeKey ?? key,
+    tenantId: value.tenantId,
+    ...NO_PATHS,
+  });
+}
+
+/** Closes the incident of an element that is being terminated, if it has one. */
+export function resolveElementIncident(processing: Processing, elementInstanceKey: Key): void {
+  const incidentKey = processing.state.incidentOfElement(elementInstanceKey);
+  if (incidentKey !== undefined) resolve(processing, incidentKey);
+}
+
+/** Closes the incident of a job that is being cancelled, if it has one. */
+export function resolveJobIncident(processing: Processing, jobKey: Key): void {
+  const incidentKey = processing.state.incidentOfJob(jobKey);
+  if (incidentKey !== undefined) resolve(processing, incidentKey);
+}
+
+function resolve(processing: Processing, incidentKey: Key): void {
+  const incident = processing.state.incidents.get(incidentKey);
+  if (incident === undefined) return;
+  processing.event('INCIDENT', 'RESOLVED', incidentKey, incident.value);
+  if (isLoopIncident(incident.value)) resumeLoop(processing, incident.value);
+}
+
+/** The tokens that have waited behind the incident of a loop go on, however that incident was closed (ADR 266). */
+export function resumeLoop(
+  processing: Processing,
+  { errorMessage, processInstanceKey }: ValueOf<'INCIDENT'>,
+): void {
+  const { state, command } = processing;
+  // Only a client's repair gets the stop's new budget, or a loop could renew its budget by terminating its own stopped element.
+  if (command.valueType === 'INCIDENT' || command.valueType === 'PROCESS_INSTANCE_MODIFICATION')
+    processing.chain = processing.chains.resumed(errorMessage, command.position);
+  const root = state.elementInstances.get(state.rootOf(processInstanceKey));
+  if (root !== undefined && !isTerminating(root)) requestRelease(processing, root.key);
+}
+
+export function raiseJobIncident(
+  processing: Processing,
+  jobKey: Key,
+  job: JobValue,
+  errorType: ErrorType,
+  errorMessage: string,
+): void {
+  processing.newEvent('INCIDENT', 'CREATED', {
+    errorType,
+    errorMessage,
+    bpmnProcessId: job.bpmnProcessId,
+    processDefinitionKey: job.processDefinitionKey,
+    processInstanceKey: job.processInstanceKey,
+    elementId: job.elementId,
+    elementInstanceKey: job.elementInstanceKey,
+    jobKey,
+    variableScopeKey: job.elementInstanceKey,
+    tenantId: job.tenantId,
+    ...NO_PATHS,
+  });
+}

@@ -1,0 +1,48 @@
+/**
+ * A command of the engine that fits into no batch raises an incident on its process instance. The command is deferred as in a
+ * suspension, and is processed again when the incident is resolved (ADR 271).
+ */
+import { type Key, NO_KEY, owningInstanceOf } from '@grevy/protocol';
+import { ELEMENTS } from '../../elements/registry.js';
+import { contextOf } from '../../elements/transitions.js';
+import { Failure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import { raiseIncident } from './incidents.js';
+import { defer, isDeferrable } from '../instances/suspension.js';
+
+/** Returns false if a client waits for the command, or if the command has no process instance on this partition. */
+export function deferOversizedCommand(processing: Processing): boolean {
+  const { state, command } = processing;
+  const processInstanceKey = owningInstanceOf(command) ?? NO_KEY;
+  if (processing.hasRequest || !state.elementInstances.has(processInstanceKey)) return false;
+  // The scheduled checks repeat the commands of timers, jobs and message subscriptions by themselves.
+  if (isDeferrable(command) && command.valueType !== 'TIMER' && state.featureLevel.has('ENGINE_OF_8_10'))
+    defer(processing, command);
+  else processing.reject('EXCEEDED_BATCH_RECORD_SIZE', '');
+  const element = 'elementId' in command.value ? ` for element '${command.value.elementId}'` : '';
+  raiseSizeIncident(
+    processing,
+    processInstanceKey,
+    `process ${command.valueType} ${command.intent}${element}`,
+  );
+  return true;
+}
+
+/** @param action as in `Expected to <action>` */
+export function raiseSizeIncident(processing: Processing, processInstanceKey: Key, action: string): void {
+  const message =
+    `Expected to ${action}, but exceeded MAX_MESSAGE_SIZE limitation. ` +
+    `Raise zeebe.broker.network.maxMessageSize or modify the process instance, and resolve this incident to try again.`;
+  raiseProcessIncident(processing, processInstanceKey, new Failure('MESSAGE_SIZE_EXCEEDED', message));
+}
+
+/** An element has at most one incident. Resolving an earlier one also releases the deferred commands, which then raise their own. */
+export function raiseProcessIncident(
+  processing: Processing,
+  processInstanceKey: Key,
+  failure: Failure,
+): void {
+  const { key, value } = processing.state.instanceOf(processInstanceKey);
+  if (processing.state.incidentOfElement(key) === undefined)
+    raiseIncident(contextOf(processing, ELEMENTS, key, value), failure);
+}

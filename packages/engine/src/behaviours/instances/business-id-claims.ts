@@ -1,0 +1,124 @@
+/**
+ * A message starts its instance on the partition of its correlation key. If another partition owns its unique business id, the id is
+ * claimed from there first (ADR 106).
+ *
+ * Invariant: an instance starts only after GRANT, and the owner grants the id to nobody else until it has been told of the end.
+ */
+import {
+  type BusinessIdClaimValue,
+  type CommandIntentOf,
+  type Key,
+  type MessageValue,
+  partitionOfKey,
+  subscriptionPartition,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import { type AddressedCommand, sendAfterBatch } from '../../delivery/addressed-command.js';
+import type { Processing } from '../../kernel/processing.js';
+import { publishedMsOf } from '../../state/buffered-message.js';
+import type { BusinessIdEntry } from '../../state/business-ids.js';
+import type { EngineState } from '../../state/engine-state.js';
+import { endCorrelationIfUnanswered } from '../messages/awaited-correlations.js';
+
+type ClaimCommand = AddressedCommand<'BUSINESS_ID_CLAIM'>;
+
+const claimValue = VALUE_TYPES.BUSINESS_ID_CLAIM.value;
+
+export function needsClaim({ environment }: Processing, businessId: string): boolean {
+  if (businessId === '' || environment.enforcesUniqueBusinessIds !== true) return false;
+  return subscriptionPartition(businessId, environment.partitionCount) !== environment.partitionId;
+}
+
+export function requestClaim(
+  processing: Processing,
+  message: MessageValue,
+  start: Pick<BusinessIdClaimValue, 'bpmnProcessId' | 'messageKey' | 'predecessorKey'>,
+): void {
+  const { tenantId, businessId, deadline } = message;
+  for (const { value: denied } of processing.state.businessIdClaims.ofMessage(start.messageKey))
+    if (denied.bpmnProcessId === start.bpmnProcessId) dropClaim(processing, denied);
+  const claim = claimValue.create({
+    ...start,
+    processInstanceKey: processing.newKey(),
+    tenantId,
+    businessId,
+    ownerPartitionId: subscriptionPartition(businessId, processing.environment.partitionCount),
+    publishedMs: publishedMsOf(message),
+    deadline,
+    message: { type: 'MESSAGE', value: message },
+  });
+  processing.event('BUSINESS_ID_CLAIM', 'REQUESTED', claim.processInstanceKey, claim);
+  // The start writes the variables twice. A message that is too large for that is rejected now, while its sender can still be told.
+  processing.batch.requireCapacityFor(claimValue.measureSize(claim));
+  sendAfterBatch(processing, claimCommand('ACQUIRE', claim));
+}
+
+/** The claim neither holds its id nor waits for it any more. */
+export function dropClaim(processing: Processing, claim: BusinessIdClaimValue): void {
+  const release = claimCommand('RELEASE', claim);
+  processing.event('BUSINESS_ID_CLAIM', 'DROPPED', claim.processInstanceKey, release.value);
+  sendAfterBatch(processing, release);
+  endCorrelationIfUnanswered(processing, claim.messageKey);
+}
+
+/** The instance has ended or has been migrated. Its id is free in the process that it has left. */
+export function releaseClaimOf(processing: Processing, processInstanceKey: Key): void {
+  const { businessIdClaims, elementInstances } = processing.state;
+  const claim =
+    businessIdClaims.own.size === 0 ? undefined : businessIdClaims.own.get(processInstanceKey)?.value;
+  if (claim === undefined) return;
+  const targetProcessId = elementInstances.get(processInstanceKey)?.value.bpmnProcessId;
+  if (targetProcessId === undefined) return dropClaim(processing, claim);
+  if (targetProcessId === claim.bpmnProcessId) return;
+  processing.event('BUSINESS_ID_CLAIM', 'GRANTED', processInstanceKey, {
+    ...claim,
+    bpmnProcessId: targetProcessId,
+  });
+  sendAfterBatch(processing, claimCommand('RELEASE', { ...claim, targetProcessId }));
+}
+
+/** On the partition that owns the id. */
+export function grantBusinessId(processing: Processing, claim: BusinessIdClaimValue): void {
+  processing.newEvent('BUSINESS_ID_CLAIM', 'ACQUIRED', claim);
+  sendAfterBatch(processing, claimCommand('GRANT', claim));
+}
+
+/** Repeats the grant of a holder on another partition. That partition releases the id if it has lost the instance with its log. */
+export function verifyHolder(
+  processing: Processing,
+  processInstanceKey: Key,
+  { tenantId, bpmnProcessId, businessId }: BusinessIdEntry,
+): void {
+  const ownerPartitionId = processing.environment.partitionId;
+  if (partitionOfKey(processInstanceKey) === ownerPartitionId) return;
+  const claim = claimValue.create({
+    processInstanceKey,
+    tenantId,
+    bpmnProcessId,
+    businessId,
+    ownerPartitionId,
+  });
+  sendAfterBatch(processing, claimCommand('GRANT', claim));
+}
+
+/** No command is behind a ban, so the scheduled check repeats the grant of a banned instance, which then releases its id. */
+export function* pendingClaimCommands({
+  businessIdClaims,
+  bannedInstances,
+}: EngineState): Generator<ClaimCommand, void, undefined> {
+  if (businessIdClaims.own.size === 0) return;
+  for (const claim of businessIdClaims.requested()) yield claimCommand('ACQUIRE', claim);
+  for (const [key] of [...bannedInstances.entries()]) {
+    const claim = businessIdClaims.own.get(key);
+    if (claim !== undefined) yield claimCommand('GRANT', claim.value);
+  }
+}
+
+export function claimCommand(
+  intent: CommandIntentOf<'BUSINESS_ID_CLAIM'>,
+  claim: BusinessIdClaimValue,
+): ClaimCommand {
+  const isForOwner = intent === 'ACQUIRE' || intent === 'RELEASE';
+  const partitionId = isForOwner ? claim.ownerPartitionId : partitionOfKey(claim.processInstanceKey);
+  return { partitionId, valueType: 'BUSINESS_ID_CLAIM', intent, value: { ...claim, message: null } };
+}

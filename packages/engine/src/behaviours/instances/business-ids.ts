@@ -1,0 +1,75 @@
+/** Which business ids are taken, how an instance gets one later, and which one its jobs have (spec 30 §7.2, spec 36 §6). */
+import { businessIdViolation } from '@grevy/bpmn';
+import { keyToText, type JobValue, type Key, type ValueOf } from '@grevy/protocol';
+import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
+import type { ElementInstance } from '../../state/element-instance.js';
+import type { EngineState } from '../../state/engine-state.js';
+
+/**
+ * The instance that keeps another one from having the business id, if ids have to be unique. Gateways send all creations with one
+ * business id to the same partition. A banned instance never ends, so it does not count.
+ */
+export function holderOfBusinessId(
+  { state, environment }: Processing,
+  { bpmnProcessId, tenantId }: { readonly bpmnProcessId: string; readonly tenantId: string },
+  businessId: string,
+  ignoredKeys: readonly Key[] = [],
+): Key | undefined {
+  if (businessId === '' || environment.enforcesUniqueBusinessIds !== true) return undefined;
+  for (const key of state.businessIds.instancesWith({ tenantId, bpmnProcessId, businessId })) {
+    if (!state.bannedInstances.has(key) && !ignoredKeys.includes(key)) return key;
+  }
+  return undefined;
+}
+
+/** The id that the process instance had when the job was created; empty for none (ADR 106). */
+export function businessIdOfJob(state: EngineState, jobKey: Key, { processInstanceKey }: JobValue): string {
+  const instance = state.elementInstances.get(processInstanceKey)?.value;
+  return instance !== undefined && jobKey > instance.businessIdAssignmentKey ? instance.businessId : '';
+}
+
+/** Why the process instance cannot get the business id. The id that it has already is accepted, so a request can be repeated. */
+export function assignmentRejection(
+  { environment }: Processing,
+  { key, value }: ElementInstance,
+  businessId: string,
+): Rejection | undefined {
+  const violation =
+    businessId === '' ? 'Expected the business id not to be empty' : businessIdViolation(businessId);
+  if (violation !== undefined) return new Rejection('INVALID_ARGUMENT', violation);
+  const invalidState = (reason: string) =>
+    new Rejection(
+      'INVALID_STATE',
+      `Expected to assign a business id to process instance '${keyToText(key)}', but ${reason}`,
+    );
+  if (environment.enforcesUniqueBusinessIds === true)
+    return invalidState('business ids have to be unique, so an instance gets its id only when it is created');
+  if (value.parentProcessInstanceKey > 0)
+    return invalidState('it is a called instance, which gets its business id from its call activity');
+  if (value.businessId !== '' && value.businessId !== businessId)
+    return invalidState('it has another one already, which cannot be changed');
+  return undefined;
+}
+
+/** Writes ASSIGNED. A repetition has the key of the first assignment, or none if the instance was created with the id. */
+export function assignBusinessId(
+  processing: Processing,
+  { value: instance }: ElementInstance,
+  businessId: string,
+): { readonly key: Key; readonly value: ValueOf<'PROCESS_INSTANCE_BUSINESS_ID'> } {
+  const { processInstanceKey, bpmnProcessId, processDefinitionKey, tenantId } = instance;
+  const key = instance.businessId === '' ? processing.newKey() : instance.businessIdAssignmentKey;
+  const value = { businessId, processInstanceKey, bpmnProcessId, processDefinitionKey, tenantId };
+  processing.event('PROCESS_INSTANCE_BUSINESS_ID', 'ASSIGNED', key, value);
+  return { key, value };
+}
+
+/** Called before JOB COMPLETED, so that everything that follows from the completion has the id. */
+export function assignBusinessIdOfCompletion(
+  processing: Processing,
+  { processInstanceKey, businessId }: JobValue,
+): void {
+  if (businessId !== '')
+    assignBusinessId(processing, processing.state.instanceOf(processInstanceKey), businessId);
+}

@@ -1,0 +1,103 @@
+/**
+ * After a resumption, the timers, messages and steps that a call hierarchy has missed take effect in the order of their times (ADR 106).
+ * A message that arrives out of turn is declined, as during the suspension, and its subscription is reopened when its turn has come.
+ *
+ * Invariant: for each catch-up, a FLUSH or a CONTINUE with its `step` is under way.
+ */
+import { type CatchUpValue, type Key, NO_KEY, type ValueOf } from '@grevy/protocol';
+import type { AddressedCommand } from '../../delivery/addressed-command.js';
+import type { Processing } from '../../kernel/processing.js';
+import type { CatchUp } from '../../state/catch-ups.js';
+import type { EngineState } from '../../state/engine-state.js';
+import type { ProcessMessageSubscription } from '../../state/process-message-subscriptions.js';
+import { dueTimerKeysOf, elementsWithin } from '../../state/suspended-elements.js';
+import { instanceOfTimer, type Timer } from '../../state/timers.js';
+
+/** For an instance that has just been resumed. Deferred steps alone need no catch-up, because RELEASE keeps their order. */
+export function beginCatchUp(processing: Processing, processInstanceKey: Key): void {
+  const { state, now } = processing;
+  if (!state.featureLevel.has('GREVY_1_1')) return;
+  const running = catchUpOf(state, processInstanceKey);
+  const closedKeys = closedSubscriptionKeysOf(state, processInstanceKey);
+  const hasDueTimer = dueTimerKeysOf(state, processInstanceKey, now).length > 0;
+  if (running === undefined && !hasDueTimer && closedKeys.size === 0) return;
+  const value = valueOf(running ?? { rootKey: state.rootOf(processInstanceKey), step: 0 });
+  processing.event('CATCH_UP', 'JOINED', processInstanceKey, value);
+  if (running === undefined) processing.followUp('CATCH_UP', 'CONTINUE', NO_KEY, value);
+  // A message that was published in time may still be on its way to an open subscription.
+  for (const element of elementsWithin(state, processInstanceKey)) {
+    for (const subscription of state.processMessageSubscriptions.ofElement(element.key)) {
+      const partitionId = subscription.value.subscriptionPartitionId;
+      if (partitionId !== state.partitionId && !closedKeys.has(subscription.key))
+        planFlush(processing, value.processInstanceKey, partitionId);
+    }
+  }
+}
+
+/** The subscriptions that have declined a message. */
+function closedSubscriptionKeysOf(state: EngineState, processInstanceKey: Key): ReadonlySet<Key> {
+  const commands = [...state.suspensions.commandsOf(processInstanceKey)];
+  return new Set(
+    commands.flatMap(([, { commandIntent, commandKey }]) => (commandIntent === 'REOPEN' ? commandKey : [])),
+  );
+}
+
+/** If the instance is catching up, its next event is chosen only after the partition has replied to all that it has been sent. */
+export function planFlush(processing: Processing, processInstanceKey: Key, partitionId: number): void {
+  const catchUp = catchUpOf(processing.state, processInstanceKey);
+  if (catchUp === undefined) return;
+  const { rootKey, partitionIds, flushCount } = catchUp;
+  // One event needs a flush to fetch its message, and then at most one for each partition. New messages must not prolong that.
+  if (
+    partitionIds.includes(partitionId, flushCount) ||
+    partitionIds.length > processing.environment.partitionCount
+  )
+    return;
+  processing.event('CATCH_UP', 'FLUSH_PLANNED', rootKey, { ...valueOf(catchUp), partitionId });
+}
+
+/** @param key of a timer or a deferred command, which waits for its turn if the instance is catching up */
+export function noteMissedEvent(processing: Processing, processInstanceKey: Key, key: Key): void {
+  const catchUp = catchUpOf(processing.state, processInstanceKey);
+  if (catchUp !== undefined) processing.event('CATCH_UP', 'EVENT_MISSED', key, valueOf(catchUp));
+}
+
+export function isTimerOutOfTurn(state: EngineState, { key, value }: Timer): boolean {
+  const catchUp = catchUpOf(state, instanceOfTimer(value));
+  return catchUp !== undefined && catchUp.releasedKey !== key;
+}
+
+/** A message that is not buffered is never out of turn, because it could not be fetched again. */
+export function isMessageOutOfTurn(
+  state: EngineState,
+  subscription: ProcessMessageSubscription,
+  { processInstanceKey, publishedMs, messageKey }: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>,
+): boolean {
+  const catchUp = catchUpOf(state, processInstanceKey);
+  if (catchUp === undefined || publishedMs === 0) return false;
+  // Unless the message was fetched by itself, an earlier one may be on its way to another subscription.
+  const isFetched = subscription.key === catchUp.releasedKey && subscription.state === 'OPENING';
+  if (!isFetched && publishedMs <= catchUp.resumedMs) return true;
+  const next = state.catchUps.earliestOf(catchUp.rootKey);
+  return next !== undefined && (next.timeMs - publishedMs || next.messageKey - messageKey) < 0;
+}
+
+export function nextCommandOfCatchUp(state: EngineState, catchUp: CatchUp): AddressedCommand<'CATCH_UP'> {
+  const flushed = catchUp.partitionIds[catchUp.flushCount - 1];
+  const intent = flushed === undefined ? 'CONTINUE' : 'FLUSH';
+  return {
+    partitionId: flushed ?? state.partitionId,
+    valueType: 'CATCH_UP',
+    intent,
+    value: valueOf(catchUp),
+  };
+}
+
+function catchUpOf(state: EngineState, processInstanceKey: Key): CatchUp | undefined {
+  const { table } = state.catchUps;
+  return table.size === 0 ? undefined : table.get(state.rootOf(processInstanceKey));
+}
+
+function valueOf({ rootKey, step }: Pick<CatchUp, 'rootKey' | 'step'>): CatchUpValue {
+  return { processInstanceKey: rootKey, step, partitionId: 0 };
+}

@@ -1,0 +1,162 @@
+/** What the engine does with its own work while a process instance is suspended (spec 36 §2, ADR 221). */
+import {
+  type AnyRecord,
+  type DeferredValueType,
+  type InputOf,
+  type Key,
+  type ProcessInstanceSuspensionValue,
+  type ProcessInstanceValue,
+  VALUE_TYPES,
+  type CommandIntentOf,
+} from '@grevy/protocol';
+import type { Processing } from '../../kernel/processing.js';
+import { isSuspended } from '../../state/suspended-elements.js';
+import { instanceOfTimer } from '../../state/timers.js';
+
+/** A signal does not name a process instance, so `signal-triggers.ts` defers it for each subscription. */
+type OwnedValueType = Exclude<DeferredValueType, 'SIGNAL'>;
+
+export type DeferredCommand = {
+  [V in OwnedValueType]: Pick<
+    Extract<AnyRecord, { readonly valueType: V }>,
+    'valueType' | 'intent' | 'key' | 'value'
+  >;
+}[OwnedValueType];
+
+/**
+ * Whether a command of the engine waits for the resumption. Terminations go on, and so do the acknowledgements of message
+ * subscriptions. The commands of clients are rejected, by permissions/suspended-instances.ts.
+ */
+const WAITS: { readonly [V in OwnedValueType]: readonly CommandIntentOf<V>[] } = {
+  PROCESS_INSTANCE: ['ACTIVATE_ELEMENT', 'COMPLETE_ELEMENT', 'COMPLETE_EXECUTION_LISTENER'],
+  PROCESS_INSTANCE_BATCH: ['ACTIVATE'],
+  // The check has found the timer due just before the suspension.
+  TIMER: ['TRIGGER'],
+  CONDITIONAL_SUBSCRIPTION: ['TRIGGER', 'TRIGGER_BATCH'],
+  COMPENSATION_SUBSCRIPTION: ['CONTINUE'],
+  PROCESS_MESSAGE_SUBSCRIPTION: ['REOPEN'],
+};
+
+/** Returns whether the command has been deferred, and is not to be processed now. */
+export function deferIfSuspended(processing: Processing, command: AnyRecord): boolean {
+  if (processing.state.suspensions.isEmpty || !waitsForResumption(command)) return false;
+  const processInstanceKey =
+    command.valueType === 'TIMER' ? instanceOfTimer(command.value) : command.value.processInstanceKey;
+  if (!isSuspended(processing.state, { processInstanceKey, elementInstanceKey: command.key })) return false;
+  defer(processing, command);
+  return true;
+}
+
+function waitsForResumption(command: AnyRecord): command is AnyRecord & DeferredCommand {
+  const waits: Readonly<Partial<Record<string, readonly string[]>>> = WAITS;
+  return waits[command.valueType]?.includes(command.intent) === true;
+}
+
+export function isDeferrable(command: AnyRecord): command is AnyRecord & DeferredCommand {
+  return command.valueType in WAITS;
+}
+
+/** Returns the key of COMMAND_DEFERRED. @param processInstanceKey the instance that keeps the command */
+export function defer(
+  processing: Processing,
+  { valueType, intent, key, value }: DeferredCommand,
+  processInstanceKey = value.processInstanceKey,
+): Key {
+  // TypeScript does not follow that the value belongs to the value type.
+  const commandValue = { type: valueType, value } as ProcessInstanceSuspensionValue['commandValue'];
+  const deferred = suspensionValue({
+    processInstanceKey,
+    commandKey: key,
+    commandIntent: intent,
+    commandValue,
+    deferredMs: processing.state.featureLevel.has('GREVY_1_1') ? processing.now : 0,
+  });
+  return processing.newEvent('PROCESS_INSTANCE_SUSPENSION', 'COMMAND_DEFERRED', deferred);
+}
+
+/** Writes a deferred command again. @param key that of COMMAND_DEFERRED */
+export function releaseCommand(
+  processing: Processing,
+  key: Key,
+  { processInstanceKey, commandKey, commandIntent, commandValue }: ProcessInstanceSuspensionValue,
+): void {
+  processing.event(
+    'PROCESS_INSTANCE_SUSPENSION',
+    'COMMAND_RELEASED',
+    key,
+    suspensionValue({ processInstanceKey }),
+  );
+  // The record has kept the intent of the command as a string.
+  const intent = commandIntent as CommandIntentOf<DeferredValueType>;
+  if (commandValue !== null)
+    processing.followUpInNextBatch(commandValue.type, intent, commandKey, commandValue.value);
+}
+
+/** The conditions are evaluated on resuming, once each, with the variables as they are then. */
+export function deferConditions(processing: Processing, processInstanceKey: Key, keys: readonly Key[]): void {
+  const known = new Set(
+    processing.state.suspensions.table.getOrThrow(processInstanceKey).changedConditionKeys,
+  );
+  const subscriptionKeys = keys.filter((key) => !known.has(key));
+  if (subscriptionKeys.length === 0) return;
+  const value = suspensionValue({ processInstanceKey, subscriptionKeys });
+  processing.event('PROCESS_INSTANCE_SUSPENSION', 'CONDITIONS_DEFERRED', processInstanceKey, value);
+}
+
+/** Who has asked for a suspension or a resumption, and how far it reaches. */
+export type SuspensionRequest = Pick<ProcessInstanceSuspensionValue, 'actor' | 'includesCalledInstances'>;
+
+/** The value of SUSPENDED and RESUMED. */
+export function changeOf(
+  { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId }: ProcessInstanceValue,
+  { actor, includesCalledInstances }: SuspensionRequest,
+): ProcessInstanceSuspensionValue {
+  return suspensionValue({
+    processInstanceKey,
+    processDefinitionKey,
+    bpmnProcessId,
+    tenantId,
+    actor,
+    includesCalledInstances,
+  });
+}
+
+/** A called instance that was about to begin when its caller was suspended with all called instances is suspended too. */
+export function inheritSuspension(processing: Processing, process: ProcessInstanceValue): void {
+  const { suspensions } = processing.state;
+  const ofCaller = suspensions.isEmpty ? undefined : suspensions.table.get(process.parentProcessInstanceKey);
+  if (ofCaller?.includesCalledInstances !== true) return;
+  processing.event(
+    'PROCESS_INSTANCE_SUSPENSION',
+    'SUSPENDED',
+    process.processInstanceKey,
+    changeOf(process, ofCaller),
+  );
+}
+
+/** The process instance has begun to terminate. It may have to wait for a `canceling` listener whose job is suspended, or for an oversized command. */
+export function releaseListenersOfTermination(processing: Processing, processInstanceKey: Key): void {
+  const { state } = processing;
+  if (state.suspensions.has(processInstanceKey) || state.incidentOfElement(processInstanceKey) !== undefined)
+    requestRelease(processing, processInstanceKey);
+}
+
+/** Asks for the jobs and commands that have waited, if there are any. */
+export function requestRelease(processing: Processing, processInstanceKey: Key): void {
+  const { state } = processing;
+  const [job] = state.suspendedJobs(processInstanceKey);
+  const [command] = state.suspensions.commandsOf(processInstanceKey);
+  if (job === undefined && (command === undefined || state.catchUps.missedEvents.has(command[0]))) return;
+  processing.followUp(
+    'PROCESS_INSTANCE_SUSPENSION',
+    'RELEASE',
+    processInstanceKey,
+    suspensionValue({ processInstanceKey }),
+  );
+}
+
+export function suspensionValue(
+  fields: InputOf<'PROCESS_INSTANCE_SUSPENSION'>,
+): ProcessInstanceSuspensionValue {
+  return VALUE_TYPES.PROCESS_INSTANCE_SUSPENSION.value.create(fields);
+}

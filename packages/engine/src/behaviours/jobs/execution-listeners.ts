@@ -1,0 +1,59 @@
+/**
+ * Execution listeners (spec 30 §5.2, spec 36 §5): jobs that run one after the other while their element rests in
+ * ELEMENT_ACTIVATING or ELEMENT_COMPLETING, or their process in ELEMENT_TERMINATING. The life cycle says when; the element instance counts those that have been started.
+ */
+import type { JobListenerEventType, JobValue } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { isFlowNode } from '../../elements/transitions.js';
+import { isFailure } from '../../failure.js';
+import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
+import type { EngineState } from '../../state/engine-state.js';
+import { raiseIncident } from '../incidents/incidents.js';
+import { createJob, evaluateJob } from './job-creation.js';
+import { outputScope } from '../variables/variable-mappings.js';
+import { mergeLocal, mergePropagating } from '../variables/variables.js';
+
+type Phase = keyof ElementContext['element']['listeners'];
+
+const EVENT_TYPES: Readonly<Record<Phase, JobListenerEventType>> = {
+  start: 'START',
+  end: 'END',
+  cancel: 'CANCEL',
+};
+
+/**
+ * Creates the job of the next listener, or raises the incident if its type or retries cannot be evaluated.
+ * @returns false if no listener is left, so that the element goes on
+ */
+export function startNextListener(context: ElementContext, phase: Phase): boolean {
+  const { processing, element, key } = context;
+  const listeners = element.listeners[phase];
+  if (listeners.length === 0 || processing.state.isBanned(context.value.processInstanceKey)) return false;
+  const listener = listeners[processing.state.instanceOf(key).startedListeners];
+  if (listener === undefined) return false;
+  const eventType = element.elementType === 'MULTI_INSTANCE_BODY' ? 'BEFORE_ALL' : EVENT_TYPES[phase];
+  const job = evaluateJob(context, listener);
+  if (isFailure(job)) raiseIncident(context, job);
+  else createJob(context, job, 'EXECUTION_LISTENER', eventType);
+  return true;
+}
+
+/** Whether a process instance rests at the job or at the incident of a `cancel` listener. Its termination has closed all others. */
+export function waitsForCancelListener(state: EngineState, instance: ElementInstance): boolean {
+  if (!isTerminating(instance) || instance.value.bpmnElementType !== 'PROCESS') return false;
+  return state.jobs.has(instance.jobKey) || state.incidentOfElement(instance.key) !== undefined;
+}
+
+/** An end listener's variables go where those of output mappings go. Those of other listeners are local to the element. */
+export function completeListener(
+  context: ElementContext,
+  { jobListenerEventType, variables }: JobValue,
+): void {
+  const { processing, key, value } = context;
+  if (jobListenerEventType === 'END' && isFlowNode(context)) {
+    mergePropagating(processing, outputScope(context), value, variables);
+  } else {
+    mergeLocal(processing, key, value, variables);
+  }
+  processing.followUp('PROCESS_INSTANCE', 'COMPLETE_EXECUTION_LISTENER', key, value);
+}

@@ -1,0 +1,143 @@
+/** What commands and elements do with jobs that exist (spec 13 §2). */
+import {
+  documentEntries,
+  documentFromEntries,
+  EMPTY_DOCUMENT,
+  type JsonDocument,
+  type Key,
+  NO_SECRET_PLACES,
+  type SecretPlace,
+  VALUE_TYPES,
+  type ValueOf,
+} from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { businessIdOfJob } from '../instances/business-ids.js';
+import { isSuspended } from '../../state/suspended-elements.js';
+import { resolveJobIncident } from '../incidents/incidents.js';
+import type { EngineState } from '../../state/engine-state.js';
+import { restrictsActivation } from '../../state/job-policies.js';
+import { PermitBudget } from '../../job-policies/permit-budget.js';
+import { visibleVariables } from '../../state/variable-scopes.js';
+import type { Processing } from '../../kernel/processing.js';
+import { newLeaseToken } from './job-leases.js';
+
+/** Cancels the job of an element that is being terminated, and closes the job's incident. */
+export function cancelJobOf(context: ElementContext): void {
+  const { processing, key } = context;
+  const jobKey = processing.state.instanceOf(key).jobKey;
+  const job = processing.state.jobs.get(jobKey);
+  if (job === undefined) return;
+  processing.event('JOB', 'CANCELED', jobKey, job.value);
+  resolveJobIncident(processing, jobKey);
+}
+
+/** Announces an activatable job to polls, which include those that gateways make for streams with room (ADR 28). */
+export function publishWork(processing: Processing, job: ValueOf<'JOB'>): void {
+  const { state } = processing;
+  if (isWithheld(state, job)) return;
+  const policies = state.jobPolicies.governing(job);
+  if (policies.length === 0 || new PermitBudget(state.jobPolicies).available(policies) > 0)
+    notifyJobsAvailable(processing, job.type);
+}
+
+/** Pushes the job to a stream, unless a policy would count its time in the stream's buffer against it (spec 13 §2.3). */
+export function publishNewJob(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
+  const { state } = processing;
+  const isLimited = state.jobPolicies
+    .governing(job)
+    .some((policy) => restrictsActivation(policy) || policy.maxTimeouts > 0);
+  if (isLimited) publishWork(processing, job);
+  else if (!isWithheld(state, job)) pushOrNotify(processing, jobKey, job);
+}
+
+function isWithheld(state: EngineState, job: ValueOf<'JOB'>): boolean {
+  return isSuspended(state, job) || state.isBanned(job.processInstanceKey);
+}
+
+function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
+  const { state, environment } = processing;
+  const stream = environment.jobStreams.streamFor(job.type, job.tenantId, job.bpmnProcessId);
+  const withLease = stream?.withLease === true;
+  if (
+    stream === undefined ||
+    state.imports.isOnHold ||
+    (withLease && !state.featureLevel.has('ENGINE_OF_8_10'))
+  ) {
+    notifyJobsAvailable(processing, job.type);
+    return;
+  }
+  const pushed = VALUE_TYPES.JOB.value.with(job, {
+    deadline: processing.now + stream.timeoutMs,
+    worker: stream.worker,
+    variables: EMPTY_DOCUMENT,
+    leaseToken: withLease ? newLeaseToken(processing, 0) : '',
+  });
+  processing.newEvent('JOB_BATCH', 'ACTIVATED', {
+    type: job.type,
+    worker: stream.worker,
+    timeout: stream.timeoutMs,
+    maxJobsToActivate: -1,
+    jobKeys: [jobKey],
+    jobs: [pushed],
+    truncated: false,
+    tenantIds: [],
+    variables: [],
+    fetchesBusinessIds: false,
+    businessIds: [],
+    rootProcessInstanceKeys: [],
+    withLease,
+    lastAttempts: 'MIXED',
+    isLastAttempt: false,
+  });
+  const variables = variablesOfJob(state, job, stream.fetchVariables);
+  const secretPlaces = secretPlacesOfJob(state, job, stream.fetchVariables);
+  // A job that nobody takes comes back in a YIELD command, which every broker has to read.
+  const hasBusinessId = stream.fetchesBusinessIds === true && state.featureLevel.has('ENGINE_OF_8_10');
+  const businessId = hasBusinessId ? businessIdOfJob(state, jobKey, job) : '';
+  processing.afterCommit({
+    kind: 'push-job',
+    push: {
+      key: jobKey,
+      job: VALUE_TYPES.JOB.value.with(pushed, { variables, secretPlaces, businessId }),
+      streamId: stream.streamId,
+    },
+  });
+}
+
+/** A task listener also sees the variables that wait for it, which hide the others of their names (spec 31 §5). */
+export function variablesOfJob(
+  state: EngineState,
+  job: ValueOf<'JOB'>,
+  fetchVariables: readonly string[],
+): JsonDocument {
+  const visible = visibleVariables(state, job.elementInstanceKey, fetchVariables);
+  if (job.jobKind !== 'TASK_LISTENER') return visible;
+  const waiting = state.userTasks.ofElement(job.elementInstanceKey)?.change.value.variables ?? EMPTY_DOCUMENT;
+  const fetched = documentEntries(waiting).filter(
+    ([name]) => fetchVariables.length === 0 || fetchVariables.includes(name),
+  );
+  return documentFromEntries(new Map([...documentEntries(visible), ...fetched]));
+}
+
+/**
+ * Only the element's own job gets the secrets of its input mappings. A listener does not, and neither does a job inside a
+ * sub-process, such as the tool of an agent (ADR 225).
+ */
+export function secretPlacesOfJob(
+  state: EngineState,
+  { jobKind, elementInstanceKey }: ValueOf<'JOB'>,
+  fetchVariables: readonly string[],
+): readonly SecretPlace[] {
+  const isOwnJob = jobKind === 'BPMN_ELEMENT' || jobKind === 'AD_HOC_SUB_PROCESS';
+  if (!isOwnJob || !state.hasLocalVariables(elementInstanceKey)) return NO_SECRET_PLACES;
+  const fetched =
+    fetchVariables.length === 0
+      ? state.localVariables(elementInstanceKey)
+      : [...new Set(fetchVariables)].map((name) => state.localVariable(elementInstanceKey, name));
+  const places = fetched.flatMap((variable) => variable?.secretPlaces ?? NO_SECRET_PLACES);
+  return places.length === 0 ? NO_SECRET_PLACES : places;
+}
+
+export function notifyJobsAvailable(processing: Processing, jobType: string): void {
+  processing.afterCommit({ kind: 'jobs-available', jobType });
+}

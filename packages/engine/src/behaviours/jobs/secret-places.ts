@@ -1,0 +1,122 @@
+/**
+ * Finds the places at which input mappings put references to secrets (spec 36 §7, ADR 225).
+ *
+ * The text of a reference proves nothing, because a client can set a variable to the same text. So the mappings are evaluated a
+ * second time, with a random marker for each secret. A place is a string that has a marker then, and is otherwise the same.
+ */
+import type { VariableMapping } from '@grevy/bpmn';
+import {
+  CAMUNDA_VARIABLE,
+  contextOf,
+  type Evaluation,
+  type Lookup,
+  LimitExceeded,
+  metered,
+  spend,
+} from '@grevy/feel';
+import {
+  replaceStrings,
+  secretReferenceOf,
+  stringAt,
+  type JsonDocument,
+  type JsonPath,
+  type SecretPlace,
+} from '@grevy/protocol';
+import { isFailure, Failure } from '../../failure.js';
+import type { ElementContext } from '../../elements/element.js';
+import { variableOf } from '../../state/variable-scopes.js';
+import { camundaOfScope } from '../variables/camunda-variable.js';
+import { evaluationContextOf } from '../variables/expressions.js';
+import { randomHex } from '../random-hex.js';
+import { resultText } from '../variables/result-text.js';
+
+const MARKER_WORDS = 3;
+const SEARCHED_CHARACTERS_PER_STEP = 32;
+
+/** The two evaluations of the input mappings of one element instance. */
+export class MappingWithSecrets {
+  readonly #context: ElementContext;
+  readonly #mapping: VariableMapping;
+  /** Both evaluations get the same random numbers, so that a string with `uuid()` in it is the same. */
+  readonly #randomNumbers: number[] = [];
+  /** The secrets that the mappings name, and those of the cluster variables that the first evaluation has read. */
+  readonly #names = new Set<string>();
+
+  constructor(context: ElementContext, mapping: VariableMapping) {
+    this.#context = context;
+    this.#mapping = mapping;
+  }
+
+  /** Each secret is the text of its reference. */
+  evaluate(): Evaluation {
+    return this.#evaluateWith((name) => {
+      this.#names.add(name);
+      return secretReferenceOf(name);
+    });
+  }
+
+  /**
+   * @param document the result of `evaluate`
+   * @returns undefined if the mappings have read no secret
+   */
+  placesIn(document: JsonDocument): readonly SecretPlace[] | Failure | undefined {
+    if (this.#names.size === 0) return undefined;
+    try {
+      return metered(this.#context.processing.expressionBudget, () => this.#markedPlaces(document));
+    } catch (error) {
+      if (!(error instanceof LimitExceeded)) throw error;
+      return new Failure(
+        'IO_MAPPING_ERROR',
+        `Failed to find the secrets of the input mappings: ${error.message}`,
+      );
+    }
+  }
+
+  #markedPlaces(document: JsonDocument): readonly SecretPlace[] {
+    const marker = `<${randomHex(this.#context.processing, MARKER_WORDS)}>`;
+    const evaluation = this.#evaluateWith((name) => marker + name + marker);
+    const marked = evaluation.ok
+      ? resultText(this.#context, evaluation.value, 'IO_MAPPING_ERROR')
+      : undefined;
+    // This throws if the budget is spent, which must not pass for a result without secrets.
+    spend(0);
+    if (marked === undefined || isFailure(marked)) return [];
+    const places: SecretPlace[] = [];
+    replaceStrings(marked, marker, (text, path) => {
+      spend((document.length * path.length) / SEARCHED_CHARACTERS_PER_STEP);
+      const place = placeOf(path, text.split(marker));
+      const isNamed = place.references.every(({ name }) => this.#names.has(name));
+      if (isNamed && stringAt(document, path) === place.text) places.push(place);
+      return text;
+    });
+    return places;
+  }
+
+  #evaluateWith(textOf: (name: string) => string): Evaluation {
+    const { state } = this.#context.processing;
+    const scopeKey = this.#context.key;
+    const { lookup, runtime } = evaluationContextOf(this.#context.processing, scopeKey);
+    const { secretNames } = this.#mapping;
+    const named =
+      secretNames.length === 0 ? undefined : contextOf(secretNames.map((name) => [name, textOf(name)]));
+    const withSecrets: Lookup = (name) =>
+      name === CAMUNDA_VARIABLE && variableOf(state, scopeKey, name) === undefined
+        ? camundaOfScope(state, scopeKey, { named, textOf })
+        : lookup(name);
+    let drawn = 0;
+    const random = (): number => (this.#randomNumbers[drawn++] ??= runtime.random());
+    return this.#mapping.compiled.evaluate(withSecrets, { ...runtime, random });
+  }
+}
+
+/** @param pieces other text and the names of secrets, in turns */
+function placeOf(path: JsonPath, pieces: readonly string[]): SecretPlace {
+  const references: SecretPlace['references'][number][] = [];
+  let text = '';
+  pieces.forEach((piece, index) => {
+    const isName = index % 2 === 1;
+    if (isName) references.push({ name: piece, offset: text.length });
+    text += isName ? secretReferenceOf(piece) : piece;
+  });
+  return { path, text, references };
+}

@@ -1,0 +1,85 @@
+/**
+ * Brings messages and the subscriptions of waiting elements together, on the partition of their correlation key
+ * (spec 12 §12.2.2, §12.3.3).
+ */
+import { type Key, type MessageValue, partitionOfKey } from '@grevy/protocol';
+import { invariant } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import type { MessageSubscription } from '../../state/message-subscriptions.js';
+import { awaitInstead, subscriptionHasEnded } from './awaited-correlations.js';
+import { isMessageFor, type Offer, offerOf } from './inbound-events.js';
+import { correlateCommand, send } from './message-protocol.js';
+
+/** The subscription has been given a message; returns what its element must be sent. */
+export function correlate(
+  processing: Processing,
+  subscription: MessageSubscription,
+  messageKey: Key,
+  message: MessageValue,
+): MessageSubscription['value'] {
+  const offer = offerOf(message, subscription.value.fingerprint);
+  invariant(offer !== undefined, 'Expected a message to be given only to a subscription that it is for');
+  return correlateOffer(processing, subscription, messageKey, offer);
+}
+
+function correlateOffer(
+  processing: Processing,
+  { key, value }: MessageSubscription,
+  messageKey: Key,
+  offer: Offer,
+): MessageSubscription['value'] {
+  const correlating = { ...value, messageKey, ...offer };
+  processing.event('MESSAGE_SUBSCRIPTION', 'CORRELATING', key, correlating);
+  return correlating;
+}
+
+export function sendToElement(processing: Processing, correlating: MessageSubscription['value']): void {
+  send(processing, correlateCommand(correlating, processing.state));
+}
+
+/** Gives the subscription the oldest buffered message that its process has not got yet; returns whether there was one. */
+export function correlateNextMessage(processing: Processing, subscription: MessageSubscription): boolean {
+  const { value } = subscription;
+  const message = processing.state.messages.firstFor(value, value.bpmnProcessId, processing.now, (each) =>
+    isMessageFor(each, value.fingerprint),
+  );
+  if (message === undefined || processing.state.messageQueues.has(message.key)) return false;
+  sendToElement(processing, correlate(processing, subscription, message.key, message.value));
+  return true;
+}
+
+/** A subscription has ended without taking its message, which goes to the next instance of the process. @param ended as it was before */
+export function passMessageOn(processing: Processing, ended: MessageSubscription): void {
+  const { messageSubscriptions } = processing.state;
+  const { value } = ended;
+  const { messageKey, variables, offeredTo, bpmnProcessId } = value;
+  // A message without a time to live is gone. It may have been meant for the business id of this instance alone.
+  const message = processing.state.messages.table.get(messageKey)?.value;
+  const { businessId } = message ?? value;
+  const next = messageSubscriptions.firstWaitingOf(value, businessId, bpmnProcessId, (fingerprint) =>
+    message === undefined
+      ? offeredTo === '' || [offeredTo, ''].includes(fingerprint)
+      : isMessageFor(message, fingerprint),
+  );
+  if (next === undefined) return subscriptionHasEnded(processing, ended);
+  awaitInstead(processing, ended, next);
+  const correlating =
+    message === undefined
+      ? correlateOffer(processing, next, messageKey, { variables, offeredTo })
+      : correlate(processing, next, messageKey, message);
+  sendToElement(processing, correlating);
+}
+
+/**
+ * As `subscriptionHasEnded`. An element of another partition may have ended before its message was even published, and a message
+ * that is not buffered exists only in the subscription. REJECT passes a buffered one on. @param ended as it was before
+ */
+export function passUnbufferedMessageOn(processing: Processing, ended: MessageSubscription): void {
+  const { state } = processing;
+  const { processInstanceKey, messageKey } = ended.value;
+  const isRemote = partitionOfKey(processInstanceKey) !== state.partitionId;
+  // Without the outbox, the acknowledgement of a message that was taken may be lost or late.
+  const isUntaken = ended.correlating && state.featureLevel.has('EXACTLY_ONCE_DELIVERY');
+  if (isRemote && isUntaken && !state.messages.table.has(messageKey)) passMessageOn(processing, ended);
+  else subscriptionHasEnded(processing, ended);
+}

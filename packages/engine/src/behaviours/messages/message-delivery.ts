@@ -1,0 +1,112 @@
+/** Gives a message that has just been published to the elements that wait for it, and starts processes (spec 12 §12.2.2). */
+import { businessIdViolation } from '@grevy/bpmn';
+import type { Key, MessageCorrelationValue, MessageValue, PermissionOn } from '@grevy/protocol';
+import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
+import { addressOf } from '../../state/buffered-message.js';
+import type { MessageStartEventSubscription } from '../../state/message-start-event-subscriptions.js';
+import type { MessageSubscription } from '../../state/message-subscriptions.js';
+import { publisherOf } from '../user-tasks/actors.js';
+import { endCorrelation, endCorrelationIfUnanswered } from './awaited-correlations.js';
+import { isMessageFor, outdatedEventRejection } from './inbound-events.js';
+import { correlate, sendToElement } from './message-correlation.js';
+import { canStartNow, messagesCanGiveBusinessIds, startByMessage } from './message-start-events.js';
+
+export interface Receivers {
+  readonly waiting: readonly MessageSubscription[];
+  readonly starting: readonly MessageStartEventSubscription[];
+}
+
+export function publicationRejection(processing: Processing, message: MessageValue): Rejection | undefined {
+  return (
+    outdatedEventRejection(processing, message.inbound, message.tenantId) ??
+    businessIdRejection(processing, message)
+  );
+}
+
+/** Why a message cannot be published with its business id (spec 36 §6). */
+function businessIdRejection(
+  processing: Processing,
+  { name, tenantId, businessId }: MessageValue,
+): Rejection | undefined {
+  if (businessId === '') return undefined;
+  const violation = businessIdViolation(businessId);
+  if (violation !== undefined) return new Rejection('INVALID_ARGUMENT', violation);
+  if (messagesCanGiveBusinessIds(processing)) return undefined;
+  if (processing.state.messageStartEventSubscriptions.ofMessage(tenantId, name).length === 0)
+    return undefined;
+  return new Rejection(
+    'INVALID_ARGUMENT',
+    `Expected to publish the message '${name}' with a businessId, but it starts a process. With several partitions and ` +
+      `unique business ids, that is possible once all brokers have been upgraded`,
+  );
+}
+
+/** A process gets a message once, over all its versions, waiting elements and start events. */
+export function receiversOf(processing: Processing, message: MessageValue): Receivers {
+  const { messageSubscriptions, messageStartEventSubscriptions } = processing.state;
+  const waiting = messageSubscriptions.firstWaitingOfEachProcess(
+    addressOf(message),
+    message.businessId,
+    (fingerprint) => isMessageFor(message, fingerprint),
+  );
+  const chosen = new Set(waiting.map(({ value }) => value.bpmnProcessId));
+  const starting: MessageStartEventSubscription[] = [];
+  for (const subscription of messageStartEventSubscriptions.ofMessage(message.tenantId, message.name)) {
+    const { bpmnProcessId } = subscription.value;
+    if (chosen.has(bpmnProcessId) || !canStartNow(processing, subscription, message)) continue;
+    chosen.add(bpmnProcessId);
+    starting.push(subscription);
+  }
+  return { waiting, starting };
+}
+
+/** Returns the keys of the process instances that it has started. A message without time to live then expires. */
+export function deliverMessage(
+  processing: Processing,
+  messageKey: Key,
+  message: MessageValue,
+  { waiting, starting }: Receivers,
+  startedBy: string = publisherOf(processing, message),
+): readonly Key[] {
+  const correlating = waiting.map((subscription) => correlate(processing, subscription, messageKey, message));
+  const started = starting.flatMap(
+    (subscription) =>
+      startByMessage(processing, subscription, {
+        key: messageKey,
+        value: { ...message, publishedBy: startedBy },
+      }) ?? [],
+  );
+  for (const subscription of correlating) sendToElement(processing, subscription);
+  if (message.timeToLive <= 0) processing.event('MESSAGE', 'EXPIRED', messageKey, message);
+  return started;
+}
+
+/** As `deliverMessage`, for a message whose sender waits to hear which instance has got it. */
+export function deliverCorrelation(
+  processing: Processing,
+  requested: MessageCorrelationValue,
+  message: MessageValue,
+  receivers: Receivers,
+  startedBy?: string,
+): void {
+  const { messageKey } = requested;
+  const correlation = { ...requested, subscriptionKeys: receivers.waiting.map(({ key }) => key) };
+  processing.event('MESSAGE_CORRELATION', 'CORRELATING', messageKey, correlation);
+  const [started] = deliverMessage(processing, messageKey, message, receivers, startedBy);
+  if (started === undefined) endCorrelationIfUnanswered(processing, messageKey);
+  else endCorrelation(processing, correlation, started);
+}
+
+type Subscriptions = readonly (MessageSubscription | MessageStartEventSubscription)[];
+
+/** The permissions that the sender of a correlation needs, each on the processes of some subscriptions. */
+export function requiredPermissions({
+  waiting,
+  starting,
+}: Receivers): readonly (readonly [PermissionOn<'PROCESS_DEFINITION'>, Subscriptions])[] {
+  return [
+    ['UPDATE_PROCESS_INSTANCE', waiting],
+    ['CREATE_PROCESS_INSTANCE', starting],
+  ];
+}

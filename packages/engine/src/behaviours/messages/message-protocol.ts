@@ -1,0 +1,190 @@
+/**
+ * The commands that the two sides of a message subscription send each other (spec 12 §12.1.2, §12.3.1).
+ * The side of the process instance and the side of the messages may be on the same partition or on two.
+ */
+import {
+  NO_KEY,
+  partitionOfKey,
+  VALUE_TYPES,
+  type CommandIntentOf,
+  type Key,
+  type ValueOf,
+} from '@grevy/protocol';
+import { type AddressedCommand, sendAfterBatch } from '../../delivery/addressed-command.js';
+import type { Processing } from '../../kernel/processing.js';
+import { publishedMsOf } from '../../state/buffered-message.js';
+import type { EngineState } from '../../state/engine-state.js';
+import { planFlush } from '../instances/catch-up.js';
+
+type MessageSide = ValueOf<'MESSAGE_SUBSCRIPTION'>;
+type ProcessSide = ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>;
+
+/** Every field with its default; a command gives some of them another value. */
+const MESSAGE_SIDE: MessageSide = VALUE_TYPES.MESSAGE_SUBSCRIPTION.value.create({
+  processInstanceKey: NO_KEY,
+  elementInstanceKey: NO_KEY,
+});
+const PROCESS_SIDE: ProcessSide = VALUE_TYPES.PROCESS_MESSAGE_SUBSCRIPTION.value.create({
+  processInstanceKey: NO_KEY,
+  elementInstanceKey: NO_KEY,
+});
+
+export type AnyProtocolCommand = AddressedCommand<'MESSAGE_SUBSCRIPTION' | 'PROCESS_MESSAGE_SUBSCRIPTION'>;
+
+/** A command for this partition is a follow-up in the same batch. */
+export function send(processing: Processing, command: AnyProtocolCommand): void {
+  const { partitionId, valueType, intent, value } = command;
+  if (partitionId === processing.environment.partitionId)
+    processing.followUp(valueType, intent, NO_KEY, value);
+  else sendAfterBatch(processing, command);
+  const mayFetchMessage =
+    valueType === 'MESSAGE_SUBSCRIPTION' && (intent === 'CREATE' || intent === 'CORRELATE');
+  if (mayFetchMessage) planFlush(processing, value.processInstanceKey, partitionId);
+}
+
+// From the process instance to the messages
+
+export function openCommand(subscription: ProcessSide): AnyProtocolCommand {
+  return toMessages(subscription, 'CREATE', sharedFields(subscription));
+}
+
+/** The subscription has another process, or another event, than the messages know. */
+export function migrateCommand(subscription: ProcessSide): AddressedCommand<'MESSAGE_SUBSCRIPTION'> {
+  return toMessages(subscription, 'MIGRATE', sharedFields(subscription));
+}
+
+/** What both sides know of a subscription. */
+function sharedFields(subscription: ProcessSide) {
+  const {
+    processInstanceKey,
+    elementInstanceKey,
+    bpmnProcessId,
+    messageName,
+    correlationKey,
+    interrupting,
+    tenantId,
+    businessId,
+    fingerprint,
+  } = subscription;
+  return {
+    processInstanceKey,
+    elementInstanceKey,
+    bpmnProcessId,
+    messageName,
+    correlationKey,
+    interrupting,
+    tenantId,
+    businessId,
+    fingerprint,
+  };
+}
+
+export function closeCommand(subscription: ProcessSide): AnyProtocolCommand {
+  const { processInstanceKey, elementInstanceKey, messageName, tenantId } = subscription;
+  return toMessages(subscription, 'DELETE', {
+    processInstanceKey,
+    elementInstanceKey,
+    messageName,
+    tenantId,
+  });
+}
+
+export function correlatedAcknowledgement(subscription: ProcessSide): AnyProtocolCommand {
+  const { processInstanceKey, elementInstanceKey, bpmnProcessId, messageName, tenantId } = subscription;
+  return toMessages(subscription, 'CORRELATE', {
+    processInstanceKey,
+    elementInstanceKey,
+    bpmnProcessId,
+    messageName,
+    tenantId,
+  });
+}
+
+/** The element of the CORRELATE command cannot take the message. */
+export function rejectCommand(correlate: ProcessSide): AddressedCommand<'MESSAGE_SUBSCRIPTION'> {
+  const {
+    processInstanceKey,
+    elementInstanceKey,
+    bpmnProcessId,
+    messageName,
+    correlationKey,
+    messageKey,
+    tenantId,
+  } = correlate;
+  return toMessages(correlate, 'REJECT', {
+    processInstanceKey,
+    elementInstanceKey,
+    bpmnProcessId,
+    messageName,
+    correlationKey,
+    messageKey,
+    interrupting: false,
+    tenantId,
+  });
+}
+
+/** As `rejectCommand`, for an element that will subscribe again. */
+export function declineCommand(correlate: ProcessSide): AnyProtocolCommand {
+  return { ...rejectCommand(correlate), intent: 'DECLINE' };
+}
+
+function toMessages(
+  { subscriptionPartitionId }: ProcessSide,
+  intent: CommandIntentOf<'MESSAGE_SUBSCRIPTION'>,
+  fields: Partial<MessageSide> & Pick<MessageSide, 'processInstanceKey' | 'elementInstanceKey'>,
+): AddressedCommand<'MESSAGE_SUBSCRIPTION'> {
+  const value = { ...MESSAGE_SIDE, ...fields };
+  return { partitionId: subscriptionPartitionId, valueType: 'MESSAGE_SUBSCRIPTION', intent, value };
+}
+
+// From the messages to the process instance
+
+export function openedAcknowledgement(subscription: MessageSide, ownPartitionId: number): AnyProtocolCommand {
+  const { processInstanceKey, elementInstanceKey, messageName, interrupting, tenantId } = subscription;
+  return toProcessInstance(ownPartitionId, 'CREATE', {
+    processInstanceKey,
+    elementInstanceKey,
+    messageName,
+    interrupting,
+    tenantId,
+  });
+}
+
+export function closedAcknowledgement(subscription: MessageSide, ownPartitionId: number): AnyProtocolCommand {
+  const { processInstanceKey, elementInstanceKey, messageName, tenantId } = subscription;
+  return toProcessInstance(ownPartitionId, 'DELETE', {
+    processInstanceKey,
+    elementInstanceKey,
+    messageName,
+    tenantId,
+  });
+}
+
+/** The message that the subscription has been given goes to its element. */
+export function correlateCommand(subscription: MessageSide, state: EngineState): AnyProtocolCommand {
+  const buffered = state.featureLevel.has('GREVY_1_1')
+    ? state.messages.table.get(subscription.messageKey)
+    : undefined;
+  return toProcessInstance(state.partitionId, 'CORRELATE', {
+    publishedMs: buffered === undefined ? 0 : publishedMsOf(buffered.value),
+    processInstanceKey: subscription.processInstanceKey,
+    elementInstanceKey: subscription.elementInstanceKey,
+    bpmnProcessId: subscription.bpmnProcessId,
+    messageKey: subscription.messageKey,
+    messageName: subscription.messageName,
+    variables: subscription.variables,
+    fingerprint: subscription.offeredTo,
+    correlationKey: subscription.correlationKey,
+    tenantId: subscription.tenantId,
+  });
+}
+
+function toProcessInstance(
+  subscriptionPartitionId: number,
+  intent: CommandIntentOf<'PROCESS_MESSAGE_SUBSCRIPTION'>,
+  fields: Partial<ProcessSide> & { readonly processInstanceKey: Key; readonly elementInstanceKey: Key },
+): AnyProtocolCommand {
+  const value = { ...PROCESS_SIDE, ...fields, subscriptionPartitionId };
+  const partitionId = partitionOfKey(fields.processInstanceKey);
+  return { partitionId, valueType: 'PROCESS_MESSAGE_SUBSCRIPTION', intent, value };
+}

@@ -1,0 +1,119 @@
+/**
+ * Messages with one correlation key take effect one after the other, also if their receivers are on other partitions (ADR 106).
+ *
+ * Invariant: for the first message of each queue, a FLUSH or a DELIVER is under way. Nobody gets a queued message from the buffer.
+ */
+import {
+  type Key,
+  type MessageQueueValue,
+  type MessageValue,
+  partitionOfKey,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import { type AddressedCommand, sendAfterBatch } from '../../delivery/addressed-command.js';
+import { invariant } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import { addressOf } from '../../state/buffered-message.js';
+import type { EngineState } from '../../state/engine-state.js';
+import type { MessageSubscription } from '../../state/message-subscriptions.js';
+import { publisherOf } from '../user-tasks/actors.js';
+import { isMessageFor } from './inbound-events.js';
+import type { Receivers } from './message-delivery.js';
+
+const queueValue = VALUE_TYPES.MESSAGE_QUEUE.value;
+
+interface Blocker {
+  readonly partitionId: number;
+  /** Undefined for a claim on a business id. */
+  readonly subscription?: MessageSubscription;
+}
+
+export function mustBeQueued({ state }: Processing, message: MessageValue): boolean {
+  if (!state.featureLevel.has('GREVY_1_1')) return false;
+  return state.messageQueues.headOf(message) !== undefined || blockerOf(state, message) !== undefined;
+}
+
+/** How many records will repeat the message when it is delivered, as far as its receivers are known. */
+export function deliveredCopiesOf(
+  { state }: Processing,
+  message: MessageValue,
+  { waiting, starting }: Receivers,
+): number {
+  const reopening = state.messageSubscriptions
+    .inFlight(message)
+    .filter(({ value }) => !value.interrupting && value.messageName === message.name);
+  // An earlier message of the queue may end an interrupting subscription.
+  const isFirst = state.messageQueues.headOf(message) === undefined;
+  const remaining = waiting.filter(({ value }) => isFirst || !value.interrupting);
+  return remaining.length + reopening.length + 2 * starting.length;
+}
+
+/** @param receivers those that the message would have now */
+export function enqueueMessage(
+  processing: Processing,
+  messageKey: Key,
+  message: MessageValue,
+  receivers: Receivers,
+  limits: MessageQueueValue['limits'] = [],
+): void {
+  const { state, batch } = processing;
+  // A message that is too large for its delivery has to be rejected now, while its sender can still be told.
+  const copies = deliveredCopiesOf(processing, message, receivers);
+  if (copies > 0) batch.requireCapacityFor((1 + copies) * VALUE_TYPES.MESSAGE.value.measureSize(message));
+  const isFirst = state.messageQueues.headOf(message) === undefined;
+  const value = { ...message, publishedBy: publisherOf(processing, message) };
+  const queued = queueValue.create({
+    messageKey,
+    partitionId: state.partitionId,
+    message: { type: 'MESSAGE', value },
+    limits,
+  });
+  processing.event('MESSAGE_QUEUE', 'ENQUEUED', messageKey, queued);
+  if (isFirst) sendAfterBatch(processing, nextCommandOfQueue(state, queued));
+}
+
+export function nextCommandOfQueue(
+  state: EngineState,
+  head: MessageQueueValue,
+): AddressedCommand<'MESSAGE_QUEUE'> {
+  const { messageKey, partitionId } = head;
+  const blocker = blockerOf(state, queuedMessageOf(head));
+  const awaited = blocker?.subscription;
+  return {
+    partitionId: blocker?.partitionId ?? partitionId,
+    valueType: 'MESSAGE_QUEUE',
+    intent: blocker === undefined ? 'DELIVER' : 'FLUSH',
+    value: queueValue.create({
+      messageKey,
+      partitionId,
+      ...(awaited && { subscriptionKey: awaited.key, earlierMessageKey: awaited.value.messageKey }),
+    }),
+  };
+}
+
+export function queuedMessageOf({ message }: MessageQueueValue): MessageValue {
+  invariant(message !== null, 'Expected an entry of a message queue to have its message');
+  return message.value;
+}
+
+/** An unanswered command whose outcome may change the receivers of the message. */
+function blockerOf(
+  { messageSubscriptions, businessIdClaims }: EngineState,
+  message: MessageValue,
+): Blocker | undefined {
+  // Instances that wait in line for one message each get theirs side by side.
+  const hasSuccessor = ({ value }: MessageSubscription) =>
+    value.interrupting &&
+    value.messageName === message.name &&
+    messageSubscriptions.firstWaitingOf(
+      addressOf(message),
+      message.businessId,
+      value.bpmnProcessId,
+      (fingerprint) => isMessageFor(message, fingerprint),
+    ) !== undefined;
+  const subscription = messageSubscriptions.inFlight(message).find((each) => !hasSuccessor(each));
+  if (subscription !== undefined)
+    return { partitionId: partitionOfKey(subscription.value.processInstanceKey), subscription };
+  const [claim] = businessIdClaims.locking(message.correlationKey);
+  return claim && { partitionId: claim.ownerPartitionId };
+}

@@ -1,0 +1,205 @@
+/** Starts processes by messages: at most one instance per correlation key at a time (spec 12 §12.7), and per unique business id. */
+import { NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { invariant } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import { publishedMsOf } from '../../state/buffered-message.js';
+import type { WaitingClaim } from '../../state/business-id-claims.js';
+import type { BusinessIdEntry } from '../../state/business-ids.js';
+import type {
+  MessageStartEventSubscription,
+  MessageStartLock,
+} from '../../state/message-start-event-subscriptions.js';
+import type { KeyedMessage } from '../../state/messages.js';
+import { grantBusinessId, needsClaim, releaseClaimOf, requestClaim } from '../instances/business-id-claims.js';
+import { holderOfBusinessId } from '../instances/business-ids.js';
+import { fingerprintOf, offerOf, type Offer } from './inbound-events.js';
+import { startProcess } from '../instances/process-starts.js';
+
+/** Whether no other instance of the process, started with this correlation key, is alive. An empty key never locks. */
+export function canStartByMessage(
+  processing: Processing,
+  bpmnProcessId: string,
+  correlationKey: string,
+): boolean {
+  if (correlationKey === '') return true;
+  const { messageStartEventSubscriptions, businessIdClaims } = processing.state;
+  return (
+    !messageStartEventSubscriptions.isLocked(bpmnProcessId, correlationKey) &&
+    !businessIdClaims.locking(correlationKey).some((claim) => claim.bpmnProcessId === bpmnProcessId)
+  );
+}
+
+/** Whether a message may give its business id to a new instance. A claim on the id of another partition needs feature level 6. */
+export function messagesCanGiveBusinessIds({ environment, state }: Processing): boolean {
+  return (
+    environment.enforcesUniqueBusinessIds !== true ||
+    environment.partitionCount === 1 ||
+    state.featureLevel.has('GREVY_1_1')
+  );
+}
+
+/** Whether the message is for this start event, and neither its correlation key nor its business id is known to be taken. */
+export function canStartNow(
+  processing: Processing,
+  { value: start }: MessageStartEventSubscription,
+  message: ValueOf<'MESSAGE'>,
+): boolean {
+  const { correlationKey, businessId } = message;
+  if (offerToStart(processing, start, message) === undefined) return false;
+  if (!canStartByMessage(processing, start.bpmnProcessId, correlationKey)) return false;
+  if (businessId === '') return true;
+  if (!messagesCanGiveBusinessIds(processing)) return false;
+  return (
+    needsClaim(processing, businessId) || holderOfBusinessId(processing, start, businessId) === undefined
+  );
+}
+
+/** Unlike `canStartNow`, this ignores unanswered claims: two messages with one key and one id would give way to each other for ever. */
+export function canStartWithGrant(
+  processing: Processing,
+  { value: start }: MessageStartEventSubscription,
+  message: ValueOf<'MESSAGE'>,
+): boolean {
+  const isLocked = processing.state.messageStartEventSubscriptions.isLocked(
+    start.bpmnProcessId,
+    message.correlationKey,
+  );
+  return !isLocked && offerToStart(processing, start, message) !== undefined;
+}
+
+function offerToStart(
+  { state }: Processing,
+  { processDefinitionKey, startEventId }: MessageStartEventSubscription['value'],
+  message: ValueOf<'MESSAGE'>,
+): Offer | undefined {
+  const isFromConnector = message.inbound.fingerprints.length > 0;
+  return offerOf(message, isFromConnector ? fingerprintOf(state, processDefinitionKey, startEventId) : '');
+}
+
+/** Returns the key of the new process instance; undefined if its business id has to be claimed first. */
+export function startByMessage(
+  processing: Processing,
+  start: MessageStartEventSubscription,
+  message: KeyedMessage,
+  predecessorKey: Key = NO_KEY,
+): Key | undefined {
+  if (!needsClaim(processing, message.value.businessId))
+    return startInstance(processing, start, message, processing.newKey());
+  const { bpmnProcessId } = start.value;
+  requestClaim(processing, message.value, { bpmnProcessId, messageKey: message.key, predecessorKey });
+  return undefined;
+}
+
+export function startInstance(
+  processing: Processing,
+  { key, value }: MessageStartEventSubscription,
+  { key: messageKey, value: message }: KeyedMessage,
+  processInstanceKey: Key,
+): Key {
+  const { correlationKey, businessId, publishedBy: startedBy } = message;
+  const variables = offerToStart(processing, value, message)?.variables;
+  invariant(variables !== undefined, 'Expected a message to start only a process that it is for');
+  processing.event('MESSAGE_START_EVENT_SUBSCRIPTION', 'CORRELATED', key, {
+    ...value,
+    processInstanceKey,
+    messageKey,
+    correlationKey,
+    variables,
+    businessId,
+  });
+  startProcess(processing, value.processDefinitionKey, processInstanceKey, value.startEventId, variables, {
+    businessId,
+    startedBy,
+  });
+  return processInstanceKey;
+}
+
+/** The lock that a process instance holds until it ends; to be asked before it does. */
+export function messageLockOf({ processing, key }: ElementContext): MessageStartLock | undefined {
+  return processing.state.messageStartEventSubscriptions.locks.get(key);
+}
+
+/** An instance has ended or left its process, and its lock is free: the oldest buffered message for the latest version starts the next one. */
+export function startByBufferedMessage(
+  { processing, value }: { readonly processing: Processing; readonly value: { readonly tenantId: string } },
+  released: MessageStartLock,
+): void {
+  const { state, now } = processing;
+  const { bpmnProcessId, correlationKey } = released;
+  // Several instances hold one key if they were migrated to the process while it had no message start event.
+  if (!canStartByMessage(processing, bpmnProcessId, correlationKey)) return;
+  const freedId = state.businessIdClaims.own.get(released.processInstanceKey)?.value.businessId;
+  const oldest = oldestOf(state.messageStartsOf(bpmnProcessId, value.tenantId), (start) =>
+    state.messages.firstToStart(
+      { ...start.value, correlationKey },
+      bpmnProcessId,
+      now,
+      canStartFromBuffer(processing, start, freedId),
+    ),
+  );
+  if (oldest !== undefined)
+    startByMessage(processing, oldest.start, oldest.message, released.processInstanceKey);
+}
+
+/**
+ * The same for the business id of a root instance, if ids have to be unique.
+ * @param ended the element instance as it was in the process; nothing happens for any but a root process instance
+ */
+export function startByBufferedMessageWithId(
+  processing: Processing,
+  ended: ValueOf<'PROCESS_INSTANCE'>,
+): void {
+  if (ended.businessId === '' || ended.parentProcessInstanceKey !== NO_KEY) return;
+  releaseClaimOf(processing, ended.processInstanceKey);
+  if (processing.environment.enforcesUniqueBusinessIds === true) passBusinessIdOn(processing, ended);
+}
+
+/** If the id is free, the oldest message that waits for it gets it, on this partition or on another one. */
+export function passBusinessIdOn(processing: Processing, id: BusinessIdEntry): void {
+  const { state, now } = processing;
+  const { businessId, bpmnProcessId, tenantId } = id;
+  if (needsClaim(processing, businessId) || holderOfBusinessId(processing, id, businessId) !== undefined)
+    return;
+  const claim = state.businessIdClaims.firstWaitingFor(id, now);
+  const own = oldestOf(state.messageStartsOf(bpmnProcessId, tenantId), (start) =>
+    state.messages.firstToStartWithId(start.value, businessId, now, canStartFromBuffer(processing, start)),
+  );
+  if (claim !== undefined && (own === undefined || isOlder(claim, own.message)))
+    grantBusinessId(processing, claim.value);
+  else if (own !== undefined) startByMessage(processing, own.start, own.message);
+}
+
+function isOlder(claim: WaitingClaim, message: KeyedMessage): boolean {
+  return (claim.value.publishedMs - publishedMsOf(message.value) || claim.key - message.key) < 0;
+}
+
+/** A message that is queued, or whose claim waits for another id than the freed one, gets its turn in that way. */
+function canStartFromBuffer(
+  processing: Processing,
+  start: MessageStartEventSubscription,
+  freedId?: string,
+): (message: ValueOf<'MESSAGE'>, key: number) => boolean {
+  const { messageQueues, businessIdClaims } = processing.state;
+  return (message, key) =>
+    !messageQueues.has(key) &&
+    !businessIdClaims
+      .ofMessage(key)
+      .some(
+        ({ value }) => value.bpmnProcessId === start.value.bpmnProcessId && value.businessId !== freedId,
+      ) &&
+    canStartNow(processing, start, message);
+}
+
+function oldestOf(
+  starts: readonly MessageStartEventSubscription[],
+  firstMessageFor: (start: MessageStartEventSubscription) => KeyedMessage | undefined,
+): { readonly start: MessageStartEventSubscription; readonly message: KeyedMessage } | undefined {
+  const [oldest] = starts
+    .flatMap((start) => {
+      const message = firstMessageFor(start);
+      return message === undefined ? [] : [{ start, message }];
+    })
+    .sort((a, b) => a.message.key - b.message.key);
+  return oldest;
+}

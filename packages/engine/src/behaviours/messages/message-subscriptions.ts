@@ -1,0 +1,151 @@
+/** Opens and closes the message subscriptions of an element, on the side of its process instance (spec 11 §11.3). */
+import type { CatchEvent, Expression, MessageDefinition } from '@grevy/bpmn';
+import { integerText, isNumber, resultType } from '@grevy/feel';
+import { EMPTY_DOCUMENT, NO_KEY, subscriptionPartition, type Key } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { Failure, invariant, isFailure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import type { ProcessMessageSubscription } from '../../state/process-message-subscriptions.js';
+import { evaluate, evaluateString, withWarnings } from '../variables/expressions.js';
+import { distribute } from '../partitions/command-distribution.js';
+import { fingerprintOf } from './inbound-events.js';
+import { closeCommand, migrateCommand, openCommand, send } from './message-protocol.js';
+
+/** What a message must be like for an event to catch it. */
+export interface AwaitedMessage {
+  readonly kind: 'message';
+  readonly event: CatchEvent;
+  readonly messageName: string;
+  readonly correlationKey: string;
+}
+
+/** The correlation key of a boundary event sees the input mappings of its activity only in a model made for 8.10. */
+export function evaluateAwaitedMessage(
+  context: ElementContext,
+  event: CatchEvent,
+  message: MessageDefinition,
+): AwaitedMessage | Failure {
+  const messageName = evaluateString(context.processing, message.name, context.key);
+  if (isFailure(messageName)) return messageName;
+  const isInFlowScope = event.elementType === 'BOUNDARY_EVENT' && !event.correlatesInActivityScope;
+  const scopeKey = isInFlowScope ? context.value.flowScopeKey : context.key;
+  const correlationKey = evaluateCorrelationKey(context, message, scopeKey);
+  return isFailure(correlationKey) ? correlationKey : { kind: 'message', event, messageName, correlationKey };
+}
+
+function evaluateCorrelationKey(
+  { processing, element }: ElementContext,
+  { correlationKey }: MessageDefinition,
+  scopeKey: Key,
+): string | Failure {
+  invariant(
+    correlationKey !== undefined,
+    `Expected the messages of '${element.id}' to have a correlation key`,
+  );
+  return evaluateIdentifier(processing, correlationKey, scopeKey, 'correlation key');
+}
+
+/** A string, or a number as its digits. Those who publish and those who subscribe must agree on that text. */
+export function evaluateIdentifier(
+  processing: Processing,
+  expression: Expression,
+  scopeKey: Key,
+  what: 'correlation key' | 'message id',
+): string | Failure {
+  const evaluated = evaluate(processing, expression, scopeKey);
+  if (isFailure(evaluated)) return evaluated;
+  const { value, text, warnings } = evaluated;
+  if (typeof value === 'string') return value;
+  const digits = isNumber(value) ? integerText(value) : undefined;
+  if (digits !== undefined) return digits;
+  const message =
+    `Failed to extract the ${what} for '${text}': ` +
+    (isNumber(value)
+      ? 'The number has too many digits.'
+      : `The value must be either a string or a number, but was '${resultType(value)}'.`);
+  return new Failure('EXTRACT_VALUE_ERROR', withWarnings(message, warnings), scopeKey);
+}
+
+/**
+ * Of several events with one message name, the instance keeps the last subscription, but the message's partition keeps the first.
+ * Every command for that name therefore describes the last event, so that both sides agree (spec 11 §11.3.3).
+ */
+export function openMessageSubscriptions(context: ElementContext, awaited: readonly AwaitedMessage[]): void {
+  const subscriptions = awaited.map((each) => subscriptionOf(context, each));
+  const lastByName = new Map(subscriptions.map((each) => [each.messageName, each]));
+  for (const subscription of subscriptions) {
+    context.processing.newEvent('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATING', subscription);
+    send(context.processing, openCommand(lastByName.get(subscription.messageName) ?? subscription));
+  }
+}
+
+function subscriptionOf(
+  { processing, key, value }: ElementContext,
+  { event, messageName, correlationKey }: AwaitedMessage,
+): ProcessMessageSubscription['value'] {
+  const { state } = processing;
+  return {
+    processInstanceKey: value.processInstanceKey,
+    elementInstanceKey: key,
+    bpmnProcessId: value.bpmnProcessId,
+    messageKey: NO_KEY,
+    messageName,
+    variables: EMPTY_DOCUMENT,
+    interrupting: isInterrupting(event),
+    correlationKey,
+    elementId: event.id,
+    tenantId: value.tenantId,
+    subscriptionPartitionId: subscriptionPartition(correlationKey, processing.environment.partitionCount),
+    businessId: state.featureLevel.has('ENGINE_OF_8_10') ? state.businessIdOf(value.processInstanceKey) : '',
+    fingerprint: fingerprintOf(state, value.processDefinitionKey, event.id),
+    publishedMs: 0,
+  };
+}
+
+/** One that is closing already is asked to close again, as in the reference. */
+export function closeMessageSubscriptions(
+  { processing, key }: ElementContext,
+  isOf: (eventId: string) => boolean,
+): void {
+  for (const subscription of processing.state.processMessageSubscriptions.ofElement(key)) {
+    if (isOf(subscription.value.elementId)) closeMessageSubscription(processing, subscription);
+  }
+}
+
+export function closeMessageSubscription(
+  processing: Processing,
+  { key, value }: ProcessMessageSubscription,
+): void {
+  processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'DELETING', key, value);
+  send(processing, closeCommand(value));
+}
+
+/**
+ * Hands an open subscription over to another event; the name and the correlation key that it waits for stay.
+ * @param context the element instance as it has been migrated
+ */
+export function migrateMessageSubscription(
+  { processing, value }: ElementContext,
+  { key, value: subscription }: ProcessMessageSubscription,
+  event: CatchEvent,
+): void {
+  const migrated = {
+    ...subscription,
+    bpmnProcessId: value.bpmnProcessId,
+    elementId: event.id,
+    interrupting: isInterrupting(event),
+    fingerprint: fingerprintOf(processing.state, value.processDefinitionKey, event.id),
+  };
+  processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'MIGRATED', key, migrated);
+  const { partitionId, valueType, intent, value: commandValue } = migrateCommand(migrated);
+  if (partitionId === processing.environment.partitionId) {
+    processing.followUp(valueType, intent, key, commandValue);
+  } else {
+    const command = { valueType, intent, commandValue: { type: valueType, value: commandValue } };
+    distribute(processing, key, command, [partitionId]);
+  }
+}
+
+function isInterrupting(event: CatchEvent): boolean {
+  return 'interrupting' in event ? event.interrupting : true;
+}

@@ -1,0 +1,46 @@
+/** Records who starts a process instance, and who changes or completes a user task (spec 31 §11, ADR 137). */
+import { VALUE_TYPES, type Key, type MessageValue, type UserTaskActorValue } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import type { Processing } from '../../kernel/processing.js';
+import type { EngineState } from '../../state/engine-state.js';
+
+export type Actor = Pick<UserTaskActorValue, 'username' | 'source'>;
+
+export const NO_ACTOR: Actor = { username: '', source: 'NONE' };
+
+/** The sender of the current command. A program has no username, and during a rolling upgrade nobody can be recorded. */
+export function senderOf({ command: { sender }, state }: Processing): Actor {
+  if (sender === undefined || !state.featureLevel.has('HARDENING')) return NO_ACTOR;
+  return { username: sender.kind === 'user' ? sender.name : '', source: 'SENDER' };
+}
+
+/** Who publishes a message with the current command. An inbound connector only passes on the event of somebody unknown. */
+export function publisherOf(processing: Processing, { inbound }: MessageValue): string {
+  return inbound.fingerprints.length > 0 ? '' : senderOf(processing).username;
+}
+
+/**
+ * Who completes a user task with the current command. If the command has no sender, that is the assignee, who is recorded only
+ * where it matters: the process asks for it, or an earlier completion would otherwise stay the last one.
+ */
+export function completerOf({ processing, process, value }: ElementContext, assignee: string): Actor {
+  const { state, command } = processing;
+  if (command.sender !== undefined || !state.featureLevel.has('HARDENING')) return senderOf(processing);
+  const isNeeded = process.readsCompleters || state.taskCompletions.has(value.processInstanceKey);
+  return isNeeded ? { username: assignee, source: 'ASSIGNEE' } : NO_ACTOR;
+}
+
+export function writeActor(
+  { processing, key, value: { processInstanceKey } }: ElementContext,
+  intent: 'CHANGE_REQUESTED' | 'COMPLETED',
+  actor: Actor,
+): void {
+  if (actor.source === 'NONE') return;
+  const value = VALUE_TYPES.USER_TASK_ACTOR.value.create({ processInstanceKey, ...actor });
+  processing.event('USER_TASK_ACTOR', intent, key, value);
+}
+
+/** The username of the person who has started the root instance; empty if no person has. */
+export function starterOf(state: EngineState, processInstanceKey: Key): string {
+  return state.elementInstances.get(state.rootOf(processInstanceKey))?.value.startedBy ?? '';
+}

@@ -1,0 +1,173 @@
+/** Evaluates what a model says about a user task: for the headers of its job (spec 10 §5.5), or for a native one (spec 31 §1). */
+import {
+  dateTimeText,
+  parseDateTime,
+  RESERVED_HEADER_PREFIX,
+  type Expression,
+  type NativeUserTaskDefinition,
+  type UserTaskDefinition,
+  type UserTaskForm,
+} from '@grevy/bpmn';
+import { FeelDateTime, FeelLocalDateTime, isList, parseZone, type FeelValue } from '@grevy/feel';
+import {
+  documentFromEntries,
+  jsonString,
+  keyToText,
+  NO_KEY,
+  USER_TASK_PRIORITY,
+  type DocumentEntry,
+  type UserTaskAttributes,
+  type UserTaskValue,
+} from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { Failure, isFailure } from '../../failure.js';
+import { resolveBinding } from '../activities/bindings.js';
+import { resolveGroupNames } from './candidate-groups.js';
+import { evaluateString, evaluateTo, withWarnings, type Evaluated } from '../variables/expressions.js';
+
+export type FormReference = Pick<UserTaskValue, 'formKey' | 'externalFormReference'>;
+
+export type UserTaskProperties = UserTaskAttributes & FormReference & Pick<UserTaskValue, 'customHeaders'>;
+
+/** The reserved headers of a job-based task, in the order of spec 10 §4.1; empty results leave their header out. */
+export function evaluateUserTaskHeaders(
+  context: ElementContext,
+  definition: UserTaskDefinition,
+): readonly DocumentEntry[] | Failure {
+  const assignee = definition.assignee
+    ? evaluateString(context.processing, definition.assignee, context.key)
+    : '';
+  if (isFailure(assignee)) return assignee;
+  const task = evaluateCandidatesAndDates(context, definition);
+  if (isFailure(task)) return task;
+  const form = evaluateForm(context, definition.form);
+  if (isFailure(form)) return form;
+  // The reference escapes nothing in lists, which damages a name such as `CORP\team`.
+  const list = (names: readonly string[]) => (names.length === 0 ? '' : JSON.stringify(names));
+  return Object.entries({
+    assignee,
+    candidateGroups: list(task.candidateGroupsList),
+    candidateUsers: list(task.candidateUsersList),
+    dueDate: task.dueDate,
+    followUpDate: task.followUpDate,
+    formKey: formKeyHeaderOf(form),
+  })
+    .filter(([, text]) => text !== '')
+    .map(([name, text]) => [RESERVED_HEADER_PREFIX + name, jsonString(text)]);
+}
+
+/** Empty if there is no form. */
+export function formKeyHeaderOf({ formKey, externalFormReference }: FormReference): string {
+  return formKey === NO_KEY ? externalFormReference : keyToText(formKey);
+}
+
+export function evaluateNativeUserTask(
+  context: ElementContext,
+  definition: NativeUserTaskDefinition,
+): UserTaskProperties | Failure {
+  const assignment = evaluateAssigneeAndPriority(context, definition);
+  if (isFailure(assignment)) return assignment;
+  const task = evaluateCandidatesAndDates(context, definition);
+  if (isFailure(task)) return task;
+  const form = evaluateForm(context, definition.form);
+  if (isFailure(form)) return form;
+  const customHeaders = documentFromEntries(
+    definition.headers.map(({ key, value }) => [key, jsonString(value)]),
+  );
+  return { ...assignment, ...task, ...form, customHeaders };
+}
+
+/** Of a native task, whose assignee may be null. */
+export function evaluateAssigneeAndPriority(
+  context: ElementContext,
+  definition: NativeUserTaskDefinition,
+): Pick<UserTaskAttributes, 'assignee' | 'priority'> | Failure {
+  const { processing, key } = context;
+  const assignee =
+    definition.assignee && evaluateTo(processing, definition.assignee, key, ['STRING', 'NULL']);
+  if (isFailure(assignee)) return assignee;
+  const priority = evaluatePriority(context, definition.priority);
+  if (isFailure(priority)) return priority;
+  return { assignee: typeof assignee?.value === 'string' ? assignee.value : '', priority };
+}
+
+export function evaluateForm(
+  context: ElementContext,
+  form: UserTaskForm | undefined,
+): FormReference | Failure {
+  if (form === undefined) return { formKey: NO_KEY, externalFormReference: '' };
+  if (form.kind === 'formKey') return { formKey: NO_KEY, externalFormReference: form.formKey };
+  const name = evaluateString(
+    context.processing,
+    form.kind === 'formId' ? form.formId : form.reference,
+    context.key,
+  );
+  if (isFailure(name)) return name;
+  if (form.kind === 'externalReference') return { formKey: NO_KEY, externalFormReference: name };
+  const formKey = resolveBinding(context, 'form', name, form.binding);
+  return isFailure(formKey) ? formKey : { formKey, externalFormReference: '' };
+}
+
+function evaluateCandidatesAndDates(
+  context: ElementContext,
+  definition: UserTaskDefinition,
+): Omit<UserTaskAttributes, 'assignee' | 'priority'> | Failure {
+  const groups = definition.candidateGroups ? evaluateNames(context, definition.candidateGroups) : [];
+  if (isFailure(groups)) return groups;
+  const candidateGroupsList = resolveGroupNames(context.processing, groups);
+  const candidateUsersList = definition.candidateUsers
+    ? evaluateNames(context, definition.candidateUsers)
+    : [];
+  if (isFailure(candidateUsersList)) return candidateUsersList;
+  const dueDate = definition.dueDate ? evaluateDate(context, definition.dueDate) : '';
+  if (isFailure(dueDate)) return dueDate;
+  const followUpDate = definition.followUpDate ? evaluateDate(context, definition.followUpDate) : '';
+  if (isFailure(followUpDate)) return followUpDate;
+  return { candidateGroupsList, candidateUsersList, dueDate, followUpDate };
+}
+
+function evaluatePriority(
+  { processing, key }: ElementContext,
+  expression: Expression | undefined,
+): number | Failure {
+  if (expression === undefined) return USER_TASK_PRIORITY.default;
+  const evaluated = evaluateTo(processing, expression, key, ['NUMBER']);
+  if (isFailure(evaluated)) return evaluated;
+  const text = String(evaluated.value);
+  const priority = Number(text);
+  const { min, max } = USER_TASK_PRIORITY;
+  if (Number.isInteger(priority) && priority >= min && priority <= max) return priority;
+  const message = `Expected result of the expression '${evaluated.text}' to be a priority, an integer between ${min} and ${max}, but was '${text}'.`;
+  return new Failure('EXTRACT_VALUE_ERROR', message, key);
+}
+
+function evaluateNames(context: ElementContext, expression: Expression): readonly string[] | Failure {
+  const evaluated = evaluateTo(context.processing, expression, context.key, ['ARRAY']);
+  if (isFailure(evaluated)) return evaluated;
+  const items: readonly FeelValue[] = isList(evaluated.value) ? [...evaluated.value] : [];
+  return items.every((item) => typeof item === 'string') ? items : notOnlyStrings(context, evaluated);
+}
+
+function notOnlyStrings(context: ElementContext, evaluated: Evaluated): Failure {
+  const message =
+    `Expected result of the expression '${evaluated.text}' to be 'ARRAY' containing 'STRING' items, ` +
+    `but was 'ARRAY' containing at least one non-'STRING' item.`;
+  return new Failure('EXTRACT_VALUE_ERROR', withWarnings(message, evaluated.warnings), context.key);
+}
+
+/** A date-time with its offset; one without counts in the system's time zone. */
+function evaluateDate(context: ElementContext, expression: Expression): string | Failure {
+  const evaluated = evaluateTo(context.processing, expression, context.key, ['NULL', 'DATE_TIME', 'STRING']);
+  if (isFailure(evaluated)) return evaluated;
+  const { value } = evaluated;
+  if (value === null || value === '') return '';
+  if (value instanceof FeelDateTime) return value.isoText();
+  if (value instanceof FeelLocalDateTime) {
+    const zone = parseZone(context.processing.environment.zone, 'any') ?? 0;
+    return FeelDateTime.ofLocal(value, zone).isoText();
+  }
+  const date = typeof value === 'string' ? parseDateTime(value) : undefined;
+  if (date?.ok === true) return dateTimeText(date.value);
+  const message = `Invalid date-time format '${String(value)}' for expression '${evaluated.text}'.`;
+  return new Failure('EXTRACT_VALUE_ERROR', withWarnings(message, evaluated.warnings), context.key);
+}

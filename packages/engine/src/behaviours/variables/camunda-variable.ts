@@ -1,0 +1,71 @@
+/** What `camunda` is in an expression where no variable has that name (spec 30 §10, §13). */
+import {
+  CAMUNDA_VARIABLE,
+  camundaContext,
+  processInstanceContext,
+  type ClusterVariableSource,
+  type FeelContext,
+  type Lookup,
+  spend,
+} from '@grevy/feel';
+import { keyToText, type Key, type ValueOf, replaceSecretReferences } from '@grevy/protocol';
+import { GLOBAL } from '../../state/cluster-variables.js';
+import type { EngineState } from '../../state/engine-state.js';
+
+/** What stands for secrets in one evaluation of input mappings. */
+export interface SecretTexts {
+  /** `camunda.secrets`; undefined if the mappings name none. */
+  readonly named: FeelContext | undefined;
+  /** For a reference in a cluster variable of the kind SECRET_REFERENCE. */
+  readonly textOf: (name: string) => string;
+}
+
+/**
+ * @param scopeKey an element instance or, for a start event of a process, its definition
+ * @param secrets only for input mappings
+ */
+export function camundaOfScope(
+  state: EngineState,
+  scopeKey: Key,
+  secrets?: SecretTexts,
+): FeelContext | undefined {
+  const element = state.elementInstances.get(scopeKey)?.value;
+  if (element !== undefined) {
+    const processInstance = state.elementInstances.get(element.processInstanceKey)?.value ?? element;
+    return camundaOf(state, element.tenantId, contextOfInstance(processInstance), secrets);
+  }
+  const definition = state.processDefinitions.get(scopeKey)?.value;
+  return definition && camundaOf(state, definition.tenantId, undefined);
+}
+
+/** For expressions outside of a process instance, which know only their tenant. */
+export function clusterVariablesOf(state: EngineState, tenantId: string): Lookup {
+  return (name) => (name === CAMUNDA_VARIABLE ? camundaOf(state, tenantId, undefined) : undefined);
+}
+
+function camundaOf(
+  state: EngineState,
+  tenantId: string,
+  processInstance: FeelContext | undefined,
+  secrets?: SecretTexts,
+): FeelContext {
+  const sourceOf = (owner: string): ClusterVariableSource => ({
+    get: (name) => {
+      const variable = state.clusterVariables.find(owner, name);
+      if (secrets === undefined || variable?.kind !== 'SECRET_REFERENCE') return variable?.value;
+      spend(variable.value.length);
+      return replaceSecretReferences(variable.value, secrets.textOf);
+    },
+    names: () => state.clusterVariables.namesOf(owner),
+  });
+  return camundaContext({
+    global: sourceOf(GLOBAL),
+    tenant: sourceOf(tenantId),
+    processInstance,
+    secrets: secrets?.named,
+  });
+}
+
+function contextOfInstance({ processInstanceKey, businessId }: ValueOf<'PROCESS_INSTANCE'>): FeelContext {
+  return processInstanceContext(keyToText(processInstanceKey), businessId === '' ? null : businessId);
+}

@@ -1,0 +1,215 @@
+/** Evaluates the expressions of a model in a variable scope, and checks the type of the result (spec 10 §5.6). */
+import type { Expression } from '@grevy/bpmn';
+import {
+  CAMUNDA_VARIABLE,
+  fromJson,
+  isList,
+  resultType,
+  type Evaluation,
+  type FeelExpression,
+  type FeelList,
+  type FeelRuntime,
+  type FeelValue,
+  type FunctionTable,
+  type Lookup,
+  type ResultType,
+  type Warning,
+  type Budget,
+} from '@grevy/feel';
+import type { JsonText, Key } from '@grevy/protocol';
+import { Failure, isFailure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import { variableOf } from '../../state/variable-scopes.js';
+import { actorFunction } from './actor-functions.js';
+import { camundaOfScope } from './camunda-variable.js';
+
+/** What an evaluation needs of the processing of a command. A query provides it without one. */
+export type Evaluator = Pick<Processing, 'state' | 'feelRuntime' | 'expressionBudget'>;
+
+/**
+ * The variables that a scope sees: looked up by name from the scope upwards, and parsed only when they are read.
+ * @param scopeKey an element instance or, for a start event of a process, its definition, which has no variables
+ */
+export function variablesOf(processing: Evaluator, scopeKey: Key): Lookup {
+  return (name) => valueOf(processing, scopeKey, name, variableOf(processing.state, scopeKey, name));
+}
+
+function valueOf(
+  { state }: Evaluator,
+  scopeKey: Key,
+  name: string,
+  text: JsonText | undefined,
+): FeelValue | undefined {
+  if (text !== undefined) return fromJson(text);
+  return name === CAMUNDA_VARIABLE ? camundaOfScope(state, scopeKey) : undefined;
+}
+
+/** Where an expression finds what it asks for. */
+export interface EvaluationContext {
+  readonly lookup: Lookup;
+  readonly runtime: FeelRuntime;
+}
+
+export function evaluationContextOf(processing: Evaluator, scopeKey: Key): EvaluationContext {
+  return { lookup: variablesOf(processing, scopeKey), runtime: runtimeOf(processing, scopeKey) };
+}
+
+/** The runtime of the batch, with the functions whose results depend on the scope. */
+function runtimeOf({ state, feelRuntime, expressionBudget: budget }: Evaluator, scopeKey: Key): FeelRuntime {
+  const { nowMs, zone, random, functions } = feelRuntime;
+  const get = (name: string) => actorFunction(state, scopeKey, name) ?? functions?.get(name);
+  return { nowMs, zone, random, functions: { get }, budget };
+}
+
+export function evaluateFeel(processing: Processing, expression: FeelExpression, scopeKey: Key): Evaluation {
+  return expression.evaluate(variablesOf(processing, scopeKey), runtimeOf(processing, scopeKey));
+}
+
+/** Appends the warnings of an evaluation to a failure message (spec 10 §5.6). */
+export function withWarnings(message: string, warnings: readonly Warning[]): string {
+  if (warnings.length === 0) return message;
+  const lines = warnings.map((warning) => `[${warning.type}] ${warning.message}`);
+  return `${message} The evaluation reported the following warnings:\n${lines.join('\n')}`;
+}
+
+/** A value and what is needed to complain about it. */
+export interface Evaluated {
+  readonly value: FeelValue;
+  readonly warnings: readonly Warning[];
+  /** The expression as messages show it: without the leading `=`. */
+  readonly text: string;
+}
+
+export function evaluate(processing: Processing, expression: Expression, scopeKey: Key): Evaluated | Failure {
+  return evaluateIn(evaluationContextOf(processing, scopeKey), expression, scopeKey);
+}
+
+/** As `evaluate`, with another context than the variables of the scope; failures name the scope. */
+function evaluateIn(
+  { lookup, runtime }: EvaluationContext,
+  expression: Expression,
+  scopeKey: Key,
+): Evaluated | Failure {
+  if (expression.kind === 'static') return { value: expression.value, warnings: [], text: expression.text };
+  const evaluation = expression.compiled.evaluate(lookup, runtime);
+  if (!evaluation.ok) {
+    const message = withWarnings(evaluation.failure, evaluation.warnings);
+    return new Failure('EXTRACT_VALUE_ERROR', message, scopeKey);
+  }
+  return { value: evaluation.value, warnings: evaluation.warnings, text: expression.text };
+}
+
+function wrongType(evaluated: Evaluated, expected: readonly ResultType[], scopeKey: Key): Failure {
+  const actual = resultType(evaluated.value);
+  const message =
+    expected.length === 1
+      ? `Expected result of the expression '${evaluated.text}' to be '${String(expected[0])}', but was '${actual}'.`
+      : `Expected result of the expression '${evaluated.text}' to be one of '[${expected.join(', ')}]', but was '${actual}'.`;
+  return new Failure('EXTRACT_VALUE_ERROR', withWarnings(message, evaluated.warnings), scopeKey);
+}
+
+/** Evaluates to a value of one of the expected types, or fails with the text of spec 10 §5.6. */
+export function evaluateTo(
+  processing: Evaluator,
+  expression: Expression,
+  scopeKey: Key,
+  expected: readonly ResultType[],
+  context: EvaluationContext = evaluationContextOf(processing, scopeKey),
+): Evaluated | Failure {
+  const evaluated = evaluateIn(context, expression, scopeKey);
+  if (isFailure(evaluated)) return evaluated;
+  return expected.includes(resultType(evaluated.value))
+    ? evaluated
+    : wrongType(evaluated, expected, scopeKey);
+}
+
+export function evaluateString(
+  processing: Processing,
+  expression: Expression,
+  scopeKey: Key,
+  context: EvaluationContext = evaluationContextOf(processing, scopeKey),
+): string | Failure {
+  const evaluated = evaluateIn(context, expression, scopeKey);
+  if (isFailure(evaluated)) return evaluated;
+  return typeof evaluated.value === 'string' ? evaluated.value : wrongType(evaluated, ['STRING'], scopeKey);
+}
+
+export function evaluateBoolean(
+  processing: Processing,
+  expression: Expression,
+  scopeKey: Key,
+  context: EvaluationContext = evaluationContextOf(processing, scopeKey),
+): boolean | Failure {
+  const evaluated = evaluateIn(context, expression, scopeKey);
+  if (isFailure(evaluated)) return evaluated;
+  return typeof evaluated.value === 'boolean' ? evaluated.value : wrongType(evaluated, ['BOOLEAN'], scopeKey);
+}
+
+export interface ListResult {
+  readonly items: FeelList;
+  /** The variables that alone decide the items; undefined if the clock, randomness, an actor or `camunda` has a part in them. */
+  readonly sourceVariables: ReadonlyMap<string, JsonText | undefined> | undefined;
+}
+
+/**
+ * Evaluates to a list. A list that was evaluated before is taken again as long as every variable that it was made of
+ * is unchanged, so evaluating the same long list for each of its items costs little (kernel/loop-caches.ts).
+ * @param variable by default those that the scope sees
+ */
+export function evaluateList(
+  processing: Processing,
+  expression: Expression,
+  scopeKey: Key,
+  variable = (name: string): JsonText | undefined => variableOf(processing.state, scopeKey, name),
+): ListResult | Failure {
+  const compiled = expression.kind === 'feel' ? expression.compiled : undefined;
+  const known = compiled && processing.loopCaches.evaluatedList(compiled, variable);
+  if (known !== undefined) return { items: known.items, sourceVariables: known.reads };
+
+  const reads = new Map<string, JsonText | undefined>();
+  const runtime = new ObservedRuntime(runtimeOf(processing, scopeKey), processing.expressionBudget);
+  const lookup = (name: string) => {
+    const text = variable(name);
+    reads.set(name, text);
+    return valueOf(processing, scopeKey, name, text);
+  };
+  const evaluated = evaluateIn({ lookup, runtime }, expression, scopeKey);
+  if (isFailure(evaluated)) return evaluated;
+  const items = evaluated.value;
+  if (!isList(items)) return wrongType(evaluated, ['ARRAY'], scopeKey);
+  const hasReadCamunda = reads.has(CAMUNDA_VARIABLE) && reads.get(CAMUNDA_VARIABLE) === undefined;
+  if (runtime.wasAsked || hasReadCamunda) return { items, sourceVariables: undefined };
+  if (compiled !== undefined) processing.loopCaches.rememberEvaluated({ expression: compiled, reads, items });
+  return { items, sourceVariables: reads };
+}
+
+/** Notes whether an evaluation asked for what may be different the next time: the clock, a random number or an actor. */
+class ObservedRuntime implements FeelRuntime {
+  wasAsked = false;
+  readonly functions: FunctionTable = {
+    get: (name) => {
+      const found = this.runtime.functions?.get(name);
+      this.wasAsked ||= found !== undefined;
+      return found;
+    },
+  };
+
+  constructor(
+    private readonly runtime: FeelRuntime,
+    readonly budget: Budget,
+  ) {}
+
+  get nowMs(): number {
+    this.wasAsked = true;
+    return this.runtime.nowMs;
+  }
+
+  get zone(): string {
+    return this.runtime.zone;
+  }
+
+  random(): number {
+    this.wasAsked = true;
+    return this.runtime.random();
+  }
+}

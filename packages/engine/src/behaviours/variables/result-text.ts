@@ -1,0 +1,32 @@
+/** The JSON text that a FEEL result has as a variable (spec 14 §12). */
+import { toJson, variableText, variableTextWithSeconds, type FeelValue, type Temporal } from '@grevy/feel';
+import { javaDoubleText, jsonString, type ErrorType, type JsonText } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { Failure } from '../../failure.js';
+
+/** Strings and floats of results look as in the variables that clients send, so that equal values have equal texts. */
+export const VARIABLE_TEXTS = { writeString: jsonString, writeDouble: javaDoubleText };
+
+/** A date, a time or a duration as a definition stores it. One of an earlier release leaves out zero seconds (ADR 119). */
+export function storedText(
+  value: Temporal,
+  definition: { readonly keepsZeroSeconds: boolean } | undefined,
+): string {
+  return definition?.keepsZeroSeconds === true ? variableTextWithSeconds(value) : variableText(value);
+}
+
+/** A value that is too deep or too long for a variable is the user's failure, not the engine's. */
+export function resultText(
+  { processing, value: { processDefinitionKey } }: ElementContext,
+  value: FeelValue,
+  errorType: ErrorType,
+): JsonText | Failure {
+  const result = toJson(value, {
+    ...VARIABLE_TEXTS,
+    temporalText: (time) =>
+      storedText(time, processing.state.processDefinitions.get(processDefinitionKey)?.value),
+    keepsVariables: true,
+    budget: processing.expressionBudget,
+  });
+  return result.ok ? (result.json as JsonText) : new Failure(errorType, result.failure);
+}

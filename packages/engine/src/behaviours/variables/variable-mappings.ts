@@ -1,0 +1,128 @@
+/** Input and output mappings (spec 10 §5.3): each direction is one FEEL context expression, evaluated once. */
+import { type Evaluation, FeelContext, resultType, CAMUNDA_VARIABLE } from '@grevy/feel';
+import {
+  documentEntries,
+  documentFromEntries,
+  type ErrorType,
+  type JsonDocument,
+  type Key,
+} from '@grevy/protocol';
+import type { FlowNode, VariableMapping } from '@grevy/bpmn';
+import type { ElementContext } from '../../elements/element.js';
+import { Failure, isFailure } from '../../failure.js';
+import { evaluateFeel, withWarnings } from './expressions.js';
+import { withoutOutputCollections } from '../activities/loop-output.js';
+import { resultText } from './result-text.js';
+import { localDocument } from '../../state/variable-scopes.js';
+import { MappingWithSecrets } from '../jobs/secret-places.js';
+import { mergeLocal, mergePropagating } from './variables.js';
+
+/** Evaluates the input mappings into local variables of the element instance. */
+export function applyInputMappings(context: ElementContext<FlowNode>): Failure | undefined {
+  const mappings = context.element.inputMappings;
+  if (mappings === undefined) return undefined;
+  const { processing, key, value } = context;
+  const withSecrets = mappings.compiled.freeNames.includes(CAMUNDA_VARIABLE)
+    ? new MappingWithSecrets(context, mappings)
+    : undefined;
+  const document = documentOf(
+    context,
+    mappings,
+    withSecrets?.evaluate() ?? evaluateFeel(processing, mappings.compiled, key),
+  );
+  if (isFailure(document)) return document;
+  const places = withSecrets?.placesIn(document);
+  if (isFailure(places)) return places;
+  mergeLocal(processing, key, value, document, places);
+  return undefined;
+}
+
+/**
+ * Takes what the element's event brought (a job's, message's or called process's variables) and the output mappings
+ * into the surrounding scopes; the four cases of spec 10 §5.3.
+ * @param resolvedError of the incident after which the completion is repeated
+ */
+export function applyOutputMappings(
+  context: ElementContext<FlowNode>,
+  resolvedError?: ErrorType,
+): Failure | undefined {
+  const { processing, element, key, value } = context;
+  const eventVariables = resultOf(context, resolvedError);
+  const mappings = element.outputMappings;
+  if (mappings !== undefined) {
+    if (eventVariables !== undefined) mergeLocal(processing, key, value, eventVariables);
+    const document = documentOf(context, mappings, evaluateFeel(processing, mappings.compiled, key));
+    if (isFailure(document)) return document;
+    mergePropagating(processing, outputScope(context), value, document);
+  } else if (eventVariables !== undefined) {
+    mergeResult(context, eventVariables);
+  } else if (propagatesLocalVariables(context)) {
+    mergePropagating(processing, value.flowScopeKey, value, localDocument(processing.state, key));
+  }
+  return undefined;
+}
+
+/** A completion that an expression has stopped has merged the result already, so a local variable that differs is a correction. */
+function resultOf(
+  { processing: { state }, element, key }: ElementContext<FlowNode>,
+  resolvedError: ErrorType | undefined,
+): JsonDocument | undefined {
+  const result = state.ownEventTrigger(key)?.variables;
+  if (result === undefined || result === '{}') return undefined;
+  if (resolvedError !== 'IO_MAPPING_ERROR' && resolvedError !== 'EXTRACT_VALUE_ERROR') return result;
+  // Output mappings that have succeeded must not be applied to their own targets.
+  const mapped = resolvedError === 'IO_MAPPING_ERROR' ? [] : (element.outputMappings?.targets ?? []);
+  const localValueOf = (name: string) =>
+    mapped.some((target) => target.name === name) ? undefined : state.localVariable(key, name)?.value;
+  return documentFromEntries(
+    documentEntries(result).map(([name, text]) => [name, localValueOf(name) ?? text]),
+  );
+}
+
+/** A call activity that does not propagate the variables of its process has them only for its end listeners. */
+function mergeResult(
+  { processing, element, key, value }: ElementContext<FlowNode>,
+  result: JsonDocument,
+): void {
+  if (element.elementType !== 'CALL_ACTIVITY') mergePropagating(processing, key, value, result);
+  else if (!element.propagateAllChildVariables) mergeLocal(processing, key, value, result);
+  else mergePropagating(processing, key, value, withoutOutputCollections(processing.state, key, result));
+}
+
+/** An inner instance of a multi-instance activity keeps its outputs to itself; the body collects them. */
+export function outputScope(context: ElementContext<FlowNode>): Key {
+  const { element, key, value } = context;
+  return element.flowScope.elementType === 'MULTI_INSTANCE_BODY' ? key : value.flowScopeKey;
+}
+
+/** Events that were activated with local event variables hand them on by themselves (spec 10 §5.3 rule 4). */
+function propagatesLocalVariables(context: ElementContext<FlowNode>): boolean {
+  const { element } = context;
+  switch (element.elementType) {
+    case 'START_EVENT':
+      return true;
+    case 'BOUNDARY_EVENT':
+      return element.eventType !== 'ERROR';
+    case 'INTERMEDIATE_CATCH_EVENT':
+      // What start listeners have set stays local; the event's variables then come as its result.
+      return element.isBehindEventBasedGateway && element.listeners.start.length === 0;
+    default:
+      return false;
+  }
+}
+
+function documentOf(
+  context: ElementContext,
+  mappings: VariableMapping,
+  evaluation: Evaluation,
+): JsonDocument | Failure {
+  if (!evaluation.ok) {
+    return new Failure('IO_MAPPING_ERROR', withWarnings(evaluation.failure, evaluation.warnings));
+  }
+  if (!(evaluation.value instanceof FeelContext)) {
+    const message = `Expected result of the expression '${mappings.text}' to be 'OBJECT', but was '${resultType(evaluation.value)}'.`;
+    return new Failure('IO_MAPPING_ERROR', withWarnings(message, evaluation.warnings));
+  }
+  const document = resultText(context, evaluation.value, 'IO_MAPPING_ERROR');
+  return isFailure(document) ? document : (document as JsonDocument);
+}

@@ -1,0 +1,210 @@
+/**
+ * Writes variables: the two merges of spec 10 §5.2 (spec 13 §8.2, §8.3).
+ *
+ * A variable's value is its canonical JSON text everywhere; two values are equal when their texts are.
+ * Conditional events are evaluated after each write, when its whole document is merged (spec 30 §3.2).
+ */
+import {
+  documentEntries,
+  type JsonDocument,
+  type JsonList,
+  type JsonText,
+  type Key,
+  listWindowEnd,
+  NO_SECRET_PLACES,
+  type SecretPlace,
+  type ValueOf,
+} from '@grevy/protocol';
+import type { Processing } from '../../kernel/processing.js';
+import { MIN_ITEMWISE_LIST_LENGTH } from '../../limits.js';
+import type { Variable } from '../../state/variable.js';
+import { evaluateConditionsAfter, type VariableChange } from '../events/conditions.js';
+
+/** The fields that every VARIABLE record copies from its process instance. */
+export interface VariableOwner {
+  readonly processInstanceKey: Key;
+  readonly processDefinitionKey: Key;
+  readonly bpmnProcessId: string;
+  readonly tenantId: string;
+}
+
+/** What one write has changed; undefined while no conditional event of the process instance could notice it. */
+type Changes = VariableChange[] | undefined;
+
+function noChangesYet({ state }: Processing, owner: VariableOwner): Changes {
+  return state.conditionalSubscriptions.hasAnyIn(owner.processInstanceKey) ? [] : undefined;
+}
+
+function finishWrite(processing: Processing, owner: VariableOwner, changes: Changes): void {
+  if (changes !== undefined && changes.length > 0)
+    evaluateConditionsAfter(processing, owner.processInstanceKey, changes);
+}
+
+/** Sets one variable of a scope; writes nothing when it already has this very value. */
+export function setLocalVariable(
+  processing: Processing,
+  scopeKey: Key,
+  owner: VariableOwner,
+  name: string,
+  value: JsonText,
+): void {
+  const changes = noChangesYet(processing, owner);
+  writeVariable(processing, scopeKey, owner, name, value, changes);
+  finishWrite(processing, owner, changes);
+}
+
+/**
+ * Sets a variable to a list that differs from its value in one item. Of a long list only that item is written, but for the first
+ * time in each window of the log (ADR 244).
+ */
+export function setListItem(
+  processing: Processing,
+  owner: VariableOwner,
+  { key, scopeKey, name, basePosition }: Variable,
+  list: JsonList,
+  itemIndex: number,
+): void {
+  const item = list.at(itemIndex);
+  if (item === undefined || !isWrittenByItem(processing, list)) {
+    setLocalVariable(processing, scopeKey, owner, name, list.text);
+    return;
+  }
+  const position = processing.batch.nextPosition;
+  const hasBase =
+    basePosition > processing.state.compactionPoint.position && position <= listWindowEnd(basePosition);
+  processing.event('VARIABLE', hasBase ? 'ITEM_UPDATED' : 'LIST_UPDATED', key, {
+    ...variableValue(scopeKey, owner, name, hasBase ? item : list.text),
+    itemIndex,
+    basePosition: hasBase ? basePosition : position,
+  });
+  const changes = noChangesYet(processing, owner);
+  changes?.push({ scopeKey, name, kind: 'update' });
+  finishWrite(processing, owner, changes);
+}
+
+/** A list that outgrows a batch is written whole, so that the item that makes it too large fails. */
+function isWrittenByItem({ state, environment }: Processing, { textLength }: JsonList): boolean {
+  return (
+    textLength >= MIN_ITEMWISE_LIST_LENGTH &&
+    textLength <= environment.limits.maxBatchBytes &&
+    state.featureLevel.has('ENGINE_OF_8_9')
+  );
+}
+
+function writeVariable(
+  processing: Processing,
+  scopeKey: Key,
+  owner: VariableOwner,
+  name: string,
+  value: JsonText,
+  changes: Changes,
+  mappedPlaces?: readonly SecretPlace[],
+): void {
+  const existing = processing.state.localVariable(scopeKey, name);
+  if (existing === undefined) {
+    processing.newEvent('VARIABLE', 'CREATED', variableValue(scopeKey, owner, name, value, mappedPlaces));
+    changes?.push({ scopeKey, name, kind: 'create' });
+  } else if (
+    existing.value !== value ||
+    (mappedPlaces !== undefined && mappedPlaces.length + existing.secretPlaces.length > 0)
+  ) {
+    const places = mappedPlaces ?? existing.secretPlaces;
+    processing.event(
+      'VARIABLE',
+      'UPDATED',
+      existing.key,
+      variableValue(scopeKey, owner, name, value, places),
+    );
+    changes?.push({ scopeKey, name, kind: 'update' });
+  }
+}
+
+function variableValue(
+  scopeKey: Key,
+  owner: VariableOwner,
+  name: string,
+  value: JsonText,
+  secretPlaces = NO_SECRET_PLACES,
+) {
+  return {
+    name,
+    value,
+    scopeKey,
+    processInstanceKey: owner.processInstanceKey,
+    processDefinitionKey: owner.processDefinitionKey,
+    bpmnProcessId: owner.bpmnProcessId,
+    tenantId: owner.tenantId,
+    itemIndex: 0,
+    basePosition: 0,
+    secretPlaces,
+  };
+}
+
+/** Writes the variables that a client sets. */
+export function mergeDocument(
+  processing: Processing,
+  owner: VariableOwner,
+  { scopeKey, updateSemantics, variables }: ValueOf<'VARIABLE_DOCUMENT'>,
+): void {
+  if (updateSemantics === 'LOCAL') mergeLocal(processing, scopeKey, owner, variables);
+  else mergePropagating(processing, scopeKey, owner, variables, true);
+}
+
+/**
+ * Writes every entry of a document into one scope.
+ * @param secretPlaces only from input mappings; no other write adds or removes one
+ */
+export function mergeLocal(
+  processing: Processing,
+  scopeKey: Key,
+  owner: VariableOwner,
+  document: JsonDocument,
+  secretPlaces?: readonly SecretPlace[],
+): void {
+  const changes = noChangesYet(processing, owner);
+  for (const [name, value] of documentEntries(document)) {
+    const places = secretPlaces?.filter(({ path }) => path[0] === name);
+    writeVariable(processing, scopeKey, owner, name, value, changes, places);
+  }
+  finishWrite(processing, owner, changes);
+}
+
+/**
+ * Writes every entry into the innermost scope that has it with another value, else into the topmost scope.
+ * An entry that an inner scope has with an *equal* value keeps climbing: a quirk of the reference (spec 10 §5.2).
+ * It does not climb out of an ad-hoc sub-process or one of its inner instances (spec 30 §4.2).
+ * @param stopsAtEqualValue for a request that a client may repeat, which would otherwise overwrite an outer variable
+ */
+export function mergePropagating(
+  processing: Processing,
+  startScopeKey: Key,
+  owner: VariableOwner,
+  document: JsonDocument,
+  stopsAtEqualValue = false,
+): void {
+  const changes = noChangesYet(processing, owner);
+  let remaining = documentEntries(document);
+  let scope = startScopeKey;
+  for (;;) {
+    const parent = processing.state.parentScopeOf(scope);
+    if (parent === undefined || remaining.length === 0) break;
+    const climbing: (readonly [string, JsonText])[] = [];
+    for (const entry of remaining) {
+      const existing = processing.state.localVariable(scope, entry[0]);
+      if (existing !== undefined && existing.value !== entry[1]) {
+        writeVariable(processing, scope, owner, entry[0], entry[1], changes);
+      } else if (existing === undefined || !(stopsAtEqualValue || keepsItsVariables(processing, scope))) {
+        climbing.push(entry);
+      }
+    }
+    remaining = climbing;
+    scope = parent;
+  }
+  for (const [name, value] of remaining) writeVariable(processing, scope, owner, name, value, changes);
+  finishWrite(processing, owner, changes);
+}
+
+function keepsItsVariables({ state }: Processing, scopeKey: Key): boolean {
+  const type = state.instanceOf(scopeKey).value.bpmnElementType;
+  return type === 'AD_HOC_SUB_PROCESS' || type === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
+}
