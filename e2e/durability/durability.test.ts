@@ -1,5 +1,6 @@
 // Nothing that was acknowledged is lost: a real server is killed with SIGKILL at random moments while several clients
 // work, again and again; then every acknowledged creation and completion must be on its log, and none twice.
+import { setTimeout as delay } from 'node:timers/promises';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -49,7 +50,7 @@ describe('a server that is killed again and again', () => {
         let running = true;
         const work = Array.from({ length: CLIENTS }, () => workUntil(() => !running, calls, acknowledged));
         if (round % 2 === 0) await aCompletion(acknowledged);
-        await pause(Math.random() * 300);
+        await delay(Math.random() * 300);
         await server.stop('SIGKILL');
         running = false;
         await Promise.all(work);
@@ -77,14 +78,10 @@ describe('a server that is killed again and again', () => {
   );
 });
 
-function pause(milliseconds: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, milliseconds));
-}
-
 /** Resolves after the next acknowledged completion, so that a slow machine has something to lose as well. */
 async function aCompletion({ completed }: Acknowledged): Promise<void> {
   const before = completed.size;
-  while (completed.size === before) await pause(2);
+  while (completed.size === before) await delay(2);
 }
 
 /** One client: creates instances, takes jobs and completes them, and notes what was acknowledged. */
@@ -114,7 +111,7 @@ async function workUntil(
       }
     } catch {
       // The server is gone, or has refused: what was not acknowledged may or may not have happened.
-      await pause(5);
+      await delay(5);
     }
   }
 }

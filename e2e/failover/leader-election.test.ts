@@ -1,4 +1,5 @@
 /** Three brokers with a log on three servers, of which any may go. */
+import { setTimeout as delay } from 'node:timers/promises';
 import type { PartitionLog } from '@grevy/log';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import {
@@ -44,7 +45,7 @@ describe.skipIf(NATS_SERVER === undefined)('a replicated log', () => {
       for (let isLeading = false; !isLeading;) {
         // Eight appends race with the initial entry of the next leader.
         const attempt = next.lead(behind, { ...LEADER, nodeId: turn }, 10_000);
-        await pause(Math.random() * 5);
+        await delay(Math.random() * 5);
         const texts = Array.from({ length: 8 }, (_, index) => `${turn}/${position + index}`);
         const outcomes = await appendAll(writer, position, texts);
         position += texts.length;
@@ -116,10 +117,4 @@ function logAt(logs: readonly PartitionLog[], turn: number): PartitionLog {
   const log = logs[turn % logs.length];
   if (log === undefined) throw new Error('There is no log.');
   return log;
-}
-
-function pause(durationMs: number): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, durationMs);
-  });
 }

@@ -3,6 +3,7 @@
  * clients that read slowly or not at all, and connections that open and end in every way. No call fails, and the server's
  * memory and connections do not grow.
  */
+import { setTimeout as delay } from 'node:timers/promises';
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect as connectHttp2, type ClientHttp2Stream } from 'node:http2';
@@ -29,7 +30,6 @@ const LARGE = 'x'.repeat(1_500_000);
 const ROUGH_CLIENTS = join(import.meta.dirname, './rough-clients.mjs');
 
 const run = promisify(execFile);
-const pause = (timeMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, timeMs));
 
 const REPORTS_USAGE = { NODE_OPTIONS: `--import=${new URL('report-usage.mjs', import.meta.url)}` };
 
@@ -81,7 +81,7 @@ it(
     const small = async (): Promise<void> => {
       for (; !isOver(); counts.small += 1) {
         await resultOf('small', { n: counts.small });
-        await pause(PAUSE_MS);
+        await delay(PAUSE_MS);
       }
     };
     const large = async (): Promise<void> => {
@@ -89,7 +89,7 @@ it(
         const variables = { large: LARGE };
         const result = await resultOf('large', variables);
         expect(result === JSON.stringify(variables), 'all of it comes back').toBe(true);
-        await pause(10 * PAUSE_MS);
+        await delay(10 * PAUSE_MS);
       }
     };
     const slow = async (): Promise<void> => {
@@ -99,7 +99,7 @@ it(
       while (!isOver()) {
         const { stdout } = await run(process.execPath, [ROUGH_CLIENTS, String(started.port), '1', '30']);
         counts.rough += Number(stdout);
-        await pause(50 * PAUSE_MS);
+        await delay(50 * PAUSE_MS);
       }
     };
     const watched = watch(started, end, counts);
@@ -121,11 +121,11 @@ async function watch(
   end: number,
   counts: object,
 ): Promise<{ readonly settled: ServerUsage; readonly last: ServerUsage }> {
-  await pause((end - performance.now()) / 10);
+  await delay((end - performance.now()) / 10);
   const settled = await usageOf(of);
   let last = settled;
   while (performance.now() < end) {
-    await pause(Math.min(60_000, end - performance.now()));
+    await delay(Math.min(60_000, end - performance.now()));
     last = await usageOf(of);
     const megabytes = (bytes: number): number => Math.round(bytes / 1_000_000);
     const { heapBytes, rssBytes, sockets } = last;
@@ -152,7 +152,7 @@ async function readSlowly(address: string): Promise<void> {
     stream.end(Buffer.alloc(5));
     return stream;
   });
-  await pause(500);
+  await delay(500);
   await Promise.all(
     streams.slice(0, 25).map((stream) => new Promise((resolve) => stream.on('close', resolve).resume())),
   );

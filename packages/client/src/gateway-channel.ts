@@ -4,10 +4,11 @@
  * Every unary call has a deadline; a stream has one if the caller gives one.
  */
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
+import { sleep } from '@grevy/runtime/sleep';
 import type { ClientSettings } from './client-settings.js';
 import { GatewayError, type StatusName } from './gateway-error.js';
 import type { CallInfo, CallName } from './instrumentation.js';
-import { pause, sharedSignal, unlessAborted } from './pause.js';
+import { sharedSignal, unlessAborted } from './abort-signals.js';
 import { Retries } from './retries.js';
 import { isRepeatable, repeatWindowMs, retryPolicy, type RetryPolicy } from './retry-policy.js';
 import type { Attempt, Transport } from './transport.js';
@@ -155,7 +156,7 @@ export class GatewayChannel {
           const delayMs = retries.delayAfter(error);
           if (delayMs === undefined) throw error;
           metrics.callRetried?.({ call, code: error.code, attempt: retries.attempts - 1, delayMs });
-          await pause(delayMs, signal, runtime);
+          await sleep(runtime, delayMs, signal);
         }
       }
     } catch (error) {

@@ -3,7 +3,7 @@
  * broker whose command was killed and repeated catches up with those that wait at a later step.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
-import { whileWaiting } from '@grevy/runtime';
+import { whileWaiting, sleep } from '@grevy/runtime';
 import { HEARTBEAT_MS, GONE_AFTER_MS } from './limits.js';
 import type { Cluster } from './open-cluster.js';
 
@@ -42,7 +42,7 @@ export class BrokerBarrier {
         .map(({ id }) => id)
         .filter((id) => (this.#steps.get(id) ?? 0) < step);
     const wait = async (): Promise<void> => {
-      while (missing().length > 0 && runtime.monotonicMs() < deadlineMs) await this.#pause(HEARTBEAT_MS);
+      while (missing().length > 0 && runtime.monotonicMs() < deadlineMs) await sleep(runtime, HEARTBEAT_MS);
     };
     await whileWaiting(wait(), runtime, () => {
       const ids = missing();
@@ -53,7 +53,7 @@ export class BrokerBarrier {
 
   /** Takes a moment, because the others have to hear of this broker's last step as well. */
   async close(): Promise<void> {
-    await this.#pause(GONE_AFTER_MS);
+    await sleep(this.options.runtime, GONE_AFTER_MS);
     this.#timer?.cancel();
     this.#unsubscribe();
   }
@@ -62,9 +62,5 @@ export class BrokerBarrier {
     const { cluster, command, nodeId, runtime } = this.options;
     cluster.channel.publish(`wait.${command}.${nodeId}.${this.#step}`, new Uint8Array(0));
     this.#timer = runtime.after(HEARTBEAT_MS, () => this.#announce());
-  }
-
-  #pause(durationMs: number): Promise<void> {
-    return new Promise((resolve) => this.options.runtime.after(durationMs, resolve));
   }
 }

@@ -5,7 +5,6 @@
 export { afterAligned } from './after-aligned.js';
 export { BoundedMap } from './bounded-map.js';
 export { drive } from './drive.js';
-export { guardedRuntime } from './guarded-runtime.js';
 export { tuneGarbageCollection } from './garbage-collection.js';
 export { type Budget, Housekeeping, type Pace, staggerMs } from './housekeeping.js';
 export { BodyRejection, type IncomingRequest } from './http/incoming-request.js';

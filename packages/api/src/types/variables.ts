@@ -1,7 +1,6 @@
 /** Variables, as the contract has them. */
-import { contentComparisons } from '../schema/comparisons.js';
 import { object } from '../schema/composites.js';
-import { document, flag, int64, text } from '../schema/scalars.js';
+import { document, flag, int64 } from '../schema/scalars.js';
 import { named, optional } from '../schema/schema.js';
 
 export const setVariableRequest = named(
@@ -10,13 +9,5 @@ export const setVariableRequest = named(
     variables: document,
     local: optional(flag, false),
     operationReference: optional(int64),
-  }),
-);
-
-export const variableValueFilterProperty = named(
-  'VariableValueFilterProperty',
-  object({
-    name: text,
-    value: contentComparisons,
   }),
 );

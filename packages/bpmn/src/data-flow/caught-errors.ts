@@ -1,7 +1,7 @@
 /** Finds the error events that can catch an error of an element. */
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { CatchEventDefinition } from '../model/event-definition.js';
-import { groupBy } from './group-by.js';
+import { groupBy } from '../group-by.js';
 
 /** The call activities that call each process ID. Those whose ID is an expression are under `undefined`. */
 export function callersByProcessId(

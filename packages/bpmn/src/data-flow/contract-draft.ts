@@ -6,7 +6,7 @@ import { ContractFlow } from './contract-flow.js';
 import type { DataFlow, PlacedRead } from './data-flow.js';
 import { startsProcess, type ElementData } from './element-data.js';
 import { Exchanges, type Exchange, type Section } from './exchanges.js';
-import { groupBy } from './group-by.js';
+import { groupBy } from '../group-by.js';
 import { kindOfLiteral } from './literals.js';
 import { ACCEPTED_KINDS } from './mistakes/wrong-types.js';
 import type { ModelData } from './model-data.js';

@@ -9,7 +9,7 @@ import { ControlFlow, type Point, type Stage } from './control-flow.js';
 import type { DecisionVariables } from './decision-variables.js';
 import type { Assignment, ElementData, ModelText } from './element-data.js';
 import type { FormVariables } from './form-variables.js';
-import { append } from './group-by.js';
+import { append } from '../group-by.js';
 import type { Inference } from './inference.js';
 import { LazyShapes } from './lazy-shapes.js';
 import type { ModelData } from './model-data.js';

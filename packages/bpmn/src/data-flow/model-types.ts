@@ -5,7 +5,7 @@ import { callersByProcessId, caughtErrorCodes } from './caught-errors.js';
 import { ContractFlow } from './contract-flow.js';
 import type { ElementData } from './element-data.js';
 import type { Section } from './exchanges.js';
-import { groupBy } from './group-by.js';
+import { groupBy } from '../group-by.js';
 import { InferredFlow } from './inferred-flow.js';
 import type { ModelData } from './model-data.js';
 import { SchemaShapes } from './schema-shapes.js';

@@ -1,6 +1,6 @@
 /** The inferred type of a value: a union of scalar types, an object and a list. */
 import { DATA_FLOW_LIMITS } from '../limits.js';
-import { groupBy } from './group-by.js';
+import { groupBy } from '../group-by.js';
 
 /**
  * A variable stores a `temporal` value as a string. With `unknown`, the value may also be anything else. An `unproven-null`

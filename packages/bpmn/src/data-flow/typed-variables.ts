@@ -6,7 +6,7 @@ import type { Point } from './control-flow.js';
 import type { DataFlow } from './data-flow.js';
 import { DefiniteAssignment } from './definite-assignment.js';
 import type { ElementData } from './element-data.js';
-import { groupBy } from './group-by.js';
+import { groupBy } from '../group-by.js';
 import { isNullable } from './nulls.js';
 import { chainOf, type Scope } from './scope.js';
 import { mergeFields, NULL, UNKNOWN, type Field, type Fields, type ObjectShape } from './shape.js';

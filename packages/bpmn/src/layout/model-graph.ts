@@ -2,6 +2,7 @@
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { FLOW_NODES, SUB_PROCESSES } from '../document/element-kinds.js';
 import { BPMN_NAMESPACE } from '../document/namespaces.js';
+import { append } from '../group-by.js';
 
 export interface Connection {
   readonly element: XmlElement;
@@ -113,10 +114,4 @@ export class ModelGraph {
     this.connections.set(element, connection);
     for (const end of new Set([source, target])) append(this.#connectionsAt, end, connection);
   }
-}
-
-function append<T>(lists: Map<XmlElement, T[]>, key: XmlElement, item: T): void {
-  const list = lists.get(key) ?? [];
-  list.push(item);
-  lists.set(key, list);
 }

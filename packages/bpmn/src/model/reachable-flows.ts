@@ -1,4 +1,5 @@
 /** Finds the paths that lead to a joining gateway (spec 30 §2.1). */
+import { append } from '../group-by.js';
 import type { FlowNode, ProcessElement, SequenceFlow } from './elements.js';
 
 /** For each node, the incoming flows of the gateway that a token there can reach without passing through the gateway. */
@@ -30,10 +31,4 @@ function linkThrowsByTarget(elements: readonly ProcessElement[]): ReadonlyMap<Fl
     }
   }
   return linkThrows;
-}
-
-function append<T>(lists: Map<FlowNode, T[]>, node: FlowNode, item: T): void {
-  const list = lists.get(node);
-  if (list === undefined) lists.set(node, [item]);
-  else list.push(item);
 }

@@ -8,6 +8,7 @@
  */
 import type { PartitionOperation } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
+import { sleep } from '@grevy/runtime';
 import { activePartitionsOf, partitionsToOpen, replicaOf, type ConfigurationSource } from '@grevy/scaling';
 import type { BrokerLogger } from '../broker-logger.js';
 import type { DataDirectory, PartitionDirectories } from '../data-directory/data-directory.js';
@@ -178,7 +179,7 @@ export class HostedPartitions {
         { error, partitionId },
         `Partition ${partitionId} could not be ${PARTICIPLES[step]}; this is retried: ${String(error)}`,
       );
-      await pause(runtime, PARTITION_RETRY_MS, cancelled);
+      await sleep(runtime, PARTITION_RETRY_MS, cancelled);
     }
   }
 
@@ -266,15 +267,4 @@ export class HostedPartitions {
     this.options.onOpened(partition);
     this.#companion?.afterOpen(partition);
   }
-}
-
-function pause(runtime: Runtime, durationMs: number, cancelled: AbortSignal): Promise<void> {
-  if (cancelled.aborted) return Promise.resolve();
-  return new Promise((resolve) => {
-    const timer = runtime.after(durationMs, resolve);
-    cancelled.addEventListener('abort', () => {
-      timer.cancel();
-      resolve();
-    });
-  });
 }

@@ -4,6 +4,7 @@
  * Attempts follow each other after pauses that grow. Calls that come meanwhile wait for the next one, and fail with it.
  */
 import { messageOf } from '@grevy/protocol/message-of';
+import { sleep } from '@grevy/runtime/sleep';
 import {
   MAX_RECONNECT_DELAY_MS,
   MIN_RECONNECT_DELAY_MS,
@@ -11,7 +12,6 @@ import {
   RECONNECT_FACTOR,
   RECONNECT_JITTER,
 } from '../limits.js';
-import { pause } from '../pause.js';
 import { PLATFORM_RUNTIME } from '../platform-runtime.js';
 import { LiveConnection } from './live-connection.js';
 import type { Http2Connection } from './http2-connection.js';
@@ -56,7 +56,7 @@ export class GatewayConnection {
   }
 
   async #open(): Promise<LiveConnection> {
-    if (this.#pauseMs > 0) await pause(this.#pauseMs, undefined, PLATFORM_RUNTIME);
+    if (this.#pauseMs > 0) await sleep(PLATFORM_RUNTIME, this.#pauseMs);
     const silentSinceMs = (this.#silentSinceMs ??= performance.now());
     const notice = setTimeout(() => this.#giveNotice('no response yet'), NO_ANSWER_NOTICE_MS).unref();
     try {

@@ -5,9 +5,9 @@
  * collects what the stream does not bring (jobs from before it, jobs that nobody could take), so it returns at once,
  * keeps its reserved capacity for no longer than that, and comes less and less often while it finds nothing.
  */
+import { sleep } from '@grevy/runtime/sleep';
 import { GatewayError } from '../gateway-error.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
-import { pause } from '../pause.js';
 import type { JobGateway } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 import type { WorkerCapacity } from './worker-capacity.js';
@@ -122,6 +122,6 @@ export class JobPoller {
   async #rest(): Promise<void> {
     if (this.stopped.aborted) return;
     this.#resting = new AbortController();
-    await pause(this.#pauseMs, this.#resting.signal, this.settings.runtime);
+    await sleep(this.settings.runtime, this.#pauseMs, this.#resting.signal);
   }
 }

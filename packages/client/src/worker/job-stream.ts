@@ -5,10 +5,10 @@
  * Invariant: nothing is read while the worker has no capacity. What arrives then stays in the connection, and the gateway
  * gives further jobs to other workers once that is full.
  */
+import { sleep } from '@grevy/runtime/sleep';
 import { GatewayError } from '../gateway-error.js';
 import { QUIET_STREAM_MS, READ_AHEAD_MS, STABLE_STREAM_MS } from '../limits.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
-import { pause } from '../pause.js';
 import { BufferAge } from './buffer-age.js';
 import type { JobGateway } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
@@ -55,7 +55,7 @@ export class JobStream {
         }
       }
       pauseMs = this.settings.backoff(pauseMs);
-      await pause(pauseMs, this.stopped, runtime);
+      await sleep(runtime, pauseMs, this.stopped);
     }
   }
 

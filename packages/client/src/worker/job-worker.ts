@@ -5,7 +5,8 @@
  * It goes on by itself when the gateway is away, and comes back after it.
  */
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
-import { pause, sharedSignal, unlessAborted } from '../pause.js';
+import { sleep } from '@grevy/runtime/sleep';
+import { sharedSignal, unlessAborted } from '../abort-signals.js';
 import { PLATFORM_RUNTIME } from '../platform-runtime.js';
 import type { JobTypes } from '../typed/model-types.js';
 import type { JobType } from '../typed/names.js';
@@ -87,7 +88,7 @@ export class JobWorker<
   async #giveUpAfter(deadlineMs: number): Promise<void> {
     const isClosed = new AbortController();
     void this.closed.then(() => isClosed.abort());
-    await pause(deadlineMs, isClosed.signal, this.#settings.runtime);
+    await sleep(this.#settings.runtime, deadlineMs, isClosed.signal);
     if (isClosed.signal.aborted) return;
     const error = new Error(`The worker was closed, and the job was not finished within ${deadlineMs} ms`);
     this.#unfinished.push(...(await this.#runner.abandon(error)));

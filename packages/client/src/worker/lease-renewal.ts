@@ -4,10 +4,10 @@
  * Renews every half lease, so that one failed attempt does no harm, and stops when the job is done, lost, or has been
  * kept for as long as the worker may: a handler that hangs gives its job up in the end.
  */
+import { sleep } from '@grevy/runtime/sleep';
 import { GatewayError } from '../gateway-error.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { WAITED_LEASE_SHARE } from '../limits.js';
-import { pause } from '../pause.js';
 import { type JobGateway, referenceTo } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 
@@ -23,7 +23,7 @@ export async function renewLease(
   const { timeoutMs, renewLeaseForMs, metrics, onError, runtime } = settings;
   const intervalMs = timeoutMs / 2;
   for (let keptMs = intervalMs; keptMs <= renewLeaseForMs; keptMs += intervalMs) {
-    await pause(intervalMs, stopped, runtime);
+    await sleep(runtime, intervalMs, stopped);
     if (stopped.aborted) return;
     try {
       await gateway.updateJobTimeout(

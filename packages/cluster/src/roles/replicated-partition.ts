@@ -19,6 +19,7 @@ import {
   type PartitionLog,
 } from '@grevy/log';
 import { invariant, InvariantError, type Runtime } from '@grevy/protocol';
+import { sleep } from '@grevy/runtime';
 import { HEARTBEAT_MS, LEAD_TIMEOUT_MS, STREAM_CLAIM_PERIOD_MS, UNAVAILABLE_PAUSE_MS } from '../limits.js';
 import { AutoRebalance } from './auto-rebalance.js';
 import { FollowerLag } from './follower-lag.js';
@@ -298,7 +299,7 @@ export class ReplicatedPartition {
         return state.lead(leadership.writer, leadership.at);
       }
       if (leadership.kind === 'behind') lastEntry = leadership.lastEntry;
-      if (leadership.kind === 'unavailable') await pause(runtime, UNAVAILABLE_PAUSE_MS);
+      if (leadership.kind === 'unavailable') await sleep(runtime, UNAVAILABLE_PAUSE_MS);
     }
     return undefined;
   }
@@ -462,12 +463,6 @@ export class ReplicatedPartition {
       ...(isBlocked?.() === true ? { isBlocked: true } : {}),
     };
   }
-}
-
-function pause(runtime: Runtime, durationMs: number): Promise<void> {
-  return new Promise((resolve) => {
-    runtime.after(durationMs, resolve);
-  });
 }
 
 function aborted(signal: AbortSignal): Promise<void> {

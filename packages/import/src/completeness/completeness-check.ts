@@ -12,9 +12,10 @@ import {
   type ResourceEntry,
   type ValueType,
 } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import type { Finding, Hierarchy, SourceSummary } from '../bundle/bundle-item.js';
 import { MAX_CHECKED_PLACES } from '../limits.js';
-import { DeployedResources, groupedBy } from '../readers/deployed-resources.js';
+import { DeployedResources } from '../readers/deployed-resources.js';
 import { finding } from '../readers/findings.js';
 import { formKeyOf } from '../readers/running-instances.js';
 import { allReferencesOf } from './deployed-versions.js';
@@ -74,11 +75,11 @@ export class CompletenessCheck {
   ofHierarchy({ rootKey, entries }: Hierarchy): readonly Finding[] {
     if (!this.#evidence.exists) return [NO_EVIDENCE];
     const elements = entries.flatMap(({ type, value }) => (type === 'ELEMENT_INSTANCE' ? [value] : []));
-    const tokens = groupedBy(
+    const tokens = groupBy(
       entries.flatMap(({ type, value }) => (type === 'WAITING_TOKENS' ? [value] : [])),
       ({ scopeKey }) => scopeKey,
     );
-    const places = [...groupedBy(elements, ({ value }) => value.processDefinitionKey)].map(([key, own]) =>
+    const places = [...groupBy(elements, ({ value }) => value.processDefinitionKey)].map(([key, own]) =>
       this.#place(
         key,
         own,

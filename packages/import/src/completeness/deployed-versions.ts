@@ -1,14 +1,15 @@
 /** The versions of processes, decisions, forms and scripts, and the one to which a reference of a model is bound (spec 30 §6.2). */
 import { type ExecutableProcess, type Reference, type ReferenceKind, referencesOf } from '@grevy/bpmn';
 import { type Key, NO_KEY, type ValueOf } from '@grevy/protocol';
-import { groupedBy, type ResourceData, type ResourceVersion } from '../readers/deployed-resources.js';
+import { groupBy } from '@grevy/protocol/group-by';
+import type { ResourceData, ResourceVersion } from '../readers/deployed-resources.js';
 
 export class DeployedVersions {
   /** Each list is in the order of the keys. */
   readonly #byId: ReadonlyMap<string, readonly ResourceVersion[]>;
 
   constructor(versions: Iterable<ResourceVersion>) {
-    this.#byId = groupedBy(
+    this.#byId = groupBy(
       [...versions].sort((a, b) => a.key - b.key),
       ({ kind, tenantId, id }) => `${kind} ${tenantId} ${id}`,
     );

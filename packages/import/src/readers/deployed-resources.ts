@@ -18,6 +18,7 @@ import {
   type ResourceEntry,
   type ValueOf,
 } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import type { BundleItem, Finding } from '../bundle/bundle-item.js';
 import { finding } from './findings.js';
 
@@ -160,12 +161,12 @@ export class DeployedResources {
   *items(usedKeys: ReadonlySet<Key>): Generator<BundleItem, readonly Finding[]> {
     const findings: Finding[] = [];
     const deletedVersions = new Map(this.data.highestVersions);
-    const decisions = groupedBy(this.data.decisions.values(), (each) => each.decisionRequirementsKey);
+    const decisions = groupBy(this.data.decisions.values(), (each) => each.decisionRequirementsKey);
     // After the deletion of a version, every partition has the timers of the previous one, and would start an instance (spec 14 §5).
     const ownTimers = [...this.data.startTimers.values()].filter(
       ({ key }) => partitionOfKey(key) === IMPORT_PARTITION_ID,
     );
-    const timers = groupedBy(ownTimers, (each) => each.value.processDefinitionKey);
+    const timers = groupBy(ownTimers, (each) => each.value.processDefinitionKey);
     const kept = [...this.data.entries]
       .filter(([key]) => !this.data.deleting.has(key) || usedKeys.has(key))
       .sort(([a], [b]) => a - b);
@@ -229,17 +230,4 @@ function versionOf({ type, value: { value } }: DeployedEntry): DeletedVersion | 
 
 function idOf({ resourceType, tenantId, id }: DeletedVersion): string {
   return JSON.stringify([resourceType, tenantId, id]);
-}
-
-export function groupedBy<Item, Group>(
-  items: Iterable<Item>,
-  groupOf: (item: Item) => Group,
-): Map<Group, Item[]> {
-  const groups = new Map<Group, Item[]>();
-  for (const item of items) {
-    const group = groups.get(groupOf(item));
-    if (group === undefined) groups.set(groupOf(item), [item]);
-    else group.push(item);
-  }
-  return groups;
 }

@@ -1,7 +1,7 @@
 /** The side of a message subscription that lives with the messages, on the partition of its correlation key (spec 12 §12.3). */
 import { type Key, keyToText } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import type { Finding } from '../bundle/bundle-item.js';
-import { groupedBy } from './deployed-resources.js';
 import { finding } from './findings.js';
 import { entriesOfType, putEntry, type RunningInstance } from './running-instances.js';
 
@@ -20,7 +20,7 @@ export class MessageSides {
   readonly #byInstance: Map<Key, MessageSide[]>;
 
   constructor(sides: Iterable<MessageSide>) {
-    this.#byInstance = groupedBy(sides, ({ processInstanceKey }) => processInstanceKey);
+    this.#byInstance = groupBy(sides, ({ processInstanceKey }) => processInstanceKey);
   }
 
   /** Gives the subscriptions of an instance the keys of their other sides. */
@@ -28,7 +28,7 @@ export class MessageSides {
     const sides = this.#byInstance.get(key);
     if (sides === undefined) return [];
     this.#byInstance.delete(key);
-    const byElement = groupedBy(sides, ({ elementInstanceKey }) => elementInstanceKey);
+    const byElement = groupBy(sides, ({ elementInstanceKey }) => elementInstanceKey);
     for (const element of elements) {
       for (const entry of entriesOfType(element, 'MESSAGE_SUBSCRIPTION')) {
         const { messageName, correlationKey } = entry.value;

@@ -3,9 +3,10 @@ import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { ReferenceKind } from '@grevy/bpmn';
 import { type DeployedResource, readEachResource, type ReadFile, targetsIn } from '@grevy/engine/deployment';
+import { groupBy } from '@grevy/protocol/group-by';
 import { reasonOf } from '../records/record-files.js';
 import { UnreadableSource } from '../records/record-source.js';
-import { groupedBy, type NamedVersion } from './deployed-resources.js';
+import type { NamedVersion } from './deployed-resources.js';
 import { feelRuntimeAt } from './feel-runtime.js';
 
 type Wanted = Pick<NamedVersion, 'kind' | 'id' | 'versionTag' | 'checksum'>;
@@ -24,7 +25,7 @@ export class ModelFiles {
       this.rejections.push(`${path} is left out: ${rejection?.problems[0]?.message}`);
       return [];
     });
-    this.#byId = groupedBy(candidates, ({ kind, id }) => `${kind} ${id}`);
+    this.#byId = groupBy(candidates, ({ kind, id }) => `${kind} ${id}`);
   }
 
   /** @throws UnreadableSource */

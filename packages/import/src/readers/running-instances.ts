@@ -10,8 +10,9 @@ import {
   USER_TASK_JOB_TYPE,
   userTaskOfHeaders,
 } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import type { BundleItem, Finding } from '../bundle/bundle-item.js';
-import { type DeployedResources, groupedBy } from './deployed-resources.js';
+import type { DeployedResources } from './deployed-resources.js';
 import { finding, type FindingKind } from './findings.js';
 
 export type OwnedEntry = Exclude<InstanceEntry, { type: 'ELEMENT_INSTANCE' }>;
@@ -123,7 +124,7 @@ export class RunningInstances {
     resources: DeployedResources,
     inspect: (instance: RunningInstance) => readonly Finding[] = () => [],
   ): Generator<BundleItem, void> {
-    const hierarchies = groupedBy(this.#instances.values(), ({ key }) => this.#rootOf(key));
+    const hierarchies = groupBy(this.#instances.values(), ({ key }) => this.#rootOf(key));
     for (const [rootKey, instances] of [...hierarchies].sort(([a], [b]) => a - b)) {
       const findings = instances.flatMap((instance) => [
         ...instance.findings,

@@ -1,6 +1,7 @@
 /** Exponential backoff for requests to a stream. It also tracks how long the stream has reported something as missing. */
 import type { Runtime } from '@grevy/protocol';
 import { backoffMs } from '@grevy/protocol/backoff';
+import { sleep } from '@grevy/runtime';
 import { MAX_RETRY_MS, MIN_RETRY_MS } from '../limits.js';
 
 export class Backoff {
@@ -21,12 +22,6 @@ export class Backoff {
   }
 
   async pause(): Promise<void> {
-    await pause(this.runtime, backoffMs(this.#retries++, MIN_RETRY_MS, MAX_RETRY_MS));
+    await sleep(this.runtime, backoffMs(this.#retries++, MIN_RETRY_MS, MAX_RETRY_MS));
   }
-}
-
-export function pause(runtime: Runtime, durationMs: number): Promise<void> {
-  return new Promise((resolve) => {
-    runtime.after(durationMs, resolve);
-  });
 }

@@ -17,6 +17,7 @@
  *  4. An unavailable stream fails no append: the writer retries until it is closed.
  */
 import { invariant } from '@grevy/protocol';
+import { sleep } from '@grevy/runtime';
 import {
   CLOSE_TIMEOUT_MS,
   MAX_APPENDS_IN_FLIGHT,
@@ -31,7 +32,6 @@ import type {
   LogCursor,
   LogWriter,
 } from '../partition-log.js';
-import { pause } from './backoff.js';
 import type { StreamAccess } from './stream-access.js';
 import { damagedEntry, decodeEntry, nextBatch } from './stream-batch.js';
 
@@ -118,7 +118,7 @@ export class StreamWriter implements LogWriter {
     const drained = new Promise<void>((resolve) => {
       this.#drained = resolve;
     });
-    await Promise.race([drained, pause(this.access.runtime, CLOSE_TIMEOUT_MS)]);
+    await Promise.race([drained, sleep(this.access.runtime, CLOSE_TIMEOUT_MS)]);
     this.#fail(new LogError('CLOSED', 'The log was closed before the stream had confirmed the append.'));
   }
 

@@ -1,5 +1,6 @@
 /** Decides which documents belong to removed process instances and messages, and which of them nothing else refers to (ADR 125). */
 import { FULL_ACCESS } from '@grevy/protocol';
+import { append } from '@grevy/protocol/group-by';
 import {
   digestOf,
   type DocumentReference,
@@ -49,7 +50,7 @@ export class CaseDocuments {
     for (const { storage } of distinctStores(this.stores)) {
       for (const name of await storage.list('expiries')) {
         const marker = instanceOfName(name);
-        if (marker !== undefined) addTo(uploads, marker.instance, partsOfName(name).key);
+        if (marker !== undefined) append(uploads, marker.instance, partsOfName(name).key);
       }
     }
     return (this.#uploads = uploads);
@@ -61,7 +62,7 @@ export class CaseDocuments {
     for (const reference of references) {
       const { holder, document } = reference;
       const keys = document === UPLOADED_FOR_HOLDER ? (await this.uploads()).get(holder) : [document];
-      for (const key of keys ?? []) addTo(byKey, key, reference);
+      for (const key of keys ?? []) append(byKey, key, reference);
     }
     const own = [];
     let otherCount = 0;
@@ -115,10 +116,4 @@ function belongsTo(
   if (releasedMs !== null && isErased === 0 && entry.metadata.expiresAt !== null) return false;
   if (document === UPLOADED_FOR_HOLDER) return instanceOf(entry) === holder;
   return proof === digestOf(entry.contentHash) && entry.tenantIds?.includes(tenantId) !== false;
-}
-
-function addTo<Name, Item>(lists: Map<Name, Item[]>, name: Name, item: Item): void {
-  const list = lists.get(name) ?? [];
-  list.push(item);
-  lists.set(name, list);
 }

@@ -1,5 +1,6 @@
 /** Adds up the groups that the read model returns for each partition and version, so that each problem is one finding. */
 import { lineOf } from '@grevy/api/search';
+import { groupBy } from '@grevy/protocol/group-by';
 import type { IncidentCause, JobGroup, ProblemGroup } from '@grevy/read-model';
 import type { Finding } from './problem-check.js';
 
@@ -63,20 +64,6 @@ export function processOf({
   processDefinitionId,
 }: Pick<ProblemGroup, 'tenantId' | 'processDefinitionId'>): string {
   return JSON.stringify([tenantId, processDefinitionId]);
-}
-
-export function groupBy<Item, Key>(
-  items: readonly Item[],
-  keyOf: (item: Item) => Key,
-): ReadonlyMap<Key, readonly Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
 }
 
 export function sumOf<Item>(items: readonly Item[], valueOf: (item: Item) => number): number {

@@ -2,7 +2,7 @@
 import { compile, same, textOf, type FeelValue } from '@grevy/feel';
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 import type { Budget } from '../budget.js';
-import { groupBy } from '../group-by.js';
+import { groupBy } from '../../group-by.js';
 import { Axis } from './axis.js';
 import { EVERYTHING, intersectionOf, unionOf, type Intervals } from './intervals.js';
 import { commonRegion, coverOf, RuleIndex, type Region, type RuleRegion } from './regions.js';

@@ -3,7 +3,7 @@ import { compile, isNumber, isTemporal, type CompileResult, type FeelValue } fro
 import { readExpression, readUnaryTests, type Node } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
 import { textIn } from '../decision-variables.js';
-import { groupBy } from '../group-by.js';
+import { groupBy } from '../../group-by.js';
 
 /** A part of a table that deploys, but is probably not meant as it is written. */
 export type TableProblem = readonly [xml: XmlElement, message: string, evidence?: 'proven'];

@@ -13,7 +13,7 @@ import {
   type Table,
   type TableProblem,
 } from '../decision-tables/table.js';
-import { groupBy } from '../group-by.js';
+import { groupBy } from '../../group-by.js';
 import { Inference } from '../inference.js';
 import { kindOf } from '../shape.js';
 import { expectedOptions, misspeltOutputs } from './misspelt-outputs.js';

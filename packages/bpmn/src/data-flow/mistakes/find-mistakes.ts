@@ -2,7 +2,7 @@
 import { Budget } from '../budget.js';
 import { ContractFlow } from '../contract-flow.js';
 import type { DataFlow } from '../data-flow.js';
-import { groupBy } from '../group-by.js';
+import { groupBy } from '../../group-by.js';
 import { InferredFlow } from '../inferred-flow.js';
 import type { ModelData } from '../model-data.js';
 import { reachabilityOf } from '../reachability.js';

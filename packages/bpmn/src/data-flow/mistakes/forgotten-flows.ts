@@ -1,7 +1,7 @@
 /** Finds the elements that lack an outgoing sequence flow, and the branches that lack a condition. */
 import type { FlowNode } from '../../model/elements.js';
 import type { DataFlow } from '../data-flow.js';
-import { groupBy } from '../group-by.js';
+import { groupBy } from '../../group-by.js';
 import { reachableNodes } from '../reachability.js';
 import type { Mistake } from './mistake.js';
 

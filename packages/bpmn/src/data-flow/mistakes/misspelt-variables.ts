@@ -2,7 +2,7 @@
 import type { ProcessElement } from '../../model/elements.js';
 import type { DataFlow, PlacedRead } from '../data-flow.js';
 import type { ElementData } from '../element-data.js';
-import { groupBy } from '../group-by.js';
+import { groupBy } from '../../group-by.js';
 import { lookUp, namesIn, type Operand, type Scope } from '../scope.js';
 import { kindOf, type Field } from '../shape.js';
 import { Variable, type Write } from '../variable.js';

@@ -4,7 +4,7 @@ import { ContractFlow } from '../contract-flow.js';
 import type { Contract } from '../contract.js';
 import type { Point } from '../control-flow.js';
 import type { ElementData } from '../element-data.js';
-import { groupBy } from '../group-by.js';
+import { groupBy } from '../../group-by.js';
 import type { ModelData } from '../model-data.js';
 import { needsOf, type Need } from './needs.js';
 

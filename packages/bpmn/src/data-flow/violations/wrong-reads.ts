@@ -2,7 +2,7 @@
 import type { ContractFlow } from '../contract-flow.js';
 import type { PlacedRead } from '../data-flow.js';
 import { inputColumnsOf, textIn } from '../decision-variables.js';
-import { groupBy } from '../group-by.js';
+import { groupBy } from '../../group-by.js';
 import { kindOfLiteral, literalOf } from '../literals.js';
 import type { Position } from '../reaching-writes.js';
 import { namesIn, type Operand, type Read } from '../scope.js';

@@ -11,8 +11,8 @@ import type {
   WholeVariable,
 } from '@grevy/api';
 import type { Key } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import { KEYS_PER_SEARCH } from '../../limits.js';
-import { groupedBy } from '../deployed-resources.js';
 import { keyOf, type SourceApi } from './source-api.js';
 
 export interface InstanceRows {
@@ -231,5 +231,5 @@ export function* inParts<Item>(items: readonly Item[]): Generator<readonly Item[
 function byInstance<Row extends { readonly processInstanceKey: string | null }>(
   rows: readonly Row[],
 ): ByInstance<Row> {
-  return groupedBy(rows, ({ processInstanceKey }) => processInstanceKey);
+  return groupBy(rows, ({ processInstanceKey }) => processInstanceKey);
 }

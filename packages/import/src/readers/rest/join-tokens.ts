@@ -1,7 +1,7 @@
 /** Counts the tokens that wait at joins, from the elements that have completed. That is safe only outside loops (spec 37 §2 C). */
 import type { ElementInstance } from '@grevy/api';
 import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
-import { groupedBy } from '../deployed-resources.js';
+import { groupBy } from '@grevy/protocol/group-by';
 import { joinsTokens } from '../element-rules.js';
 import { putEntry } from '../running-instances.js';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
@@ -88,5 +88,5 @@ function arrivalsOn({ id, source }: SequenceFlow, past: Past): number | undefine
 }
 
 function byId(instances: readonly ElementInstance[]): ById {
-  return groupedBy(instances, ({ elementId }) => elementId);
+  return groupBy(instances, ({ elementId }) => elementId);
 }

@@ -1,11 +1,12 @@
 /** Reads a source through the searches of `/v2`, which Camunda has from 8.8 on, also as SaaS (spec 37 §2 C, ADR 217). */
 import type { ProcessInstance } from '@grevy/api';
 import { IMPORT_PARTITION_ID, type Key, keyToText, partitionOfKey, type ValueType } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import type { BundleItem, Finding, SourceReading } from '../../bundle/bundle-item.js';
 import { evidenceOfState } from '../../completeness/source-evidence.js';
 import { listed } from '../../records/listed.js';
 import type { ServerConnection } from '../../target/server-connection.js';
-import { DeployedResources, groupedBy } from '../deployed-resources.js';
+import { DeployedResources } from '../deployed-resources.js';
 import { finding } from '../findings.js';
 import { ModelFiles } from '../model-files.js';
 import { NewKeys } from '../new-keys.js';
@@ -152,7 +153,7 @@ async function* hierarchiesOf(
 /** Only later versions name the root of an instance. */
 function byRoot(instances: readonly ProcessInstance[]): ReadonlyMap<string, readonly ProcessInstance[]> {
   const parents = new Map(instances.map((each) => [each.processInstanceKey, each.parentProcessInstanceKey]));
-  return groupedBy(instances, ({ processInstanceKey }) => {
+  return groupBy(instances, ({ processInstanceKey }) => {
     let root = processInstanceKey;
     for (
       let parent = parents.get(root);

@@ -2,7 +2,7 @@
 import type { ElementInstance } from '@grevy/api';
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { BPMN_ELEMENT_TYPES, INSTANCE_ENTRIES, type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
-import { groupedBy } from '../deployed-resources.js';
+import { groupBy } from '@grevy/protocol/group-by';
 import { changeElement, type RunningInstances } from '../running-instances.js';
 import { stepOf } from './element-state.js';
 import { inKeyOrder, type InstanceRows } from './instance-rows.js';
@@ -212,5 +212,5 @@ async function reportCompensations(
 function byElement<Row extends { readonly elementInstanceKey: string | null }>(
   rows: readonly Row[],
 ): ReadonlyMap<string | null, readonly Row[]> {
-  return groupedBy(rows, ({ elementInstanceKey }) => elementInstanceKey);
+  return groupBy(rows, ({ elementInstanceKey }) => elementInstanceKey);
 }

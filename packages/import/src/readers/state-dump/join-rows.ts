@@ -1,10 +1,10 @@
 /** Joins the rows of one partition into its instances, and reports what zdb does not print. */
 import type { JobDefinition } from '@grevy/bpmn';
 import { type EntryOf, type Key, keyToText, type TaskListenerEvent } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import type { Finding } from '../../bundle/bundle-item.js';
 import { listed } from '../../records/listed.js';
 import { ROUNDED_KEYS } from '../../records/record-source.js';
-import { groupedBy } from '../deployed-resources.js';
 import { finding } from '../findings.js';
 import {
   changeElement,
@@ -172,8 +172,8 @@ function startedListeners(
 /** The dump has the locked correlation keys of each process, and the instances that hold one, but not which holds which. */
 function assignLocks({ instances, locks, lockHolders }: DumpedInstances): void {
   const holders = [...lockHolders.keys()].flatMap((key) => instances.instance(key) ?? []);
-  const locksByProcess = groupedBy(locks, ({ bpmnProcessId }) => bpmnProcessId);
-  for (const [processId, group] of groupedBy(
+  const locksByProcess = groupBy(locks, ({ bpmnProcessId }) => bpmnProcessId);
+  for (const [processId, group] of groupBy(
     holders,
     ({ key }) => instances.element(key)?.instance?.value.bpmnProcessId ?? '',
   )) {

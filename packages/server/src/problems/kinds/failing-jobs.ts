@@ -4,9 +4,10 @@
  * A timeout that is too short leaves few open jobs, because each is completed after all. It shows in the completed jobs.
  */
 import { FEATURE_LEVELS } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import type { LateJobs, RetriedJob, RetriedJobs } from '@grevy/read-model';
 import type { Finding, ProblemCheck } from '../problem-check.js';
-import { findingOfJobs, groupBy, maxBy, searchOf, summed, sumOf } from '../summed-groups.js';
+import { findingOfJobs, maxBy, searchOf, summed, sumOf } from '../summed-groups.js';
 
 /** Of one job, or of the jobs in streaks together. */
 const MIN_FAILURES = 5;

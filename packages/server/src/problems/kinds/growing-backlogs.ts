@@ -3,9 +3,10 @@
  * may wait behind the bulk of another. Jobs under a limit are a queue of their own, because the others overtake them.
  */
 import { type BacklogReason, FEATURE_LEVELS } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import type { JobQueue, QueueFlow } from '@grevy/read-model';
 import type { Finding, ProblemCheck } from '../problem-check.js';
-import { findingOfJobs, groupBy, maxBy, summed, sumOf } from '../summed-groups.js';
+import { findingOfJobs, maxBy, summed, sumOf } from '../summed-groups.js';
 
 const HOUR_MS = 3_600_000;
 /** A queue is measured over half the age of its oldest job, within these limits, so that slow queues show a trend too. */

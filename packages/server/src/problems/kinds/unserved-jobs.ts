@@ -1,8 +1,9 @@
 /** Jobs without a worker. Jobs are served while a worker that may take them polls, streams, or holds jobs of their type and may be full. */
+import { groupBy } from '@grevy/protocol/group-by';
 import type { JobQueue } from '@grevy/read-model';
 import type { SurveyedWorker } from '../../cluster/worker-survey.js';
 import type { Finding, ProblemCheck } from '../problem-check.js';
-import { findingOfJobs, groupBy, processOf, summed } from '../summed-groups.js';
+import { findingOfJobs, processOf, summed } from '../summed-groups.js';
 
 export const UNSERVED_JOBS: ProblemCheck = {
   async find({ ask, survey }) {

@@ -1,20 +1,5 @@
-/** Waiting that can be cut short. */
+/** Abort signals that several calls share. */
 import { setMaxListeners } from 'node:events';
-import type { Runtime } from '@grevy/protocol';
-
-/** Resolves after the time, or as soon as the signal is aborted. */
-export function pause(timeMs: number, signal: AbortSignal | undefined, runtime: Runtime): Promise<void> {
-  if (signal?.aborted === true) return Promise.resolve();
-  return new Promise((resolve) => {
-    const end = (): void => {
-      timer.cancel();
-      signal?.removeEventListener('abort', end);
-      resolve();
-    };
-    const timer = runtime.after(timeMs, end);
-    signal?.addEventListener('abort', end, { once: true });
-  });
-}
 
 /** Any number of calls and workers may have one signal: that all of them listen to it is no leak to warn of. */
 export function sharedSignal(signal: AbortSignal | undefined): void {
