@@ -6,7 +6,8 @@ import { delimiter, resolve } from 'node:path';
 import timers from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
 import { APPLICATION_STOP_MS } from '../src/limits.js';
-import { expectTranscript, mockBuiltIn, mockTerminal, record, signals } from './mock-terminal.js';
+import { mockTerminal, signals, stub } from './mock-process.js';
+import { expectTranscript, record } from './transcript.js';
 
 vi.mock('cross-spawn', () => ({ spawn: vi.fn() }));
 mockTerminal();
@@ -25,8 +26,8 @@ function start(platform: string, pid?: number) {
   spawn.mockReturnValue(child);
   vi.useFakeTimers();
   vi.spyOn(process, 'kill').mockImplementation((...args) => record(...args) ?? true);
-  mockBuiltIn(childProcess, 'spawnSync', (program, args) => record(program, ...args));
-  mockBuiltIn(timers, 'setTimeout', () => record('wait for sockets'));
+  stub(childProcess, 'spawnSync', (program, args) => record(program, ...args));
+  stub(timers, 'setTimeout', () => record('wait for sockets'));
   const exit = (exitCode, signalCode) =>
     Object.assign(child, { exitCode, signalCode }).emit('exit', exitCode, signalCode);
   return { child, exit, application: new classes[platform](['tsx', 'main.ts'], { B: 'ours' }) };

@@ -8,16 +8,8 @@ import { prepareConnectors } from '../src/connectors/beside-server.js';
 import { addConnectorOptions, addManagementOptions } from '../src/connectors/connector-options.js';
 import { FlagValues } from '../src/terminal/flag-options.js';
 import { addServerFlags } from '../src/terminal/help-layout.js';
-import { inFolderWith } from './mock-process.js';
-import {
-  expectTranscript,
-  mockBuiltIn,
-  mockTerminal,
-  programWith,
-  record,
-  signals,
-  takeTranscript,
-} from './mock-terminal.js';
+import { inFolderWith, mockTerminal, signals, stub } from './mock-process.js';
+import { expectTranscript, programWith, record, takeTranscript } from './transcript.js';
 
 vi.mock('@grevy/connectors', () => ({ startConnectors: vi.fn() }));
 
@@ -29,7 +21,7 @@ const grevy = programWith((program) => {
 mockTerminal();
 beforeEach(() => {
   inFolderWith();
-  mockBuiltIn(v8, 'setFlagsFromString', () => undefined);
+  stub(v8, 'setFlagsFromString', () => undefined);
   startConnectors.mockReset().mockImplementation(async ({ webhookPublicUrl, managementHost }) => {
     signals.emit('SIGINT', 'SIGINT');
     return {

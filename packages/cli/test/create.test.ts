@@ -38,7 +38,9 @@ it.each([
   ['status', 'topology', undefined, containing('Grevy 1.2.0 at 127.0.0.1:')],
 ])('grevy %s calls %s', async (line, method, request, text) => {
   const instance = { processInstanceKey: '1', bpmnProcessId: 'order', version: 2, variables: '{"a":1}' };
-  const { calls } = stub(GrevyClient.prototype, method, async () => ({
+  const {
+    mock: { calls },
+  } = stub(GrevyClient.prototype, method, async () => ({
     ...instance,
     brokers: [],
     grevyVersion: '1.2.0',

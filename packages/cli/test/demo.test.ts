@@ -6,14 +6,8 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { demo } from '../src/commands/server/demo.js';
 import { LiveShop } from '../src/demo/live-shop.js';
 import { MAX_DEMO_ORDERS, MAX_STOP_MS } from '../src/limits.js';
-import {
-  expectTranscript,
-  mockBuiltIn,
-  mockTerminal,
-  record,
-  recordFailure,
-  signals,
-} from './mock-terminal.js';
+import { mockTerminal, signals, stub } from './mock-process.js';
+import { expectTranscript, record, recordFailure } from './transcript.js';
 
 vi.mock('@grevy/client', () => ({ GrevyClient: vi.fn(), RestTransport: vi.fn(), inProcess: vi.fn() }));
 vi.mock('@grevy/server', () => ({ startServer: vi.fn(), serverLog: () => ({ logger: vi.fn() }) }));
@@ -75,7 +69,7 @@ beforeEach(() => {
     restAddress: { port: 6 },
     stop: () => record('> stop server'),
   });
-  pause = mockBuiltIn(timers, 'setTimeout', async (ms) => ms === 10_000 && signals.emit('SIGINT'));
+  pause = stub(timers, 'setTimeout', async (ms) => ms === 10_000 && signals.emit('SIGINT'));
 });
 
 it('runs on loopback until Ctrl-C, and then has a limited time to stop', async () => {

@@ -21,7 +21,7 @@ function gateway(...outcomes) {
     const outcome = outcomes.shift();
     if (typeof outcome === 'string') throw new GatewayError('deploy', outcome, 'No', [], false);
     return outcome;
-  }).calls;
+  }).mock.calls;
 }
 
 it('deploys all files in one call, and names every resource', async () => {

@@ -15,8 +15,8 @@ import { ProblemReport } from '../src/dev/problem-report.js';
 import { ProjectModels } from '../src/dev/project-models.js';
 import { startDevServer } from '../src/dev/start-dev-server.js';
 import { MAX_STOP_MS } from '../src/limits.js';
-import { inFolderWith } from './mock-process.js';
-import { expectTranscript, mockBuiltIn, mockTerminal, record, signals } from './mock-terminal.js';
+import { inFolderWith, mockTerminal, signals, stub } from './mock-process.js';
+import { expectTranscript, record } from './transcript.js';
 
 const MODEL = modelToXml('process order\n start: startEvent\n end: endEvent\n f: start -> end');
 const ADDRESSES = `Gateway (gRPC): 127.0.0.1:5
@@ -41,11 +41,7 @@ beforeEach(() => {
   vi.spyOn(DevelopmentServer, 'start').mockResolvedValue(server);
   vi.spyOn(ProblemReport.prototype, 'print').mockResolvedValue();
   vi.spyOn(ApplicationProcess.prototype, 'stop').mockImplementation(() => record('> stop application'));
-  mockBuiltIn(
-    childProcess,
-    'spawn',
-    (program, args) => record('> run', program, ...args) ?? new EventEmitter(),
-  );
+  stub(childProcess, 'spawn', (program, args) => record('> run', program, ...args) ?? new EventEmitter());
 });
 
 /** Saves the files after the first poll, and sends the signal after the fourth. Each round waits for all four loops. */
@@ -55,7 +51,7 @@ function saveAndStop(files: object, signalName: string) {
   // As on a mounted folder, no event arrives, and the polls notice the files.
   vi.spyOn(FileEvents.prototype, 'watch').mockResolvedValue();
   vi.spyOn(performance, 'now').mockImplementation(() => rounds * 1_000);
-  mockBuiltIn(
+  stub(
     timers,
     'setTimeout',
     (_ms, value, { signal }) =>

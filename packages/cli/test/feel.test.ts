@@ -5,7 +5,8 @@ import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { feel } from '../src/commands/models/feel.js';
-import { expectTranscript, giveInput, mockTerminal, recordFailure, takeTranscript } from './mock-terminal.js';
+import { giveInput, mockTerminal } from './mock-process.js';
+import { expectTranscript, recordFailure, takeTranscript } from './transcript.js';
 
 const CLOCK_OF_THE_FACTS = '2024-02-29T14:14:15.678+01:00[Europe/Berlin]';
 

@@ -2,16 +2,9 @@
 import { beforeEach, expect, it } from 'vitest';
 import { addIdentityCommands } from '../src/identity/identity-commands.js';
 import { MAX_LISTED_ROWS } from '../src/limits.js';
-import {
-  expectTranscript,
-  giveInput,
-  mockRest,
-  mockTerminal,
-  printedJson,
-  programWith,
-  record,
-  takeTranscript,
-} from './mock-terminal.js';
+import { mockRest } from './mock-api.js';
+import { giveInput, mockTerminal } from './mock-process.js';
+import { expectTranscript, printedJson, programWith, record, takeTranscript } from './transcript.js';
 
 const SECURITY = 'GET /grevy/identity/security';
 const ACCESS = 'GET /grevy/identity/access?ownerType=USER&ownerId=ann';

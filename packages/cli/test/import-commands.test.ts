@@ -8,18 +8,16 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { addImportCommands } from '../src/import/import-commands.js';
 import { replayAll } from '../src/import/shadow-run.js';
 import { IMPORT_PROGRESS_MS, IMPORT_REQUEST_TIMEOUT_MS, MAX_FINDING_LENGTH } from '../src/limits.js';
-import { inFolderWith } from './mock-process.js';
+import { mockRest } from './mock-api.js';
+import { giveInput, inFolderWith, mockTerminal } from './mock-process.js';
 import {
   expectTranscript,
-  giveInput,
-  mockRest,
-  mockTerminal,
   printedJson,
   programWith,
   record,
   recordFailure,
   takeTranscript,
-} from './mock-terminal.js';
+} from './transcript.js';
 
 vi.mock('@grevy/import', async (original) => ({ ...(await original()) }));
 vi.mock('../src/terminal/report-page.js', () => ({ reportPage: (name: string) => name }));

@@ -12,7 +12,8 @@ import { copyPackage, grevyDependency, isFoundFromClone } from '../src/init/grev
 import { projectManifest } from '../src/init/project-manifest.js';
 import { writeProject } from '../src/init/write-project.js';
 import { GREVY_VERSION } from '../src/version.js';
-import { expectTranscript, mockBuiltIn, mockTerminal, record } from './mock-terminal.js';
+import { mockTerminal, stub } from './mock-process.js';
+import { expectTranscript, record } from './transcript.js';
 
 const GREVY = fileURLToPath(new URL('../../grevy/', import.meta.url));
 const SOURCE = 'git+https://example.com/grevy.git';
@@ -187,7 +188,7 @@ describe('the running Grevy', () => {
         [`${root}/dist/a`]: '',
         'node_modules/grevy/packages/grevy/a': '',
       });
-      const exec = mockBuiltIn(childProcess, 'exec', (_command, { cwd }, done) => {
+      const exec = stub(childProcess, 'exec', (_command, { cwd }, done) => {
         record(readdirSync(cwd), JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8')));
         writeFileSync(join(cwd, archive), '');
         done();

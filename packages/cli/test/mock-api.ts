@@ -1,7 +1,9 @@
 // Runs `grevy` against a mock of the REST API and the management port.
+import { RestTransport } from '@grevy/client';
 import { mockServer } from '@grevy/test-support/mocks/mock-s3';
 import { run } from '@grevy/test-support/processes/run-in-process';
 import { expect } from 'vitest';
+import { stub } from './mock-process.js';
 
 /** Without an offset, so that it is printed the same in every time zone. */
 export const DATE = '2026-03-04T05:06:07';
@@ -84,3 +86,13 @@ const linesOf = (text: string) => text.replaceAll(/ {2,}/g, '|').split('\n').fil
 
 export const bodiesOf = ({ requests }, route: string) =>
   requests.filter(([each]) => each === route).map(([, body]) => body);
+
+/** Mocks the API without a socket. @param respond returns the body of the response, or the status of a rejection */
+export function mockRest(respond: (route: string, body: unknown) => object | number | undefined) {
+  return stub(RestTransport.prototype, 'send', async ({ method, path, body }) => {
+    const result = respond(`${method} ${path}`, body && JSON.parse(body)) ?? {};
+    return typeof result === 'number'
+      ? { status: result, error: new Error('No'), body: Buffer.from('{"title":"CODE","detail":"No"}') }
+      : { status: 200, body: Buffer.from(JSON.stringify(result)) };
+  });
+}

@@ -1,16 +1,60 @@
 // The terminal, the pauses, the signals and the working directory of the commands that one test runs.
+import { EventEmitter } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import { Interface } from 'node:readline/promises';
+import { PassThrough, Writable } from 'node:stream';
 import timers from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { Command } from 'commander';
-import { onTestFinished, vi } from 'vitest';
+import { beforeEach, onTestFinished, vi } from 'vitest';
+import { record, takeTranscript } from './transcript.js';
 
-/** Replaces a method until the end of the test. */
+export const signals = new EventEmitter();
+
+/** Replaces a method until the end of the test, also for modules that have imported a built-in function by name. */
 export function stub(object: object, name: string, implementation) {
   const spy = vi.spyOn(object, name).mockImplementation(implementation);
-  onTestFinished(() => spy.mockRestore());
-  return spy.mock;
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+  return spy;
+}
+
+function outputStream(mark: string): Writable {
+  return new Writable({
+    write(bytes, _encoding, done) {
+      // A warning of Node.js may stem from any test of the process.
+      if (String(bytes).startsWith('(node:')) return done();
+      const text = stripVTControlCharacters(String(bytes).replace('\r\u001B[2K', '[progress] '));
+      for (const line of text.split('\n'))
+        if (line.trim()) record(mark, line.trim().replace(/ {2,}/g, ' | '));
+      done();
+    },
+  });
+}
+
+export function giveInput(text: string | Uint8Array, isTTY = false): void {
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(Object.assign(new PassThrough().end(text), { isTTY }));
+}
+
+/** Gives each test of the file its own standard streams and signals, and none of the developer's settings. */
+export function mockTerminal(): void {
+  beforeEach(() => {
+    takeTranscript();
+    giveInput('');
+    vi.spyOn(process, 'stdout', 'get').mockReturnValue(outputStream(''));
+    vi.spyOn(process, 'stderr', 'get').mockReturnValue(outputStream('!'));
+    vi.spyOn(process, 'exit').mockImplementation((code) => record('exit', code));
+    mockSignals();
+    for (const name of Object.keys(process.env))
+      if (/^(ZEEBE_|CAMUNDA_|GREVY_|XDG_|npm_lifecycle)/.test(name)) vi.stubEnv(name, undefined);
+    return () => {
+      vi.restoreAllMocks().useRealTimers().unstubAllEnvs();
+    };
+  });
 }
 
 /** @returns the questions that the person is asked */
@@ -37,25 +81,21 @@ export const progressOf = ({ stderr }): string[] =>
 /** @returns the lengths of the pauses, which end as soon as `during` has run */
 export function skipPauses(during = (_count: number): unknown => undefined): number[] {
   const pauses = [];
-  onTestFinished(() => syncBuiltinESMExports());
   stub(timers, 'setTimeout', async (ms, value, options) => {
     during(pauses.push(ms));
     return timers.setImmediate(value, options);
   });
-  syncBuiltinESMExports();
   return pauses;
 }
 
-/** @returns a function that presses Ctrl-C */
-export function mockSignals(): () => void {
-  let press;
-  const pressed = new Promise((resolve) => (press = resolve));
-  const on = process.on.bind(process);
-  stub(process, 'on', (name, listener) => {
-    if (name === 'SIGINT') void pressed.then(listener);
-    return String(name).startsWith('SIG') ? process : on(name, listener);
-  });
-  return () => press('SIGINT');
+/** Routes the process's signals through `signals`. @returns a function that presses Ctrl-C once a command listens for it */
+export function mockSignals(): () => Promise<unknown> {
+  for (const method of ['on', 'off'])
+    stub(process, method, (name, listener) =>
+      signals[method].call(/^SIG|^exit$/.test(String(name)) ? signals : process, name, listener),
+    );
+  onTestFinished(() => void signals.removeAllListeners());
+  return () => vi.waitUntil(() => signals.emit('SIGINT', 'SIGINT'), { interval: 1, timeout: 20_000 });
 }
 
 export function inFolderWith(files = {}): void {

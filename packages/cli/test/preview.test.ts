@@ -4,15 +4,8 @@ import timers from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
 import { preview } from '../src/commands/models/preview.js';
 import { MODEL_POLL_MS, MODEL_SETTLE_MS } from '../src/limits.js';
-import { inFolderWith } from './mock-process.js';
-import {
-  expectTranscript,
-  mockBuiltIn,
-  mockTerminal,
-  record,
-  recordFailure,
-  signals,
-} from './mock-terminal.js';
+import { inFolderWith, mockTerminal, signals, stub } from './mock-process.js';
+import { expectTranscript, record, recordFailure } from './transcript.js';
 
 vi.mock('@grevy/server/preview-page', () => ({ readPreviewPage: vi.fn() }));
 vi.mock('../src/preview/preview-files.js', () => ({
@@ -31,7 +24,7 @@ mockTerminal();
 
 it('takes a free port if the usual one is taken, and publishes changes until Ctrl-C', async () => {
   inFolderWith({ 'a.form': '' });
-  mockBuiltIn(
+  stub(
     timers,
     'setTimeout',
     (ms, value, { signal }) =>

@@ -43,7 +43,7 @@ describe('grevy history export', () => {
     }
     return stub(RestTransport.prototype, 'send', async ({ isStreamed }) =>
       isStreamed ? { ...response(''), contentType, stream: bytes() } : response(JSON.stringify(health)),
-    ).calls;
+    ).mock.calls;
   }
 
   it('writes the file, and counts neither the header nor a line break in a value', async () => {

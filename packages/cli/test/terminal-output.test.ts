@@ -8,8 +8,8 @@ import { printFailure, tolerateClosedOutput } from '../src/terminal/output.js';
 import { ScreenView } from '../src/terminal/screen-view.js';
 import { writeWholeFile } from '../src/terminal/whole-file.js';
 import { logLine } from '../src/zbctl/log-line.js';
-import { inFolderWith } from './mock-process.js';
-import { expectTranscript, mockTerminal, programWith, signals, takeTranscript } from './mock-terminal.js';
+import { inFolderWith, mockTerminal, signals } from './mock-process.js';
+import { expectTranscript, programWith, takeTranscript } from './transcript.js';
 
 mockTerminal();
 

@@ -136,7 +136,9 @@ describe('grevy coverage', () => {
     'with --min %i reports tests that use an engine (%s) and exit with %i',
     async (min, usesEngine, code, output) => {
       inFolderWith();
-      const { calls } = stub(childProcess, 'spawn', (_program, _args, { env }) => {
+      const {
+        mock: { calls },
+      } = stub(childProcess, 'spawn', (_program, _args, { env }) => {
         const tests = new EventEmitter();
         vi.stubEnv('GREVY_COVERAGE', env.GREVY_COVERAGE);
         void Promise.resolve(usesEngine && recordsOf(ORDER)).finally(() => tests.emit('exit', code));
