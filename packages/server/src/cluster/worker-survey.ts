@@ -23,7 +23,7 @@ interface WorkerSurveyOptions {
 }
 
 interface Survey {
-  /** Undefined for all types, to which a gateway of 1.1.0 responds with no worker. */
+  /** Undefined for all types. */
   readonly jobTypes: readonly string[] | undefined;
   readonly asker: string;
 }

@@ -50,9 +50,8 @@ export function findingOfJobs({
   };
 }
 
-/** A broker of 1.1.0 sends only the time of its oldest incident. */
 export function newestOf(causes: readonly IncidentCause[]): IncidentCause {
-  return maxBy(causes, ({ newestMs, oldestMs }) => newestMs ?? oldestMs);
+  return maxBy(causes, ({ newestMs }) => newestMs);
 }
 
 export function searchOf(terms: Readonly<Record<string, string>>): string {

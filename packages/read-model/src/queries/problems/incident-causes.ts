@@ -13,12 +13,11 @@ export interface IncidentCause extends ProblemGroup {
   readonly causeBeginning: string;
   /** Of the newest incident. */
   readonly incidentKey: string;
-  /** A broker of 1.1.0 sends none of the following. */
-  readonly processDefinitionKey?: string;
-  readonly instances?: number;
-  readonly newestMs?: number;
+  readonly processDefinitionKey: string;
+  readonly instances: number;
+  readonly newestMs: number;
   /** Null if the messages differ. */
-  readonly messageHash?: number | null;
+  readonly messageHash: number | null;
 }
 
 type NumberColumn = 'errorType' | 'incidentKey' | 'processDefinitionKey';

@@ -5,9 +5,8 @@ import { PROCESS_COLUMNS, type ProblemGroup } from './problem-group.js';
 
 export interface JobGroup extends ProblemGroup {
   readonly jobType: string;
-  /** A broker of 1.1.0 does not send the element. */
-  readonly elementId?: string;
-  readonly elementName?: string | null;
+  readonly elementId: string;
+  readonly elementName: string | null;
 }
 
 export const JOB_COLUMNS = `${PROCESS_COLUMNS}, n.name AS jobType, e.elementId, e.name AS elementName`;
