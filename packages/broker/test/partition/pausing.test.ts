@@ -167,14 +167,21 @@ describe('back-pressure', () => {
       logger: { ...quiet, warn: (_fields, message) => warnings.push(message) },
     });
     const create = (valueType, input) => {
-      const command = { valueType, intent: 'CREATE', key: NO_KEY, value: VALUE_TYPES[valueType].value.create(input) };
+      const command = {
+        valueType,
+        intent: 'CREATE',
+        key: NO_KEY,
+        value: VALUE_TYPES[valueType].value.create(input),
+      };
       return started.bus.send({ ...command, partitionId: 1, authorizedTenants: [DEFAULT_TENANT_ID] }, 20_000);
     };
     const resource = Buffer.from(modelToXml('process order\n start: startEvent'));
     await create('DEPLOYMENT', { resources: [{ resourceName: 'order.bpmn', resource }] });
 
     while (monotonicMs < 6_000)
-      await Promise.all(Array.from({ length: 110 }, () => create('PROCESS_INSTANCE_CREATION', { bpmnProcessId: 'order' })));
+      await Promise.all(
+        Array.from({ length: 110 }, () => create('PROCESS_INSTANCE_CREATION', { bpmnProcessId: 'order' })),
+      );
 
     expect(started.partitions[0]?.status.flowControl.limit).toBeLessThan(100);
     expect(warnings.filter((line) => line.includes('starts'))).toEqual([

@@ -10,7 +10,11 @@ import {
   completeAdHocSubProcess,
   evaluateActiveElements,
 } from '../behaviours/activities/ad-hoc-instructions.js';
-import { createAdHocVariables, nextOutput, type NextOutput } from '../behaviours/activities/ad-hoc-variables.js';
+import {
+  createAdHocVariables,
+  nextOutput,
+  type NextOutput,
+} from '../behaviours/activities/ad-hoc-variables.js';
 import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
 import { evaluateBoolean } from '../behaviours/variables/expressions.js';
 import { createJob, evaluateJob, type EvaluatedJob } from '../behaviours/jobs/job-creation.js';

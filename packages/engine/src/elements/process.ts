@@ -1,6 +1,9 @@
 /** The process element itself: the topmost scope of a process instance (spec 10 §3, spec 11 §11.7). */
 import type { ExecutableProcess } from '@grevy/bpmn';
-import { completeCallingActivity, continueCallingActivity } from '../behaviours/activities/called-processes.js';
+import {
+  completeCallingActivity,
+  continueCallingActivity,
+} from '../behaviours/activities/called-processes.js';
 import { deleteHistoryIfDraining } from '../behaviours/instances/drained-history.js';
 import { startNextListener } from '../behaviours/jobs/execution-listeners.js';
 import { resolveElementIncident } from '../behaviours/incidents/incidents.js';

@@ -2,7 +2,10 @@
 import type { NativeUserTask } from '@grevy/bpmn';
 import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
 import { cancelUserTask, createUserTask } from '../behaviours/user-tasks/user-task-lifecycle.js';
-import { evaluateNativeUserTask, type UserTaskProperties } from '../behaviours/user-tasks/user-task-properties.js';
+import {
+  evaluateNativeUserTask,
+  type UserTaskProperties,
+} from '../behaviours/user-tasks/user-task-properties.js';
 import type { ElementProcessor } from './element.js';
 
 export const userTask: ElementProcessor<NativeUserTask, UserTaskProperties> = {

@@ -1,6 +1,12 @@
 /** The step that a process instance has come to, with the instances that it has called, as far as the caller may know it (ADR 316). */
 import type { NextStep, NextStepRequest, RowOf, UserTask, WaitState, WholeVariable } from '@grevy/api';
-import { type Access, BPMN_ELEMENT_TYPES, type Key, partitionOfKey, withAllPermissions } from '@grevy/protocol';
+import {
+  type Access,
+  BPMN_ELEMENT_TYPES,
+  type Key,
+  partitionOfKey,
+  withAllPermissions,
+} from '@grevy/protocol';
 import { ENTITIES } from '../entities/entities.js';
 import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
 import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
@@ -142,7 +148,8 @@ function nextStep(
     ...userTasks.slice(0, 1),
   ];
   const variables = variablesIn(database, scopes, fetchVariables, withAllPermissions(access));
-  const mayGrow = status === 'USER_TASK' && !step.hasMoreItems && keysOf(database, UNFILLED_SCOPE, [key]).length > 0;
+  const mayGrow =
+    status === 'USER_TASK' && !step.hasMoreItems && keysOf(database, UNFILLED_SCOPE, [key]).length > 0;
   return { kind: 'step', step, variables, waitingInstanceKeys, mayGrow };
 }
 

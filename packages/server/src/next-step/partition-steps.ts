@@ -12,7 +12,13 @@ import {
   ReadModelUnavailableError,
 } from '@grevy/read-model';
 import { sleep } from '@grevy/runtime';
-import { MAX_STEP_REREADS, STEP_REREAD_MS, STEP_CATCH_UP_MS, STEP_READS_IN_FLIGHT, STEP_RETRY_MS } from '../limits.js';
+import {
+  MAX_STEP_REREADS,
+  STEP_REREAD_MS,
+  STEP_CATCH_UP_MS,
+  STEP_READS_IN_FLIGHT,
+  STEP_RETRY_MS,
+} from '../limits.js';
 import { InstanceChanges } from './instance-changes.js';
 
 export class PartitionSteps {
@@ -55,7 +61,7 @@ export class PartitionSteps {
     this.#changes.subscribe(request.processInstanceKey, wake);
     signal.addEventListener('abort', wake);
     try {
-      for (let rereads = 0; ; ) {
+      for (let rereads = 0; ;) {
         try {
           const result = await this.#inTurn(read);
           if (result.kind === 'step' && result.mayGrow && timeLeftMs() > 0 && rereads++ < MAX_STEP_REREADS) {

@@ -7,7 +7,11 @@ import { lineWidth, printResult, type OutputOptions } from '../../terminal/outpu
 import { ProgressLine } from '../../terminal/progress-line.js';
 import { formatDate } from '../../terminal/format-date.js';
 import { tableText, type Column } from '../../terminal/table.js';
-import { formatMissingPeriod, formatMissingPeriods, type MissingPeriod } from '../history/format-missing-history.js';
+import {
+  formatMissingPeriod,
+  formatMissingPeriods,
+  type MissingPeriod,
+} from '../history/format-missing-history.js';
 
 export interface BackupOptions extends ManagementOptions, OutputOptions {}
 

@@ -11,7 +11,12 @@ import type {
   MessageStartLock,
 } from '../../state/message-start-event-subscriptions.js';
 import type { KeyedMessage } from '../../state/messages.js';
-import { grantBusinessId, needsClaim, releaseClaimOf, requestClaim } from '../instances/business-id-claims.js';
+import {
+  grantBusinessId,
+  needsClaim,
+  releaseClaimOf,
+  requestClaim,
+} from '../instances/business-id-claims.js';
 import { holderOfBusinessId } from '../instances/business-ids.js';
 import { fingerprintOf, offerOf, type Offer } from './inbound-events.js';
 import { startProcess } from '../instances/process-starts.js';

@@ -1,5 +1,9 @@
 /** BUSINESS_ID_CLAIM ACQUIRE and RELEASE: the commands for the partition that owns a unique business id (ADR 106). */
-import { claimCommand, grantBusinessId, verifyHolder } from '../../behaviours/instances/business-id-claims.js';
+import {
+  claimCommand,
+  grantBusinessId,
+  verifyHolder,
+} from '../../behaviours/instances/business-id-claims.js';
 import { holderOfBusinessId } from '../../behaviours/instances/business-ids.js';
 import { passBusinessIdOn } from '../../behaviours/messages/message-start-events.js';
 import { sendAfterBatch } from '../../delivery/addressed-command.js';

@@ -3,7 +3,11 @@
  * which distributes them, so every partition sees changes and deployments in the same order.
  */
 import { type CommandIntentOf, EMPTY_DOCUMENT, type RecordOf, type ValueOf } from '@grevy/protocol';
-import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import {
+  acknowledgeDistribution,
+  distribute,
+  isDistributed,
+} from '../../behaviours/partitions/command-distribution.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
 

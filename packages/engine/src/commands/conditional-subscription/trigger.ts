@@ -1,7 +1,11 @@
 /** CONDITIONAL_SUBSCRIPTION TRIGGER and TRIGGER_BATCH: conditions have been found true (spec 30 §3.2, ADR 129). */
 import { EMPTY_DOCUMENT, keyToText, type Key } from '@grevy/protocol';
 import { areConditionsSuspended } from '../../behaviours/events/conditions.js';
-import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/events/event-triggers.js';
+import {
+  canTriggerElement,
+  catchEventById,
+  triggerCatchEvent,
+} from '../../behaviours/events/event-triggers.js';
 import { raiseIncident } from '../../behaviours/incidents/incidents.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';

@@ -3,7 +3,11 @@
  * which distributes them.
  */
 import type { CommandIntentOf, GlobalListenerValue, RejectionType } from '@grevy/protocol';
-import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import {
+  acknowledgeDistribution,
+  distribute,
+  isDistributed,
+} from '../../behaviours/partitions/command-distribution.js';
 import { MAX_GLOBAL_LISTENERS } from '../../limits.js';
 import type { GlobalListeners } from '../../state/global-listeners.js';
 import type { CommandHandler } from '../handler.js';

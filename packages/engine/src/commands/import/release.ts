@@ -18,7 +18,10 @@ import {
   type Key,
   type ValueOf,
 } from '@grevy/protocol';
-import { acknowledgeDistribution, otherPartitions } from '../../behaviours/partitions/command-distribution.js';
+import {
+  acknowledgeDistribution,
+  otherPartitions,
+} from '../../behaviours/partitions/command-distribution.js';
 import type { Processing } from '../../kernel/processing.js';
 import { IMPORT_PAGE_BATCH_SHARE, IMPORT_PAGE_ITEMS } from '../../limits.js';
 import type { CommandHandler } from '../handler.js';

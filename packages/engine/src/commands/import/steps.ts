@@ -14,7 +14,11 @@ import {
   type Key,
   type RecordOf,
 } from '@grevy/protocol';
-import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import {
+  acknowledgeDistribution,
+  distribute,
+  isDistributed,
+} from '../../behaviours/partitions/command-distribution.js';
 import { importFinding } from '../../import/findings.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';

@@ -1,6 +1,10 @@
 /** JOB_POLICY SET, PAUSE, RESUME and DELETE (spec 38 §1). The first partition distributes the resulting policy, as SET or DELETE. */
 import { jobPolicyName, NO_KEY, type CommandIntentOf, type JobPolicyValue, type Key } from '@grevy/protocol';
-import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import {
+  acknowledgeDistribution,
+  distribute,
+  isDistributed,
+} from '../../behaviours/partitions/command-distribution.js';
 import { notifyJobsAvailable } from '../../behaviours/jobs/jobs.js';
 import type { Processing } from '../../kernel/processing.js';
 import {

@@ -2,7 +2,10 @@
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import { VALUE_TYPES, type JobValue, type UserTaskValue } from '@grevy/protocol';
 import { completerOf, writeActor } from '../../behaviours/user-tasks/actors.js';
-import { assignBusinessIdOfCompletion, assignmentRejection } from '../../behaviours/instances/business-ids.js';
+import {
+  assignBusinessIdOfCompletion,
+  assignmentRejection,
+} from '../../behaviours/instances/business-ids.js';
 import { storeResult } from '../../behaviours/events/event-triggers.js';
 import { completeListener } from '../../behaviours/jobs/execution-listeners.js';
 import { checkLease } from '../../behaviours/jobs/job-leases.js';

@@ -1,6 +1,10 @@
 /** JOB THROW_ERROR: a worker reports a business error; a catch event of the process handles it (spec 13 §3.3). */
 import { keyToText, NO_CATCH_EVENT_FOUND, type Key, type ValueOf } from '@grevy/protocol';
-import { findErrorCatchEvent, isCaught, uncaughtErrorMessage } from '../../behaviours/events/catch-event-search.js';
+import {
+  findErrorCatchEvent,
+  isCaught,
+  uncaughtErrorMessage,
+} from '../../behaviours/events/catch-event-search.js';
 import { canTriggerElement, triggerCatchEvent } from '../../behaviours/events/event-triggers.js';
 import { checkLease } from '../../behaviours/jobs/job-leases.js';
 import { ELEMENTS } from '../../elements/registry.js';

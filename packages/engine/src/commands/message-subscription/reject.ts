@@ -3,7 +3,11 @@
  * (spec 12 §12.3.2).
  */
 import { isMessageFor } from '../../behaviours/messages/inbound-events.js';
-import { correlate, passUnbufferedMessageOn, sendToElement } from '../../behaviours/messages/message-correlation.js';
+import {
+  correlate,
+  passUnbufferedMessageOn,
+  sendToElement,
+} from '../../behaviours/messages/message-correlation.js';
 import type { CommandHandler } from '../handler.js';
 
 export const rejectMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {

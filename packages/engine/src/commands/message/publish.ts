@@ -4,7 +4,11 @@
  */
 import { publisherOf } from '../../behaviours/user-tasks/actors.js';
 import { isRepetitionOf } from '../../behaviours/messages/inbound-events.js';
-import { deliverMessage, publicationRejection, receiversOf } from '../../behaviours/messages/message-delivery.js';
+import {
+  deliverMessage,
+  publicationRejection,
+  receiversOf,
+} from '../../behaviours/messages/message-delivery.js';
 import { deliveredCopiesOf, enqueueMessage, mustBeQueued } from '../../behaviours/messages/message-queue.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { CommandHandler } from '../handler.js';

@@ -1,7 +1,11 @@
 /** An embedded form is a part of its process definition, so a task with one gets the form of its target (spec 31 §9). */
 import { EMBEDDED_FORM_PREFIX, RESERVED_HEADER_PREFIX, type UserTaskForm } from '@grevy/bpmn';
 import { documentEntries, documentFromEntries, jsonString, type JsonDocument } from '@grevy/protocol';
-import { evaluateForm, formKeyHeaderOf, type FormReference } from '../../behaviours/user-tasks/user-task-properties.js';
+import {
+  evaluateForm,
+  formKeyHeaderOf,
+  type FormReference,
+} from '../../behaviours/user-tasks/user-task-properties.js';
 import type { ElementContext } from '../../elements/element.js';
 import { isFailure } from '../../failure.js';
 import { jobBasedUserTask } from '../user-task/requested-changes.js';

@@ -4,7 +4,10 @@ import { isAtItsListeners } from '../../behaviours/tokens/direct-termination.js'
 import { startNextListener } from '../../behaviours/jobs/execution-listeners.js';
 import { resolveElementIncident } from '../../behaviours/incidents/incidents.js';
 import { cancelJobOf } from '../../behaviours/jobs/jobs.js';
-import { cancelUserTaskWithoutListeners, continueChange } from '../../behaviours/user-tasks/user-task-lifecycle.js';
+import {
+  cancelUserTaskWithoutListeners,
+  continueChange,
+} from '../../behaviours/user-tasks/user-task-lifecycle.js';
 import type { ElementContext } from '../../elements/element.js';
 import { endTerminatingProcess } from '../../elements/process.js';
 import { ELEMENTS } from '../../elements/registry.js';

@@ -1,7 +1,11 @@
 /** PROCESS_MESSAGE_SUBSCRIPTION CORRELATE: a message has arrived for an element (spec 12 §12.3.2). */
 import { EMPTY_DOCUMENT, keyToText, NO_KEY, type RejectionType, type ValueOf } from '@grevy/protocol';
 import { isMessageOutOfTurn, noteMissedEvent } from '../../behaviours/instances/catch-up.js';
-import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/events/event-triggers.js';
+import {
+  canTriggerElement,
+  catchEventById,
+  triggerCatchEvent,
+} from '../../behaviours/events/event-triggers.js';
 import { fingerprintOf } from '../../behaviours/messages/inbound-events.js';
 import {
   correlatedAcknowledgement,

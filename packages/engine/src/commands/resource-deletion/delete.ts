@@ -11,7 +11,11 @@ import {
   type RecordOf,
   type ValueOf,
 } from '@grevy/protocol';
-import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import {
+  acknowledgeDistribution,
+  distribute,
+  isDistributed,
+} from '../../behaviours/partitions/command-distribution.js';
 import { awaitsDefinitions } from '../../behaviours/partitions/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';

@@ -1,6 +1,10 @@
 /** SIGNAL BROADCAST: a client or a throw event broadcasts a signal (spec 12 §12.13.2). Signals are never buffered. */
 import type { Key, RecordOf, ValueOf } from '@grevy/protocol';
-import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
+import {
+  acknowledgeDistribution,
+  distribute,
+  isDistributed,
+} from '../../behaviours/partitions/command-distribution.js';
 import { startProcess } from '../../behaviours/instances/process-starts.js';
 import {
   isOfStartEvent,

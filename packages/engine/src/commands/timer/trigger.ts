@@ -1,7 +1,11 @@
 /** TIMER TRIGGER: a timer is due (spec 12 §12.11.3). */
 import { keyToText, NO_KEY, EMPTY_DOCUMENT, type ValueOf } from '@grevy/protocol';
 import { isTimerOutOfTurn, noteMissedEvent } from '../../behaviours/instances/catch-up.js';
-import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/events/event-triggers.js';
+import {
+  canTriggerElement,
+  catchEventById,
+  triggerCatchEvent,
+} from '../../behaviours/events/event-triggers.js';
 import { startProcess } from '../../behaviours/instances/process-starts.js';
 import { repeatTimer } from '../../behaviours/events/timer-cycles.js';
 import { timerDefinitionOf } from '../../behaviours/events/timers.js';

@@ -1,7 +1,11 @@
 /** Throwing a message: a job worker sends it (spec 11 §11.15), or the engine publishes it (ADR 106). */
 import type { JobDefinition, MessagePublication } from '@grevy/bpmn';
 import { createJob, evaluateJob, type EvaluatedJob } from '../../behaviours/jobs/job-creation.js';
-import { evaluateMessage, publishMessage, type Message } from '../../behaviours/messages/message-publication.js';
+import {
+  evaluateMessage,
+  publishMessage,
+  type Message,
+} from '../../behaviours/messages/message-publication.js';
 import type { ElementProcessor } from '../element.js';
 import type { ThrowEvent } from './throw-event.js';
 
