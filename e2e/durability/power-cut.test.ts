@@ -5,6 +5,11 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
+import {
+  loseUnsyncedEntries,
+  RECORDING_SYNCS,
+  syncAllEntries,
+} from '@grevy/test-support/processes/directory-entries';
 import { HAS_LOOP_DEVICE, LoopDisk } from '@grevy/test-support/processes/loop-disk';
 import { run } from '@grevy/test-support/processes/run-program';
 import { send } from '@grevy/test-support/rest/rest-calls';
@@ -12,7 +17,7 @@ import { overdueStores, passErasureDeadline } from '@grevy/test-support/server/f
 import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
 import { AcknowledgedWork, managementOf, WAIT } from './acknowledged-work.js';
 
-const CUTS = Number(process.env['GREVY_POWER_CUTS'] ?? 7);
+const CUTS = Number(process.env['GREVY_POWER_CUTS'] ?? 9);
 const CLUSTER_CUTS = Number(process.env['GREVY_CLUSTER_POWER_CUTS'] ?? 3);
 const TIMEOUT_PER_CUT_MS = 180_000;
 /** A replica would repair such a loss from the others, and so hide it. */
@@ -26,16 +31,23 @@ interface Installation {
   cutPower(): Promise<void>;
   start(): Promise<unknown>;
   /** Further moments to aim at. */
-  readonly moments: readonly (() => Promise<void>)[];
+  readonly moments: readonly ((work: AcknowledgedWork) => Promise<void>)[];
 }
 
 function newDisk(path?: string): LoopDisk {
   const disk = new LoopDisk(path);
   onTestFinished(() => disk.remove());
+  syncAllEntries(disk.path);
   return disk;
 }
 
+function cutPowerOf(disk: LoopDisk): void {
+  disk.cutPower();
+  loseUnsyncedEntries(disk.path);
+}
+
 const settings = (backups: LoopDisk) => ({
+  ...RECORDING_SYNCS,
   ZEEBE_BROKER_DATA_LOGSEGMENTSIZE: '1MB',
   ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
   ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(backups.path, 'backups'),
@@ -58,13 +70,13 @@ const fillAndCheckpoint = (servers: readonly RunningServer[]) =>
   fill(servers[0]).then(() => checkpoint(servers));
 
 async function expectRestored(backups: LoopDisk, backupId: number, work: AcknowledgedWork): Promise<void> {
-  // The next cut can undo the removal of this directory, so every restore has its own.
-  const [env, data] = [settings(backups), join(backups.path, `restored-${backupId}`)];
+  const disk = newDisk();
+  const [env, data] = [settings(backups), join(disk.path, 'data')];
   const restored = await run('grevy', ['restore', '--backup-id', String(backupId), '--data', data], { env });
   expect(restored, restored.stderr).toMatchObject({ exitCode: 0 });
+  cutPowerOf(disk);
   const server = await startServer(['--data', data], env);
   await work.expectWhole(server).finally(() => server.stop('SIGKILL'));
-  rmSync(data, { recursive: true });
 }
 
 async function cutRepeatedly(
@@ -118,9 +130,9 @@ async function cutRepeatedly(
   for (let cut = 0; cut < cuts; cut++) {
     const moment = moments[cut % moments.length];
     await vi.waitFor(() => work.add(servers()[0]), WAIT);
-    await moment();
+    await moment(work);
     await installation.cutPower();
-    backups.cutPower();
+    cutPowerOf(backups);
     await load;
     await vi.waitUntil(installation.start, { timeout: TIMEOUT_PER_CUT_MS });
     await work.expectWhole(servers()[0]);
@@ -148,6 +160,12 @@ test.skipIf(!HAS_LOOP_DEVICE)(
           status: 200,
         });
     };
+    /** A compaction would sync the log's directory too, so there is no checkpoint here. */
+    const afterNewSegment = async (work: AcknowledgedWork) => {
+      const { lastEntry } = await installation.logExtent();
+      while ((await installation.logExtent()).lastEntry === lastEntry) await fill(server);
+      await work.add(server);
+    };
     const installation: Installation = {
       servers: () => [server],
       async logExtent() {
@@ -157,9 +175,9 @@ test.skipIf(!HAS_LOOP_DEVICE)(
         const numbers = names.map((name) => Number(/\d+/.exec(name)[0]));
         return { firstEntry: Math.min(...numbers), lastEntry: Math.max(...numbers) };
       },
-      cutPower: () => server.stop('SIGKILL').then(() => disk.cutPower()),
+      cutPower: () => server.stop('SIGKILL').then(() => cutPowerOf(disk)),
       start,
-      moments: [afterResuming],
+      moments: [afterNewSegment, afterResuming],
     };
 
     const { cancelled } = await cutRepeatedly(installation, backups, CUTS);
@@ -228,7 +246,7 @@ test.skipIf(!HAS_LOOP_DEVICE || NATS_SERVER === undefined)(
             cluster.kill(nodeId, { withServer: false }),
           ]),
         );
-        for (const disk of disks) disk.cutPower();
+        for (const disk of disks) cutPowerOf(disk);
       },
       start,
       moments: [afterBlockDeletion, afterTransfers],

@@ -3,6 +3,7 @@ import { mkdir, open, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { messageOf } from '@grevy/protocol/message-of';
 import { privateDirectoryMode } from '@grevy/runtime';
+import { rename } from '@grevy/runtime/rename';
 import { systemErrorCode } from './log-error.js';
 
 /** What file systems answer that cannot sync a directory (network and FUSE ones): their servers keep names by themselves. */
@@ -45,6 +46,14 @@ export async function createDirectory(path: string): Promise<void> {
   if (!(await stat(path)).isDirectory()) {
     throw creationError(path, Object.assign(new Error('there is a file of that name'), { code: 'ENOTDIR' }));
   }
+}
+
+/** Moves a file or a directory. The new name is durable before the old one is gone, so a power failure cannot lose both. */
+export async function moveDurably(from: string, to: string): Promise<void> {
+  await createDirectory(dirname(to));
+  await rename(from, to);
+  await syncDirectory(dirname(to));
+  await syncDirectory(dirname(from));
 }
 
 async function exists(path: string): Promise<boolean> {

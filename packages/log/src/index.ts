@@ -33,5 +33,5 @@ export { LocalLog } from './local-log.js';
 export { LocalLogReader, type LocalLogReaderOptions } from './local-log-reader.js';
 export { decodeRecords, encodeRecords } from './record-batch.js';
 export { crc32 } from './checksum.js';
-export { createDirectory, syncDirectory } from './directories.js';
+export { createDirectory, moveDurably, syncDirectory } from './directories.js';
 export type { OpenSegmentFile, SegmentAccess, SegmentFile } from './segment-file.js';

@@ -8,10 +8,10 @@
  *     <name>.<time>/        its files when it was found irreparable
  */
 import { existsSync } from 'node:fs';
-import { copyFile, link, mkdir, rename, rm } from 'node:fs/promises';
+import { copyFile, link, mkdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { writeFileAtomically } from '@grevy/broker';
-import { createDirectory, syncDirectory } from '@grevy/log';
+import { createDirectory, moveDurably } from '@grevy/log';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
 import { directoriesOf, filesOf, ignoreMissing, namesIn, type ReplicaFiles } from './replica-files.js';
 
@@ -81,10 +81,8 @@ export class DamagedReplicas {
     const aside = join(this.directory, FOLDER, `${name}.replaced`);
     const paths = directoriesOf(replica).map((path) => join(this.directory, path));
     for (const path of paths.filter((each) => existsSync(each))) {
-      await mkdir(aside, { recursive: true });
       await rm(join(aside, basename(path)), { recursive: true, force: true });
-      await rename(path, join(aside, basename(path)));
-      await syncDirectory(dirname(path));
+      await moveDurably(path, join(aside, basename(path)));
     }
     this.#rebuilding.add(name);
     await this.#resolve(name);

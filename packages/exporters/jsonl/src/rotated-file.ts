@@ -6,7 +6,7 @@
  * the record of that line was not acknowledged and comes again.
  */
 import { mkdir, open, readdir, rename, rm, type FileHandle } from 'node:fs/promises';
-import { basename, dirname } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { repairUnfinishedLine, truncatable } from '@grevy/exporter-api';
 import { withLockedFile } from './file-lock.js';
 import { MAX_ROTATION_DIGITS } from './limits.js';
@@ -27,7 +27,7 @@ export class RotatedFile {
   private constructor(private readonly options: RotatedFileOptions) {}
 
   static async open(options: RotatedFileOptions): Promise<RotatedFile> {
-    await mkdir(dirname(options.path), { recursive: true });
+    await createDirectory(resolve(dirname(options.path)));
     await withLockedFile(options.path, async (file) => {
       // A pipe or a terminal cannot be synced or repaired, and the log of the server would get between the lines.
       if (!(await file.stat()).isFile()) throw new Error(`${options.path} is not a regular file.`);
@@ -118,6 +118,12 @@ async function holdsRecords(path: string): Promise<boolean> {
   } catch {
     return false;
   }
+}
+
+async function createDirectory(directory: string): Promise<void> {
+  const first = await mkdir(directory, { recursive: true });
+  for (let created = directory; first !== undefined && created.startsWith(first); created = dirname(created))
+    await syncDirectory(dirname(created));
 }
 
 /** Makes the new names durable. Windows has no such call and needs none. */

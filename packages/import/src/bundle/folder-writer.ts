@@ -1,7 +1,7 @@
 /** Writes the files of a bundle: for their owner only, durably, and with their checksums. */
 import { createHash } from 'node:crypto';
 import { chmod, type FileHandle, mkdir, open, readdir, rm, rmdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { BUNDLE_WRITE_LENGTH, MAX_BUNDLE_FILE_BYTES, MAX_BUNDLE_LINE_BYTES } from '../limits.js';
 import { BundleError } from './bundle.js';
 import {
@@ -32,8 +32,14 @@ export class FolderWriter {
 
   /** @throws BundleError if the folder has other files than those of an interrupted attempt */
   static async begin(directory: string): Promise<FolderWriter> {
-    const isNew = (await mkdir(directory, { recursive: true, mode: OWNER_FOLDER })) !== undefined;
-    const writer = new FolderWriter(directory, isNew);
+    const first = await mkdir(resolve(directory), { recursive: true, mode: OWNER_FOLDER });
+    for (
+      let created = resolve(directory);
+      first !== undefined && created.startsWith(first);
+      created = dirname(created)
+    )
+      await syncFolder(dirname(created));
+    const writer = new FolderWriter(directory, first !== undefined);
     const names = (await readdir(directory)).filter((name) => name !== 'lost+found');
     const isInterrupted =
       names.includes(INCOMPLETE_MARKER) &&

@@ -5,8 +5,7 @@
  */
 import { partitionOf } from '@grevy/scaling';
 import { existsSync } from 'node:fs';
-import { mkdir, rename } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { partitionRoot } from '@grevy/broker';
 import {
   acceptEndOfLog,
@@ -16,7 +15,7 @@ import {
   isStateOfLog,
   replayStreams,
 } from '@grevy/cluster';
-import { type PartitionLog, syncDirectory } from '@grevy/log';
+import { moveDurably, type PartitionLog } from '@grevy/log';
 import { lastRecordIn, READ_MODEL_FILE } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { appendSkip } from '../backup/import-partition.js';
@@ -102,11 +101,8 @@ async function moveLostAside(log: PartitionLog, { dataDirectory, report }: Accep
   if (keepsHistory && keepsState) return;
   const time = new Date(SYSTEM_RUNTIME.now()).toISOString().replaceAll(/[:.]/g, '-');
   const aside = join(dataDirectory, `before-loss-${partitionId}-${time}`);
-  const move = (from: string, name: string) =>
-    rename(from, join(aside, name)).then(() => syncDirectory(dirname(from)));
-  await mkdir(aside);
-  if (!keepsHistory) await move(history, 'read-model');
-  if (!keepsState) await move(state, 'partition');
+  if (!keepsHistory) await moveDurably(history, join(aside, 'read-model'));
+  if (!keepsState) await moveDurably(state, join(aside, 'partition'));
   report(`This broker's previous data for partition ${partitionId} is in ${aside}.`);
 }
 

@@ -21,10 +21,10 @@ export const INCIDENTS: ProblemCheck = {
         incidentKey,
         causeId: newest.causeId ?? undefined,
         processDefinitionKeys: versions.length === groups.length ? [...new Set(versions)] : undefined,
-        instances: sumOf(groups, ({ instances, count }) => instances ?? count),
-        lastDate: newest.newestMs === undefined ? undefined : new Date(newest.newestMs).toISOString(),
+        instances: sumOf(groups, ({ instances }) => instances),
+        lastDate: new Date(newest.newestMs).toISOString(),
         hasOneMessage: groups.every(
-          ({ messageHash = null }) => messageHash !== null && messageHash === newest.messageHash,
+          ({ messageHash }) => messageHash !== null && messageHash === newest.messageHash,
         ),
       };
     });
