@@ -60,7 +60,7 @@ describe('a result that does not come in time', () => {
     ['order', { processDefinitionId: 'order' }],
     ['12', { processDefinitionKey: '12' }],
   ])('names the new instance of %s, although older ones are running', async (process, filter) => {
-    const { calls } = failWith('DEADLINE_EXCEEDED');
+    const { calls } = failWith('DEADLINE_EXCEEDED').mock;
     const startedMs = Date.now();
     stub(Date, 'now', () => startedMs + calls.length * 10_000);
     const startedAt = (ms: number) => ({ ...INSTANCE, startDate: new Date(ms).toISOString() });

@@ -247,13 +247,13 @@ it.each([
 });
 
 it.each([
-  [[TASK], { caseName: 'A1' }, '/1', 'A1'],
-  [[], {}, '/requests/7', 'Order'],
+  [[{ ...TASK, assignee: ANA.username }], { caseName: 'A1' }, '/1', 'A1'],
+  [[{ ...TASK, assignee: 'somebody else' }], {}, '/requests/7', 'Order'],
   [[], undefined, '/requests', 'Order'],
 ])(
   'leads from a start to the first own task, or else to the request (%#)',
-  async (items, request, to, name) => {
-    serve((path) => (path.endsWith('search') ? { items } : (request ?? rejected(404))));
+  async (userTasks, request, to, name) => {
+    serve((path) => (path.endsWith('next-step') ? { userTasks } : (request ?? rejected(404))));
     tell(undefined);
     await showStarted('7', 'Order', ANA);
     expect([location.pathname, rememberedRequests(ANA)]).toEqual([TASKLIST + to, ['7']]);

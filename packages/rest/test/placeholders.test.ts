@@ -51,6 +51,7 @@ const EMPTY_LITERALS = {
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
   'requests/own-requests.ts': { nextCursor: 'The last page has no next one.' },
   'rows.ts': { hasMoreTotalItems: EXACT_COUNT },
+  'sign-in/claim-sources.ts': { values: NO_RESPONSE },
   'sign-in/issuer-sessions.ts': { value: NO_RESPONSE },
   'whole-values.ts': { isTruncated: WHOLE_VALUE },
 };

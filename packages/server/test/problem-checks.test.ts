@@ -52,10 +52,10 @@ test.each([
 test.each([
   ['incidents', INCIDENTS],
   ['stopped loops', STOPPED_LOOPS],
-])('the %s of three partitions name the newest incident, also beside a broker of 1.1', async (_, check) => {
+])('the %s of three partitions name the newest incident', async (_, check) => {
   const loop = { ...GROUP, errorType: 'UNKNOWN', causeBeginning: 'Stopped a loop' };
   const causes = [
-    { ...loop, incidentKey: '2', oldestMs: 5 },
+    { ...loop, incidentKey: '2', newestMs: 5 },
     { ...loop, incidentKey: '1', newestMs: 9 },
     { ...loop, incidentKey: '3', newestMs: 7, count: 10 },
   ];

@@ -60,6 +60,7 @@ A deployment succeeds with a warning, which says what happens instead, for:
 - Standard loop markers, loop cardinality, default flows and conditions outside of gateways, \`bpmn:script\`, performers, data assignments and DMN decision services.
 - Calls of FEEL functions that do not exist with those arguments, and therefore give null.
 - Expressions without variables that always fail, and forms that cannot be shown.
+- Cycles with a start date, which [do not keep their day and time](../guides/messages-and-timers.md#run-a-process-on-a-schedule).
 - Elements that a partly drawn diagram [does not show](cli.md#lay-out-diagrams).
 - Calls of \`completed by\` that name no user task of the process, and calls of it or of \`started by\` in a decision or a form.
 
