@@ -8,7 +8,7 @@ import { LICENCE_FILES } from './copy-licence.mjs';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const SOURCES = ['packages', 'scripts/build', 'package-lock.json', 'tsconfig.base.json', 'tsconfig.json'];
 /** Folders that no build reads, or that it writes. */
-const OTHER_FOLDERS = /^packages\/(test-support|(exporters\/)?[^/]+\/(dist|node_modules|test|types))$/;
+const OTHER_FOLDERS = /^packages\/(test-support|(exporters\/)?[^/]+\/(api|dist|node_modules|test|types))$/;
 const noteOfBuild = join(root, '.cache/built-sources');
 
 /** Names, sizes and times of all sources: changes with each of them. */

@@ -13,7 +13,7 @@ import {
 } from '@grevy/test-support/transcripts/transcript';
 import { recordLine } from '@grevy/test-support/transcripts/transcript-lines';
 import { TestEngine } from '../src/index.js';
-import { isWritten, play } from './support/transcript-steps.js';
+import { isWritten, play, write } from './support/transcript-steps.js';
 
 const root = fileURLToPath(new URL('../../engine/test/transcripts/', import.meta.url));
 const transcripts = readdirSync(root, { recursive: true, encoding: 'utf8' })
@@ -62,6 +62,7 @@ const WITH_LEASE = / lease=true/;
 const WITH_SECRETS = /^commands\/job-secret-/;
 /** In a test engine, the gateway polls for the stream when a job comes back; job-policies.test.ts covers that. */
 const WITH_RETURNING_JOBS = 'commands/job-stream';
+const EMPTY_ACTIVATION = /^E JOB_BATCH ACTIVATED .* jobKeys=\[\]/;
 const playable = transcripts.filter(
   ([name, { steps }]) =>
     !WITH_SECRETS.test(name) &&
@@ -95,6 +96,9 @@ it.each(playable)('%s', async (name, transcript) => {
     if (isDown) engine.pause();
     for (const each of command.split('\n')) await play(engine, transcript, each);
     if (isDown) await engine.resume();
+    // A gateway writes no activation that would be empty, but the later keys of the transcript count it.
+    if (engine.records.length === before && golden.some((line) => EMPTY_ACTIVATION.test(line)))
+      await write(engine, 'activate', command.split(' ').slice(1), 1);
     const lines = engine.records
       .slice(before)
       .map((record) => (partitions === 1 ? '' : `P${record.partitionId} `) + recordLine(record));

@@ -135,6 +135,9 @@ async function walk(
 ): Promise<Visit[]> {
   const visits: Visit[] = [];
   for (const operation of operations) {
+    // Connectors that have not reported for some seconds count as stopped.
+    if (/\/(connectors|problems|answers)$/.test(operation.path))
+      for (const scene of [ofOther, ofOwner]) await scene?.reportConnectors();
     visits.push(
       ...(await Promise.all(
         requestsOf(operation, known).map((each) => visit(api, headers, operation, each)),
@@ -160,8 +163,6 @@ function showing(visits: readonly Pick<Visit, 'request' | 'text'>[], texts: read
 const ownersMarks = () => [OWNER.marker, SECRET, ...ofOwner.keys];
 const isEmpty = ({ text }: Visit) =>
   /^\[\]|"(items|entries|steps)":\[\]/.test(text) && !/"items":\[\{/.test(text);
-/** The scene reports its connectors once, so they count as stopped from some moment of the run on. */
-const LIVENESS_OF_CONNECTORS = /"isRunning":\w+|"state":"(UP|DOWN)","problems":\[.*?\](?=,"events")/g;
 /** The minutes of the job activity move with the clock, so their sums are compared. The scene's workers poll only once. */
 const withSteadyActivity = (text: string) =>
   text
@@ -169,10 +170,7 @@ const withSteadyActivity = (text: string) =>
     .replace(/,?\{"name":"[^"]*","activeJobs":0,[^}]*\}|"isPolling":\w+/g, '')
     .replaceAll('"workers":[,', '"workers":[');
 const summary = (visits: readonly Visit[]) =>
-  visits.map(
-    ({ request, status, text }) =>
-      `${request} ${status} ${withSteadyActivity(text).replace(LIVENESS_OF_CONNECTORS, '')}`,
-  );
+  visits.map(({ request, status, text }) => `${request} ${status} ${withSteadyActivity(text)}`);
 
 /** Opens an event stream; `text` grows until the stream ends. */
 async function listen(api: Api, headers: Headers, path = '/grevy/events') {

@@ -131,12 +131,14 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
     return (await ask('POST', '/jobs/activation', { ...request, requestTimeout: 30_000 })).jobs[0];
   };
   const listener = { type: 'acme:feed', tenantId, processDefinitionId: 'order', address: marker, events: [] };
-  await ask('POST', '/grevy/connectors/reports', {
-    runtimeId: marker,
-    host: marker,
-    tenantIds: [tenantId],
-    listeners: [{ ...listener, elements: [{ elementId: `${marker}-paid`, version: 1 }] }],
-  });
+  const reportConnectors = () =>
+    ask('POST', '/grevy/connectors/reports', {
+      runtimeId: marker,
+      host: marker,
+      tenantIds: [tenantId],
+      listeners: [{ ...listener, elements: [{ elementId: `${marker}-paid`, version: 1 }] }],
+    });
+  await reportConnectors();
   const start = async (processDefinitionId: string, more: object = {}): Promise<RestResponse> => {
     const body = { processDefinitionId, tenantId, ...more };
     let reply = await send(server, 'POST', '/process-instances', { headers, body });
@@ -238,7 +240,7 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
     tenantIds: [tenantId],
     userTaskKeys: [userTaskKey],
   };
-  return { known, keys: Object.values(keys) as string[] };
+  return { known, keys: Object.values(keys) as string[], reportConnectors };
 }
 
 function sameFor(value: unknown, ...names: string[]): Known {

@@ -87,7 +87,7 @@ async function control(engine: TestEngine, verb: string, [first = '']: readonly 
 }
 
 /** The step as the engine's own tests play it, with what a test engine has for commands of any kind. */
-function write(
+export function write(
   engine: TestEngine,
   verb: string,
   words: readonly string[],

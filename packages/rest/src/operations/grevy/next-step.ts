@@ -1,8 +1,9 @@
 /** The wait for the next step of a process instance (ADR 316). */
 import { nextStep, nextStepRequest } from '@grevy/api';
+import { perResource } from '@grevy/protocol';
 import { optionalJsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
-import { READS_INSTANCES } from '../../permissions.js';
+import { READS_INSTANCES, READS_USER_TASKS } from '../../permissions.js';
 import { EncodedText, ok } from '../../response.js';
 
 export const NEXT_STEP_OPERATION = operation({
@@ -11,7 +12,7 @@ export const NEXT_STEP_OPERATION = operation({
   summary:
     'Wait until an instance has an open user task or an incident, has reached an element, or has ended',
   writes: false,
-  permission: READS_INSTANCES,
+  permission: perResource(...READS_INSTANCES.perResource, ...READS_USER_TASKS.perResource),
   body: optionalJsonBody(nextStepRequest),
   response: ok(nextStep),
   handle: async ({ path, body }, call) => {
