@@ -61,6 +61,9 @@ export const MAX_TIMED_JOBS = 2_000;
 /** Quick jobs that may pile up at a congested partition before starts are shed. They keep the workers busy. */
 export const TOLERATED_BACKLOG = 300;
 
+/** Each interval without congestion multiplies the room for further quick jobs by this factor. */
+export const BACKLOG_RELIEF_FACTOR = 4;
+
 /** A process or tenant is heavy if it causes at least this share of the work that the largest one causes. */
 export const HEAVY_SHARE = 0.5;
 

@@ -93,6 +93,7 @@ export class CommandLimiter {
   queued(fromMs: number, untilMs: number): void {
     this.#advance(fromMs);
     this.#congestion.queued(untilMs - fromMs);
+    if (this.#congestion.isCongested) this.#backlog.congested();
   }
 
   eventWritten({ valueType, intent, key, value }: AnyRecord, monotonicMs: number): void {
@@ -148,7 +149,7 @@ export class CommandLimiter {
     const intervalMs = monotonicMs - (this.#intervalStartMs ??= monotonicMs);
     if (intervalMs < FLOW_WINDOW_MS) return;
     this.#intervalStartMs = monotonicMs;
-    this.#congestion.endInterval(intervalMs);
+    this.#congestion.endInterval(intervalMs, this.#backlog.room <= 0);
     this.#backlog.endInterval(intervalMs, this.#congestion.isCongested);
     this.#shares.fade(intervalMs / FLOW_WINDOW_MS);
   }

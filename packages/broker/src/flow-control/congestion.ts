@@ -2,7 +2,7 @@
  * Whether commands queue at a partition (spec 15 §7). As in CoDel, only the time in the queue counts, and each interval starts
  * anew. The wait for a sync is no part of that time, so a slow disk alone causes no congestion.
  */
-import { CONGESTED_SHARE, RELIEVED_SHARE } from '../limits.js';
+import { CONGESTED_SHARE, FLOW_WINDOW_MS, RELIEVED_SHARE } from '../limits.js';
 
 export class Congestion {
   #queuedMs = 0;
@@ -14,10 +14,12 @@ export class Congestion {
 
   queued(durationMs: number): void {
     this.#queuedMs += durationMs;
+    this.#isCongested ||= this.#queuedMs >= FLOW_WINDOW_MS * CONGESTED_SHARE;
   }
 
-  endInterval(intervalMs: number): void {
-    this.#isCongested = this.#queuedMs >= intervalMs * (this.#isCongested ? RELIEVED_SHARE : CONGESTED_SHARE);
+  endInterval(intervalMs: number, isShedding: boolean): void {
+    const share = this.#isCongested || isShedding ? RELIEVED_SHARE : CONGESTED_SHARE;
+    this.#isCongested = this.#queuedMs >= intervalMs * share;
     this.#queuedMs = 0;
   }
 }

@@ -6,7 +6,13 @@
  * worker that is slow or absent, so its backlog may grow freely.
  */
 import type { Key, ValueOf } from '@grevy/protocol';
-import { MAX_TIMED_JOBS, QUICK_JOB_LATENCIES, SLOW_JOB_LATENCIES, TOLERATED_BACKLOG } from '../limits.js';
+import {
+  BACKLOG_RELIEF_FACTOR,
+  MAX_TIMED_JOBS,
+  QUICK_JOB_LATENCIES,
+  SLOW_JOB_LATENCIES,
+  TOLERATED_BACKLOG,
+} from '../limits.js';
 
 interface JobType {
   isQuick: boolean;
@@ -28,12 +34,13 @@ export class WorkerBacklog {
   #meanLatencyMs = 0;
   /** By Little's law, the mean number of quick handlers that have lately waited for a response. */
   #waitingHandlers = 0;
-  #areWorkersDelayed = false;
+  /** The room beyond `TOLERATED_BACKLOG`; infinite while the backlog is not limited. */
+  #extraRoom = Infinity;
   #growth = 0;
 
   /** How many more jobs may pile up. */
   get room(): number {
-    return this.#areWorkersDelayed ? TOLERATED_BACKLOG - this.#growth : Infinity;
+    return TOLERATED_BACKLOG + this.#extraRoom - this.#growth;
   }
 
   commandProcessed(latencyMs: number): void {
@@ -60,7 +67,7 @@ export class WorkerBacklog {
   completed(key: Key, job: ValueOf<'JOB'>, monotonicMs: number): void {
     const type = this.#typeOf(job);
     const activatedMs = this.#activations.get(key) ?? this.#earlierActivations.get(key) ?? -Infinity;
-    const latencies = type.isQuick ? SLOW_JOB_LATENCIES : QUICK_JOB_LATENCIES;
+    const latencies = type.isQuick && this.#extraRoom < Infinity ? SLOW_JOB_LATENCIES : QUICK_JOB_LATENCIES;
     type.quickLead += monotonicMs - activatedMs <= this.#meanLatencyMs * latencies ? 1 : -1;
     type.completions += 1;
   }
@@ -71,20 +78,24 @@ export class WorkerBacklog {
     for (const { quickLead, completions } of this.#types.values())
       if (quickLead > 0) waitedMs += completions * this.#meanLatencyMs;
     this.#waitingHandlers = (this.#waitingHandlers + waitedMs / intervalMs) / 2;
-    const wereDelayed = this.#areWorkersDelayed;
-    this.#areWorkersDelayed = isCongested && this.#waitingHandlers > 1;
     this.#latencies = { sumMs: 0, count: 0 };
+    // Shedding itself ends the congestion, so lifting the limit at once would let a flood add to the backlog every other interval.
+    this.#extraRoom = this.#extraRoom >= this.#growth ? Infinity : this.#extraRoom * BACKLOG_RELIEF_FACTOR;
+    if (isCongested) this.congested();
     for (const [id, type] of this.#types) {
-      // One calm interval lifts the shedding, but only a second one forgets the backlog.
-      if ((this.#areWorkersDelayed || wereDelayed) && type.quickLead > 0) {
-        type.isQuick = true;
-        type.quickLead = Math.floor(type.quickLead / 2);
-        type.completions = 0;
-      } else {
-        this.#growth -= type.growth;
-        this.#types.delete(id);
-      }
+      type.isQuick = type.quickLead > 0;
+      type.quickLead = Math.floor(type.quickLead / 2);
+      type.completions = 0;
+      if (!type.isQuick) this.#types.delete(id);
+      if (type.isQuick && this.#extraRoom < Infinity) continue;
+      this.#growth -= type.growth;
+      type.growth = 0;
     }
+  }
+
+  /** Limits the backlog if workers are waiting for the partition. */
+  congested(): void {
+    if (this.#waitingHandlers > 1) this.#extraRoom = 1;
   }
 
   #typeOf({ tenantId, type: name }: ValueOf<'JOB'>): JobType {
