@@ -85,6 +85,8 @@ export class WorkerBacklog {
     for (const [id, type] of this.#types) {
       type.isQuick = type.quickLead > 0;
       type.quickLead = Math.floor(type.quickLead / 2);
+      // A worker that completes nothing at a calm partition is probably not waiting for that partition.
+      if (!isCongested && type.completions === 0) type.quickLead = Math.min(type.quickLead, 1);
       type.completions = 0;
       if (!type.isQuick) this.#types.delete(id);
       if (type.isQuick && this.#extraRoom < Infinity) continue;

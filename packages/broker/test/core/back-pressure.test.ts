@@ -173,6 +173,11 @@ describe('half a minute of more starts than a worker can finish', () => {
     expect(started - finished).toBeLessThan(2_000);
   });
 
+  it('holds back most of the flood when shedding leaves the partition almost idle', () => {
+    const { started, finished } = run({ slots: 4, commandMs: () => 0.5, syncMs: () => 50 });
+    expect(started - finished).toBeLessThan(5_000);
+  });
+
   it.each([
     ['is absent', { slots: 0 }],
     ['has a single slot', { slots: 1 }],
