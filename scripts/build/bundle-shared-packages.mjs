@@ -89,7 +89,7 @@ export const importSharedPackages = {
     });
     // esbuild does not follow a `require` that a module has made itself, and the installation has no `yaml` to find.
     bundler.onLoad({ filter: /[\\/]yaml-parser\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8').replace("('yaml')", "('./third-party/yaml/index.cjs')"),
+      contents: readFileSync(path, 'utf8').replace(/\(["']yaml["']\)/, "('./third-party/yaml/index.cjs')"),
     }));
   },
 };
