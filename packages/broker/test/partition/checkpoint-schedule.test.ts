@@ -1,5 +1,6 @@
 // The replicas of a cluster take their checkpoints at different times (ADR 303).
 import { EngineState } from '@grevy/engine';
+import { LogError } from '@grevy/log';
 import { InvariantError } from '@grevy/protocol';
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import { MemoryCheckpoints } from '@grevy/store';
@@ -9,7 +10,7 @@ import { CheckpointSchedule } from '../../src/partition/checkpoint-schedule.js';
 
 const BATCH = { payload: new Uint8Array() };
 
-function follower(nodeId: number, partitionId: number) {
+function follower(nodeId: number, partitionId: number, whenConfirmed = async () => undefined) {
   const runtime = new VirtualRuntime();
   const { tables, keys } = new EngineState(partitionId);
   const compactionPoint = { recentPosition: 0 };
@@ -27,7 +28,7 @@ function follower(nodeId: number, partitionId: number) {
       leader: { nodeId },
       log: { partitionId },
       checkpoints: new MemoryCheckpoints(),
-      whenConfirmed: async () => undefined,
+      whenConfirmed,
       lowestExportedPosition: () => 1,
     },
     FROM_THE_BEGINNING,
@@ -37,7 +38,7 @@ function follower(nodeId: number, partitionId: number) {
     await drive(runtime, new Promise((resolve) => (listener.checkpointTaken = resolve)), 120_000);
     return runtime.monotonicMs();
   };
-  return { core, schedule, compactionPoint, nextCheckpointMs };
+  return { runtime, listener, core, schedule, compactionPoint, nextCheckpointMs };
 }
 
 test.each(['start', 'compaction point'])(
@@ -68,4 +69,19 @@ test('a follower whose checkpoint has broken an invariant takes no further batch
 
   expect(() => schedule.appended(BATCH)).toThrow(InvariantError);
   await expect(schedule.take()).rejects.toThrow(InvariantError);
+});
+
+test.each([
+  ['FENCED', false],
+  ['CLOSED', false],
+  ['CORRUPT', true],
+])('a checkpoint whose log is %s counts as failed: %s', async (code, isFailure) => {
+  const error = new LogError(code, 'No confirmation');
+  const { runtime, listener, schedule } = follower(0, 1, () => Promise.reject(error));
+  const failures = [];
+  listener.checkpointFailed = (failure) => failures.push(failure);
+
+  await drive(runtime, schedule.takeUnasked());
+
+  expect(failures).toEqual(isFailure ? [error] : []);
 });

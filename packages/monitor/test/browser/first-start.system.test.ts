@@ -33,11 +33,10 @@ describe.skipIf(CHROMIUM === undefined)('an empty server', () => {
     for (let steps = 0; steps < 10 && !(await finished.isVisible()); steps += 1) {
       await step.or(finished).first().waitFor();
       if (await finished.isVisible()) break;
-      const why = await page.getByRole('region', { name: 'Status' }).innerText();
-      await step.click();
-      await expect
-        .poll(() => page.getByRole('region', { name: 'Status' }).innerText(), { timeout: 20_000 })
-        .not.toBe(why);
+      // The wording of a reason can change while the step is on its way, so only the end of its button shows progress.
+      const button = await step.elementHandle();
+      await button.click();
+      await button.waitForElementState('hidden');
     }
     await finished.waitFor();
     await page.getByText('Completed', { exact: true }).waitFor();

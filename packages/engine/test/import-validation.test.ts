@@ -168,6 +168,17 @@ it.each([
   expect(rejecting.partition(1).state.tables.dump()).toEqual(before);
 });
 
+it.each([
+  ...['userTaskKey', 'rootProcessInstanceKey'].map((field) => ['USER_TASK', field]),
+  ...['USER_TASK', 'JOB', 'TIMER'].flatMap((type) =>
+    ['elementInstanceKey', 'processInstanceKey'].map((field) => [type, field]),
+  ),
+])('rejects a %s whose %s belongs to another hierarchy', (type, field) => {
+  const entries = changed(type, undefined, {}, { [field]: NEIGHBOUR.rootKey });
+
+  expect(send(rejecting, entries).outcome).toBe('REJECTED');
+});
+
 it('rejects a model that a deployment would reject, and a file that is not the one described', () => {
   const [{ value }] = MOVED.resources;
   const resourceWith = (changes: object) => ({
@@ -216,39 +227,43 @@ function* mutationsOf(schema, value): Generator<object> {
   }
 }
 
-it('bans no instance and leaves the neighbour alone, whichever single field is changed', () => {
-  let cluster = target();
-  let accepted = 0;
-  for (const [index, { type, value }] of ORDER.entries.entries()) {
-    for (const mutated of mutationsOf(INSTANCE_ENTRIES[type], value)) {
-      const { outcome } = send(cluster, ORDER.entries.with(index, { type, value: mutated }));
-      if (outcome === 'REJECTED') continue;
-      expect(outcome).toBe('INSTANCE_IMPORTED');
-      accepted += 1;
-      sendImport(cluster, 1, 'RELEASE');
-      const partition = cluster.partition(1);
-      const own = (table) => [...table.keys()].filter((key) => key > ORDER.rootKey && key < UNUSED_KEY);
-      partition.send('VARIABLE_DOCUMENT', 'UPDATE', NO_KEY, {
-        scopeKey: ORDER.rootKey,
-        variables: '{"carrier":"ship"}',
-      });
-      for (const key of own(partition.state.incidents)) partition.send('INCIDENT', 'RESOLVE', key, {});
-      for (const key of own(partition.state.timers.table))
-        partition.send('TIMER', 'FIRE', key, partition.state.timers.get(key).value);
-      for (const key of [...own(partition.state.jobs), ...own(partition.state.userTasks.native)])
-        partition.send('JOB', 'COMPLETE', key, {});
-      partition.send('MESSAGE', 'PUBLISH', NO_KEY, { name: 'paid', correlationKey: 'b', timeToLive: 0 });
-      cluster.deliver();
-      partition.send('PROCESS_INSTANCE', 'CANCEL', ORDER.rootKey, {});
-      cluster.deliver();
+it(
+  'bans no instance and leaves the neighbour alone, whichever single field is changed',
+  { tags: 'long' },
+  () => {
+    let cluster = target();
+    let accepted = 0;
+    for (const [index, { type, value }] of ORDER.entries.entries()) {
+      for (const mutated of mutationsOf(INSTANCE_ENTRIES[type], value)) {
+        const { outcome } = send(cluster, ORDER.entries.with(index, { type, value: mutated }));
+        if (outcome === 'REJECTED') continue;
+        expect(outcome).toBe('INSTANCE_IMPORTED');
+        accepted += 1;
+        sendImport(cluster, 1, 'RELEASE');
+        const partition = cluster.partition(1);
+        const own = (table) => [...table.keys()].filter((key) => key > ORDER.rootKey && key < UNUSED_KEY);
+        partition.send('VARIABLE_DOCUMENT', 'UPDATE', NO_KEY, {
+          scopeKey: ORDER.rootKey,
+          variables: '{"carrier":"ship"}',
+        });
+        for (const key of own(partition.state.incidents)) partition.send('INCIDENT', 'RESOLVE', key, {});
+        for (const key of own(partition.state.timers.table))
+          partition.send('TIMER', 'FIRE', key, partition.state.timers.get(key).value);
+        for (const key of [...own(partition.state.jobs), ...own(partition.state.userTasks.native)])
+          partition.send('JOB', 'COMPLETE', key, {});
+        partition.send('MESSAGE', 'PUBLISH', NO_KEY, { name: 'paid', correlationKey: 'b', timeToLive: 0 });
+        cluster.deliver();
+        partition.send('PROCESS_INSTANCE', 'CANCEL', ORDER.rootKey, {});
+        cluster.deliver();
 
-      const errors = cluster.journal.filter(({ rejectionType }) => rejectionType === 'PROCESSING_ERROR');
-      expect({ errors, left: exportedState(cluster).hierarchies }, JSON.stringify(mutated)).toEqual({
-        errors: [],
-        left: [NEIGHBOUR],
-      });
-      cluster = target();
+        const errors = cluster.journal.filter(({ rejectionType }) => rejectionType === 'PROCESSING_ERROR');
+        expect({ errors, left: exportedState(cluster).hierarchies }, JSON.stringify(mutated)).toEqual({
+          errors: [],
+          left: [NEIGHBOUR],
+        });
+        cluster = target();
+      }
     }
-  }
-  expect(accepted).toBeGreaterThan(20);
-});
+    expect(accepted).toBeGreaterThan(20);
+  },
+);
