@@ -407,6 +407,7 @@ export default tseslint.config(
         clearInterval: 'readonly',
         setImmediate: 'readonly',
         URL: 'readonly',
+        AbortController: 'readonly',
         fetch: 'readonly',
         FormData: 'readonly',
         Blob: 'readonly',

@@ -1,5 +1,5 @@
 // Cuts the power right after each operation that changes a directory. In a whole server, a later sync often hides a missing one.
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
@@ -19,7 +19,7 @@ import { removeManifest } from '../../packages/cluster/src/integrity/shutdown-ma
 import { CheckpointFiles } from '../../packages/cluster/src/replicas/checkpoint-files.js';
 import { RotatedFile } from '../../packages/exporters/jsonl/src/rotated-file.js';
 import { FolderWriter } from '../../packages/import/src/bundle/folder-writer.js';
-import { createDirectory } from '../../packages/log/src/directories.js';
+import { createDirectory, syncDirectory } from '../../packages/log/src/directories.js';
 import { DurableNote } from '../../packages/log/src/durable-note.js';
 import { openSegmentFile } from '../../packages/log/src/segment-file.js';
 import { SpareSegments } from '../../packages/log/src/spare-segments.js';
@@ -130,4 +130,19 @@ test('a checkpoint from another replica stays', async () => {
   loseUnsyncedEntries(root);
 
   expect(entriesBelow(root)).toContain('state/data.mdb');
+});
+
+test('a rewritten checkpoint does not give way to the old file, which has erased values', async () => {
+  const root = folderWith();
+  const files = new CheckpointFiles(join(root, 'state'));
+  await files.checkpoints.begin().commit(1, new Uint8Array());
+  const fileId = () => statSync(join(root, 'state/data.mdb')).ino;
+  syncAllEntries(root);
+  const old = fileId();
+  await files.checkpoints.rewrite({ reservedBytes: 0, syncDirectory });
+  await files.close();
+
+  loseUnsyncedEntries(root);
+
+  expect(fileId()).not.toBe(old);
 });

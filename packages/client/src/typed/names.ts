@@ -20,7 +20,6 @@ export type Unchecked = string & { readonly unchecked: true };
  */
 export function unchecked(name: string): Unchecked;
 // The result also fits an annotation such as `ProcessTypes<'order'>['start']`.
-// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- inferred from the place of the call
 export function unchecked<Expected = unknown>(variables: Variables): Unchecked & Expected;
 export function unchecked(nameOrVariables: Variables): Unchecked {
   return nameOrVariables as Unchecked;

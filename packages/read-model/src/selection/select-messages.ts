@@ -70,7 +70,7 @@ async function addressedToRunning(
   tenantId: string,
   messages: readonly CaseMessage[],
 ): Promise<readonly CaseMessage[]> {
-  const keys = messages.flatMap(({ correlationKey = '' }) => (correlationKey === '' ? [] : correlationKey));
+  const keys = messages.flatMap(({ correlationKey }) => (correlationKey === '' ? [] : correlationKey));
   if (keys.length === 0) return [];
   const hasKey: Filter = { kind: 'value', comparison: { operator: '$in', value: keys } };
   const filter: Filter = { kind: 'all', filters: [IS_RUNNING, equals('tenantId', tenantId), hasKey] };
