@@ -29,12 +29,19 @@ interface InstanceRow {
 type StoredVariable = readonly [name: string, element: number | null, text: string];
 type Value = InstanceGroup['values'][number];
 
+/** Variables with the same name, scope and types have the same id. */
+interface TypedVariable {
+  readonly id: number;
+  readonly values: readonly Value[];
+}
+
 const INSTANCES_PER_READ = 100;
 
 /** The lists have a line for each row. DISTINCT would create a temporary table for each instance, which costs more than all else. */
 const INSTANCES = `
   SELECT p.key, p.tokens,
-    (SELECT group_concat(json_array(i.element, i.type, i.tokens, (SELECT n.job IS NULL FROM incidents n WHERE n.key = i.incident)), char(10))
+    (SELECT group_concat(json_array(i.element, i.type, i.tokens,
+        iif(i.incident IS NULL, NULL, (SELECT n.job IS NULL FROM incidents n WHERE n.key = i.incident))), char(10))
       FROM elementInstances i INDEXED BY elementInstancesByScope WHERE i.instance = p.key AND i.state = ${ACTIVE}) AS elements,
     (SELECT group_concat(json_object('type', n.name, 'elementId', e.elementId), char(10))
       FROM jobs j INDEXED BY jobsByInstance CROSS JOIN names n ON n.id = j.type CROSS JOIN elements e ON e.id = j.element
@@ -88,22 +95,26 @@ function instanceStates(
   if (!isDefinitionVisible(database, query.processDefinitionKey, access)) return [];
   const pathsByName = new Map<string | undefined, InstanceStatesQuery['paths']>();
   for (const path of query.paths) pathsByName.set(path[0], [...(pathsByName.get(path[0]) ?? []), path]);
-  const groups = new Map<string, InstanceGroup>();
-  for (const { key, tokens, elements, jobs, variables } of instancesOf(database, query)) {
-    const stored = JSON.parse(distinct(variables)) as readonly StoredVariable[];
-    const values = stored.flatMap(([name, element, text]) =>
-      element === null ? valuesIn(text, pathsByName.get(name)) : [],
-    );
-    const locals = stored.flatMap(([name, element]) => (element === null ? [] : [name, element]));
-    const state = distinct(elements) + distinct(jobs) + JSON.stringify([tokens, values, locals]);
-    const group = groups.get(state) ?? {
-      count: 0,
-      processInstanceKey: keyTextOf(key),
-      tokens: tokensOf(database, keyTextOf(key)).tokens,
-      jobs: JSON.parse(distinct(jobs)) as InstanceGroup['jobs'],
-      values,
-    };
-    if (groups.set(state, { ...group, count: group.count + 1 }).size > MAX_INSTANCE_STATES)
+  const variableOf = variableReader(pathsByName);
+  const groups = new Map<string, Omit<InstanceGroup, 'count'> & { count: number }>();
+  for (const row of instancesOf(database, query)) {
+    const [jobs, variables] = [distinct(row.jobs).join(), distinct(row.variables).map(variableOf)];
+    const ids = [...new Set(variables.map(({ id }) => id))];
+    const state = `${row.tokens} ${distinct(row.elements).join()} ${jobs} ${ids.join()}`;
+    const group = groups.get(state);
+    if (group !== undefined) {
+      group.count += 1;
+      continue;
+    }
+    const processInstanceKey = keyTextOf(row.key);
+    groups.set(state, {
+      count: 1,
+      processInstanceKey,
+      tokens: tokensOf(database, processInstanceKey).tokens,
+      jobs: JSON.parse(`[${jobs}]`) as InstanceGroup['jobs'],
+      values: variables.flatMap(({ values }) => values),
+    });
+    if (groups.size > MAX_INSTANCE_STATES)
       throw new QueryError(
         `The instances of this version are in more than ${MAX_INSTANCE_STATES} different states.`,
       );
@@ -128,9 +139,27 @@ function* instancesOf(
       .all(JSON.stringify(keys.slice(first, first + INSTANCES_PER_READ)), ...names);
 }
 
-/** The lines as a JSON list, sorted and each once. */
-function distinct(lines: string | null): string {
-  return `[${[...new Set(lines?.split('\n'))].sort().join()}]`;
+/** The lines, sorted and each once. */
+function distinct(lines: string | null): readonly string[] {
+  return (lines?.split('\n') ?? []).sort().filter((line, index, all) => line !== all[index - 1]);
+}
+
+/** Reads the line of a variable. Most lines have only a first character of the value and recur, so these are cached. */
+function variableReader(
+  pathsByName: ReadonlyMap<string | undefined, InstanceStatesQuery['paths']>,
+): (line: string) => TypedVariable {
+  const byLine = new Map<string, TypedVariable>();
+  const byTypes = new Map<string, TypedVariable>();
+  const read = (line: string): TypedVariable => {
+    const [name, element, text] = JSON.parse(line) as StoredVariable;
+    const values = element === null ? valuesIn(text, pathsByName.get(name)) : [];
+    const types = JSON.stringify(element === null ? values : [name, element]);
+    const variable = byTypes.get(types) ?? { id: byTypes.size, values };
+    byTypes.set(types, variable);
+    if (text.length <= 1) byLine.set(line, variable);
+    return variable;
+  };
+  return (line) => byLine.get(line) ?? read(line);
 }
 
 function valuesIn(text: string, paths: InstanceStatesQuery['paths'] = []): readonly Value[] {
