@@ -52,6 +52,12 @@ const RESPONSE_HEADERS: Fields = {
   'content-type': 'application/grpc',
   'grpc-accept-encoding': 'gzip',
 };
+
+/** Under overload, thousands of calls a second get the same error. HPACK encodes the same object of headers only once. */
+const ERROR_RESPONSES = {
+  direct: new WeakMap<GrpcError, Fields>(),
+  proxied: new WeakMap<GrpcError, Fields>(),
+};
 const OK_TRAILERS: Fields = { 'grpc-status': String(StatusCode.OK) };
 
 /** `open` until a status is decided; the rest of an answer may still be on its way after that. */
@@ -296,6 +302,9 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
   }
 
   #sendStatus(error: GrpcError): void {
+    const responses = ERROR_RESPONSES[this.isProxied ? 'proxied' : 'direct'];
+    const known = this.stream.headersSent ? undefined : responses.get(error);
+    if (known !== undefined) return this.stream.endAtOnce(known);
     const status = statusTrailers(
       error,
       this.isProxied ? MAX_PROXIED_TRAILER_BYTES : MAX_STATUS_HEADER_BYTES,
@@ -305,7 +314,11 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
     else if (status.isCut === true && this.header(WHOLE_DESCRIPTION_FIELD) !== undefined) {
       this.#write(Buffer.from(error.message).subarray(0, MAX_WHOLE_DESCRIPTION_BYTES), ignore);
       this.stream.end({ ...trailers, [WHOLE_DESCRIPTION_FIELD]: 'sent' });
-    } else this.stream.endAtOnce({ ...RESPONSE_HEADERS, ...trailers });
+    } else {
+      const response = { ...RESPONSE_HEADERS, ...trailers };
+      if (status.isCut !== true) responses.set(error, response);
+      this.stream.endAtOnce(response);
+    }
   }
 
   #decided(state: 'answered' | 'cancelled'): void {
