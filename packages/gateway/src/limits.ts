@@ -418,9 +418,6 @@ export const MAX_CONTRACT_SCHEMAS = 500_000;
 /** The levels of a contract file. A `$ref` adds none. */
 export const MAX_CONTRACT_DEPTH = 200;
 
-/** The check of a release analyses one running version while the server reads the instances of the next ones. */
-export const VERSIONS_CHECKED_AT_ONCE = 4;
-
 /** Waits for the next step of an instance that one gateway holds. They leave some connections of the REST API for other requests. */
 export const MAX_OPEN_STEP_WAITS = 8_000;
 

@@ -2,7 +2,6 @@
 import type { RunningVersion } from '@grevy/api';
 import { BreakingChanges, readModelData, Release } from '@grevy/bpmn/data-flow';
 import { messageOf } from '@grevy/protocol/message-of';
-import { VERSIONS_CHECKED_AT_ONCE } from '../../limits.js';
 import { placeOf } from '../../model-warnings/model-place.js';
 import { withAcceptance } from '../contract/acceptances.js';
 import type { ReadContract } from '../contract/read-contract.js';
@@ -54,10 +53,8 @@ export async function checkRelease(
       },
     );
   const findings: ReleaseFinding[] = [];
-  for (let first = 0; first < versions.length; first += VERSIONS_CHECKED_AT_ONCE)
-    findings.push(
-      ...(await Promise.all(versions.slice(first, first + VERSIONS_CHECKED_AT_ONCE).map(check))).flat(),
-    );
+  // Concurrent queries would interrupt each other on the server, and start again on a new thread.
+  for (const version of versions) findings.push(...(await check(version)));
   return findings;
 }
 
