@@ -90,7 +90,7 @@ test('the workers of another gateway count from the first survey until that gate
   expect(await workers('pay', 30_000)).toEqual([SILENT]);
 });
 
-const ROW = { ...JOBS, causeId: 'c', deadlineMs: 1 };
+const ROW = { ...JOBS, causeId: 'c', newestMs: 1, deadlineMs: 1 };
 
 const sourcesWith = ({ partitionsCount = 1, lowerFeatureLevel, health, ...readModel }) => ({
   readModel: { reached: async () => true, ask: async () => [ROW], ...readModel },
@@ -118,10 +118,10 @@ test.each([
   for (const { unchecked } of kinds) expect(unchecked).toEqual(reason && expect.stringContaining(reason));
 });
 
-test('beside a broker of 1.1, only the newer kinds are unchecked', async () => {
-  const kinds = await checkProblems(sourcesWith({ lowerFeatureLevel: 6 }), [
+test('beside a broker of 1.2, only the newer kinds are unchecked', async () => {
+  const kinds = await checkProblems(sourcesWith({ lowerFeatureLevel: 7 }), [
     'incidents',
-    'failing-jobs',
+    'banned-instances',
     'growing-backlogs',
   ]);
   expect(kinds.map(({ unchecked }) => unchecked?.includes('upgraded'))).toEqual([undefined, true, true]);

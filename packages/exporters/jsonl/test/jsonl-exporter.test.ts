@@ -122,6 +122,8 @@ describe('writing', () => {
   test('given records above the size of a file, then each gets its own, and all are synced once', async () => {
     const path = join(directory, 'a', 'b', 'records');
     const { exporter, state, runTask } = await start({ path, maxFileBytes: 1024 });
+    // Each of the two new folders is an entry of its parent.
+    expect(synced.splice(0)).toEqual(process.platform === 'win32' ? [] : ['directory', 'directory']);
     for (const position of [1, 2])
       await exporter.export(new ExportedRecord({ ...record(position), rejectionReason: 'x'.repeat(1024) }));
     const oneSync = process.platform === 'win32' ? ['file'] : ['file', 'directory'];

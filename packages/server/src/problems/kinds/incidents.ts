@@ -11,7 +11,6 @@ export const INCIDENTS: ProblemCheck = {
     return summed(causes, ({ elementId, causeId }) => [elementId, causeId]).map(({ finding, groups }) => {
       const newest = newestOf(groups);
       const { elementId, errorType, incidentKey } = newest;
-      const versions = groups.flatMap(({ processDefinitionKey }) => processDefinitionKey ?? []);
       return {
         ...finding,
         search: searchOf({ state: RUNNING, blocked: elementId }),
@@ -20,7 +19,7 @@ export const INCIDENTS: ProblemCheck = {
         errorType,
         incidentKey,
         causeId: newest.causeId ?? undefined,
-        processDefinitionKeys: versions.length === groups.length ? [...new Set(versions)] : undefined,
+        processDefinitionKeys: [...new Set(groups.map(({ processDefinitionKey }) => processDefinitionKey))],
         instances: sumOf(groups, ({ instances }) => instances),
         lastDate: new Date(newest.newestMs).toISOString(),
         hasOneMessage: groups.every(
