@@ -253,6 +253,19 @@ it('has seen each harmful change harm an instance, and no other', () => {
   expect(harmed).toEqual(new Set(Object.keys(HARMFUL)));
 });
 
+describe('a form that writes fields of an object whose other fields are unknown', () => {
+  const NESTED = ['"key": "partly"', '"key": "terms.partly"', '[partly', '[terms.days, terms.partly'];
+  beforeAll(() => runningAt(releaseWith(NESTED, false), 'collect', 'review', 'pay'));
+
+  it.each([
+    ['a renamed field', ['partly', 'half'], [{ count: 1, message: expect.stringContaining("'partly'") }]],
+    ['a new field', ['"key": "remark"', '"key": "terms.remark"'], []],
+    ['a dropped field that the new version reads too', ['"key": "terms.partly"', '"key": "terms.half"'], []],
+  ])('is judged after %s', async (_, change, expected) => {
+    expect((await dryRun(releaseWith([...NESTED, ...change], false))).findings).toMatchObject(expected);
+  });
+});
+
 describe('with instances at several places', () => {
   const RENAMED = HARMFUL['a renamed form field'];
   const NEEDED = HARMFUL['a new input of a worker'];

@@ -340,7 +340,8 @@ export class Inference {
       );
     const others = shape.object?.others;
     const field = shape.object?.fields.get(name) ?? (others && { shape: others, isOptional: true });
-    if (field === undefined) this.#report({ kind: 'missing-field', name, owner });
+    if (shape.object?.fields.has(name) !== true)
+      this.#report({ kind: field === undefined ? 'missing-field' : 'unlisted-field', name, owner });
     if (kindOf(shape) !== 'object') return orElse(valueOf(field), 'unknown');
     return withNullsOf([shape], valueOf(field));
   }

@@ -92,6 +92,8 @@ type ReadSubject =
     }
   /** The shape of the owner has no field of this name. */
   | { readonly kind: 'missing-field'; readonly name: string; readonly owner: Operand }
+  /** The shape of the owner does not list this field, but allows others. */
+  | { readonly kind: 'unlisted-field'; readonly name: string; readonly owner: Operand }
   /** An operator or a function gives null unless the operand is of one of these kinds. */
   | {
       readonly kind: 'operand';

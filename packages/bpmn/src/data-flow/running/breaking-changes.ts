@@ -3,7 +3,7 @@ import type { ExecutableProcess } from '../../model/elements.js';
 import { Exchanges } from '../exchanges.js';
 import type { ModelData } from '../model-data.js';
 import { absentVariables, formatReader } from './absent-variables.js';
-import { changedValues, outdatedValues } from './changed-values.js';
+import { changedValues, droppedFields, outdatedValues } from './changed-values.js';
 import type { InstanceState } from './instance-state.js';
 import { lostPartners, unservedJobs, type WasServed } from './lost-partners.js';
 import { Outlook } from './outlook.js';
@@ -44,6 +44,7 @@ export class BreakingChanges {
     this.#hazards = [
       ...absentVariables(this.#comparison),
       ...changedValues(this.#comparison),
+      ...droppedFields(this.#comparison),
       ...outdatedValues(this.#comparison),
       ...lostPartners(this.#comparison, this.#wasServed),
       ...unfollowed.flatMap(({ processId, elementId, message }) =>

@@ -1,5 +1,6 @@
 /** Finds the fields, types and options that no longer fit between a running version and a release. */
 import type { ContractFlow } from '../contract-flow.js';
+import type { PlacedRead } from '../data-flow.js';
 import type { ElementData } from '../element-data.js';
 import { literalOf } from '../literals.js';
 import type { Position } from '../reaching-writes.js';
@@ -60,6 +61,41 @@ export function* changedValues({ release, before, after }: Comparison): Generato
   }
 }
 
+/** A form writes single fields into an object that may have others, so reading one that it has dropped is no mistake by itself. */
+export function* droppedFields({ release, before, after }: Comparison): Generator<Hazard> {
+  if (after === before) return;
+  // If the new version still reads the field here, its earlier value is the intended one.
+  const expected = new Set([before.flow, release.flow].flatMap((flow) => [...unlistedFieldsOf(flow).keys()]));
+  for (const [key, placed] of unlistedFieldsOf(after.flow)) {
+    const { by, place, read } = placed;
+    const position = after.flow.positionOfRead(placed);
+    if (!by || !position || read.kind !== 'unlisted-field') continue;
+    if (expected.has(key) || release.files.has(place.file)) continue;
+    for (const write of sourcesOf({ position, place, read }, before, after)) {
+      const writer = release.replacedAt(write.by, after);
+      if (writer === undefined) continue;
+      yield {
+        kind: 'breaking-change',
+        by,
+        message: `The new ${writer} no longer writes the field '${read.name}', which this element reads. Keep the name, give the new ${writer} another ID, or migrate the instances.`,
+        hits: (outlook) => outlook.ahead.has(position.point) && outlook.willMeet(write),
+      };
+    }
+  }
+}
+
+/** The reads of fields that no model or contract lists, by a key that is the same in every version. */
+function unlistedFieldsOf({ reads }: ContractFlow): ReadonlyMap<string, PlacedRead> {
+  return new Map(
+    reads.flatMap((placed) => {
+      const { by, read } = placed;
+      return by && 'owner' in read
+        ? [[JSON.stringify([by.process.id, by.element.id, read.owner.name, read.name]), placed] as const]
+        : [];
+    }),
+  );
+}
+
 /** A writer and its reader change together, but some instances have the old writer's value already. */
 export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
   const { release, before, after } = comparison;
@@ -113,7 +149,7 @@ function wrongValuesOf(flow: ContractFlow): ReadonlyMap<string, WrongValue> {
 
 /** The writes that a value comes from, behind the mappings and scripts of the running version that pass it on. */
 function sourcesOf(
-  { position, variable, place, read }: WrongValue,
+  { position, variable, place, read }: Pick<WrongValue, 'position' | 'variable' | 'place' | 'read'>,
   before: RunningFlow,
   { flow, needs, process }: RunningFlow,
 ): readonly Write[] {

@@ -76,6 +76,8 @@ function problemOf(
       return unquotedOption(read, next) ?? variableProblem(read, placed, position, flow);
     case 'missing-field':
       return fieldProblem(read);
+    case 'unlisted-field':
+      return undefined;
     case 'comparison':
       return comparisonProblem(read);
     case 'operand': {
