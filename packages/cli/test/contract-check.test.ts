@@ -386,6 +386,8 @@ describe('a form field that a job requires', () => {
     { validate: { required: '=amount > 1' } },
     { validate: { required: 'false' } },
     { defaultValue: '=id' },
+    { readonly: 'false' },
+    { conditional: { hide: 'true' } },
     { validate: { minLength: 5, maxLength: 2 } },
   ])('cannot work with %j', async (field) => {
     expect(await findingsOf(`${TASK}; s > u`, form(field))).toEqual([

@@ -43,6 +43,12 @@ test.each([
   ['messages:\n  m:\n    $ref: #/$defs/A', 3, 'in quotes'],
   ['messages:\n  m:\n    $ref: "#/$defs/A"', 3, 'does not exist'],
   ['messages:\n  m:\n    properties:\n      a: { min: 1 }', 4, "Did you mean 'minimum'"],
+  ['messages:\n  m:\n    properties:\n      a: { type: array, maxLength: 3 }', 4, "Did you mean 'maxItems'"],
+  [
+    'messages:\n  m:\n    properties:\n      a: { type: [integer, null], minLength: 1 }',
+    4,
+    "Did you mean 'minimum'",
+  ],
   ['messages:\n  m:\n    properties:\n      a: { format: datetime }', 4, "Did you mean 'date-time'"],
   ['messages:\n  m: {\n    // always\n    required: [a] }', 3, "begins with '#'"],
   ['accept:\n- { kind: unwritten, name: a }', 2, "needs a 'reason'"],

@@ -130,6 +130,16 @@ function* unusableValues(field: FormField): Generator<Problem> {
       message: `The property '${name}' must be true or false. The string '${value}' is not evaluated.`,
     };
   }
+  if (field.properties['readonly'] === 'false')
+    yield {
+      ...found,
+      message: "The property 'readonly' is the string 'false', which makes the field read-only.",
+    };
+  if (String(propertyOf(field, 'conditional.hide')) === 'true')
+    yield {
+      ...found,
+      message: "The property 'conditional.hide' hides nothing unless it is an expression, such as '=true'.",
+    };
   for (const name of NEVER_EVALUATED) {
     const value = propertyOf(field, name);
     // A text may be an equals sign, or a line of them.

@@ -47,6 +47,13 @@ const FOREIGN_RULES = new Map(
     dependencies: "'dependentRequired' or 'dependentSchemas'",
   }).flatMap(([names, meant]) => names.split(' ').map((name) => [name, meant] as const)),
 );
+/** The lower and the upper limit of each type. JSON Schema ignores those of the other types. */
+const LIMITS_BY_TYPE = new Map<unknown, readonly string[]>([
+  ['number', ['minimum', 'maximum']],
+  ['integer', ['minimum', 'maximum']],
+  ['string', ['minLength', 'maxLength']],
+  ['array', ['minItems', 'maxItems']],
+]);
 
 export class SchemaReader {
   /** The targets of all references. The payloads share this object. */
@@ -141,6 +148,7 @@ export class SchemaReader {
         if (keyword === 'format' && /^date_?time$/i.test(String(value)))
           source.report(path, "is unknown, so nothing would check it. Did you mean 'date-time'?");
         if (typeof value !== kind) source.report(path, `must be a ${kind}.`);
+        else this.#checkLimit(keyword, schema, path);
         return value;
       case 'any':
         return value;
@@ -149,6 +157,15 @@ export class SchemaReader {
       case undefined:
         return this.#checkUnknown(keyword, value, path);
     }
+  }
+
+  #checkLimit(keyword: string, schema: Mapping, path: Path): void {
+    // Generators give the limits of a number to a string with a format such as `int64`.
+    if (schema['type'] === 'string' && 'format' in schema) return;
+    const limits = [schema['type']].flat().flatMap((type) => LIMITS_BY_TYPE.get(type) ?? []);
+    const side = [...LIMITS_BY_TYPE.values()].find((pair) => pair.includes(keyword))?.indexOf(keyword);
+    if (side !== undefined && limits.length > 0 && !limits.includes(keyword))
+      this.source.report(path, `has no effect on this type. Did you mean '${limits[side]}'?`);
   }
 
   /** Generators add metadata under any key, so only a key that looks like a keyword or a property is a mistake. */
