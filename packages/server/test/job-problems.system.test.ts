@@ -218,6 +218,24 @@ test('a dead worker with a long lease is named, until another one makes the queu
   expect(await shop.wait(1_000)).toEqual([]);
 });
 
+test.each([
+  ['a rate', { rateActivations: 1, ratePeriodMs: 10_000 }],
+  ['a limit', { maxActive: 1 }],
+])('jobs under %s wait for a worker that holds others of their type', async (_, policy) => {
+  const shop = new Shop();
+  for (const each of shop.partitions) {
+    each.deploy('process refund\n  start: startEvent\n  pay: serviceTask type=charge\n  f: start -> pay');
+    each.create('refund');
+  }
+  shop.take(1);
+  shop.setPolicy({ ...policy, bpmnProcessId: 'order' });
+  shop.start(3);
+  expect(await shop.wait(HOUR_MS)).toEqual([]);
+  expect(await shop.wait(6 * HOUR_MS)).toMatchObject([
+    { kind: 'growing-backlogs', processDefinitionId: 'order', count: 3, reason: 'STALLED', worker: 'till' },
+  ]);
+});
+
 test('jobs that are completed only after a timeout are failing, but not those of one restart', async () => {
   const shop = new Shop();
   const round = async (timeout: number) => {

@@ -14,13 +14,14 @@ export const JOB_COLUMNS = `${PROCESS_COLUMNS}, n.name AS jobType, e.elementId, 
 export const JOB_JOINS = `CROSS JOIN names n ON n.id = j.type CROSS JOIN elements e ON e.id = j.element
   CROSS JOIN definitions d ON d.key = e.definition CROSS JOIN processes p ON p.id = d.process`;
 
-const hasPolicy = (condition: string) => `EXISTS (
-  SELECT 1 FROM jobPolicies y WHERE y.jobType = n.name AND y.tenantId = p.tenantId AND y.bpmnProcessId IN ('', p.processId)
-    AND y.elementId IN ('', e.elementId) AND ${condition})`;
+const POLICIES = `jobPolicies y WHERE y.jobType = n.name AND y.tenantId = p.tenantId AND y.bpmnProcessId IN ('', p.processId)
+  AND y.elementId IN ('', e.elementId)`;
+
+const hasPolicy = (condition: string) => `EXISTS (SELECT 1 FROM ${POLICIES} AND ${condition})`;
 
 export const IS_PAUSED = hasPolicy("policy ->> 'paused'");
 
-export const HAS_RATE = hasPolicy("policy ->> 'rate' IS NOT NULL");
+export const RATE_PERIOD_MS = `(SELECT coalesce(max(policy ->> '$.rate.periodMs'), 0) FROM ${POLICIES})`;
 
 /** By a pause, a limit or a rate. */
 export const IS_RESTRICTED = hasPolicy('isRestricting');

@@ -1,7 +1,7 @@
 /** Counts the jobs that have lately joined and left the queues of job types. Paused jobs are left out. */
 import { IS_COMPLETED_JOB, IS_RUNNABLE_JOB, JobPhase } from '../../entities/jobs/row.js';
 import { COMPLETED_JOB_SAMPLE } from '../../limits.js';
-import { canRun, HAS_RATE, IS_PAUSED, IS_RESTRICTED, JOB_JOINS } from './job-group.js';
+import { canRun, IS_PAUSED, IS_RESTRICTED, JOB_JOINS, RATE_PERIOD_MS } from './job-group.js';
 import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js';
 
 /** All times are by the engine's clock. */
@@ -20,7 +20,8 @@ export interface QueueFlow {
   readonly tenantId: string;
   readonly processDefinitionId: string;
   readonly isLimited: number;
-  readonly hasRate: number;
+  /** The longest period of the rates that apply; 0 without a rate. */
+  readonly ratePeriodMs: number;
   readonly sinceMs: number;
   /** The waiting jobs that were created since then. */
   readonly joined: number;
@@ -46,7 +47,7 @@ export const QUEUE_FLOWS = problemGroupsQuery<QueueFlow, QueueFlowsQuery>((datab
          SELECT q.*, -1 AS place FROM q UNION ALL
          SELECT queue, typeId, sinceMs, (SELECT min(element) FROM ${waiting} AND type = typeId AND element > place)
          FROM w WHERE place IS NOT NULL)
-       SELECT queue, p.tenantId, p.processId AS processDefinitionId, ${IS_RESTRICTED} AS isLimited, ${HAS_RATE} AS hasRate,
+       SELECT queue, p.tenantId, p.processId AS processDefinitionId, ${IS_RESTRICTED} AS isLimited, ${RATE_PERIOD_MS} AS ratePeriodMs,
          sinceMs, joined, "left", hasWaited
        FROM (
          SELECT queue, typeId AS type, place AS element, sinceMs, 0 AS "left",

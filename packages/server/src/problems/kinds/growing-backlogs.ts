@@ -24,7 +24,7 @@ const LONG_JOBS = { maxDrainMs: 6 * HOUR_MS, roundsByChance: 3 };
 interface Queue {
   readonly oldest: JobQueue;
   readonly waiting: readonly JobQueue[];
-  /** The jobs that workers have taken from it. */
+  /** The jobs that workers have taken from it, or else from the other queue of its type, which has the same workers. */
   readonly held: readonly JobQueue[];
 }
 
@@ -84,11 +84,18 @@ function placeOf(jobs: Pick<Finding, 'tenantId' | 'processDefinitionId' | 'jobTy
 }
 
 function queuesOf(all: readonly JobQueue[], nowMs: number): readonly Queue[] {
-  const byQueue = groupBy(all, ({ tenantId, isLimited, jobType }) => `${tenantId} ${isLimited} ${jobType}`);
-  return [...byQueue.values()].flatMap((groups) => {
-    const waiting = groups.filter(({ holder }) => holder === null);
-    const held = groups.filter(({ holder, oldestMs }) => holder !== null && nowMs - oldestMs > BURST_MS);
-    return waiting.length === 0 ? [] : { waiting, held, oldest: maxBy(waiting, ({ oldestMs }) => -oldestMs) };
+  const byType = groupBy(all, ({ tenantId, jobType }) => `${tenantId} ${jobType}`);
+  return [...byType.values()].flatMap((groups) => {
+    const allWaiting = groups.filter(({ holder }) => holder === null);
+    const allHeld = groups.filter(({ holder, oldestMs }) => holder !== null && nowMs - oldestMs > BURST_MS);
+    return [...groupBy(allWaiting, ({ isLimited }) => isLimited)].map(([isLimited, waiting]) => {
+      const own = allHeld.filter((jobs) => jobs.isLimited === isLimited);
+      return {
+        waiting,
+        held: own.length > 0 ? own : allHeld,
+        oldest: maxBy(waiting, ({ oldestMs }) => -oldestMs),
+      };
+    });
   });
 }
 
@@ -108,8 +115,9 @@ function reasonOf(queue: Queue, flows: readonly QueueFlow[], nowMs: number): Bac
   const isMoving = flows.some(({ left }) => left > 0);
   if (mayBeLongJobs(queue, isMoving, nowMs)) return undefined;
   if (isMoving) return isLimited ? 'LIMIT' : 'SLOW';
-  if (queue.held.length > 0 || flows.every(({ hasRate }) => hasRate === 0)) return 'STALLED';
-  // A rate such as 100 a day lets nothing leave for longer than the period.
+  // A rate such as 100 a day lets nothing leave for longer than the queue is measured.
+  const waitsForRate = flows.some(({ ratePeriodMs, sinceMs }) => 2 * ratePeriodMs > nowMs - sinceMs);
+  if (!waitsForRate || queue.held.some((jobs) => jobs.isLimited === 1)) return 'STALLED';
   return flows.some(({ joined }) => joined > 0) ? 'LIMIT' : undefined;
 }
 
