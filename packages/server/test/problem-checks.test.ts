@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 import { VirtualRuntime } from '@grevy/runtime';
 import { expect, test } from 'vitest';
 import { filterOf, INSTANCE_TERMS } from '@grevy/api/search';
-import { FULL_ACCESS } from '@grevy/protocol';
+import { FULL_ACCESS, keyFromText } from '@grevy/protocol';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
 import { runQuery } from '../../read-model/src/queries/run-query.js';
 import { WorkerSurvey } from '../src/cluster/worker-survey.js';
@@ -138,4 +138,28 @@ test('instances that an error of the engine has stopped are listed with a search
   const [{ findings }] = await checkProblems(sourcesWith({ ask }), ['banned-instances']);
   expect(findings).toMatchObject([{ processDefinitionId: 'order', count: 2 }]);
   expect(filterOf([findings[0].search], INSTANCE_TERMS).processInstanceKey.$in).toHaveLength(2);
+});
+
+test('the jobs of a suspended instance wait for no worker, except the listeners of its cancellation', async () => {
+  const scenario = new Scenario();
+  scenario.deploy(`process order
+    start: startEvent
+    pay: serviceTask type=charge
+    review: userTask native=true taskListeners=canceling:notify
+    f: start -> review
+    g: start -> pay`);
+  const key = keyFromText(scenario.create('order'));
+  const ask = async (name, query) => runQuery(scenario.database, name, query, FULL_ACCESS);
+  scenario.catchUp();
+  const unservedAfter = async (valueType, intent) => {
+    const known = scenario.engine.records.length;
+    scenario.engine.send(valueType, intent, key, { processInstanceKey: key });
+    scenario.catchUp(scenario.engine.records.slice(known));
+    const [{ findings }] = await checkProblems(sourcesWith({ ask }), ['unserved-jobs']);
+    const types = findings.map(({ jobType }) => jobType);
+    expect((await ask('job-types', {})).map(({ type }) => type)).toEqual(types);
+    return types;
+  };
+  expect(await unservedAfter('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND')).toEqual([]);
+  expect(await unservedAfter('PROCESS_INSTANCE', 'CANCEL')).toEqual(['notify']);
 });

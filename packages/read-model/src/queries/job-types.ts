@@ -1,7 +1,7 @@
 /** Lists the job types with the number of their waiting, activated and failed jobs. */
 import type { JobType, JobTypeStatus } from '@grevy/api';
 import type { Access, JobPolicyScope } from '@grevy/protocol';
-import { SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
+import { IS_UNSUSPENDED_JOB, SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
 import { ofInstance, ofProcess } from '../entities/shared-fields.js';
 import { added, combined, compareTexts } from '../merging/combined-rows.js';
 import { typeWithinTenant } from '../entities/jobs/job-activations.js';
@@ -68,7 +68,7 @@ export function jobTypes(
   // The job of a suspended instance does not wait for a worker. The index has no instances, so they are read only if need be.
   const hasSuspended = database.prepare(`SELECT 1 FROM ${SUSPENDED_KEYS} LIMIT 1`).get() !== undefined;
   const visible = hasSuspended
-    ? { ...permitted, sql: `(phase IN (1, 3) OR instance NOT IN ${SUSPENDED_KEYS}) AND ${permitted.sql}` }
+    ? { ...permitted, sql: `(phase IN (1, 3) OR ${IS_UNSUSPENDED_JOB}) AND ${permitted.sql}` }
     : permitted;
   const byProcess = (type: string) =>
     database

@@ -4,6 +4,7 @@
  */
 import type { Comparison } from '@grevy/api';
 import { PROCESS_INSTANCE_STATES } from '@grevy/api';
+import { JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Tables } from '../../projection/tables.js';
 import { compare, matchesConstant } from '../../search/field-condition.js';
@@ -16,6 +17,14 @@ type State = (typeof PROCESS_INSTANCE_STATES)[number];
 
 /** SQL for the keys of the suspended instances. */
 export const SUSPENDED_KEYS = '(SELECT instance FROM suspendedInstances)';
+
+const CANCEL_LISTENERS = (['CANCELING', 'CANCEL'] as const).map((type) =>
+  JOB_LISTENER_EVENT_TYPES.indexOf(type),
+);
+
+/** The condition for a job that no suspension holds. A cancellation runs its listeners in a suspended instance too (spec 36 §2). */
+export const IS_UNSUSPENDED_JOB = `(instance NOT IN ${SUSPENDED_KEYS} OR listenerEventType IN (${CANCEL_LISTENERS.join()})
+  AND instance IN (SELECT instance FROM instanceTerminations))`;
 
 const IS_SUSPENDED = `processInstances.key IN ${SUSPENDED_KEYS}`;
 

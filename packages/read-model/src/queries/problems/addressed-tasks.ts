@@ -2,7 +2,7 @@
 import type { UserTask } from '@grevy/api';
 import { USER_TASK_STATES, type UserTaskRow } from '../../entities/user-tasks/row.js';
 import { keyTextOf } from '../result-rows.js';
-import { canRun } from './job-group.js';
+import { STOPPED_INSTANCES } from './job-group.js';
 import { type ProblemGroup, problemGroupsQuery, PROCESS_COLUMNS } from './problem-group.js';
 
 /** The names are not masked, and must not leave the server. The key is that of the oldest task. */
@@ -22,7 +22,7 @@ export const ADDRESSED_TASKS = problemGroupsQuery<AddressedTasks>((database, { l
        FROM (
          SELECT element, assignee, candidateUsers, candidateGroups, count(*) AS count, min(createdMs) AS oldestMs, key
          FROM userTasks INDEXED BY openUserTasksByUrgency
-         WHERE endedMs IS NULL AND state = ${USER_TASK_STATES.indexOf('CREATED')} AND ${canRun(database)}
+         WHERE endedMs IS NULL AND state = ${USER_TASK_STATES.indexOf('CREATED')} AND instance NOT IN ${STOPPED_INSTANCES}
            AND coalesce(assignee, candidateUsers, candidateGroups) IS NOT NULL
          GROUP BY 1, 2, 3, 4) t
        CROSS JOIN elements e ON e.id = t.element CROSS JOIN definitions d ON d.key = e.definition

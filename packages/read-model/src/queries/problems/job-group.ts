@@ -1,5 +1,5 @@
 /** The SQL that the queries of problems with jobs share. Each has a subquery `j` with a row for each job type and element. */
-import { SUSPENDED_KEYS } from '../../entities/process-instances/suspension.js';
+import { IS_UNSUSPENDED_JOB, SUSPENDED_KEYS } from '../../entities/process-instances/suspension.js';
 import type { Database } from '../../storage/sqlite.js';
 import { PROCESS_COLUMNS, type ProblemGroup } from './problem-group.js';
 
@@ -26,10 +26,10 @@ export const RATE_PERIOD_MS = `(SELECT coalesce(max(policy ->> '$.rate.periodMs'
 /** By a pause, a limit or a rate. */
 export const IS_RESTRICTED = hasPolicy('isRestricting');
 
-const STOPPED_INSTANCES = `(SELECT instance FROM ${SUSPENDED_KEYS} UNION ALL SELECT key FROM bannedInstances)`;
+export const STOPPED_INSTANCES = `(SELECT instance FROM ${SUSPENDED_KEYS} UNION ALL SELECT key FROM bannedInstances)`;
 
-/** The condition for jobs whose instance is neither suspended nor banned. It costs a look-up for each job, which is rarely needed. */
+/** The condition for jobs that neither a suspension nor a ban holds. It costs a look-up for each job, which is rarely needed. */
 export function canRun(database: Database): string {
   const hasStopped = database.prepare(`SELECT 1 FROM ${STOPPED_INSTANCES} LIMIT 1`).get() !== undefined;
-  return hasStopped ? `instance NOT IN ${STOPPED_INSTANCES}` : 'true';
+  return hasStopped ? `${IS_UNSUSPENDED_JOB} AND instance NOT IN (SELECT key FROM bannedInstances)` : 'true';
 }

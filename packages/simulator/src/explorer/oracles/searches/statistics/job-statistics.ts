@@ -1,6 +1,7 @@
 /** The statistics of the jobs that were created in a period (docs/reference/rest.md, "Statistics"). */
 import { jobPolicyResult } from '@grevy/api';
 import { jobPolicyId, keyToText } from '@grevy/protocol';
+import { rowsOf } from '../../../engine-rows.js';
 import { JOBS, jobLifeCycles } from '../entities/jobs.js';
 import { PROCESS_INSTANCES } from '../entities/process-instances.js';
 import { itemsOf } from '../entity.js';
@@ -119,8 +120,14 @@ export const openJobsByType: Check = async (operation, inspection) => {
   const suspended = itemsOf(PROCESS_INSTANCES, inspection.history).filter(
     ({ state }) => state === 'SUSPENDED',
   );
+  const terminating = rowsOf(inspection.product, (state) => state.elementInstances)
+    .filter(({ state }) => state === 'ELEMENT_TERMINATING')
+    .map(({ key }) => keyToText(key));
+  const isOfCancellation = (job: Item) =>
+    ['processInstanceKey', 'elementInstanceKey'].every((field) => terminating.includes(textIn(job[field])));
   const isHeld = (job: Item) =>
     job['phase'] === 'WAITING' &&
+    !isOfCancellation(job) &&
     suspended.some(({ processInstanceKey }) => processInstanceKey === job['processInstanceKey']);
   const open = itemsOf(JOBS, inspection.history).filter((job) => job['phase'] !== 'ENDED' && !isHeld(job));
   const expected = groupsOf(open, ({ type }) => type).map((jobs) => {
