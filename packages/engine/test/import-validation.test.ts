@@ -63,6 +63,7 @@ it.each([
   expect(finding).toEqual(isAccepted ? undefined : expect.stringContaining('has an invalid tenant id'));
 });
 
+const attributesOfJob = ORDER.entries.find(({ type }) => type === 'JOB').value.taskAttributes;
 const rejecting = target();
 it.each([
   [
@@ -113,6 +114,14 @@ it.each([
     'inconsistent-entry',
     'candidates that are no list',
     changed('JOB', 'pack', {}, { customHeaders: '{"io.camunda.zeebe:candidateUsers":"null"}' }),
+  ],
+  [
+    'inconsistent-entry',
+    'a priority out of range in the attributes of a job',
+    changed('JOB', 'pack', {
+      hasTaskAttributes: true,
+      taskAttributes: { ...attributesOfJob, priority: 101 },
+    }),
   ],
   ['inconsistent-entry', 'no entries', []],
   [

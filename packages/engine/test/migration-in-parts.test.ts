@@ -1,4 +1,5 @@
-// A migration in parts has the same result as one that fits into a batch (ADR 271). `large-repairs.system.test.ts` has the large sizes.
+// Migrations and modifications that need several batches (ADR 271). `large-repairs.system.test.ts` has the large sizes.
+import { VALUE_TYPES } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 
@@ -42,4 +43,27 @@ test('a migration in parts gives the same elements, jobs and variables', () => {
 
   expect(atOnce.hasParts).toBe(false);
   expect(inParts).toEqual({ ...atOnce, hasParts: true });
+});
+
+test.each([
+  [3_000, { kind: 'accepted' }],
+  [45_000, { kind: 'rejected', reason: expect.stringContaining('size') }],
+])('a move of all tokens in parts needs room for its %i bytes of variables', (length, expected) => {
+  const scene = new InstanceScene([MAILING], { limits: { maxBatchBytes: 4_000 } });
+  const processInstanceKey = scene.start('mailing', {});
+  const variableInstructions = [{ elementId: '', variables: JSON.stringify({ note: 'x'.repeat(length) }) }];
+  const move = VALUE_TYPES.PROCESS_INSTANCE_MODIFICATION.value.create({
+    processInstanceKey,
+    moveInstructions: [
+      {
+        sourceElementId: 'send',
+        targetElementId: 'send',
+        useSourceParentKeyAsAncestorScopeKey: true,
+        variableInstructions,
+      },
+    ],
+  });
+
+  const result = scene.send('PROCESS_INSTANCE_MODIFICATION', 'MODIFY', processInstanceKey, move);
+  expect(result).toMatchObject(expected);
 });

@@ -1,4 +1,4 @@
-// An address counts as verified only if one source has both the address and the verification.
+// Which claims a session takes from the provider's other sources. An address counts as verified only if one source says both.
 import { VirtualRuntime } from '@grevy/runtime';
 import { UnsecuredJWT } from 'jose';
 import { expect, it } from 'vitest';
@@ -18,4 +18,11 @@ it.each([
   const supplement = await sources.supplementFor({ access: tokenWith(claims), id: tokenWith({}) }, 'access');
 
   expect(addedClaimsOf(supplement)).toEqual(added);
+});
+
+it('takes no claim from the ID token of another subject, and expects none later', async () => {
+  const sources = new ClaimSources(GATEWAY, 'groups', async () => ({ groups: ['a'] }), new VirtualRuntime());
+  const tokens = { access: tokenWith({}), id: tokenWith({ sub: 'oli', groups: ['admins'] }) };
+
+  expect(await sources.supplementFor(tokens, 'access')).toEqual({ claims: [], isComplete: true });
 });
