@@ -179,10 +179,12 @@ async function showCluster(browser, client, { monitor, management }) {
   // The broker that is ready first may lead all partitions.
   const response = await fetch(`${management}/actuator/rebalance`, { method: 'POST' });
   if (!response.ok) throw new Error(`Rebalancing failed with status ${response.status}`);
-  const page = await open(browser, `${monitor}/cluster`, 770, 'text=3 of 3 brokers');
+  const page = await open(browser, `${monitor}/cluster`, 745, 'text=3 of 3 brokers');
   await page.getByText('The cluster is healthy').waitFor();
   await page.getByRole('cell', { name: '1, 2', exact: true }).waitFor();
   await page.getByRole('cell', { name: '1, 3', exact: true }).waitFor();
+  // A new leader's exporter takes a moment to acknowledge its position.
+  await sleep(3 * SETTLE_MS);
   await save(page, 'monitor-cluster');
 }
 
