@@ -12,14 +12,6 @@ import {
   currentPartitionCount,
   holdViolation,
   isRemedy,
-  queryIdentities,
-  queryImport,
-  queryJobs,
-  queryPeople,
-  querySchedules,
-  querySignOut,
-  runningPurge,
-  scalingProgress,
   type DueCommand,
   type Engine,
   type EngineResponse,
@@ -30,20 +22,12 @@ import {
   DEFAULT_TENANT_ID,
   invariant,
   LATEST_FEATURE_LEVEL,
-  NO_KEY,
   upgradeNotFinished,
   type AnyRecord,
   type CommandOutcome,
   type CommandRequest,
   type CommandSequence,
-  type IdentityQueryValue,
-  type ImportQueryValue,
-  type JobQueueValue,
   type Key,
-  type ResponseRecord,
-  type PeopleQueryValue,
-  type ScheduleValue,
-  type SignOutValue,
   type ValueType,
 } from '@grevy/protocol';
 import { CommandLimiter } from '../flow-control/command-limiter.js';
@@ -58,6 +42,7 @@ import { CommandScheduler, type UnprocessedCommands } from './command-scheduler.
 import type { CountEvent } from './counted-events.js';
 import { misrouted } from './misrouted-commands.js';
 import type { Moment } from './moment.js';
+import { resultOfQuery } from './queries.js';
 import { ScheduledChecks } from './scheduled-checks.js';
 import { TurnWriter } from './turn-writer.js';
 import { Turn, type TurnResult } from './turn.js';
@@ -228,7 +213,12 @@ export class PartitionCore {
   query<V extends ValueType>(request: CommandRequest<V>, nowMs: number): EngineResponse | undefined {
     if (this.#phase !== 'LEADING') return undefined;
     if (request.intent !== 'QUERY') return this.#rejectionOfHold(request as DueCommand);
-    const record = this.#queried(request, nowMs);
+    const record = resultOfQuery(request, {
+      engine: this.engine,
+      nowMs,
+      log: () => ({ position: this.#lastPosition, isIdle: this.#isIdle }),
+      leadership: () => (this.#leadership ??= `${this.#startedAt.nowMs}/${this.engine.environment.random()}`),
+    });
     return { kind: 'accepted', requestId: (this.#lastRequestId += 1), record };
   }
 
@@ -416,40 +406,6 @@ export class PartitionCore {
     const isSettled = this.#exchange.barrier();
     const partitionIds = Array.from({ length: currentPartitionCount(this.engine) }, (_, index) => index + 1);
     return this.waitingCommands === 0 && partitionIds.every(isSettled);
-  }
-
-  #queried<V extends ValueType>(request: CommandRequest<V>, nowMs: number): ResponseRecord {
-    const { state, environment } = this.engine;
-    if (request.valueType === 'PURGE') {
-      return { valueType: 'PURGE', intent: 'QUERIED', key: NO_KEY, value: runningPurge(state) };
-    }
-    if (request.valueType === 'SCALE') {
-      return { valueType: 'SCALE', intent: 'QUERIED', key: NO_KEY, value: scalingProgress(this.engine) };
-    }
-    if (request.valueType === 'IMPORT_QUERY') {
-      const log = { position: this.#lastPosition, isIdle: this.#isIdle };
-      const value = queryImport(this.engine, request.value as ImportQueryValue, log);
-      return { valueType: 'IMPORT_QUERY', intent: 'QUERIED', key: NO_KEY, value };
-    }
-    if (request.valueType === 'JOB_QUEUE') {
-      const value = queryJobs(state, request.value as JobQueueValue, nowMs);
-      return { valueType: 'JOB_QUEUE', intent: 'QUERIED', key: NO_KEY, value };
-    }
-    if (request.valueType === 'SCHEDULE') {
-      const value = querySchedules(this.engine, request.value as ScheduleValue, nowMs);
-      return { valueType: 'SCHEDULE', intent: 'QUERIED', key: NO_KEY, value };
-    }
-    if (request.valueType === 'SIGN_OUT') {
-      const value = querySignOut(state, request.value as SignOutValue);
-      return { valueType: 'SIGN_OUT', intent: 'QUERIED', key: NO_KEY, value };
-    }
-    this.#leadership ??= `${this.#startedAt.nowMs}/${environment.random()}`;
-    if (request.valueType === 'PEOPLE_QUERY') {
-      const value = queryPeople(state, this.#leadership, request.value as PeopleQueryValue);
-      return { valueType: 'PEOPLE_QUERY', intent: 'QUERIED', key: NO_KEY, value };
-    }
-    const value = queryIdentities(state, this.#leadership, request.value as IdentityQueryValue);
-    return { valueType: 'IDENTITY_QUERY', intent: 'QUERIED', key: NO_KEY, value };
   }
 
   #push(command: DueCommand, sequence?: CommandSequence): void {
