@@ -107,15 +107,11 @@ export async function useFeatures(
   // The key is not that of an incident, so the partition stores the command and rejects it.
   const correct = () =>
     send(server, 'POST', `/grevy/incidents/${cancelled.processInstanceKey}/correction`, { body: {} });
-  await expect
-    .poll(correct, EVENTUALLY)
-    .toMatchObject(stage === 'upgraded' ? { status: 404 } : NEW_ROUTE_OUTCOMES[stage]);
+  await expect.poll(correct, EVENTUALLY).toMatchObject({ status: 404 });
 
   const yearly = modelToXml(`process ${name}-yearly\n  start: startEvent timeCycle=R/P1Y`);
   await expect.poll(async () => (await deployed(server, yearly, 'yearly.bpmn')).status, EVENTUALLY).toBe(200);
-  const pause = () =>
-    send(server, 'POST', '/grevy/schedules/pause', { body: { processDefinitionId: `${name}-yearly` } });
-  await expect.poll(pause, EVENTUALLY).toMatchObject(NEW_ROUTE_OUTCOMES[stage]);
+  await call('POST', '/grevy/schedules/pause', { processDefinitionId: `${name}-yearly` });
 
   const stamping = modelToXml(`process ${name}-stamping
     start: startEvent

@@ -11,16 +11,13 @@ import type { Program } from './driver-process.js';
 
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
-/** Version 1.2.0, from which a rolling upgrade starts (ADR 107). */
-const RELEASED_COMMIT = 'dfd76f84';
-const BUNDLE_SERVER = `await (await import('./scripts/build/bundle-grevy.mjs')).bundleGrevy();
-  (await import('./scripts/build/build-version.mjs')).writeBuildVersion();`;
+/** Version 1.3.0, from which a rolling upgrade starts (ADR 107). */
+const RELEASED_COMMIT = 'f6cc3671';
 
 /** Checks no types, which would take several times as long. */
 const RELEASE_BUILD = [
   ['npm', 'ci', '--no-audit', '--no-fund', '--ignore-scripts', '--prefer-offline'],
-  [process.execPath, 'node_modules/tsc-native/bin/tsc', '-b', '--noCheck', '.'],
-  [process.execPath, '--input-type=module', '-e', BUNDLE_SERVER],
+  [process.execPath, 'scripts/build/build.mjs'],
 ] as const;
 
 /** The driver of the Go client, which go.mod names. */
