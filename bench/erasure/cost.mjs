@@ -4,10 +4,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { halfAKilobyte } from '../harness/random-values.mjs';
 import { print } from '../harness/result.mjs';
 import { round } from '../harness/statistics.mjs';
 import { BenchServer } from '../harness/unbundled-server.mjs';
-import { connect, deploy, HALF_A_KILOBYTE as variables, insist, runInstances } from '../harness/workload.mjs';
+import { connect, deploy, insist, runInstances } from '../harness/workload.mjs';
 
 const INSTANCES = Number(process.env.INSTANCES ?? 20_000);
 const ROUNDS = Number(process.env.ROUNDS ?? 4);
@@ -42,9 +43,11 @@ async function cpuMsOf(variants, work) {
 /** The instances that keep waiting give the passes something to read. */
 async function saturate(clients) {
   const step = async (client) => {
-    await runInstances(client, STEP, 100, { variables });
+    await runInstances(client, STEP, 100, { variablesOf: halfAKilobyte });
     const wait = () =>
-      insist(() => client.createProcessInstance({ bpmnProcessId: 'wait', version: -1, variables }));
+      insist(() =>
+        client.createProcessInstance({ bpmnProcessId: 'wait', version: -1, variables: halfAKilobyte() }),
+      );
     await Promise.all(Array.from({ length: STEP / 10 }, wait));
   };
   for (let done = 0; done < INSTANCES; done += STEP) await Promise.all(clients.map(step));

@@ -2,18 +2,20 @@
 import { GrevyClient } from '@grevy/client';
 import { cpuTimer } from '../harness/cpu-time.mjs';
 import { forkServer } from '../harness/forked-server.mjs';
+import { halfAKilobyte } from '../harness/random-values.mjs';
 import { print } from '../harness/result.mjs';
 import { sizeOf } from '../harness/settings.mjs';
 import { median, round } from '../harness/statistics.mjs';
-import { HALF_A_KILOBYTE, repeat } from '../harness/workload.mjs';
+import { repeat } from '../harness/workload.mjs';
 
+const variables = halfAKilobyte();
 const CALLS = sizeOf('CALLS', 20_000);
 const ROUNDS = sizeOf('ROUNDS', 5);
 const IN_FLIGHT = 256;
 
 const CASES = {
   CreateProcessInstance: (client) =>
-    client.createProcessInstance({ bpmnProcessId: 'order', version: -1, variables: HALF_A_KILOBYTE }),
+    client.createProcessInstance({ bpmnProcessId: 'order', version: -1, variables }),
   CompleteJob: (client) => client.completeJob({ jobKey: '2251799813685250', variables: '{"done":true}' }),
 };
 

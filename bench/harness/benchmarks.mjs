@@ -63,6 +63,11 @@ export const BENCHMARKS = {
   },
   import: { file: 'import/move.mjs', quick: { WAITING: 50 }, isSlow: true },
   neighbour: { file: 'neighbour/neighbour.mjs', quick: { ONLY: 'items|dots', ITEMS: 100 }, isSlow: true },
+  bulk: {
+    file: 'bulk/bulk.mjs',
+    quick: { ONLY: 'server', INSTANCES: 10_000, PHASE_SECONDS: 0.5 },
+    isSlow: true,
+  },
   overload: {
     file: 'side-by-side/overload.mjs',
     quick: {

@@ -1,4 +1,5 @@
 // The work of the end-to-end benchmarks: start → one task → end, created and completed over gRPC by this process.
+import { randomUUID } from 'node:crypto';
 import { GrevyClient } from '@grevy/client';
 
 export const MODEL = `<?xml version="1.0" encoding="UTF-8"?>
@@ -17,8 +18,6 @@ export const MODEL = `<?xml version="1.0" encoding="UTF-8"?>
     <bpmn:sequenceFlow id="g1" sourceRef="waitStart" targetRef="waitTask" />
   </bpmn:process>
 </bpmn:definitions>`;
-
-export const HALF_A_KILOBYTE = JSON.stringify({ customer: 'c-4711', note: 'x'.repeat(450), amount: 12.5 });
 
 export const connect = ({ address }) => new GrevyClient({ address, requestTimeoutMs: 60_000 });
 
@@ -58,7 +57,7 @@ export async function runInstances(
   clientOrClients,
   count,
   inFlight,
-  { variables = '{"a":1}', stream = false } = {},
+  { variablesOf = () => `{"id":"${randomUUID()}"}`, stream = false } = {},
 ) {
   const clients = [clientOrClients].flat();
   // Instances are alike, so whichever ends next counts for the one that has waited longest.
@@ -78,6 +77,7 @@ export async function runInstances(
   await repeat(count, inFlight, async (index) => {
     const ended = new Promise((resolve) => awaitedEnds.push(resolve));
     const client = clients[index % clients.length];
+    const variables = variablesOf();
     await insist(() => client.createProcessInstance({ bpmnProcessId: 'work', version: -1, variables }));
     await ended;
   });

@@ -6,11 +6,12 @@ import { once } from 'node:events';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { flow, modelOf, task } from '../engine/dimension-models.mjs';
+import { halfAKilobyte } from '../harness/random-values.mjs';
 import { print } from '../harness/result.mjs';
 import { GREVY, startServer } from '../harness/server.mjs';
 import { sizeOf } from '../harness/settings.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
-import { connect, HALF_A_KILOBYTE, repeat } from '../harness/workload.mjs';
+import { connect, repeat } from '../harness/workload.mjs';
 
 const WAITING = sizeOf('WAITING', 100_000);
 const REPORT_USAGE = new URL('report-usage.mjs', import.meta.url).href;
@@ -69,7 +70,7 @@ const moves = [];
 let created = 0;
 for (const count of [Math.ceil(WAITING / 10), WAITING]) {
   await repeat(count - created, 64, () =>
-    client.createProcessInstance({ bpmnProcessId: 'p', variables: HALF_A_KILOBYTE }),
+    client.createProcessInstance({ bpmnProcessId: 'p', variables: halfAKilobyte() }),
   );
   created = count;
   moves.push(await move(source, count));

@@ -99,7 +99,8 @@ export class Load {
   }
 
   #create() {
-    const variables = this.model.variablesOf(this.#serial++);
+    this.#serial += 1;
+    const variables = this.model.variablesOf();
     return this.#call(() => this.api.create(this.modelId, variables));
   }
 

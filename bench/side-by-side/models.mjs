@@ -1,5 +1,6 @@
 // The models of the side-by-side benchmark, with the variables of their instances. Except in `company`, every task has the job type `work`.
-import { HALF_A_KILOBYTE } from '../harness/workload.mjs';
+import { randomUUID } from 'node:crypto';
+import { halfAKilobyte, randomAmount, randomCustomer, randomNote } from '../harness/random-values.mjs';
 
 export const JOB_TYPE = 'work';
 /** An instance has ended when the job of this task is completed. */
@@ -71,34 +72,35 @@ const RISK = `<?xml version="1.0" encoding="UTF-8"?>
   </decision>
 </definitions>`;
 
-const ORDER_DETAILS = JSON.stringify({
-  customer: { id: 'c-4711', name: 'Ada Lovelace', city: 'London' },
-  note: 'x'.repeat(450),
-  items: Array.from({ length: 42 }, (_, i) => ({
-    sku: `sku-${1000 + i}`,
-    name: `Article number ${i} of the catalogue`,
-    quantity: i % 5,
-    price: 10.5 + i,
-    tags: ['new', 'sale'],
-  })),
-}).slice(1, -1);
+const itemOf = (sku, i) => ({
+  sku: `sku-${sku}`,
+  name: `Article number ${i} of the catalogue`,
+  quantity: i % 5,
+  price: 10.5 + i,
+  tags: ['new', 'sale'],
+});
+/** The history indexes only the beginning of a value, so the later items can repeat, which keeps the client cheap. */
+const LATER_ITEMS = JSON.stringify(Array.from({ length: 41 }, (_, i) => itemOf(1001 + i, i + 1))).slice(1);
+
+function orderOf() {
+  const order = {
+    orderId: randomUUID(),
+    amount: randomAmount(),
+    customer: randomCustomer(),
+    note: randomNote(),
+  };
+  return `${JSON.stringify(order).slice(0, -1)},"items":[${JSON.stringify(itemOf(randomUUID(), 0))},${LATER_ITEMS}}`;
+}
 
 /**
- * Consecutive IDs would hash to three partitions in turn, just as instances are distributed. By chance, either all messages of
- * a run or none would then cross partitions. Multiplying by an odd number scatters the IDs and keeps them unique.
- */
-const orderIdOf = (serial) => `o-${(Math.imul(serial, 0x9e3779b1) >>> 0).toString(36)}`;
-const orderOf = (serial) => `{"orderId":"${orderIdOf(serial)}","amount":${serial % 4_000},${ORDER_DETAILS}}`;
-
-/**
- * By the ID of the process. `variablesOf` gives the JSON of the instance with that serial number. A warm-up has a fixed
+ * By the ID of the process. `variablesOf` gives the JSON of a new instance, with random values. A warm-up has a fixed
  * number of instances, because V8 compiles by the number of calls: a cluster needs about 24,000 with one task.
  * `singleInstances` run one at a time, and make about 5,000 commits.
  */
 export const MODELS = {
   'one-task': {
     resources: { 'one-task.bpmn': ONE_TASK },
-    variablesOf: () => HALF_A_KILOBYTE,
+    variablesOf: halfAKilobyte,
     warmUpInstances: 24_000,
     roundInstances: 8_000,
     singleInstances: 2_500,

@@ -62,8 +62,9 @@ function grevy(folder, profile = PROFILE) {
           ...(profile.signIn ? ['--config', SIGN_IN_SETTINGS] : []),
         ];
         server.run(program, args, {
+          MANAGEMENT_ENDPOINT_EXPORTING_ENABLED: 'true',
           ...(size > 1 && clusterVariables(brokers, nodeId, partitions)),
-          ...variables,
+          ...(typeof variables === 'function' ? variables(nodeId) : variables),
         });
       }
       if (size > 1) await whenReady(server, brokers, partitions, headers);

@@ -103,6 +103,10 @@ export class RunningServer {
   /** Waits for the work that follows the responses, such as writing the history on every replica. */
   async whenSettled() {
     await this.whenQuiet();
+    await this.whenHistoryIsWritten();
+  }
+
+  async whenHistoryIsWritten() {
     while ((await this.#sumOfMetric('grevy_read_model_lag_records')) > 0) await sleep(SCRAPE_PERIOD_MS);
   }
 

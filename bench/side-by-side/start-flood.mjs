@@ -11,7 +11,8 @@ const count = (outcome) => (counts[outcome] = (counts[outcome] ?? 0) + 1);
 let timer;
 
 function start() {
-  const variables = MODELS[model].variablesOf(-count('sent'));
+  count('sent');
+  const variables = MODELS[model].variablesOf();
   client.createProcessInstance({ bpmnProcessId: model, version: -1, variables }).then(
     () => count('accepted'),
     ({ code }) => count(code),

@@ -1,22 +1,23 @@
 // Start time and memory of `grevy start` must not grow with the waiting instances. A server creates WAITING of them and is killed.
 // Then that server and an empty one start in turn, STARTS times.
+import { halfAKilobyte } from '../harness/random-values.mjs';
 import { print } from '../harness/result.mjs';
 import { startServer } from '../harness/server.mjs';
 import { sizeOf } from '../harness/settings.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
-import { connect, deploy, HALF_A_KILOBYTE, insist, repeat } from '../harness/workload.mjs';
+import { connect, deploy, insist, repeat } from '../harness/workload.mjs';
 
 const WAITING = sizeOf('WAITING', 100_000);
 const STARTS = sizeOf('STARTS', 3);
 const IN_FLIGHT = 256;
-const INSTANCE = { bpmnProcessId: 'wait', variables: HALF_A_KILOBYTE };
+const newInstance = () => ({ bpmnProcessId: 'wait', variables: halfAKilobyte() });
 
 /** Ends the server with `signal` when the last instance has been acknowledged. */
 async function addWaiting(dataDirectory, count, signal) {
   const server = await startServer({ args: ['start', '--data', dataDirectory] });
   const client = connect(server);
   await deploy(client);
-  await repeat(count, IN_FLIGHT, () => insist(() => client.createProcessInstance(INSTANCE)));
+  await repeat(count, IN_FLIGHT, () => insist(() => client.createProcessInstance(newInstance())));
   const { memory } = server;
   await client.close();
   await server.stop(signal);
@@ -28,7 +29,7 @@ async function measureStart(dataDirectory) {
   const startedAt = performance.now();
   const server = await startServer({ args: ['start', '--data', dataDirectory] });
   const client = connect(server);
-  await client.createProcessInstance(INSTANCE);
+  await client.createProcessInstance(newInstance());
   const figures = {
     wallMs: Math.round(performance.now() - startedAt),
     cpuMs: server.cpuMs,

@@ -1,0 +1,185 @@
+// Orders with random values, started as fast as a server takes them, beside another team's user tasks. ONLY selects among the cases
+// at the end. INSTANCES and CLUSTER_INSTANCES size the loads, and PHASE_SECONDS the phases with retention and with loops.
+import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { GrevyClient } from '@grevy/client';
+import { DEFAULT_RETENTION_MS } from '../../packages/read-model/dist/limits.js';
+import { connect } from '../../packages/read-model/dist/storage/sqlite.js';
+import { modelToXml } from '../../packages/simulator/dist/model-language.js';
+import { randomOrder } from '../harness/random-values.mjs';
+import { print } from '../harness/result.mjs';
+import { selected, sizeOf } from '../harness/settings.mjs';
+import { round } from '../harness/statistics.mjs';
+import { insist, repeat } from '../harness/workload.mjs';
+import { productNamed } from '../side-by-side/products.mjs';
+import { besideNeighbour, NEIGHBOUR_MODEL } from './neighbour.mjs';
+
+const PHASE_MS = sizeOf('PHASE_SECONDS', 60) * 1_000;
+const IN_FLIGHT = 128;
+const LOOP_CALLERS = 16;
+const MODELS = {
+  leave: NEIGHBOUR_MODEL,
+  order: 'process order\n start: startEvent\n end: endEvent\n f1: start -> end',
+  loop: `process loop
+    start: startEvent
+    add: scriptTask script="=loopCounter * 2" result=twice loop.inputCollection="=for i in 1..2000 return i"
+    f1: start -> add`,
+};
+
+async function manage({ managementPorts: [port] }, path, body = {}) {
+  const response = await fetch(`http://127.0.0.1:${port}/actuator/${path}`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(body),
+  });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`${path} has failed: ${text}`);
+}
+
+async function startOrder({ client, startTimes }) {
+  const variables = randomOrder();
+  await insist(() => client.createProcessInstance({ bpmnProcessId: 'order', variables }));
+  startTimes.push(Date.now());
+}
+
+function repeatFor(durationMs, inFlight, call) {
+  const untilMs = performance.now() + durationMs;
+  return repeat(inFlight, inFlight, async () => {
+    while (performance.now() < untilMs) await call();
+  });
+}
+
+async function measured({ server, startTimes }, work) {
+  const [before, usage, startedAt] = [startTimes.length, server.usage, performance.now()];
+  await work();
+  const count = startTimes.length - before;
+  const { cpuMs, writtenKb } = server.usageSince(usage, count);
+  const figures = {
+    instances: startTimes.length,
+    perSecond: round((count * 1_000) / (performance.now() - startedAt), 0),
+    cpuMs: round(cpuMs),
+    writtenKb: round(writtenKb, 0),
+    rssMb: round(server.rssMb, 0),
+  };
+  console.error(JSON.stringify(figures));
+  return figures;
+}
+
+/** The orders in the files of each broker. A search would reach only one replica. */
+function storedOrders({ directory, managementPorts }) {
+  return managementPorts.map((_, nodeId) => {
+    const data = join(directory, `data-${nodeId}`);
+    const files = readdirSync(data, { recursive: true }).filter((name) => name.endsWith('read-model.db'));
+    return files.reduce((sum, file) => {
+      const database = connect(join(data, file), true);
+      const { count } = database.prepare('SELECT count(endedMs) AS count FROM processInstances').get();
+      database.close();
+      return sum + count;
+    }, 0);
+  });
+}
+
+/** The rate at which the history catches up after a pause, while nothing else runs. */
+async function historyAlone(run, count) {
+  await manage(run.server, 'exporting/pause');
+  await repeat(count, IN_FLIGHT, () => startOrder(run));
+  const resumedAt = performance.now();
+  await manage(run.server, 'exporting/resume');
+  await run.server.whenHistoryIsWritten();
+  return round((count * 1_000) / (performance.now() - resumedAt), 0);
+}
+
+async function bulk(run, count) {
+  const { tenths, neighbour } = await besideNeighbour(run, async () => {
+    const tenths = [];
+    while (tenths.length < 10)
+      tenths.push(await measured(run, () => repeat(count / 10, IN_FLIGHT, () => startOrder(run))));
+    return { tenths };
+  });
+  const endedAt = performance.now();
+  await run.server.whenHistoryIsWritten();
+  const catchUpSeconds = round((performance.now() - endedAt) / 1_000, 0);
+  const historyAlonePerSecond = await historyAlone(run, Math.ceil(count / 30));
+  const stored = storedOrders(run.server);
+  if (stored.some((each) => each !== run.startTimes.length))
+    throw new Error(`${run.startTimes.length} orders were acknowledged, but the brokers have ${stored}.`);
+  const shareOfHistoryAlone = round(tenths.at(-1).perSecond / historyAlonePerSecond);
+  return { tenths, catchUpSeconds, historyAlonePerSecond, shareOfHistoryAlone, stored, neighbour };
+}
+
+/** The clock moves so that one old order expires for each new one. The cleanup runs once a minute. */
+async function withRetention(run) {
+  const { server, startTimes } = run;
+  const kept = startTimes.length;
+  const expire = async () => {
+    const epochMilli = startTimes[startTimes.length - kept] + DEFAULT_RETENTION_MS;
+    await manage(server, 'clock/pin', { epochMilli });
+    await sleep(1_000);
+  };
+  const load = (durationMs) =>
+    Promise.all([repeatFor(durationMs, 1, expire), repeatFor(durationMs, IN_FLIGHT, () => startOrder(run))]);
+  await load(PHASE_MS);
+  const figures = await besideNeighbour(run, () => measured(run, () => load(2 * PHASE_MS)));
+  await server.whenHistoryIsWritten();
+  return {
+    ...figures,
+    added: startTimes.length - kept,
+    removed: startTimes.length - storedOrders(server)[0],
+  };
+}
+
+async function loops({ client }) {
+  const counts = { accepted: 0, failed: 0 };
+  await repeatFor(PHASE_MS, LOOP_CALLERS, () =>
+    client.createProcessInstance({ bpmnProcessId: 'loop' }).then(
+      () => (counts.accepted += 1),
+      () => sleep(10, (counts.failed += 1)),
+    ),
+  );
+  return counts;
+}
+
+function slowHistory() {
+  const library = fileURLToPath(new URL('../../.cache/bench/slow-history.so', import.meta.url));
+  const source = fileURLToPath(new URL('slow-history.c', import.meta.url));
+  execFileSync('cc', ['-shared', '-fPIC', '-o', library, source]);
+  return { LD_PRELOAD: library };
+}
+
+async function onServer(brokers, variables, measure) {
+  const server = await productNamed(process.env.PRODUCT ?? 'grevy').start(brokers, variables);
+  const client = new GrevyClient({ address: `127.0.0.1:${server.grpcPort}`, retry: false });
+  try {
+    await server.whenListening();
+    const resources = Object.entries(MODELS).map(([id, text]) => ({
+      name: `${id}.bpmn`,
+      content: Buffer.from(modelToXml(text)),
+    }));
+    await client.deployResource({ resources });
+    return await measure({ server, client, startTimes: [] });
+  } finally {
+    await client.close().finally(() => server.stop());
+  }
+}
+
+const CASES = {
+  server: () =>
+    onServer(1, { ZEEBE_CLOCK_CONTROLLED: 'true' }, async (run) => ({
+      ...(await bulk(run, sizeOf('INSTANCES', 1_000_000))),
+      withRetention: await withRetention(run),
+    })),
+  cluster: () =>
+    onServer(
+      3,
+      (nodeId) => (nodeId === 2 ? slowHistory() : {}),
+      (run) => bulk(run, sizeOf('CLUSTER_INSTANCES', 300_000)),
+    ),
+  loops: () => onServer(1, {}, (run) => besideNeighbour(run, () => loops(run))),
+};
+
+const result = {};
+for (const [name, measure] of selected(Object.entries(CASES))) result[name] = await measure();
+print(result);
