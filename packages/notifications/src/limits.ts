@@ -3,7 +3,7 @@
 /** A notification of this age is given up while its channel fails, so that the log can be compacted again. */
 export const MAX_NOTIFICATION_AGE_MS = 24 * 60 * 60 * 1_000;
 
-/** Records that the log keeps for waiting notifications, about 2 GB. The notifications of older records are given up. */
+/** Records that the log keeps for waiting notifications when disk space is low. The notifications of older records are given up. */
 export const MAX_LAG_RECORDS = 10_000_000;
 
 /** Recipients of one notification. Further ones are counted as unreachable. */

@@ -28,6 +28,8 @@ class Partition {
   clockOffsetMs = 0;
   /** Records of other value types at the end of the log. */
   otherRecords = 0;
+  isDiskLow = false;
+  untilInHistory = async (_position: number) => undefined;
   reply = (_recipient: string, _event: object): object => ({ kind: 'sent' });
   #notifier: Notifier | undefined;
 
@@ -45,10 +47,16 @@ class Partition {
       reportsOverdue: true,
       report: new DeliveryReport('email', this.metrics, logger),
       openSource: () => ({
-        readPartition: async () => ({ nowMs: this.nowMs, position: this.log.length + this.otherRecords }),
+        readPartition: async () => ({
+          nowMs: this.nowMs,
+          position: this.log.length + this.otherRecords,
+          isDiskLow: this.isDiskLow,
+        }),
         dueTasks: async (query) => this.#dueTasks(query),
-        taskDetails: async ({ event }) =>
-          this.tasks.has(event.taskKey) ? { recipients: { unreachable: [] } } : undefined,
+        taskDetails: async ({ event, position }) => {
+          await this.untilInHistory(position);
+          return this.tasks.has(event.taskKey) ? { recipients: { unreachable: [] } } : undefined;
+        },
       }),
       noticeOf: (event) => event,
       channel: {
@@ -256,7 +264,7 @@ test('in a long outage the old notifications are given up loudly, so that the lo
   expect([partition.sent, partition.stored.position]).toEqual([both('new 4'), 4]);
 });
 
-test('notifications that keep too many records in the log are given up', async () => {
+test('notifications that keep too many records in the log are given up only when disk space is low', async () => {
   const partition = await new Partition().start();
   partition.reply = OUTAGE;
   for (const key of [1, 2, 3]) partition.create(key);
@@ -264,9 +272,26 @@ test('notifications that keep too many records in the log are given up', async (
 
   partition.otherRecords = MAX_LAG_RECORDS + 1;
   await partition.pass(5);
+  expect(partition.errors).toEqual([]);
+  partition.isDiskLow = true;
+  await partition.pass(30);
 
   expect(partition.errors).toEqual([expect.stringMatching(/MAX_LAG_RECORDS.*number: 2/)]);
   expect(partition.stored.position).toBe(3);
+});
+
+test('during a bulk load, the notifications share one wait for the history', async () => {
+  const partition = await new Partition().start();
+  let reached = 0;
+  partition.untilInHistory = async (position) => {
+    if (position > reached) await new Promise((resolve) => partition.runtime.after(2_000, resolve));
+    reached = position;
+    partition.otherRecords += 1;
+  };
+  for (let key = 1; key <= 20; key += 1) partition.create(key);
+  await partition.pass(6);
+
+  expect(partition.sent).toHaveLength(40);
 });
 
 test('records beyond the capacity of the queue stay in the log', async () => {

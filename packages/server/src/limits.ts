@@ -116,7 +116,7 @@ export const ERASURE = {
 /** How long a gateway retries a request to the documents of its cluster, and the pause before each round of retries. */
 export const DOCUMENT_FAILOVER_TIMEOUT_MS = 20_000;
 export const DOCUMENT_RETRY_DELAY_MS = 200;
-/** Uploads leave twice the free space that commands need, but at most this much more. */
+/** Free space above that which commands need. Uploads leave up to this much, and within it old notifications are given up. */
 export const MAX_LOG_HEADROOM_BYTES = 1024 ** 3;
 /** How often a gateway with uploads asks the brokers that hold documents for their free space, and how long it waits for them. */
 export const DOCUMENT_SPACE_CHECK = { periodMs: 1_000, timeoutMs: 250 } as const;
@@ -194,10 +194,7 @@ export const MAX_PROBLEM_LAG_MS = 10_000;
 /** How long a survey of workers waits for the other gateways, how long it serves further callers, and how long a response counts. */
 export const WORKER_SURVEY = { waitMs: 250, reusedMs: 2_000, keptMs: 45_000 } as const;
 
-/**
- * Records that the log keeps for an exporter of notifications before it is disabled. The exporter gives up its oldest
- * notifications long before, so this only applies to one that has stopped.
- */
+/** Records that the log keeps for an exporter of notifications that has failed for good. */
 export const MAX_NOTIFICATION_EXPORTER_LAG = 100_000_000;
 
 /** Characters of the management token. Wrong tokens are not throttled, so the token must be too long to guess. */

@@ -18,7 +18,7 @@ const FULL_AT = 0.75;
 /** Parts of the bound at which operators are told. */
 const WARN_AT = [0.5, 0.8, 1];
 
-/** How many of these an exporter has reached. */
+/** How many of the warning levels an exporter has reached. */
 export function lagLevel(share: number): number {
   return WARN_AT.filter((level) => share >= level).length;
 }
@@ -64,17 +64,19 @@ export function judgeLag(
   const givenUp: string[] = [];
   const shares = new Map<string, number>();
   for (const status of statuses) {
-    const { maxRecords, then } = exporters.find(({ id }) => id === status.id)?.lag ?? DEFAULT_LAG_POLICY;
+    const policy = exporters.find(({ id }) => id === status.id)?.lag ?? DEFAULT_LAG_POLICY;
+    const isSpared = policy.onlyAfterFailure === true && status.failure === undefined;
+    const maxRecords = isSpared ? Infinity : policy.maxRecords;
     const kept = keptRecords(status, log);
     const share = Math.max(kept / maxRecords, (kept / recordsOf(log)) * (log.fill / FULL_AT));
     shares.set(status.id, share);
-    if (then === 'stop-commands') stopsCommands ||= share >= (isStopped ? RESUME_AT : 1);
+    if (policy.then === 'stop-commands') stopsCommands ||= share >= (isStopped ? RESUME_AT : 1);
     else if (share >= 1) givenUp.push(status.id);
   }
   return { stopsCommands, givenUp, shares };
 }
 
-/** What clients are told meanwhile. */
+/** The message of a command that is rejected under `stop-commands`. */
 export function commandsWait(partitionId: number): string {
   return (
     `Cannot accept requests for partition ${partitionId}. An exporter is so far behind that the log keeps as many ` +

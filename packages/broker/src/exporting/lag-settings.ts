@@ -6,6 +6,8 @@
 export interface LagPolicy {
   readonly maxRecords: number;
   readonly then: 'stop-commands' | 'give-up-exporter';
+  /** Whether `maxRecords` applies only after the exporter has failed for good. */
+  readonly onlyAfterFailure?: boolean;
 }
 
 /** About 20 GB of log. */

@@ -147,3 +147,21 @@ it('does not count skipped positions as lag, but the records after them', () => 
 
   expect([99, 100].map((records) => givenUpAt(unskippedSince + records))).toEqual([[], ['slow']]);
 });
+
+it('can spare an exporter that is slow but has not failed', () => {
+  const lag = { maxRecords: 100, then: 'give-up-exporter', onlyAfterFailure: true };
+  const statuses = [
+    { id: 'slow', storedPosition: 7 },
+    { id: 'failed', storedPosition: 7, failure: 'A bug' },
+  ];
+  const log = { firstPosition: 1, committedPosition: 1000, fill: 0 };
+
+  expect(
+    judgeLag(
+      statuses.map(({ id }) => ({ id, lag })),
+      statuses,
+      log,
+      false,
+    ).givenUp,
+  ).toEqual(['failed']);
+});

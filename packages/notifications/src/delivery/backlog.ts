@@ -43,7 +43,7 @@ export class Backlog {
   /** Puts the result of a query into the outbox. A result without tasks is not stored, so an idle partition writes nothing. */
   takeDueTasks(
     tasks: readonly DueTask[],
-    { nowMs: atMs, position }: PartitionReading,
+    { nowMs: atMs, position }: Pick<PartitionReading, 'nowMs' | 'position'>,
     isComplete: boolean,
   ): void {
     this.watermark.advance(tasks, atMs, isComplete);

@@ -36,7 +36,7 @@ export interface NotifierOptions extends DeliveryLoopOptions {
   readonly brokerStartedAt: number;
 }
 
-const TOO_FAR_BEHIND = `the log has kept ${MAX_LAG_RECORDS} records for them (MAX_LAG_RECORDS)`;
+const TOO_FAR_BEHIND = `disk space is low, and the log has kept ${MAX_LAG_RECORDS} records for them (MAX_LAG_RECORDS)`;
 
 export class Notifier {
   readonly #queue = new EventQueue();
@@ -44,7 +44,9 @@ export class Notifier {
   readonly #source: TaskSource;
   /** Undefined until the partition has been read once. */
   #backlog: Backlog | undefined;
-  #reading: PartitionReading = { nowMs: 0, position: -1 };
+  #reading: PartitionReading = { nowMs: 0, position: -1, isDiskLow: false };
+  /** Whether no query has waited for the read model to reach the reading's position yet. */
+  #isReadingNew = false;
   /** Monotonic times. */
   #nextReadingMs = -Infinity;
   #nextQueryMs = -Infinity;
@@ -103,6 +105,18 @@ export class Notifier {
     const { partitionId, runtime } = this.options;
     this.#reading = await this.#source.readPartition(partitionId);
     this.#nextReadingMs = runtime.monotonicMs() + OVERDUE_CHECK_MS;
+    this.#isReadingNew = true;
+  }
+
+  /**
+   * Under a bulk load, the first query of a reading waits for the read model. The reading's time begins after that wait, or else
+   * each notification would need a new reading, and wait again.
+   */
+  async #query<Result>(query: Promise<Result>): Promise<Result> {
+    const result = await query;
+    if (this.#isReadingNew) this.#nextReadingMs = this.options.runtime.monotonicMs() + OVERDUE_CHECK_MS;
+    this.#isReadingNew = false;
+    return result;
   }
 
   #openBacklog(): Backlog {
@@ -121,10 +135,10 @@ export class Notifier {
   /** Age counts only while the channel fails. A server that was down for a weekend still sends what is pending. */
   #giveUpOldEvents(backlog: Backlog): void {
     const { report } = this.options;
-    const { nowMs, position } = this.#reading;
+    const { nowMs, position, isDiskLow } = this.#reading;
     const isTooFarBehind = (event: TaskEvent) =>
       position - event.position > MAX_LAG_RECORDS && position - event.position <= MIN_SKIPPED_POSITIONS;
-    report.gaveUp(backlog.discardQueued(isTooFarBehind, nowMs).map(idOfEvent), TOO_FAR_BEHIND);
+    if (isDiskLow) report.gaveUp(backlog.discardQueued(isTooFarBehind, nowMs).map(idOfEvent), TOO_FAR_BEHIND);
     if (!this.#loop.isChannelDown) return;
     const entries = backlog.outbox.entries.filter(({ event }) => this.#isTooOld(event));
     for (const entry of entries) backlog.discard(entry);
@@ -146,7 +160,7 @@ export class Notifier {
     const limit = OVERDUE_TASKS_PER_QUERY;
     // The watermark also moves while the event is switched off, so that switching it on does not report the past.
     const tasks = reportsOverdue
-      ? await this.#source.dueTasks({ partitionId, position, after, untilMs, limit })
+      ? await this.#query(this.#source.dueTasks({ partitionId, position, after, untilMs, limit }))
       : [];
     const isComplete = tasks === undefined || tasks.length < limit;
     if (isComplete) this.#nextQueryMs = this.#nextReadingMs;
@@ -159,7 +173,9 @@ export class Notifier {
     const { event, remaining } = entry;
     const position = Math.max(this.#reading.position, event.position);
     const { needsRecipients } = channel;
-    const details = await this.#source.taskDetails({ partitionId, position, event, needsRecipients });
+    const details = await this.#query(
+      this.#source.taskDetails({ partitionId, position, event, needsRecipients }),
+    );
     if (details === undefined) return backlog.discard(entry);
     if (remaining === undefined) report.unreachable(event, details.recipients);
     const messages = channel

@@ -6,8 +6,10 @@ import type { TaskEvent } from './task-event.js';
 export interface PartitionReading {
   /** The engine's time, which may be a controlled clock. */
   readonly nowMs: number;
-  /** Of the last record in the log. */
+  /** The position of the last record in the log. */
   readonly position: number;
+  /** Whether the partition will soon stop unless its log is compacted. */
+  readonly isDiskLow: boolean;
 }
 
 /** A place in the order of a partition's tasks by due date and key. */

@@ -157,7 +157,13 @@ export class BrokerBackend implements ServedBackend {
         if (history !== undefined) {
           const problems = { readModel: history.readModel, bus, state, clock, survey, gateway };
           registerProblemMetrics(metrics.registry, problems, isReporting);
-          this.#notifications?.start({ broker, history, gateway, problems });
+          this.#notifications?.start({
+            broker,
+            history,
+            gateway,
+            problems,
+            neededDiskBytes: this.#neededDiskBytes,
+          });
         }
         return survey;
       },

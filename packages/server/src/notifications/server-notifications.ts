@@ -21,7 +21,7 @@ interface Dependencies extends TaskSourceDependencies {
 
 /** The settings of other exporters do not apply: these must never stop commands, and they set no records aside. */
 const POLICIES = {
-  lag: { maxRecords: MAX_NOTIFICATION_EXPORTER_LAG, then: 'give-up-exporter' },
+  lag: { maxRecords: MAX_NOTIFICATION_EXPORTER_LAG, then: 'give-up-exporter', onlyAfterFailure: true },
   refusal: { then: 'wait', tries: 1 },
   mayShareThread: true,
 } as const;

@@ -16,13 +16,15 @@ import { FULL_ACCESS } from '@grevy/protocol';
 import { dueTasksQuery, type ReadModel, ReadModelUnavailableError, WORKABLE_STATES } from '@grevy/read-model';
 import { caseNameOf } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { NOTIFICATION_CATCH_UP_MS } from '../limits.js';
+import { MAX_LOG_HEADROOM_BYTES, NOTIFICATION_CATCH_UP_MS } from '../limits.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
 import type { NotificationSettings } from './notification-settings.js';
 import { addresseeNamesOf, recipientsOf } from './recipients.js';
 
 export interface TaskSourceDependencies {
-  readonly broker: Pick<Broker, 'partitions' | 'adjustableClock'>;
+  readonly broker: Pick<Broker, 'partitions' | 'adjustableClock' | 'freeDiskBytes'>;
+  /** The free space below which processing stops. */
+  readonly neededDiskBytes: number;
   readonly history: Pick<ServerReadModel, 'ownReadModel'>;
   readonly gateway: Pick<GatewayServices, 'people' | 'settings'>;
 }
@@ -36,13 +38,14 @@ export class ServerTaskSource implements TaskSource {
   ) {}
 
   async readPartition(partitionId: number): Promise<PartitionReading> {
-    const { broker } = this.dependencies;
+    const { broker, neededDiskBytes } = this.dependencies;
     const partition = broker.partitions.find((each) => each.partitionId === partitionId);
     if (partition === undefined) throw new Error(`Partition ${partitionId} is not open on this broker.`);
     await partition.refreshStatus?.();
     return {
       nowMs: (broker.adjustableClock ?? SYSTEM_RUNTIME).now(),
       position: partition.status.confirmedPosition,
+      isDiskLow: (broker.freeDiskBytes ?? Infinity) < neededDiskBytes + MAX_LOG_HEADROOM_BYTES,
     };
   }
 
