@@ -64,7 +64,25 @@ export const TOLERATED_BACKLOG = 300;
 /** Each interval without congestion multiplies the room for further quick jobs by this factor. */
 export const BACKLOG_RELIEF_FACTOR = 4;
 
-/** A process or tenant is heavy if it causes at least this share of the work that the largest one causes. */
+/** When the lag of the read model is congestion (spec 15 §7). The numbers of records are for all partitions together. */
+export const HISTORY_LAG = {
+  /** The lag at which a bulk load is held. */
+  targetMs: 1_000,
+  /** A larger lag may grow for this long or by this many records, which is about 5,000 starts, before it is congestion. */
+  lastingMs: 5_000,
+  burstRecords: 150_000,
+  /** Above the target, the partition writes this share of the read model's rate, so that the lag shrinks. */
+  admittedShare: 0.5,
+  /** Starts may always write at this rate, which is about 50 starts a second. */
+  ordinaryRecordsPerMs: 1.5,
+  /** Heavy processes also wait while this many long loops are unfinished. */
+  postponedChains: 8,
+  /** A read model without progress has stalled after the first time. After the second it has stopped, and slows nobody. */
+  stallMs: 2_000,
+  silenceMs: 10_000,
+} as const;
+
+/** A process or tenant is heavy if it writes at least this share of the records that the largest one writes. */
 export const HEAVY_SHARE = 0.5;
 
 /** Whatever the backlog, a start of a heavy process passes after this time, so that waiting callers make progress. */

@@ -75,7 +75,8 @@ describe('what a leader may compact', () => {
       replicas.onChange.mock.lastCall[0]();
     };
     const common = { partitionId: 3, replicas, membership, exporting, runtime: SYSTEM_RUNTIME };
-    const options = { ...common, statePosition: () => statePosition };
+    const processing = { isBlocked: false };
+    const options = { ...common, processing, statePosition: () => statePosition };
     const heartbeat = (neededPosition: number, state = {}) => {
       const partition = {
         partitionId: 3,
@@ -89,7 +90,7 @@ describe('what a leader may compact', () => {
       const node = { nodeId: 1, member: 'm', version: '1.0.0', host: 'h', port: 1, shape };
       listener({ ...node, partitions: [{ ...partition, partitionId: 2, neededPosition: 1 }, partition] });
     };
-    return { bound: new CompactionBound(options), heartbeat, addReplica };
+    return { bound: new CompactionBound(options), heartbeat, addReplica, exporting, processing };
   }
 
   test('given all replicas were heard, then the reader that is furthest behind counts', () => {
@@ -116,6 +117,26 @@ describe('what a leader may compact', () => {
       expect(own.lowestPosition).toBe(0);
     },
   );
+
+  test("given a follower's read model that cannot be written, then it keeps the log until the disk is full", () => {
+    const { bound: own, heartbeat, processing } = bound();
+    heartbeat(20, { isHistoryFailing: true });
+    expect(own.lowestPosition).toBe(20);
+    processing.isBlocked = true;
+    expect(own.lowestPosition).toBe(60);
+    heartbeat(21);
+    expect(own.lowestPosition).toBe(21);
+  });
+
+  test("given a full disk, then the leader's failing read model loses the log only if another one is written", () => {
+    const { bound: own, heartbeat, exporting, processing } = bound();
+    Object.assign(exporting, { ownPosition: 9, isHistoryFailing: true });
+    processing.isBlocked = true;
+    heartbeat(40, { isHistoryFailing: true });
+    expect(own.lowestPosition).toBe(10);
+    heartbeat(40);
+    expect(own.lowestPosition).toBe(40);
+  });
 
   test('given a backup, then nothing may go until it has ended', () => {
     const { bound: own, heartbeat } = bound();

@@ -32,7 +32,7 @@ export interface ShedStartsStatus {
   readonly tenantId: string;
   readonly bpmnProcessId: string;
   /** `limit`: too many commands are in flight. `backlog`: jobs pile up because their workers wait for the busy partition. */
-  readonly reason: 'limit' | 'backlog';
+  readonly reason: 'limit' | 'backlog' | 'history';
   /** For how long its starts have been shed. */
   readonly forMs: number;
 }

@@ -229,9 +229,6 @@ export const MAX_NAMED_INCIDENTS = 10;
 /** Characters of an error message in the log of the server. */
 export const MAX_LOGGED_MESSAGE_LENGTH = 300;
 
-/** Records that the log keeps for a read model that cannot be written; about 2 GB. */
-export const MAX_RECORDS_BEHIND = 10_000_000;
-
 /** Milliseconds until a write that has failed is tried again. */
 export const RETRY_PAUSE_MS = 1_000;
 

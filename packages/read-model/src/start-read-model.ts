@@ -6,7 +6,7 @@ import { createTemporaryDirectory } from '@grevy/runtime/temporary-directory';
 import { type Pace, privateDirectoryMode } from '@grevy/runtime';
 import { EXPORTER_MODULE } from './exporter/exporter-module.js';
 import type { ReadModelExporterArguments } from './exporter/read-model-exporter.js';
-import { DEFAULT_RETENTION_MS, MAX_RECORDS_BEHIND } from './limits.js';
+import { DEFAULT_RETENTION_MS } from './limits.js';
 import type { NewIncidents } from './entities/incidents/new-incidents.js';
 import { prepareFile, type FileOptions } from './prepare-file.js';
 import type { Progress } from './progress.js';
@@ -56,8 +56,8 @@ export interface StartedReadModel extends Gaps {
      * file that closing another handle would release.
      */
     readonly unsyncedFile?: string;
-    /** The engine never waits for this exporter. The records that the exporter misses are restored at the next start. */
-    readonly lag: { readonly maxRecords: number; readonly then: 'give-up-exporter' };
+    /** The log keeps all records for this exporter. Commands stop only when the log has no space left (ADR 49). */
+    readonly lag: { readonly maxRecords: number; readonly then: 'stop-commands' };
   };
   /** The progress of a partition at its last write. */
   progressOf(partitionId: number): Progress;
@@ -118,7 +118,7 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
       mayShareThread: true,
       isProjection: true,
       ...(directory !== undefined && { unsyncedFile: `${file}-wal` }),
-      lag: { maxRecords: MAX_RECORDS_BEHIND, then: 'give-up-exporter' },
+      lag: { maxRecords: Infinity, then: 'stop-commands' },
     },
     ...gaps,
     async acceptLoss(partitionId) {

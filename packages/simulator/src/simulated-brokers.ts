@@ -24,7 +24,7 @@ export interface ClusterSize {
   /** With what the cluster begins if it is to change. By default every broker has every partition. */
   readonly first?: ClusterDimensions;
   /** Replaces the settings of the simulation. */
-  readonly settings?: Partial<Pick<BrokerOptions, 'version' | 'partitions'>>;
+  readonly settings?: Partial<Pick<BrokerOptions, 'version' | 'partitions' | 'exporters'>>;
 }
 
 export interface StartedBroker {
@@ -211,7 +211,7 @@ export class SimulatedBrokers {
       version,
       advertisedHost: joining.host,
       advertisedPort: joining.port,
-      exporters: [],
+      exporters: this.size.settings?.exporters ?? [],
       logger,
       runtime: process,
       partitions,

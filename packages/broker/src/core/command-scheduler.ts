@@ -65,6 +65,10 @@ export class CommandScheduler {
     return this.#postponed;
   }
 
+  get postponedChains(): number {
+    return this.#queuesOfChains.size;
+  }
+
   get hasRemedy(): boolean {
     return this.#remedyCommands > 0;
   }
@@ -74,9 +78,15 @@ export class CommandScheduler {
     return this.#queuesOfChains.size > 0 && this.#restsUntilMs === undefined;
   }
 
-  /** Milliseconds until postponed commands may run again after a full turn; infinite if they are not pausing. */
+  /** Milliseconds until postponed commands may run again; infinite if they are not pausing. */
   restMs(monotonicMs: number): number {
     return Math.max((this.#restsUntilMs ?? Infinity) - monotonicMs, 0);
+  }
+
+  /** Pauses the postponed commands for the time of a turn, unless a cancellation or a suspension is waiting. */
+  rest(monotonicMs: number): void {
+    if (this.postponedChains > 0 && !this.hasRemedy)
+      this.#restsUntilMs = Math.max(this.#restsUntilMs ?? 0, monotonicMs + TURN_MS);
   }
 
   push(command: LoggedCommand): void {

@@ -55,6 +55,8 @@ export interface CoreSettings {
   readonly skippedCommands?: readonly number[] | undefined;
   /** The highest feature level that every broker can read at present; left out where no other broker reads the log. */
   readonly clusterFeatureLevel?: (() => number) | undefined;
+  /** The position that this replica's read model has reached; undefined while no read model is being written. */
+  readonly historyPosition?: (() => number | undefined) | undefined;
 }
 
 /** The end of the log at the moment when this leader takes over. */
@@ -111,6 +113,7 @@ export class PartitionCore {
       flowControl = DEFAULT_FLOW_CONTROL,
       checks,
       skippedCommands,
+      historyPosition,
       clusterFeatureLevel = () => LATEST_FEATURE_LEVEL,
     }: CoreSettings,
     at: Moment,
@@ -120,7 +123,16 @@ export class PartitionCore {
     this.#highestProcessedPosition = highestProcessedPosition;
     this.#logged = new CommandScheduler(engine, unprocessed, position);
     this.#writer = new TurnWriter(engine);
-    this.#limiter = new CommandLimiter(flowControl === 'none' ? undefined : flowControl, engine.state);
+    this.#limiter = new CommandLimiter(
+      flowControl === 'none' ? undefined : flowControl,
+      engine.state,
+      () => ({
+        logPosition: this.#lastPosition,
+        historyPosition: historyPosition?.(),
+        partitionCount: currentPartitionCount(engine),
+        postponedChains: this.#logged.postponedChains,
+      }),
+    );
     this.#skippedCommands = new Set(skippedCommands);
     this.#exchange = new CommandExchange(engine, position, clusterFeatureLevel);
     const outlet: CheckOutlet = {
@@ -297,6 +309,7 @@ export class PartitionCore {
   turn(at: Moment, elapsedMs: () => number, count?: CountEvent): TurnResult {
     invariant(this.#phase !== 'ENDED', 'A core that has ended must not run a turn');
     if (this.#checksDueDates) this.#checks.check(at);
+    if (this.#limiter.isHistoryFull(at.monotonicMs)) this.#logged.rest(at.monotonicMs);
     const start = {
       firstPosition: this.#lastPosition + 1,
       at,
@@ -306,16 +319,13 @@ export class PartitionCore {
         this.#limiter.eventWritten(event, at.monotonicMs);
         count?.(event);
       },
+      batchWritten: (command: AnyRecord, records: readonly AnyRecord[]) => {
+        this.#checks.batchWritten(command, records, at);
+        this.#limiter.batchWritten(command, records);
+      },
     };
     this.#repeated = [];
-    const turn = new Turn(
-      this.engine,
-      this.#exchange,
-      start,
-      this.#skippedCommands,
-      this.#writer,
-      this.#checks,
-    );
+    const turn = new Turn(this.engine, this.#exchange, start, this.#skippedCommands, this.#writer);
     const queues = { bans: this.#bans, incoming: this.#incoming, logged: this.#logged };
     if (this.#bans.length > 0) this.#checks.instanceBanned();
     const work = this.#checksDueDates ? 'all' : 'urgent';
@@ -428,7 +438,7 @@ export class PartitionCore {
     }
     if (!this.#limiter.admits(command, monotonicMs)) {
       const refusal = exhausted('Reached maximum capacity of requests handled');
-      return this.#limiter.isFixed ? { ...refusal, isFinal: true } : refusal;
+      return this.#limiter.isRefusalFinal ? { ...refusal, isFinal: true } : refusal;
     }
     if (this.#queuedCommands >= (isRemedy(command) ? MAX_WAITING_INTERNAL_COMMANDS : MAX_WAITING_COMMANDS)) {
       return exhausted(

@@ -19,7 +19,6 @@ import type { Fifo, IncomingCommand, LoggedCommand } from './command-queue.js';
 import type { CommandScheduler } from './command-scheduler.js';
 import { isCountedEvent, type CountEvent } from './counted-events.js';
 import type { Moment } from './moment.js';
-import type { ScheduledChecks } from './scheduled-checks.js';
 import type { TurnWriter } from './turn-writer.js';
 
 export interface CommandTiming {
@@ -30,7 +29,7 @@ export interface CommandTiming {
   readonly batchCommands: number;
 }
 
-/** What the engine has thrown while it processed a command, which it has rejected for it. */
+/** An exception that has made the engine reject a command. */
 export interface EngineException {
   readonly command: AnyRecord;
   readonly error: unknown;
@@ -76,6 +75,8 @@ export interface TurnStart {
   /** Tasks that do not come from a command. */
   readonly tasks: readonly PostCommitTask[];
   readonly count: CountEvent;
+  /** Is called with the records of each command, before the next command changes the state. */
+  readonly batchWritten: (command: AnyRecord, records: readonly AnyRecord[]) => void;
 }
 
 export class Turn {
@@ -96,7 +97,6 @@ export class Turn {
     private readonly start: TurnStart,
     private readonly skipped: ReadonlySet<number>,
     private readonly writer: TurnWriter,
-    private readonly checks: ScheduledChecks,
   ) {
     this.#lastRequestId = start.lastRequestId;
     this.#postCommitTasks = [...start.tasks];
@@ -117,7 +117,7 @@ export class Turn {
       const next = this.writer.isFull ? undefined : logged.next(monotonicMs, work === 'urgent');
       if (next === undefined) break;
       if (this.skipped.has(next.record.position)) {
-        this.#passOver(next);
+        this.#skip(next);
         continue;
       }
       const { chain, steps, records } = this.#process(next, logged);
@@ -203,21 +203,21 @@ export class Turn {
     this.#responses.push(...result.responses);
     this.#postCommitTasks.push(...result.postCommitTasks);
     for (const error of result.exceptions) this.#exceptions.push({ command: record, error });
-    this.checks.batchWritten(record, result.records, this.start.at);
+    this.start.batchWritten(record, result.records);
     this.#processed.push(record);
     if (requestId !== undefined) this.#processedRequests.push(requestId);
     return result;
   }
 
-  /** From its place on the log to this turn; only across a restart the wall clock has to do. */
+  /** The time since the command was logged. The wall clock is used only for a command from before a restart. */
   #waitedMs({ record, loggedMs }: LoggedCommand): number {
     const { nowMs, monotonicMs } = this.start.at;
     return loggedMs === undefined ? Math.max(nowMs - record.timestamp, 0) : monotonicMs - loggedMs;
   }
 
-  /** Nobody answers its client, whose slot is free all the same. */
-  #passOver({ record, requestId }: LoggedCommand): void {
-    this.checks.batchWritten(record, [], this.start.at);
+  /** A skipped command gets no response, but no longer counts as in flight. */
+  #skip({ record, requestId }: LoggedCommand): void {
+    this.start.batchWritten(record, []);
     this.#skippedCommands.push(record);
     if (requestId !== undefined) this.#processedRequests.push(requestId);
   }

@@ -23,7 +23,13 @@ import {
 import type { ExportingSettings } from './exporting-settings.js';
 import { DEFAULT_EXPORTING_TIMING, type ExportingTiming } from './exporting-timing.js';
 import { judgeLag, lagLevel, type LagVerdict, type LogExtent } from './lag-policy.js';
-import { lowestStoredPosition, type ExportingOperation, type ExportingStatus } from '@grevy/management';
+import {
+  exporterProblem,
+  lowestStoredPosition,
+  type ExporterStatus,
+  type ExportingOperation,
+  type ExportingStatus,
+} from '@grevy/management';
 import { PHASE_AFTER, readPauseFile, writePauseFile, type PausablePhase } from './pause-file.js';
 
 export interface ExporterDirectorOptions {
@@ -53,6 +59,8 @@ export class ExporterDirector {
   readonly #listeners = new Set<(status: ExportingStatus) => void>();
   #host: ExportingHost | undefined;
   #status: ExportingStatus;
+  /** The status of the exporter that writes the read model. */
+  #history: ExporterStatus | undefined;
   #committedPosition: number;
   #unskippedSince: number;
   #stopsCommands = false;
@@ -127,6 +135,16 @@ export class ExporterDirector {
           : { ...exporter, storedPosition: exporter.basePosition - 1 },
       ),
     );
+  }
+
+  /** The position that the read model has reached. Undefined without one, and while it is paused or cannot be written. */
+  historyPosition(): number | undefined {
+    const position = this.#history?.exportedPosition ?? -1;
+    return position < 0 || this.#status.phase === 'PAUSED' || this.isHistoryFailing ? undefined : position;
+  }
+
+  get isHistoryFailing(): boolean {
+    return this.#history !== undefined && exporterProblem(this.#history, this.#status) !== undefined;
   }
 
   status(): ExportingStatus {
@@ -233,6 +251,8 @@ export class ExporterDirector {
 
   #publish(status: ExportingStatus): void {
     this.#status = status;
+    const historyId = this.#options.exporters.find(({ isProjection }) => isProjection)?.id;
+    this.#history = status.exporters.find(({ id }) => id === historyId);
     this.#hasReported = true;
     if (status.phase !== 'CLOSED') this.#watchLag();
     this.#tell();

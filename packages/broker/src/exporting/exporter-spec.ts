@@ -22,7 +22,7 @@ export interface ExporterSpec {
   readonly runsOnEachReplica?: boolean;
   /** Whether several partitions may load its module in one thread: it keeps nothing there that belongs to one of them. */
   readonly mayShareThread?: boolean;
-  /** Whether it is a `ProjectingExporter`. No setting says so, since such a one sees what records hide from exporters. */
+  /** Whether the exporter writes the read model. No setting offers this, because a projection also sees internal fields. */
   readonly isProjection?: boolean;
   /** A file that the exporter writes without syncing. The broker syncs the file before storing the exporter's position. */
   readonly unsyncedFile?: string;

@@ -1,6 +1,6 @@
 /** The class of each command under back-pressure (spec 15 §7). The compiler asks for a row for each value type that has commands. */
 import type { DueCommand, EngineState } from '@grevy/engine';
-import type { CommandIntentOf, ValueType } from '@grevy/protocol';
+import type { AnyRecord, CommandIntentOf, ValueType } from '@grevy/protocol';
 
 /** Finishing accepted work, an operator's repair or administration, or new work. */
 export type CommandClass = 'finishing' | 'repair' | 'new';
@@ -96,13 +96,13 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
 
 const ROWS: Partial<Record<ValueType, readonly [CommandClass, ...string[]]>> = CLASSES;
 
-export function admissionOf(command: DueCommand, state: EngineState): Admission {
+export function admissionOf(command: DueCommand | AnyRecord, state: EngineState): Admission {
   const row = ROWS[command.valueType];
   if (row === undefined || isStartMessage(command, state)) return 'new';
   return row.includes(command.intent) ? 'exempt' : row[0];
 }
 
-function isStartMessage({ valueType, value }: DueCommand, state: EngineState): boolean {
+function isStartMessage({ valueType, value }: DueCommand | AnyRecord, state: EngineState): boolean {
   return (
     (valueType === 'MESSAGE' || valueType === 'MESSAGE_CORRELATION') &&
     state.messageStartEventSubscriptions.ofMessage(value.tenantId, value.name).length > 0

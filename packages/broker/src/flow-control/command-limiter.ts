@@ -7,32 +7,38 @@
  */
 import type { DueCommand, EngineState, RequestId } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
-import { FLOW_WINDOW_MS, MAX_START_PAUSE_MS } from '../limits.js';
+import { FLOW_WINDOW_MS, HISTORY_LAG, MAX_START_PAUSE_MS } from '../limits.js';
 import { type Admission, admissionOf } from './command-classes.js';
 import type { ConcurrencyLimit } from './concurrency-limit.js';
 import { Congestion } from './congestion.js';
 import { Share } from './fair-shares.js';
 import { concurrencyLimit, type FlowControlSettings } from './flow-control-settings.js';
+import { HistoryBacklog, type HistoryReading } from './history-backlog.js';
 import { type ShedReason, ShedStarts } from './shed-starts.js';
-import { ownerOfJob, ownerOfNewWork } from './work-owner.js';
+import { ownerOfBatch, ownerOfNewWork } from './work-owner.js';
 import { WorkerBacklog } from './worker-backlog.js';
 
 interface InFlight {
   readonly acceptedMs: number;
   readonly admission: Admission;
-  /** Of the process, for new work. */
+  /** The share of the command's process, if the command is new work. */
   readonly share: Share | undefined;
+}
+
+export interface PartitionLoad extends HistoryReading {
+  /** The large chains that have postponed commands (ADR 266). */
+  readonly postponedChains: number;
 }
 
 export class CommandLimiter {
   readonly shedStarts = new ShedStarts();
-  /** Whether somebody has chosen the limit; the others only grope for it, and start low. */
-  readonly isFixed: boolean;
+  readonly #isFixed: boolean;
   readonly #inFlight = new Map<RequestId, InFlight>();
   readonly #counts: Record<Admission, number> = { exempt: 0, finishing: 0, repair: 0, new: 0 };
   readonly #limit: ConcurrencyLimit | undefined;
   readonly #congestion = new Congestion();
   readonly #backlog = new WorkerBacklog();
+  readonly #history = new HistoryBacklog();
   readonly #shares = new Share();
   /** The processes that have new work in flight. */
   #startingProcesses = 0;
@@ -45,8 +51,9 @@ export class CommandLimiter {
   constructor(
     settings: FlowControlSettings | undefined,
     private readonly state: EngineState,
+    private readonly readLoad: () => PartitionLoad,
   ) {
-    this.isFixed = settings?.algorithm === 'fixed';
+    this.#isFixed = settings?.algorithm === 'fixed';
     this.#limit = settings === undefined ? undefined : concurrencyLimit(settings);
   }
 
@@ -62,6 +69,18 @@ export class CommandLimiter {
 
   get isFull(): boolean {
     return this.#limit !== undefined && this.#inFlight.size >= this.#limit.limit;
+  }
+
+  /** An operator has chosen a fixed limit, so gateways do not wait for capacity. They do wait for the history. */
+  get isRefusalFinal(): boolean {
+    return this.#isFixed && !this.#history.isCongested;
+  }
+
+  /** Whether a bulk load is ahead of the history. Must be called for each turn. */
+  isHistoryFull(monotonicMs: number): boolean {
+    if (this.#limit === undefined) return false;
+    this.#history.observe(this.readLoad(), monotonicMs);
+    return this.#history.isFull;
   }
 
   /** Whether a client's command may be accepted now. Finishing and repairs each have the whole limit. */
@@ -86,7 +105,7 @@ export class CommandLimiter {
     if (share === undefined) return;
     if ((share.inFlight += 1) === 1) this.#startingProcesses += 1;
     if (share.isHeavy) this.#lastHeavyStartMs = monotonicMs;
-    share.addWork();
+    share.addWork(1);
   }
 
   /** Commands have waited for a turn, or for its end, during this time. */
@@ -96,13 +115,20 @@ export class CommandLimiter {
     if (this.#congestion.isCongested) this.#backlog.congested();
   }
 
+  batchWritten(command: AnyRecord, records: readonly AnyRecord[]): void {
+    if (this.#limit === undefined) return;
+    this.#shares.of(ownerOfBatch(command, records, this.state)).addWork(records.length);
+    // A start that runs a loop writes most of its records in the batches of follow-up commands.
+    const isOfStart = command.sourceRecordPosition >= 0 || admissionOf(command, this.state) === 'new';
+    this.#history.written(records.length, isOfStart);
+  }
+
   eventWritten({ valueType, intent, key, value }: AnyRecord, monotonicMs: number): void {
     if (this.#limit === undefined) return;
     if (valueType === 'JOB_BATCH') this.#backlog.activated(value.jobKeys, monotonicMs);
     if (valueType !== 'JOB' || intent === 'FAILED' || intent === 'TIMED_OUT') return;
-    this.#shares.of(ownerOfJob(value, this.state)).addWork();
     // A backlog is the purpose of a pause or a limit.
-    if (this.isFixed || this.state.jobPolicies.queueOf(value)?.isRestricted === true) return;
+    if (this.#isFixed || this.state.jobPolicies.queueOf(value)?.isRestricted === true) return;
     this.#backlog.add(value, intent === 'CREATED' ? 1 : -1);
     if (intent === 'COMPLETED') this.#backlog.completed(key, value, monotonicMs);
   }
@@ -136,13 +162,20 @@ export class CommandLimiter {
   }
 
   #reasonToShed({ isHeavy, inFlight }: Share, limit: number, monotonicMs: number): ShedReason | undefined {
-    const yieldsToOthers = this.isFixed || this.#congestion.isCongested;
+    if (isHeavy && this.#waitsForHistory(monotonicMs)) return 'history';
+    const yieldsToOthers = this.#isFixed || this.#congestion.isCongested;
     const used = yieldsToOthers ? this.#inFlight.size : this.#counts.new;
     // Beyond the limit, a quiet process still gets an equal part of it, and a heavy one a single place.
     const ownPlaces = isHeavy ? 1 : limit / this.#startingProcesses;
     if (used >= limit && inFlight >= ownPlaces) return 'limit';
     const mayPause = isHeavy && monotonicMs - this.#lastHeavyStartMs < MAX_START_PAUSE_MS;
     return mayPause && inFlight >= this.#backlog.room ? 'backlog' : undefined;
+  }
+
+  /** Accepted loops wait for the history too, and have to finish before further ones start. */
+  #waitsForHistory(monotonicMs: number): boolean {
+    if (this.isHistoryFull(monotonicMs)) return true;
+    return this.#history.isCongested && this.readLoad().postponedChains >= HISTORY_LAG.postponedChains;
   }
 
   #advance(monotonicMs: number): void {

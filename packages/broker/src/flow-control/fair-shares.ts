@@ -6,7 +6,7 @@ import type { WorkOwner } from './work-owner.js';
 export class Share {
   /** The commands of new work that are in flight. */
   inFlight = 0;
-  /** Starts and job events. The count halves with each interval. */
+  /** The records that were written. The count halves with each interval. */
   #work = 0;
   #workOfLargestPart = 0;
   readonly #parts = new Map<string, Share>();
@@ -23,11 +23,11 @@ export class Share {
     return this.#part(tenantId).#part(bpmnProcessId);
   }
 
-  addWork(): void {
-    this.#work += 1;
+  addWork(records: number): void {
+    this.#work += records;
     if (this.whole === undefined) return;
     this.whole.#workOfLargestPart = Math.max(this.whole.#workOfLargestPart, this.#work);
-    this.whole.addWork();
+    this.whole.addWork(records);
   }
 
   fade(intervals: number): void {

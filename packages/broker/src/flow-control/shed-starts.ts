@@ -2,7 +2,7 @@
 import { SHEDDING_BREAK_MS } from '../limits.js';
 import type { WorkOwner } from './work-owner.js';
 
-export type ShedReason = 'limit' | 'backlog';
+export type ShedReason = 'limit' | 'backlog' | 'history';
 
 export interface ShedProcess extends WorkOwner {
   readonly reason: ShedReason;

@@ -1,17 +1,17 @@
-/** The process that new work or a job belongs to. Only deployed processes are named, so clients cannot invent owners. */
+/** The process that new work or a batch of records belongs to. Only deployed processes are named, so clients cannot invent owners. */
 import type { DueCommand, EngineState } from '@grevy/engine';
-import type { ValueOf } from '@grevy/protocol';
+import type { AnyRecord } from '@grevy/protocol';
 
 export interface WorkOwner {
   readonly tenantId: string;
   readonly bpmnProcessId: string;
 }
 
-/** For imports, and for commands that name no deployed process. */
+/** For imports, and for other commands that start or advance no process. */
 const NO_PROCESS: WorkOwner = { tenantId: '', bpmnProcessId: '' };
 
 /** A message or a signal for several processes belongs to the first of them. */
-export function ownerOfNewWork({ valueType, value }: DueCommand, state: EngineState): WorkOwner {
+export function ownerOfNewWork({ valueType, value }: DueCommand | AnyRecord, state: EngineState): WorkOwner {
   let found: { readonly value: WorkOwner } | undefined;
   if (valueType === 'PROCESS_INSTANCE_CREATION' && value.bpmnProcessId !== '')
     found = state.latestProcess(value.bpmnProcessId, value.tenantId);
@@ -24,7 +24,20 @@ export function ownerOfNewWork({ valueType, value }: DueCommand, state: EngineSt
   return found?.value ?? NO_PROCESS;
 }
 
-/** The job of a called process belongs to the process that a client has started. */
-export function ownerOfJob(job: ValueOf<'JOB'>, state: EngineState): WorkOwner {
-  return state.elementInstances.get(state.rootOf(job.processInstanceKey))?.value ?? job;
+/** The records of a called process belong to the process that a client has started. */
+export function ownerOfBatch(
+  command: AnyRecord,
+  records: readonly AnyRecord[],
+  state: EngineState,
+): WorkOwner {
+  const started = ownerOfNewWork(command, state);
+  if (started !== NO_PROCESS) return started;
+  for (const { recordType, valueType, value } of records) {
+    if (valueType !== 'PROCESS_INSTANCE' || recordType !== 'EVENT') continue;
+    if (value.parentProcessInstanceKey <= 0) return value;
+    // If the parent has ended in this batch, its own records follow.
+    const root = state.elementInstances.get(state.rootOf(value.parentProcessInstanceKey));
+    if (root !== undefined) return root.value;
+  }
+  return NO_PROCESS;
 }

@@ -1,4 +1,4 @@
-/** What a partition is opened with, from its settings and what is around it. */
+/** Builds the options of a partition from its settings and its dependencies. */
 import { DEFAULT_LIMITS } from '@grevy/engine';
 import { VolatileLog, type PartitionLog } from '@grevy/log';
 import type { ShedStartsStatus } from '@grevy/management';
@@ -13,8 +13,11 @@ import type { PartitionSettings } from './partition-settings.js';
 import type { PartitionContext } from './partition-context.js';
 import type { PartitionOptions } from './partition.js';
 
-/** What a partition tells its exporters, and asks them. */
-export type ExportersOfPartition = Pick<ExporterDirector, 'lowestPosition' | 'notifyCommitted'>;
+/** The part of the exporters' interface that a partition uses. */
+export type ExportersOfPartition = Pick<
+  ExporterDirector,
+  'lowestPosition' | 'historyPosition' | 'notifyCommitted'
+>;
 
 export interface PartitionParts<Exporters = ExportersOfPartition> {
   readonly log: PartitionLog;
@@ -67,7 +70,7 @@ export function partitionOptions(
     log,
     checkpoints,
     runtime,
-    processing: { ...processing, clusterFeatureLevel },
+    processing: { ...processing, clusterFeatureLevel, historyPosition: () => exporters.historyPosition() },
     state: { ...state, onProgress: context.onProgress },
     checkpointing,
     bytesPerCheckpoint:
@@ -147,6 +150,7 @@ function formatShedding(partitionId: number, { tenantId, bpmnProcessId, reason }
   const causes = {
     limit: 'the limit of commands in flight is reached',
     backlog: 'jobs pile up while their workers wait for the busy partition',
+    history: 'they arrive faster than their history can be written',
   };
   return `Partition ${partitionId} delays or rejects ${work}, because ${causes[reason]}.`;
 }

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { CommandLimiter } from '../../src/flow-control/command-limiter.js';
 import { Share } from '../../src/flow-control/fair-shares.js';
 import { DEFAULT_FLOW_CONTROL } from '../../src/flow-control/flow-control-settings.js';
-import { ownerOfJob, ownerOfNewWork } from '../../src/flow-control/work-owner.js';
+import { ownerOfBatch, ownerOfNewWork } from '../../src/flow-control/work-owner.js';
 import { SteppedPartitions } from './stepped-partitions.js';
 
 const command = (valueType, intent, input = {}) => ({
@@ -38,9 +38,10 @@ partitions.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, { bpmnProcessId: 
 partitions.rest();
 const { state } = partitions.cores[0].engine;
 const JOB = partitions.records.find(({ valueType }) => valueType === 'JOB').value;
+const RECORDS_OF_CALLED = partitions.records.filter(({ value }) => value.bpmnProcessId === 'called');
 
 function limiterOf(settings) {
-  const limiter = new CommandLimiter(settings, state);
+  const limiter = new CommandLimiter(settings, state, () => ({ logPosition: 0, partitionCount: 1 }));
   let [lastId, committedId] = [0, 0];
   return {
     limiter,
@@ -83,6 +84,15 @@ describe('with a limit of 10', () => {
     }
     expect([offer(START, 50), offer(QUIET_START, 50)]).toEqual([0, 5]);
   });
+
+  it('a process with few starts and many records is the heavy one', () => {
+    const { limiter, offer, commit } = limiterOf({ algorithm: 'fixed', limit: 10 });
+    offer(QUIET_START, 10);
+    commit(0);
+    for (let batch = 0; batch < 50; batch += 1) limiter.batchWritten(COMPLETE, RECORDS_OF_CALLED);
+    offer(COMPLETE, 10);
+    expect([offer(START, 50), offer(QUIET_START, 50)]).toEqual([1, 5]);
+  });
 });
 
 it('work belongs to the process that a client has started, in whichever way', () => {
@@ -91,7 +101,7 @@ it('work belongs to the process that a client has started, in whichever way', ()
   const starts = [START, creation({ processDefinitionKey }), message('begin'), signal];
   const unknown = [creation({ bpmnProcessId: 'other' }), command('CONDITIONAL_EVALUATION', 'EVALUATE')];
   const owners = [
-    ownerOfJob(JOB, state),
+    ownerOfBatch(COMPLETE, RECORDS_OF_CALLED, state),
     ...[...starts, ...unknown].map((each) => ownerOfNewWork(each, state)),
   ];
   expect(owners.map(({ bpmnProcessId }) => bpmnProcessId)).toEqual(['p', 'p', 'p', 'p', 'p', '', '']);
@@ -101,7 +111,7 @@ it('a tenant gains nothing by spreading its load over many processes, and old lo
   const shares = new Share();
   const isHeavyAfterStart = (tenantId, bpmnProcessId) => {
     const share = shares.of({ tenantId, bpmnProcessId });
-    share.addWork();
+    share.addWork(1);
     return share.isHeavy;
   };
   for (const id of 'abcdefgh') expect(isHeavyAfterStart('busy', id)).toBe(true);
@@ -125,8 +135,10 @@ describe('half a minute of more starts than a worker can finish', () => {
     const { limiter, offer, commit } = limiterOf(settings);
     let [atMs, started, activated, finished, shed, quietShed, quietAtMs] = [0, 0, 0, 0, 0, 0, 0];
     const dueTimes = [];
-    const write = (valueType, intent, key, value = JOB) =>
+    const write = (valueType, intent, key, value = JOB) => {
       limiter.eventWritten({ valueType, intent, key, value }, atMs);
+      if (valueType === 'JOB') limiter.batchWritten(START, [{ valueType, intent, key, value }]);
+    };
     for (let turn = 0; atMs < DURATION_MS; turn += 1) {
       const completions = offer(COMPLETE, dueTimes.filter((dueMs) => dueMs <= atMs).length, atMs);
       const starts = offer(START, startsAt(atMs), atMs);

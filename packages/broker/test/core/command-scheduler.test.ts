@@ -154,3 +154,22 @@ it.each(['a follower', 'a restart from a checkpoint'])(
     expect(partitions.records.filter(({ recordType }) => recordType === 'COMMAND_REJECTION')).toEqual([]);
   },
 );
+
+it('runs a long loop at the pace of a slow history, and still completes it', () => {
+  const RECORDS_PER_MS = 3;
+  let partitions;
+  const historyPosition = () =>
+    Math.min((partitions?.at.monotonicMs ?? 0) * RECORDS_PER_MS, partitions?.cores[0].lastPosition ?? 0);
+  const model = OTHERS.replace('items: task', 'items: task loop.sequential=true');
+  partitions = new SteppedPartitions(model, {
+    limits,
+    settings: { flowControl: undefined, historyPosition },
+  });
+  partitions.batchMs = 30;
+  partitions.create('large', { count: 9_000 });
+  const [core] = partitions.cores;
+  partitions.runUntil(() => core.waitingCommands === 0);
+
+  expect(partitions.count('ELEMENT_COMPLETED', 'large')).toBe(1);
+  expect((core.lastPosition - historyPosition()) / RECORDS_PER_MS).toBeLessThan(3_000);
+});

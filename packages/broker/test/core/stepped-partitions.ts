@@ -28,7 +28,12 @@ export class SteppedPartitions {
 
   constructor(
     model: string,
-    private readonly options: { limits?: object; partitionCount?: number; featureLevel?: number } = {},
+    private readonly options: {
+      limits?: object;
+      partitionCount?: number;
+      featureLevel?: number;
+      settings?: object;
+    } = {},
   ) {
     this.cores = Array.from({ length: options.partitionCount ?? 1 }, (_, index) =>
       this.lead(new Replay(this.newEngine(index + 1))),
@@ -52,7 +57,10 @@ export class SteppedPartitions {
 
   lead(replay: Replay) {
     const clusterFeatureLevel = () => this.options.featureLevel ?? LATEST_FEATURE_LEVEL;
-    return replay.becomeLeader({ flowControl: 'none', clusterFeatureLevel }, this.at);
+    return replay.becomeLeader(
+      { flowControl: 'none', clusterFeatureLevel, ...this.options.settings },
+      this.at,
+    );
   }
 
   /** Replaces the leader of the first partition with one that has replayed the log. */

@@ -13,8 +13,10 @@ export interface CompactionBoundOptions {
   readonly partitionId: number;
   readonly replicas: Pick<ReplicaSet, 'others' | 'onChange'>;
   readonly membership: Pick<Membership, 'onHeartbeat'>;
-  readonly exporting: Pick<ReplicaExporting, 'ownPosition' | 'sharedPosition'>;
-  /** From where on the next start would read the log, for the state alone. */
+  readonly exporting: Pick<ReplicaExporting, 'ownPosition' | 'sharedPosition' | 'isHistoryFailing'>;
+  /** A replica is blocked while its disk lacks space. */
+  readonly processing: { readonly isBlocked: boolean };
+  /** The position from which the next start would replay the log. */
   readonly statePosition: () => number;
   readonly runtime: Runtime;
 }
@@ -23,7 +25,7 @@ export class CompactionBound {
   readonly #options: CompactionBoundOptions;
   readonly #others: ReplicaCompactionBounds;
   readonly #stopListening: readonly (() => void)[];
-  /** A backup reads all of it. */
+  /** A running backup needs the whole log. */
   isBackedUp = false;
 
   constructor(options: CompactionBoundOptions) {
@@ -36,25 +38,35 @@ export class CompactionBound {
     ];
   }
 
-  /** Of this replica: with its newest checkpoint, a start needs no snapshot. */
+  /** The position that this replica needs, so that it can start without a snapshot. */
   get ownPosition(): number {
     const { statePosition, exporting } = this.#options;
     return Math.min(statePosition(), exporting.ownPosition + 1);
   }
 
-  /** Of everybody, as the leader knows it. */
+  /** The lowest position that any replica or exporter needs, as far as the leader knows. */
   get lowestPosition(): number {
     if (this.isBackedUp) return 0;
-    const { exporting, runtime } = this.#options;
-    return Math.min(
-      this.ownPosition,
-      exporting.sharedPosition + 1,
-      this.#others.lowestPosition(runtime.monotonicMs()),
-    );
+    return Math.min(this.#options.exporting.sharedPosition + 1, this.#positionOfReplicas);
   }
 
   close(): void {
     for (const stop of this.#stopListening) stop();
+  }
+
+  /**
+   * A read model that cannot be written keeps the log until a disk is full. Then only the other replicas count, so that the
+   * cluster goes on, and the read model is later fetched from one of them (ADR 49).
+   */
+  get #positionOfReplicas(): number {
+    const { exporting, processing, statePosition, runtime } = this.#options;
+    const nowMs = runtime.monotonicMs();
+    const writing = this.#others.current(nowMs).filter(({ isHistoryFailing }) => isHistoryFailing !== true);
+    const isFull = processing.isBlocked || writing.some(({ isBlocked }) => isBlocked === true);
+    if (!isFull || (exporting.isHistoryFailing && writing.length === 0))
+      return Math.min(this.ownPosition, this.#others.lowestPosition(nowMs));
+    const ownPosition = exporting.isHistoryFailing ? statePosition() : this.ownPosition;
+    return Math.min(ownPosition, ...writing.map(({ position }) => position));
   }
 
   #heard({ nodeId, partitions }: NodeHeartbeat): void {
@@ -66,6 +78,6 @@ export class CompactionBound {
       (heartbeat.role === 'follower' && heartbeat.isUnhealthy === true)
     )
       return;
-    this.#others.heard(nodeId, heartbeat.neededPosition, this.#options.runtime.monotonicMs());
+    this.#others.heard(nodeId, heartbeat.neededPosition, this.#options.runtime.monotonicMs(), heartbeat);
   }
 }

@@ -1,10 +1,13 @@
 /**
- * From where on the other replicas of a partition still have to read its log, as their heartbeats say. Nothing that one of them
- * needs is compacted, unless it has been away for too long: then it begins with a snapshot.
+ * The positions from which the other replicas of a partition still need its log, according to their heartbeats. A replica that has
+ * been down for too long no longer counts, and begins with a snapshot.
  */
 import { ABSENT_REPLICA_MS } from '../limits.js';
+import type { PartitionHeartbeat } from '../roles/node-heartbeat.js';
 
-interface Bound {
+type Condition = Pick<PartitionHeartbeat, 'isBlocked' | 'isHistoryFailing'>;
+
+interface Bound extends Condition {
   readonly position: number;
   readonly heardMs: number;
 }
@@ -27,14 +30,18 @@ export class ReplicaCompactionBounds {
     this.#bounds = new Map(others.map((nodeId) => [nodeId, this.#bounds.get(nodeId) ?? unheard]));
   }
 
-  /** @param position undefined when the replica does not say: it is of a version that has no snapshots */
-  heard(nodeId: number, position: number | undefined, nowMs: number): void {
-    if (this.#bounds.has(nodeId)) this.#bounds.set(nodeId, { position: position ?? 0, heardMs: nowMs });
+  /** @param position undefined if the heartbeat names none, in which case the replica needs the whole log */
+  heard(nodeId: number, position: number | undefined, nowMs: number, condition: Condition = {}): void {
+    if (this.#bounds.has(nodeId))
+      this.#bounds.set(nodeId, { ...condition, position: position ?? 0, heardMs: nowMs });
   }
 
-  /** Lowest position that one of them needs; infinite when all have been away for too long. */
+  current(nowMs: number): readonly Bound[] {
+    return [...this.#bounds.values()].filter(({ heardMs }) => nowMs - heardMs < this.timeoutMs);
+  }
+
+  /** Infinite when all replicas have been down for too long. */
   lowestPosition(nowMs: number): number {
-    const counted = [...this.#bounds.values()].filter(({ heardMs }) => nowMs - heardMs < this.timeoutMs);
-    return Math.min(...counted.map(({ position }) => position));
+    return Math.min(...this.current(nowMs).map(({ position }) => position));
   }
 }

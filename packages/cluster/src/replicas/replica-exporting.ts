@@ -154,6 +154,15 @@ export class ReplicaExporting {
     return this.#own?.lowestPosition() ?? -1;
   }
 
+  /** See `ExporterDirector.historyPosition`. */
+  historyPosition(): number | undefined {
+    return this.#own?.historyPosition();
+  }
+
+  get isHistoryFailing(): boolean {
+    return this.#own?.isHistoryFailing === true;
+  }
+
   get pauses(): Pauses {
     return this.#phase === 'EXPORTING' ? {} : { exportingPause: this.#phase };
   }

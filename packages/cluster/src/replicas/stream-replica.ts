@@ -128,6 +128,7 @@ export class StreamReplica implements Replica {
       neededPosition: () => this.#compactionBound.ownPosition,
       isUnhealthy: () => this.isHeldUp || processing.leader?.health === 'UNHEALTHY',
       isBlocked: () => processing.isBlocked,
+      isHistoryFailing: () => exporting.isHistoryFailing,
       // A leader without a monitor is stepping down, and takes no commands either.
       isStalled: () => this.#logMonitor?.isStalled !== false,
       claimStreams: options.stream.claim,
@@ -300,6 +301,7 @@ export class StreamReplica implements Replica {
       // Another replica may need what this one does not.
       exporters: {
         lowestPosition: () => -1,
+        historyPosition: () => this.exporting.historyPosition(),
         notifyCommitted: (position) => this.exporting.notifyCommitted(position),
       },
       metrics,

@@ -31,6 +31,8 @@ export interface PartitionHeartbeat extends Pauses {
   readonly isStalled?: true;
   /** Whether it would reject commands as the leader, as with too little disk space. */
   readonly isBlocked?: true;
+  /** Whether the replica's read model cannot be written. */
+  readonly isHistoryFailing?: true;
   /** Whether it could lead at once: it follows the end of the log, and its read model has no gap. */
   readonly isCaughtUp?: boolean;
   /** Only while a change of the cluster adds this replica or removes it. */

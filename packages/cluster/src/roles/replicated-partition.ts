@@ -48,6 +48,7 @@ export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSetting
   readonly isUnhealthy?: () => boolean;
   /** See `PartitionHeartbeat.isBlocked`. */
   readonly isBlocked?: () => boolean;
+  readonly isHistoryFailing?: () => boolean;
   /** See `PartitionHeartbeat.isStalled`. */
   readonly isStalled?: () => boolean;
   /** Moves the leaders of the partition's streams to this machine. */
@@ -461,6 +462,7 @@ export class ReplicatedPartition {
       ...(this.isLeaderless || isUnhealthy?.() === true ? { isUnhealthy: true } : {}),
       ...(this.#role === 'leader' && this.#options.isStalled?.() === true ? { isStalled: true } : {}),
       ...(isBlocked?.() === true ? { isBlocked: true } : {}),
+      ...(this.#options.isHistoryFailing?.() === true ? { isHistoryFailing: true } : {}),
     };
   }
 }

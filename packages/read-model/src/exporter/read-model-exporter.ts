@@ -149,6 +149,9 @@ class OpenReadModel {
     const written: Written = { kind: 'written', progress: this.#projection.progress, change, incidents };
     this.#channel.postMessage(written);
     this.controller.updateLastExportedRecordPosition(this.#projection.writtenPosition);
+    if (this.#isFailing) this.logger.info('The read model is writable again.');
+    this.#isFailing = false;
+    this.controller.reportBlocked?.(undefined);
   }
 
   #planSweep(begin: (nowMs: number) => Pass): void {
@@ -167,23 +170,20 @@ class OpenReadModel {
     });
   }
 
-  /** What fails is tried again: nothing is acknowledged before it is written. */
+  /** A failed write is retried, and nothing is acknowledged before it is written. */
   #attempt(work: () => void): void {
     try {
       work();
-      if (this.#isFailing) this.logger.info('The read model is writable again.');
-      this.#isFailing = false;
-      this.controller.reportBlocked?.(undefined);
     } catch (error) {
-      this.controller.reportBlocked?.(this.#validationError(error));
+      this.controller.reportBlocked?.(this.#formatFailure(error));
       if (isDamage(error)) markDamaged(this.settings.file);
-      if (!this.#isFailing) this.logger.error(this.#validationError(error));
+      if (!this.#isFailing) this.logger.error(this.#formatFailure(error));
       this.#isFailing = true;
       this.#schedule.failed();
     }
   }
 
-  #validationError(error: unknown): string {
+  #formatFailure(error: unknown): string {
     const message = messageOf(error);
     const advice = isDamage(error)
       ? 'The file is damaged. A replica fetches a new one from another broker; a single broker replaces it at its next start.'

@@ -58,8 +58,8 @@ export class ReplicaReadModel {
   #isSuspended = false;
   /** While the replica joins: it has a copy since this start, and has followed the log from there. */
   #joining: 'copying' | 'following' | 'caught-up' = 'copying';
-  /** The end of the log when it was first queried as the leader. */
-  #catchUpPosition: number | undefined;
+  /** Whether the read model has reached the end of the log since this replica became the leader. */
+  #isLevelLeader = false;
   #repairing: Promise<void> = Promise.resolve();
   #nextAttemptMs = 0;
   #timer: Timer | undefined;
@@ -205,14 +205,22 @@ export class ReplicaReadModel {
     const { status } = partition;
     if (status.exporting.phase === 'PAUSED') return true;
     if (status.isFollower === true) await partition.operate({ kind: 'update-replica-exporters' });
-    else this.#catchUpPosition ??= status.confirmedPosition;
+    else if (this.#isLevelLeader) return true;
     // The update has advanced a follower's position.
-    const position = this.#catchUpPosition ?? partition.status.confirmedPosition;
-    return readModel.reached(this.options.partitionId, position, READ_MODEL_CATCH_UP_TIMEOUT_MS);
+    const position = partition.status.confirmedPosition;
+    const isLevel = await readModel.reached(
+      this.options.partitionId,
+      position,
+      READ_MODEL_CATCH_UP_TIMEOUT_MS,
+    );
+    if (isLevel && status.isFollower !== true) this.#isLevelLeader = true;
+    return isLevel;
   }
 
   async #check(): Promise<void> {
     const { runtime, logger, partitionId, isJoining } = this.options;
+    // A bulk load does not wait for the read model of a follower, which may be far behind when it leads again.
+    if (this.#partition?.status.isFollower === true) this.#isLevelLeader = false;
     // A replica with a gap keeps asking, because one that was down may come back with everything.
     const isWhole = !this.#isNew && this.#completeSinceMs === 0;
     const needsRepair = !isWhole || this.#isBroken;
@@ -318,7 +326,7 @@ export class ReplicaReadModel {
     }
     this.#started = await startFile();
     this.#isNew = fetched === undefined && (this.#isNew || this.progress.position === 0);
-    this.#catchUpPosition = undefined;
+    this.#isLevelLeader = false;
     this.#watchWriting();
     await this.#partition?.operate({ kind: 'resume-replica-exporters' });
     this.#isSuspended = false;

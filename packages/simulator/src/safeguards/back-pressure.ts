@@ -1,4 +1,5 @@
 /** Workloads that back-pressure must not harm: ordinary load on an ordinary disk, and a quiet process beside a flood. */
+import { Violation } from '../explorer/oracle.js';
 import { JOB_TYPE } from './ordinary-worker.js';
 import type { Safeguard } from './safeguards.js';
 import type { Trial } from './trial.js';
@@ -22,6 +23,18 @@ const WITH_DEFAULTS = {
   workerKinds: ['polls'],
 } as const;
 
+/** An instance writes about 20 records and 8 for each item, and ends at once. */
+const withSlowHistory = (items: number) => ({
+  ...WITH_DEFAULTS,
+  model: `process order
+    start: startEvent
+    note: task loop.inputCollection="=for i in 1..${items} return i"
+    f1: start -> note`,
+  historyRecordsPerSecond: 4000,
+});
+
+const MAX_HISTORY_LAG_MS = 5000;
+
 /** Fifteen starts a second. */
 async function quietNeighbour(trial: Trial, seconds: number): Promise<void> {
   await trial.deploy(QUIET);
@@ -40,6 +53,23 @@ function steadyStarts(
       trial.product.setSyncs(shortestSyncMs, longestSyncMs);
       await trial.openWorkers({ capacity: 32, handlerMs: 100, timeoutMs: 60_000 });
       await Promise.all([trial.start(perSecond * seconds, 1000 / perSecond), quietNeighbour(trial, seconds)]);
+    },
+  };
+}
+
+function bulkLoad(items: number, perSecond: number): Safeguard {
+  return {
+    ...withSlowHistory(items),
+    async run(trial) {
+      const { product } = trial;
+      trial.flooding.add('order');
+      const load = Promise.all([trial.start(40 * perSecond, 1000 / perSecond), quietNeighbour(trial, 40)]);
+      await product.sleep(30_000);
+      product.history.longestLagMs = 0;
+      await load;
+      const lagMs = product.history.longestLagMs;
+      if (trial.isGuarded && (lagMs === 0 || lagMs > MAX_HISTORY_LAG_MS))
+        throw new Violation('a lasting bulk load runs at the pace of the history', `a lag of ${lagMs} ms`);
     },
   };
 }
@@ -82,6 +112,16 @@ export const BACK_PRESSURE: Readonly<Record<string, Safeguard>> = {
       };
       await trial.openWorkers({ capacity: 200, handlerMs: 1000, timeoutMs: 60_000, work });
       await trial.start(100, 30);
+    },
+  },
+  'back-pressure on a bulk load that outruns the history': bulkLoad(2, 200),
+  'back-pressure on long loops that outrun the history': bulkLoad(500, 2),
+  'back-pressure on a burst, and on ordinary load while the history catches up': {
+    ...withSlowHistory(2),
+    async run(trial) {
+      await trial.start(2500, 1);
+      trial.product.history.stallsUntilMs = trial.product.time.monotonicMs() + 12_000;
+      await trial.start(1800, 1000 / 60);
     },
   },
   'back-pressure with syncs of 2 to 14 ms': steadyStarts(2, 14, 500, 8),

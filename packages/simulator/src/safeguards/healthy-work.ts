@@ -53,6 +53,7 @@ async function outcomeOf(
   const product = new LiveProduct(
     { brokers, partitions, hasAuthorizations: false, hasTenants: false, environment },
     seed,
+    safeguard.historyRecordsPerSecond,
   );
   const trial = new Trial(product, isGuarded, kind);
   try {

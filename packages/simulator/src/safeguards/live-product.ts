@@ -7,6 +7,7 @@ import { InstalledBrokers } from '../explorer/product/installed-brokers.js';
 import type { MessageReader, OpenCall } from '../explorer/product/open-call.js';
 import { ProductTime } from '../explorer/product/product-time.js';
 import { SimulatedProcess } from '../simulated-process.js';
+import { SlowHistory } from './slow-history.js';
 
 class RunningTime extends ProductTime {
   override now(): number {
@@ -17,16 +18,21 @@ class RunningTime extends ProductTime {
 export class LiveProduct {
   readonly time: ProductTime;
   readonly brokers: InstalledBrokers;
+  /** Runs only if its rate is limited. */
+  readonly history: SlowHistory;
   readonly #errors: unknown[] = [];
 
   constructor(
     private readonly installation: Installation,
     seed: number,
+    historyRecordsPerSecond = Infinity,
   ) {
     this.time = new RunningTime(seed, () => {
       if (this.#errors.length > 0) throw this.#errors[0];
     });
-    this.brokers = new InstalledBrokers(installation, this.time, this.fail);
+    this.history = new SlowHistory(this.time, historyRecordsPerSecond);
+    const exporters = historyRecordsPerSecond < Infinity ? [this.history.exporter] : [];
+    this.brokers = new InstalledBrokers(installation, this.time, this.fail, exporters);
   }
 
   /** Ends the simulation with the error of a background task. */

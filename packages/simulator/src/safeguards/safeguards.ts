@@ -12,6 +12,8 @@ export interface Safeguard {
   readonly settings?: Readonly<Record<string, string>>;
   readonly settingsWithout?: Readonly<Record<string, string>>;
   readonly needsHistory?: boolean;
+  /** Gives each replica a read model that writes no faster. */
+  readonly historyRecordsPerSecond?: number;
   /** All by default. One is enough where the delivery of jobs does not matter. */
   readonly workerKinds?: readonly WorkerKind[];
   /** Resolves when all work has been started. */

@@ -1,5 +1,5 @@
 /** The brokers of an installation, each with what a server has around it. The first one also has the gateway and the REST API. */
-import { type Partition, PartitionHost } from '@grevy/broker';
+import { type ExporterSpec, type Partition, PartitionHost } from '@grevy/broker';
 import type { Logger } from '@grevy/gateway';
 import type { AnyRecord, Runtime } from '@grevy/protocol';
 import { MemoryStorage } from '@grevy/rest';
@@ -46,6 +46,7 @@ export class InstalledBrokers {
     private readonly installation: Installation,
     private readonly runtime: Runtime,
     private readonly onError: (error: unknown) => void,
+    exporters: readonly ExporterSpec[] = [],
   ) {
     const { brokers, partitions } = installation;
     const { broker, brokerVersion } = (this.#settings = productSettings(installation));
@@ -55,6 +56,7 @@ export class InstalledBrokers {
       partitions: partitions + MAX_ADDED_PARTITIONS,
       first: { clusterSize: brokers, partitionsCount: partitions, replicationFactor: brokers },
       settings: {
+        exporters,
         ...(brokerVersion !== undefined && { version: brokerVersion }),
         partitions: {
           ...broker?.partitions,
