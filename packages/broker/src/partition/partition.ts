@@ -1,10 +1,10 @@
 /**
  * The leader of a partition, as the I/O shell around its pure core (core/partition-core.ts). It appends the core's batches to the log,
- * responds to requests, takes checkpoints, and schedules the core's turns.
+ * takes checkpoints, and schedules the core's turns. See also client-requests.ts and turn-effects.ts.
  *
  * Invariants:
  *  1. Nothing is answered, pushed or sent before the log has confirmed the batch that it belongs to. Only the hint that jobs are
- *     available may leave earlier, since the activation that follows it is behind that batch on the log (ADR 28).
+ *     available may leave earlier.
  *  2. After a failed append, an unreadable state or a broken invariant, the partition processes nothing more and fails all
  *     open requests. The process and its other partitions keep running.
  */
@@ -19,35 +19,27 @@ import {
   type Engine,
   type DueCommand,
   type EngineEnvironment,
-  type PostCommitTask,
   type RequestId,
   type StateSettings,
 } from '@grevy/engine';
 import { LogError, type LeaderInfo, type LogCursor, type PartitionLog } from '@grevy/log';
-import {
-  clockTimeMs,
-  type CommandRequest,
-  type Key,
-  type Runtime,
-  type Timer,
-  type ValueType,
-} from '@grevy/protocol';
+import { type CommandRequest, type Key, type Runtime, type Timer, type ValueType } from '@grevy/protocol';
 import type { Checkpoints } from '@grevy/store';
-import type { Moment } from '../core/moment.js';
-import type { CoreSettings, Offer, PartitionCore } from '../core/partition-core.js';
+import type { CoreSettings, PartitionCore } from '../core/partition-core.js';
 import type { TurnResult } from '../core/turn.js';
 import { APPENDS_IN_FLIGHT, MAX_DUE_DATE_WAIT_MS } from '../limits.js';
 import { CheckpointSchedule, type CheckpointSettings } from './checkpoint-schedule.js';
+import { ClientRequests } from './client-requests.js';
 import type { ColdEntities } from './cold-entities.js';
 import { CommitPipeline } from './commit-pipeline.js';
-import { DeploymentCatchUp } from './deployment-catch-up.js';
-import { DistributionWait } from './distribution-wait.js';
+import { momentOf } from './current-moment.js';
 import { OutdatedDefinitionScan } from './outdated-definition-scan.js';
 import { newPartitionEngine } from './partition-engine.js';
 import type { PartitionListener } from './partition-listener.js';
 import type { LoopStatus } from './loop-status.js';
 import { recover, type Recovered } from './recovery.js';
-import { WaitingRequests, type Respond } from './waiting-requests.js';
+import { TurnEffects } from './turn-effects.js';
+import type { Respond } from './waiting-requests.js';
 
 export interface PartitionOptions {
   readonly environment: EngineEnvironment;
@@ -71,12 +63,8 @@ export interface PartitionOptions {
 }
 
 export class Partition {
-  readonly #requests = new WaitingRequests();
-  readonly #distributionWait: DistributionWait;
-  readonly #catchUp: DeploymentCatchUp;
-  /** Requests that have had to wait for the catch-up. Their ids are negative, because the core numbers requests in log order. */
-  readonly #heldRequests = new WaitingRequests();
-  #lastHeldId: RequestId = 0;
+  readonly #requests: ClientRequests;
+  readonly #effects: TurnEffects;
   readonly #pipeline: CommitPipeline;
   readonly #checkpoints: CheckpointSchedule | undefined;
   #definitionScan: OutdatedDefinitionScan | undefined;
@@ -94,8 +82,6 @@ export class Partition {
   #triedAppends = 0;
   #deferredAppends = 0;
   #isAppendDeferred = false;
-  /** The last turn whose jobs were announced before the log had confirmed it. */
-  #announcedEarly: TurnResult | undefined;
 
   /** Recovers the state and starts processing. @throws when the log or the checkpoint is damaged. */
   static async open(options: PartitionOptions): Promise<Partition> {
@@ -132,19 +118,17 @@ export class Partition {
     { writer, checkpoint, checkpointTaken }: Recovered,
   ) {
     const { runtime, checkpoints } = options;
-    this.#distributionWait = new DistributionWait(core.engine.state, runtime, {
-      respond: (response, position) => this.#requests.answer(response, position),
-      timedOut: (receiverId) => options.listener.distributionTimedOut?.(receiverId),
-      interrupted: () => options.listener.distributionInterrupted?.(),
-      failed: (error) => this.#fail(error),
+    this.#requests = new ClientRequests(core, runtime, options.listener, {
+      wake: () => this.#wake(),
+      fail: (error) => this.#fail(error),
+      isStateDamaged: () => coldEntities?.failure !== undefined,
+      allWritten: () => this.allWritten(),
+      confirmedPosition: () => this.confirmedPosition,
     });
-    this.#catchUp = new DeploymentCatchUp(core, runtime, {
-      send: (probe) => options.listener.sendCommand(probe),
-      timedOut: () => options.listener.catchUpTimedOut?.(),
-    });
+    this.#effects = new TurnEffects(core, this.#requests, runtime, options.listener);
     this.#pipeline = new CommitPipeline(writer, core.lastPosition, APPENDS_IN_FLIGHT, runtime, {
       confirmed: (position, commitMs) => {
-        this.#release(position, commitMs);
+        this.#effects.release(position, commitMs);
         this.#wake();
       },
       failed: (error) => this.#fail(error),
@@ -227,73 +211,19 @@ export class Partition {
     return this.core.isResting(key);
   }
 
-  /**
-   * Submits a client's command. `respond` is called once, when the outcome is durable or the partition has ended.
-   * @returns undefined if the command was refused, and `respond` has been called already
-   */
+  /** See `ClientRequests.submit`. */
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
-    const result = this.core.query(request, momentOf(this.options.runtime, this.engine).nowMs);
-    if (result !== undefined) {
-      this.#requests.add(result.requestId, respond);
-      // If an append fails, the partition ends and answers all requests.
-      this.allWritten().then(
-        () => this.#requests.answer(result, this.confirmedPosition),
-        () => undefined,
-      );
-      // A query for jobs counts as demand, which a job queue may have to report.
-      this.#wake();
-      return result.requestId;
-    }
-    return this.#catchUp.mustWait(request.valueType)
-      ? this.#hold(request, respond)
-      : this.#offer(request, respond);
+    return this.#requests.submit(request, respond);
   }
 
-  #hold<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
-    if (this.#catchUp.isFull) {
-      const message = `Partition ${this.partitionId} is catching up, and too many requests are waiting for it.`;
-      respond({ kind: 'failed', code: 'RESOURCE_EXHAUSTED', message });
-      return undefined;
-    }
-    const heldId = (this.#lastHeldId -= 1);
-    this.#heldRequests.add(heldId, respond);
-    this.#catchUp.hold(() => this.#offer(request, (outcome) => this.#heldRequests.settle(heldId, outcome)));
-    return heldId;
-  }
-
-  #offer<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
-    const offer = this.#offerToCore(request);
-    if (offer.kind === 'failed') {
-      respond(offer);
-      this.options.listener.startsShed?.(this.shedStarts);
-      return undefined;
-    }
-    this.#requests.add(offer.requestId, respond);
-    this.#wake();
-    return offer.requestId;
-  }
-
-  /** Back-pressure looks up the process of a start, and may meet a damaged checkpoint. The ended core then refuses the command. */
-  #offerToCore<V extends ValueType>(request: CommandRequest<V>): Offer {
-    const monotonicMs = this.options.runtime.monotonicMs();
-    try {
-      return this.core.offer(request, monotonicMs);
-    } catch (error) {
-      if (this.coldEntities?.failure === undefined) throw error;
-      this.#fail(error);
-      return this.core.offer(request, monotonicMs);
-    }
-  }
-
-  /** Drops the response to a request whose client has given up. The command is still processed. */
   forget(requestId: RequestId): void {
-    (requestId < 0 ? this.#heldRequests : this.#requests).forget(requestId);
+    this.#requests.forget(requestId);
   }
 
   /** Writes commands of the broker or of other partitions; nobody waits for them, and they may get lost. */
   write(commands: readonly DueCommand[]): void {
     this.core.receive(commands, momentOf(this.options.runtime, this.engine));
-    this.#catchUp.received(commands);
+    this.#requests.commandsReceived(commands);
     this.#wake();
   }
 
@@ -345,7 +275,7 @@ export class Partition {
   /** Refuses new commands. Resolves when the results of the earlier commands are durable, or the partition has failed. */
   async drain(): Promise<void> {
     this.core.close();
-    this.#catchUp.stop();
+    this.#requests.close();
     this.#checkpoints?.stop();
     if (this.#isDone) return;
     await new Promise<void>((resolve) => {
@@ -430,63 +360,14 @@ export class Partition {
       this.#checkpoints?.appended(result);
       if (this.#pipeline.inFlight === 1 && this.core.hasSpareCapacity) this.#announceEarly(result);
     } else {
-      this.#release(this.#pipeline.confirmedPosition, 0);
+      this.#effects.release(this.#pipeline.confirmedPosition, 0);
     }
   }
 
   /** A long poll in this thread sends its activation at once, and a second turn lets it share the sync of the job's creation. */
   #announceEarly(result: TurnResult): void {
-    this.#announcedEarly = result;
-    this.#announceJobs(result);
+    this.#effects.announceJobsEarly(result);
     if (this.core.hasCommands && !this.#pipeline.isFull) this.#runTurn();
-  }
-
-  #announceJobs({ postCommitTasks }: TurnResult): void {
-    for (const task of postCommitTasks) {
-      if (task.kind === 'jobs-available') this.options.listener.jobsAvailable(task.jobType);
-    }
-  }
-
-  /** Sends the responses and runs the post-commit tasks of the turns up to a durable position. */
-  #release(position: number, commitMs: number): void {
-    const { runtime, listener } = this.options;
-    const startedAt = runtime.monotonicMs();
-    for (const result of this.core.committed(position, startedAt)) {
-      for (const response of result.responses) this.#distributionWait.add(response, position);
-      this.#distributionWait.commandsProcessed(result.processed);
-      for (const task of result.postCommitTasks) this.#carryOut(task);
-      if (result === this.#announcedEarly) this.#announcedEarly = undefined;
-      else this.#announceJobs(result);
-      for (const exception of result.exceptions) listener.engineFailed(exception);
-      // A turn that has only skipped commands writes nothing, but the metrics have to count them.
-      if (result.recordCount === 0 && result.skippedCommands.length === 0) continue;
-      listener.committed(result, { commitMs, postCommitMs: runtime.monotonicMs() - startedAt });
-    }
-  }
-
-  #carryOut(task: PostCommitTask): void {
-    const { listener } = this.options;
-    switch (task.kind) {
-      case 'push-job':
-        listener.pushJob(task.push);
-        break;
-      case 'send-command':
-        listener.sendCommand(task.command);
-        break;
-      case 'clock-changed':
-        listener.clockChanged?.();
-        break;
-      case 'loop-stopped':
-        listener.loopStopped?.(task.rootKey, task.errorMessage);
-        break;
-      // `#announceJobs` and the core see to these.
-      case 'jobs-available':
-      case 'due-date':
-        break;
-      // The metrics count it with its turn.
-      case 'jobs-skipped':
-        break;
-    }
   }
 
   #requireAlive(): void {
@@ -508,17 +389,7 @@ export class Partition {
     this.#definitionScan?.stop();
     this.#alarm?.timer.cancel();
     this.#checkpoints?.stop();
-    this.#distributionWait.stop();
     this.#requests.failAll(this.core.end(lastPosition));
-    this.#catchUp.stop();
     this.#onDone?.();
   }
-}
-
-/** Unless the clock is controlled, the system time applies, even if an earlier test has left a clock setting on the log. */
-function momentOf(runtime: Runtime, { environment, state }: Engine): Moment {
-  const systemMs = runtime.now();
-  const nowMs =
-    environment.isClockAdjustable === true ? clockTimeMs(state.clock.setting, systemMs) : systemMs;
-  return { nowMs, monotonicMs: runtime.monotonicMs() };
 }

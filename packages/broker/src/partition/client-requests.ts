@@ -1,0 +1,133 @@
+/** The requests of clients at a leader, from their admission to their response. */
+import type { DueCommand, EngineResponse, RequestId } from '@grevy/engine';
+import type { AnyRecord, CommandRequest, Runtime, ValueType } from '@grevy/protocol';
+import type { CommandFailure, Offer, PartitionCore } from '../core/partition-core.js';
+import { momentOf } from './current-moment.js';
+import { DeploymentCatchUp } from './deployment-catch-up.js';
+import { DistributionWait } from './distribution-wait.js';
+import type { PartitionListener } from './partition-listener.js';
+import { WaitingRequests, type Respond } from './waiting-requests.js';
+
+interface Leader {
+  /** Schedules a turn. */
+  wake(): void;
+  fail(error: unknown): void;
+  isStateDamaged(): boolean;
+  allWritten(): Promise<void>;
+  confirmedPosition(): number;
+}
+
+export class ClientRequests {
+  readonly #requests = new WaitingRequests();
+  readonly #distributionWait: DistributionWait;
+  readonly #catchUp: DeploymentCatchUp;
+  /** Requests that have had to wait for the catch-up. Their ids are negative, because the core numbers requests in log order. */
+  readonly #heldRequests = new WaitingRequests();
+  #lastHeldId: RequestId = 0;
+
+  constructor(
+    private readonly core: PartitionCore,
+    private readonly runtime: Runtime,
+    private readonly listener: PartitionListener,
+    private readonly leader: Leader,
+  ) {
+    this.#distributionWait = new DistributionWait(core.engine.state, runtime, {
+      respond: (response, position) => this.#requests.answer(response, position),
+      timedOut: (receiverId) => listener.distributionTimedOut?.(receiverId),
+      interrupted: () => listener.distributionInterrupted?.(),
+      failed: (error) => this.leader.fail(error),
+    });
+    this.#catchUp = new DeploymentCatchUp(core, runtime, {
+      send: (probe) => listener.sendCommand(probe),
+      timedOut: () => listener.catchUpTimedOut?.(),
+    });
+  }
+
+  /**
+   * Submits a client's command. `respond` is called once, when the outcome is durable or the partition has ended.
+   * @returns undefined if the command was refused, and `respond` has been called already
+   */
+  submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
+    const result = this.core.query(request, momentOf(this.runtime, this.core.engine).nowMs);
+    if (result !== undefined) {
+      this.#requests.add(result.requestId, respond);
+      // If an append fails, the partition ends and answers all requests.
+      this.leader.allWritten().then(
+        () => this.#requests.answer(result, this.leader.confirmedPosition()),
+        () => undefined,
+      );
+      // A query for jobs counts as demand, which a job queue may have to report.
+      this.leader.wake();
+      return result.requestId;
+    }
+    return this.#catchUp.mustWait(request.valueType)
+      ? this.#hold(request, respond)
+      : this.#offer(request, respond);
+  }
+
+  /** Drops the response to a request whose client has given up. The command is still processed. */
+  forget(requestId: RequestId): void {
+    (requestId < 0 ? this.#heldRequests : this.#requests).forget(requestId);
+  }
+
+  /** Sends a durable response. The response to a distributed command first waits for the other partitions. */
+  respond(response: EngineResponse, position: number): void {
+    this.#distributionWait.add(response, position);
+  }
+
+  commandsProcessed(commands: readonly AnyRecord[]): void {
+    this.#distributionWait.commandsProcessed(commands);
+  }
+
+  /** Commands of other partitions may end the catch-up for which requests are held. */
+  commandsReceived(commands: readonly DueCommand[]): void {
+    this.#catchUp.received(commands);
+  }
+
+  /** Offers the held requests to the core, which refuses them because it is closing. */
+  close(): void {
+    this.#catchUp.stop();
+  }
+
+  failAll(outcomeOf: (requestId: RequestId) => CommandFailure): void {
+    this.#distributionWait.stop();
+    this.#requests.failAll(outcomeOf);
+    this.close();
+  }
+
+  #hold<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
+    if (this.#catchUp.isFull) {
+      const message = `Partition ${this.core.partitionId} is catching up, and too many requests are waiting for it.`;
+      respond({ kind: 'failed', code: 'RESOURCE_EXHAUSTED', message });
+      return undefined;
+    }
+    const heldId = (this.#lastHeldId -= 1);
+    this.#heldRequests.add(heldId, respond);
+    this.#catchUp.hold(() => this.#offer(request, (outcome) => this.#heldRequests.settle(heldId, outcome)));
+    return heldId;
+  }
+
+  #offer<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
+    const offer = this.#offerToCore(request);
+    if (offer.kind === 'failed') {
+      respond(offer);
+      this.listener.startsShed?.(this.core.shedStarts(this.runtime.monotonicMs()));
+      return undefined;
+    }
+    this.#requests.add(offer.requestId, respond);
+    this.leader.wake();
+    return offer.requestId;
+  }
+
+  /** Back-pressure looks up the process of a start, and may meet a damaged checkpoint. The ended core then refuses the command. */
+  #offerToCore<V extends ValueType>(request: CommandRequest<V>): Offer {
+    const monotonicMs = this.runtime.monotonicMs();
+    try {
+      return this.core.offer(request, monotonicMs);
+    } catch (error) {
+      if (!this.leader.isStateDamaged()) throw error;
+      this.leader.fail(error);
+      return this.core.offer(request, monotonicMs);
+    }
+  }
+}
