@@ -69,7 +69,9 @@ describe.each(MAPS)('$page', ({ name, page }) => {
 });
 
 it('names no path that is not there', () => {
-  const map = readText('docs/ARCHITECTURE.md').split('## To change X, go to Y')[1] ?? '';
+  const map =
+    readText('docs/ARCHITECTURE.md').split('## To change X, go to Y')[1] +
+    readText('docs/contributing/recipes.md');
 
   expect([...map.matchAll(PATH)].length).toBeGreaterThan(80);
   expect(rowsOf(map).flatMap((row) => missingIn(row))).toEqual([]);

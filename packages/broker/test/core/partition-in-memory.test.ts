@@ -1,4 +1,4 @@
-// The example of docs/ARCHITECTURE.md, "A partition in memory".
+// The example of docs/contributing/recipes.md, "A partition in memory".
 import { Replay } from '@grevy/broker';
 import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 import { DEFAULT_TENANT_ID, EMPTY_DOCUMENT, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
