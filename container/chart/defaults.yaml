@@ -5,6 +5,7 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 existingSecret: ''
+caSecret: ''
 adminUser: admin
 clusterSize: 3
 partitionCount: 3

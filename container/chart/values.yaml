@@ -11,6 +11,10 @@ image:
 # The optional key `next-cluster-secret` rotates the cluster secret (docs/guides/cluster.md).
 existingSecret: ''
 
+# The name of a Secret whose key `ca.crt` has your private CA, as cert-manager writes it. Brokers trust it on the cluster port, and the
+# connectors when they call the brokers. `settings` has to turn TLS on (docs/guides/kubernetes.md). A renewal needs no restart.
+caSecret: ''
+
 # This user is created at the first start, with the role admin and the password of the Secret.
 adminUser: admin
 

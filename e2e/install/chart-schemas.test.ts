@@ -14,6 +14,7 @@ const EVERYTHING = [
   ...['env', 'connectors.env'].flatMap((list) => [`${list}[0].name=TZ`, `${list}[0].value=UTC`]),
   'monitoring.labels.release=metrics',
   'image.pullSecrets[0].name=registry',
+  'caSecret=grevy-tls',
   'storage.className=fast',
   'nodeSelector.disk=ssd',
   'tolerations[0].key=dedicated',

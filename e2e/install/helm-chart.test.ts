@@ -115,6 +115,27 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
     expect(render().ofKind('Deployment')).toEqual([]);
   });
 
+  it('gives the CA, but not the key beside it, to the brokers, their check and the connectors', () => {
+    // The loader would read the files if TLS were on.
+    const values =
+      'caSecret=tls,connectors.enabled=true,settings.zeebe.broker.network.security.enabled=false';
+    const { effective, ofKind } = render('--set', values);
+    const pods = ['Deployment', 'StatefulSet', 'Job'].map((kind) => ofKind(kind)[0].spec.template.spec);
+    const secret = { secretName: 'tls', items: [{ key: 'ca.crt', path: 'ca.crt' }] };
+
+    for (const { volumes, containers } of pods) {
+      expect(volumes).toContainEqual({ name: 'grevy-ca', secret });
+      expect(containers[0].volumeMounts).toContainEqual({
+        name: 'grevy-ca',
+        mountPath: '/grevy-ca',
+        readOnly: true,
+      });
+    }
+    const value = '/grevy-ca/ca.crt';
+    expect(effective.find(({ path }) => path === 'grevy.cluster.tlsCaPath').value).toBe(value);
+    expect(pods[0].containers[0].env).toContainEqual({ name: 'ZEEBE_CA_CERTIFICATE_PATH', value });
+  });
+
   it('passes further settings and variables on', () => {
     const { server, log } = render(
       ...['--set', 'settings.camunda.cluster.partition-count=6'],

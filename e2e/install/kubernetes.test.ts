@@ -212,7 +212,9 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'] === 'true')('in Kubernetes', { 
     it('installs as any user, after the command of the notes has corrected a wrong image tag', async () => {
       const host = 'DNS:grevy,DNS:*.grevy-brokers.default.svc';
       ca = makeCertificate(join(kubernetes.directory, 'grevy'), { host }).cert;
-      await run('kubectl create secret tls grevy-tls --cert grevy/certificate.pem --key grevy/key.pem');
+      await run(
+        'kubectl create secret generic grevy-tls --from-file=tls.crt=grevy/certificate.pem,tls.key=grevy/key.pem,ca.crt=grevy/certificate.pem',
+      );
       writeFileSync(join(kubernetes.directory, 'production.yaml'), blockWith('# Values for production'));
       const values = 'podSecurityContext.runAsUser=null,podSecurityContext.fsGroup=null,image.tag=wrong';
       const notes = await run(`${INSTALL} container/chart --values production.yaml --set ${values}`);

@@ -1,6 +1,6 @@
 {{/*
 `helm upgrade --reuse-values` replaces values.yaml by that of the installed chart, so newer values have no defaults. This adds them.
-Every template that reads such a value begins with it. When you add a value, raise defaultsVersion.
+Every template that reads such a value begins with it. When you add a value whose default is not empty, raise defaultsVersion.
 */}}
 {{- define "grevy.defaults" -}}
 {{- $defaults := .Files.Get "defaults.yaml" | fromYaml -}}

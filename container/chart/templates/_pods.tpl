@@ -66,6 +66,7 @@ volumeMounts:
   - { name: data, mountPath: /usr/local/zeebe/data }
   - { name: settings, mountPath: /usr/local/zeebe/config, readOnly: true }
   - { name: tmp, mountPath: /tmp }
+  {{- include "grevy.caMount" . | nindent 2 }}
   {{- range .Values.extraVolumeMounts }}
   - {{ toJson . }}
   {{- end }}
@@ -94,7 +95,22 @@ env:
 {{- define "grevy.brokerVolumes" -}}
 - { name: settings, emptyDir: {} }
 - { name: tmp, emptyDir: {} }
+{{ include "grevy.caVolume" . }}
 {{- range .Values.extraVolumes }}
 - {{ toJson . }}
 {{- end }}
+{{- end -}}
+
+{{/* The Secret may also have the private key of the brokers, which the connectors must not get. */}}
+{{- define "grevy.caVolume" -}}
+{{- with .Values.caSecret -}}
+- { name: grevy-ca, secret: { secretName: {{ . | quote }}, items: [{ key: ca.crt, path: ca.crt }] } }
+{{- end -}}
+{{- end -}}
+
+{{/* This mounts a directory, because Kubernetes does not update a file that is mounted with subPath. */}}
+{{- define "grevy.caMount" -}}
+{{- if .Values.caSecret -}}
+- { name: grevy-ca, mountPath: /grevy-ca, readOnly: true }
+{{- end -}}
 {{- end -}}

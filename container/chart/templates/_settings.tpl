@@ -4,6 +4,9 @@
 grevy:
   compatibility: '8.9'
   cluster.secret: ${CLUSTER_SECRET}
+  {{- if .Values.caSecret }}
+  cluster.tlsCaPath: /grevy-ca/ca.crt
+  {{- end }}
   rest.host: 0.0.0.0
 camunda:
   cluster:

@@ -37,6 +37,7 @@ spec:
           env:
             {{- /* Server-side apply rejects a variable that is named twice. */}}
             {{- $defaults := dict "ZEEBE_ADDRESS" (print $name ":26500") "ZEEBE_INSECURE_CONNECTION" "true" "CAMUNDA_BASIC_AUTH_USERNAME" "connectors" }}
+            {{- if .Values.caSecret }}{{ $_ := set $defaults "ZEEBE_CA_CERTIFICATE_PATH" "/grevy-ca/ca.crt" }}{{ end }}
             {{- range .Values.connectors.env }}{{ $defaults = omit $defaults .name }}{{ end }}
             {{- range $variable, $value := $defaults }}
             - { name: {{ $variable }}, value: {{ $value | quote }} }
@@ -61,6 +62,7 @@ spec:
           resources: {{ toJson .Values.connectors.resources }}
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
+            {{- include "grevy.caMount" . | nindent 12 }}
             {{- if .Values.connectors.existingSecret }}
             - { name: secrets, mountPath: /secrets, readOnly: true }
             {{- end }}
@@ -69,6 +71,7 @@ spec:
             {{- end }}
       volumes:
         - { name: tmp, emptyDir: {} }
+        {{- include "grevy.caVolume" . | nindent 8 }}
         {{- with .Values.connectors.existingSecret }}
         - { name: secrets, secret: { secretName: {{ . | quote }} } }
         {{- end }}

@@ -60,9 +60,11 @@ export interface ClusterSettings extends MemberSettings {
 }
 
 export interface ClusterTls {
-  /** PEM file: the certificate of this process, which is also the list of those that it trusts. */
+  /** PEM file: the certificate of this process, followed by its intermediate certificates. */
   readonly certificateChainPath: string;
   readonly privateKeyPath: string;
+  /** PEM file with the trusted certificate authorities. Without it, the certificates of the chain are trusted. */
+  readonly caPath?: string | undefined;
   /** Whether the certificate of another process must name the host under which it was reached. */
   readonly checksHostNames: boolean;
 }

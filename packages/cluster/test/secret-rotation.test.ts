@@ -193,26 +193,30 @@ describe('a rotation', () => {
     ]);
   });
 
-  it('sends a password only over TLS where the routes use it', async () => {
-    const directory = directoryWith({ cert: 'cert', key: 'key' });
-    const [plain, secure] = [net, tls].map((transport) => mockRoutePort(() => ACCEPTED, transport));
-    const settings = {
-      tls: {
-        certificateChainPath: join(directory, 'cert'),
-        privateKeyPath: join(directory, 'key'),
-        checksHostNames: true,
-      },
-    };
-    expect(await probeRoute('localhost:8', [NEW], settings, runtime)).toEqual({
-      serverId: 'ID1',
-      password: NEW,
-    });
-    const [cert, key] = ['cert', 'key'].map((text) => Buffer.from(text));
-    expect([plain.mock.calls, secure.mock.calls]).toEqual([
-      [],
-      [[{ host: 'localhost', port: 8, cert, key, ca: cert, rejectUnauthorized: true }]],
-    ]);
-  });
+  it.each([undefined, 'ca'])(
+    'sends a password only over TLS where the routes use it (CA: %s)',
+    async (caFile) => {
+      const directory = directoryWith({ cert: 'cert', key: 'key', ca: 'ca' });
+      const [plain, secure] = [net, tls].map((transport) => mockRoutePort(() => ACCEPTED, transport));
+      const settings = {
+        tls: {
+          certificateChainPath: join(directory, 'cert'),
+          privateKeyPath: join(directory, 'key'),
+          caPath: caFile && join(directory, caFile),
+          checksHostNames: true,
+        },
+      };
+      expect(await probeRoute('localhost:8', [NEW], settings, runtime)).toEqual({
+        serverId: 'ID1',
+        password: NEW,
+      });
+      const [cert, key, ca] = ['cert', 'key', caFile ?? 'cert'].map((text) => Buffer.from(text));
+      expect([plain.mock.calls, secure.mock.calls]).toEqual([
+        [],
+        [[{ host: 'localhost', port: 8, cert, key, ca, rejectUnauthorized: true }]],
+      ]);
+    },
+  );
 });
 
 it('starts a rotation for each new secret in the file, and says once that the file is unusable', async () => {

@@ -95,6 +95,11 @@ const TOKENS = 'zeebe.broker.gateway.security.authentication.mode';
 /** Settings that protect only together with another one. Setting that one, even to off, shows what is meant. */
 const NEEDED_WITH: readonly (readonly [protection: Path, needed: Path, alternative?: Path])[] = [
   ['zeebe.broker.gateway.security.clientCaPath', 'zeebe.broker.gateway.security.enabled'],
+  [
+    'grevy.cluster.tlsCaPath',
+    'zeebe.broker.network.security.enabled',
+    'zeebe.broker.gateway.cluster.security.enabled',
+  ],
   ['server.ssl.certificatePrivateKey', 'server.ssl.certificate', 'server.ssl.enabled'],
   ['server.ssl.trustCertificate', 'server.ssl.certificate', 'server.ssl.enabled'],
   ['server.ssl.clientAuth', 'server.ssl.certificate', 'server.ssl.enabled'],

@@ -48,3 +48,18 @@ test.each(['utf8', 'utf16le'] as const)(
     ).toThrow('Save it as UTF-8 without a byte order mark');
   },
 );
+
+test('given a CA file that is empty or missing, or a CA without TLS, then the message says so', () => {
+  writeFileSync(file, '');
+  const tls = {
+    ZEEBE_BROKER_NETWORK_SECURITY_ENABLED: 'true',
+    ZEEBE_BROKER_NETWORK_SECURITY_CERTIFICATECHAINPATH: file,
+    ZEEBE_BROKER_NETWORK_SECURITY_PRIVATEKEYPATH: file,
+  };
+
+  for (const path of [file, join(directory, 'missing')])
+    expect(() => secretWith({ ...tls, GREVY_CLUSTER_TLSCAPATH: path })).toThrow(
+      `cannot read a PEM certificate from '${path}'`,
+    );
+  expect(() => secretWith({ GREVY_CLUSTER_TLSCAPATH: file })).toThrow('protects nothing without');
+});

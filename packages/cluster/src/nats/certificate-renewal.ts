@@ -1,4 +1,4 @@
-/** Has `nats-server` load a renewed certificate. It reads its TLS files only at a start or a reload, and a reload keeps its routes open. */
+/** Has `nats-server` load a renewed certificate or CA. The server reads its TLS files only at a start or a reload, and a reload keeps its routes open. */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -32,7 +32,7 @@ export class CertificateRenewal {
       try {
         await system.reloadOwnServer();
         this.#loaded = digest;
-        waiting.onWaiting('The certificate of the cluster port was replaced.');
+        waiting.onWaiting('The cluster port has loaded its changed certificate files.');
       } catch (error) {
         if (digest === this.#rejected) return;
         this.#rejected = digest;
@@ -45,9 +45,9 @@ export class CertificateRenewal {
 }
 
 /** A file that cannot be read counts as empty, and the server then says what is wrong with it. */
-async function digestOf({ certificateChainPath, privateKeyPath }: ClusterTls): Promise<string> {
+async function digestOf({ certificateChainPath, privateKeyPath, caPath }: ClusterTls): Promise<string> {
   const hash = createHash('sha256');
-  for (const path of [certificateChainPath, privateKeyPath])
-    hash.update(await readFile(path).catch(() => ''));
+  for (const path of [certificateChainPath, privateKeyPath, caPath])
+    if (path !== undefined) hash.update(await readFile(path).catch(() => ''));
   return hash.digest('hex');
 }

@@ -171,13 +171,13 @@ function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled
   };
 }
 
-function tlsOf({ certificateChainPath, privateKeyPath, checksHostNames }: ClusterTls): object {
+function tlsOf({ certificateChainPath, privateKeyPath, caPath, checksHostNames }: ClusterTls): object {
   return {
     cert_file: resolve(certificateChainPath),
     key_file: resolve(privateKeyPath),
-    ca_file: resolve(certificateChainPath),
+    ca_file: resolve(caPath ?? certificateChainPath),
     verify: true,
-    // Who is called still checks the certificate of the caller.
+    // This affects only the server that dials. The server that accepts a route always verifies the certificate of its peer.
     insecure: !checksHostNames,
     timeout: 5,
   };

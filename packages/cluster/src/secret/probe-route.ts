@@ -71,6 +71,7 @@ function openSocket(address: string, { tls }: ProbeSettings): Socket {
   if (tls === undefined) return connect(target);
   const cert = readFileSync(tls.certificateChainPath);
   const key = readFileSync(tls.privateKeyPath);
-  // It trusts what the server trusts: see `tlsOf` in server-configuration.ts.
-  return connectTls({ ...target, cert, key, ca: cert, rejectUnauthorized: tls.checksHostNames });
+  // The probe trusts what the server trusts: see `tlsOf` in server-configuration.ts.
+  const ca = readFileSync(tls.caPath ?? tls.certificateChainPath);
+  return connectTls({ ...target, cert, key, ca, rejectUnauthorized: tls.checksHostNames });
 }

@@ -143,6 +143,11 @@ export const CLUSTER_SETTINGS = {
     min: 1,
     documentation: 'How long the preferred replica must have been caught up before leadership returns to it.',
   }),
+  'grevy.cluster.tlsCaPath': optionalText({
+    topic: 'tls',
+    documentation:
+      'PEM file with the certificate authorities that a broker or gateway trusts on the cluster port, such as the `ca.crt` of cert-manager. Without it, each trusts the certificates of its own chain.',
+  }),
   'grevy.cluster.tlsHostNames': toggle({
     topic: 'tls',
     default: true,

@@ -278,7 +278,7 @@ function alone() {
     }),
     'zeebe.broker.gateway.cluster.security.certificateChainPath': optionalText({
       topic: 'tls',
-      documentation: 'PEM file with the certificate of the gateway and of the brokers that it trusts.',
+      documentation: 'PEM file with the certificate chain that the gateway shows to brokers.',
     }),
     'zeebe.broker.gateway.cluster.security.privateKeyPath': optionalText({
       topic: 'tls',

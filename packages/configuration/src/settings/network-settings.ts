@@ -79,7 +79,7 @@ export const NETWORK_SETTINGS = {
   }),
   'zeebe.broker.network.security.certificateChainPath': optionalText({
     topic: 'tls',
-    documentation: 'PEM file with the certificate of this broker and the certificates that it trusts.',
+    documentation: 'PEM file with the certificate chain of this broker.',
   }),
   'zeebe.broker.network.security.privateKeyPath': optionalText({
     topic: 'tls',

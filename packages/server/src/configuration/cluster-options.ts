@@ -1,7 +1,9 @@
 /** The settings of a broker that is one of several (spec 15 §3, §8). */
+import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import type { ClusterSettings, MemberSettings } from '@grevy/cluster';
 import { ConfigurationError, sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
+import { messageOf } from '@grevy/protocol/message-of';
 import { decodeText, encodingOf } from '@grevy/runtime/text-file';
 import { existingNatsOptions } from './existing-nats-options.js';
 import { clusterHost } from './listen-hosts.js';
@@ -114,7 +116,7 @@ function internalApi(configuration: Configuration): ClusterSettings['internalApi
 
 type TlsPrefix = 'zeebe.broker.network.security' | 'zeebe.broker.gateway.cluster.security';
 
-/** @throws ConfigurationError when it is enabled without its files */
+/** @throws ConfigurationError when TLS is enabled without its files */
 function tls(configuration: Configuration, prefix: TlsPrefix): Pick<ClusterSettings, 'tls'> {
   if (!configuration.value(SETTINGS[`${prefix}.enabled`])) return {};
   const certificateChainPath = configuration.value(SETTINGS[`${prefix}.certificateChainPath`]);
@@ -124,15 +126,31 @@ function tls(configuration: Configuration, prefix: TlsPrefix): Pick<ClusterSetti
   }
   for (const path of [certificateChainPath, privateKeyPath]) refuseWideOrMarked(prefix, path);
   const checksHostNames = configuration.value(SETTINGS['grevy.cluster.tlsHostNames']);
-  return { tls: { certificateChainPath, privateKeyPath, checksHostNames } };
+  return { tls: { certificateChainPath, privateKeyPath, caPath: caPath(configuration), checksHostNames } };
+}
+
+/** @throws ConfigurationError when the file has no certificate, as a `ca.crt` whose issuer does not name its root */
+function caPath(configuration: Configuration): string | undefined {
+  const setting = 'grevy.cluster.tlsCaPath';
+  const path = configuration.value(SETTINGS[setting]);
+  if (path === undefined) return undefined;
+  refuseWideOrMarked(setting, path);
+  try {
+    new X509Certificate(readFileSync(path, 'utf8'));
+  } catch (error) {
+    throw new ConfigurationError([
+      `${setting}: cannot read a PEM certificate from '${path}': ${messageOf(error)}`,
+    ]);
+  }
+  return path;
 }
 
 /** `nats-server` reads these files itself, and would only say that it finds no PEM data. */
-function refuseWideOrMarked(prefix: TlsPrefix, path: string): void {
+function refuseWideOrMarked(setting: string, path: string): void {
   if (!existsSync(path)) return;
   const bytes = readFileSync(path);
   if (encodingOf(bytes) === 'utf-8' && !bytes.toString().startsWith('\uFEFF-----')) return;
   throw new ConfigurationError([
-    `${prefix}: '${path}' is in UTF-16 or has a byte order mark, which nats-server cannot read. Save it as UTF-8 without a byte order mark.`,
+    `${setting}: '${path}' is in UTF-16 or has a byte order mark, which nats-server cannot read. Save it as UTF-8 without a byte order mark.`,
   ]);
 }
