@@ -43,7 +43,7 @@ async function cluster(seed: number, partitions = 3, brokers = 3, kind = 'polls'
 }
 
 function gatewayOf({ cluster: { bus }, process }) {
-  const gateway = { sent: [], jobs: [], losesAnnouncements: false, hasOldLeaders: false, poll, work };
+  const gateway = { sent: [], jobs: [], losesAnnouncements: false, rejectsQueries: false, poll, work };
   const { longPolling } = openGateway({
     runtime: process,
     bus: {
@@ -55,8 +55,8 @@ function gatewayOf({ cluster: { bus }, process }) {
       async send(request, timeoutMs) {
         if (request.valueType.startsWith('JOB_'))
           gateway.sent.push({ ...request, atMs: process.monotonicMs() });
-        if (gateway.hasOldLeaders && request.value.polls?.length > 0)
-          return { kind: 'failed', code: 'UPGRADE_NOT_FINISHED' };
+        if (gateway.rejectsQueries && request.value.polls?.length > 0)
+          return { kind: 'failed', code: 'RESOURCE_EXHAUSTED' };
         return bus.send(request, timeoutMs);
       },
     },
@@ -126,10 +126,10 @@ describe.each(SEEDS)('seed %i', (seed) => {
   });
 
   test.each([false, true])(
-    'a poll that does not wait finds each acknowledged job (leaders of 1.2: %s)',
-    async (hasOldLeaders) => {
+    'a poll that does not wait finds each acknowledged job (queries are rejected: %s)',
+    async (rejectsQueries) => {
       const { trial, run, gatewayAt } = await cluster(seed, 6);
-      const gateway = Object.assign(gatewayAt(1), { losesAnnouncements: true, hasOldLeaders });
+      const gateway = Object.assign(gatewayAt(1), { losesAnnouncements: true, rejectsQueries });
 
       for (const count of [1, 1, 4, 13]) {
         gateway.sent.length = 0;

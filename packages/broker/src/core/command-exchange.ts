@@ -27,7 +27,7 @@ import { InboxReceiver } from './inbox-receiver.js';
 import { OutboxSender } from './outbox-sender.js';
 import type { Moment } from './moment.js';
 
-/** No command has this sequence. A broker of 1.1 takes a probe for a duplicate, and therefore acknowledges it too. */
+/** No command has this sequence. */
 const PROBE_SEQUENCE = 0;
 
 interface Peer {

@@ -10,7 +10,7 @@ import type { Channel } from '@grevy/protocol';
 const NUMBER_BYTES = 4;
 const COUNT_BYTES = 8;
 
-/** In place of the number. */
+/** A control frame has one of these in place of its sequence number. */
 const Signal = { OPENED: 0xffff_fffd, ALIVE: 0xffff_fffe, CLOSED: 0xffff_ffff } as const;
 
 export class MemberChannel implements Channel {
@@ -22,7 +22,7 @@ export class MemberChannel implements Channel {
   #isClosed = false;
 
   /**
-   * @param publish brings a frame to the other side, or loses it; `sent` counts those with content before
+   * @param publish sends a frame, which may get lost; `sent` is the number of content frames before this one
    * @param unreadable is told why content could not be read
    */
   constructor(
@@ -50,7 +50,7 @@ export class MemberChannel implements Channel {
     this.publish(frameOf(Signal.OPENED), 0);
   }
 
-  /** Shows the other side that this one is there, and how many frames it has received. */
+  /** Sends a heartbeat with the number of frames that this side has received. */
   signOfLife(): void {
     this.publish(countingFrame(Signal.ALIVE, this.#received), this.#sent);
   }
@@ -66,7 +66,7 @@ export class MemberChannel implements Channel {
     } else if (number < Signal.OPENED) this.close();
   }
 
-  /** Nobody is there any more: nothing but the first `arrived` frames can have arrived. */
+  /** Ends the channel because the other side is gone. Only the first `arrived` frames can have arrived. */
   undelivered(arrived: number): void {
     if (!this.#isClosed) this.#end(arrived);
   }
@@ -80,7 +80,7 @@ export class MemberChannel implements Channel {
   /**
    * The loss of a last frame, such as the announcement of a job, leaves no gap. So an opener that lacks frames is told how many were
    * sent. Frames keep their order, and those that have not arrived before that count are lost.
-   * @param count undefined from a process of 1.2
+   * @param count undefined if the frame is truncated
    */
   #compareCounts(count: number | undefined): void {
     if (count === undefined) return;
@@ -119,8 +119,8 @@ export function isClosing(frame: Uint8Array): boolean {
 
 /**
  * Ends a channel.
- * @param arrived frames with content that this side has taken, `f64` little-endian: what was sent after them had no effect, and
- * can be sent again. Undefined when nobody knows.
+ * @param arrived the number of content frames that this side has received, as `f64` little-endian, if it is known. Later frames
+ * had no effect, and can be sent again.
  */
 export function closingFrame(arrived?: number): Uint8Array {
   return arrived === undefined ? frameOf(Signal.CLOSED) : countingFrame(Signal.CLOSED, arrived);

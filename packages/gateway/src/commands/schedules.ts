@@ -43,7 +43,7 @@ export const changeSchedule: UnaryCommand<ChangeSchedule, ScheduleValue> = {
   },
 };
 
-/** The schedules that the caller may read. @throws UpgradeNotFinishedError while a broker of 1.2 leads their partition */
+/** The schedules that the caller may read. */
 export async function listSchedules(
   caller: Caller,
   { commands }: CommandServices,

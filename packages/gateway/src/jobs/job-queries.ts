@@ -74,7 +74,7 @@ export class JobQueries {
       const withJobs = new Set(outcome.record.value.pollsToSend);
       queries.forEach((query, index) => query.resolve(withJobs.has(index) ? 'jobs' : 'none'));
     } else {
-      // A leader of 1.2 does not know this query, so an activation has to find out.
+      // After any other failure, such as an overload, an activation finds the jobs or the error that the worker has to see.
       const isUnreachable = outcome.kind === 'failed' && UNREACHABLE.includes(outcome.code);
       for (const query of queries) query.resolve(isUnreachable ? 'unreachable' : 'jobs');
     }

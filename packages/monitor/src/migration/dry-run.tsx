@@ -21,9 +21,7 @@ export function DryRun({ dryRun: { value, rejection } }: { dryRun: QueryState<Mi
   }
   if (value === undefined) return <p role="status">Checking the instances…</p>;
   const { checked, migratable, rejections, isIncomplete } = value;
-  // A gateway of 1.1 sends neither field.
-  const variables: Partial<MigrationDryRun> = value;
-  const { missingVariables = [], instancesWithUncheckedVariables: unchecked = 0 } = variables;
+  const { missingVariables, instancesWithUncheckedVariables: unchecked } = value;
   return (
     <>
       <p role="status">

@@ -236,7 +236,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
         redirect: 'manual',
       },
     );
-    const begun = /grevy-sign-in=([^;]+)/.exec(response.headers.get('set-cookie') ?? '')?.[1] ?? '';
+    const begun = /grevy-sign-in\.[\w-]+=([^;]+)/.exec(response.headers.get('set-cookie') ?? '')?.[1] ?? '';
     expect(JSON.parse(Buffer.from(begun, 'base64url').toString())).toMatchObject({ to: '/operate' });
     await page.context().close();
   });

@@ -15,7 +15,6 @@ export interface ChainTrace {
   readonly finiteSteps: number;
   readonly repeatedSteps: number;
   readonly publishesMessages: boolean;
-  /** A broker of 1.1 sends none, and ignores these bytes. */
   readonly starts?: readonly StartEdge[];
 }
 
@@ -86,7 +85,7 @@ function readChain(reader: BatchReader): ChainTrace | undefined {
     finiteSteps: reader.readUnsigned(),
     repeatedSteps: reader.readUnsigned(),
     publishesMessages: reader.readUnsigned() === 1,
-    starts: Array.from({ length: reader.atEnd ? 0 : reader.readUnsigned() }, () => ({
+    starts: Array.from({ length: reader.readUnsigned() }, () => ({
       from: reader.readKey(),
       to: reader.readKey(),
     })),

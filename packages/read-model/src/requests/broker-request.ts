@@ -1,5 +1,5 @@
 /**
- * A request to the read model of another broker. Brokers of 1.1 use this form too, so the tenants must stay where they are:
+ * A request to the read model of another broker. Older brokers use this form too, so the tenants must stay where they are:
  * without `tenantIds`, a request sees all of them. Masks are not sent, since the gateway applies them to the merged result.
  * A request that permissions narrow has a kind of its own.
  */

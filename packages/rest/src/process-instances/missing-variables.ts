@@ -12,7 +12,7 @@ export async function checkVariables(
   plan: Plan,
   call: Call,
 ): Promise<MigrationVariables> {
-  // An older broker lacks the queries, and the reader may be busy. The engine's verdict is still of use then.
+  // The read model may be busy or unavailable. The engine's verdict is still of use then.
   const checked = keys.length === 0 ? [] : await checkEach(keys, plan, call).catch(() => []);
   return groupedByVariable([...checked, { instancesWithUncheckedVariables: keys.length - checked.length }]);
 }

@@ -4,19 +4,17 @@ import { cookieOf, cookieText } from './cookies.js';
 import type { SignInSecrets } from './issuer.js';
 import type { BrowserRequest } from './sign-in-method.js';
 
-/** A copy of the latest one. It is the only cookie that gateways of 1.2 read and write. */
-const LATEST = 'grevy-sign-in';
 const OWN_COOKIES = /(?<=^|;\s?)(grevy-sign-in\.[\w-]+)=[^;]*/g;
-const nameOf = (state: string) => `${LATEST}.${state}`;
+const nameOf = (state: string) => `grevy-sign-in.${state}`;
 
 export interface Begun extends SignInSecrets {
-  /** What is opened afterwards. */
+  /** The page to open after the sign-in. */
   readonly to: string;
 }
 
 export function cookiesToBegin(begun: Begun, request: BrowserRequest): string[] {
   const value = Buffer.from(JSON.stringify(begun)).toString('base64url');
-  const cookies = [LATEST, nameOf(begun.state)].map((name) => cookie(name, value, request));
+  const cookies = [cookie(nameOf(begun.state), value, request)];
   // Browsers send the oldest cookie first (RFC 6265, §5.4).
   const others = [...(request.incoming.request.headers.cookie ?? '').matchAll(OWN_COOKIES)].reverse();
   let length = value.length;
@@ -27,14 +25,14 @@ export function cookiesToBegin(begun: Begun, request: BrowserRequest): string[] 
   return cookies;
 }
 
-export function cookiesToFinish({ state }: Begun, request: BrowserRequest): string[] {
-  return [LATEST, nameOf(state)].map((name) => cookie(name, '', request));
+export function cookieToFinish({ state }: Begun, request: BrowserRequest): string {
+  return cookie(nameOf(state), '', request);
 }
 
 /** The sign-in from which the issuer has sent the browser back. The caller has to compare its state. */
 export function begunOf({ incoming, url }: BrowserRequest): Begun | undefined {
   const { headers } = incoming.request;
-  const value = cookieOf(headers, nameOf(url.searchParams.get('state') ?? '')) ?? cookieOf(headers, LATEST);
+  const value = cookieOf(headers, nameOf(url.searchParams.get('state') ?? ''));
   try {
     const text = Buffer.from(value ?? '', 'base64url').toString();
     const { state, nonce, verifier, to } = JSON.parse(text) as Partial<Record<keyof Begun, unknown>>;

@@ -16,7 +16,7 @@ import type { PublicAddress } from '../http/public-address.js';
 import { type Credentials, groupsClaimIn, rememberPerson, type TokenClaimSettings } from '../http/sign-in.js';
 import { MAX_ID_TOKEN_HINT_LENGTH, REAUTHENTICATION_COOKIE_AGE_S, TOKEN_SESSION_IDLE_MS } from '../limits.js';
 import { problemOf } from '../problem.js';
-import { begunOf, cookiesToBegin, cookiesToFinish } from './begun-sign-ins.js';
+import { begunOf, cookiesToBegin, cookieToFinish } from './begun-sign-ins.js';
 import { addedClaimsOf, ClaimSources } from './claim-sources.js';
 import { cookieOf, cookieText, MAX_SPLIT_COOKIE_LENGTH } from './cookies.js';
 import { Issuer, type IssuerSettings, type Renewal, type Tokens } from './issuer.js';
@@ -183,7 +183,7 @@ export class IssuerSessions implements SignInMethod {
       const credentials = await this.#credentialsOf(session);
       rememberPerson(credentials, this.gateway, this.settings, this.runtime.now());
       await this.gateway.audit.signedIn(credentials.identified.sender, request.peer.address);
-      const cookies = [...sessionCookies(sealed, request), ...cookiesToFinish(begun, request)];
+      const cookies = [...sessionCookies(sealed, request), cookieToFinish(begun, request)];
       if (hasSignedOut(request))
         cookies.push(cookieText(SIGNED_OUT, { value: '', sameSite: 'Lax' }, address));
       redirect(request, address.basePath + to, cookies);

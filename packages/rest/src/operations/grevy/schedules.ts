@@ -9,7 +9,6 @@ import {
   type Schedule,
   type ScheduledStartTimer,
 } from '@grevy/api';
-import { UpgradeNotFinishedError } from '@grevy/gateway';
 import { changeSchedule, listSchedules, type ChangeSchedule } from '@grevy/gateway/commands/schedules';
 import { keyFromText, keyToText, type ScheduleEntry } from '@grevy/protocol';
 import type { Call } from '../../call.js';
@@ -75,15 +74,10 @@ async function startTimersOf(
 ): Promise<readonly ScheduledStartTimer[]> {
   const { items } = await queryItems('start-timers', { processDefinitionKey }, call);
   if (items.length === 0) return [];
-  const entries = await listSchedules(call, call.services.gateway, keyFromText(processDefinitionKey)).catch(
-    (error: unknown) => {
-      // A leader of 1.2 knows no pauses, and cannot tell the later runs.
-      if (error instanceof UpgradeNotFinishedError) return [];
-      throw error;
-    },
-  );
+  const entries = await listSchedules(call, call.services.gateway, keyFromText(processDefinitionKey));
   return items.map((timer) => {
     const entry = entries.find(({ elementId }) => elementId === timer.elementId);
+    // The read model may still list a timer that the partition has just removed.
     const { paused = false, timeZone = 'UTC', nextRuns = [timer.dueDate] } = entry ?? {};
     return { ...timer, paused, timeZone, nextRuns };
   });
