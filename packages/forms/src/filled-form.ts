@@ -1,4 +1,4 @@
-/** An open form: it takes a person's entries, and says what the form shows, computes and requires (ADR 300). */
+/** An open form: it takes a person's entries, and says what the form shows, computes and requires (ADR 139). */
 import type { FeelRuntime } from '@grevy/feel';
 import { ChangedForm } from './changed-form.js';
 import { type FilledField, FilledRow } from './filled-field.js';

@@ -1,4 +1,4 @@
-/** @grevy/forms: what a form shows, computes, requires and submits (ADR 300). */
+/** @grevy/forms: what a form shows, computes, requires and submits (ADR 139). */
 
 // Reading a form
 export { CONDITIONS, FEEL_PROPERTIES, feelIn } from './form-expressions.js';

@@ -42,7 +42,7 @@ export interface AssignUserTaskToGroup {
 
 export interface CompleteUserTask extends UserTaskRequest {
   readonly variables: string;
-  /** A JSON object with the masked values that a form keeps (ADR 300). */
+  /** A JSON object with the masked values that a form keeps (ADR 139). */
   readonly keptValues?: string | undefined;
 }
 

@@ -55,7 +55,7 @@ export const userTask = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** Those of the process instance. */
   tags: field.identifiers(),
-  /** In COMPLETE: the masked values that a form keeps, by JSON Pointers, and the names that are masked for the sender (ADR 300). */
+  /** In COMPLETE: the masked values that a form keeps, by JSON Pointers, and the names that are masked for the sender (ADR 139). */
   keptValues: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_2),
   maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_2),
 }));
