@@ -72,6 +72,10 @@ describe.each(USER_PAGES)('%s', (page) => {
   });
 });
 
+it('has no broken link in the changelog', () => {
+  expect(brokenLinks('CHANGELOG.md')).toEqual([]);
+});
+
 it('lists every page in the index', () => {
   const pages = [...MANUAL_PAGES, ...filesBelow('docs/contributing', /\.md$/)];
 
