@@ -13,7 +13,9 @@ describe('grevy installed from a git URL', { timeout: 120_000 }, () => {
   let application: Application;
   beforeAll(async () => {
     const { stdout: commit } = await promisify(execFile)('git', ['rev-parse', 'HEAD'], { cwd: ROOT });
-    application = await applicationWith([`git+file://${ROOT}#${commit.trim()}`]);
+    application = await applicationWith([`git+file://${ROOT}#${commit.trim()}`], {
+      '.npmrc': 'allow-git=root\n',
+    });
   }, 900_000);
   afterAll(() => application.remove());
 

@@ -37,7 +37,9 @@ it('grevy init writes a project that passes its tests and runs', { timeout: 600_
   onTestFinished(() => writer.remove());
 
   // When
-  await writer.run(undefined, 'grevy', 'init', 'my shop');
+  expect(await writer.run(undefined, 'grevy', 'init', 'my shop')).toContain('  npm install');
+  await writer.write({ 'other/pnpm-lock.yaml': '' });
+  expect(await writer.run(undefined, 'grevy', 'init', 'other')).toContain('  pnpm install');
 
   // Then it needs nothing of the Grevy that wrote it
   await rm(join(writer.directory, 'node_modules'), { recursive: true });

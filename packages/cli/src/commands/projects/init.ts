@@ -1,5 +1,6 @@
 /** `grevy init [FOLDER]`: a TypeScript project with models, workers and tests. */
-import { resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type TemplateName, TEMPLATES } from '../../init/templates.js';
 import { writeProject } from '../../init/write-project.js';
@@ -14,11 +15,15 @@ export async function init(folder: string, template: TemplateName): Promise<void
   const enter =
     resolve(folder) === process.cwd() ? [] : [`cd ${/^[\w./-]+$/.test(folder) ? folder : `"${folder}"`}`];
   const lines = (items: readonly string[]): string => items.map((item) => `  ${item}\n`).join('');
+  // `pnpm init` names pnpm in `devEngines`, and npm rejects every command in such a project.
+  const manager = existsSync(join(folder, 'pnpm-lock.yaml')) ? 'pnpm' : 'npm';
+  const commands = (items: readonly string[]): string =>
+    lines(items.map((item) => item.replace(/^npm/, manager)));
   process.stdout.write(
     formatLines(
       `Wrote a project into ${resolve(folder)}:\n${lines(files)}\n` +
-        `Install its packages and run its tests:\n${lines([...enter, 'npm install', 'npm test'])}\n` +
-        `${nextStep}:\n${lines(nextCommands)}`,
+        `Install its packages and run its tests:\n${commands([...enter, 'npm install', 'npm test'])}\n` +
+        `${nextStep}:\n${commands(nextCommands)}`,
     ),
   );
 }
