@@ -239,6 +239,41 @@ describe('grevy dev', { timeout: 180_000 }, () => {
     expect((await shop.closed)[0]).toBe(0);
   });
 
+  it('keeps an application that loads .env at this server, which has the secrets of that file', async () => {
+    const env = (password: string) =>
+      [
+        ...['ZEEBE_GRPC_ADDRESS', 'ZEEBE_ADDRESS', 'CAMUNDA_CLIENT_GRPC_ADDRESS'].map(
+          (name) => `${name}=127.0.0.1:${port}`,
+        ),
+        `ZEEBE_PORT=${port}`,
+        'ENGINE=${ZEEBE_ADDRESS}',
+        'GREVY_SECRETS_READENVIRONMENT=true',
+        'SECRET_SHOP=one',
+        `APPLICATION_PASSWORD=${password}`,
+      ].join('\n');
+    const files = {
+      'config/application.yaml': settings('payment'),
+      '.env': env('the first password'),
+      'payment.bpmn': modelToXml(`process payment
+        start: startEvent timeCycle=R/PT1S
+        pay: serviceTask type=payment in.token="=camunda.secrets.SHOP"
+        f: start -> pay`),
+      'main.mjs': `process.loadEnvFile();
+        console.log('misled:', Object.keys(process.env).filter((name) => process.env[name].endsWith(':${port}')));
+        ${worker('console.log(JSON.stringify(job.variables)); await context.complete();')}`,
+    };
+    const shop = startProject(files, process.execPath, 'main.mjs');
+    await shop.printed(/misled: \[\][^]*token\W+one/);
+
+    shop.save('.env.local', 'SECRET_SHOP=two');
+    await shop.printed(/token\W+two/);
+
+    shop.save('.env', env('the second password'));
+    await shop.printed(/'application' keeps an earlier password.*delete \.dev\/data/);
+    shop.child.kill('SIGINT');
+    await shop.closed;
+  });
+
   it('leaves no process after Ctrl-C, although the worker ignores signals', async () => {
     project.save('src/worker.mjs', HANGING);
     await project.printed(/Restarting the application[^]*alive/);

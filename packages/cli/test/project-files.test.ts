@@ -5,6 +5,7 @@ import { dirname, join, normalize } from 'node:path';
 import { parseEnv } from 'node:util';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { loadDevSettings } from '../src/dev/dev-settings.js';
+import { EnvFiles } from '../src/dev/env-files.js';
 import { FileEvents } from '../src/dev/file-events.js';
 import { onSave } from '../src/dev/on-save.js';
 import { findTypesFile } from '../src/dev/types-file.js';
@@ -117,6 +118,37 @@ it('reads .env beneath the environment and the passwords that it has generated b
   expect([password(), loadDevSettings({}).environment.SHOP]).toEqual([generated, 'shell']);
   rmSync('.dev', { recursive: true });
   expect(password()).toBe('of the file');
+});
+
+it.each([
+  ['export A = "two words" # note', 'two words'],
+  ["A='p$HOST${HOST}\\$#'", 'p$HOST${HOST}\\$#'],
+  ['A=pa$$word$1$', 'pa$$word$1$'],
+  ['A="pa#\\$HOST"', 'pa#$HOST'],
+  ['A=$(echo run)`echo run`', '$(echo run)`echo run`'],
+  ["A=${B}@$HOST/${C:-${HOST}}\nB='$&$HOST'", '$&$HOST@db/db'],
+  ['A=${A:-1}${B}\nB=${A}', '1'],
+  ['A="grüße\nzwei"', 'grüße\nzwei'],
+])('reads %j in every encoding', (text, value) => {
+  const ofWindows = `\uFEFF${text}\n`.replaceAll('\n', '\r\n');
+  for (const bytes of [
+    text,
+    ofWindows,
+    Buffer.from(ofWindows, 'utf16le'),
+    Buffer.from(ofWindows, 'utf16le').swap16(),
+  ]) {
+    writeFileSync('.env', bytes);
+    expect(new EnvFiles().addedTo({ HOST: 'db' }).A).toBe(value);
+  }
+});
+
+it('prefers .env.local, also in references, and names doubtful values', () => {
+  save('.env', 'DB_HOST=shared\nDB_URL=${DB_HOST}/${DB_NAME}\nDB_PASSWORD=ab#cd\nDB_USER=me # note');
+  save('.env.local', 'DB_HOST=mine');
+  expect(loadDevSettings({})).toMatchObject({
+    environment: { DB_URL: 'mine/' },
+    notices: [expect.stringContaining('# in DB_PASSWORD'), 'DB_URL refers to ${DB_NAME}, which is not set.'],
+  });
 });
 
 it('generates the passwords of initial users once, and keeps them out of Git', () => {

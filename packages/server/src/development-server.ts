@@ -55,6 +55,13 @@ export class DevelopmentServer {
     };
   }
 
+  /** False for a user who is not stored. */
+  async hasOtherPassword(username: string, password: string): Promise<boolean> {
+    const { identity, passwords } = this.api.gateway;
+    const user = (await identity.current()).users.find((each) => each.username === username);
+    return user !== undefined && !(await passwords.verify(password, user.passwordHash));
+  }
+
   problems(): Promise<ProblemList> {
     return this.api.listProblems(this.readModel, FULL_ACCESS);
   }

@@ -2,24 +2,32 @@
 import { readSettingsFile } from '@grevy/configuration';
 import { configurationFile, type LoadedConfiguration } from '@grevy/server/configuration';
 import { randomBytes } from 'node:crypto';
-import { appendFileSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
-import { parseEnv } from 'node:util';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { configured } from '../commands/server/start.js';
 import { UsageFailure } from '../terminal/failure.js';
 import type { DevOptions } from './dev-options.js';
+import { ENV_FILES, EnvFiles } from './env-files.js';
+import { shellEnvironment } from './process-environment.js';
 
-export const ENV_FILE = '.env';
 const DEV_HOST = '127.0.0.1';
 const FOLDER = '.dev';
 const PASSWORDS_FILE = `${FOLDER}/passwords.env`;
 const PASSWORD_PLACEHOLDER = /password["']?\s*:\s*["']?\$\{(\w+)\}/gi;
 const APPLICATION_USER = 'application';
 
+interface User {
+  readonly username: string;
+  readonly password: string;
+}
+
 export interface DevSettings extends LoadedConfiguration {
   readonly options: DevOptions;
-  /** With the variables of `.env`. */
+  readonly envFiles: EnvFiles;
+  /** The variables of the shell and of the files. */
   readonly environment: NodeJS.ProcessEnv;
-  /** Those of an initial user who may run connectors. */
+  /** The initial users as whom the application and the connectors sign in. */
+  readonly programUsers: readonly User[];
+  /** The credentials of an initial user who may run connectors. */
   readonly connectorCredentials: NodeJS.ProcessEnv | undefined;
   /** The variables with which the application signs in. */
   readonly credentials: NodeJS.ProcessEnv;
@@ -30,7 +38,8 @@ export interface DevSettings extends LoadedConfiguration {
 export function loadDevSettings(options: DevOptions): DevSettings {
   mkdirSync(FOLDER, { recursive: true, mode: 0o700 });
   writeFileSync(`${FOLDER}/.gitignore`, '*\n');
-  const environment = devEnvironment();
+  const envFiles = new EnvFiles();
+  const environment = envFiles.addedTo(shellEnvironment());
   // The users in the data keep a password that was generated for them, so that comes before `.env`.
   const load = (candidates?: NodeJS.ProcessEnv): LoadedConfiguration =>
     configured(
@@ -39,8 +48,8 @@ export function loadDevSettings(options: DevOptions): DevSettings {
         ZEEBE_LOG_LEVEL: 'warn',
         ...candidates,
         ...environment,
-        ...variablesIn(PASSWORDS_FILE),
-        ...process.env,
+        ...generatedPasswords(),
+        ...shellEnvironment(),
       },
     );
   const candidates = newPasswords(configurationFile(options.config, environment));
@@ -51,7 +60,7 @@ export function loadDevSettings(options: DevOptions): DevSettings {
     if (users.some(({ password }) => password === candidate))
       appendFileSync(PASSWORDS_FILE, `\n${name}=${candidate}`, { mode: 0o600 });
 
-  const passwords = variablesIn(PASSWORDS_FILE);
+  const passwords = generatedPasswords();
   const configuration = load();
   if (configuration.server.cluster !== undefined || configuration.standaloneGateway !== undefined)
     throw new UsageFailure(
@@ -68,11 +77,15 @@ export function loadDevSettings(options: DevOptions): DevSettings {
           each.memberId === username,
       ),
     );
+  const connectors = userWith('connectors') ?? userWith('admin');
   return {
     ...configuration,
+    notices: [...envFiles.notices, ...configuration.notices],
+    envFiles,
     options,
     environment,
-    connectorCredentials: credentialsOf(userWith('connectors') ?? userWith('admin')),
+    programUsers: users.filter((user) => user === application || user === connectors),
+    connectorCredentials: credentialsOf(connectors),
     credentials: credentialsOf(application) ?? {},
     signInHints: Object.values(passwords).flatMap((password) => {
       const names = users
@@ -83,20 +96,16 @@ export function loadDevSettings(options: DevOptions): DevSettings {
   };
 }
 
-export function devEnvironment(): NodeJS.ProcessEnv {
-  return { ...variablesIn(ENV_FILE), ...process.env };
+/** The files whose change restarts the server. */
+export function settingsFiles({ config }: DevOptions): readonly string[] {
+  return ENV_FILES.concat(configurationFile(config, new EnvFiles().addedTo(shellEnvironment())) ?? []);
 }
 
-/** In a Python project, `.env` may be the folder of a virtual environment. */
-function variablesIn(file: string): NodeJS.ProcessEnv {
-  return statSync(file, { throwIfNoEntry: false })?.isFile() === true
-    ? { ...parseEnv(readSettingsFile(file)) }
-    : {};
+function generatedPasswords(): NodeJS.ProcessEnv {
+  return new EnvFiles([PASSWORDS_FILE]).addedTo({});
 }
 
-function credentialsOf(
-  user: { readonly username: string; readonly password: string } | undefined,
-): NodeJS.ProcessEnv | undefined {
+function credentialsOf(user: User | undefined): NodeJS.ProcessEnv | undefined {
   return user && { CAMUNDA_BASIC_AUTH_USERNAME: user.username, CAMUNDA_BASIC_AUTH_PASSWORD: user.password };
 }
 

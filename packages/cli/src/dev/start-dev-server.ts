@@ -3,9 +3,11 @@ import type { Log, RunningConnectors } from '@grevy/connectors';
 import { openToOthers, serverLog, type Server, type ServerOptions } from '@grevy/server';
 import { DevelopmentServer } from '@grevy/server/development';
 import { formatAddress, openedAddress, startFailure } from '../commands/server/start.js';
+import { clientVariables } from './client-variables.js';
 import { printLine } from './dev-output.js';
 import type { DevSettings } from './dev-settings.js';
 import { ProblemReport } from './problem-report.js';
+import { applyEnvironment, shellEnvironment } from './process-environment.js';
 
 export interface StartedServer {
   readonly server: DevelopmentServer;
@@ -22,7 +24,8 @@ export async function startDevServer(
   settings: DevSettings,
   previous: Server | undefined,
 ): Promise<StartedServer> {
-  const { server: options, log, notices, environment, credentials, signInHints } = settings;
+  const { server: options, log, notices, envFiles, environment, credentials, signInHints } = settings;
+  applyEnvironment(environment);
   const logs = serverLog(log);
   const startConnectors = await prepareDevConnectors(settings);
   const server = await DevelopmentServer.start({
@@ -37,16 +40,15 @@ export async function startDevServer(
   const { gatewayAddress, restAddress = gatewayAddress } = server.running;
   const { tls, contextPath = '' } = options.rest ?? {};
   const restUrl = `${tls === undefined ? 'http' : 'https'}://${formatAddress(openedAddress(restAddress))}${contextPath}`;
-  const address = formatAddress(gatewayAddress);
-  const isPlaintext = options.gateway?.tls === undefined;
-  const grpcUrl = `${isPlaintext ? 'http' : 'https'}://${address}`;
+  const hasGatewayTls = options.gateway?.tls !== undefined;
   const lines = [
     ...notices,
     openToOthers(options) ?? [],
-    `Gateway (gRPC): ${address}`,
+    `Gateway (gRPC): ${formatAddress(gatewayAddress)}`,
     `Monitor: ${restUrl}/operate`,
     `Task list: ${restUrl}/tasklist`,
     ...signInHints,
+    await passwordNotices(settings, server, restUrl),
   ];
   printLine(lines.flat().join('\n'));
   const connectors = await startConnectors?.(server.running).catch(async (error: unknown) => {
@@ -59,22 +61,32 @@ export async function startDevServer(
     report: new ProblemReport(server, `${restUrl}/operate`),
     applicationVariables: {
       NODE_ENV: 'development',
-      ...environment,
-      GREVY_DEV: 'true',
-      ...credentials,
-      // An address in the user's environment must not lead unfinished code to another server.
-      ZEEBE_HOST: undefined,
-      ZEEBE_PORT: undefined,
-      ZEEBE_GRPC_ADDRESS: undefined,
-      ZEEBE_ADDRESS: address,
-      ZEEBE_INSECURE_CONNECTION: String(isPlaintext),
-      ZEEBE_REST_ADDRESS: restUrl,
-      CAMUNDA_GRPC_ADDRESS: grpcUrl,
-      CAMUNDA_REST_ADDRESS: restUrl,
-      CAMUNDA_CLIENT_GRPCADDRESS: grpcUrl,
-      CAMUNDA_CLIENT_RESTADDRESS: restUrl,
+      ...envFiles.addedTo({
+        ...shellEnvironment(),
+        GREVY_DEV: 'true',
+        ...credentials,
+        ...clientVariables({ gatewayAddress, hasGatewayTls, restUrl }, environment),
+      }),
     },
   };
+}
+
+/** The settings only create a user, so a password that is changed there would lock a program out without an explanation. */
+async function passwordNotices(
+  { programUsers }: DevSettings,
+  server: DevelopmentServer,
+  restUrl: string,
+): Promise<readonly string[]> {
+  const notices: string[] = [];
+  for (const { username, password } of programUsers) {
+    // A program that signs in reports unreadable identity data itself.
+    if (await server.hasOtherPassword(username, password).catch(() => false))
+      notices.push(
+        `The user '${username}' keeps an earlier password, so the one in the settings is rejected. ` +
+          `To apply it, set it at ${restUrl}/admin, or stop grevy dev and delete .dev/data, which also deletes all instances.`,
+      );
+  }
+  return notices;
 }
 
 async function prepareDevConnectors({ options, server, environment, connectorCredentials }: DevSettings) {

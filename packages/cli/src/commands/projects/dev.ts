@@ -1,12 +1,11 @@
 /** `grevy dev [COMMAND…]`: runs a server and the application, and applies each saved file, until Ctrl-C (ADR 305). */
-import { configurationFile } from '@grevy/server/configuration';
 import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { orDefaultFolder } from '../../check/default-folder.js';
 import type { DevOptions } from '../../dev/dev-options.js';
 import { printError, printLine } from '../../dev/dev-output.js';
 import { DevProject } from '../../dev/dev-project.js';
-import { devEnvironment, ENV_FILE } from '../../dev/dev-settings.js';
+import { settingsFiles } from '../../dev/dev-settings.js';
 import { FileEvents } from '../../dev/file-events.js';
 import { onSave, type WatchedFiles } from '../../dev/on-save.js';
 import { modelsAndContract, sourceFiles } from '../../dev/watched-files.js';
@@ -29,7 +28,7 @@ export async function dev(given: readonly string[], options: DevOptions): Promis
 
   const stopped = stopAtSignal();
   const project = new DevProject(command, models, options, stopped);
-  const settings = listed(() => [ENV_FILE, configurationFile(options.config, devEnvironment()) ?? []].flat());
+  const settings = listed(() => settingsFiles(options));
   const events = new FileEvents();
   try {
     for (const root of new Set(['.', ...models, ...(options.watch ?? [])])) await events.watch(root);

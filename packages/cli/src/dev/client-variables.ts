@@ -1,0 +1,54 @@
+/**
+ * The variables that lead each supported client to the server of `grevy dev`. All of them are set, because an application that loads
+ * `.env` itself would fill a gap with the address of a shared server, and its unfinished workers would take real jobs.
+ */
+import type { Server } from '@grevy/server';
+import { formatAddress } from '../commands/server/start.js';
+
+interface ServerAddresses {
+  readonly gatewayAddress: Server['gatewayAddress'];
+  readonly hasGatewayTls: boolean;
+  readonly restUrl: string;
+}
+
+/** @param environment its other spellings of the same names are replaced too, because Spring and Windows accept them */
+export function clientVariables(server: ServerAddresses, environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  const variables = addressVariables(server);
+  const relaxed = (name: string) => name.toUpperCase().replace(/[_.-]/g, '');
+  const values = new Map(Object.entries(variables).map(([name, value]) => [relaxed(name), value]));
+  const names = Object.keys({ ...environment, ...variables }).filter((name) => values.has(relaxed(name)));
+  return Object.fromEntries(names.map((name) => [name, values.get(relaxed(name))]));
+}
+
+function addressVariables({ gatewayAddress, hasGatewayTls, restUrl }: ServerAddresses): NodeJS.ProcessEnv {
+  const address = formatAddress(gatewayAddress);
+  const grpcUrl = `${hasGatewayTls ? 'https' : 'http'}://${address}`;
+  return {
+    // Several clients share these. @camunda8/sdk accepts only the schemes grpc and grpcs.
+    ZEEBE_ADDRESS: address,
+    ZEEBE_HOST: gatewayAddress.host,
+    ZEEBE_PORT: String(gatewayAddress.port),
+    ZEEBE_GRPC_ADDRESS: `${hasGatewayTls ? 'grpcs' : 'grpc'}://${address}`,
+    ZEEBE_REST_ADDRESS: restUrl,
+    ZEEBE_INSECURE_CONNECTION: String(!hasGatewayTls),
+    CAMUNDA_GRPC_ADDRESS: grpcUrl,
+    CAMUNDA_REST_ADDRESS: restUrl,
+    // zeebe-node
+    ZEEBE_GATEWAY_ADDRESS: address,
+    ZEEBE_SECURE_CONNECTION: String(hasGatewayTls),
+    // @camunda8/sdk
+    CAMUNDA_SECURE_CONNECTION: String(hasGatewayTls),
+    CAMUNDA_OPERATE_BASE_URL: restUrl,
+    CAMUNDA_TASKLIST_BASE_URL: restUrl,
+    // c8ctl
+    CAMUNDA_BASE_URL: `${restUrl}/v2`,
+    // The three generations of the Spring starter
+    CAMUNDA_CLIENT_GRPCADDRESS: grpcUrl,
+    CAMUNDA_CLIENT_RESTADDRESS: restUrl,
+    CAMUNDA_CLIENT_ZEEBE_GRPCADDRESS: grpcUrl,
+    CAMUNDA_CLIENT_ZEEBE_RESTADDRESS: restUrl,
+    ZEEBE_CLIENT_BROKER_GATEWAYADDRESS: address,
+    ZEEBE_CLIENT_BROKER_GRPCADDRESS: grpcUrl,
+    ZEEBE_CLIENT_BROKER_RESTADDRESS: restUrl,
+  };
+}

@@ -1,0 +1,71 @@
+/** The `.env` files of a project, read with dotenv and dotenv-expand (ADR 305). */
+import { readSettingsFile } from '@grevy/configuration';
+import { parse } from 'dotenv';
+import { expand } from 'dotenv-expand';
+import { statSync } from 'node:fs';
+
+/** A later file wins. */
+export const ENV_FILES = ['.env', '.env.development', '.env.local', '.env.development.local'];
+
+/**
+ * dotenv-expand takes every `$` for a reference, also in single quotes and in the values that it has inserted, and so cuts passwords
+ * short. A literal `$` is therefore hidden from the library as a character that no environment variable can contain.
+ */
+const LITERAL_DOLLAR = '\0';
+const SINGLE_QUOTED = /^[ \t]*(?:export[ \t]+)?[\w.-]+[ \t]*[=:][ \t]*'[^']*'/gm;
+const CUT_BY_COMMENT = /^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*=(?:[ \t]*[^\s'"`#][^\s#]*)?#/gm;
+const DOLLAR = /\\\$|\$(?:\{([\w.]+)(\})?|([A-Za-z_]\w*))?/g;
+
+export class EnvFiles {
+  /** Name the values that may not be what their author meant. They never repeat a value. */
+  readonly notices = new Set<string>();
+  readonly #templates = new Map<string, string>();
+
+  /** @throws ConfigurationError for a file that cannot be read as text */
+  constructor(files: readonly string[] = ENV_FILES) {
+    // In a Python project, `.env` may be the folder of a virtual environment.
+    for (const file of files.filter((each) => statSync(each, { throwIfNoEntry: false })?.isFile())) {
+      const text = readSettingsFile(file).replace(SINGLE_QUOTED, asLiteral);
+      for (const [name, template] of Object.entries(parse(text))) this.#templates.set(name, template);
+      for (const [, name = ''] of text.matchAll(CUT_BY_COMMENT))
+        this.notices.add(
+          `${file}: the # in ${name} starts a comment. To keep it, put the value in single quotes.`,
+        );
+    }
+  }
+
+  /** Adds the variables of the files to the given ones, which win, also where a value refers to them. */
+  addedTo(given: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+    const values = new Map(Object.entries(given));
+    const valueOf = (name: string): string | undefined => {
+      const template = this.#templates.get(name);
+      if (template !== undefined && !values.has(name)) {
+        // A variable is unset within its own value, as in `PORT=${PORT:-3000}`.
+        values.set(name, undefined);
+        values.set(name, this.#expand(name, template, valueOf));
+      }
+      return values.get(name);
+    };
+    for (const name of this.#templates.keys()) valueOf(name);
+    return Object.fromEntries(values);
+  }
+
+  #expand(name: string, template: string, valueOf: (name: string) => string | undefined): string {
+    const processEnv: Record<string, string> = {};
+    const escaped = template.replace(DOLLAR, (text, braced?: string, closing?: string, bare?: string) => {
+      const reference = braced ?? bare;
+      if (reference === undefined) return LITERAL_DOLLAR;
+      const value = valueOf(reference);
+      if (value !== undefined) processEnv[reference] = asLiteral(value);
+      else if (bare !== undefined) return asLiteral(text);
+      else if (closing !== undefined) this.notices.add(`${name} refers to ${text}, which is not set.`);
+      return bare === undefined ? text : `\${${bare}}`;
+    });
+    const { parsed } = expand({ parsed: { [name]: escaped }, processEnv });
+    return (parsed?.[name] ?? '').replaceAll(LITERAL_DOLLAR, '$');
+  }
+}
+
+function asLiteral(text: string): string {
+  return text.replaceAll('$', LITERAL_DOLLAR);
+}

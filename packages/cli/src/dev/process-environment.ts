@@ -1,0 +1,19 @@
+/** The server of `grevy dev` runs in this process, and reads secrets, proxies and credentials from `process.env`. */
+
+const added = new Set<string>();
+
+/** The variables with which the command was started. */
+export function shellEnvironment(): NodeJS.ProcessEnv {
+  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !added.has(name)));
+}
+
+/** Replaces the variables that an earlier call has added, and keeps those of the shell. */
+export function applyEnvironment(environment: NodeJS.ProcessEnv): void {
+  for (const name of added) Reflect.deleteProperty(process.env, name);
+  added.clear();
+  for (const [name, value] of Object.entries(environment)) {
+    if (value === undefined || process.env[name] !== undefined) continue;
+    process.env[name] = value;
+    added.add(name);
+  }
+}
