@@ -9,6 +9,7 @@ import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { identityDataOf } from '../src/identity/identity-data.js';
 import { PEOPLE_RETRY_MS, PEOPLE_WAIT_MS } from '../src/limits.js';
 import { SILENT } from '../src/logger.js';
+import { PeopleDirectory } from '../src/people/people-directory.js';
 import { People } from '../src/people/people.js';
 
 const DAY_MS = 86_400_000;
@@ -88,6 +89,19 @@ it('keeps what a bearer token leaves out, but never the verification of another 
   expect(await entry()).toMatchObject({ email: 'third@example.com', emailStatus: 'UNKNOWN' });
   await signIn({}, { idClaims: { preferred_username: 'rb' } });
   expect(await entry()).toMatchObject({ name: 'rb', email: '' });
+});
+
+it.each([
+  ['VERIFIED', ['boss']],
+  ['UNVERIFIED', []],
+])('gives a remembered address that is %s the mapping rules %j', (emailStatus, ruleIds) => {
+  const claim = { claimName: 'email', claimValue: 'boss@example.com' };
+  const directory = new PeopleDirectory(
+    { ...DATA, mappingRules: [{ mappingRuleId: 'boss', ...claim }] },
+    new Map([['u-1', { username: 'u-1', email: claim.claimValue, emailStatus, mappedClaims: [claim] }]]),
+    { authentication: { mode: 'oidc', oidc: {} } },
+  );
+  expect(directory.containersOf(['USER', 'u-1'], 'MAPPING_RULE')).toEqual(ruleIds);
 });
 
 it('reads a missing groups claim as no groups only in a session whose sources have all responded', async () => {

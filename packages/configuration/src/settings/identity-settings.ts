@@ -43,7 +43,7 @@ export const IDENTITY_SETTINGS = {
     topic: 'oidc',
     default: false,
     documentation:
-      'Whether notifications go to the claim `email` even without `email_verified: true`. Set it only if people cannot change their own addresses.',
+      'Whether notifications go to the claim `email` even without `email_verified: true`, and a username claim other than `email` may repeat an unverified address. Set it only if people cannot change their own addresses.',
   }),
   'grevy.security.allowRemoteSetup': toggle({
     topic: 'access',

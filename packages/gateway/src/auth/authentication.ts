@@ -21,7 +21,7 @@ export interface Authentication {
 }
 
 export function authenticationOf(
-  { authentication: settings, multiTenancyEnabled }: GatewaySettings,
+  { authentication: settings, multiTenancyEnabled, identityData }: GatewaySettings,
   directory: IdentityDirectory,
   logger: Logger,
   runtime: Runtime,
@@ -37,7 +37,7 @@ export function authenticationOf(
   const method =
     settings.mode === 'basic'
       ? new BasicAuthentication(callers, logger, runtime, passwords)
-      : new OidcAuthentication(settings.oidc, callers, logger, runtime);
+      : new OidcAuthentication(settings.oidc, callers, logger, runtime, identityData?.trustsUnverifiedEmail);
   const required: Authenticate = (authorization, peer) => method.authenticate(authorization, peer);
   return {
     authenticate: isProtected ? required : optional(required, runtime),

@@ -1,6 +1,7 @@
 /** What the claims of a token say. */
 import type { Sender } from '@grevy/protocol';
 import { valuesInClaim } from './claim-path.js';
+import { trustedValuesInClaim } from './unverified-email.js';
 
 /** `Bearer` in any case, as names of schemes are (RFC 9110, §11.1). */
 const BEARER = /^bearer +/i;
@@ -21,9 +22,9 @@ export function claimsOf(verifiedToken: string): object {
   }
 }
 
-/** The texts in a claim: a list of them, or one. */
+/** The strings in a claim that gives groups, roles or tenants. The claim may be a list or a single string. */
 export function textsInClaim(claims: object, path: string): readonly string[] {
-  return valuesInClaim(claims, path).filter((value) => typeof value === 'string');
+  return trustedValuesInClaim(claims, path).filter((value) => typeof value === 'string');
 }
 
 /** Undefined unless the claim has exactly one text, and that is not empty. */
@@ -40,7 +41,7 @@ export function omitsGroups(claims: object): boolean {
   return isReferenced || valuesInClaim(claims, 'hasgroups').some((value) => String(value) === 'true');
 }
 
-/** What Keycloak calls the users that it makes for clients. */
+/** Keycloak's usernames for the service accounts of clients. */
 const USER_OF_CLIENT = /^service-account-/;
 
 /** Entra ID's tokens of version 1 have `upn`, `unique_name` and `appid`, and Okta's have `cid`. */

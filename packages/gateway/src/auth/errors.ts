@@ -16,7 +16,13 @@ export function tokenNamesNobody(claims: readonly string[]): GrpcError {
   return unauthenticated(`Expected the token to name its caller in the claim ${claims.join(' or ')}`);
 }
 
-/** REST answers it with status 429. */
+export function usernameUnverified(claim: string): GrpcError {
+  return unauthenticated(
+    `The claim ${claim} has an e-mail address that the provider has not verified (email_verified). Verify the address there.`,
+  );
+}
+
+/** The REST API gives this error the status 429. */
 export class TooManyAttemptsError extends GrpcError {
   constructor(readonly retryAfterS: number) {
     super(

@@ -5,16 +5,17 @@ import type { Identified } from '../caller.js';
 import { bearerTokenMissing } from '../errors.js';
 import type { Logger } from '../logger.js';
 import type { OidcSettings } from './authentication-settings.js';
-import { valuesInClaim } from './claim-path.js';
+import { lastNameOf, valuesInClaim } from './claim-path.js';
 import { bearerTokenOf, isMarkedAsPerson, textInClaim, textsInClaim } from './claims.js';
-import { tokenNamesNobody } from './errors.js';
+import { tokenNamesNobody, usernameUnverified } from './errors.js';
 import { IssuerKeys } from './issuer-keys.js';
 import type { KnownCallers, Proven } from './known-callers.js';
 import { RejectedTokens, WrongClaimError } from './rejected-tokens.js';
 import { TokenVerifier } from './token-verifier.js';
+import { trustedValuesInClaim } from './unverified-email.js';
 import { lifetimeOf, type VerifiedToken } from './verified-tokens.js';
 
-/** What a sign-in with a browser needs of it. Whoever signs in is a user, even if the token names its client too. */
+/** The part of the method that a sign-in with a browser uses. Whoever signs in is a user, even if the token names its client too. */
 export interface TokenSignIn {
   /**
    * Rejects with a `GrpcError` unless the token is valid and a user is named.
@@ -40,6 +41,7 @@ export class OidcAuthentication implements TokenSignIn {
     private readonly callers: KnownCallers,
     logger: Logger,
     runtime: Runtime,
+    private readonly trustsUnverifiedEmail = false,
   ) {
     const {
       issuerUri,
@@ -92,8 +94,8 @@ export class OidcAuthentication implements TokenSignIn {
     for (const kind of kinds) {
       const claim = claimOf[kind];
       const name = claim === undefined ? undefined : textInClaim(token.claims, claim);
-      if (name === undefined) continue;
-      const proven = this.#proven[kind].get(token) ?? this.#provenBy(token, { kind, name });
+      if (claim === undefined || name === undefined) continue;
+      const proven = this.#proven[kind].get(token) ?? this.#provenBy(token, { kind, name }, claim);
       this.#proven[kind].set(token, proven);
       return this.callers.whenAvailable(() => this.callers.identify(proven));
     }
@@ -104,8 +106,18 @@ export class OidcAuthentication implements TokenSignIn {
     throw tokenNamesNobody(kinds.flatMap((kind) => claimOf[kind] ?? []));
   }
 
-  #provenBy(token: VerifiedToken, sender: Sender): Proven {
+  /** A company's directory may assign addresses as usernames without ever verifying them. */
+  #isNameTrusted(claims: object, nameClaim: string): boolean {
+    if (this.trustsUnverifiedEmail && !lastNameOf(nameClaim).endsWith('email')) return true;
+    return trustedValuesInClaim(claims, nameClaim).length > 0;
+  }
+
+  #provenBy(token: VerifiedToken, sender: Sender, nameClaim: string): Proven {
     const { claims } = token;
+    if (!this.#isNameTrusted(claims, nameClaim)) {
+      this.#rejected.report(new WrongClaimError(nameClaim, 'a verified e-mail address', sender.name));
+      throw usernameUnverified(nameClaim);
+    }
     const { groupsClaim } = this.settings;
     return {
       sender,

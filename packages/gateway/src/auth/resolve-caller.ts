@@ -1,8 +1,8 @@
 /** From who a caller is to what it has: groups, roles, tenants and permissions (spec 32 §3). */
 import type { Authorization, Container, IdentityData, MappingRule, Membership } from '@grevy/identity';
 import type { ContainerType, Grants, OwnerType, Permissions, Sender } from '@grevy/protocol';
-import { valuesInClaim } from './claim-path.js';
 import { taskListAuthorizations } from './task-list-grants.js';
+import { trustedValuesInClaim } from './unverified-email.js';
 
 /** Somebody who has proved who they are. */
 export interface Principal {
@@ -116,7 +116,7 @@ class Owners {
 }
 
 export function matchesRule({ claimName, claimValue }: MappingRule, claims: object): boolean {
-  return valuesInClaim(claims, claimName).some(
+  return trustedValuesInClaim(claims, claimName).some(
     (value) =>
       (typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') &&
       String(value) === claimValue,

@@ -5,6 +5,7 @@
 import type { IdentityData, User } from '@grevy/identity';
 import { type Access, isPermitted, type PersonValue } from '@grevy/protocol';
 import { areGroupsClaimed } from '../auth/authentication-settings.js';
+import { isSameAddress, repeatsAddress } from '../auth/unverified-email.js';
 import type { GatewaySettings } from '../settings.js';
 import { type Holder, MembershipGraph } from './membership-graph.js';
 
@@ -75,7 +76,7 @@ export class PeopleDirectory {
     const { email = '', emailStatus = 'UNKNOWN' } = this.remembered.get(username) ?? {};
     const isTrusted =
       emailStatus === 'VERIFIED' || this.settings.identityData?.trustsUnverifiedEmail === true;
-    const isDisputed = emailStatus === 'UNVERIFIED' && email.toLowerCase() === username.toLowerCase();
+    const isDisputed = emailStatus === 'UNVERIFIED' && isSameAddress(email, username);
     const isGiven = isNamed || this.#mentioned.USER.has(username);
     return [isTrusted ? email : [], user?.email ?? [], isGiven && !isDisputed ? username : []].flat();
   }
@@ -155,7 +156,8 @@ export class PeopleDirectory {
   #addRememberedMemberships(): void {
     const { authentication } = this.settings;
     const ruleIds = new Map(this.data.mappingRules.map((rule) => [textOfClaim(rule), rule.mappingRuleId]));
-    for (const { username, groupIds, tenantIds, mappedClaims } of this.remembered.values()) {
+    for (const person of this.remembered.values()) {
+      const { username, groupIds, tenantIds } = person;
       const user: Holder = ['USER', username];
       for (const id of areGroupsClaimed(authentication) ? groupIds : []) {
         this.#claimedGroupIds.add(id);
@@ -163,10 +165,16 @@ export class PeopleDirectory {
       }
       for (const id of authentication.mode === 'identity' || this.hasLeft(username) ? tenantIds : [])
         this.#memberships.add(['TENANT', id], user);
-      for (const id of mappedClaims.flatMap((claim) => ruleIds.get(textOfClaim(claim)) ?? []))
+      for (const id of trustedClaimsOf(person).flatMap((claim) => ruleIds.get(textOfClaim(claim)) ?? []))
         this.#memberships.add(['MAPPING_RULE', id], user);
     }
   }
+}
+
+/** An entry may keep a match from before its address was known to be unverified, or from version 1.3. */
+function trustedClaimsOf({ mappedClaims, email, emailStatus }: PersonValue): PersonValue['mappedClaims'] {
+  if (emailStatus !== 'UNVERIFIED') return mappedClaims;
+  return mappedClaims.filter(({ claimName, claimValue }) => !repeatsAddress(claimName, claimValue, email));
 }
 
 function textOfClaim({ claimName, claimValue }: PersonValue['mappedClaims'][number]): string {

@@ -5,11 +5,12 @@ import { areGroupsClaimed, type AuthenticationSettings } from '../auth/authentic
 import { hasClaim, valuesInClaim } from '../auth/claim-path.js';
 import { isServiceAccount, textInClaim, usernameInClaims } from '../auth/claims.js';
 import { matchesRule } from '../auth/resolve-caller.js';
+import { meansVerified } from '../auth/unverified-email.js';
 import { MAX_PERSON_TEXT_LENGTH } from '../limits.js';
 
 export interface ProviderSignIn {
   readonly username: string;
-  /** Those that give the person's rights. */
+  /** The claims that give the person's rights. */
   readonly claims: object;
   /** Of the ID token of a browser's session; undefined for a bearer token. */
   readonly idClaims: object | undefined;
@@ -75,17 +76,17 @@ function oneLine(text: string): string {
     .trim();
 }
 
-/** `email_verified` vouches only for the address in the same token. Some providers send that claim as a string. */
+/** `email_verified` vouches only for the address in the same token. */
 function addressIn(
   tokens: readonly object[],
   kept: PersonValue | undefined,
 ): Pick<PersonValue, 'email' | 'emailStatus'> {
   const [email = kept?.email ?? ''] = tokens.flatMap((claims) => textInClaim(claims, 'email') ?? []);
   if (email.length > MAX_PERSON_TEXT_LENGTH) return { email: '', emailStatus: 'UNKNOWN' };
-  const [verified] = tokens
+  const marks = tokens
     .filter((claims) => textInClaim(claims, 'email') === email)
-    .flatMap((claims) => valuesInClaim(claims, 'email_verified'));
-  if (verified === undefined)
-    return { email, emailStatus: kept?.email === email ? kept.emailStatus : 'UNKNOWN' };
-  return { email, emailStatus: verified === true || verified === 'true' ? 'VERIFIED' : 'UNVERIFIED' };
+    .flatMap((claims) => valuesInClaim(claims, 'email_verified'))
+    .filter((mark) => mark !== null);
+  if (marks.length === 0) return { email, emailStatus: kept?.email === email ? kept.emailStatus : 'UNKNOWN' };
+  return { email, emailStatus: marks.every(meansVerified) ? 'VERIFIED' : 'UNVERIFIED' };
 }

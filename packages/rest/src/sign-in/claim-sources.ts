@@ -2,7 +2,16 @@
  * Finds the claims that the token of a session lacks in the provider's other sources: the other token, and then the UserInfo
  * endpoint (spec 32 §2.2). The result travels in the cookie, so it has only the claims that this server reads.
  */
-import { claimsOf, type GatewayServices, hasClaim, textInClaim, valuesInClaim } from '@grevy/gateway';
+import {
+  claimsOf,
+  type GatewayServices,
+  hasClaim,
+  isMarkedUnverified,
+  isSameAddress,
+  textInClaim,
+  trustedValuesInClaim,
+  valuesInClaim,
+} from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import { MAX_UNCONFIRMED_CLAIM_AGE_MS } from '../limits.js';
 import type { Tokens } from './issuer.js';
@@ -26,8 +35,15 @@ interface AddedClaim {
 type Sources = Readonly<Record<AddedClaim['source'], object | undefined>>;
 
 /** A property with the whole path as its name takes precedence wherever a claim is read. */
-export function addedClaimsOf(supplement: Supplement | undefined): object {
+export function addedClaimsOf(supplement: Pick<Supplement, 'claims'> | undefined): object {
   return Object.fromEntries(supplement?.claims.map(({ path, values }) => [path, values]) ?? []);
+}
+
+/** The part that even a session with full cookies must keep, because dropping it would give rights. */
+export function restrictionsOf(supplement: Supplement | undefined): Supplement | undefined {
+  if (supplement === undefined || !isMarkedUnverified(addedClaimsOf(supplement))) return undefined;
+  const claims = supplement.claims.filter(({ path }) => path === 'email' || path === 'email_verified');
+  return { claims, isComplete: false };
 }
 
 export class ClaimSources {
@@ -53,13 +69,14 @@ export class ClaimSources {
     const id = claimsOf(issued.id ?? previous?.tokens.id ?? issued.access);
     const [own, other] = proof === 'access' ? [access, id] : [id, access];
     const isSame = haveSameSubject(access, id);
-    if (proof === 'access' && !isSame) return { claims: [], isComplete: true };
-
     const earlier = previous?.supplement?.claims ?? [];
+    const isFresh = proof === 'id' || issued.id !== undefined;
+    if (proof === 'access' && !isSame)
+      return { claims: this.#withUnverifiedMark(own, [], [other], earlier), isComplete: true };
+
     const deciding = await this.#decidingClaims(earlier);
     const missing = [...new Set([...deciding, ...PROFILE_CLAIMS])].filter((path) => !hasClaim(own, path));
-    const isUseful = isSame && missing.some((path) => hasClaim(other, path));
-    const isFresh = proof === 'id' || issued.id !== undefined;
+    const isUseful = isSame && [...missing, 'email_verified'].some((path) => hasClaim(other, path));
     const otherKind = proof === 'access' ? 'id' : 'access';
     const token = isFresh && isUseful && (await this.#isValid(issued, otherKind)) ? other : {};
     const hasAll = [...deciding, 'name', 'email', 'email_verified'].every(
@@ -69,8 +86,9 @@ export class ClaimSources {
 
     const sources = { token: isFresh ? token : undefined, userInfo };
     const claims = missing.flatMap((path) => this.#find(path, sources, earlier) ?? []);
+    const added = claims.concat(this.#verificationOf(own, claims, sources, earlier) ?? []);
     return {
-      claims: claims.concat(this.#verificationOf(own, claims, sources, earlier) ?? []),
+      claims: this.#withUnverifiedMark(own, added, [isFresh ? other : {}, userInfo ?? {}], earlier),
       isComplete: isFresh && userInfo !== undefined,
     };
   }
@@ -93,17 +111,38 @@ export class ClaimSources {
     return this.gateway.tokenSignIn?.isValid(tokens[kind] ?? '', kind) ?? true;
   }
 
-  /** What a source has said earlier counts for a while if that source has not responded. */
+  /** An earlier claim of a source counts for a while if that source has not responded. */
   #find(path: string, sources: Sources, earlier: readonly AddedClaim[]): AddedClaim | undefined {
     const nowMs = this.runtime.now();
     for (const source of ['token', 'userInfo'] as const) {
       const claims = sources[source] ?? {};
-      if (hasClaim(claims, path))
-        return { path, values: valuesInClaim(claims, path), source, readAtMs: nowMs };
+      if (!hasClaim(claims, path)) continue;
+      // The address itself is kept for display, together with its mark.
+      const values = (path === 'email' ? valuesInClaim : trustedValuesInClaim)(claims, path);
+      return { path, values, source, readAtMs: nowMs };
     }
     return earlier
       .filter(({ readAtMs }) => nowMs < readAtMs + MAX_UNCONFIRMED_CLAIM_AGE_MS)
       .find((each) => each.path === path && sources[each.source] === undefined);
+  }
+
+  /** One source is enough to mark the session's address as unverified, and the mark stays until a source verifies the address. */
+  #withUnverifiedMark(
+    own: object,
+    added: readonly AddedClaim[],
+    others: readonly object[],
+    earlier: readonly AddedClaim[],
+  ): readonly AddedClaim[] {
+    const path = 'email_verified';
+    const session = { ...own, ...addedClaimsOf({ claims: added }) };
+    const email = textInClaim(session, 'email');
+    const isConfirmed = valuesInClaim(session, path).some((value) => value !== null);
+    const isMarked = [own, ...others, isConfirmed ? {} : addedClaimsOf({ claims: earlier })].some(
+      (claims) => isMarkedUnverified(claims) && isSameAddress(textInClaim(claims, 'email') ?? email, email),
+    );
+    if (!isMarked) return added;
+    const mark = { path, values: [false], source: 'token', readAtMs: this.runtime.now() } as const;
+    return [...added.filter((each) => each.path !== path), mark];
   }
 
   /** `email_verified` vouches only for the address in the same source. */

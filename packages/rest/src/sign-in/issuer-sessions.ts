@@ -17,7 +17,7 @@ import { type Credentials, groupsClaimIn, rememberPerson, type TokenClaimSetting
 import { MAX_ID_TOKEN_HINT_LENGTH, REAUTHENTICATION_COOKIE_AGE_S, TOKEN_SESSION_IDLE_MS } from '../limits.js';
 import { problemOf } from '../problem.js';
 import { begunOf, cookiesToBegin, cookieToFinish } from './begun-sign-ins.js';
-import { addedClaimsOf, ClaimSources } from './claim-sources.js';
+import { addedClaimsOf, ClaimSources, restrictionsOf } from './claim-sources.js';
 import { cookieOf, cookieText, MAX_SPLIT_COOKIE_LENGTH } from './cookies.js';
 import { Issuer, type IssuerSettings, type Renewal, type Tokens } from './issuer.js';
 import { newSessionId, seal, sessionIdOf, unseal } from './seal.js';
@@ -225,7 +225,7 @@ export class IssuerSessions implements SignInMethod {
     return subject === undefined ? identified : { ...identified, sender: { kind: 'user', name: subject } };
   }
 
-  /** Rejects if a browser cannot keep it. */
+  /** Rejects if the session is too large for a browser's cookies. */
   async #seal(id: string, session: TokenSession): Promise<string> {
     const { tokens, proof } = session;
     const secret = await this.readSecret();
@@ -234,12 +234,13 @@ export class IssuerSessions implements SignInMethod {
     const needed = { ...tokens, ...(proof === 'access' ? { id: undefined } : { access: '' }) };
     const sealed = await seal(id, { ...session, tokens: needed }, secret);
     if (sealed.length <= MAX_SPLIT_COOKIE_LENGTH) return sealed;
-    if (session.supplement !== undefined) {
+    const restrictions = restrictionsOf(session.supplement);
+    if (session.supplement?.claims.length !== restrictions?.claims.length) {
       this.logger.warn(
         {},
         'A session has only the claims of one token, because its cookies are too small for more',
       );
-      return this.#seal(id, { ...session, supplement: undefined });
+      return this.#seal(id, { ...session, supplement: restrictions });
     }
     throw new Error(
       `The tokens take ${sealed.length} bytes in cookies, but ${MAX_SPLIT_COOKIE_LENGTH} are the limit. ` +

@@ -408,6 +408,85 @@ describe('a claim that the token lacks', () => {
   });
 });
 
+describe('an e-mail address', () => {
+  const email = 'boss@example.com';
+  const unverified = { email, email_verified: false };
+  const withRule = ({ url }, claim = 'email') => ({
+    ...METHOD_OIDC,
+    [`${OIDC}_ISSUERURI`]: url,
+    [`${INITIAL}_MAPPINGRULES_0_MAPPINGRULEID`]: 'boss',
+    [`${INITIAL}_MAPPINGRULES_0_CLAIMNAME`]: claim,
+    [`${INITIAL}_MAPPINGRULES_0_CLAIMVALUE`]: email,
+    [`${INITIAL}_DEFAULTROLES_ADMIN_MAPPINGRULES_0`]: 'boss',
+  });
+  const bearer = async (api, issuer, claims) =>
+    (
+      await send(api, 'GET', '/authentication/me', {
+        headers: { authorization: `Bearer ${await issuer.sign({ sub: 'mia', ...claims })}` },
+      })
+    ).body;
+
+  it.each(['email', "$['email']", 'preferred_username'])(
+    'matches a rule on %s unless it is unverified',
+    async (claim) => {
+      const issuer = await startIssuer();
+      const api = await apiForTest(withRule(issuer, claim));
+      const roles = [true, 'true', undefined, false, 'false'].map(
+        async (email_verified) =>
+          (await bearer(api, issuer, { email, preferred_username: email, email_verified })).roles,
+      );
+      expect(await Promise.all(roles)).toEqual([['admin'], ['admin'], ['admin'], [], []]);
+    },
+  );
+
+  it('gives a session nothing if any source marks it, until one verifies it', { tags: 'long' }, async () => {
+    let traits, browser;
+    for (const [accessClaims, idClaims, userInfo] of [
+      [{}, unverified, {}],
+      [{}, {}, unverified],
+      [{ email_verified: false }, {}, { email }],
+      [{ email }, unverified, 500],
+      [{ email }, { ...unverified, sub: 'pairwise' }, {}],
+      [{ email }, {}, { ...unverified, name: randomBytes(30_000).toString('hex') }],
+      [{ email }, {}, { email: email.toUpperCase(), email_verified: 'false' }],
+    ]) {
+      traits = { accessClaims, idClaims, userInfo };
+      browser = await signedIn(withRule(await startIssuer(traits)));
+      expect((await browser.me('welcome')).roles, JSON.stringify(traits).slice(0, 200)).toEqual([]);
+    }
+    for (const [userInfo, roles] of [
+      [503, []],
+      [{ email, email_verified: true }, ['admin']],
+    ]) {
+      Object.assign(traits, { userInfo });
+      advance(295_000);
+      expect((await browser.me('welcome')).roles).toEqual(roles);
+    }
+  });
+
+  it.each([
+    ['email', true, false],
+    ['upn', false, false],
+    ['upn', true, true],
+    ['sub', false, true],
+  ])(
+    'that is unverified in the username claim %s, with trustUnverifiedEmail %s, signs in: %s',
+    async (claim, trusts, isAccepted) => {
+      const accessClaims = { ...unverified, [claim]: email };
+      const issuer = await startIssuer({ accessClaims, idClaims: { email, [claim]: email } });
+      const api = await apiForTest({
+        ...withRule(issuer),
+        [`${OIDC}_USERNAMECLAIM`]: claim,
+        GREVY_SECURITY_PEOPLE_TRUSTUNVERIFIEDEMAIL: String(trusts),
+      });
+      expect(await bearer(api, issuer, accessClaims)).toMatchObject(
+        isAccepted ? { username: email, roles: [] } : { status: 401 },
+      );
+      expect(await new Browser(api).signIn()).toBe(isAccepted ? '/tasklist' : '/tasklist?sign-in=refused');
+    },
+  );
+});
+
 it('finishes the sign-ins of several tabs, and keeps the cookies of abandoned ones small', async () => {
   const browser = new Browser(await apiForTest(modeIdentity((await startIssuer()).url)));
   const follow = async (address) => (await browser.fetch(address)).headers.get('location');
