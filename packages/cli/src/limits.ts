@@ -132,6 +132,3 @@ export const CASES_PER_ERASURE = 100;
 
 /** After this time, a deployment starts no further request for its warnings about running instances. */
 export const RELEASE_WARNINGS_TIMEOUT_MS = 10_000;
-
-/** How long after the timeout of a long poll its response may arrive, in ms. */
-export const LONG_POLL_GRACE_MS = 10_000;

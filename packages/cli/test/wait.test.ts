@@ -1,4 +1,7 @@
 // `grevy wait` against a server.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { json } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-in-process';
@@ -29,5 +32,33 @@ it(
       stdout: expect.stringContaining('jobs of type "pay"'),
     });
     expect((await wait('--timeout soon')).exitCode).toBe(2);
+  },
+);
+
+it(
+  'repeats short requests after a timeout, a proxy error and a lost connection',
+  { tags: 'long' },
+  async () => {
+    const step = (status) => JSON.stringify({ status, userTasks: [], incidents: [], elements: [] });
+    const responses = [
+      (response) => response.end(step('TIMEOUT')),
+      (response) => response.writeHead(504).end('<html>'),
+      (response) => response.destroy(),
+      (response) => response.end(step('COMPLETED')),
+    ];
+    const bodies = [];
+    const server = createServer(async (request, response) => {
+      bodies.push(await json(request));
+      responses.shift()(response);
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => void server.close());
+
+    const line = `wait 1 --element pay --only-named --timeout 2h --restAddress 127.0.0.1:${server.address().port}`;
+    expect(await run('grevy', line.split(' '))).toMatchObject({
+      exitCode: 0,
+      stderr: expect.stringContaining('Retrying'),
+    });
+    expect(bodies).toEqual(Array(4).fill({ elementIds: ['pay'], onlyNamed: true, requestTimeout: 25_000 }));
   },
 );

@@ -21,15 +21,16 @@ import { WAITING_CALL_GRACE_MS } from './limits.js';
 import type { DeploymentWarnings } from '@grevy/protocol/model-warnings';
 import type * as messages from '@grevy/protocol/gateway-messages/client';
 import { DocumentClient } from './rest/document-client.js';
+import { type CorrelateMessageResponse, correlationCall } from './rest/message-correlation.js';
 import type { WaitForNextStepRequest, WaitForNextStepResponse } from './rest/next-step.js';
 import {
   forcedCancellationCall,
-  instanceKeyText,
   suspensionCall,
   type SuspensionRequest,
 } from './rest/process-instance-requests.js';
 import { RestCaller } from './rest/rest-calls.js';
 import { UserTaskClient } from './rest/user-task-client.js';
+import { waitForNextStep } from './rest/wait-for-next-step.js';
 import type { DecisionOutput, JobTypes, ProcessTypes } from './typed/model-types.js';
 import type {
   DecisionId,
@@ -155,22 +156,8 @@ export class GrevyClient implements JobGateway {
    * Waits until the instance, or one that it has called, has an open user task or an incident or has reached one of `elementIds`, or
    * until the instance has ended. A timeout is a status and no error. The call only reads, and goes to the REST API.
    */
-  async waitForNextStep(
-    {
-      processInstanceKey,
-      requestTimeout = this.settings.requestTimeoutMs,
-      ...request
-    }: WaitForNextStepRequest,
-    options?: CallOptions,
-  ): Promise<WaitForNextStepResponse> {
-    const body = JSON.stringify({ ...request, requestTimeout });
-    const call = { processInstanceKey: instanceKeyText(processInstanceKey), body };
-    const timeoutMs = requestTimeout + WAITING_CALL_GRACE_MS;
-    const bytes = await this.#rest.call('WaitForNextStep', call, { timeoutMs, ...options });
-    const json = new TextDecoder().decode(bytes as Uint8Array);
-    // The application's JSON mapper applies to the variables alone.
-    const variables = this.parseVariables(json)['variables'] as JsonObject;
-    return { ...(JSON.parse(json) as WaitForNextStepResponse), variables };
+  waitForNextStep(request: WaitForNextStepRequest, options?: CallOptions): Promise<WaitForNextStepResponse> {
+    return waitForNextStep(this.#rest, this.settings, request, options);
   }
 
   /** Only for a root instance without one, and only while business ids need not be unique. */
@@ -310,6 +297,19 @@ export class GrevyClient implements JobGateway {
       { ...this.#withText(request), ...this.#tenant(request), timeToLive },
       options,
     );
+  }
+
+  /**
+   * Resolves once an instance has received the message, so a following `waitForNextStep` sees its effect. The message is not
+   * buffered, and the call goes to the REST API.
+   * @throws GatewayError (NOT_FOUND) if no instance has received the message
+   */
+  async correlateMessage<M extends MessageName>(
+    request: typed.Correlation<M>,
+    options?: CallOptions,
+  ): Promise<CorrelateMessageResponse> {
+    const call = correlationCall({ ...this.#withText(request), ...this.#tenant(request) });
+    return (await this.#rest.call('CorrelateMessage', call, options)) as CorrelateMessageResponse;
   }
 
   async broadcastSignal<S extends SignalName>(

@@ -48,6 +48,7 @@ export type {
   DocumentReference,
   UploadDocumentRequest,
 } from './rest/document-client.js';
+export type { CorrelateMessageRequest, CorrelateMessageResponse } from './rest/message-correlation.js';
 export type * from './rest/next-step.js';
 export type { SuspensionRequest } from './rest/process-instance-requests.js';
 export type { UserTaskClient } from './rest/user-task-client.js';

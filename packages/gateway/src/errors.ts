@@ -257,7 +257,7 @@ export function bearerTokenInvalid(): GrpcError {
   return unauthenticated('Failed to parse bearer token, see cause for details');
 }
 
-/** Ends a stream whose token has expired. Clients open it again with a new one. */
+/** Ends a stream whose token has expired. Clients open it again with a new one, and long polls recognize this text (runtime/src/long-poll.ts). */
 export function bearerTokenExpired(): GrpcError {
   return unauthenticated('The bearer token of this stream has expired');
 }

@@ -1,5 +1,6 @@
 /** The handlers of the calls that only the REST API has, for a client in the same process. They need no port (ADR 44). */
 import {
+  messageCorrelationRequest,
   nextStepRequest,
   Place,
   userTaskAssignmentRequest,
@@ -29,6 +30,7 @@ import type { AuditedChange } from './audit/audited-change.js';
 import { auditIfRefused } from './audit/audited-rpcs.js';
 import type { UnaryCommand } from './command.js';
 import { cancelProcessInstance } from './commands/cancel-process-instance.js';
+import { correlateMessage, correlationResultOf } from './commands/correlate-message.js';
 import { resumeProcessInstance, suspendProcessInstance } from './commands/suspend-process-instance.js';
 import { assignUserTask, completeUserTask, unassignUserTask, updateUserTask } from './commands/user-tasks.js';
 import { invalidArgument, PermanentError } from './errors.js';
@@ -91,6 +93,22 @@ const HANDLERS: { readonly [N in RestCallName]: Handler<RestCalls[N]> } = {
   SuspendProcessInstance: instanceChange('SUSPEND', suspendProcessInstance),
   ResumeProcessInstance: instanceChange('RESUME', resumeProcessInstance),
   CancelWithOptions: instanceChange('CANCEL', cancelProcessInstance),
+  CorrelateMessage: ({ body }, context) => {
+    const {
+      name,
+      correlationKey,
+      variables = '',
+      tenantId = '',
+      businessId,
+    } = readBody(messageCorrelationRequest, body);
+    return execute(
+      correlateMessage,
+      () => ({ name, correlationKey, variables, tenantId, businessId }),
+      { entityType: 'RESOURCE', operationType: 'CREATE', kind: 'Message', entityKey: name, tenantId },
+      context,
+      correlationResultOf,
+    );
+  },
   WaitForNextStep: async ({ processInstanceKey, body }, { call, services }) => {
     const caller = await admit(READING, () => undefined, call, services);
     const request = { ...readBody(nextStepRequest, body), processInstanceKey };
@@ -155,16 +173,16 @@ function instanceChange(
     );
 }
 
-async function execute<Request>(
-  command: UnaryCommand<Request>,
+async function execute<Request, Result>(
+  command: UnaryCommand<Request, Result>,
   request: () => Request,
   audited: AuditedChange,
   { call, services }: Context,
+  responseOf: (result: Result) => object = () => ({}),
 ): Promise<object> {
   const caller = await admit(command, () => audited, call, services);
   try {
-    await command.execute(request(), caller, services);
-    return {};
+    return responseOf(await command.execute(request(), caller, services));
   } catch (error) {
     await auditIfRefused(error, audited, caller, services);
     throw error;

@@ -1,6 +1,6 @@
 /** The open waits for the next step of an instance, over REST and in the same process: their limits, and what ends them early. */
 import type { NextStepRequest } from '@grevy/api';
-import { type Access, documentFromEntries, type JsonText, type Runtime } from '@grevy/protocol';
+import { type Access, documentFromEntries, type JsonText, ownerOf, type Runtime } from '@grevy/protocol';
 import { onAccessEnd } from './auth/open-calls.js';
 import type { Caller } from './caller.js';
 import { invalidArgument, noReadModel, shuttingDown } from './errors.js';
@@ -18,7 +18,9 @@ export interface FoundStep {
 export type AwaitStep = (request: NextStepRequest, access: Access, signal: AbortSignal) => Promise<FoundStep>;
 
 export class StepWaits {
-  readonly #open = new Set<AbortController>();
+  /** The open waits of each user or client, the oldest first. */
+  readonly #open = new Map<string, Set<AbortController>>();
+  #count = 0;
   #isClosed = false;
 
   constructor(
@@ -39,29 +41,50 @@ export class StepWaits {
       throw invalidArgument(
         `The value for requestTimeout is '${requestTimeout}' but must be at most ${MAX_STEP_WAIT_MS}.`,
       );
-    if (this.#open.size >= MAX_OPEN_STEP_WAITS) {
-      const message = `This gateway has ${MAX_OPEN_STEP_WAITS} open waits (MAX_OPEN_STEP_WAITS). Please try again later, or at another gateway.`;
-      throw new GrpcError(StatusCode.RESOURCE_EXHAUSTED, message);
-    }
+    const [, owner] = ownerOf(caller.access);
+    if (this.#count >= MAX_OPEN_STEP_WAITS) this.#evictFor(owner);
     const wait = new AbortController();
     const leave = () => wait.abort(new GrpcError(StatusCode.CANCELLED, 'The client has gone.'));
     if (caller.gone) leave();
     else onGone(leave);
     const stopWatching = onAccessEnd(caller, this.runtime, (reason) => wait.abort(reason));
-    this.#open.add(wait);
+    this.#open.set(owner, (this.#open.get(owner) ?? new Set<AbortController>()).add(wait));
+    this.#count += 1;
     try {
       const { step, variables } = await this.awaitStep(request, caller.access, wait.signal);
       wait.signal.throwIfAborted();
       const values = new Map(variables.map(({ name, value }) => [name, value as JsonText]));
       return `${JSON.stringify(step).slice(0, -1)},"variables":${documentFromEntries([...values])}}`;
     } finally {
-      this.#open.delete(wait);
+      this.#remove(owner, wait);
       stopWatching();
     }
   }
 
   close(): void {
     this.#isClosed = true;
-    for (const wait of this.#open) wait.abort(shuttingDown());
+    for (const waits of this.#open.values()) for (const wait of waits) wait.abort(shuttingDown());
+  }
+
+  /**
+   * A single backend may use every place while nobody else needs one. At the limit, the caller with the most waits loses its oldest.
+   * @throws GrpcError (RESOURCE_EXHAUSTED) if the newcomer has its fair share already
+   */
+  #evictFor(newcomer: string): void {
+    const message = `This gateway has ${MAX_OPEN_STEP_WAITS} open waits (MAX_OPEN_STEP_WAITS). Please try again later, or at another gateway.`;
+    const exhausted = new GrpcError(StatusCode.RESOURCE_EXHAUSTED, message);
+    const [owner, waits] = [...this.#open].reduce((most, each) =>
+      each[1].size > most[1].size ? each : most,
+    );
+    const [oldest] = waits;
+    if (oldest === undefined || waits.size <= (this.#open.get(newcomer)?.size ?? 0) + 1) throw exhausted;
+    this.#remove(owner, oldest);
+    oldest.abort(exhausted);
+  }
+
+  #remove(owner: string, wait: AbortController): void {
+    const waits = this.#open.get(owner);
+    if (waits?.delete(wait) === true) this.#count -= 1;
+    if (waits?.size === 0) this.#open.delete(owner);
   }
 }

@@ -25,6 +25,16 @@ const resources = [
   start: startEvent
   call: callActivity calls=many loop.inputCollection="=for i in 1..150 return i"
   f1: start -> call`,
+  `process sides
+  start: startEvent
+  audit: userTask native=true
+  broken: serviceTask type="=missing"
+  rest: receiveTask message=go correlationKey="=id"
+  pay: userTask native=true loop.inputCollection="=[1]"
+  f1: start -> audit
+  f2: start -> broken
+  f3: start -> rest
+  f4: rest -> pay`,
 ].map((model, index) => ({ name: `${index}.bpmn`, content: Buffer.from(modelToXml(model)) }));
 
 const ENGINES = {
@@ -74,6 +84,39 @@ describe.each(Object.keys(ENGINES))('the %s engine', (name) => {
     const end = wait();
     await client.cancelProcessInstance({ processInstanceKey });
     expect((await end).status).toBe('TERMINATED');
+  });
+
+  it('waits for the named steps alone, and for a task only while it can be completed', async () => {
+    const { wait, processInstanceKey } = await start('sides', { id: 'a' });
+    const only = (id, requestTimeout = 600_000) =>
+      wait({ elementIds: [id], onlyNamed: true, fetchVariables: ['big'], requestTimeout });
+    expect(await only('broken')).toMatchObject({ status: 'INCIDENT', userTasks: [] });
+    expect(await only('rest')).toMatchObject({ status: 'ELEMENT', incidents: [] });
+    expect((await only('pay', 0)).status).toBe('TIMEOUT');
+    expect((await wait({ elementIds: ['pay'] })).userTasks).toMatchObject([{ elementId: 'audit' }]);
+
+    const message = { name: 'go', correlationKey: 'a', variables: { big: 2n ** 60n + 1n } };
+    expect(await client.correlateMessage(message)).toMatchObject({ processInstanceKey });
+    await expect(client.correlateMessage(message)).rejects.toMatchObject({ code: 'NOT_FOUND' });
+    await client.suspendProcessInstance({ processInstanceKey });
+    const resumed = only('pay');
+    expect([(await only('pay', 0)).status, (await wait()).userTasks]).toEqual(['TIMEOUT', []]);
+    await client.resumeProcessInstance({ processInstanceKey });
+    const { userTasks, variables } = await resumed;
+    expect([userTasks, variables]).toMatchObject([[{ elementId: 'pay' }], message.variables]);
+
+    await client.userTasks.complete(userTasks[0]);
+    expect((await only('pay', 0)).status).toBe('TIMEOUT');
+    await client.cancelProcessInstance({ processInstanceKey });
+    expect((await only('pay')).status).toBe('TERMINATED');
+  });
+
+  it('gives an element of a called instance the variables of that instance', async () => {
+    const { wait } = await start('outer', { type: 'idle', total: 1 });
+    const request = { elementIds: ['work'], fetchVariables: ['total', 'fee'] };
+    const [{ elementInstanceKey }] = (await wait(request)).elements;
+    await client.setVariables({ elementInstanceKey, variables: { total: 2, fee: 3 } });
+    expect((await wait(request)).variables).toEqual({ total: 2, fee: 3 });
   });
 
   it('reports the incident of a called instance', async () => {

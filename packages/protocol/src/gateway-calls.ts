@@ -91,6 +91,8 @@ export interface RestCalls
     Record<SuspensionCallName, SuspensionCall>,
     DocumentRequests {
   CancelWithOptions: CancellationCall;
+  /** The body is JSON text. */
+  CorrelateMessage: { readonly body: string };
   /** The body is JSON text. The response is the bytes of its JSON, so that numbers stay exact. */
   WaitForNextStep: { readonly processInstanceKey: string; readonly body: string };
 }

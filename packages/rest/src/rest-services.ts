@@ -12,10 +12,11 @@ import type { ReadSecret } from './sign-in/session-secret.js';
 /** The server around the API, as far as the API shows it. */
 export interface ServerState {
   /**
-   * Those that are led by anybody now.
+   * The partitions that have a leader now.
    * @param isFresh whether to ask the partitions; otherwise their last report, a moment old, will do
+   * @param partitionId asks only the broker that leads this partition, so others may be missing
    */
-  partitions(isFresh?: boolean): Promise<readonly PartitionState[]>;
+  partitions(isFresh?: boolean, partitionId?: number): Promise<readonly PartitionState[]>;
   /** Free bytes on the disk of the data directory, and how many are needed; undefined without a disk. */
   disk(): { readonly freeBytes: number; readonly neededBytes: number } | undefined;
   /** Of the brokers that respond. */

@@ -106,7 +106,7 @@ describe('the tools', () => {
       'getClusterStatus getTopology searchIncidents getIncident resolveIncident searchProcessDefinitions ' +
         'getProcessDefinition getProcessDefinitionXml searchProcessInstances getProcessInstance createProcessInstance ' +
         'searchUserTasks getUserTask assignUserTask searchUserTaskVariables searchVariables getVariable ' +
-        'getWaitingReasons searchMessages checkModels',
+        'getWaitingReasons waitForNextStep searchMessages checkModels',
     );
     expect(tools.filter((tool) => !tool.annotations.readOnlyHint).map(({ name }) => name)).toEqual(
       WRITING_TOOLS,
@@ -126,7 +126,7 @@ describe('the tools', () => {
   it('work with the protocol revision of 2026 too', async () => {
     const modern = await connect(server, ADMIN, { versionNegotiation: { mode: { pin: '2026-07-28' } } });
     expect(modern.client.getNegotiatedProtocolVersion()).toBe('2026-07-28');
-    expect((await modern.client.listTools()).tools).toHaveLength(20);
+    expect((await modern.client.listTools()).tools).toHaveLength(21);
     expect(await modern.json('getClusterStatus')).toEqual({ status: 'HEALTHY' });
     expect(await modern.error('getIncident', { incidentKey: '1' })).toContain('NOT_FOUND');
   });
@@ -152,6 +152,12 @@ describe('an order with an incident, a user task and a message', () => {
     await admin.text('assignUserTask', { userTaskKey, assignee: 'demo', action: null });
     await first('searchUserTasks', { assignee: 'demo' });
     expect(await admin.json('getUserTask', { userTaskKey })).toMatchObject({ assignee: 'demo' });
+  });
+
+  it('has a next step, unless only its end counts', async () => {
+    const wait = (more) => admin.json('waitForNextStep', { processInstanceKey, requestTimeout: 0, ...more });
+    expect(await wait({})).toMatchObject({ status: 'USER_TASK', userTasks: [{ userTaskKey }] });
+    expect(await wait({ onlyNamed: true })).toMatchObject({ status: 'TIMEOUT', incidents: [] });
   });
 
   it('explains why it waits, with the message that has missed it', async () => {

@@ -99,3 +99,12 @@ export const MAX_STAGGER_MS = 60_000;
 
 /** AWS keys without an expiry are read again after this time, because their file may have been replaced. */
 export const AWS_KEYS_MAX_AGE_MS = 60_000;
+
+/** How long a server is asked to hold one request of a long poll, in ms. Proxies commonly end a silent request after 30 or 60 seconds. */
+export const MAX_LONG_POLL_HOLD_MS = 25_000;
+
+/** How long after that time the response may arrive, in ms. */
+export const LONG_POLL_GRACE_MS = 10_000;
+
+/** The average pause after a request of a long poll has failed, in ms. */
+export const LONG_POLL_RETRY_MS = 1_000;

@@ -19,8 +19,10 @@ export function restServerState(
   runtime: Runtime = SYSTEM_RUNTIME,
 ): ServerState {
   return {
-    partitions: (isFresh = false) =>
-      cluster === undefined ? ledPartitions(own.broker, isFresh) : partitionsOfCluster(cluster, isFresh),
+    partitions: (isFresh = false, partitionId?: number) =>
+      cluster === undefined
+        ? ledPartitions(own.broker, isFresh)
+        : partitionsOfCluster(cluster, isFresh, partitionId),
     disk: () => diskOf(own),
     brokers: async () =>
       cluster === undefined ? [await brokerReport(own)] : reportsOfBrokers(cluster, runtime),
@@ -29,7 +31,7 @@ export function restServerState(
   };
 }
 
-/** Without those that another broker leads. */
+/** The partitions that this broker leads. */
 export async function ledPartitions(broker: Broker, isFresh: boolean): Promise<readonly PartitionState[]> {
   if (isFresh) await refreshStatuses(broker);
   return broker.partitions

@@ -11,6 +11,8 @@ import { waitState } from './wait-states.js';
 export const nextStepRequest = object(
   {
     elementIds: optional(listOf(text, MAX_NAMES_OF_STEP_WAIT), []),
+    /** Only the named elements and the instance's end count, and a named user task only while it can be completed. */
+    onlyNamed: optional(flag),
     /** The key of the previous task or element instance. Neither that task nor an element that was reached until then counts. */
     afterKey: optional(key),
     fetchVariables: optional(listOf(text, MAX_NAMES_OF_STEP_WAIT), []),

@@ -209,9 +209,10 @@ function waitCommand(program: Command): Command {
     )
     .argument('<key>', 'key of the process instance')
     .option('--element <id>', 'also wait for this element; repeat it for several', repeated)
+    .option('--only-named', 'wait only for the elements of --element, or for the end')
     .option('--after <key>', 'ignore this task or element instance, and the elements before it')
     .option('--variable <name>', 'show this variable; repeat it for several', repeated)
-    .option('--timeout <duration>', 'how long to wait, at most 1h', '1m')
+    .option('--timeout <duration>', 'how long to wait', '1m')
     .option('--json', 'print the JSON response of the REST API')
     .action(async (key: string, options: WaitOptions, self: Command) => {
       const command = await import('./instances/wait.js');

@@ -1,7 +1,8 @@
 /** The API `/v2` of a server, which knows what has happened (docs/reference/rest.md). */
 import { inPlainWords } from '@grevy/api/plain-words';
 import { GatewayError, type RestRequest, type RestResponse, type RestTransport } from '@grevy/client';
-import { LONG_POLL_GRACE_MS } from '../limits.js';
+import { isTransient, longPoll, type PollTimes } from '@grevy/runtime/long-poll';
+import { SYSTEM_RUNTIME } from '@grevy/runtime/system-runtime';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
 import { CommandFailure } from '../terminal/failure.js';
 
@@ -45,14 +46,42 @@ export class RestClient {
     throw failureOfResponse(this.transport.root, response.status, answer);
   }
 
-  /** A request that the server holds for up to its `requestTimeout`. @returns the JSON text of the response */
-  async longPoll(path: string, body: { readonly requestTimeout: number }): Promise<string> {
-    const timeoutMs = Math.max(0, body.requestTimeout) + LONG_POLL_GRACE_MS;
-    const response = await this.#responseTo({ method: 'POST', path, body: JSON.stringify(body), timeoutMs });
-    const text = new TextDecoder().decode(response.body);
-    const answer = parsed(text);
-    if (response.error === undefined && answer !== undefined) return text;
-    throw failureOfResponse(this.transport.root, response.status, answer);
+  /**
+   * Repeats a request that the server holds for its `requestTimeout`, until the response is not empty or the time is up.
+   * @returns the JSON text of the last response
+   */
+  async longPoll(
+    path: string,
+    body: object,
+    timeoutMs: number,
+    isEmpty: (json: string) => boolean,
+  ): Promise<string> {
+    const { transport } = this;
+    let hasWarned = false;
+    const send = async ({ holdMs, responseTimeoutMs }: PollTimes): Promise<string> => {
+      const response = await transport.send({
+        method: 'POST',
+        path,
+        timeoutMs: responseTimeoutMs,
+        // The transport reads the body again when it has renewed a token.
+        get body() {
+          return JSON.stringify({ ...body, requestTimeout: holdMs() });
+        },
+      });
+      const text = new TextDecoder().decode(response.body);
+      if (response.error === undefined && parsed(text) !== undefined) return text;
+      if (response.error !== undefined && isTransient(response.error) && holdMs() > 0) throw response.error;
+      throw failureOfResponse(transport.root, response.status, parsed(text));
+    };
+    const shouldRetry = (error: unknown): boolean => {
+      if (!(error instanceof GatewayError) || !isTransient(error)) return false;
+      if (!hasWarned) process.stderr.write(`Retrying until the timeout: ${error.description}\n`);
+      hasWarned = true;
+      return true;
+    };
+    return longPoll({ timeoutMs, send, isEmpty, shouldRetry }, SYSTEM_RUNTIME).catch((error: unknown) => {
+      throw error instanceof GatewayError ? failureWithoutResponse(transport.root, error) : error;
+    });
   }
 
   /**

@@ -7,11 +7,13 @@ export interface WaitForNextStepRequest {
   readonly processInstanceKey: Int64Input;
   /** The wait also ends when one of these elements has been reached, even if the instance has left it since. */
   readonly elementIds?: readonly string[];
+  /** Ignores the tasks and incidents of other elements. A named user task then counts only while it can be completed. */
+  readonly onlyNamed?: boolean;
   /** The key of the previous task or element instance. Neither that task nor an element that was reached until then counts. */
   readonly afterKey?: string | undefined;
   /** None by default. */
   readonly fetchVariables?: readonly string[];
-  /** How long the gateway waits, in ms; the client's request timeout by default. With 0 it does not wait. */
+  /** How long to wait in all, in ms; the client's request timeout by default. With 0 the call does not wait. */
   readonly requestTimeout?: number;
 }
 
@@ -35,6 +37,6 @@ export interface WaitForNextStepResponse {
   readonly waitingFor: readonly { readonly elementId: string; readonly reason: JsonObject }[];
   /** Whether the server's limit has cut off one of the lists. */
   readonly hasMoreItems: boolean;
-  /** As the first task sees them, or else as the instance has them. */
+  /** The instance's variables, with those of the first task, or else of the called instance with the first incident or element. */
   readonly variables: JsonObject;
 }

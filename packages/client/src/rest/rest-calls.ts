@@ -42,6 +42,10 @@ const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
     }),
     isIdempotent: true,
   },
+  CorrelateMessage: {
+    request: ({ body }) => ({ method: 'POST', path: '/messages/correlation', body }),
+    response: 'json',
+  },
   WaitForNextStep: {
     request: ({ processInstanceKey, body }) => ({
       method: 'POST',
@@ -87,12 +91,15 @@ export class RestCaller {
     private readonly transport: Transport | undefined,
   ) {}
 
+  /** @param request a function if each attempt needs a request of its own */
   call<N extends RestCallName>(
     name: N,
-    request: RestCalls[N],
+    request: RestCalls[N] | (() => RestCalls[N]),
     options: CallOptions | undefined,
   ): Promise<unknown> {
-    const send = this.#inProcess(name, request) ?? this.#overRest(name, request);
+    const senderOf = (each: RestCalls[N]) => this.#inProcess(name, each) ?? this.#overRest(name, each);
+    const send: Send =
+      typeof request === 'function' ? (attempt) => senderOf(request())(attempt) : senderOf(request);
     return this.channel.call(publicName(name), send, ROUTES[name].isIdempotent === true, options);
   }
 

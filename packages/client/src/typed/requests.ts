@@ -2,6 +2,7 @@
 // oxlint-disable typescript/no-redundant-type-constituents -- the generated types are empty in this package
 import type * as messages from '@grevy/protocol/gateway-messages/client';
 import type { Variables } from '../json-mapper.js';
+import type { CorrelateMessageRequest } from '../rest/message-correlation.js';
 import type {
   DecisionInput,
   JobTypes,
@@ -45,6 +46,12 @@ export type Publication<M extends string> = Sending<
   messages.PublishMessageRequest,
   MessageVariables<M>,
   { name?: M }
+>;
+
+export type Correlation<M extends string> = Sending<
+  CorrelateMessageRequest,
+  MessageVariables<M>,
+  { name: M }
 >;
 
 export type Broadcast<S extends string> = Sending<

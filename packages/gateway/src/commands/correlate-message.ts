@@ -2,6 +2,7 @@
 import {
   type InboundEventValue,
   type Key,
+  keyToText,
   type MessageCorrelationValue,
   NO_INBOUND_EVENT,
   NO_KEY,
@@ -55,3 +56,11 @@ export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelation
     return outcome.value;
   },
 };
+
+export function correlationResultOf({
+  tenantId,
+  messageKey,
+  processInstanceKey,
+}: MessageCorrelationValue): Readonly<Record<'tenantId' | 'messageKey' | 'processInstanceKey', string>> {
+  return { tenantId, messageKey: keyToText(messageKey), processInstanceKey: keyToText(processInstanceKey) };
+}

@@ -1,4 +1,5 @@
 /** A short text for each process instance, which changes whenever its next step may have changed. It is cheap for thousands at once. */
+import { SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
 import type { Database } from '../storage/sqlite.js';
 import { internalQuery } from './erasure/internal-query.js';
 import type { QueryDefinition } from './query-definition.js';
@@ -17,7 +18,8 @@ export const INSTANCE_FINGERPRINTS: QueryDefinition<InstanceFingerprintsQuery, r
 };
 
 const FINGERPRINTS = `
-  SELECT json_group_array(concat_ws(' ', i.state, i.incidents, i.definition,
+  SELECT json_group_array(concat_ws(' ', i.state, i.incidents, i.definition, iif(i.key IN ${SUSPENDED_KEYS}, 'suspended', NULL),
+    (SELECT max(n.key) FROM incidents n INDEXED BY incidentsByInstance WHERE n.instance = i.key),
     (SELECT max(e.key) FROM elementInstances e INDEXED BY elementInstancesByScope WHERE e.instance = i.key),
     (SELECT max(called.key) FROM processInstances called WHERE called.parent = i.key),
     (SELECT group_concat(concat_ws(' ', t.state, t.assignee, t.candidateUsers, t.candidateGroups))

@@ -3,12 +3,15 @@ import type { NextStep, NextStepRequest, RowOf, UserTask, WaitState, WholeVariab
 import {
   type Access,
   BPMN_ELEMENT_TYPES,
+  isPermittedAnywhere,
   type Key,
   partitionOfKey,
+  type Permission,
   withAllPermissions,
 } from '@grevy/protocol';
 import { ENTITIES } from '../entities/entities.js';
 import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
+import { SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
 import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
 import { effectiveIn } from '../entities/variables/fields.js';
 import { MAX_ITEMS_OF_STEP } from '../limits.js';
@@ -16,6 +19,7 @@ import type { Masking } from '../masking/masking.js';
 import type { EntityKind } from '../query.js';
 import { resultCounter } from '../result-size.js';
 import { matchingCondition } from '../search/matching.js';
+import { narrowedToProcessesWith } from '../search/permissions.js';
 import { rowsIn, textOfRows } from '../search/rows.js';
 import { find } from '../search/search.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
@@ -33,8 +37,10 @@ export interface NextStepQuery {
 }
 
 export type NextStepResult =
-  | { readonly kind: 'behind' | 'unknown' | 'forbidden' }
-  /** It has the running instances by their keys, whatever the caller may read, so it must not leave the server. */
+  | { readonly kind: 'behind' | 'unknown' }
+  /** The missing permission is READ_PROCESS_INSTANCE, unless another is named. */
+  | { readonly kind: 'forbidden'; readonly missing?: Permission }
+  /** The fingerprints name all running instances, whatever the caller may read, so they must not leave the server. */
   | { readonly kind: 'pending'; readonly fingerprints: Readonly<Record<string, string>> }
   | {
       readonly kind: 'step';
@@ -44,6 +50,8 @@ export type NextStepResult =
       readonly waitingInstanceKeys: readonly string[];
       /** Whether the engine seems to be still creating parallel tasks. */
       readonly mayGrow: boolean;
+      /** A broker of version 1.3 ignores `onlyNamed`, and does not send this field. */
+      readonly knowsOnlyNamed?: true;
     };
 
 export const NEXT_STEP: QueryDefinition<NextStepQuery, NextStepResult> = {
@@ -53,17 +61,23 @@ export const NEXT_STEP: QueryDefinition<NextStepQuery, NextStepResult> = {
   mask: maskStep,
 };
 
+const READ_TASKS = 'PROCESS_DEFINITION.READ_USER_TASK';
+
 const TREE = `WITH RECURSIVE tree (key) AS (
   VALUES (?) UNION ALL SELECT i.key FROM tree CROSS JOIN processInstances i ON i.parent = tree.key)`;
 const RUNNING = `${TREE} SELECT key FROM tree CROSS JOIN processInstances USING (key) WHERE state = ${ACTIVE}`;
 const TASKS = `${TREE} SELECT t.key FROM tree CROSS JOIN userTasks t INDEXED BY userTasksByInstance ON t.instance = tree.key`;
-/** A task cannot be completed while its listeners run. */
-const OPEN_TASKS = `${TASKS} WHERE t.state = ${USER_TASK_STATES.indexOf('CREATED')} AND t.key != ?`;
+/** A task cannot be completed while its listeners run, or while its instance is suspended. */
+const OPEN_TASKS = `${TASKS} WHERE t.state = ${USER_TASK_STATES.indexOf('CREATED')} AND t.key != ?
+  AND t.instance NOT IN ${SUSPENDED_KEYS}`;
 const INCIDENTS = `${TREE} SELECT n.key FROM tree
   CROSS JOIN incidents n INDEXED BY incidentsByInstance ON n.instance = tree.key WHERE n.state = ${ACTIVE}`;
 const ELEMENTS = `${TREE} SELECT e.key FROM tree
-  CROSS JOIN elementInstances e INDEXED BY elementInstancesByScope ON e.instance = tree.key CROSS JOIN elements m ON m.id = e.element
-  WHERE e.key > ? AND m.elementId IN (SELECT value FROM json_each(?))`;
+  CROSS JOIN elementInstances e INDEXED BY elementInstancesByScope ON e.instance = tree.key WHERE e.key > ?`;
+const IS_NAMED =
+  '(SELECT m.elementId FROM elements m WHERE m.id = element) IN (SELECT value FROM json_each(?))';
+/** A loop's body has the id of its activity, and is reached before the first user task of the loop opens. */
+const IS_NO_TASK = `e.type NOT IN (${BPMN_ELEMENT_TYPES.indexOf('USER_TASK')}, ${BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY')})`;
 /** The engine spreads many parallel tasks over several batches. Between those, some scope lacks the children that it will have. */
 const CHILDREN = 'FROM elementInstances c INDEXED BY elementInstancesByScope WHERE c.instance';
 const UNFILLED_SCOPE = `${TREE} SELECT e.key FROM tree
@@ -78,6 +92,7 @@ const UNFILLED_SCOPE = `${TREE} SELECT e.key FROM tree
 const INSTANCE = `SELECT i.*, s.username FROM processInstances i
   LEFT JOIN instanceStarters s ON s.instance = i.key WHERE i.key = ?`;
 
+type Scope = Pick<UserTask, 'processInstanceKey' | 'elementInstanceKey'>;
 type InstanceRow = ProcessInstanceRow & UnknownOutcome & { readonly username: string | null };
 
 function nextStep(
@@ -85,7 +100,7 @@ function nextStep(
   { request, minPosition, hasTimedOut }: NextStepQuery,
   access: Access,
 ): NextStepResult {
-  const { processInstanceKey, elementIds, afterKey = '', fetchVariables } = request;
+  const { processInstanceKey, elementIds, onlyNamed = false, afterKey = '', fetchVariables } = request;
   const key = keyOf(processInstanceKey);
   const progress = database.prepare<{ position: number }>('SELECT position FROM partitions WHERE id = ?');
   if ((progress.get(partitionOfKey(key as Key))?.position ?? 0) < minPosition) return { kind: 'behind' };
@@ -96,20 +111,38 @@ function nextStep(
   const read = <Kind extends EntityKind>(kind: Kind, keys: string, ...parameters: readonly SqlValue[]) =>
     readableRows(database, kind, keys, [key, ...parameters], access);
   const isReader = isVisible(database, processInstanceKey, access);
-  // The task list shows requesters whether their request is delayed or has ended (ADR 205).
-  const knowsState = isReader || (access.sender?.kind === 'user' && access.sender.name === instance.username);
+  const readsTasks =
+    isPermittedAnywhere(access.permissions, 'USER_TASK.READ') ||
+    isVisible(database, processInstanceKey, narrowedToProcessesWith(access, READ_TASKS));
+  // The task list shows requesters whether their request is delayed or has ended (ADR 205). A starter who reads no tasks is no requester.
+  const isRequester =
+    readsTasks && access.sender?.kind === 'user' && access.sender.name === instance.username;
+  const knowsState = isReader || isRequester;
   if (!knowsState && read('user-tasks', TASKS).length === 0) return { kind: 'forbidden' };
-  const userTasks = read('user-tasks', OPEN_TASKS, keyOf(afterKey));
-  const incidents = read('incidents', INCIDENTS);
-  const elements =
-    elementIds.length === 0
-      ? []
-      : read('element-instances', ELEMENTS, keyOf(afterKey), JSON.stringify(elementIds));
+  const after = keyOf(afterKey);
+  const ids = JSON.stringify(elementIds);
+  const namedTasks = `${OPEN_TASKS} AND ${IS_NAMED}`;
+  const userTasks = onlyNamed
+    ? read('user-tasks', namedTasks, after, ids)
+    : read('user-tasks', OPEN_TASKS, after);
+  if (
+    onlyNamed &&
+    isReader &&
+    !readsTasks &&
+    userTasks.length === 0 &&
+    keysOf(database, namedTasks, [key, after, ids]).length > 0
+  )
+    return { kind: 'forbidden', missing: READ_TASKS };
+  const incidents = onlyNamed
+    ? read('incidents', `${INCIDENTS} AND ${IS_NAMED}`, ids)
+    : read('incidents', INCIDENTS);
+  const namedElements = [ELEMENTS, IS_NAMED, ...(onlyNamed ? [IS_NO_TASK] : [])].join(' AND ');
+  const elements = elementIds.length === 0 ? [] : read('element-instances', namedElements, after, ids);
 
   let status: NextStep['status'] = 'TIMEOUT';
   if (knowsState && instance.state !== ACTIVE) status = endOf(instance);
   else if (userTasks.length > 0) status = 'USER_TASK';
-  else if (incidents.length > 0 || (knowsState && instance.incidents > 0)) status = 'INCIDENT';
+  else if (incidents.length > 0 || (knowsState && !onlyNamed && instance.incidents > 0)) status = 'INCIDENT';
   else if (elements.length > 0) status = 'ELEMENT';
 
   const waiting = status === 'TIMEOUT' ? keysOf(database, RUNNING, [key]) : [];
@@ -142,15 +175,28 @@ function nextStep(
       ({ length }) => length > MAX_ITEMS_OF_STEP,
     ),
   };
-  // Whoever may read a task may read its variables (spec 32 §4).
-  const scopes = [
-    ...(isReader ? [{ processInstanceKey, elementInstanceKey: processInstanceKey }] : []),
-    ...userTasks.slice(0, 1),
-  ];
+  const scopes = scopesOf(database, step, isReader ? [processInstanceKey] : []);
   const variables = variablesIn(database, scopes, fetchVariables, withAllPermissions(access));
   const mayGrow =
     status === 'USER_TASK' && !step.hasMoreItems && keysOf(database, UNFILLED_SCOPE, [key]).length > 0;
-  return { kind: 'step', step, variables, waitingInstanceKeys, mayGrow };
+  return { kind: 'step', step, variables, waitingInstanceKeys, mayGrow, knowsOnlyNamed: true };
+}
+
+/** The scopes whose variables a step has; a later one wins. Whoever may read a task may read its variables (spec 32 §4). */
+function scopesOf(
+  database: Database,
+  { status, userTasks, incidents, elements }: Omit<NextStep, 'variables'>,
+  readableRoot: readonly string[],
+): readonly Scope[] {
+  const scopeOf = (key: string): Scope => ({ processInstanceKey: key, elementInstanceKey: key });
+  const root = readableRoot.map(scopeOf);
+  const [first] = status === 'INCIDENT' ? incidents : status === 'ELEMENT' ? elements : [];
+  if (first === undefined) return [...root, ...userTasks.slice(0, 1)];
+  const owner = scopeOf(first.processInstanceKey);
+  // The copies in a called instance that has ended may be older than the values of its caller.
+  const isRunning =
+    database.prepare<InstanceRow>(INSTANCE).get(keyOf(owner.processInstanceKey))?.state === ACTIVE;
+  return isRunning ? [...root, owner] : [owner, ...root];
 }
 
 function endOf({ state, isOutcomeUnknown }: InstanceRow): NextStep['status'] {
@@ -187,7 +233,7 @@ function readableRows<Kind extends EntityKind>(
 
 function variablesIn(
   database: Database,
-  scopes: readonly Pick<UserTask, 'processInstanceKey' | 'elementInstanceKey'>[],
+  scopes: readonly Scope[],
   names: readonly string[],
   access: Access,
 ): readonly WholeVariable[] {

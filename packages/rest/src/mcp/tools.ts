@@ -103,6 +103,14 @@ export const TOOLS: readonly Tool[] = [
     run: getWaitingReasons,
   }),
   tool({
+    name: 'waitForNextStep',
+    description:
+      'Wait up to requestTimeout milliseconds until a process instance has an open user task or an incident, reaches one of ' +
+      'elementIds, or ends. With onlyNamed, only elementIds and the end count. After the status TIMEOUT, you can call again.',
+    operation: operationAt('POST', '/grevy/process-instances/{processInstanceKey}/next-step'),
+    ifTooLarge: 'Fetch fewer variables, or name elements with onlyNamed.',
+  }),
+  tool({
     name: 'searchMessages',
     description:
       'Explain why a message has not arrived: the newest messages and open subscriptions, each with its near misses, ' +

@@ -9,7 +9,7 @@ import {
   signalBroadcastResult,
 } from '@grevy/api';
 import { broadcastSignal } from '@grevy/gateway/commands/broadcast-signal';
-import { correlateMessage } from '@grevy/gateway/commands/correlate-message';
+import { correlateMessage, correlationResultOf } from '@grevy/gateway/commands/correlate-message';
 import { publishMessage } from '@grevy/gateway/commands/publish-message';
 import { EMPTY_DOCUMENT, type InboundEventValue, keyFromText, keyToText, NO_KEY } from '@grevy/protocol';
 import { ok } from '../response.js';
@@ -59,11 +59,7 @@ export const MESSAGE_OPERATIONS = [
         businessId,
         inbound: body.inbound && inboundEventOf(body.inbound),
       });
-      return {
-        tenantId: correlation.tenantId,
-        messageKey: keyToText(correlation.messageKey),
-        processInstanceKey: keyToText(correlation.processInstanceKey),
-      };
+      return correlationResultOf(correlation);
     },
   }),
   search({

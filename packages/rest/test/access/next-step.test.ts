@@ -74,6 +74,29 @@ it('shows each person only what the task list would', async () => {
   expect(await wait(key, NOW, ben)).toEqual({ status: 'TIMEOUT', ...NOTHING });
 });
 
+it('names the permission that a backend lacks, whatever the state of its instance', async () => {
+  const backend = caller('shop', { 'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE': ['*'] });
+  const reader = caller('shop', { 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': ['*'] });
+  const lacks = (name) => ({ status: 403, detail: expect.stringContaining(`'${name}'`) });
+  const { key, go } = await start('ben', backend);
+  expect(await wait(key, NOW, backend)).toMatchObject(lacks('READ_PROCESS_INSTANCE'));
+  await go();
+  expect(await wait(key, { elementIds: ['sign'], onlyNamed: true }, reader)).toMatchObject(
+    lacks('READ_USER_TASK'),
+  );
+  await post(`/process-instances/${key}/cancellation`);
+  expect(await wait(key, NOW, backend)).toMatchObject(lacks('READ_PROCESS_INSTANCE'));
+});
+
+it('takes no step from a broker that ignores onlyNamed', async () => {
+  const other = await gatewayWith({
+    ask: async (...query) => ({ ...(await api.readModel.ask(...query)), knowsOnlyNamed: undefined }),
+  });
+  const { key } = await start('ben');
+  expect((await wait(key, NOW, ADMIN, other)).status).toBe('TIMEOUT');
+  expect((await wait(key, { ...NOW, onlyNamed: true }, ADMIN, other)).status).toBe(503);
+});
+
 it('tells a requester of an incident, but not its message', async () => {
   const { key, go } = await start({ not: 'a name' }, person('ana'));
   await go();

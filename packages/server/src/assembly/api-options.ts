@@ -32,7 +32,7 @@ export function gatewayOptionsOf(
   return {
     bus,
     resourceHistory: gatewayResourceHistory(readModel, bus, () => state.partitions(true), runtime),
-    awaitStep: readModel && stepAwaiter(readModel, bus, () => state.partitions(true), runtime),
+    awaitStep: readModel && stepAwaiter(readModel, bus, (id) => state.partitions(true, id), runtime),
     searchUserTasks: userTaskSearch(readModel, () => state.partitions(true)),
   };
 }

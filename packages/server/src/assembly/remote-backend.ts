@@ -73,7 +73,7 @@ export class RemoteBackend implements ServedBackend {
       bus,
       readModel: readModel && clusterReadModel(requests),
       state: {
-        partitions: (isFresh) => partitionsOfCluster(requests, isFresh),
+        partitions: (isFresh, partitionId) => partitionsOfCluster(requests, isFresh, partitionId),
         disk: () => undefined,
         brokers: () => reportsOfBrokers(requests, SYSTEM_RUNTIME),
         gatewayProblems: () => certificateProblems(certificates, 'this gateway', SYSTEM_RUNTIME.now()),

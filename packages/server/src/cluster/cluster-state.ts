@@ -6,12 +6,16 @@ import { BROKER_REPORT_TIMEOUT_MS } from '../limits.js';
 import type { BrokerRequest } from './broker-request.js';
 import { callBroker } from './call-broker.js';
 
-/** Each as its leader sees it, without those that nobody leads now. */
+/** Each partition as its leader sees it. With `partitionId`, only the leader of that partition is asked. */
 export async function partitionsOfCluster(
   requests: BrokerRequests,
   isFresh = false,
+  partitionId?: number,
 ): Promise<readonly PartitionState[]> {
-  const leaders = new Set((requests.partitions ?? []).flatMap(({ nodeIds }) => nodeIds.slice(0, 1)));
+  const asked = (requests.partitions ?? []).filter(
+    (each) => partitionId === undefined || each.partitionId === partitionId,
+  );
+  const leaders = new Set(asked.flatMap(({ nodeIds }) => nodeIds.slice(0, 1)));
   const states = await Promise.all(
     [...leaders].map(
       (nodeId) =>

@@ -16,7 +16,7 @@ import { PartitionSteps } from './partition-steps.js';
 export function stepAwaiter(
   readModel: ReadModel,
   bus: Pick<Bus, 'topology'>,
-  ledPartitions: () => Promise<LogEnds['partitions']>,
+  askLeader: (partitionId: number) => Promise<LogEnds['partitions']>,
   runtime: Runtime = SYSTEM_RUNTIME,
 ): AwaitStep {
   const partitions = new Map<number, PartitionSteps>();
@@ -30,7 +30,7 @@ export function stepAwaiter(
     if (key === undefined) throw notFound();
     const id = partitionOfKey(key);
     if (id < 1 || id > (bus.topology()?.partitionsCount ?? Infinity)) throw notFound();
-    const steps = partitions.get(id) ?? new PartitionSteps(id, readModel, ledPartitions, runtime);
+    const steps = partitions.get(id) ?? new PartitionSteps(id, readModel, () => askLeader(id), runtime);
     partitions.set(id, steps);
     const result = await steps
       .wait({ ...request, processInstanceKey: keyToText(key) }, access, signal)
@@ -39,9 +39,10 @@ export function stepAwaiter(
       });
     if (result.kind === 'step') return result;
     if (result.kind !== 'forbidden') throw notFound();
+    const reason = unauthorizedReadReason(result.missing ?? 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE');
     throw new GrpcError(
       StatusCode.PERMISSION_DENIED,
-      unauthorizedReadReason('PROCESS_DEFINITION.READ_PROCESS_INSTANCE'),
+      `${reason}. To wait for steps, grant READ_PROCESS_INSTANCE and READ_USER_TASK on the process.`,
     );
   };
 }

@@ -29,11 +29,11 @@ export class PartitionSteps {
   #confirmed = { position: 0, waits: 0 };
   #waits = 0;
 
-  /** @param ledPartitions asks the leaders how far their logs are */
+  /** @param askLeader asks only this partition's leader for its positions, so that another broker that hangs delays no wait */
   constructor(
     private readonly partitionId: number,
     private readonly readModel: ReadModel,
-    private readonly ledPartitions: () => Promise<LogEnds['partitions']>,
+    private readonly askLeader: () => Promise<LogEnds['partitions']>,
     private readonly runtime: Runtime,
   ) {
     this.#changes = new InstanceChanges(partitionId, readModel, runtime);
@@ -55,6 +55,8 @@ export class PartitionSteps {
       const query = { request, minPosition, hasTimedOut: timeLeftMs() === 0 };
       const result = await this.readModel.ask('next-step', query, access);
       if (result.kind === 'behind') throw this.#unavailable('has not caught up with its log');
+      if (result.kind === 'step' && request.onlyNamed === true && result.knowsOnlyNamed !== true)
+        throw this.#unavailable('supports onlyNamed only once its brokers are upgraded');
       return result;
     };
     let keys = new Set([request.processInstanceKey]);
@@ -90,9 +92,7 @@ export class PartitionSteps {
   async #catchUp(number: number): Promise<number> {
     if (this.#confirmed.waits >= number) return this.#confirmed.position;
     const waits = this.#waits;
-    const leaders = (await this.ledPartitions()).filter(
-      ({ partitionId }) => partitionId === this.partitionId,
-    );
+    const leaders = (await this.askLeader()).filter(({ partitionId }) => partitionId === this.partitionId);
     if (leaders.length === 0) throw this.#unavailable('has no leader at present');
     const position = Math.max(...leaders.map((leader) => leader.position));
     // The query checks the position itself, because another replica may answer it.

@@ -35,25 +35,35 @@ export function stepAwaiter(partitions: MemoryPartitions): AwaitStep {
 function currentStep(partitions: MemoryPartitions, request: NextStepRequest, access: Access) {
   const root = keyOf(request.processInstanceKey);
   const after = keyOf(request.afterKey);
-  const { scopes, incidents, writes, end } = historyOf(partitions, root);
+  const { scopes, writes, end, ...history } = historyOf(partitions, root);
   const tenantId = scopes.get(root)?.tenantId;
   if (tenantId === undefined || !hasAccessToTenant(access, tenantId))
     throw new GrpcError(
       StatusCode.NOT_FOUND,
       `Expected to find a process instance with key '${request.processInstanceKey}', but there is none`,
     );
+  const { state } = partitions.partitionOf(root);
+  const { elementIds, onlyNamed = false } = request;
+  const counts = ({ elementId }: { readonly elementId: string }) =>
+    !onlyNamed || elementIds.includes(elementId);
+  const incidents = history.incidents.filter(counts);
   const userTasks = recordedUserTasks(partitions.records)
     .map(({ row }) => row)
     .filter(
       (task) =>
         task.state === 'CREATED' &&
+        counts(task) &&
+        !state.suspensions.has(keyOf(task.processInstanceKey)) &&
         scopes.has(keyOf(task.processInstanceKey)) &&
         keyOf(task.userTaskKey) !== after,
     );
   const elements = [...scopes]
     .filter(
       ([key, value]) =>
-        key > after && key !== value.processInstanceKey && request.elementIds.includes(value.elementId),
+        key > after &&
+        key !== value.processInstanceKey &&
+        elementIds.includes(value.elementId) &&
+        !(onlyNamed && ['USER_TASK', 'MULTI_INSTANCE_BODY'].includes(value.bpmnElementType)),
     )
     .map(([key, value]) => elementOf(key, value));
 
@@ -65,11 +75,15 @@ function currentStep(partitions: MemoryPartitions, request: NextStepRequest, acc
 
   const waitingFor = [...scopes]
     .filter(([key, { processInstanceKey }]) => status === 'TIMEOUT' && key === processInstanceKey)
-    .flatMap(([key]) => waitingTokens(partitions.partitionOf(root).state, key))
+    .flatMap(([key]) => waitingTokens(state, key))
     .map(({ elementId, reason }) => ({ elementId, reason: { description: reason } }));
   const around = (key: Key = NO_KEY): readonly Key[] =>
     scopes.has(key) ? [...around(scopes.get(key)?.flowScopeKey), key] : [];
-  const variables = [root, ...around(keyOf(userTasks[0]?.elementInstanceKey))].flatMap((key) =>
+  const [first] = status === 'INCIDENT' ? incidents : status === 'ELEMENT' ? elements : [];
+  const owner = keyOf(first?.processInstanceKey);
+  // The copies in a called instance that has ended may be older than the values of its caller.
+  const instances = state.elementInstances.has(owner) ? [root, owner] : [owner, root];
+  const variables = [...instances, ...around(keyOf(userTasks[0]?.elementInstanceKey))].flatMap((key) =>
     writes.filter(({ scopeKey, name }) => scopeKey === key && request.fetchVariables.includes(name)),
   );
   return {
@@ -78,7 +92,7 @@ function currentStep(partitions: MemoryPartitions, request: NextStepRequest, acc
   };
 }
 
-/** Of the instance and of those that it has called. */
+/** The history of the instance and of those that it has called. */
 function historyOf({ records }: MemoryPartitions, root: Key) {
   const scopes = new Map<Key, ProcessInstanceValue>();
   const incidents = new Map<Key, Step['incidents'][number]>();

@@ -11,6 +11,7 @@ import { instance } from './instance.js';
 
 export interface WaitOptions extends OutputOptions {
   readonly element?: readonly string[];
+  readonly onlyNamed?: true;
   readonly variable?: readonly string[];
   readonly after?: string;
   readonly timeout: string;
@@ -26,14 +27,19 @@ const HEADLINES: Readonly<Record<Exclude<NextStep['status'], 'TIMEOUT'>, string>
 };
 
 export async function wait(key: string, rest: RestClient, options: WaitOptions): Promise<void> {
-  const requestTimeout = Math.ceil(durationArgument(options.timeout));
+  const timeoutMs = Math.ceil(durationArgument(options.timeout));
   const body = {
     elementIds: options.element,
+    onlyNamed: options.onlyNamed,
     fetchVariables: options.variable,
     afterKey: options.after,
-    requestTimeout,
   };
-  const json = await rest.longPoll(`/grevy/process-instances/${keyArgument(key)}/next-step`, body);
+  const json = await rest.longPoll(
+    `/grevy/process-instances/${keyArgument(key)}/next-step`,
+    body,
+    timeoutMs,
+    (text) => (JSON.parse(text) as NextStep).status === 'TIMEOUT',
+  );
   const { status, userTasks, incidents, elements, waitingFor, hasMoreItems, variables } = EXACT_JSON.parse(
     json,
   ) as NextStep;

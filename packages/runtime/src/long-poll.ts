@@ -1,0 +1,56 @@
+/** Waits at a gateway with a series of short requests, so that the wait outlasts proxies, restarts and access tokens (ADR 316). */
+import type { Runtime } from '@grevy/protocol';
+import { LONG_POLL_GRACE_MS, LONG_POLL_RETRY_MS, MAX_LONG_POLL_HOLD_MS } from './limits.js';
+import { sleep } from './sleep.js';
+
+export interface PollTimes {
+  /** How long the gateway is to hold a request that is sent now. Call it again for each retry. */
+  readonly holdMs: () => number;
+  readonly responseTimeoutMs: number;
+}
+
+export interface LongPoll<Result> {
+  readonly timeoutMs: number;
+  readonly signal?: AbortSignal | undefined;
+  send(times: PollTimes): Promise<Result>;
+  isEmpty(result: Result): boolean;
+  shouldRetry(error: unknown): boolean;
+}
+
+/** Resolves to the first result that is not empty. At the deadline it settles as the last request does. */
+export async function longPoll<Result>(poll: LongPoll<Result>, runtime: Runtime): Promise<Result> {
+  const deadlineMs = runtime.monotonicMs() + poll.timeoutMs;
+  // The time for which the gateway has held requests counts too, because the clock of a test may stand still.
+  let unusedMs = poll.timeoutMs;
+  const timeLeftMs = () => Math.max(0, Math.round(Math.min(unusedMs, deadlineMs - runtime.monotonicMs())));
+  let heldMs = 0;
+  const holdMs = () => (heldMs = Math.min(timeLeftMs(), MAX_LONG_POLL_HOLD_MS));
+  const hasTime = () => timeLeftMs() > 0;
+  for (;;) {
+    poll.signal?.throwIfAborted();
+    try {
+      const result = await poll.send({ holdMs, responseTimeoutMs: holdMs() + LONG_POLL_GRACE_MS });
+      unusedMs -= heldMs;
+      if (!poll.isEmpty(result) || heldMs < MAX_LONG_POLL_HOLD_MS || !hasTime()) return result;
+    } catch (error) {
+      if (!hasTime() || !poll.shouldRetry(error)) throw error;
+      await sleep(
+        runtime,
+        Math.min(timeLeftMs(), LONG_POLL_RETRY_MS * (0.5 + runtime.random())),
+        poll.signal,
+      );
+    }
+  }
+}
+
+/** A gateway says "has expired" only of a token that was valid when the request began, so a rejected token is not sent on and on. */
+export function isTransient({
+  code,
+  description,
+}: {
+  readonly code: string;
+  readonly description: string;
+}): boolean {
+  if (code === 'UNAUTHENTICATED') return description.endsWith('of this stream has expired');
+  return ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'RESOURCE_EXHAUSTED'].includes(code);
+}
