@@ -124,6 +124,19 @@ export async function useFeatures(
     .poll(async () => (await deployed(server, 'Dear customer', 'letter.md')).status, EVENTUALLY)
     .toBe(200);
 
+  // The incident keeps the caught error in the state.
+  const catching = modelToXml(`process ${name}-catching
+    start: startEvent
+    failed: endEvent error=declined
+    handler: subProcess triggeredByEvent=true {
+      caught: startEvent error=* out.error="=assert(caught error(), false)"
+    }
+    f1: start -> failed`);
+  await expect
+    .poll(async () => (await deployed(server, catching, 'catching.bpmn')).status, EVENTUALLY)
+    .toBe(200);
+  await call('POST', '/process-instances', { processDefinitionId: `${name}-catching` });
+
   const listening = modelToXml(`process ${name}-listening
     start: startEvent
     review: userTask native=true taskListeners=creating:unanswered

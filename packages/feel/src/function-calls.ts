@@ -1,6 +1,7 @@
 /** The calls of functions in an expression, and their arguments. */
 import type { CallNode, Node } from './ast.js';
 import { COMPLETED_BY, STARTED_BY } from './builtins/actors.js';
+import { CAUGHT_ERROR } from './builtins/caught-error.js';
 import { freeCallsOf } from './compiler/free-names.js';
 import { readExpression, readUnaryTests } from './parser/grammar.js';
 
@@ -17,10 +18,15 @@ export function callsInText(text: string, kind: TextKind): readonly CallNode[] {
   return parsed.ok && parsed.node.kind === 'tests' ? freeCallsOf(parsed.node.tests) : [];
 }
 
-/** The calls of `started by` and `completed by`, which have a value only in a process instance. */
-export function actorCalls(text: string, kind: TextKind): readonly CallNode[] {
-  const names = [STARTED_BY, COMPLETED_BY].filter((name) => text.includes(name));
+/** The calls of the functions that have a value only in a process instance. */
+export function instanceCalls(text: string, kind: TextKind): readonly CallNode[] {
+  const names = [STARTED_BY, COMPLETED_BY, CAUGHT_ERROR].filter((name) => text.includes(name));
   return names.length === 0 ? [] : callsInText(text, kind).filter(({ name }) => names.includes(name));
+}
+
+/** The calls of `started by` and `completed by`. */
+export function actorCalls(text: string, kind: TextKind): readonly CallNode[] {
+  return instanceCalls(text, kind).filter(({ name }) => name !== CAUGHT_ERROR);
 }
 
 /** At any depth, an outer call before those in its arguments. Calls of a function that the expression defines are left out. */

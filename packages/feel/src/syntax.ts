@@ -2,7 +2,8 @@
 export type * from './ast.js';
 export { readExpression, readUnaryTests, type ParseFailure, type ParseResult } from './parser/grammar.js';
 export { missingFunctions } from './missing-functions.js';
-export { actorCalls, argumentsOf, callsOf, type TextKind } from './function-calls.js';
+export { actorCalls, argumentsOf, callsOf, instanceCalls, type TextKind } from './function-calls.js';
 export { COMPLETED_BY, STARTED_BY } from './builtins/actors.js';
+export { CAUGHT_ERROR } from './builtins/caught-error.js';
 export { FROM_AI_PARAMETERS } from './builtins/from-ai.js';
 export { secretNamesOf, secretUsesOf, type SecretUse, type SecretUseKind } from './secret-references.js';

@@ -1,6 +1,6 @@
 /** Finds what keeps a task list from showing a form. The engine stores a form without reading its fields. */
 import { readFormExpression, readFormUnaryTests } from '@grevy/feel/forms';
-import { actorCalls } from '@grevy/feel/syntax';
+import { instanceCalls } from '@grevy/feel/syntax';
 import { MAX_CHECKED_FORM_CHARACTERS } from './limits.js';
 import { CONDITIONS, FEEL_PROPERTIES, feelIn } from './form-expressions.js';
 import { fieldsOfForm, FORM_FIELD_TYPES, parseForm, propertyOf, type FormField } from './form-fields.js';
@@ -55,9 +55,9 @@ class FieldChecker {
         if (this.isExhausted) return;
         const error = syntaxErrorOf(name, expression);
         if (error !== undefined) yield `has a syntax error in ${name}: ${error}`;
-        const [call] = actorCalls(expression, 'expression');
+        const [call] = instanceCalls(expression, 'expression');
         if (call !== undefined)
-          yield `calls '${call.name}' in ${name}, which gives null in a form: give the task its result with an input mapping`;
+          yield `calls '${call.name}' in ${name}, which gives null in a form: give the task its result with a mapping`;
       }
     }
   }

@@ -135,7 +135,7 @@ describe('a BPMN file', () => {
   });
 });
 
-describe('a call of started by or completed by', () => {
+describe('a call of started by, completed by or caught error', () => {
   const mapped = (direction: string, source: string) =>
     bpmn(
       extended(
@@ -157,6 +157,7 @@ describe('a call of started by or completed by', () => {
     [mapped('output', 'completed by("py")'), 'completed by("py") gives null: the process has no user task'],
     [script('completed by("pay")'), 'the process has no user task with that ID'],
     [mapped('input', 'completed by()'), 'completed by() gives null here'],
+    [mapped('output', 'caught error().code'), 'only in the output mappings of an error boundary event'],
     [script('started by("pay")'), "'started by' with 1 argument does not exist"],
   ])('is named where it always gives null: %#', (model, words) => {
     expect(messages(model)).toEqual(one(words));

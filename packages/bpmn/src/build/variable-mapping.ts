@@ -4,7 +4,7 @@
  * Input targets build fresh contexts. Output targets that are nested keep the other entries of the variable that they
  * write into, at every level: `a.b` becomes `{a:if (a != null) then context merge(a,{b:…}) else {b:…}}`.
  */
-import { readExpression, secretNamesOf } from '@grevy/feel/syntax';
+import { CAUGHT_ERROR, instanceCalls, readExpression, secretNamesOf } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
 import { extensionOf, isZeebe, type BpmnDocument } from '../document/bpmn-document.js';
 import { featureOf8_10, featureOf8_9 } from '../document/semantics.js';
@@ -46,7 +46,8 @@ export function variableMapping(
     name,
     source: typeof target === 'string' ? target : nestedText(target, direction, [name]),
   }));
-  return { text, compiled: result.expression.compiled, targets: entries, secretNames };
+  const readsCaughtError = instanceCalls(text, 'expression').some(({ name }) => name === CAUGHT_ERROR);
+  return { text, compiled: result.expression.compiled, targets: entries, secretNames, readsCaughtError };
 }
 
 /** Targets by the names of their paths: the text of a source, or the targets below. */

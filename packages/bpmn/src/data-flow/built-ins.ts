@@ -1,6 +1,17 @@
 /** The types of FEEL's built-in functions, as far as they are fixed. */
-import type { Node } from '@grevy/feel/syntax';
-import { BOOLEAN, listOf, NUMBER, orElse, STRING, TEMPORAL, type Kind, type Shape } from './shape.js';
+import { CAUGHT_ERROR, type Node } from '@grevy/feel/syntax';
+import {
+  BOOLEAN,
+  listOf,
+  NUMBER,
+  objectOf,
+  orElse,
+  STRING,
+  TEMPORAL,
+  type Fields,
+  type Kind,
+  type Shape,
+} from './shape.js';
 
 interface Signature {
   readonly result: Shape;
@@ -9,6 +20,10 @@ interface Signature {
 }
 
 export const AGGREGATES = ['sum', 'product', 'mean', 'median', 'stddev'];
+
+export const CAUGHT_ERROR_FIELDS: Fields = new Map(
+  ['code', 'message', 'elementId'].map((name) => [name, { shape: STRING }]),
+);
 
 export const SIGNATURES: ReadonlyMap<string, Signature> = new Map(
   (
@@ -32,6 +47,7 @@ export const SIGNATURES: ReadonlyMap<string, Signature> = new Map(
       [TEMPORAL, undefined, 'time,date and time,duration,years and months duration'],
       [listOf(STRING), 'string', 'split,extract'],
       [orElse(STRING, 'unproven-null'), undefined, 'started by,completed by'],
+      [orElse(objectOf(CAUGHT_ERROR_FIELDS, 'whole'), 'unproven-null'), undefined, CAUGHT_ERROR],
     ] as const
   ).flatMap(([result, first, names]) => names.split(',').map((name) => [name, { result, first }] as const)),
 );

@@ -10,4 +10,6 @@ export interface VariableMapping {
   readonly targets: readonly { readonly name: string; readonly source: string }[];
   /** The secrets that input mappings refer to as `camunda.secrets.NAME` (spec 36 §7). */
   readonly secretNames: readonly string[];
+  /** Whether the expression calls `caught error` (spec 11 §11.11.4). */
+  readonly readsCaughtError: boolean;
 }

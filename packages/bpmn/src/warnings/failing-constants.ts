@@ -13,7 +13,7 @@ import {
   type FeelValue,
   type ResultType,
 } from '@grevy/feel';
-import { actorCalls } from '@grevy/feel/syntax';
+import { instanceCalls } from '@grevy/feel/syntax';
 import { isFeel } from '../expression/expression-compiler.js';
 import { BPMN_LIMITS } from '../limits.js';
 import { JOB_PRIORITY_RANGE, jobPriorityOf } from '../model/job-priority.js';
@@ -88,7 +88,7 @@ export function failureOfConstant(text: string, expected: ExpectedResult): strin
 function constantValueOf(expression: string): FeelValue | undefined {
   const compiled = compile(expression);
   if (!compiled.ok || compiled.expression.freeNames.length > 0) return undefined;
-  if (actorCalls(expression, 'expression').length > 0) return undefined;
+  if (instanceCalls(expression, 'expression').length > 0) return undefined;
   const asked = new Set<'clock' | 'random'>();
   const runtime: FeelRuntime = {
     get nowMs() {

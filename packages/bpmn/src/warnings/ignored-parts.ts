@@ -1,5 +1,5 @@
 /** Finds the parts of a BPMN file that deploy but are not executed, or cannot work. */
-import { COMPLETED_BY, missingFunctions } from '@grevy/feel/syntax';
+import { CAUGHT_ERROR, COMPLETED_BY, missingFunctions } from '@grevy/feel/syntax';
 import { formProblems } from '@grevy/forms';
 import { descendantsOf, type XmlAttribute, type XmlDocument, type XmlElement } from '@grevy/xml';
 import { BpmnDocument, childOf, isBpmn, textOf } from '../document/bpmn-document.js';
@@ -12,6 +12,7 @@ import { EXECUTED_EXTENSIONS, type ExecutedExtension } from './executed-extensio
 import { failureOfConstant, type ExpectedResult } from './failing-constants.js';
 import { IGNORED_ACTIVITY_ATTRIBUTES, IGNORED_ELEMENTS, MODELER_ATTRIBUTES } from './ignored-features.js';
 import { loopWithoutWaiting } from './loops-without-waiting.js';
+import { misplacedCaughtError } from './misplaced-caught-errors.js';
 import { undrawnElements } from './undrawn-elements.js';
 import { unknownCompleters } from './unknown-completers.js';
 import { unresolvedSecrets } from './unresolved-secrets.js';
@@ -153,6 +154,10 @@ function* faultsOfExpression(
   if (isFeel(text) && !isMappedFunction(COMPLETED_BY, element)) {
     for (const fault of unknownCompleters(element, text.slice(1), document))
       yield { element, text: fault, kind: 'missing-reference' };
+  }
+  if (isFeel(text) && !isMappedFunction(CAUGHT_ERROR, element)) {
+    const fault = misplacedCaughtError(element, text.slice(1));
+    if (fault !== undefined) yield { element, text: fault, kind: 'unknown-function' };
   }
   const missing = [...missingCalls(element, text)];
   yield* missing;

@@ -214,11 +214,11 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
   COMPENSATION_SUBSCRIPTION: ({ state }, { key, value, createdMs }) =>
     compensationSubscriptionSet(state, key, value, createdMs),
 
-  EVENT_TRIGGER({ state }, { key, scopeKey, targetElementId, variables }) {
+  EVENT_TRIGGER({ state }, { key, scopeKey, targetElementId, variables, caughtError }) {
     const { value } = state.instanceOf(scopeKey);
     const { processInstanceKey, processDefinitionKey } = value;
     const element = state.modelElement(value);
-    const trigger = { key, targetElementId, variables, processInstanceKey };
+    const trigger = { key, targetElementId, variables, processInstanceKey, caughtError };
     if (element.elementType === 'PROCESS' && element.startEvents.some(({ id }) => id === targetElementId))
       return state.processStartTriggers.table.insert(key, { processDefinitionKey, trigger });
 

@@ -14,6 +14,7 @@ export const triggering: Applier<'PROCESS_EVENT'> = (state, key, value) => {
     targetElementId: value.targetElementId,
     variables: value.variables,
     processInstanceKey: value.processInstanceKey,
+    caughtError: value.caughtError,
   };
   if (value.scopeKey === value.processDefinitionKey) {
     state.processStartTriggers.table.put(key, { processDefinitionKey: value.processDefinitionKey, trigger });

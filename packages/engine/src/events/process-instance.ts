@@ -1,6 +1,6 @@
 /** PROCESS_INSTANCE events: the life of element instances and the counters of their scopes (spec 10 §2.5, 11 §11.1). */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
-import { NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import {
   copyOf,
   type ChangedInstance,
@@ -303,6 +303,7 @@ function storeResultOfCalledProcess(state: EngineState, key: Key, value: Value):
     targetElementId: activity.id,
     variables: localDocument(state, key),
     processInstanceKey: caller.value.processInstanceKey,
+    caughtError: EMPTY_DOCUMENT,
   };
   const { eventScope } = caller;
   state.elementInstances.put(caller.key, {
@@ -311,7 +312,7 @@ function storeResultOfCalledProcess(state: EngineState, key: Key, value: Value):
   });
 }
 
-/** The element has come that was given variables before (events/variable.ts). */
+/** An element that was given variables in advance (events/variable.ts) is now activated. */
 function awaitNoLonger(state: EngineState, key: Key, processInstanceKey: Key): void {
   const instance = state.elementInstances.get(processInstanceKey);
   if (instance?.awaitedScopes.includes(key) !== true) return;
@@ -320,8 +321,8 @@ function awaitNoLonger(state: EngineState, key: Key, processInstanceKey: Key): v
 }
 
 /**
- * The instance goes, and with it its event scope, its variables, those of elements that will not come any more, the
- * lock of the message that started it, its runtime instructions, and the completions that it knows.
+ * Removes an element instance with its event scope, its variables, the variables of elements that will never be activated,
+ * the lock of its start message, its runtime instructions and its task completions.
  */
 function remove(state: EngineState, key: Key): void {
   removeVariables(state, key);

@@ -175,11 +175,12 @@ const READERS: Readers = {
 
   EVENT_TRIGGER: (state, { key: scopeKey, eventScope }) =>
     [...present(state.processStartTriggers.of(scopeKey)), ...eventScope.triggers].map(
-      ({ key, targetElementId, variables }) => ({
+      ({ key, targetElementId, variables, caughtError }) => ({
         key,
         scopeKey,
         targetElementId,
         variables,
+        caughtError,
       }),
     ),
 };

@@ -1,6 +1,6 @@
 /** The part of an element instance that receives events (spec 11 §11.2), stored inside the element instance. */
 import { EMPTY_DOCUMENT } from '@grevy/protocol';
-import { object, type Infer } from '@grevy/protocol/schema';
+import { object, STORED_ONLY_SINCE_1_4, type Infer } from '@grevy/protocol/schema';
 
 /** An event that has hit the scope and waits for the element that takes it over. */
 export const eventTrigger = object((field) => ({
@@ -9,6 +9,8 @@ export const eventTrigger = object((field) => ({
   targetElementId: field.identifier(),
   variables: field.document(EMPTY_DOCUMENT),
   processInstanceKey: field.key(),
+  /** The value of `caught error()`; empty unless the target is an error event that calls that function. */
+  caughtError: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_4),
 }));
 export type EventTrigger = Infer<typeof eventTrigger>;
 

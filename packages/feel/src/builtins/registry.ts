@@ -4,6 +4,7 @@ import type { Builtin } from './builtin.js';
 import { ACTOR_FUNCTIONS } from './actors.js';
 import { BASE64_FUNCTIONS } from './base64.js';
 import { BOOLEAN_FUNCTIONS } from './boolean.js';
+import { CAUGHT_ERROR_FUNCTION } from './caught-error.js';
 import { CONTEXT_FUNCTIONS } from './context.js';
 import { CONVERSION_FUNCTIONS } from './conversion.js';
 import { FROM_AI_FUNCTIONS } from './from-ai.js';
@@ -32,6 +33,7 @@ export const BUILTINS: readonly Builtin[] = [
   ...TEMPORAL_FUNCTIONS,
   ...FROM_AI_FUNCTIONS,
   ...ACTOR_FUNCTIONS,
+  CAUGHT_ERROR_FUNCTION,
 ];
 
 const BY_NAME = new Map<string, Builtin[]>();

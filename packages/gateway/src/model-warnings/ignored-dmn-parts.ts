@@ -1,6 +1,6 @@
 /** Finds the parts of a DMN file that deploy but are not executed. */
 import { type IgnoredPart, ZEEBE_NAMESPACE } from '@grevy/bpmn';
-import { actorCalls, missingFunctions, type TextKind } from '@grevy/feel/syntax';
+import { instanceCalls, missingFunctions, type TextKind } from '@grevy/feel/syntax';
 import { descendantsOf, type XmlDocument, type XmlElement } from '@grevy/xml';
 
 const UNKNOWN = 'this server does not know it';
@@ -33,9 +33,9 @@ export function* ignoredDmnParts({ root }: XmlDocument): Generator<IgnoredPart> 
     for (const missing of missingFunctions(element.text().trim(), kind, (name) => definedNames.has(name))) {
       yield { element, text: `${missing} does not exist: the call gives null`, kind: 'unknown-function' };
     }
-    for (const name of new Set(actorCalls(element.text().trim(), kind).map((call) => call.name))) {
+    for (const name of new Set(instanceCalls(element.text().trim(), kind).map((call) => call.name))) {
       if (definedNames.has(name)) continue;
-      const text = `the FEEL function '${name}' gives null in a decision: pass its result with an input mapping`;
+      const text = `the FEEL function '${name}' gives null in a decision: pass its result with a mapping`;
       yield { element, text, kind: 'unknown-function' };
     }
   }

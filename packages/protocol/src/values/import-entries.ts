@@ -10,6 +10,7 @@ import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
 import type { Infer, VariantOf, Words } from '../schema/description.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_1_4 } from '../schema/since.js';
 import { compensationSubscription } from './compensation-subscription.js';
 import { conditionalSubscription } from './conditional-subscription.js';
 import { decisionRequirements } from './decision-requirements.js';
@@ -106,6 +107,8 @@ const eventTrigger = object((field) => ({
   scopeKey: field.key(),
   targetElementId: field.identifier(),
   variables: field.document(EMPTY_DOCUMENT),
+  /** The value of `caught error()`, which only Grevy stores. */
+  caughtError: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_4),
 }));
 
 const NO_ATTRIBUTES = userTaskAttributes.create({});

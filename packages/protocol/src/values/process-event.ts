@@ -5,6 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_1_4 } from '../schema/since.js';
 
 export const processEvent = object((field) => ({
   /** Element instance key, or process definition key for a start event. */
@@ -16,6 +17,8 @@ export const processEvent = object((field) => ({
   processDefinitionKey: field.key(NO_KEY),
   processInstanceKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
+  /** The value of `caught error()`, if the element that reacts calls that function; empty in TRIGGERED. */
+  caughtError: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_4),
 }));
 export type ProcessEventValue = Infer<typeof processEvent>;
 

@@ -6,6 +6,7 @@ import { type WrittenValue, writtenValuesOf } from '../entities/variables/writte
 import { MAX_CALL_DEPTH, MAX_KEPT_INSTANCE_MASKS } from '../limits.js';
 import { RESULT_LIMIT_BYTES, resultTooLarge, ResultTooLargeError } from '../result-size.js';
 import type { Database } from '../storage/sqlite.js';
+import { TERMINATED } from '../storage/states.js';
 import { independentTextsIn } from './independent-texts.js';
 import { scalarsIn } from './json-tokens.js';
 import type { MaskedNames } from './masked-names.js';
@@ -14,7 +15,7 @@ import { type ModelSources, modelSourcesOf } from './model-sources.js';
 import { TextFinder } from './text-finder.js';
 
 export interface InstanceMask {
-  /** The masked values of the instance and of its callers, as JSON text. */
+  /** The masked values of the instance, of its callers, and of the instances whose errors they may have read, as JSON text. */
   readonly values: readonly string[];
   /** The texts that contain a masked value without being a copy of it. */
   readonly independentTexts?: readonly string[];
@@ -48,6 +49,8 @@ const MODELS = `${TREE} SELECT definition AS key FROM tree UNION SELECT definiti
 
 const WITH_TASKS = `${TREE} SELECT key FROM tree WHERE EXISTS (SELECT 1 FROM userTasks WHERE instance = tree.key)`;
 
+const TERMINATED_CALLS = `SELECT key FROM processInstances WHERE root = ?1 AND +state = ${TERMINATED}`;
+
 /** The audit log has the assignees that commands have named, but not those that an expression has taken from a variable. */
 const PEOPLE = `${TREE} SELECT username AS name FROM instanceStarters WHERE instance = ?1
   UNION SELECT assignee FROM tree CROSS JOIN auditLog ON instance = tree.key WHERE assignee IS NOT NULL`;
@@ -64,6 +67,7 @@ export class InstanceMasks {
   });
   readonly #instance = remembering((key) => this.#readInstance(key));
   readonly #hierarchy = remembering((root) => this.#readHierarchy(root));
+  readonly #thrownValues = remembering((root) => this.#readThrownValues(root));
   readonly #model = remembering((key) => this.#readModel(key));
 
   constructor(
@@ -90,7 +94,7 @@ export class InstanceMasks {
     if (top === undefined) return { values: [] };
     // A gap or an older release has left no trace of the caller, so any value that it has passed may be a masked one.
     const passed = top.parent === null ? [] : top.written.filter(({ isInitial }) => isInitial === 1);
-    const masked = [...chain.flatMap((each) => each.masked), ...passed];
+    const masked = [...chain.flatMap((each) => each.masked), ...passed, ...this.#thrownValues(top.root)];
     const values = distinctValues(masked);
     if (values.length === 0) return { values };
 
@@ -120,6 +124,23 @@ export class InstanceMasks {
     return chain;
   }
 
+  /** `caught error()` carries a message from a called instance to its callers. Such an error has terminated the called instance. */
+  #readThrownValues(root: number): readonly WrittenValue[] {
+    const terminated = this.database.prepare<{ key: number }>(TERMINATED_CALLS).all(root);
+    if (terminated.length === 0 || !this.#hierarchy(root).readsCaughtErrors) return [];
+    const distinct = new Map<string, WrittenValue>();
+    let bytes = 0;
+    for (const { key } of terminated) {
+      for (const written of this.#instance(key)?.masked ?? []) {
+        if (distinct.has(written.value)) continue;
+        distinct.set(written.value, written);
+        bytes += estimatedBytes(written);
+      }
+      if (bytes > RESULT_LIMIT_BYTES) throw resultTooLarge();
+    }
+    return [...distinct.values()];
+  }
+
   #readInstance(key: number): Instance | undefined {
     const row = this.database
       .prepare<Pick<RemovedCallerRow, 'parent' | 'root'> & { kept: string | null }>(INSTANCE)
@@ -143,6 +164,7 @@ export class InstanceMasks {
     return {
       constants: models.flatMap(({ constants }) => constants),
       computedNames: models.flatMap(({ computedNames }) => computedNames),
+      readsCaughtErrors: models.some(({ readsCaughtErrors }) => readsCaughtErrors),
       textsOfPeople: [...new Set([...people, ...independentTextsIn(entered, this.names, [])])],
     };
   }

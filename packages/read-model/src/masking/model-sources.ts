@@ -22,6 +22,8 @@ export interface ModelSources {
   readonly constants: readonly string[];
   /** The variables that are calculated without naming a masked one. */
   readonly computedNames: readonly string[];
+  /** Whether a mapping may copy the code or the message of a BPMN error into a variable. */
+  readonly readsCaughtErrors: boolean;
 }
 
 export function namesIn(expression: string): readonly string[] {
@@ -44,6 +46,9 @@ export function modelSourcesOf(file: Uint8Array, names: MaskedNames): ModelSourc
   return {
     constants: elements.flatMap(constantsOf),
     computedNames: [...isComputed.keys()].filter((name) => isComputed.get(name) === true),
+    readsCaughtErrors: elements.some(
+      (element) => element.attribute('source')?.includes('caught error') === true,
+    ),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Finds static texts of a process that were meant as expressions, such as `assignee="started by()"`. */
-import { actorCalls, missingFunctions, readExpression } from '@grevy/feel/syntax';
+import { instanceCalls, missingFunctions, readExpression } from '@grevy/feel/syntax';
 import { BPMN_LIMITS } from '../../limits.js';
 import type { DataFlow } from '../data-flow.js';
 import type { ElementData, ModelText } from '../element-data.js';
@@ -39,7 +39,7 @@ export function* missingEqualsSigns(flow: DataFlow): Generator<Mistake> {
 /** No string is a condition, and no user or group has a name like a call or a list. */
 function cannotBeStatic(feel: string, { xml, name }: ModelText): boolean {
   if (name === 'completionCondition') return true;
-  if (/\w\(/.test(feel) && actorCalls(feel, 'expression').length > 0) return true;
+  if (/\w\(/.test(feel) && instanceCalls(feel, 'expression').length > 0) return true;
   return (
     xml.localName === 'assignmentDefinition' &&
     (callsBuiltIn(feel) || (/^\[\s*"/.test(feel) && readExpression(feel).ok))

@@ -1,5 +1,6 @@
 /** Finds variables and fields that are read but never written, or the reverse, and that resemble others. */
 import type { ProcessElement } from '../../model/elements.js';
+import { CAUGHT_ERROR_FIELDS } from '../built-ins.js';
 import type { DataFlow, PlacedRead } from '../data-flow.js';
 import type { ElementData } from '../element-data.js';
 import { groupBy } from '../../group-by.js';
@@ -182,6 +183,8 @@ class Finder {
   }
 
   #missingField(name: string, { shape, name: ownerName }: Operand, placed: PlacedRead): string | undefined {
+    if (ownerName === undefined && shape.object?.fields === CAUGHT_ERROR_FIELDS)
+      return `caught error() has no field '${name}'. Its fields are ${[...CAUGHT_ERROR_FIELDS.keys()].join(', ')}.`;
     if (isMappingOfUnknownResult(placed) || !this.flow.models.budget.spend(name.length)) return undefined;
     const owner = ownerName === undefined ? 'The value' : `'${ownerName}'`;
     const kind = kindOf(shape);

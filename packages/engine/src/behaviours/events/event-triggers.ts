@@ -25,7 +25,12 @@ export function storeResult(context: ElementContext, variables: JsonDocument): v
 }
 
 /** PROCESS_EVENT TRIGGERING; the applier stores the trigger if the event scope still accepts it. */
-function writeTriggering(scope: ElementContext, targetElementId: string, variables: JsonDocument): Key {
+function writeTriggering(
+  scope: ElementContext,
+  targetElementId: string,
+  variables: JsonDocument,
+  caughtError = EMPTY_DOCUMENT,
+): Key {
   const { processing, key, value } = scope;
   return processing.newEvent('PROCESS_EVENT', 'TRIGGERING', {
     scopeKey: key,
@@ -34,6 +39,7 @@ function writeTriggering(scope: ElementContext, targetElementId: string, variabl
     processDefinitionKey: value.processDefinitionKey,
     processInstanceKey: value.processInstanceKey,
     tenantId: value.tenantId,
+    caughtError,
   });
 }
 
@@ -57,8 +63,8 @@ export function waitsForEvent(state: EngineState, instance: ElementInstance, tar
 }
 
 /**
- * What a boundary event activates in a scope that has listed the children to terminate would stay for ever, and the scope
- * with it. The reference lets it.
+ * A terminating scope lists its children once. An element that a boundary event activates afterwards would never be terminated,
+ * and neither would the scope. Zeebe allows that activation.
  */
 function wouldOutliveScope(
   processing: Processing,
@@ -94,16 +100,21 @@ export function catchEventById(scope: ElementContext, eventId: string): CatchEve
  * Triggers a catch event on the scope instance that subscribed to it. The caller has checked CAN_TRIGGER_ELEMENT and
  * has written the records that belong to the kind of event.
  */
-export function triggerCatchEvent(scope: ElementContext, event: CatchEvent, variables: JsonDocument): void {
-  const triggerKey = writeTriggering(scope, event.id, variables);
-  continueTriggered(scope, event, { key: triggerKey, targetElementId: event.id, variables });
+export function triggerCatchEvent(
+  scope: ElementContext,
+  event: CatchEvent,
+  variables: JsonDocument,
+  caughtError = EMPTY_DOCUMENT,
+): void {
+  const triggerKey = writeTriggering(scope, event.id, variables, caughtError);
+  continueTriggered(scope, event, { key: triggerKey, targetElementId: event.id, variables, caughtError });
 }
 
 /** What follows PROCESS_EVENT TRIGGERING (spec 11 §11.4). */
 function continueTriggered(
   scope: ElementContext,
   event: CatchEvent,
-  trigger: Pick<EventTrigger, 'key' | 'targetElementId' | 'variables'>,
+  trigger: Omit<EventTrigger, 'processInstanceKey'>,
 ): void {
   const { processing, key, value } = scope;
   if (event.elementType === 'START_EVENT') {
@@ -132,21 +143,21 @@ function dropEarlierTriggers(scope: ElementContext, { id }: StartEvent): void {
 export function activateTriggeredEvent(
   scope: ElementContext,
   event: BoundaryEvent | IntermediateCatchEvent,
-  trigger: Pick<EventTrigger, 'key' | 'targetElementId' | 'variables'>,
+  trigger: Omit<EventTrigger, 'processInstanceKey'>,
 ): void {
   writeTriggered(scope, trigger);
-  activateEvent(scope, event, scope.value.flowScopeKey, trigger.variables);
+  activateEvent(scope, event, scope.value.flowScopeKey, trigger);
   // The token has moved, and rests here while the listeners run.
   const { start, end } = event.listeners;
   if (start.length + end.length > 0) fireInclusiveJoins(scope.processing, scope.value.flowScopeKey);
 }
 
-/** Activates an event whose trigger has been taken over; it keeps the trigger's variables until it completes. */
+/** Activates an event whose trigger has been taken over. The event keeps the trigger's variables and error until it completes. */
 export function activateEvent(
   context: ElementContext,
   event: BoundaryEvent | IntermediateCatchEvent | StartEvent,
   flowScopeKey: Key,
-  variables: JsonDocument,
+  { variables, caughtError }: Pick<EventTrigger, 'variables' | 'caughtError'>,
 ): void {
   const { processing } = context;
   const value = valueFor(context.value, event, flowScopeKey);
@@ -154,12 +165,13 @@ export function activateEvent(
   const activated: ElementContext = { ...context, element: event, key, value };
   if (event.listeners.start.length > 0) {
     mergeLocal(processing, key, value, variables);
-    storeResult(activated, variables);
+    writeTriggering(activated, event.id, variables, caughtError);
     startNextListener(activated, 'start');
     return;
   }
   writeActivated(activated);
   mergeLocal(processing, key, value, variables);
+  if (caughtError !== EMPTY_DOCUMENT) writeTriggering(activated, event.id, EMPTY_DOCUMENT, caughtError);
   requestCompletion(activated);
 }
 
@@ -176,5 +188,6 @@ export function writeTriggered(
     processDefinitionKey: value.processDefinitionKey,
     processInstanceKey: value.processInstanceKey,
     tenantId: value.tenantId,
+    caughtError: EMPTY_DOCUMENT,
   });
 }

@@ -30,6 +30,7 @@ export function startProcess(
     processDefinitionKey,
     processInstanceKey,
     tenantId: definition.tenantId,
+    caughtError: EMPTY_DOCUMENT,
   });
   const value = VALUE_TYPES.PROCESS_INSTANCE.value.with(valueForProcess(definition, processInstanceKey), {
     businessId,
@@ -56,7 +57,7 @@ export function activateTriggeredStartEvent(
   trigger: EventTrigger,
 ): void {
   takeStartTrigger(context, trigger);
-  activateEvent(context, event, context.key, trigger.variables);
+  activateEvent(context, event, context.key, trigger);
 }
 
 export function takeStartTrigger({ processing, key, value }: ElementContext, trigger: EventTrigger): void {
@@ -67,6 +68,7 @@ export function takeStartTrigger({ processing, key, value }: ElementContext, tri
     processDefinitionKey: value.processDefinitionKey,
     processInstanceKey: key,
     tenantId: value.tenantId,
+    caughtError: EMPTY_DOCUMENT,
   };
   processing.event('PROCESS_EVENT', 'TRIGGERED', trigger.key, triggered);
 }

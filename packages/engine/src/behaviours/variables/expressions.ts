@@ -22,8 +22,9 @@ import type { Processing } from '../../kernel/processing.js';
 import { variableOf } from '../../state/variable-scopes.js';
 import { actorFunction } from './actor-functions.js';
 import { camundaOfScope } from './camunda-variable.js';
+import { caughtErrorFunction } from './caught-error-function.js';
 
-/** What an evaluation needs of the processing of a command. A query provides it without one. */
+/** The parts of a command's processing that an evaluation needs. A query provides them without a command. */
 export type Evaluator = Pick<Processing, 'state' | 'feelRuntime' | 'expressionBudget'>;
 
 /**
@@ -44,7 +45,7 @@ function valueOf(
   return name === CAMUNDA_VARIABLE ? camundaOfScope(state, scopeKey) : undefined;
 }
 
-/** Where an expression finds what it asks for. */
+/** The variables and functions of an expression. */
 export interface EvaluationContext {
   readonly lookup: Lookup;
   readonly runtime: FeelRuntime;
@@ -57,7 +58,10 @@ export function evaluationContextOf(processing: Evaluator, scopeKey: Key): Evalu
 /** The runtime of the batch, with the functions whose results depend on the scope. */
 function runtimeOf({ state, feelRuntime, expressionBudget: budget }: Evaluator, scopeKey: Key): FeelRuntime {
   const { nowMs, zone, random, functions } = feelRuntime;
-  const get = (name: string) => actorFunction(state, scopeKey, name) ?? functions?.get(name);
+  const get = (name: string) =>
+    actorFunction(state, scopeKey, name) ??
+    caughtErrorFunction(state, scopeKey, name) ??
+    functions?.get(name);
   return { nowMs, zone, random, functions: { get }, budget };
 }
 
@@ -72,7 +76,7 @@ export function withWarnings(message: string, warnings: readonly Warning[]): str
   return `${message} The evaluation reported the following warnings:\n${lines.join('\n')}`;
 }
 
-/** A value and what is needed to complain about it. */
+/** A result, with the details that an error message about it needs. */
 export interface Evaluated {
   readonly value: FeelValue;
   readonly warnings: readonly Warning[];

@@ -5,7 +5,8 @@ import {
   isCaught,
   uncaughtErrorMessage,
 } from '../../behaviours/events/catch-event-search.js';
-import { canTriggerElement, triggerCatchEvent } from '../../behaviours/events/event-triggers.js';
+import { triggerErrorEvent } from '../../behaviours/events/caught-errors.js';
+import { canTriggerElement } from '../../behaviours/events/event-triggers.js';
 import { checkLease } from '../../behaviours/jobs/job-leases.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
@@ -59,7 +60,9 @@ export const throwError = guarded<'JOB', KeyedJob>({
     }
     writeErrorThrown(processing, key, thrown);
     const scope = contextOf(processing, ELEMENTS, found.instance.key, found.instance.value);
-    triggerCatchEvent(scope, found.event, thrown.variables);
+    const { elementId } = state.instanceOf(thrown.elementInstanceKey).value;
+    const error = { code: thrown.errorCode, message: thrown.errorMessage, elementId };
+    triggerErrorEvent(scope, found.event, error, thrown.variables);
   },
 });
 

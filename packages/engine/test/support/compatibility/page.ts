@@ -63,6 +63,7 @@ A deployment succeeds with a warning, which says what happens instead, for:
 - Cycles with a start date, which [do not keep their day and time](../guides/messages-and-timers.md#run-a-process-on-a-schedule).
 - Elements that a partly drawn diagram [does not show](cli.md#lay-out-diagrams).
 - Calls of \`completed by\` that name no user task of the process, and calls of it or of \`started by\` in a decision or a form.
+- Calls of \`caught error\` outside of the output mappings of an error boundary event or an error start event.
 
 Processes that are not executable are not checked. A deployment reports at most 1,000 warnings, and the gateway also logs them.
 

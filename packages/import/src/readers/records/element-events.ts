@@ -209,7 +209,12 @@ function storeResultOfCalledProcess({ instances, resources }: FoldedState, { key
   const variables = documentFromEntries(result.map((variable) => [variable.name, variable.value]));
   putEntry(caller, {
     type: 'EVENT_TRIGGER',
-    value: { key, scopeKey: caller.key, targetElementId: activity.id, variables },
+    value: INSTANCE_ENTRIES.EVENT_TRIGGER.create({
+      key,
+      scopeKey: caller.key,
+      targetElementId: activity.id,
+      variables,
+    }),
   });
 }
 
@@ -337,7 +342,10 @@ export function foldProcessEvent(state: FoldedState, { key, intent, value }: Eve
     ? instances.ensureElement(processInstanceKey, processInstanceKey)
     : instances.element(scopeKey);
   if (scope === undefined) return;
-  putEntry(scope, { type: 'EVENT_TRIGGER', value: { key, scopeKey: scope.key, targetElementId, variables } });
+  putEntry(scope, {
+    type: 'EVENT_TRIGGER',
+    value: INSTANCE_ENTRIES.EVENT_TRIGGER.create({ key, scopeKey: scope.key, targetElementId, variables }),
+  });
   const target = resources.model(processDefinitionKey)?.elementsById.get(targetElementId);
   if (
     target?.elementType === 'START_EVENT' &&

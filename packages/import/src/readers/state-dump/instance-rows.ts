@@ -137,7 +137,7 @@ export const INSTANCE_ROWS: Readonly<Partial<Record<string, Reader>>> = {
     const scopeKey =
       dumped.resources.definition(keyOfText(scope)) === undefined ? keyOfText(scope) : processInstanceKey;
     const value = { key: keyOfText(event), scopeKey, targetElementId: fields.text('elementId'), variables };
-    dumped.own(scopeKey, { type: 'EVENT_TRIGGER', value });
+    dumped.own(scopeKey, { type: 'EVENT_TRIGGER', value: INSTANCE_ENTRIES.EVENT_TRIGGER.create(value) });
   },
   RUNTIME_INSTRUCTIONS(row, { runtimeInstructions }) {
     const instructions = row

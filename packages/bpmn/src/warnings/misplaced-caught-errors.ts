@@ -1,0 +1,21 @@
+/** Finds a call of `caught error` in a place that has no error (spec 11 §11.11.4). */
+import { CAUGHT_ERROR, instanceCalls } from '@grevy/feel/syntax';
+import type { XmlElement } from '@grevy/xml';
+import { childOf, isBpmn, isZeebe } from '../document/bpmn-document.js';
+
+/**
+ * @param element has the expression in an attribute, or as its text
+ * @param expression without a leading `=`
+ */
+export function misplacedCaughtError(element: XmlElement, expression: string): string | undefined {
+  const isCalled = instanceCalls(expression, 'expression').some(({ name }) => name === CAUGHT_ERROR);
+  if (!isCalled || isOutputOfErrorCatchEvent(element)) return undefined;
+  return 'caught error() works only in the output mappings of an error boundary event or an error start event: map it to a variable there';
+}
+
+function isOutputOfErrorCatchEvent(element: XmlElement): boolean {
+  // An output mapping stands in the `ioMapping` in the `extensionElements` of its event.
+  const event = isZeebe(element, 'output') ? element.parent?.parent?.parent : undefined;
+  if (event === undefined || childOf(event, 'errorEventDefinition') === undefined) return false;
+  return isBpmn(event, 'boundaryEvent') || isBpmn(event, 'startEvent');
+}

@@ -1,0 +1,29 @@
+/** Hands a BPMN error to its catch event, whose output mappings read it with `caught error()` (spec 11 §11.11.4). */
+import type { CatchEvent } from '@grevy/bpmn';
+import { EMPTY_DOCUMENT, type JsonDocument } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { triggerCatchEvent } from './event-triggers.js';
+
+interface ThrownError {
+  readonly code: string;
+  readonly message: string;
+  /** The task or end event that has thrown the error, which may belong to a called process. */
+  readonly elementId: string;
+}
+
+/** A boundary event needs another record to keep the error, so the error is stored only for an event that reads it. */
+export function triggerErrorEvent(
+  scope: ElementContext,
+  event: CatchEvent,
+  error: ThrownError,
+  variables = EMPTY_DOCUMENT,
+): void {
+  const isStored =
+    event.outputMappings?.readsCaughtError === true && scope.processing.state.featureLevel.has('GREVY_1_4');
+  triggerCatchEvent(
+    scope,
+    event,
+    variables,
+    isStored ? (JSON.stringify(error) as JsonDocument) : EMPTY_DOCUMENT,
+  );
+}

@@ -1,0 +1,16 @@
+/** The FEEL function `caught error`, as a scope sees it (spec 11 §11.11.4). */
+import { fromJson, type FeelFunctionDefinition } from '@grevy/feel';
+import { CAUGHT_ERROR } from '@grevy/feel/syntax';
+import { EMPTY_DOCUMENT, type Key } from '@grevy/protocol';
+import type { EngineState } from '../../state/engine-state.js';
+
+/** Undefined for other names, and in a scope without an error, where the built-in function says why it has no value. */
+export function caughtErrorFunction(
+  state: EngineState,
+  scopeKey: Key,
+  name: string,
+): readonly FeelFunctionDefinition[] | undefined {
+  if (name !== CAUGHT_ERROR) return undefined;
+  const error = state.ownEventTrigger(scopeKey)?.caughtError ?? EMPTY_DOCUMENT;
+  return error === EMPTY_DOCUMENT ? undefined : [{ parameters: [], invoke: () => fromJson(error) }];
+}
