@@ -1,6 +1,6 @@
 /**
- * Boundary event: an event at an activity, come to life because it was triggered (spec 11 §11.5).
- * Its activation is written directly by behaviours/event-triggers.ts; no command asks for it.
+ * Boundary event: an event at an activity, which has an element instance only after its trigger (spec 11 §11.5).
+ * Its activation is written directly by behaviours/events/event-triggers.ts; no command asks for it.
  */
 import type { BoundaryEvent } from '@grevy/bpmn';
 import { scheduleParkedTimers } from '../behaviours/events/timer-cycles.js';

@@ -1,6 +1,6 @@
 /**
  * Inclusive gateway: takes every outgoing flow whose condition is true, else the default flow (spec 10 §4.4).
- * Whether a join may fire is decided before its activation (behaviours/inclusive-join.ts).
+ * Whether a join may fire is decided before its activation (behaviours/tokens/inclusive-join.ts).
  */
 import type { InclusiveGateway, SequenceFlow } from '@grevy/bpmn';
 import { evaluateBoolean } from '../behaviours/variables/expressions.js';
