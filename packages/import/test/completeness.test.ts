@@ -344,3 +344,17 @@ test('given no instances and no records of deployments, then the bundle is not t
     { kind: 'unseen-state', reasons: [expect.stringContaining('which processes are deployed')] },
   ]);
 });
+
+test('given an event that is yet to read its error, then the instance is not exact', async () => {
+  const xml = modelToXml(`process failing
+    start: startEvent
+    failed: endEvent error=declined
+    handler: subProcess triggeredByEvent=true {
+      caught: startEvent error=* out.failure="=assert(caught error(), false)"
+    }
+    f1: start -> failed`);
+  const driver = deploy(new EngineDriver(), { 'failing.bpmn': xml });
+  driver.create('failing', '{"id":"A"}');
+
+  expect((await checked(driver.records)).inexact).toEqual({ failing: 'caught-error' });
+});

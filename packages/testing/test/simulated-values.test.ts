@@ -91,3 +91,21 @@ it('lets the starter and other people complete tasks, if the model asks who has 
 
   expect(simulate([{ name: 'p.bpmn', content }], { paths: 25 })).toMatchObject(ALL_REACHED);
 });
+
+it('throws the codes that a gateway tells apart behind an event that catches all errors', () => {
+  const content = Buffer.from(
+    modelToXml(`process p
+    start: startEvent
+    pay: serviceTask type=pay
+    caught: boundaryEvent attachedTo=pay error=* out.failure="=caught error()"
+    why: exclusiveGateway default=f4
+    declined: endEvent
+    other: endEvent
+    f1: start -> pay
+    f2: caught -> why
+    f3: why -> declined if "=failure.code = "DECLINED""
+    f4: why -> other`),
+  );
+
+  expect(simulate([{ name: 'p.bpmn', content }], { paths: 50 })).toMatchObject(ALL_REACHED);
+});

@@ -89,6 +89,7 @@ export class CompletenessCheck {
     const findings = [
       ...places.flatMap((place) => place.findings),
       ...entries.flatMap((entry) => this.#ofEntry(entry)),
+      ...this.#lostErrors(elements, entries),
     ];
     if (!this.#evidence.isCompleteSince(rootKey))
       findings.push(
@@ -192,6 +193,33 @@ export class CompletenessCheck {
     const ahead = elementsAhead(active, entered);
     const agent = [...active, ...ahead].find((each) => 'job' in each && isAgent(each.job.type.text));
     return { findings: [...findings, ...this.#needs.ofElements(definition, ahead)], agentId: agent?.id };
+  }
+
+  /** Only an export of Grevy has the error that `caught error()` is yet to read. */
+  #lostErrors(
+    elements: readonly ImportedElementInstance[],
+    entries: readonly InstanceEntry[],
+  ): readonly Finding[] {
+    if (this.source.reader === 'grevy') return [];
+    const triggers = groupBy(
+      entries.flatMap(({ type, value }) => (type === 'EVENT_TRIGGER' ? [value] : [])),
+      ({ scopeKey }) => scopeKey,
+    );
+    return elements.flatMap(({ key, value }) => {
+      const triggeredIds = (triggers.get(key) ?? []).map(({ targetElementId }) => targetElementId);
+      const id = [value.elementId, ...triggeredIds].find((each) => {
+        const event = this.#resources.model(value.processDefinitionKey)?.elementsById.get(each);
+        return (
+          event !== undefined && 'outputMappings' in event && event.outputMappings?.readsCaughtError === true
+        );
+      });
+      return id === undefined
+        ? []
+        : finding(
+            'caught-error',
+            `The source does not show the error that '${id}' has caught, so caught error() gives null.`,
+          );
+    });
   }
 
   #ofEntry(entry: InstanceEntry): readonly Finding[] {

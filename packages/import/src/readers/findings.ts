@@ -79,6 +79,10 @@ const KINDS = {
     'derived',
     'Resume the source for a moment, pause it again, and repeat the reading.',
   ],
+  'caught-error': [
+    'derived',
+    'Let the event complete in the source, or read the source with an export of Grevy.',
+  ],
   'event-variables': [
     'derived',
     'Let the element go on in the source, or export the value type PROCESS_EVENT, or set the variables after the import.',

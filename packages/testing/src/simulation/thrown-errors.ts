@@ -1,7 +1,7 @@
 /**
  * Which errors the workers of a process may throw. The model says so only by what it catches and declares: a worker throws
  * the errors that some task of its type catches, those that something around the task catches, and those that are declared
- * and that nothing throws or catches.
+ * and that nothing throws or catches. Where every error is caught, it also throws the codes that conditions tell apart.
  */
 import type { Activity, ExecutableProcess, FlowNode, ProcessElement } from '@grevy/bpmn';
 import { callersByProcessId, caughtErrorCodes } from '@grevy/bpmn/data-flow';
@@ -16,6 +16,7 @@ export class ThrownErrors {
   readonly #byType = new Map<string, Set<string>>();
   readonly #callers: ReturnType<typeof callersByProcessId>;
   readonly #declaredAlone: readonly string[];
+  readonly #compared: readonly string[];
 
   constructor(processes: readonly ExecutableProcess[], files: readonly XmlElement[]) {
     this.#callers = callersByProcessId(processes);
@@ -34,6 +35,7 @@ export class ThrownErrors {
       for (const code of caughtAt(element)) if (code !== ANY_ERROR) codes.add(code);
       this.#byType.set(type, codes);
     }
+    this.#compared = processes.flatMap(comparedCodesOf);
     const used = new Set(elements.flatMap(errorCodeOf));
     this.#declaredAlone = files
       .flatMap((root) => root.children.filter(({ localName }) => localName === 'error'))
@@ -53,8 +55,25 @@ export class ThrownErrors {
       ),
       ...this.#declaredAlone,
     ];
-    return [...new Set(codes)];
+    return [...new Set(codes.includes(ANY_ERROR) ? [...codes, ...this.#compared] : codes)];
   }
+}
+
+/** The strings in the mappings that call `caught error()`, and in the conditions that read the targets of those mappings. */
+function comparedCodesOf({ elements }: ExecutableProcess): readonly string[] {
+  const targets = elements.flatMap((element) =>
+    'outputMappings' in element && element.outputMappings?.readsCaughtError === true
+      ? element.outputMappings.targets
+      : [],
+  );
+  const names = new Set(targets.map(({ name }) => name));
+  const conditions = elements
+    .flatMap((element) => (element.elementType === 'SEQUENCE_FLOW' ? (element.condition ?? []) : []))
+    .filter(
+      (condition) => 'compiled' in condition && condition.compiled.freeNames.some((name) => names.has(name)),
+    );
+  const texts = [...targets.map(({ source }) => source), ...conditions.map(({ text }) => text)];
+  return texts.flatMap((text) => [...text.matchAll(/"([^"]*)"/g)].flatMap(([, code]) => code || []));
 }
 
 function jobTypeOf(element: ProcessElement): string | undefined {

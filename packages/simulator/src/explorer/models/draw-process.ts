@@ -4,6 +4,7 @@
  */
 import type { Dice, Weighted } from '../dice.js';
 import { askForActors } from './actors.js';
+import { askForCaughtErrors } from './caught-errors.js';
 import { addPath, type Edit, EDITS } from './edits.js';
 import { drawEventDefinition } from './event-definitions.js';
 import { problemsOfModel } from './model-problems.js';
@@ -48,6 +49,7 @@ function editUntilValid(dice: Dice, text: string, callableIds: readonly string[]
     setAttributes(graph.process, { platform: dice.oneOf(isModern ? MODERN_PLATFORMS : CLASSIC_PLATFORMS) });
     const drawing = { dice, graph, callableIds, isModern };
     edit(drawing);
+    askForCaughtErrors(drawing);
     askForActors(drawing);
     problems = problemsOfModel(graph.text);
     if (problems.length === 0) return graph.text;

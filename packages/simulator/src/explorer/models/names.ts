@@ -26,6 +26,9 @@ export const CLUSTER_VARIABLE_NAMES = ['limit', 'region'] as const;
 export const ACTORS_VARIABLE = 'actors';
 export const COMPLETER_VARIABLE = 'completer';
 
+/** Only the mappings of caught-errors.ts set this variable. */
+export const ERROR_VARIABLE = 'failure';
+
 export const DECISION_ID = 'rate';
 export const FORM_ID = 'details';
 export const SCRIPT_ID = 'robot';

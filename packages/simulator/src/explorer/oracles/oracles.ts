@@ -2,6 +2,7 @@
 import type { CreateOracle } from '../oracle.js';
 import { accessOracle } from './access/access-oracle.js';
 import { actorsOracle } from './actors.js';
+import { caughtErrorsOracle } from './caught-errors.js';
 import { deadEndsOracle } from './dead-ends.js';
 import { errorsOracle } from './errors.js';
 import { jobActivationsOracle } from './job-activations.js';
@@ -21,6 +22,7 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   replayOracle,
   accessOracle,
   actorsOracle,
+  caughtErrorsOracle,
   jobActivationsOracle,
   jobPoliciesOracle,
   secretsOracle,

@@ -81,6 +81,11 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
   take(source.elementInstances, twin.elementInstances, (row) => ({
     ...row,
     value: { ...row.value, startedBy: '' },
+    // The import reports a lost error with the finding `caught-error`.
+    eventScope: {
+      ...row.eventScope,
+      triggers: row.eventScope.triggers.map((trigger) => ({ ...trigger, caughtError: EMPTY_DOCUMENT })),
+    },
   }));
   take(source.userTasks.native, twin.userTasks.native, (row) => ({
     ...row,
