@@ -7,6 +7,11 @@ const SIDE_BY_SIDE = { SCALE: 0.02, ROUNDS: 1, STARTS: 1, IDLE_SECONDS: 0, BROKE
 export const BENCHMARKS = {
   engine: { file: 'engine/engine-alone.mjs', quick: { INSTANCES: 100 } },
   dimensions: { file: 'engine/dimensions.mjs', quick: { SIZE: 10 }, isSlow: true },
+  'long-lists': {
+    file: 'engine/long-lists.mjs',
+    flags: ['--single-threaded-gc'],
+    quick: { ITEMS: 50, ROUNDS: 1 },
+  },
   'job-policies': { file: 'engine/job-policies.mjs', quick: { WAITING: 200, CALLS: 10 } },
   problems: {
     file: 'read-model/problems.mjs',

@@ -210,6 +210,9 @@ export const MIN_ITEMWISE_LIST_LENGTH = 512;
 /** Lists of fewer items are evaluated anew instead of being remembered (kernel/loop-caches.ts). */
 export const MIN_REMEMBERED_ITEMS = 32;
 
+/** A remembered list recognizes a longer variable by its identity instead of its text. */
+export const MAX_COMPARED_VARIABLE_LENGTH = 16_384;
+
 /**
  * Input collections that the engine remembers, and the items of them all; beyond either the
  * least recently used is forgotten.

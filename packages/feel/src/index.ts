@@ -21,6 +21,7 @@ export {
   type ClusterVariableSource,
 } from './camunda-context.js';
 export { encodeFact, type Json } from './facts-encoding.js';
+export { JsonCache, type JsonVariable } from './json/json-cache.js';
 export { fromJson, type ReadOptions } from './json/read-json.js';
 export { toJson, type JsonResult } from './json/write-json.js';
 

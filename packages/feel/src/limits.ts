@@ -50,3 +50,14 @@ export const DECIMAL_PRECISION = 34;
 
 /** `Budget.onProgress` is called after so many steps. */
 export const STEPS_PER_PROGRESS_REPORT = 10 * STEPS_PER_MS;
+
+/** The cache of large variables (json/json-cache.ts). Beyond these limits, a variable is scanned at every read. */
+export const JSON_CACHE_LIMITS = {
+  /** In UTF-16 units. Scanning a shorter text takes a few microseconds. */
+  minVariableLength: 2_048,
+  minPartLength: 512,
+  /** A variable that is read only a few times takes no memory from the loops. */
+  uncachedReads: 4,
+  /** Estimated as for an evaluation. It suffices for about 250,000 objects in lists. */
+  maxBytes: 64 * 1024 * 1024,
+} as const;

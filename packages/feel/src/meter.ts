@@ -24,7 +24,7 @@ export interface Budget {
   readonly surcharge?: number;
   /** Added to the failure when the steps are spent, such as the setting that raises them. */
   readonly hint?: string | undefined;
-  /** Called after each evaluation with the steps that it has taken. */
+  /** Called after each evaluation with the steps that it has taken, except those whose work a cache has saved. */
   readonly onSpent?: ((steps: number) => void) | undefined;
   /** Called about every ten milliseconds of work, during which the thread runs no timers. */
   readonly onProgress?: (() => void) | undefined;
@@ -37,6 +37,9 @@ class Meter {
   retainedBytes = 0;
   /** Of parsed variables, which stay cached until the evaluation ends. */
   cachedBytes = 0;
+  /** Steps that were charged for results from a cache, and have taken no time. */
+  savedSteps = 0;
+  cleanups: (() => void)[] | undefined;
   failure: string | undefined;
   /** Progress is reported when fewer steps are left. It is never negative, so one comparison also notices a spent budget. */
   reportBelowSteps: number;
@@ -58,13 +61,19 @@ export function metered<Result>(budget: Budget, work: () => Result): Result {
   const outer = current;
   if (outer?.budget === budget) return work();
   const stepsBefore = Math.max(budget.steps, 0);
-  current = new Meter(budget);
+  const meter = (current = new Meter(budget));
   try {
     return work();
   } finally {
     current = outer;
-    budget.onSpent?.(Math.ceil(stepsBefore - Math.max(budget.steps, 0)));
+    if (meter.cleanups !== undefined) for (const cleanup of meter.cleanups) cleanup();
+    budget.onSpent?.(Math.ceil(stepsBefore - Math.max(budget.steps, 0) - meter.savedSteps));
   }
+}
+
+/** Calls `cleanup` when the current meter ends. */
+export function afterEvaluation(cleanup: () => void): void {
+  if (current !== undefined) (current.cleanups ??= []).push(cleanup);
 }
 
 export function currentBudget(): Budget | undefined {
@@ -109,6 +118,32 @@ export function hold(bytes: number): void {
 export function holdCached(bytes: number): void {
   if (current !== undefined) current.cachedBytes += bytes;
   hold(0);
+}
+
+/** The charges for parsing a part of a variable. */
+export interface ParsingCost {
+  readonly steps: number;
+  readonly bytes: number;
+}
+
+/** Only the difference between two readings has a meaning. */
+export function meterReading(): ParsingCost {
+  return { steps: -(current?.budget.steps ?? 0), bytes: current?.cachedBytes ?? 0 };
+}
+
+/**
+ * Charges a cached result as if it were parsed again. If that would exceed a limit, nothing is charged and the result is false:
+ * the caller then parses, and so fails exactly as it would without a cache.
+ */
+export function chargeCached({ steps, bytes }: ParsingCost): boolean {
+  if (current === undefined) return false;
+  const fits =
+    steps <= current.budget.steps && current.heldBytes + current.cachedBytes + bytes <= MAX_EVALUATION_BYTES;
+  if (!fits) return false;
+  spend(steps);
+  holdCached(bytes);
+  current.savedSteps += steps;
+  return true;
 }
 
 export function heldBytes(): number {

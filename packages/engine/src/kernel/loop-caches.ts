@@ -1,35 +1,39 @@
 /**
- * What the engine remembers between batches so that a multi-instance activity over n items stays linear: without it,
- * every inner instance would evaluate the whole input collection.
+ * The caches that keep a multi-instance activity linear in its items. Without them, every inner instance would evaluate the
+ * whole input collection, and scan each large variable that it reads.
  *
  * Invariants:
- *  1. Caches, not state: nothing depends on whether something is remembered. What is remembered is used only while
- *     everything that it was made of is the same text as then; a rollback therefore needs no care.
- *  2. Bounded: the least recently used is forgotten. Small lists are not remembered, making them anew costs little.
+ *  1. No result depends on a cache. An entry is used only while its variables are unchanged, so a rollback needs no care.
+ *  2. The caches are bounded. The least recently used list is evicted, and small lists are evaluated anew.
  */
-import type { FeelExpression, FeelList } from '@grevy/feel';
-import type { JsonText } from '@grevy/protocol';
-import { MAX_REMEMBERED_ITEMS, MAX_REMEMBERED_LISTS, MIN_REMEMBERED_ITEMS } from '../limits.js';
+import { JsonCache, type FeelExpression, type FeelList, type JsonVariable } from '@grevy/feel';
+import {
+  MAX_COMPARED_VARIABLE_LENGTH,
+  MAX_REMEMBERED_ITEMS,
+  MAX_REMEMBERED_LISTS,
+  MIN_REMEMBERED_ITEMS,
+} from '../limits.js';
 
 /** A list that an expression gave, and the variables that it read for it. */
 export interface EvaluatedList {
   readonly expression: FeelExpression;
-  readonly reads: ReadonlyMap<string, JsonText | undefined>;
+  readonly reads: ReadonlyMap<string, JsonVariable | undefined>;
   readonly items: FeelList;
 }
 
 export class LoopCaches {
+  readonly variables = new JsonCache();
   readonly #evaluated: EvaluatedList[] = [];
 
   /** The list that the expression gave when the variables that it reads had the values they have now. */
   evaluatedList(
     expression: FeelExpression,
-    variable: (name: string) => JsonText | undefined,
+    variable: (name: string) => JsonVariable | undefined,
   ): EvaluatedList | undefined {
     const entries = this.#evaluated;
     const index = entries.findIndex(({ expression: other, reads }) => {
       if (other !== expression) return false;
-      for (const [name, text] of reads) if (variable(name) !== text) return false;
+      for (const [name, read] of reads) if (!isUnchanged(read, variable(name))) return false;
       return true;
     });
     if (index > 0) entries.unshift(...entries.splice(index, 1));
@@ -47,4 +51,12 @@ export class LoopCaches {
     });
     if (kept >= 0) entries.length = kept;
   }
+}
+
+/** Comparing two long texts would scan them for every item, so a large variable counts as changed once it is replaced or paged in. */
+function isUnchanged(before: JsonVariable | undefined, now: JsonVariable | undefined): boolean {
+  if (before === now) return true;
+  return (
+    before !== undefined && before.value.length <= MAX_COMPARED_VARIABLE_LENGTH && before.value === now?.value
+  );
 }

@@ -9,20 +9,25 @@ import {
 import { compareStoredText } from './storage-order.js';
 import type { Variable } from './variable.js';
 
-/** What is asked about scopes; the engine's state answers. */
+/** The part of the engine's state that has scopes and their variables. */
 export interface VariableScopes {
   parentScopeOf(scopeKey: Key): Key | undefined;
   localVariable(scopeKey: Key, name: string): Variable | undefined;
   localVariables(scopeKey: Key): readonly Variable[];
 }
 
-/** The value of a variable as seen from a scope: the innermost scope that has it wins. */
-export function variableOf(state: VariableScopes, scopeKey: Key, name: string): JsonText | undefined {
+/** A variable as seen from a scope: the innermost scope that has it wins. */
+export function visibleVariable(state: VariableScopes, scopeKey: Key, name: string): Variable | undefined {
   for (let scope: Key | undefined = scopeKey; scope !== undefined; scope = state.parentScopeOf(scope)) {
     const variable = state.localVariable(scope, name);
-    if (variable !== undefined) return variable.value;
+    if (variable !== undefined) return variable;
   }
   return undefined;
+}
+
+/** The value of that variable. */
+export function variableOf(state: VariableScopes, scopeKey: Key, name: string): JsonText | undefined {
+  return visibleVariable(state, scopeKey, name)?.value;
 }
 
 /** The scope of that variable. */

@@ -1,6 +1,7 @@
 /**
  * A variable's JSON text as a value. Numbers keep all their digits. Objects are split into their entries when one
- * is first asked for, and an entry is read when it is first used, so a path costs what it reads.
+ * is first asked for, and an entry is read when it is first used. Finding the entries scans the object; json-cache.ts saves
+ * that work for a large variable that is read often.
  *
  * Only canonical JSON as the engine stores it is expected; malformed text throws a SyntaxError.
  */
@@ -28,18 +29,13 @@ export function readJson(
   identity: ContextIdentity,
   holdBytes: (bytes: number) => void,
 ): FeelValue {
-  spend(text.length * STEPS.copiedCharacter);
-  holdBytes(text.length * BYTES.character);
-  const reader = new JsonReader(text, identity, holdBytes);
-  const value = reader.value(0, 0);
-  if (reader.skipBlanks(reader.end) !== text.length) throw reader.malformed(reader.end);
-  return value;
+  return new JsonReader(text, identity, holdBytes).root();
 }
 
 const NUMBER = /-?\d+(\.\d+)?([eE][+-]?\d+)?/y;
 
-class JsonReader {
-  /** Offset behind what was read last. */
+export class JsonReader {
+  /** The offset behind the value that was read last. */
   end = 0;
   /** How deep the object or array is that was skipped last. */
   #nesting = 0;
@@ -49,6 +45,16 @@ class JsonReader {
     readonly identity: ContextIdentity,
     readonly holdBytes: (bytes: number) => void,
   ) {}
+
+  /** The value of the whole text. */
+  root(): FeelValue {
+    const { length } = this.text;
+    spend(length * STEPS.copiedCharacter);
+    this.holdBytes(length * BYTES.character);
+    const value = this.value(0, 0);
+    if (this.skipBlanks(this.end) !== length) throw this.malformed(this.end);
+    return value;
+  }
 
   malformed(position: number): SyntaxError {
     return new SyntaxError(`Malformed JSON at offset ${position}`);
@@ -171,7 +177,7 @@ class JsonReader {
   }
 
   /** Offsets of the values of an object's entries. */
-  entryOffsets(start: number): Map<string, number> {
+  entryOffsets({ place: { start } }: JsonContext): ReadonlyMap<string, number> {
     spend(2 * STEPS.context);
     this.holdBytes(BYTES.context);
     const offsets = new Map<string, number>();
@@ -203,13 +209,13 @@ class JsonReader {
 }
 
 /** A JSON object that is read as far as it is used. */
-class JsonContext extends FeelContext {
+export class JsonContext extends FeelContext {
   #offsets: ReadonlyMap<string, number> | undefined;
   #values: Map<string, FeelValue> | undefined;
 
   constructor(
     private readonly reader: JsonReader,
-    private readonly place: { readonly start: number; readonly end: number; readonly nesting: number },
+    readonly place: { readonly start: number; readonly end: number; readonly nesting: number },
     private readonly depth: number,
   ) {
     super(reader.identity);
@@ -244,7 +250,13 @@ class JsonContext extends FeelContext {
     return [...this.#entryOffsets.keys()];
   }
 
+  /** Drops the entries that were read, so that the next evaluation reads and pays for its own. */
+  reset(): void {
+    this.#offsets = undefined;
+    this.#values = undefined;
+  }
+
   get #entryOffsets(): ReadonlyMap<string, number> {
-    return (this.#offsets ??= this.reader.entryOffsets(this.place.start));
+    return (this.#offsets ??= this.reader.entryOffsets(this));
   }
 }

@@ -17,7 +17,7 @@ const MAX_BYTES_PER_CHARACTER = 3;
 /** The collection with which a body is activated. */
 export interface InputCollection {
   readonly length: number;
-  /** What stores it, if the model reads it only once (spec 30 §14). */
+  /** The event that stores the collection, if the model reads it only once (spec 30 §14). */
   readonly event: ValueOf<'MULTI_INSTANCE'> | undefined;
 }
 
@@ -73,7 +73,7 @@ export function itemsOf(body: ElementContext<MultiInstanceBody>, scopeKey: Key):
     return { length: stored.items.length, textAt: (index) => stored.items[index] as JsonText };
   }
   const storedVariable =
-    stored && ((name: string) => stored.sourceVariables.find((kept) => kept.name === name)?.value);
+    stored && ((name: string) => stored.sourceVariables.find((kept) => kept.name === name));
   const list = evaluateList(processing, element.loop.inputCollection, scopeKey, storedVariable);
   if (isFailure(list)) return list;
   return { length: list.items.length, textAt: (index) => itemText(body, list.items[index] ?? null) };

@@ -2,7 +2,6 @@
 import type { Expression } from '@grevy/bpmn';
 import {
   CAMUNDA_VARIABLE,
-  fromJson,
   isList,
   resultType,
   type Evaluation,
@@ -11,37 +10,38 @@ import {
   type FeelRuntime,
   type FeelValue,
   type FunctionTable,
+  type JsonVariable,
   type Lookup,
   type ResultType,
   type Warning,
   type Budget,
 } from '@grevy/feel';
-import type { JsonText, Key } from '@grevy/protocol';
+import type { Key } from '@grevy/protocol';
 import { Failure, isFailure } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
-import { variableOf } from '../../state/variable-scopes.js';
+import { visibleVariable } from '../../state/variable-scopes.js';
 import { actorFunction } from './actor-functions.js';
 import { camundaOfScope } from './camunda-variable.js';
 import { caughtErrorFunction } from './caught-error-function.js';
 
 /** The parts of a command's processing that an evaluation needs. A query provides them without a command. */
-export type Evaluator = Pick<Processing, 'state' | 'feelRuntime' | 'expressionBudget'>;
+export type Evaluator = Pick<Processing, 'state' | 'feelRuntime' | 'expressionBudget' | 'loopCaches'>;
 
 /**
  * The variables that a scope sees: looked up by name from the scope upwards, and parsed only when they are read.
  * @param scopeKey an element instance or, for a start event of a process, its definition, which has no variables
  */
 export function variablesOf(processing: Evaluator, scopeKey: Key): Lookup {
-  return (name) => valueOf(processing, scopeKey, name, variableOf(processing.state, scopeKey, name));
+  return (name) => valueOf(processing, scopeKey, name, visibleVariable(processing.state, scopeKey, name));
 }
 
 function valueOf(
-  { state }: Evaluator,
+  { state, loopCaches }: Evaluator,
   scopeKey: Key,
   name: string,
-  text: JsonText | undefined,
+  variable: JsonVariable | undefined,
 ): FeelValue | undefined {
-  if (text !== undefined) return fromJson(text);
+  if (variable !== undefined) return loopCaches.variables.read(variable);
   return name === CAMUNDA_VARIABLE ? camundaOfScope(state, scopeKey) : undefined;
 }
 
@@ -152,7 +152,7 @@ export function evaluateBoolean(
 export interface ListResult {
   readonly items: FeelList;
   /** The variables that alone decide the items; undefined if the clock, randomness, an actor or `camunda` has a part in them. */
-  readonly sourceVariables: ReadonlyMap<string, JsonText | undefined> | undefined;
+  readonly sourceVariables: ReadonlyMap<string, JsonVariable | undefined> | undefined;
 }
 
 /**
@@ -164,18 +164,18 @@ export function evaluateList(
   processing: Processing,
   expression: Expression,
   scopeKey: Key,
-  variable = (name: string): JsonText | undefined => variableOf(processing.state, scopeKey, name),
+  variable = (name: string): JsonVariable | undefined => visibleVariable(processing.state, scopeKey, name),
 ): ListResult | Failure {
   const compiled = expression.kind === 'feel' ? expression.compiled : undefined;
   const known = compiled && processing.loopCaches.evaluatedList(compiled, variable);
   if (known !== undefined) return { items: known.items, sourceVariables: known.reads };
 
-  const reads = new Map<string, JsonText | undefined>();
+  const reads = new Map<string, JsonVariable | undefined>();
   const runtime = new ObservedRuntime(runtimeOf(processing, scopeKey), processing.expressionBudget);
   const lookup = (name: string) => {
-    const text = variable(name);
-    reads.set(name, text);
-    return valueOf(processing, scopeKey, name, text);
+    const found = variable(name);
+    reads.set(name, found);
+    return valueOf(processing, scopeKey, name, found);
   };
   const evaluated = evaluateIn({ lookup, runtime }, expression, scopeKey);
   if (isFailure(evaluated)) return evaluated;

@@ -6,6 +6,7 @@ import { PARKED_MS } from '../../behaviours/events/timer-cycles.js';
 import { evaluateTimer, timerDefinitionOf } from '../../behaviours/events/timers.js';
 import { isFailure } from '../../failure.js';
 import { ExpressionBudget } from '../../kernel/expression-budget.js';
+import { LoopCaches } from '../../kernel/loop-caches.js';
 import { ENGINE_FUNCTIONS, type Processing } from '../../kernel/processing.js';
 import { LISTED_RUNS, SCHEDULES_PER_PAGE } from '../../limits.js';
 import type { EngineState } from '../../state/engine-state.js';
@@ -23,10 +24,10 @@ export function querySchedules(
   );
   // A query must not use up the random numbers of later commands.
   const feelRuntime = { nowMs, zone: environment.zone, random: () => 0, functions: ENGINE_FUNCTIONS };
+  const evaluator = { state, feelRuntime, expressionBudget, loopCaches: new LoopCaches() };
   const entries: ScheduleEntry[] = [];
   for (const key of definitionKeysOf(state, query)) {
-    for (const timer of state.timers.ofOwner(key))
-      entries.push(entryOf({ state, feelRuntime, expressionBudget }, timer));
+    for (const timer of state.timers.ofOwner(key)) entries.push(entryOf(evaluator, timer));
     if (entries.length >= SCHEDULES_PER_PAGE || expressionBudget.isSpent)
       return { ...query, entries, cursorKey: key };
   }

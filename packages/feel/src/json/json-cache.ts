@@ -1,0 +1,136 @@
+/**
+ * Keeps the large objects and lists of variables between evaluations. Without it, a loop that reads `order.currency` or
+ * `order.lines[loopCounter]` would scan the whole order for each of its lines (ADR 20).
+ *
+ * Invariants:
+ *  1. An evaluation has the same result, and takes the same steps and bytes from its budget, as with `fromJson`.
+ *  2. The cache keeps no variable alive, and is emptied when it has grown by more than its limit.
+ */
+import { BYTES } from '../costs.js';
+import { JSON_CACHE_LIMITS } from '../limits.js';
+import {
+  afterEvaluation,
+  chargeCached,
+  currentBudget,
+  holdCached,
+  meterReading,
+  type ParsingCost,
+} from '../meter.js';
+import { isList, type FeelValue } from '../values/value.js';
+import { fromJson, JsonReader, type JsonContext } from './read-json.js';
+
+/** A variable whose JSON text never changes. The cache knows it by its identity, because comparing texts would scan them. */
+export interface JsonVariable {
+  readonly value: string;
+}
+
+export class JsonCache {
+  /** A variable has the number of its reads until it gets a reader. */
+  #variables = new WeakMap<JsonVariable, CachingReader | number>();
+  #bytes = 0;
+
+  constructor(private readonly maxBytes: number = JSON_CACHE_LIMITS.maxBytes) {}
+
+  read(variable: JsonVariable): FeelValue {
+    const text = variable.value;
+    if (text.length < JSON_CACHE_LIMITS.minVariableLength || currentBudget() === undefined)
+      return fromJson(text);
+    const known = this.#variables.get(variable) ?? 0;
+    if (typeof known !== 'number') return known.root();
+    const isFrequent = known + 1 >= JSON_CACHE_LIMITS.uncachedReads;
+    this.#variables.set(variable, isFrequent ? new CachingReader(text, this.#grow) : known + 1);
+    return fromJson(text);
+  }
+
+  readonly #grow = (bytes: number): void => {
+    this.#bytes += bytes;
+    if (this.#bytes <= this.maxBytes) return;
+    this.#variables = new WeakMap();
+    this.#bytes = 0;
+  };
+}
+
+interface Parsed<Result> extends ParsingCost {
+  readonly result: Result;
+}
+
+class CachingReader extends JsonReader {
+  /** Both maps are keyed by the offset at which a large value begins. */
+  readonly #values = new Map<number, Parsed<FeelValue> & { readonly end: number }>();
+  readonly #entries = new Map<number, Parsed<ReadonlyMap<string, number>>>();
+  readonly #openedContexts: JsonContext[] = [];
+  #root: Parsed<FeelValue> | undefined;
+  #isInUse = false;
+
+  constructor(
+    text: string,
+    private readonly onGrowth: (bytes: number) => void,
+  ) {
+    super(text, 'itself', holdCached);
+  }
+
+  override root(): FeelValue {
+    // List functions compare contexts by identity, so two reads in one evaluation must not share them.
+    if (this.#isInUse) return fromJson(this.text);
+    // The host may have opened contexts in the result of the previous evaluation.
+    this.#resetContexts();
+    this.#isInUse = true;
+    afterEvaluation(() => {
+      this.#isInUse = false;
+      this.#resetContexts();
+    });
+    if (this.#root !== undefined && chargeCached(this.#root)) return this.#root.result;
+    const before = meterReading();
+    const result = super.root();
+    if (typeof result === 'object') this.#root = { result, ...costSince(before) };
+    return result;
+  }
+
+  override value(position: number, depth: number): FeelValue {
+    const known = this.#values.get(position);
+    if (known !== undefined && chargeCached(known)) {
+      this.end = known.end;
+      return known.result;
+    }
+    const before = meterReading();
+    const value = super.value(position, depth);
+    if (typeof value === 'object' && this.#keeps(position, this.end)) {
+      // A list holds copies of its strings that have escapes.
+      const copiedBytes = isList(value) ? this.end - position : 0;
+      this.#values.set(position, { ...this.#parsed(value, before, copiedBytes), end: this.end });
+    }
+    return value;
+  }
+
+  override entryOffsets(context: JsonContext): ReadonlyMap<string, number> {
+    const { start, end } = context.place;
+    this.#openedContexts.push(context);
+    const known = this.#entries.get(start);
+    if (known !== undefined && chargeCached(known)) return known.result;
+    const before = meterReading();
+    const offsets = super.entryOffsets(context);
+    if (this.#keeps(start, end)) this.#entries.set(start, this.#parsed(offsets, before));
+    return offsets;
+  }
+
+  /** Outside of an evaluation, the cost of a part cannot be measured. */
+  #keeps(start: number, end: number): boolean {
+    return this.#isInUse && end - start >= JSON_CACHE_LIMITS.minPartLength;
+  }
+
+  #parsed<Result>(result: Result, before: ParsingCost, copiedBytes = 0): Parsed<Result> {
+    const cost = costSince(before);
+    this.onGrowth(BYTES.context + cost.bytes + copiedBytes);
+    return { result, ...cost };
+  }
+
+  #resetContexts(): void {
+    for (const context of this.#openedContexts) context.reset();
+    this.#openedContexts.length = 0;
+  }
+}
+
+function costSince(before: ParsingCost): ParsingCost {
+  const { steps, bytes } = meterReading();
+  return { steps: steps - before.steps, bytes: bytes - before.bytes };
+}
