@@ -59,7 +59,7 @@ async function check(files, contract) {
 }
 
 /** Lines are separated by `;`. `a > b > c` stands for two flows, and a single word for a task of that job type. */
-function processOf(text) {
+function processOf(text, platform?) {
   const lines = text.split(/;\s*/).flatMap((line) => {
     if (/^\w+$/.test(line)) return `${line}: serviceTask type=${line}`;
     const [, chain, condition = ''] = /^(\w+(?: > \w+)+)( if .*)?$/.exec(line) ?? [];
@@ -68,7 +68,11 @@ function processOf(text) {
       ids?.slice(1).map((id, at) => `${ids[at]}-${id}: ${ids[at]} -> ${id}${at ? '' : condition}`) ?? line
     );
   });
-  return { 'p.bpmn': modelToXml(['process p', 's: startEvent', ...lines].join('\n')) };
+  return {
+    'p.bpmn': modelToXml(
+      [platform ? `process p platform=${platform}` : 'process p', 's: startEvent', ...lines].join('\n'),
+    ),
+  };
 }
 
 const script = (feel, result = 'fee') => `x: scriptTask script='=${feel}' result=${result}`;
@@ -235,6 +239,121 @@ it.each([
   expect(await severitiesOf(TEMPLATE, [{ kind: 'unwritten', reason: 'Optional', ...entry }])).toBe(
     severities,
   );
+});
+
+/** The findings of the models, each with its severity. */
+async function reportOf(text, hasContract, platform = '8.3') {
+  const contract = hasContract ? await parseContract('c', CONTRACT) : undefined;
+  const { findings } = checkReport(checkModels(localFiles(processOf(text, platform)), RUNTIME, contract));
+  return findings
+    .filter(({ file, kind }) => file !== 'c' && kind !== 'worker' && kind !== 'missing-flow')
+    .map(({ severity, kind, message }) => `${severity} ${kind}: ${message}`);
+}
+
+const CHILD = 'process child; c: startEvent';
+const CALL = 'k: callActivity calls=child';
+const QUOTES = 'loop.inputCollection="=[1, 2]" loop.outputCollection=all loop.outputElement="=1"';
+const writing = (id) => `${id}: scriptTask script="=1" result=total`;
+/** `k` and `w` run on two branches, between a write and a read of `total`. */
+const beside = (call, rival = writing('w'), gateway = 'parallelGateway') =>
+  `${writing('a')}; ${call}; ${rival}; ${script('total', 'y')}; f: ${gateway}; j: ${gateway}; s > a > f > k > j > x; f > w > j; ${CHILD}`;
+/** The handler `undo` of the task `t` in the sub-process `u`. */
+const saga = (attributes, inner = '', source = 'line.price') =>
+  `u: subProcess ${attributes} {; i: startEvent; t: task; i > t; b: boundaryEvent attachedTo=t compensatedBy=undo;
+  undo: serviceTask type=bill forCompensation=true in.fee="=${source}"; ${inner}; }; e: endEvent compensate=*; s > u`;
+const caught = (source) =>
+  `price; bill; b: boundaryEvent attachedTo=price error=* out.fee="=${source}"; s > price; b > bill`;
+
+describe.each([true, false])('with a contract: %s', (hasContract) => {
+  it.each([
+    [`${CALL} ${QUOTES}; s > k; ${CHILD}`, /^warning stale-copy: .*'all'.*output mappings/],
+    [
+      `u: subProcess ${QUOTES} {; i: startEvent; ${CALL}; i > k; }; s > u; ${CHILD}`,
+      /^warning stale-copy: .*'all'/,
+    ],
+    [beside(CALL), /^warning stale-copy: .*'total', which 'w' writes/],
+    [beside(`${CALL} propagateAllParentVariables=false in.total="=total"`), /^warning stale-copy: .*'total'/],
+    [
+      `${beside(CALL, 'w: callActivity calls=other propagateAllParentVariables=false')}; process other; o: startEvent; ${writing('v')}; o > v`,
+      /^warning stale-copy: .*'total', which 'w' writes/,
+    ],
+    [
+      `${CALL}; b: boundaryEvent attachedTo=k timeDuration=PT1H cancelActivity=false; ${script('1', 'amount')}; s > k; b > x; ${CHILD}`,
+      /^note stale-copy: .*'amount'/,
+    ],
+    [
+      `price; ${CALL}; s > price > k; u: subProcess triggeredByEvent=true {; i: startEvent onMessage=paid correlationKey="=id" interrupting=false; }; ${CHILD}`,
+      /^note stale-copy: .*'i'/,
+    ],
+    [
+      `${CALL} ${LOOP}; s > k; ${CHILD}`,
+      /^note copied-collection: .*'lines'.*propagateAllParentVariables="false"/,
+    ],
+    [`${saga(LOOP)}; u > e`, /^(error|warning) unwritten: .*'line' is local to 'u'.*compensation handler/],
+    [`${saga('in.part="=amount"', '', 'part')}; u > e`, /^(error|note) unwritten: .*'part' is local to 'u'/],
+    [
+      `t: task ${LOOP}; b: boundaryEvent attachedTo=t onMessage=paid correlationKey="=line.price"; s > t`,
+      /^(error|warning) unwritten: .*'line' .*whole loop/,
+    ],
+    [
+      't: serviceTask type=price in.key="=id"; b: boundaryEvent attachedTo=t onMessage=paid correlationKey="=key"; s > t',
+      /^(error|note) unwritten: .*'key' .*correlation key/,
+    ],
+    [caught('caught error().mesage'), /no field 'mesage'.*message/],
+  ])('reports %s', async (text, finding) => {
+    expect(await reportOf(text, hasContract)).toEqual([expect.stringMatching(finding)]);
+  });
+
+  it.each([
+    `${CALL} ${QUOTES}; s > k; ${CHILD}`,
+    `${CALL} ${LOOP} propagateAllParentVariables=false in.part="=line"; s > k; ${CHILD}`,
+    beside(`${CALL} propagateAllChildVariables=false`),
+    beside(`${CALL} out.done="=true"`),
+    beside(CALL, 'w: task'),
+    beside('k: task; later: callActivity calls=child; x > later'),
+    `${CALL}; ${script('1', 'amount')}; g: exclusiveGateway default=g-k; f: parallelGateway; j: parallelGateway; t: task; s > f > t > j > g > k; f > j; g > x if "=express"; ${CHILD}`,
+    `${saga(LOOP, '', 'amount')}; u > e`,
+    `${saga(LOOP, 'n: intermediateThrowEvent compensate=*; z: endEvent error=E; t > n > z')}; d: boundaryEvent attachedTo=u error=E; d > e`,
+    `${saga(LOOP, '', 'get or else(line.price, 0)')}; u > e`,
+    't: serviceTask type=price in.key="=id"; b: boundaryEvent attachedTo=t onMessage=paid correlationKey="=key"; s > t',
+    caught('string length(caught error().message)'),
+  ])('accepts %s in a model for Camunda 8.10', async (text) => {
+    expect(await reportOf(text, hasContract, '8.10')).toEqual([]);
+  });
+});
+
+it.each([
+  ['t: serviceTask type=price in.sum.net="=amount" in.sum.gross="=sum.net * 2"; s > t', /^error .*'sum'/],
+  ['t: serviceTask type=price in.sum.net="=1" in.rate="=2" in.sum.tax="=rate"; s > t', /^error .*'rate'/],
+  [
+    'u: subProcess triggeredByEvent=true in.key="=id" {; i: startEvent onMessage=paid correlationKey="=key"; }',
+    /^error .*'key'/,
+  ],
+  [caught('caught error().code'), /^error type-mismatch: .*gets a string/],
+])('evaluates as the engine does: %s', async (text, finding) => {
+  expect(await reportOf(text, true)).toEqual([expect.stringMatching(finding)]);
+});
+
+it.each([
+  ['{type: string, enum: [ok, 404]}', [/^impossible-option: .*the number 404.*quotes/]],
+  ['{type: integer, const: "1"}', [/^impossible-option: .*the string "1"/]],
+  ['{type: [string, integer], enum: [ok, 404, null]}', []],
+  ['{enum: [ok, 404]}', []],
+])('compares the options of %s with their type', async (property, expected) => {
+  const findings = await check(processOf(''), `processes: {p: {start: {properties: {code: ${property}}}}}`);
+  expect(findings).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
+});
+
+it("reports a form's pattern that cannot be compiled", async () => {
+  const components = ['^[A-Z', '^[A-Z]$'].map((pattern, at) => ({
+    type: 'textfield',
+    key: `k${at}`,
+    validate: { pattern },
+  }));
+  const files = { ...processOf(''), 'f.form': JSON.stringify({ id: 'f', type: 'default', components }) };
+  expect(await check(files, 'processes: {p: }')).toEqual([
+    expect.stringMatching(/^form-property: .*cannot be compiled/),
+  ]);
 });
 
 it('reports the entries that no model uses', async () => {

@@ -79,10 +79,10 @@ export class ControlFlow {
   mayRace(write: Point, read: Point): boolean {
     if (!this.reachable.has(write) || !(this.#concurrent.has(write) || this.#concurrent.has(read)))
       return false;
-    return !this.#leadsTo(write, read) && !this.#leadsTo(read, write);
+    return !this.leadsTo(write, read) && !this.leadsTo(read, write);
   }
 
-  #leadsTo(from: Point, to: Point): boolean {
+  leadsTo(from: Point, to: Point): boolean {
     const later =
       this.#later.get(from) ??
       withSuccessors(new Set(this.budget.spend(this.reachable.size / 2) ? [from] : []));

@@ -5,11 +5,12 @@
 import type { XmlElement } from '@grevy/xml';
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { Budget } from './budget.js';
+import { compensationScopesOf, type CompensationScope } from './compensation-scopes.js';
 import { ControlFlow, type Point, type Stage } from './control-flow.js';
 import type { DecisionVariables } from './decision-variables.js';
 import type { Assignment, ElementData, ModelText } from './element-data.js';
 import type { FormVariables } from './form-variables.js';
-import { append } from '../group-by.js';
+import { append, groupBy } from '../group-by.js';
 import type { Inference } from './inference.js';
 import { LazyShapes } from './lazy-shapes.js';
 import type { ModelData } from './model-data.js';
@@ -36,7 +37,7 @@ import {
   type PathEntry,
   type Shape,
 } from './shape.js';
-import { stageOfJob, stageOfText, WRITE_STAGES } from './stages.js';
+import { correlatesOutsideOfActivity, stageOfJob, stageOfText, WRITE_STAGES } from './stages.js';
 import { VariableScope, type Write } from './variable.js';
 
 /** Only the completion condition of a multi-instance activity sees these. */
@@ -75,6 +76,7 @@ export abstract class DataFlow {
   readonly writes = new Map<string, Write[]>();
   /** The variables of the process that are written whenever a token passes a point. */
   readonly alwaysWritten = new Map<Point, string[]>();
+  readonly compensationHandlers = new Map<ProcessElement, CompensationScope>();
   readonly reaching: ReachingWrites;
   readonly #controlFlows = new Map<ExecutableProcess, ControlFlow>();
   readonly #shapes = new LazyShapes();
@@ -115,6 +117,14 @@ export abstract class DataFlow {
 
   /** The last step of a subclass's constructor. */
   protected analyse(): void {
+    for (const process of this.models.processes) {
+      for (const [handler, scope] of compensationScopesOf(
+        process,
+        () => this.controlFlowOf(process),
+        this.pathBudget,
+      ))
+        this.compensationHandlers.set(handler, scope);
+    }
     for (const data of this.models.elements) {
       this.scopesOf(data);
       this.write(data);
@@ -130,7 +140,8 @@ export abstract class DataFlow {
     const known = this.#scopes.get(data);
     if (known !== undefined) return known;
     const root = this.#roots.get(data.process) ?? new VariableScope(undefined, this.models.budget);
-    const container = this.#byXml.get(data.xml.parent);
+    const throwScope = this.compensationHandlers.get(data.element)?.scope;
+    const container = (throwScope && this.dataOf(throwScope)) ?? this.#byXml.get(data.xml.parent);
     const scopes = this.#declare(data, root, container === undefined ? root : this.scopesOf(container).local);
     this.#scopes.set(data, scopes);
     return scopes;
@@ -159,14 +170,30 @@ export abstract class DataFlow {
       return by && this.positionOf(by, by.form ? 'result' : 'active');
     const stage = stageOfText(by, text);
     if (stage === undefined) return undefined;
-    const { element, process } = by;
-    const controlFlow = this.controlFlowOf(process);
-    // An activity subscribes to its boundary events.
-    const activity =
-      'attachedTo' in element && stage === 'active'
-        ? controlFlow.at(element.attachedTo, stage).element
-        : element;
-    return this.positionOf(this.#byElement.get(activity) ?? by, stage);
+    return stage === 'active' ? this.#positionOfActivation(by, text) : this.positionOf(by, stage);
+  }
+
+  /** The expressions of a catch event are evaluated by the element that subscribes to the event (spec 11 §11.3). */
+  #positionOfActivation(by: ElementData, text: ModelText): Position {
+    const { element } = by;
+    const outside = (data: ElementData): VariableScope => this.scopesOf(data).outer;
+    if ('attachedTo' in element) {
+      const { attachedTo } = element;
+      const activity =
+        this.dataOf('innerActivity' in attachedTo ? attachedTo.innerActivity : attachedTo) ?? by;
+      const position = this.positionOf(
+        activity,
+        'loop' in attachedTo && text.name !== 'condition' ? 'loop' : 'active',
+      );
+      return correlatesOutsideOfActivity(by, text) ? { ...position, scope: outside(activity) } : position;
+    }
+    const position = this.positionOf(by, 'active');
+    if (text.xml.localName === 'executionListener') return position;
+    if ('isBehindEventBasedGateway' in element && element.isBehindEventBasedGateway)
+      return { ...position, scope: outside(by) };
+    const isTrigger =
+      element.elementType === 'START_EVENT' && element.flowScope.elementType === 'EVENT_SUB_PROCESS';
+    return isTrigger ? { ...position, scope: outside(this.dataOf(element.flowScope) ?? by) } : position;
   }
 
   valueAt(name: string, position: Position): Value {
@@ -254,24 +281,26 @@ export abstract class DataFlow {
       input: this.at(loop, this.positionOf(by, 'item')),
       output: this.at(result, this.positionOf(by, 'result')),
     };
-    // Mappings to `order.id` and `order.total` write one object together.
-    const targets = new Map<string, Part[]>();
-    for (const assignment of by.assignments) {
-      const { kind, variable: name, path, source } = assignment;
+    // Mappings to `order.id` and `order.total` are one entry of that context, in the place of the first of them.
+    for (const assignments of groupBy(
+      by.assignments,
+      ({ kind, variable }) => `${kind} ${variable}`,
+    ).values()) {
+      const parts = assignments.map((each) => ({
+        ...each,
+        infer: this.#shapes.lazy(assignments, () => this.assignedBy(by, each)),
+      }));
+      if (parts[0] === undefined) continue;
+      const { kind, variable: name, source } = parts[0];
       const stage = WRITE_STAGES[kind];
-      const parts = targets.get(`${kind} ${name}`) ?? [];
-      targets.set(`${kind} ${name}`, parts);
-      const count = parts.push({
-        ...assignment,
-        infer: this.#shapes.lazy(parts, () => this.assignedBy(by, assignment)),
-      });
-      const infer = this.#shapes.lazy(parts, () => this.stored(this.#joined(by, parts)));
-      if (count === 1) this.add(by, stage, name, { source, infer });
+      const infer = this.#shapes.lazy(assignments, () => this.stored(this.#joined(by, parts)));
+      this.add(by, stage, name, { source, infer });
       if (kind !== 'input' && kind !== 'output') continue;
-      this.#mappingScopes.set(source, earlier[kind]);
-      const fields = new Map(path.length === 0 ? [[name, this.#targetOf(by, stage, name).local(name)]] : []);
+      for (const part of parts) this.#mappingScopes.set(part.source, earlier[kind]);
+      const isWhole = parts.some(({ path }) => path.length === 0);
+      const fields = new Map(isWhole ? [[name, this.#targetOf(by, stage, name).local(name)]] : []);
       const resolve = (read: string): Value | undefined =>
-        read === name ? this.resolveTarget(() => this.#joined(by, parts.slice(0, count))) : undefined;
+        read === name ? this.resolveTarget(() => this.#joined(by, parts)) : undefined;
       earlier[kind] = { parent: earlier[kind], fields, resolve };
     }
   }

@@ -1,5 +1,11 @@
 /** Finds the elements that no token can reach from a start event. */
-import type { ExecutableProcess, FlowNode, FlowScope, SequenceFlow } from '../model/elements.js';
+import type {
+  ExecutableProcess,
+  FlowNode,
+  FlowScope,
+  ProcessElement,
+  SequenceFlow,
+} from '../model/elements.js';
 import { Budget } from './budget.js';
 import { isNeverTaken } from './dead-flows.js';
 import { followers } from './followers.js';
@@ -69,4 +75,11 @@ function whyUnreachable(node: FlowNode): string {
 
 export function conditionsBefore({ incoming }: FlowNode): readonly string[] {
   return incoming.flatMap(({ condition }) => condition?.text.trim() ?? []);
+}
+
+/** The element and those around it, from the inside out. A multi-instance body follows its inner activity. */
+export function withFlowScopes(element: ProcessElement): readonly ProcessElement[] {
+  const chain = [element];
+  for (const each of chain) if ('flowScope' in each) chain.push(each.flowScope);
+  return chain;
 }

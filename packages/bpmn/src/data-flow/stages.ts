@@ -28,10 +28,15 @@ export function stageOfText(by: ElementData, { xml, name }: ModelText): Stage | 
   if (xml.attribute('eventType') === 'end') return 'output';
   if (element === process || startsProcess(by) || (xml.localName === 'subscription' && throwsEvent(by)))
     return undefined;
-  if (name === 'inputCollection') return 'loop';
+  if (name === 'inputCollection' || xml.attribute('eventType') === 'beforeAll') return 'loop';
   return name === 'outputElement' || name === 'completionCondition'
     ? (element.listeners.end.at(-1) ?? 'output')
     : 'active';
+}
+
+/** Whether the text is the correlation key of a boundary event in an older model, which lacks the activity's local variables. */
+export function correlatesOutsideOfActivity({ element }: ElementData, { name }: ModelText): boolean {
+  return 'attachedTo' in element && name === 'correlationKey' && !element.correlatesInActivityScope;
 }
 
 /** The stage whose variables a job sees. An execution listener also writes to the scope of that stage. */

@@ -30,7 +30,7 @@ export function checkModels(
   runtime: FeelRuntime,
   read: ReadContract = { problems: [] },
 ): readonly CheckedFile[] {
-  const { contract, problems, unrelatedFiles = [], acceptances = [] } = read;
+  const { contract, problems, warnings = [], unrelatedFiles = [], acceptances = [] } = read;
   const models = readModels(files, runtime);
   const targets = new ReferenceTargets(models);
   // A rejected file would make its variables look unwritten, and its entries unused.
@@ -42,10 +42,11 @@ export function checkModels(
     ),
   }));
   const file = contractFileOf(read);
-  const invalid = problems
-    .slice(0, MAX_MODEL_WARNINGS)
-    .map(({ line, message }): Finding => ({ line, kind: 'invalid-contract', message }));
-  const own = mistakes.get(file ?? '') ?? invalid;
+  const own = [
+    ...findingsOfContract('invalid-contract', problems),
+    ...findingsOfContract('impossible-option', warnings),
+    ...(mistakes.get(file ?? '') ?? []),
+  ];
   const unused = unusedAcceptances(acceptances, [...checked.flatMap(({ findings }) => findings), ...own]);
   return [
     ...checked,
@@ -55,6 +56,10 @@ export function checkModels(
     ...each,
     findings: each.findings.map((finding) => withAcceptance(finding, acceptances)),
   }));
+}
+
+function findingsOfContract(kind: Finding['kind'], problems: ReadContract['problems']): readonly Finding[] {
+  return problems.slice(0, MAX_MODEL_WARNINGS).map(({ line, message }) => ({ line, kind, message }));
 }
 
 /** Two expressions on one line may have the same fault. */

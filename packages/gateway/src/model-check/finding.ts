@@ -40,6 +40,8 @@ const SEVERITIES = {
   'missing-flow': 'warning',
   'decision-table': 'warning',
   'unread-decision': 'warning',
+  'stale-copy': 'warning',
+  'copied-collection': 'note',
   incomplete: 'warning',
   'breaking-change': 'warning',
   unchecked: 'warning',

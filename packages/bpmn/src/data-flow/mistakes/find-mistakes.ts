@@ -7,13 +7,16 @@ import { InferredFlow } from '../inferred-flow.js';
 import type { ModelData } from '../model-data.js';
 import { reachabilityOf } from '../reachability.js';
 import { findViolations } from '../violations/find-violations.js';
+import { copiedCollections } from './copied-collections.js';
 import { decisionTableMistakes } from './decision-tables.js';
 import { forgottenFlows } from './forgotten-flows.js';
 import { formPropertyMistakes } from './form-properties.js';
 import { impossibleComparisons } from './impossible-comparisons.js';
+import { invisibleLocals } from './invisible-locals.js';
 import { missingEqualsSigns } from './missing-equals-signs.js';
 import { misspeltVariables } from './misspelt-variables.js';
 import type { Mistake } from './mistake.js';
+import { staleCopies } from './stale-copies.js';
 import { staticPaths } from './static-paths.js';
 import { uncaughtEvents } from './uncaught-events.js';
 import { unreadDecisions } from './unread-decisions.js';
@@ -61,6 +64,9 @@ function* mistakesOfModels(flow: DataFlow): Generator<Mistake> {
     forgottenFlows,
     decisionTableMistakes,
     unreadDecisions,
+    invisibleLocals,
+    staleCopies,
+    copiedCollections,
   ]) {
     for (const mistake of find(flow)) {
       // Without all writes and reads, correct variables would look misspelt.

@@ -101,6 +101,7 @@ function* problemsOf(field: FormField): Generator<Problem> {
     };
   }
   yield* unusableValues(field);
+  yield* brokenPattern(field);
   const { defaultValue } = properties;
   const options = new Set(optionsOf(field).map(String));
   if (typeof defaultValue === 'string' && !options.has(defaultValue)) {
@@ -157,6 +158,17 @@ function* unusableValues(field: FormField): Generator<Problem> {
   for (const name of ['validate', 'conditional'])
     if (typeof field.properties[name] === 'string' && field.properties[name] !== '')
       yield { ...found, message: `The property '${name}' must be an object, and has no effect as a string.` };
+}
+
+function* brokenPattern(field: FormField): Generator<Problem> {
+  const pattern = propertyOf(field, 'validate.pattern');
+  try {
+    if (typeof pattern === 'string') RegExp(pattern);
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    const message = `The property 'validate.pattern' cannot be compiled, so no entry is valid. ${error.message}.`;
+    yield { kind: 'form-property', message, isCertain: true };
+  }
 }
 
 function* unknownProperties(value: unknown, known: ReadonlySet<string>, prefix: string): Generator<Problem> {

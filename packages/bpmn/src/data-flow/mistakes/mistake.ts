@@ -11,6 +11,8 @@ export interface Mistake {
     | 'missing-flow'
     | 'decision-table'
     | 'unread-decision'
+    | 'stale-copy'
+    | 'copied-collection'
     | 'incomplete'
     | 'uncaught-event'
     | 'missing-equals-sign'

@@ -4,6 +4,7 @@ import type { PlacedRead } from '../data-flow.js';
 import { inputColumnsOf, textIn } from '../decision-variables.js';
 import { groupBy } from '../../group-by.js';
 import { kindOfLiteral, literalOf } from '../literals.js';
+import { invisibleLocalOf } from '../mistakes/invisible-locals.js';
 import type { Position } from '../reaching-writes.js';
 import { namesIn, type Operand, type Read } from '../scope.js';
 import { kindsOf, type Fields } from '../shape.js';
@@ -112,6 +113,8 @@ function variableProblem(
 ): Problem | undefined {
   const { name, value, scope } = read;
   if (value === undefined || read.mayBeField || name === 'camunda') return undefined;
+  // `invisibleLocals` reports this read, and names the cause.
+  if (invisibleLocalOf(placed, flow) !== undefined) return undefined;
   const isUnset = isAlwaysNull(value.shape) && placed.text?.xml.localName === 'output' && !read.isGuarded;
   if (isUnset)
     return {

@@ -15,6 +15,7 @@ export type Mapping = Readonly<Record<string, unknown>>;
 
 export class ContractSource {
   readonly problems: ContractProblem[] = [];
+  readonly warnings: ContractProblem[] = [];
   readonly #lines = new Map<string, number>();
   #root: unknown;
 
@@ -90,8 +91,17 @@ export class ContractSource {
 
   /** @param predicate the rest of a sentence whose subject is the path */
   report(path: Path, predicate: string): void {
+    this.problems.push(this.#problemAt(path, predicate));
+  }
+
+  /** As `report`, for a mistake with which the contract can still be used. */
+  warn(path: Path, predicate: string): void {
+    this.warnings.push(this.#problemAt(path, predicate));
+  }
+
+  #problemAt(path: Path, predicate: string): ContractProblem {
     const subject = path.length === 0 ? 'The contract' : `'${path.join('.')}'`;
-    this.problems.push({ file: this.file, line: this.lineOf(path), message: `${subject} ${predicate}` });
+    return { file: this.file, line: this.lineOf(path), message: `${subject} ${predicate}` };
   }
 }
 

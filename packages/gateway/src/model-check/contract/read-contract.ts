@@ -15,6 +15,8 @@ export interface ReadContract {
   /** Absent if the models have no contract, or if it has problems. */
   readonly contract?: Contract;
   readonly problems: readonly ContractProblem[];
+  /** Mistakes with which the contract can still be used. */
+  readonly warnings?: readonly ContractProblem[];
   readonly acceptances?: readonly Acceptance[];
   /** Files that have a contract's name but none of its sections, such as the sample data of a process about contracts. */
   readonly unrelatedFiles?: readonly string[];
@@ -68,17 +70,21 @@ export async function parseContract(file: string, text: string): Promise<ReadCon
   try {
     const contract = contractOf(source);
     const acceptances = readAcceptances(source);
-    // A schema is read again as the target of a reference.
-    const problems = [...new Map(source.problems.map((problem) => [problem.message, problem])).values()];
+    const problems = distinct(source.problems);
     if (problems.length > 0) return { problems };
     // A project may accept findings without declaring its variables.
     const keys = source.keysAt([]);
     const onlyAccepts = keys.includes('accept') && !keys.some((key) => SECTIONS.has(key));
-    return { ...(!onlyAccepts && { contract }), problems, acceptances };
+    return { ...(!onlyAccepts && { contract }), problems, warnings: distinct(source.warnings), acceptances };
   } catch (error) {
     if (error instanceof RangeError) return unreadable(file, error.message);
     throw error;
   }
+}
+
+/** A schema is read again as the target of a reference. */
+function distinct(problems: readonly ContractProblem[]): readonly ContractProblem[] {
+  return [...new Map(problems.map((problem) => [problem.message, problem])).values()];
 }
 
 /** The path of the file that was read as the contract. */

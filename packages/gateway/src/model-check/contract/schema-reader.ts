@@ -133,6 +133,7 @@ export class SchemaReader {
         return this.#required(list.map(String), schema, path);
       case 'values':
         if (list.length === 0) source.report(path, 'must be a list of at least one value.');
+        this.#checkOptions(list, schema, path);
         return value;
       case 'pattern':
         try {
@@ -151,12 +152,30 @@ export class SchemaReader {
         else this.#checkLimit(keyword, schema, path);
         return value;
       case 'any':
+        if (keyword === 'const') this.#checkOptions([value], schema, path);
         return value;
       case 'dropped':
         return undefined;
       case undefined:
         return this.#checkUnknown(keyword, value, path);
     }
+  }
+
+  /** YAML reads `404` and `true` without quotes as a number and a boolean. Generators list null beside `nullable`. */
+  #checkOptions(options: readonly unknown[], { type }: Mapping, path: Path): void {
+    if (type === undefined) return;
+    const types: readonly unknown[] = [type].flat();
+    const fits = (option: unknown): boolean =>
+      typeof option === 'object' ||
+      types.includes(typeof option) ||
+      (types.includes('integer') && Number.isInteger(option));
+    const wrong = options.find((option) => !fits(option));
+    if (wrong === undefined) return;
+    const advice = types.includes('string') ? 'Put it in quotes' : 'Correct it';
+    this.source.warn(
+      path,
+      `has the ${typeof wrong} ${JSON.stringify(wrong)}, which its 'type' does not allow. ${advice}, or change the type.`,
+    );
   }
 
   #checkLimit(keyword: string, schema: Mapping, path: Path): void {

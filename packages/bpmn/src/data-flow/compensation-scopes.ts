@@ -1,0 +1,69 @@
+/** A compensation handler runs in the scope of its throw event, and not in the scope in which it is drawn (spec 30 §1.2). */
+import type { ExecutableProcess, FlowNode, ProcessElement } from '../model/elements.js';
+import type { Budget } from './budget.js';
+import type { ControlFlow } from './control-flow.js';
+import { drawnScopeOf, withFlowScopes } from './reachability.js';
+
+export interface CompensationScope {
+  readonly activity: FlowNode;
+  /** The innermost scope around all events that can start the handler; undefined if there is no such event. */
+  readonly scope: ProcessElement | undefined;
+}
+
+/** @returns an entry for each handler. That of a multi-instance handler is under its inner activity. */
+export function* compensationScopesOf(
+  { elementsById }: ExecutableProcess,
+  controlFlow: () => ControlFlow,
+  budget: Budget,
+): Generator<readonly [ProcessElement, CompensationScope]> {
+  const nodes = [...elementsById.values()].filter((element) => 'outgoing' in element);
+  const throwers = nodes.filter((node) => 'event' in node && 'activityId' in node.event);
+  for (const activity of nodes) {
+    for (const { handler } of 'boundaryEvents' in activity ? activity.compensations : []) {
+      const around = withFlowScopes(activity);
+      if (!budget.spend(throwers.length * around.length)) return;
+      const [first, ...others] = throwersFor(around, throwers, controlFlow()).map((thrower) =>
+        withFlowScopes(drawnScopeOf(thrower)),
+      );
+      const scope = first?.find((each) => others.every((other) => other.includes(each)));
+      yield [innerOf(handler), { activity: innerOf(activity), scope }];
+    }
+  }
+}
+
+/** @param around an activity and its scopes */
+function throwersFor(
+  around: readonly ProcessElement[],
+  throwers: readonly FlowNode[],
+  flow: ControlFlow,
+): readonly FlowNode[] {
+  const candidates = throwers.flatMap((thrower) => {
+    const completed = compensatedBy(thrower, around);
+    return completed === undefined ? [] : { thrower, completed };
+  });
+  // An event that only an interruption of a sub-process leads to finds nothing to compensate in that sub-process.
+  const later = candidates.filter(
+    ({ thrower, completed }) =>
+      drawnScopeOf(thrower) !== drawnScopeOf(completed) ||
+      flow.leadsTo(flow.at(completed, 'exit'), flow.at(thrower, 'active')),
+  );
+  return (later.length > 0 ? later : candidates).map(({ thrower }) => thrower);
+}
+
+/** The activity, or the sub-process around it, that a throw event compensates. An event sub-process also sees its outer scope. */
+function compensatedBy(thrower: FlowNode, around: readonly ProcessElement[]): FlowNode | undefined {
+  const scope = drawnScopeOf(thrower);
+  const seen = scope.elementType === 'EVENT_SUB_PROCESS' ? [scope, drawnScopeOf(scope)] : [scope];
+  const activityId =
+    'event' in thrower && 'activityId' in thrower.event ? thrower.event.activityId : undefined;
+  for (const element of around) {
+    if (!('outgoing' in element) || element.elementType === 'EVENT_SUB_PROCESS') break;
+    if (seen.includes(drawnScopeOf(element)))
+      return (activityId ?? element.id) === element.id ? element : undefined;
+  }
+  return undefined;
+}
+
+function innerOf(node: FlowNode): FlowNode {
+  return 'innerActivity' in node ? node.innerActivity : node;
+}

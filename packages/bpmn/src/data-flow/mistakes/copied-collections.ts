@@ -1,0 +1,31 @@
+/** Finds calls in a loop that give each called instance a copy of the loop's whole collection. */
+import { readExpression } from '@grevy/feel/syntax';
+import type { LoopCharacteristics } from '../../model/loop-characteristics.js';
+import type { DataFlow } from '../data-flow.js';
+import { withFlowScopes } from '../reachability.js';
+import type { Mistake } from './mistake.js';
+
+/** Such a model is correct, and cheap for short lists, so the finding is a note. */
+export function* copiedCollections({ models }: DataFlow): Generator<Mistake> {
+  for (const { element, file, xml } of models.elements) {
+    if (element.elementType !== 'CALL_ACTIVITY' || !element.propagateAllParentVariables) continue;
+    const [collection] = withFlowScopes(element).flatMap((scope) =>
+      'loop' in scope ? (longCollectionOf(scope.loop) ?? []) : [],
+    );
+    if (collection === undefined) continue;
+    const message =
+      `This call passes all variables, so each called instance stores a copy of '${collection}', and the data grows with the square of the items. ` +
+      'For long lists, set propagateAllParentVariables="false", and pass the item with an input mapping.';
+    yield { kind: 'copied-collection', place: { file, xml }, message };
+  }
+}
+
+/** A list that the model spells out is short. A computed one is in no variable, but its output collection is as long. */
+function longCollectionOf({ inputCollection, output }: LoopCharacteristics): string | undefined {
+  const tree = readExpression(inputCollection.text);
+  if (inputCollection.kind !== 'feel' || !tree.ok || tree.node.kind === 'list') return undefined;
+  const isCounted =
+    tree.node.kind === 'for' &&
+    tree.node.iterators.every(({ source }) => source.kind === 'count' && source.to.kind !== 'call');
+  return (isCounted ? undefined : inputCollection.compiled.freeNames[0]) ?? output?.collection;
+}

@@ -1,0 +1,79 @@
+/**
+ * Finds the elements that can be active at the same time as another one. `ControlFlow.mayRace` cannot rule out a race behind a
+ * join, whereas a finding needs two branches of one fork.
+ */
+import type { ExecutableProcess, FlowNode, ProcessElement, SequenceFlow } from '../model/elements.js';
+import type { Budget } from './budget.js';
+import { followers } from './followers.js';
+import { startedWithoutFlow } from './reachability.js';
+
+interface Fork {
+  /** Each branch has all that follows it, so the elements behind a join are in several. */
+  readonly branches: readonly ReadonlySet<ProcessElement>[];
+  /** Conditions or events decide which branches run, and when. */
+  readonly isConditional: boolean;
+}
+
+export class ParallelBranches {
+  readonly #forks: readonly Fork[];
+
+  constructor(
+    process: ExecutableProcess,
+    private readonly budget: Budget,
+  ) {
+    const nodes = process.elements.filter((element) => 'outgoing' in element);
+    this.#forks = nodes.flatMap((node) => [...this.#forksAt(node)]);
+  }
+
+  *beside(element: ProcessElement): Generator<readonly [other: ProcessElement, isConditional: boolean]> {
+    for (const { branches, isConditional } of this.#forks) {
+      if (!this.budget.spend(branches.length / 8)) return;
+      const own = branches.filter((branch) => branch.has(element));
+      if (own.length === 0) continue;
+      for (const branch of branches) {
+        if (branch.has(element) || !this.budget.spend((branch.size * own.length) / 8)) continue;
+        for (const other of branch) if (!own.some((each) => each.has(other))) yield [other, isConditional];
+      }
+    }
+  }
+
+  *#forksAt(node: FlowNode): Generator<Fork> {
+    const { elementType, outgoing, flowScope } = node;
+    const branchOf = (...first: readonly FlowNode[]) => this.#branch(first, node);
+    const targets = outgoing.map(({ target }) => target);
+    if (targets.length > 1 && elementType !== 'EXCLUSIVE_GATEWAY' && elementType !== 'EVENT_BASED_GATEWAY')
+      yield {
+        branches: targets.map((target) => branchOf(target)),
+        isConditional: elementType === 'INCLUSIVE_GATEWAY',
+      };
+    if ('attachedTo' in node && !node.interrupting && node.eventType !== 'COMPENSATION')
+      yield { branches: [branchOf(...targets).add(node), branchOf(node.attachedTo)], isConditional: true };
+    if (
+      node.elementType === 'EVENT_SUB_PROCESS' &&
+      !node.startEvent.interrupting &&
+      'startEvents' in flowScope
+    ) {
+      const others = flowScope.eventSubProcesses.filter(
+        (each) => each !== node && !each.startEvent.interrupting,
+      );
+      yield {
+        branches: [branchOf(node).add(node), branchOf(...flowScope.startEvents, ...others)],
+        isConditional: true,
+      };
+    }
+    if ('activatableElements' in node)
+      yield {
+        branches: [...node.activatableElements.values()].map((first) => branchOf(first)),
+        isConditional: true,
+      };
+  }
+
+  /** A branch ends where a loop leads back to its fork. */
+  #branch(first: readonly FlowNode[], fork: FlowNode): Set<ProcessElement> {
+    const goesOn = ({ source, target }: SequenceFlow): boolean =>
+      source !== fork && target !== fork && this.budget.spend(1);
+    const branch = new Set<ProcessElement>([...first, ...followers(first, goesOn, startedWithoutFlow)]);
+    branch.delete(fork);
+    return branch;
+  }
+}
