@@ -271,6 +271,10 @@ describe.each([true, false])('with a contract: %s', (hasContract) => {
       `u: subProcess ${QUOTES} {; i: startEvent; ${CALL}; i > k; }; s > u; ${CHILD}`,
       /^warning stale-copy: .*'all'/,
     ],
+    [
+      `${writing('a')}; ${CALL} loop.inputCollection="=[1, 2]"; s > a > k; ${CHILD}; ${writing('v')}; c > v`,
+      /^note stale-copy: .*'total'.*another item/,
+    ],
     [beside(CALL), /^warning stale-copy: .*'total', which 'w' writes/],
     [beside(`${CALL} propagateAllParentVariables=false in.total="=total"`), /^warning stale-copy: .*'total'/],
     [

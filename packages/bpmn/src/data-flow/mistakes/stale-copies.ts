@@ -24,7 +24,8 @@ interface Conflict {
 /** For each element that can run during a call, whether the two are started together without a condition. */
 type Rivals = ReadonlyMap<ProcessElement, boolean>;
 
-const REMEDY = 'Return only its results with output mappings, or set propagateAllChildVariables="false".';
+const REMEDY =
+  'Return only its results with output mappings, or set propagateAllChildVariables="false" if it has no results.';
 
 export function* staleCopies(flow: DataFlow): Generator<Mistake> {
   // An exhausted budget of the models would make a strict check fail.
@@ -76,10 +77,10 @@ function conflictWithRivals(
 ): Conflict | undefined {
   const rivals = new Map<ProcessElement, boolean>();
   const loop = parallelLoopsAround(call.element).at(-1);
-  for (const other of loop === undefined ? [] : followers([loop.innerActivity])) rivals.set(other, false);
+  for (const other of loop === undefined ? [] : [call.element, ...followers([loop.innerActivity])])
+    rivals.set(other, false);
   for (const [other, isConditional] of branches.beside(call.element))
     rivals.set(other, !isConditional || rivals.get(other) === true);
-  rivals.delete(call.element);
   if (rivals.size === 0 || !budget.spend(rivals.size + flow.writes.size)) return undefined;
   let suspected: Conflict | undefined;
   for (const conflict of knownConflicts(call, rivals, flow, budget)) {
@@ -94,7 +95,7 @@ function* knownConflicts(call: Call, rivals: Rivals, flow: DataFlow, budget: Bud
     [...rivals.keys()].filter(returnsAll).map((other) => [other.processId.text, other]),
   );
   const writerOf = ({ by: { process, element } }: Write): ProcessElement | undefined => {
-    if (process === call.process) return element;
+    if (process === call.process) return element === call.element ? undefined : element;
     return element === process.noneStartEvent ? undefined : callers.get(process.id);
   };
   const { outer } = flow.scopesOf(call);
@@ -113,12 +114,16 @@ function* knownConflicts(call: Call, rivals: Rivals, flow: DataFlow, budget: Bud
     // A variable that does not exist yet is not copied.
     const origins = flow.reaching.originsOf(name, position);
     const isCopied = variable.writes.some(
-      (write) => origins.has(write) && !rivals.has(writerOf(write) ?? call.element),
+      (write) => origins.has(write) && !rivals.has(writerOf(write) ?? call.process),
     );
-    if (!isCopied && !origins.has('undeclared')) continue;
+    const isOtherItem = writer === call.element;
+    if (!isCopied && (isOtherItem || !origins.has('undeclared'))) continue;
     const isCertain =
       isCopied && rivals.get(writer) === true && isReadAfter(call, name, variable, flow, budget);
-    yield { text: `'${name}', which '${writer.id}' writes meanwhile`, isCertain };
+    yield {
+      text: `'${name}', which ${isOtherItem ? 'the call of another item' : `'${writer.id}'`} writes meanwhile`,
+      isCertain,
+    };
   }
 }
 
@@ -151,6 +156,7 @@ function unknownConflict(call: Call, rivals: Rivals, flow: DataFlow): Conflict |
     const data = flow.dataOf(element);
     if (
       data === undefined ||
+      data === call ||
       'eventSubProcesses' in element ||
       data.assignments.some(({ kind }) => kind === 'output')
     )
