@@ -100,6 +100,12 @@ export const MAX_WAITING_INTERNAL_COMMANDS = 100_000;
 /** Records after which a checkpoint is due, so that a restart replays at most about this many. */
 export const RECORDS_PER_CHECKPOINT = 1_000_000;
 
+/** The state in memory may grow by this much, or by its budget if that is more, before processing waits for the running checkpoint. */
+export const MAX_GROWTH_DURING_CHECKPOINT_BYTES = 32 * 1024 * 1024;
+
+/** The growth after which a checkpoint cancels the rewrite of an erasure pass. The pass retries later. */
+export const MAX_GROWTH_DURING_REWRITE_BYTES = 128 * 1024 * 1024;
+
 /** Bytes of a log in memory after which a checkpoint compacts them. */
 export const MEMORY_BYTES_PER_CHECKPOINT = 64 * 1024 * 1024;
 

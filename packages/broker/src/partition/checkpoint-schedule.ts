@@ -6,7 +6,13 @@ import { InvariantError, type Runtime, type Timer } from '@grevy/protocol';
 import { staggerMs } from '@grevy/runtime';
 import type { Checkpoints } from '@grevy/store';
 import type { ReplayStart } from '../core/replay.js';
-import { CHECKPOINT_PERIOD_MS, COMPACTION_POINT_DELAY_MS, RECORDS_PER_CHECKPOINT } from '../limits.js';
+import {
+  CHECKPOINT_PERIOD_MS,
+  COMPACTION_POINT_DELAY_MS,
+  MAX_GROWTH_DURING_CHECKPOINT_BYTES,
+  MAX_GROWTH_DURING_REWRITE_BYTES,
+  RECORDS_PER_CHECKPOINT,
+} from '../limits.js';
 import { Checkpointing } from './checkpointing.js';
 import type { PartitionListener } from './partition-listener.js';
 
@@ -39,6 +45,8 @@ export interface CheckpointScheduleOptions {
   lowestExportedPosition(): number;
   /** Stops a leader at once. A follower stops at its next batch, for which `appended` throws the error. */
   onViolation?(error: InvariantError): void;
+  /** Called when `isBehind` has become false. */
+  onCaughtUp?(): void;
 }
 
 export class CheckpointSchedule {
@@ -52,6 +60,7 @@ export class CheckpointSchedule {
   /** The least memory that the entities have taken since the last checkpoint was begun. */
   #leastHotBytes = 0;
   #timer: Timer | undefined;
+  #isBehind = false;
   #isStopped = false;
   #isAbandoned = false;
   #violation: InvariantError | undefined;
@@ -83,6 +92,14 @@ export class CheckpointSchedule {
     return this.#newest;
   }
 
+  /**
+   * Whether the state grows faster than the running checkpoint is written. Processing and replay then wait for that checkpoint.
+   * Otherwise each checkpoint would be larger than the one before, and the memory would grow with the bulk.
+   */
+  get isBehind(): boolean {
+    return this.#isBehind;
+  }
+
   /** Takes a checkpoint if the log or the state has grown enough since the last one. */
   appended({ payload }: Pick<AppendRequest, 'payload'>): void {
     if (this.#violation !== undefined) throw this.#violation;
@@ -103,9 +120,15 @@ export class CheckpointSchedule {
     ) {
       this.#takeInBackground();
     }
+    this.#isBehind ||= this.#checkpointing.isRunning && this.#hasGrownBy(MAX_GROWTH_DURING_CHECKPOINT_BYTES);
   }
 
-  /** Only what a checkpoint has can leave the memory. After one that has failed or freed little, the state must grow first. */
+  #hasGrownBy(bytes: number): boolean {
+    const { hotBytes, budgetBytes } = this.options.core.engine.state.tables;
+    return hotBytes - this.#leastHotBytes > Math.max(bytes, budgetBytes);
+  }
+
+  /** Entities can be evicted only after a checkpoint. If the last one has failed or freed little, the state must grow first. */
   #outgrowsBudget(): boolean {
     const { hotBytes, budgetBytes } = this.options.core.engine.state.tables;
     this.#leastHotBytes = Math.min(this.#leastHotBytes, hotBytes);
@@ -144,6 +167,11 @@ export class CheckpointSchedule {
           this.options.onViolation?.(error);
         }
         throw error;
+      })
+      .finally(() => {
+        if (!this.#isBehind) return;
+        this.#isBehind = false;
+        this.options.onCaughtUp?.();
       });
     listener.checkpointTaken({
       durationMs: runtime.monotonicMs() - startedAt,
@@ -152,7 +180,7 @@ export class CheckpointSchedule {
     });
   }
 
-  /** The same when nobody waits for the result: the listener hears of a failure. */
+  /** Like `take`, but reports a failure to the listener instead of throwing it. */
   async takeUnasked(): Promise<void> {
     try {
       await this.take();
@@ -163,19 +191,19 @@ export class CheckpointSchedule {
     }
   }
 
-  /** Resolves when none is being taken. */
+  /** Resolves when no checkpoint is being written. */
   async settled(): Promise<void> {
     await this.earlier;
     await this.#checkpointing.settled();
   }
 
-  /** Takes none by itself any more. */
+  /** Ends the automatic checkpoints. */
   stop(): void {
     this.#isStopped = true;
     this.#timer?.cancel();
   }
 
-  /** The state belongs to somebody else, or to nobody, from now on. Resolves when the last one of it has ended. */
+  /** Ends all checkpoints, because the state is discarded or gets a new schedule. Resolves when the running one has ended. */
   abandon(): Promise<void> {
     this.stop();
     this.#isAbandoned = true;
@@ -201,7 +229,9 @@ export class CheckpointSchedule {
   }
 
   #takeInBackground(): void {
-    if (this.#isStopped || this.#checkpointing.isRunning || this.options.checkpoints.isRewriting === true)
+    if (this.#isStopped || this.#checkpointing.isRunning) return;
+    // A checkpoint cancels the rewrite of an erasure pass, so it is put off for as long as the memory allows.
+    if (this.options.checkpoints.isRewriting === true && !this.#hasGrownBy(MAX_GROWTH_DURING_REWRITE_BYTES))
       return;
     void this.takeUnasked();
   }

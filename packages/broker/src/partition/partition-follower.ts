@@ -71,6 +71,11 @@ export class PartitionFollower {
     return this.replay.engine.state.clock.setting;
   }
 
+  /** While a checkpoint is behind, a promise that the next batch has to wait for. */
+  get backPressure(): Promise<void> | undefined {
+    return this.#checkpoints?.isBehind === true ? this.#checkpoints.settled() : undefined;
+  }
+
   apply(batch: FollowedBatch): void {
     this.replay.apply(batch);
     this.#cursor = batch.cursor;

@@ -140,7 +140,14 @@ export class Partition {
         await this.#pipeline.whenConfirmed(position);
       };
       this.#checkpoints = new CheckpointSchedule(
-        { ...options, checkpoints, core, whenConfirmed, onViolation: (error) => this.#fail(error) },
+        {
+          ...options,
+          checkpoints,
+          core,
+          whenConfirmed,
+          onViolation: (error) => this.#fail(error),
+          onCaughtUp: () => this.#wake(),
+        },
         checkpoint,
         checkpointTaken,
       );
@@ -301,7 +308,7 @@ export class Partition {
   /** Schedules the next turn: at once if commands are waiting, and otherwise for the next due date. */
   #wake(): void {
     if (this.#onDone !== undefined && this.#isDone) this.#onDone();
-    if (this.#isTurnScheduled || this.#isDead) return;
+    if (this.#isTurnScheduled || this.#isDead || this.#checkpoints?.isBehind === true) return;
     const dueInMs = this.core.hasCommands
       ? 0
       : this.core.dueInMs(momentOf(this.options.runtime, this.engine));
