@@ -124,7 +124,8 @@ test('a rotated file of records keeps its new name', async () => {
 test('a checkpoint from another replica stays', async () => {
   const root = folderWith();
   const files = new CheckpointFiles(join(root, 'state'));
-  await files.replace([readFileSync(join(root, 'state/data.mdb'))]);
+  const bytes = readFileSync(join(root, 'state/data.mdb'));
+  await files.replace({ id: 'a', byteLength: bytes.length, read: () => [bytes] });
   await files.close();
 
   loseUnsyncedEntries(root);
@@ -139,7 +140,7 @@ test('a rewritten checkpoint does not give way to the old file, which has erased
   const fileId = () => statSync(join(root, 'state/data.mdb')).ino;
   syncAllEntries(root);
   const old = fileId();
-  await files.checkpoints.rewrite({ reservedBytes: 0, syncDirectory });
+  await files.checkpoints.rewrite({ requireSpace: async () => undefined, syncDirectory });
   await files.close();
 
   loseUnsyncedEntries(root);

@@ -211,6 +211,13 @@ export class Broker {
         serve: (channel) => this.serve(channel),
         partitions: () => this.partitions,
         syncMs: () => this.#syncProbe?.latencyMs ?? 0,
+        disk: () => {
+          const [freeBytes, reservedBytes = 0] = [
+            this.freeDiskBytes,
+            this.options.diskWatermarks?.processingBytes,
+          ];
+          return freeBytes === undefined ? undefined : { freeBytes, reservedBytes };
+        },
       }),
     );
     await this.#watchDisk();
@@ -231,7 +238,8 @@ export class Broker {
   }
 
   #hostedPartitions(configuration: ConfigurationSource): HostedPartitions {
-    const { cluster, threads, maxThreads, partitions, version, exporters, logger } = this.options;
+    const { cluster, threads, maxThreads, partitions, version, exporters, diskWatermarks, logger } =
+      this.options;
     const runtime = this.#runtime;
     const isClockAdjustable = this.adjustableClock !== undefined;
     return new HostedPartitions({
@@ -239,7 +247,7 @@ export class Broker {
       configuration,
       directory: this.#directory,
       isReplicated: cluster?.openPartition !== undefined,
-      settings: { ...partitions, brokerVersion: version, exporters, isClockAdjustable },
+      settings: { ...partitions, brokerVersion: version, exporters, isClockAdjustable, diskWatermarks },
       opener: new PartitionOpener({
         threads,
         maxThreads,

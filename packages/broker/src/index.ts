@@ -22,7 +22,7 @@ export { PartitionCore, type CommandFailure, type CoreSettings, type Offer } fro
 export { Replay, type ReplayedBatch, type ReplayStart } from './core/replay.js';
 export type { Moment } from './core/moment.js';
 export type { TurnResult } from './core/turn.js';
-export type { DiskWatermarks } from './disk/disk-watermarks.js';
+export { type DiskSpace, type DiskWatermarks, nextWatermark } from './disk/disk-watermarks.js';
 export { InsufficientSpaceError, requireSpace, type SpaceRequest } from './disk/require-space.js';
 export { type ReportProgress, Transfers } from './transfers.js';
 export type { CheckSettings } from './core/check-settings.js';

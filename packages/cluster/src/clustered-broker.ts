@@ -78,7 +78,15 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       const identity = { nodeId, version, host, port, shape };
       const { electionTimeoutMs } = leadership;
       const membership = presence.join(
-        { ...identity, hasAlerts, electionTimeoutMs, isReadModelCaughtUp, configuration, appliedVersion },
+        {
+          ...identity,
+          hasAlerts,
+          electionTimeoutMs,
+          isReadModelCaughtUp,
+          configuration,
+          appliedVersion,
+          disk: own.disk,
+        },
         own.syncMs,
       );
       membership.onHeartbeat((heartbeat) => configuration.heardOf?.(versionOf(heartbeat)));

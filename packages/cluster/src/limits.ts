@@ -48,17 +48,21 @@ export const WAITING_LINE_MS = 10_000;
 export const SNAPSHOT_CHUNK_BYTES = 512 * 1024;
 export const SNAPSHOT_CHUNKS_AT_ONCE = 8;
 
-/** Bytes of snapshots that are read at once. */
-export const SNAPSHOT_READ_BYTES = 4 * 1024 * 1024;
+/** A transfer of a snapshot checks the free space again after this many bytes, because other copies may run beside it. */
+export const SNAPSHOT_SPACE_CHECK_BYTES = 64 * 1024 * 1024;
 
-/** A chunk that is not confirmed after so many attempts ends the snapshot; the next one tries again. */
-export const SNAPSHOT_ATTEMPTS = 30;
+/** The timeout of the first attempt at one request of a long transfer, and the pause before each further attempt. */
+export const TRANSFER_REQUEST_TIMEOUT_MS = 5000;
+export const TRANSFER_RETRY_MS = 250;
+
+/** A transfer fails when one of its requests has had no success for this long. Its whole duration has no limit. */
+export const TRANSFER_SILENCE_MS = 120_000;
 
 /** One attempt to connect to the `nats-server` beside the broker. */
 export const CONNECT_TIMEOUT_MS = 1000;
 export const CONNECT_PAUSE_MS = 25;
 
-/** A snapshot is read back after it was written; a replica that is behind gets so many attempts, with this pause. */
+/** A chunk counts as missing after this many reads with this pause. A new leader of the stream may not have applied it yet. */
 export const SNAPSHOT_READINGS = 5;
 export const SNAPSHOT_READ_PAUSE_MS = 1000;
 
@@ -292,6 +296,12 @@ export const RESUBSCRIBE_MS = 1000;
  * Go wake each other for every message, and take the time from the broker.
  */
 export const NATS_SERVER_CORE_SHARE = 0.5;
+
+/**
+ * The soft memory limit of that server, unless `GOMEMLIMIT` is set. Without a limit, its cached blocks grow with the speed of a
+ * transfer. The streams of each partition keep some blocks that cannot be collected.
+ */
+export const NATS_SERVER_MEMORY_MIB = { base: 320, perPartition: 24 } as const;
 
 /** What the `nats-server` beside a process is configured with, so that none of its defaults decides. */
 export const NATS_SERVER_LIMITS = {

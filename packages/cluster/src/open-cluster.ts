@@ -196,7 +196,11 @@ export async function clusterOn<Nats extends NatsOfBroker>(
 
   const snapshotsOf = async (partitionId: number, ending?: 'history'): Promise<SnapshotStore> => {
     const name = await streamOf(partitionId, 'snapshot');
-    return new JetStreamSnapshots(connection, name, `${prefix}snapshot.${partitionId}`, runtime, ending);
+    return new JetStreamSnapshots(connection, name, `${prefix}snapshot.${partitionId}`, runtime, {
+      ending,
+      isOnBrokerDisks: settings.existingNats === undefined,
+      closed: waiting.closed,
+    });
   };
 
   const onLimit = throttledLog(waiting);

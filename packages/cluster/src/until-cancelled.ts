@@ -3,11 +3,16 @@
 /** @throws the reason of `cancelled` as soon as that aborts; the work goes on, and its outcome is dropped */
 export async function untilCancelled<T>(work: Promise<T>, cancelled: AbortSignal | undefined): Promise<T> {
   if (cancelled === undefined) return work;
-  const aborted = new Promise<void>((resolve) => {
-    if (cancelled.aborted) resolve();
-    cancelled.addEventListener('abort', () => resolve(), { once: true });
-  });
-  await Promise.race([work, aborted]);
+  let onAbort = (): void => undefined;
+  const aborted = new Promise<void>((resolve) => (onAbort = resolve));
+  if (cancelled.aborted) onAbort();
+  cancelled.addEventListener('abort', onAbort);
+  try {
+    await Promise.race([work, aborted]);
+  } finally {
+    // The listener would keep the result of the work in memory for as long as the signal lives.
+    cancelled.removeEventListener('abort', onAbort);
+  }
   cancelled.throwIfAborted();
   return work;
 }

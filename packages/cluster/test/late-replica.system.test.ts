@@ -52,7 +52,7 @@ describe('a replica that was away for too long', () => {
     await store.close();
   }
 
-  /** The first attempt to read it fails half-way, as when a newer one takes its place. */
+  /** The first attempt to read it fails half-way, and then a newer one takes its place. */
   function snapshotOf(name: string): SnapshotStore {
     let readings = 0;
     async function* read() {
@@ -63,7 +63,7 @@ describe('a replica that was away for too long', () => {
       }
     }
     return {
-      newest: () => Promise.resolve({ cursor: logStartAt(121), byteLength: 1, read }),
+      newest: () => Promise.resolve({ id: String(readings), cursor: logStartAt(121), byteLength: 1, read }),
       write: () => Promise.reject(new Error('Nobody writes.')),
     };
   }

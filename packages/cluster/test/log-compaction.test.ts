@@ -1,8 +1,10 @@
 /** What of a shared log may go: a unit test of the rule, and of the order in which things become durable. */
+import { Transfers } from '@grevy/broker';
 import { LOG_START, type LogCursor, type PartitionLog } from '@grevy/log';
 import { drive, SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
 import { MemoryCheckpoints } from '@grevy/store';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { SnapshotPeers } from '../src/replicas/snapshot-peers.js';
 import { CompactionBound } from '../src/replicas/compaction-bound.js';
 import { isSnapshotDue, LogCompaction } from '../src/replicas/log-compaction.js';
 import { ReplicaCompactionBounds } from '../src/replicas/replica-compaction-bounds.js';
@@ -176,8 +178,13 @@ describe('a leader that shortens the log', () => {
   let needed: number;
   let failure: Error | undefined;
   let newest: StoredSnapshot | undefined;
+  let [deleteBefore, requireSpace, peers, nowMs] = [];
+  const hear = (replica, disk?) =>
+    peers.heard({ nodeId: 2, disk, partitions: [{ partitionId: 1, role: 'follower', ...replica }] });
 
   beforeEach(() => {
+    [deleteBefore, requireSpace, nowMs] = [vi.fn(), vi.fn(), 0];
+    peers = new SnapshotPeers(1, { monotonicMs: () => nowMs });
     steps = [];
     needed = Infinity;
     failure = undefined;
@@ -199,6 +206,8 @@ describe('a leader that shortens the log', () => {
       },
     };
     const snapshots: SnapshotStore = {
+      isOnBrokerDisks: true,
+      deleteBefore,
       newest: () => Promise.resolve(newest),
       async write(cursor, bytes) {
         const pieces: Uint8Array[] = [];
@@ -213,13 +222,16 @@ describe('a leader that shortens the log', () => {
       logSize: () => Promise.resolve({ bytes: 0, firstEntry: 1, lastEntry: 1 }),
       snapshots,
       disk: {
-        checkpoints,
+        checkpoints: Object.assign(checkpoints, { usedBytes: 100 }),
+        requireSpace,
         copy: () => Promise.resolve({ read: () => pieces('sta', 'te'), remove: () => Promise.resolve() }),
       },
       takeCheckpoint: () => {
         steps.push('checkpoint');
         return Promise.resolve();
       },
+      peers,
+      transfers: new Transfers(SYSTEM_RUNTIME, { info: ignore }),
       neededPosition: () => needed,
       periodMs: 3_600_000,
       compactionBytes: MEGABYTE,
@@ -232,6 +244,50 @@ describe('a leader that shortens the log', () => {
   test('given nobody needs more, then the log goes up to the snapshot, after that was stored', async () => {
     await (await compactionOf()).now();
     expect(steps).toEqual(['checkpoint', 'snapshot 90 state', 'compact 91']);
+  });
+
+  test.each([
+    ['has caught up', () => hear({ isCaughtUp: true })],
+    ['has been silent for long', () => (nowMs += 600_000)],
+  ])(
+    'given a download that begins during an upload, then its snapshot stays until the replica %s',
+    async (_, end) => {
+      const compaction = await compactionOf();
+      requireSpace.mockImplementationOnce(() => hear({ transfer: { doneBytes: 1 } }));
+      await compaction.now();
+      expect([newest.cursor.position, deleteBefore.mock.calls]).toEqual([90, []]);
+      end();
+      await compaction.now();
+      expect(deleteBefore.mock.calls).toEqual([[90]]);
+    },
+  );
+
+  test.each([
+    [1, undefined],
+    [0, 90],
+  ])(
+    'given a replica that has downloaded %i bytes, then the new snapshot is at %s',
+    async (doneBytes, position) => {
+      hear({ transfer: { doneBytes } });
+      await (await compactionOf()).now();
+      expect(newest?.cursor.position).toBe(position);
+    },
+  );
+
+  test('given no space for the copy and the snapshot, then the log is compacted up to the previous snapshot', async () => {
+    newest = { cursor: cursorAt(20), byteLength: 5 };
+    requireSpace.mockImplementation((bytes) => Promise.reject(new Error(`no space for ${bytes}`)));
+    await expect((await compactionOf()).now()).rejects.toThrow('no space for 200');
+    expect(steps).toEqual(['checkpoint', 'compact 21']);
+  });
+
+  test('given a follower without space, then the snapshot is declined, unless that disk is already full', async () => {
+    const compaction = await compactionOf();
+    hear({}, { freeBytes: 1070, reservedBytes: 1000 });
+    await expect(compaction.now()).rejects.toThrow('30 bytes are missing in the data directory of broker 2');
+    hear({}, { freeBytes: 999, reservedBytes: 1000 });
+    await compaction.now();
+    expect(steps.at(-1)).toBe('compact 91');
   });
 
   test('given a reader that is behind the snapshot, then what it needs stays', async () => {

@@ -53,7 +53,11 @@ export class MockNats {
       return messageOf(this.intercept?.(subject, data) ?? this.store(subject, data, headers));
     const request = [subject.replace('$JS.API.STREAM.', ''), JSON.parse(data)];
     this.requests.push(request);
-    return messageOf(this.intercept?.(...request) ?? this.#respond(...request));
+    const intercepted = this.intercept?.(...request);
+    if (intercepted !== undefined || !subject.includes('DIRECT.GET'))
+      return messageOf(intercepted ?? this.#respond(...request));
+    const found = this.#find(request[1]);
+    return messageOf(found?.data ?? Buffer.alloc(0), { headers: new Map([['Nats-Sequence', found?.seq]]) });
   }
 
   async requestMany(_subject: string, request: string) {
@@ -95,7 +99,6 @@ export class MockNats {
 
   #respond(operation: string, body) {
     const { subjects_filter, offset = 0 } = body;
-    if (operation.includes('DIRECT.GET')) return this.#find(body)?.data ?? Buffer.alloc(0);
     if (operation.startsWith('MSG.GET')) {
       const found = this.#find(body);
       return found ? { message: { ...found, data: found.data.toString('base64') } } : refusal(404, 10037);

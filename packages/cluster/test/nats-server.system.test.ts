@@ -13,7 +13,7 @@ import { onlyPassword } from '../src/secret/route-passwords.js';
 /** Reports the number of cores that it was given, and waits. */
 const MOCK_SERVER = `#!/bin/sh
 if [ "$1" != -c ]; then echo 'nats-server: v2.15.0'; exit; fi
-echo "$GOMAXPROCS" > "$0.cores"
+echo "$GOMAXPROCS $GOMEMLIMIT" > "$0.cores"
 exec sleep 600
 `;
 
@@ -40,19 +40,22 @@ async function start(directory: string, natsServer: string | undefined, guard?) 
 }
 
 test.each([
-  ['half of the cores', undefined, String(Math.ceil(usableCores() / 2))],
-  ['the cores that the operator has set', '77', '77'],
+  ['half of the cores, and a memory limit', undefined, `${Math.ceil(usableCores() / 2)} \\d+MiB`],
+  ['the limits that the operator has set', '77', '77 77'],
 ])('nats-server gets %s', async (_, given, expected) => {
   const directory = directoryWith();
   const natsServer = join(directory, 'mock');
   writeFileSync(natsServer, MOCK_SERVER, { mode: 0o755 });
   vi.stubEnv('GOMAXPROCS', given);
+  vi.stubEnv('GOMEMLIMIT', given);
   onTestFinished(() => void vi.unstubAllEnvs());
 
   await start(directory, natsServer);
 
   const report = `${natsServer}.cores`;
-  await expect.poll(() => existsSync(report) && readFileSync(report, 'utf8')).toBe(`${expected}\n`);
+  await expect
+    .poll(() => existsSync(report) && readFileSync(report, 'utf8'))
+    .toMatch(new RegExp(`^${expected}\n`));
 });
 
 test.skipIf(NATS_SERVER === undefined)(

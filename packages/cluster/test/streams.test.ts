@@ -1,21 +1,13 @@
 // What a cluster keeps in JetStream besides its logs, and how it creates and moves streams.
-import { text } from 'node:stream/consumers';
 import { initialConfiguration } from '@grevy/scaling';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { ensureStream } from '../src/jetstream/ensure-stream.js';
 import { JetStreamObjects } from '../src/jetstream/jetstream-objects.js';
 import { JetStreamPlacement } from '../src/jetstream/jetstream-placement.js';
 import { refuseLostLog } from '../src/jetstream/lost-log.js';
 import { streamDefinition } from '../src/jetstream/partition-streams.js';
-import {
-  LOST_LOG_MS,
-  OBJECT_ATTEMPTS,
-  SNAPSHOT_CHUNK_BYTES,
-  SNAPSHOT_CHUNKS_AT_ONCE,
-  SNAPSHOT_READ_PAUSE_MS,
-} from '../src/limits.js';
+import { LOST_LOG_MS, OBJECT_ATTEMPTS } from '../src/limits.js';
 import { SystemAccount } from '../src/nats/system-account.js';
-import { JetStreamSnapshots } from '../src/snapshots/jetstream-snapshots.js';
 import { JetStreamPartitionMetadata } from '../src/snapshots/partition-metadata.js';
 import { MockNats, NO_STREAM, outcomeAfter, refusal, useFakeClock } from './mock-nats.js';
 
@@ -82,91 +74,6 @@ it('keeps the newest value of each name in the partition metadata', async () => 
   expect(nats.messages).toHaveLength(2);
   nats.intercept = () => NO_STREAM;
   await expect(metadata.read('x')).rejects.toThrow('10059');
-});
-
-describe('snapshots', () => {
-  function snapshotsIn(nats: MockNats) {
-    const store = new JetStreamSnapshots(nats, 's', 'p', waiting.runtime);
-    return {
-      write: (position: number, pieces: Iterable<string>) =>
-        store.write(
-          { position, entry: 1, epoch: 1, hash: new Uint8Array(16) },
-          Array.from(pieces, (piece) => Buffer.from(piece)),
-        ),
-      read: async () => text((await store.newest()).read()),
-      store,
-    };
-  }
-
-  it('are read whole, although chunks are stored twice and out of order', async () => {
-    const nats = new MockNats();
-    const { write, read, store } = snapshotsIn(nats);
-    const pieces = ['a', 'b', 'c'.repeat(SNAPSHOT_CHUNK_BYTES + 1), 'd'];
-    let requests = 0;
-    nats.intercept = (subject, data) => {
-      if (++requests === 2) nats.store(subject, data);
-      if (requests <= 2) throw new Error('timeout');
-    };
-    await write(7, pieces);
-    expect((await read()) === pieces.join('')).toBe(true);
-    expect(await store.newest()).toMatchObject({
-      cursor: { position: 7 },
-      byteLength: SNAPSHOT_CHUNK_BYTES + 4,
-    });
-  });
-
-  it('replace older ones, but neither a newer one of a second writer nor the metadata', async () => {
-    const nats = new MockNats();
-    const { write, read, store } = snapshotsIn(nats);
-    nats.store('p.note.cluster', A);
-    expect(await store.newest()).toBeUndefined();
-    for (const position of [5, 30, 20]) await write(position, [`at ${position}`]);
-    expect(await read()).toBe('at 30');
-    expect(nats.messages.map(({ subject }) => subject.split('.')[1])).toEqual([
-      'note',
-      '30',
-      '30',
-      '20',
-      '20',
-    ]);
-  });
-
-  it('are sent a few chunks at a time, and read back again from a replica that lags', async () => {
-    const nats = new MockNats();
-    const send = nats.request.bind(nats);
-    nats.request = (...request) =>
-      send(...request).then((response) => new Promise((resolve) => setTimeout(resolve, 10, response)));
-    const readings = vi.spyOn(nats, 'requestMany').mockResolvedValueOnce([]);
-    const writing = snapshotsIn(nats).write(1, 'a'.repeat(SNAPSHOT_CHUNKS_AT_ONCE + 1));
-    const after = async (ms) => [
-      await outcomeAfter(ms, writing),
-      nats.messages.length,
-      readings.mock.calls.length,
-    ];
-    expect(await after(5)).toEqual(['pending', SNAPSHOT_CHUNKS_AT_ONCE, 0]);
-    expect(await after(10)).toEqual(['pending', SNAPSHOT_CHUNKS_AT_ONCE + 1, 0]);
-    expect(await after(SNAPSHOT_READ_PAUSE_MS)).toEqual(['pending', SNAPSHOT_CHUNKS_AT_ONCE + 1, 1]);
-    expect(await outcomeAfter(100, writing)).toBe('done');
-  });
-
-  it('are never replaced by an imported history, and have to end with a cursor', async () => {
-    const nats = new MockNats();
-    const history = new JetStreamSnapshots(nats, 's', 'p', waiting.runtime, 'history');
-    await history.write({ position: 0, hash: A }, [A]);
-    await expect(history.write({ position: 1, hash: A }, [A])).rejects.toThrow('would delete');
-    nats.store('p.1.writer.end', '{}');
-    await expect(snapshotsIn(nats).read()).rejects.toThrow('has no cursor');
-  });
-
-  it('leave the previous one alone if a chunk cannot be read back', async () => {
-    const nats = new MockNats((_, data) => (String(data).endsWith('!') ? { seq: 99 } : undefined));
-    const { write, read } = snapshotsIn(nats);
-    await write(1, 'a');
-    expect(await outcomeAfter(10_000, write(2, 'b!c'))).toContain('incomplete');
-    expect([await read(), nats.messages.length]).toEqual(['a', 2]);
-    nats.messages[0].data[4]++;
-    await expect(read()).rejects.toThrow('incomplete');
-  });
 });
 
 describe('the stream of a log', () => {

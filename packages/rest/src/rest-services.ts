@@ -50,6 +50,8 @@ export interface BrokerReport {
   readonly problems?: readonly ServerProblem[];
   /** Its running transfers of history and backups. A broker of 1.3 does not send this. */
   readonly transfers?: readonly TransferProgress[];
+  /** Those of all brokers, from their heartbeats. A starting broker cannot report until it has its state. */
+  readonly snapshotTransfers?: readonly { readonly nodeId: number; readonly transfer: TransferProgress }[];
   readonly replicas: readonly {
     readonly partitionId: number;
     readonly health: string;

@@ -1,5 +1,6 @@
 /** What a broker reports about itself for `GET /v2/grevy/cluster`. */
 import type { Broker, Transfers } from '@grevy/broker';
+import type { JoinedCluster } from '@grevy/cluster';
 import {
   exporterProblem,
   type ExporterStatus,
@@ -17,6 +18,7 @@ export interface ReportingBroker {
   readonly postgresql?: Pick<ServerExport, 'reportsOf'> | undefined;
   readonly problems?: Pick<BrokerProblems, 'list'> | undefined;
   readonly transfers?: Pick<Transfers, 'running'>;
+  readonly heartbeats?: JoinedCluster['heartbeats'];
   refusedRecords(): Promise<readonly RefusedRecordsFile[]> | undefined;
 }
 
@@ -30,6 +32,11 @@ export async function brokerReport(reporting: ReportingBroker): Promise<BrokerRe
     change: await changeOf(broker),
     problems: (await reporting.problems?.list()) ?? [],
     transfers: reporting.transfers?.running ?? [],
+    snapshotTransfers: (reporting.heartbeats?.() ?? []).flatMap((heartbeat) =>
+      heartbeat.partitions.flatMap(({ transfer }) =>
+        transfer === undefined ? [] : { nodeId: heartbeat.nodeId, transfer },
+      ),
+    ),
     replicas: broker.partitions.map((partition) => {
       const { health, confirmedPosition, exporting } = partition.status;
       const exporters = exporting.exporters.map((exporter) => ({

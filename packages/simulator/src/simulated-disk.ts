@@ -39,11 +39,13 @@ export class SimulatedDisk {
     const opened = this.#open(process);
     return {
       checkpoints: opened,
+      requireSpace: () => Promise.resolve(),
       copy: () => Promise.resolve(this.#copy()),
       copyInto: () => Promise.reject(new Error('Nobody makes backups here.')),
-      replace: async (copy) => {
+      replace: async (snapshot, { onProgress } = {}) => {
         const pieces: Uint8Array[] = [];
-        for await (const piece of copy) pieces.push(piece);
+        for await (const piece of snapshot.read()) pieces.push(piece);
+        onProgress?.(snapshot.byteLength);
         await written(process);
         this.#checkpoints = await restored(deserialize(Buffer.concat(pieces)) as Content);
         this.events.restored();
@@ -93,7 +95,7 @@ export class SimulatedDisk {
     if (position === 0) return undefined;
     const all = tables.map((table) => [table, [...this.#checkpoints.scan(table)]] as const);
     const bytes = serialize({ position, metadata, tables: all } satisfies Content);
-    return { read: () => piecesOf(bytes), remove: () => Promise.resolve() };
+    return { byteLength: bytes.length, read: () => piecesOf(bytes), remove: () => Promise.resolve() };
   }
 }
 

@@ -7,10 +7,15 @@ const WITHOUT_LEADER = 0.1;
 
 export class SimulatedSnapshots {
   #newest: StoredSnapshot | undefined;
+  #deletedBefore = 0;
 
   /** As a process has them. */
   connect(process: SimulatedProcess): SnapshotStore {
     return {
+      isOnBrokerDisks: false,
+      deleteBefore: async (position) => {
+        this.#deletedBefore = Math.max(this.#deletedBefore, position);
+      },
       newest: async () => {
         await answered(process);
         return this.#newest;
@@ -21,16 +26,20 @@ export class SimulatedSnapshots {
         await answered(process);
         if (this.#newest !== undefined && this.#newest.cursor.position >= cursor.position) return;
         const byteLength = pieces.reduce((sum, { length }) => sum + length, 0);
-        const snapshot = { cursor, byteLength, read: () => this.#read(snapshot, pieces) };
+        const snapshot = {
+          id: String(cursor.position),
+          cursor,
+          byteLength,
+          read: () => this.#read(snapshot, pieces),
+        };
         this.#newest = snapshot;
       },
     };
   }
 
-  /** Once there is a newer one, its pieces go. */
   async *#read(snapshot: StoredSnapshot, pieces: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {
     for (const piece of pieces) {
-      if (this.#newest !== snapshot) throw new Error('The snapshot is not whole.');
+      if (snapshot.cursor.position < this.#deletedBefore) throw new Error('The snapshot has been deleted.');
       yield piece;
     }
   }

@@ -8,7 +8,7 @@
  */
 
 import { closeSync, fstatSync, mkdirSync, openSync } from 'node:fs';
-import { mkdtemp, rm, statfs } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CheckpointCorruptionError, CheckpointWriteError, type EntityKey } from './checkpoint-error.js';
 import { readHeader, type CheckpointHeader } from './checkpoint-header.js';
@@ -18,7 +18,7 @@ import { guarded, needsReopening } from './corruption.js';
 import { forgetDataSize, recordDataSize, requireReadableDataFile } from './data-file.js';
 import { entryKey, isHashed, isIndexTable, tablePrefix } from './entry-key.js';
 import { isIntact, openHashedValue, openValue } from './entry-value.js';
-import { DATA_FILE, openEnvironment, type Environment } from './environment.js';
+import { DATA_FILE, openEnvironment, usedBytesOf, type Environment } from './environment.js';
 import {
   beginFirstReading,
   copyVerified,
@@ -98,6 +98,10 @@ export class CheckpointStore implements Checkpoints {
   /** Size of the data file; 0 once the store is closed. */
   get sizeBytes(): number {
     return this.#file === undefined ? 0 : fstatSync(this.#file).size;
+  }
+
+  get usedBytes(): number {
+    return this.#reopeningOnce(() => usedBytesOf(this.#environment));
   }
 
   /** The position of the log that the newest checkpoint reflects; 0 when there is none. */
@@ -264,7 +268,7 @@ export class CheckpointStore implements Checkpoints {
   }
 
   async #replaceByCopy(
-    { reservedBytes, syncDirectory }: RewriteOptions,
+    { requireSpace, syncDirectory }: RewriteOptions,
     cancelled: AbortSignal,
   ): Promise<void> {
     const { directory } = this;
@@ -275,12 +279,7 @@ export class CheckpointStore implements Checkpoints {
     const scratch = `${directory}.rewriting`;
     const removeScratch = () => rm(scratch, { recursive: true, force: true, maxRetries: 3 });
     await removeScratch();
-    const { bavail, bsize } = await statfs(directory);
-    const neededBytes = this.sizeBytes + reservedBytes;
-    if (bavail * bsize < neededBytes)
-      throw new CheckpointWriteError(
-        `Rewriting the checkpoint needs ${neededBytes} bytes of free disk space`,
-      );
+    await requireSpace(directory, this.usedBytes);
     try {
       mkdirSync(scratch);
       // The name is unique, because the copying process of a killed broker may still be running.

@@ -13,8 +13,8 @@ export interface NextCheckpointOptions {
 }
 
 export interface RewriteOptions {
-  /** Disk space that must stay free. */
-  readonly reservedBytes: number;
+  /** Rejects if the disk of the directory cannot spare so many bytes. */
+  readonly requireSpace: (directory: string, bytes: number) => Promise<void>;
   readonly syncDirectory: (directory: string) => Promise<void>;
 }
 
@@ -27,6 +27,8 @@ export interface Checkpoints {
   readonly tables: readonly string[];
   /** Size of the newest checkpoint on disk or in memory; 0 once the store is closed. */
   readonly sizeBytes: number;
+  /** About the size of a copy, which leaves out the free pages of the file. */
+  readonly usedBytes?: number;
   /** Whether reads have mapped so much of the file into memory that a checkpoint, which unmaps it, is due. */
   readonly wantsCheckpoint?: boolean;
   /**

@@ -23,3 +23,16 @@ export function openEnvironment(directory: string, mapSizeBytes: number): Enviro
     maxDbs: 1,
   });
 }
+
+type PageStatistics = Record<
+  'pageSize' | 'treeBranchPageCount' | 'treeLeafPageCount' | 'overflowPages',
+  number
+>;
+
+/** The size of the pages that hold entries. */
+export function usedBytesOf(environment: Environment): number {
+  // The library declares the statistics as an empty object.
+  const statistics = environment.getStats() as PageStatistics;
+  const { pageSize, treeBranchPageCount, treeLeafPageCount, overflowPages } = statistics;
+  return pageSize * (treeBranchPageCount + treeLeafPageCount + overflowPages);
+}

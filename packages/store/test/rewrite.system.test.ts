@@ -6,7 +6,7 @@ import { findMarkers, newMarker } from '@grevy/test-support/server/file-search';
 import { CheckpointStore } from '../src/checkpoint-store.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
-const OPTIONS = { reservedBytes: 0, syncDirectory: async () => undefined };
+const OPTIONS = { requireSpace: async () => undefined, syncDirectory: async () => undefined };
 const [key, value] = [newMarker(), newMarker()];
 const numbers = Array.from({ length: 1_000 }, (_, index) => index);
 const kept = numbers.map((number) => ({ key: `${number}`, bytes: Buffer.alloc(number * 10, 'k') }));
@@ -72,5 +72,11 @@ test('nothing is committed to a file whose name is not durable', async () => {
 test('a rewrite does not take the reserved disk space', async () => {
   const { store } = await afterDeletions();
 
-  await expect(store.rewrite({ ...OPTIONS, reservedBytes: 2 ** 52 })).rejects.toThrow('free disk space');
+  const requireSpace = (_directory, bytes) => Promise.reject(new Error(`no space for ${bytes}`));
+
+  await expect(store.rewrite({ ...OPTIONS, requireSpace })).rejects.toThrow(
+    `no space for ${store.usedBytes}`,
+  );
+  expect(store.usedBytes).toBeGreaterThan(0);
+  expect(store.usedBytes).toBeLessThan(store.sizeBytes);
 });

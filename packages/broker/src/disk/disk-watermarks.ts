@@ -30,6 +30,21 @@ export function diskLevel(freeBytes: number, watermarks: DiskWatermarks): DiskLe
   return freeBytes < watermarks.processingBytes ? 'below-processing' : 'enough';
 }
 
+export interface DiskSpace {
+  readonly freeBytes: number;
+  /** See `DiskWatermarks.processingBytes`. */
+  readonly reservedBytes: number;
+}
+
+/** The highest watermark that the disk has not fallen below; 0 if it is below both. */
+export async function nextWatermark(
+  directory: string,
+  { processingBytes, replicationBytes }: DiskWatermarks,
+): Promise<number> {
+  const freeBytes = await freeBytesOf(directory);
+  return Math.max(0, ...[processingBytes, replicationBytes].filter((bytes) => bytes <= freeBytes));
+}
+
 /** Bytes that a user without privileges can still write. */
 export async function freeBytesOf(directory: string): Promise<number> {
   const status = await statfs(directory);

@@ -8,6 +8,7 @@ import type { EngineSettings, StateSettings } from '@grevy/engine';
 import type { SegmentLogSettings, VolatileLogSettings } from '@grevy/log';
 import type { CoreSettings } from '../core/partition-core.js';
 import type { PartitionDirectories } from '../data-directory/data-directory.js';
+import type { DiskWatermarks } from '../disk/disk-watermarks.js';
 import type { ExporterSpec } from '../exporting/exporter-spec.js';
 import type { ExportingSettings } from '../exporting/exporting-settings.js';
 import type { MetricsSettings } from '../metrics/metrics-settings.js';
@@ -24,6 +25,8 @@ export interface PartitionSettings extends CommonPartitionSettings {
   readonly exporters: readonly ExporterSpec[];
   /** Whether the clock of the partition can be moved. */
   readonly isClockAdjustable: boolean;
+  /** Undefined if the disk is not monitored. */
+  readonly diskWatermarks?: DiskWatermarks | undefined;
 }
 
 /** What all partitions of a broker have in common. */

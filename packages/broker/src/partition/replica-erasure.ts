@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { syncDirectory } from '@grevy/log';
 import { DEFAULT_TENANT_ID, NO_KEY, type CommandOutcome } from '@grevy/protocol';
+import { requireSpace } from '../disk/require-space.js';
 import { PADDING_BYTES_PER_COMMAND } from '../limits.js';
 import type { Partition } from './partition.js';
 import type { Replica, SealedLog } from './replica.js';
@@ -13,7 +14,11 @@ export class ReplicaErasure {
 
   async eraseCheckpoint(reservedBytes: number): Promise<void> {
     await this.replica.checkpointLocally();
-    await this.replica.checkpoints.rewrite?.({ reservedBytes, syncDirectory });
+    await this.replica.checkpoints.rewrite?.({
+      requireSpace: (directory, bytes) =>
+        requireSpace({ directory, bytes, reservedBytes, purpose: 'rewriting the checkpoint' }),
+      syncDirectory,
+    });
   }
 
   /** @throws with the reason while the log cannot be compacted */

@@ -2,6 +2,7 @@
 import type { Stall } from '@grevy/management';
 import type { Bus, Channel, CommandTarget } from '@grevy/protocol';
 import type { ConfigurationSource } from '@grevy/scaling';
+import type { DiskSpace } from '../disk/disk-watermarks.js';
 import type { PartitionLinks } from '../partition-links.js';
 import type { OpenPartition, PartitionPort } from '../partition/partition-port.js';
 import type { StartWorker } from '../threads/partition-thread.js';
@@ -18,6 +19,8 @@ export interface ClusteredBroker {
   partitions(): readonly PartitionPort[];
   /** See `SyncProbe.latencyMs`. */
   readonly syncMs: () => number;
+  /** Returns undefined if the disk is not monitored. */
+  readonly disk: () => DiskSpace | undefined;
 }
 
 export interface BrokerCluster {

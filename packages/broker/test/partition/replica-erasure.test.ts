@@ -13,10 +13,15 @@ test('the deletions reach the checkpoint before it is rewritten', async () => {
   const steps: string[] = [];
   await new ReplicaErasure({
     checkpointLocally: () => Promise.resolve().then(() => steps.push('checkpoint')),
-    checkpoints: { rewrite: ({ reservedBytes }) => steps.push(`rewrite, reserving ${reservedBytes}`) },
+    checkpoints: {
+      rewrite: ({ requireSpace }) => requireSpace('.', 2 ** 52).catch(({ message }) => steps.push(message)),
+    },
   }).eraseCheckpoint(7);
 
-  expect(steps).toEqual(['checkpoint', 'rewrite, reserving 7']);
+  expect(steps).toEqual([
+    'checkpoint',
+    expect.stringMatching(/bytes are missing.* 7 bytes have to stay free/),
+  ]);
 });
 
 test.each([

@@ -6,10 +6,8 @@ import { subscribeLasting } from '../nats/lasting-subscription.js';
 import { jetStreamLimit } from '../nats/nats-limits.js';
 import { AppendRequests } from './append-requests.js';
 import { HeldAppends } from './held-appends.js';
-import { entryOf, readOnce } from './read-subject.js';
+import { entryOf, readFromLeader, readOnce } from './read-subject.js';
 import {
-  isNoMessage,
-  isObject,
   JetStreamError,
   type JsonObject,
   readAnswer,
@@ -84,18 +82,8 @@ export class JetStreamEntries implements EntryStream {
     await requestJetStream(connection, `STREAM.PURGE.${stream}`, { seq: entry });
   }
 
-  async #asLeaderHasIt(wanted: JsonObject): Promise<StreamEntry | undefined> {
-    const { connection, stream } = this.options;
-    try {
-      const { message } = await requestJetStream(connection, `STREAM.MSG.GET.${stream}`, wanted);
-      if (!isObject(message)) throw new Error(`Stream ${stream} did not respond with a message.`);
-      // An empty one has no data.
-      const { seq, data = '' } = message;
-      return { entry: Number(seq), bytes: Buffer.from(String(data), 'base64') };
-    } catch (error) {
-      if (isNoMessage(error)) return undefined;
-      throw error;
-    }
+  #asLeaderHasIt(wanted: JsonObject): Promise<StreamEntry | undefined> {
+    return readFromLeader(this.options.connection, this.options.stream, wanted);
   }
 }
 

@@ -1,7 +1,8 @@
-/** Reads messages of a stream from any of its replicas. */
+/** Reads the messages of a subject. Only a response ends a read: silence is an error. */
 import type { StreamEntry } from '@grevy/log';
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { MAX_READ_ENTRIES, REQUEST_TIMEOUT_MS } from '../limits.js';
+import { isNoMessage, isObject, type JsonObject, requestJetStream } from './jetstream-api.js';
 
 export interface ReadRequest {
   readonly stream: string;
@@ -10,7 +11,11 @@ export interface ReadRequest {
   readonly maxBytes: number;
 }
 
-/** The next messages of a subject, as many as one answer holds. */
+/**
+ * The next batch of messages, from any replica. For each batch, `nats-server` counts the remaining messages of the subject. In the
+ * middle of a stream with several subjects, that loads up to half of the stream, so use `readNext` there.
+ * @throws if the end of the batch does not arrive in time; the messages before that are valid
+ */
 export async function* readOnce(
   connection: NatsConnection,
   { stream, subject, from, maxBytes }: ReadRequest,
@@ -25,22 +30,41 @@ export async function* readOnce(
     if (answer.data.length === 0) return;
     yield entryOf(answer);
   }
+  throw new Error(`Stream ${stream} has not completed a read in time.`);
 }
 
-/** All messages of a subject that the replica has. */
-export async function* readSubject(
+/**
+ * The first message of a subject at or after a sequence. Any replica may supply the message at exactly that sequence. Only the
+ * leader is trusted to skip sequences or to report the end, because another replica may still be catching up.
+ */
+export async function readNext(
+  connection: NatsConnection,
+  { stream, subject, from }: Omit<ReadRequest, 'maxBytes'>,
+  timeoutMs: number,
+): Promise<StreamEntry | undefined> {
+  const wanted = { seq: from, next_by_subj: subject };
+  const direct = await connection
+    .request(`$JS.API.DIRECT.GET.${stream}`, JSON.stringify(wanted), { timeout: timeoutMs })
+    .then(entryOf, () => undefined);
+  return direct?.entry === from ? direct : readFromLeader(connection, stream, wanted, timeoutMs);
+}
+
+/** Undefined if the leader of the stream responds that there is no such message. */
+export async function readFromLeader(
   connection: NatsConnection,
   stream: string,
-  subject: string,
-  maxBytes: number,
-): AsyncGenerator<StreamEntry> {
-  let last = 0;
-  for (let before = -1; before !== last;) {
-    before = last;
-    for await (const entry of readOnce(connection, { stream, subject, from: last + 1, maxBytes })) {
-      last = entry.entry;
-      yield entry;
-    }
+  wanted: JsonObject,
+  timeoutMs?: number,
+): Promise<StreamEntry | undefined> {
+  try {
+    const { message } = await requestJetStream(connection, `STREAM.MSG.GET.${stream}`, wanted, timeoutMs);
+    if (!isObject(message)) throw new Error(`Stream ${stream} did not respond with a message.`);
+    // NATS leaves out the data of an empty message.
+    const { seq, data = '' } = message;
+    return { entry: Number(seq), bytes: Buffer.from(String(data), 'base64') };
+  } catch (error) {
+    if (isNoMessage(error)) return undefined;
+    throw error;
   }
 }
 

@@ -11,9 +11,9 @@ import type { Pace } from '@grevy/runtime';
 import { headers, type MsgHdrs, type NatsConnection } from '@nats-io/transport-node';
 import {
   MOVED_MESSAGES_AT_ONCE,
-  REQUEST_TIMEOUT_MS,
   SNAPSHOT_CHUNK_BYTES,
   STREAM_BLOCK_BYTES,
+  TRANSFER_REQUEST_TIMEOUT_MS,
 } from '../limits.js';
 import {
   isNoMessage,
@@ -122,11 +122,16 @@ export class StreamErasure {
   }
 
   async #publish(subject: string, bytes: Uint8Array, conditions?: MsgHdrs): Promise<number> {
-    const options = { ...(conditions && { headers: conditions }), timeout: REQUEST_TIMEOUT_MS };
+    const options = { ...(conditions && { headers: conditions }), timeout: TRANSFER_REQUEST_TIMEOUT_MS };
     return Number(readAnswer((await this.connection.request(subject, bytes, options)).data)['seq']);
   }
 
   #request(operation: string, body: JsonObject): Promise<JsonObject> {
-    return requestJetStream(this.connection, `STREAM.${operation}.${this.stream}`, body);
+    return requestJetStream(
+      this.connection,
+      `STREAM.${operation}.${this.stream}`,
+      body,
+      TRANSFER_REQUEST_TIMEOUT_MS,
+    );
   }
 }

@@ -13,7 +13,12 @@ import type { Runtime } from '@grevy/protocol';
 import { usableCores } from '@grevy/runtime';
 import { ClusterError } from '../cluster-error.js';
 import type { MemberSettings } from '../cluster-settings.js';
-import { NATS_SERVER_CORE_SHARE, RESTART_PAUSES_MS, STOP_TIMEOUT_MS } from '../limits.js';
+import {
+  NATS_SERVER_CORE_SHARE,
+  NATS_SERVER_MEMORY_MIB,
+  RESTART_PAUSES_MS,
+  STOP_TIMEOUT_MS,
+} from '../limits.js';
 import type { RoutePasswords } from '../secret/route-passwords.js';
 import { stopOrphan } from './orphaned-server.js';
 import { reservePort, type ReservedPort } from './reserved-port.js';
@@ -234,9 +239,14 @@ export class NatsServer {
 
   #spawn(): void {
     const file = this.hasRole ? CONFIGURATION : CONFIGURATION_WITHOUT_STREAMS;
-    // In a group of its own: an interrupt of the terminal is for the broker, which stops it in good order.
+    const { base, perPartition } = NATS_SERVER_MEMORY_MIB;
+    // The server has its own process group, so that Ctrl+C reaches only the broker, which then stops the server.
     const child = spawn(this.#program, ['-c', join(this.#directory, file)], {
-      env: { GOMAXPROCS: String(Math.ceil(usableCores() * NATS_SERVER_CORE_SHARE)), ...process.env },
+      env: {
+        GOMAXPROCS: String(Math.ceil(usableCores() * NATS_SERVER_CORE_SHARE)),
+        GOMEMLIMIT: `${base + perPartition * (this.#role?.tags.length ?? 0)}MiB`,
+        ...process.env,
+      },
       stdio: 'ignore',
       detached: true,
     });

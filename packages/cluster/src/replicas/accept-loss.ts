@@ -98,7 +98,7 @@ async function withSnapshot<Result>(
   await rm(scratch, { recursive: true, force: true });
   const disk = new CheckpointFiles(scratch);
   try {
-    if (snapshot !== undefined) await disk.replace(snapshot.read());
+    if (snapshot !== undefined) await disk.replace(snapshot);
     return await read(disk.checkpoints);
   } finally {
     await disk.close();

@@ -2,7 +2,7 @@
  * The directories in which a replica keeps its checkpoint.
  *
  *     state/             the current checkpoint
- *     state.arriving/    a snapshot that is being downloaded
+ *     state.arriving/    a snapshot that is being downloaded, in a file with its id
  *     state.replaced/    the previous checkpoint, while the snapshot replaces it
  *     state.leaving/     a copy that is being uploaded as a snapshot
  *     state.damaged/     the last checkpoint that was found damaged
@@ -10,16 +10,16 @@
  * Invariant: after a crash, `state/` has the previous checkpoint or the complete snapshot, or is missing. If it is missing, the
  * next start downloads the snapshot again.
  */
+import { type DiskWatermarks, nextWatermark, requireSpace } from '@grevy/broker';
 import { syncDirectory } from '@grevy/log';
 import { CheckpointCorruptionError, CheckpointStore, DATA_FILE, verifyCopy } from '@grevy/store';
-import { createWriteStream, renameSync, rmSync } from 'node:fs';
-import { mkdir, rename, rm } from 'node:fs/promises';
+import { existsSync, renameSync, rmSync } from 'node:fs';
+import { mkdir, open, rename, rm, stat, utimes } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import { fileChunks } from '@grevy/runtime/file-chunks';
-import { SNAPSHOT_CHUNK_BYTES } from '../limits.js';
-import type { CheckpointCopy, ReplicaDisk } from './replica-disk.js';
+import { SNAPSHOT_CHUNK_BYTES, SNAPSHOT_SPACE_CHECK_BYTES } from '../limits.js';
+import { SnapshotChecksumError, type SnapshotContent } from '../snapshots/snapshot-store.js';
+import type { CheckpointCopy, DownloadOptions, ReplicaDisk } from './replica-disk.js';
 
 export class CheckpointFiles implements ReplicaDisk {
   #checkpoints: CheckpointStore;
@@ -33,7 +33,10 @@ export class CheckpointFiles implements ReplicaDisk {
   constructor(
     private readonly directory: string,
     private readonly onQuarantine?: (damage: Error, keptAs: string) => void,
+    private readonly watermarks?: DiskWatermarks,
   ) {
+    // The copy of a killed broker would take the space that its next snapshot needs.
+    rmSync(`${directory}.leaving`, { recursive: true, force: true });
     try {
       this.#checkpoints = CheckpointStore.open(directory);
     } catch (error) {
@@ -46,15 +49,31 @@ export class CheckpointFiles implements ReplicaDisk {
     return this.#checkpoints;
   }
 
+  async requireSpace(bytes: number): Promise<void> {
+    const { directory, watermarks } = this;
+    // A broker that has already stopped processing may need a snapshot to compact its log, and so to recover.
+    const reservedBytes = watermarks === undefined ? 0 : await nextWatermark(directory, watermarks);
+    await requireSpace({ directory, bytes, reservedBytes, purpose: 'a snapshot' });
+  }
+
   async copy(): Promise<CheckpointCopy | undefined> {
     if (this.#checkpoints.position === 0) return undefined;
     const leaving = `${this.directory}.leaving`;
     const remove = () => rm(leaving, { recursive: true, force: true });
     await remove();
-    await this.copyInto(leaving);
-    await verifyCopy(leaving);
-    const read = () => fileChunks(join(leaving, DATA_FILE), SNAPSHOT_CHUNK_BYTES);
-    return { read, remove };
+    try {
+      await this.copyInto(leaving);
+      await verifyCopy(leaving);
+    } catch (error) {
+      await remove();
+      throw error;
+    }
+    const file = join(leaving, DATA_FILE);
+    return {
+      byteLength: (await stat(file)).size,
+      read: () => fileChunks(file, SNAPSHOT_CHUNK_BYTES),
+      remove,
+    };
   }
 
   async copyInto(directory: string): Promise<void> {
@@ -63,13 +82,15 @@ export class CheckpointFiles implements ReplicaDisk {
     await copying;
   }
 
-  async replace(copy: AsyncIterable<Uint8Array>): Promise<void> {
+  async replace(snapshot: SnapshotContent, options: DownloadOptions = {}): Promise<void> {
     const arriving = `${this.directory}.arriving`;
     const replaced = `${this.directory}.replaced`;
-    await rm(arriving, { recursive: true, force: true });
+    const partial = join(arriving, `${snapshot.id}.partial`);
+    if (!existsSync(partial)) await rm(arriving, { recursive: true, force: true });
     await rm(replaced, { recursive: true, force: true });
-    await mkdir(arriving);
-    await pipeline(Readable.from(copy), createWriteStream(join(arriving, DATA_FILE), { flush: true }));
+    await mkdir(arriving, { recursive: true });
+    await this.#download(snapshot, partial, options);
+    await rename(partial, join(arriving, DATA_FILE));
     await syncDirectory(arriving);
     await this.close();
     try {
@@ -80,6 +101,39 @@ export class CheckpointFiles implements ReplicaDisk {
       this.#checkpoints = CheckpointStore.open(this.directory);
     }
     await rm(replaced, { recursive: true, force: true });
+  }
+
+  /** Appends to the file of an interrupted download, if there is one. */
+  async #download(
+    snapshot: SnapshotContent,
+    path: string,
+    { stopped, onProgress }: DownloadOptions,
+  ): Promise<void> {
+    const file = await open(path, 'a');
+    try {
+      const { size, atime, mtime } = await file.stat();
+      // This renews the directory's change time, by which an erasure pass recognises abandoned copies.
+      await utimes(dirname(path), atime, mtime);
+      let [doneBytes, checkedBytes] = [size, size];
+      await this.requireSpace(snapshot.byteLength - doneBytes);
+      onProgress?.(doneBytes);
+      for await (const piece of snapshot.read(fileChunks(path, SNAPSHOT_CHUNK_BYTES), stopped)) {
+        await file.appendFile(piece);
+        doneBytes += piece.length;
+        onProgress?.(doneBytes);
+        if (doneBytes - checkedBytes < SNAPSHOT_SPACE_CHECK_BYTES) continue;
+        checkedBytes = doneBytes;
+        // One sync of gigabytes at the end would delay the syncs of the logs on this disk.
+        await file.datasync();
+        await this.requireSpace(snapshot.byteLength - doneBytes);
+      }
+      await file.sync();
+    } catch (error) {
+      if (error instanceof SnapshotChecksumError) await rm(path);
+      throw error;
+    } finally {
+      await file.close();
+    }
   }
 
   async quarantine(damage: Error): Promise<void> {

@@ -8,6 +8,7 @@ import type { NodeHeartbeat } from '../roles/node-heartbeat.js';
 import type { ReplicaSet } from '../roles/replica-set.js';
 import type { ReplicaExporting } from './replica-exporting.js';
 import { ReplicaCompactionBounds } from './replica-compaction-bounds.js';
+import { isDownloading } from './snapshot-peers.js';
 
 export interface CompactionBoundOptions {
   readonly partitionId: number;
@@ -75,7 +76,7 @@ export class CompactionBound {
     if (
       heartbeat === undefined ||
       heartbeat.role === 'failed' ||
-      (heartbeat.role === 'follower' && heartbeat.isUnhealthy === true)
+      (heartbeat.role === 'follower' && heartbeat.isUnhealthy === true && !isDownloading(heartbeat))
     )
       return;
     this.#others.heard(nodeId, heartbeat.neededPosition, this.#options.runtime.monotonicMs(), heartbeat);

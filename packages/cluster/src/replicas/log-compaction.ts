@@ -3,25 +3,30 @@
  *
  *  1. it copies a new checkpoint, and reads the copy;
  *  2. it stores that as a snapshot, and reads it back (snapshots/jetstream-snapshots.ts);
- *  3. it compacts the log below what the snapshot, the exporters and the replicas still need.
+ *  3. it deletes the older snapshots, once no replica is downloading one;
+ *  4. it compacts the log below what the snapshot, the exporters and the replicas still need.
  *
  * Each step rests on what the one before has made durable, so a crash leaves more of the log than is needed, never less. For
  * the same reason a leader that was deposed and does not know it yet does no harm.
  */
-import { neededPosition, type BrokerLogger } from '@grevy/broker';
+import { neededPosition, type BrokerLogger, type ReportProgress, type Transfers } from '@grevy/broker';
 import type { PartitionLog } from '@grevy/log';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { Housekeeping, staggerMs } from '@grevy/runtime';
 import type { LogSize } from '../jetstream/log-size.js';
+import { SNAPSHOT_SPACE_CHECK_BYTES } from '../limits.js';
 import type { SnapshotStore, StoredSnapshot } from '../snapshots/snapshot-store.js';
-import type { ReplicaDisk } from './replica-disk.js';
+import type { CheckpointCopy, ReplicaDisk } from './replica-disk.js';
+import type { SnapshotPeers } from './snapshot-peers.js';
 
 export interface LogCompactionOptions {
   readonly nodeId: number;
   readonly log: PartitionLog;
   readonly logSize: () => Promise<LogSize>;
   readonly snapshots: SnapshotStore;
-  readonly disk: Pick<ReplicaDisk, 'checkpoints' | 'copy'>;
+  readonly disk: Pick<ReplicaDisk, 'checkpoints' | 'copy' | 'requireSpace'>;
+  readonly peers: Pick<SnapshotPeers, 'areDownloading' | 'requireSpace'>;
+  readonly transfers: Transfers;
   /** Takes a checkpoint of the state as it is now. */
   readonly takeCheckpoint: () => Promise<void>;
   /** Lowest position that an exporter or a replica still has to read. */
@@ -38,8 +43,10 @@ export class LogCompaction {
   readonly #stopped = new AbortController();
   #timer: Timer | undefined;
   #running: Promise<void> = Promise.resolve();
+  /** Whether the store may still have snapshots that a newer one has superseded. */
+  #hasSuperseded = false;
 
-  /** Begins to look after the log. */
+  /** Starts the periodic checks. */
   constructor(options: LogCompactionOptions) {
     this.#options = options;
     const { periodMs, nodeId, log } = options;
@@ -54,8 +61,10 @@ export class LogCompaction {
   /** Compacts the log, with a new snapshot unless one reaches the position. Resolves to whether the log begins behind it. */
   async upTo(position: number): Promise<boolean> {
     const { snapshots, log } = this.#options;
+    // An erasure pass also has to delete the snapshots that an earlier leader has left.
+    this.#hasSuperseded = true;
     await this.#next(((await snapshots.newest())?.cursor.position ?? 0) < position);
-    return (await log.find('start')).position >= position;
+    return (await log.find('start')).position >= position && !this.#hasSuperseded;
   }
 
   /** A snapshot that is being written ends without a result. */
@@ -82,51 +91,84 @@ export class LogCompaction {
     });
   }
 
-  /** One at a time. */
+  /** Runs one compaction at a time. */
   #next(isWanted: boolean): Promise<void> {
     this.#running = this.#running.catch(() => undefined).then(() => this.#compact(isWanted));
     return this.#running;
   }
 
   async #compact(isWanted: boolean): Promise<void> {
-    const { snapshots, log, logSize, compactionBytes } = this.#options;
+    const { snapshots, logSize, compactionBytes } = this.#options;
     if (this.#stopped.signal.aborted) return;
     let newest = await snapshots.newest();
-    if (isWanted || isSnapshotDue(await logSize(), newest, compactionBytes)) {
-      await this.#write(newest);
-      newest = await snapshots.newest();
+    try {
+      if (isWanted || isSnapshotDue(await logSize(), newest, compactionBytes)) {
+        await this.#write(newest);
+        newest = await snapshots.newest();
+      }
+    } finally {
+      // If a new snapshot was declined for lack of space, compacting up to the previous one may free that space.
+      if (newest !== undefined) await this.#deleteUpTo(newest.cursor.position);
     }
-    if (newest === undefined || this.#stopped.signal.aborted) return;
-    await log.compactBefore(Math.min(newest.cursor.position + 1, this.#options.neededPosition()));
+  }
+
+  async #deleteUpTo(position: number): Promise<void> {
+    const { snapshots, log, peers } = this.#options;
+    if (this.#hasSuperseded && !peers.areDownloading) {
+      await snapshots.deleteBefore(position);
+      this.#hasSuperseded = false;
+    }
+    if (this.#stopped.signal.aborted) return;
+    await log.compactBefore(Math.min(position + 1, this.#options.neededPosition()));
   }
 
   async #write(newest: StoredSnapshot | undefined): Promise<void> {
-    const { log, disk, snapshots, takeCheckpoint } = this.#options;
+    const { log, disk, snapshots, takeCheckpoint, peers, transfers } = this.#options;
     await takeCheckpoint();
     // The copy may be of a later checkpoint, which needs no more of the log than this one.
     const cursor = await log.find(neededPosition(disk.checkpoints));
     if (cursor.position <= (newest?.cursor.position ?? 0)) return;
-    if (this.#stopped.signal.aborted) return;
+    // A replica that downloads a snapshot needs the log after it, so a newer snapshot would free nothing.
+    if (this.#stopped.signal.aborted || peers.areDownloading) return;
+    const bytes = disk.checkpoints.usedBytes ?? disk.checkpoints.sizeBytes;
+    await this.#requireSpace(bytes, bytes);
     const copy = await disk.copy();
     if (copy === undefined) return;
     try {
-      await snapshots.write(cursor, this.#paced(copy.read()));
+      await transfers.track({ partitionId: log.partitionId, kind: 'STATE' }, (report) =>
+        snapshots.write(cursor, this.#upload(copy, report)),
+      );
+      this.#hasSuperseded = true;
     } finally {
       await copy.remove();
     }
   }
 
-  async *#paced(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  async #requireSpace(uploadBytes: number, copyBytes = 0): Promise<void> {
+    const { snapshots, disk, peers } = this.#options;
+    const streamBytes = snapshots.isOnBrokerDisks ? uploadBytes : 0;
+    await disk.requireSpace(copyBytes + streamBytes);
+    peers.requireSpace(streamBytes);
+  }
+
+  async *#upload(copy: CheckpointCopy, report: ReportProgress): AsyncGenerator<Uint8Array> {
     const pace = Housekeeping.of(this.#options.runtime).pace('snapshot');
-    for await (const piece of pieces) {
+    let [doneBytes, checkedBytes] = [0, 0];
+    for await (const piece of copy.read()) {
       if (this.#stopped.signal.aborted) throw new Error('This broker does not lead the partition any more.');
+      if (doneBytes - checkedBytes >= SNAPSHOT_SPACE_CHECK_BYTES) {
+        checkedBytes = doneBytes;
+        await this.#requireSpace(copy.byteLength - doneBytes);
+      }
       yield piece;
+      doneBytes += piece.length;
+      report(doneBytes, copy.byteLength);
       await pace({ copiedBytes: piece.length });
     }
   }
 }
 
-/** So a snapshot never costs more than the log that it makes superfluous. */
+/** A snapshot is due only when it costs no more than the part of the log that it makes superfluous. */
 export function isSnapshotDue(
   { bytes, firstEntry, lastEntry }: LogSize,
   newest: Pick<StoredSnapshot, 'cursor' | 'byteLength'> | undefined,

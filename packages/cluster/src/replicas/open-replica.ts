@@ -77,32 +77,35 @@ async function openStreamReplica(
       throw error;
     },
   );
-  return untilStopped(log, [stopped, cancelled], () =>
-    StreamReplica.open({
-      ...environment,
-      disk,
-      log,
-      compaction: { snapshots, logSize: () => cluster.logSize(partitionId) },
-      stream: {
-        probe: () => cluster.probeLog(partitionId),
-        claim: () => cluster.claimStreams?.(partitionId),
-        leadHere: async () => cluster.leadStreamHere?.(partitionId),
-        missingReplicas: async () => cluster.missingReplicas?.(partitionId) ?? [],
+  return untilStopped(log, [stopped, cancelled], (signal) =>
+    StreamReplica.open(
+      {
+        ...environment,
+        disk,
+        log,
+        compaction: { snapshots, logSize: () => cluster.logSize(partitionId) },
+        stream: {
+          probe: () => cluster.probeLog(partitionId),
+          claim: () => cluster.claimStreams?.(partitionId),
+          leadHere: async () => cluster.leadStreamHere?.(partitionId),
+          missingReplicas: async () => cluster.missingReplicas?.(partitionId) ?? [],
+        },
+        fillReadModel,
+        membership,
+        sharedPositions: sharedPositions(metadata, partitionId),
+        replicas: new ReplicaSet(configuration, partitionId, membership.nodeId),
+        leadership,
       },
-      fillReadModel,
-      membership,
-      sharedPositions: sharedPositions(metadata, partitionId),
-      replicas: new ReplicaSet(configuration, partitionId, membership.nodeId),
-      leadership,
-    }),
+      signal,
+    ),
   );
 }
 
-/** What waits for a log without a majority ends when the broker is stopped, or no longer wants the replica. */
+/** Ends a download, or the wait for the log's majority, when the broker is stopped or no longer wants the replica. */
 async function untilStopped<T>(
   log: PartitionLog,
   signals: readonly (AbortSignal | undefined)[],
-  waiting: () => Promise<T>,
+  waiting: (stopped: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const close = () => void log.close();
   // Node.js warns of more than ten listeners on one signal, and a broker may have more partitions.
@@ -110,7 +113,7 @@ async function untilStopped<T>(
   own.addEventListener('abort', close);
   if (own.aborted) close();
   try {
-    return await waiting();
+    return await waiting(own);
   } finally {
     own.removeEventListener('abort', close);
   }
@@ -119,11 +122,14 @@ async function untilStopped<T>(
 function checkpointFiles({ settings, context }: ReplicaEnvironment): CheckpointFiles {
   const { directories, partitionId } = settings;
   if (directories === undefined) throw new Error('A replica needs a data directory.');
-  const files = new CheckpointFiles(directories.state, (error, keptAs) =>
-    context.logger.error(
-      { error, partitionId },
-      `The checkpoint of partition ${partitionId} is damaged. It is kept as ${keptAs}, and rebuilt from the snapshot and the log`,
-    ),
+  const files = new CheckpointFiles(
+    directories.state,
+    (error, keptAs) =>
+      context.logger.error(
+        { error, partitionId },
+        `The checkpoint of partition ${partitionId} is damaged. It is kept as ${keptAs}, and rebuilt from the snapshot and the log`,
+      ),
+    settings.diskWatermarks,
   );
   // The replica serves no commands yet, so none has to compete with the start of the thread.
   files.checkpoints.startWriterThread();

@@ -1,24 +1,33 @@
-/** Where a replica keeps its checkpoints: files of its machine, or what a simulation has in their place. */
+/** Where a replica keeps its checkpoints: in files, or in the memory of a simulation. */
 import type { Checkpoints } from '@grevy/store';
+import type { SnapshotContent } from '../snapshots/snapshot-store.js';
 
 export interface ReplicaDisk {
-  /** Those of now: a snapshot replaces them. */
+  /** The current checkpoints. `replace` and `quarantine` open new ones. */
   readonly checkpoints: Checkpoints;
-  /** Copies the newest checkpoint, and makes sure that the copy can be read; undefined when there is none. */
+  /** @throws {InsufficientSpaceError} if so many bytes of a snapshot would take the disk below a threshold */
+  requireSpace(bytes: number): Promise<void>;
+  /** Copies the newest checkpoint, and verifies the copy; undefined when there is no checkpoint. */
   copy(): Promise<CheckpointCopy | undefined>;
   /** Copies the newest checkpoint into a directory, which must be empty or missing. */
   copyInto(directory: string): Promise<void>;
   /**
-   * Has a copy take the place of the checkpoints, which nobody may use meanwhile.
-   * @throws when reading the copy fails; then the old ones stay
+   * Downloads a snapshot and replaces the checkpoints, which nobody may use meanwhile.
+   * @throws when the download fails. The old checkpoints then stay, and the next call continues the download.
    */
-  replace(copy: AsyncIterable<Uint8Array>): Promise<void>;
+  replace(snapshot: SnapshotContent, options?: DownloadOptions): Promise<void>;
   /** Moves damaged checkpoints aside, which nobody may use meanwhile, and goes on without any. */
   quarantine?(damage: Error): Promise<void>;
   close(): Promise<void>;
 }
 
+export interface DownloadOptions {
+  readonly stopped?: AbortSignal;
+  readonly onProgress?: (doneBytes: number) => void;
+}
+
 export interface CheckpointCopy {
+  readonly byteLength: number;
   read(): AsyncIterable<Uint8Array>;
   remove(): Promise<void>;
 }

@@ -1,11 +1,12 @@
 /** The checkpoints of a replica. When the log no longer goes back to them, the newest snapshot takes their place. */
-import { neededPosition, type BrokerLogger } from '@grevy/broker';
+import { neededPosition, Transfers, type BrokerLogger } from '@grevy/broker';
 import { isTrimmed, type PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
+import { sleep } from '@grevy/runtime';
 import type { Checkpoints } from '@grevy/store';
 import { lostRecords } from '../jetstream/lost-log.js';
 import { LOST_LOG_MS, SNAPSHOT_RETRY_MS, WAITING_LINE_MS } from '../limits.js';
-import type { SnapshotStore } from '../snapshots/snapshot-store.js';
+import type { SnapshotStore, StoredSnapshot } from '../snapshots/snapshot-store.js';
 import type { ReplicaDisk } from './replica-disk.js';
 import { hasOtherBatch, type HighWaterMark } from './high-water-mark.js';
 
@@ -18,13 +19,26 @@ export interface ReplicaStateOptions {
 }
 
 export class ReplicaState {
-  constructor(private readonly options: ReplicaStateOptions) {}
+  /** The download or the upload of a snapshot. */
+  readonly transfers: Transfers;
+  #isMissing = false;
+  /** The snapshot whose download has begun. Its retries are not logged as new starts. */
+  #unfinishedId: string | undefined;
+
+  constructor(private readonly options: ReplicaStateOptions) {
+    this.transfers = new Transfers(options.runtime, options.logger);
+  }
+
+  /** Whether the replica has no usable state until a snapshot has arrived. */
+  get isMissing(): boolean {
+    return this.#isMissing;
+  }
 
   get disk(): ReplicaDisk {
     return this.options.disk;
   }
 
-  /** Those of now: a snapshot replaces them. */
+  /** The current checkpoints. A snapshot replaces the object. */
   get checkpoints(): Checkpoints {
     return this.options.disk.checkpoints;
   }
@@ -42,23 +56,20 @@ export class ReplicaState {
    * @throws {LogError} CLOSED
    */
   async catchUp(closed: AbortSignal): Promise<boolean> {
-    const { disk, snapshots, log, logger, runtime } = this.options;
+    const { snapshots, log, logger, runtime } = this.options;
     const { partitionId } = log;
     let isReplaced = false;
     let lastLineMs = runtime.monotonicMs();
     while (!closed.aborted && !(await this.isWithinLog())) {
+      this.#isMissing = true;
       try {
         const snapshot = await snapshots.newest();
         if (snapshot === undefined) throw new Error('There is none.');
-        const { position } = snapshot.cursor;
-        logger.info(
-          { partitionId, position, bytes: snapshot.byteLength },
-          `Partition ${partitionId} starts from a snapshot, because the log no longer contains the records that this broker missed`,
-        );
-        await disk.replace(snapshot.read());
+        await this.#download(snapshot, closed);
+        this.#unfinishedId = undefined;
         isReplaced = true;
       } catch (error) {
-        // While it has no leader, or was replaced by a newer one meanwhile, the next attempt is as good as any.
+        if (closed.aborted) break;
         if (runtime.monotonicMs() - lastLineMs >= WAITING_LINE_MS) {
           lastLineMs = runtime.monotonicMs();
           logger.warn(
@@ -66,10 +77,27 @@ export class ReplicaState {
             `Waiting for the snapshot of partition ${partitionId}: ${String(error)}`,
           );
         }
-        await new Promise<void>((resolve) => runtime.after(SNAPSHOT_RETRY_MS, resolve));
+        await sleep(runtime, SNAPSHOT_RETRY_MS, closed);
       }
     }
+    if (!closed.aborted) this.#isMissing = false;
     return isReplaced;
+  }
+
+  #download(snapshot: StoredSnapshot, stopped: AbortSignal): Promise<void> {
+    const { disk, log, logger } = this.options;
+    const { partitionId } = log;
+    const { id, cursor, byteLength } = snapshot;
+    if (id !== this.#unfinishedId) {
+      logger.info(
+        { partitionId, position: cursor.position, bytes: byteLength },
+        `Partition ${partitionId} starts from a snapshot, because the log no longer contains the records that this broker missed`,
+      );
+    }
+    this.#unfinishedId = id;
+    return this.transfers.track({ partitionId, kind: 'STATE' }, (report) =>
+      disk.replace(snapshot, { stopped, onProgress: (doneBytes) => report(doneBytes, byteLength) }),
+    );
   }
 
   /**
@@ -120,7 +148,7 @@ async function endsBefore(log: PartitionLog, position: number): Promise<boolean>
   try {
     return (await log.find(position + 1)).position < position;
   } catch (error) {
-    // It had it, and has compacted it since the replica looked.
+    // A position that has been compacted was once in the log.
     if (isTrimmed(error)) return false;
     throw error;
   }

@@ -36,6 +36,7 @@ import { ReplicaExporting } from './replica-exporting.js';
 import type { ReplicaDisk } from './replica-disk.js';
 import { ReplicaState } from './replica-state.js';
 import { statusOfFollower } from './replica-status.js';
+import { SnapshotPeers } from './snapshot-peers.js';
 import { readHighWaterMark, HighWaterMarkFile } from './high-water-mark.js';
 
 export interface ReplicaOptions extends ReplicaEnvironment {
@@ -56,6 +57,8 @@ export class StreamReplica implements Replica {
   readonly #state: ReplicaState;
   readonly #role: ReplicatedPartition;
   readonly #compactionBound: CompactionBound;
+  readonly #peers: SnapshotPeers;
+  readonly #stopHearingPeers: () => void;
   /** Undefined without a directory. */
   readonly #seen: HighWaterMarkFile | undefined;
   readonly #closed = new AbortController();
@@ -70,7 +73,7 @@ export class StreamReplica implements Replica {
    * @throws when an exporter of this machine cannot be opened, or the log is closed
    * @throws {ClusterError} LOST_LOG
    */
-  static async open(options: ReplicaOptions): Promise<StreamReplica> {
+  static async open(options: ReplicaOptions, stopped: AbortSignal): Promise<StreamReplica> {
     const { settings, disk, log, compaction, runtime, context, membership } = options;
     const { partitionId, directories } = settings;
     const { snapshots } = compaction;
@@ -83,14 +86,16 @@ export class StreamReplica implements Replica {
       epoch: 0,
       entry: 0,
       neededPosition: 0,
+      ...(state.isMissing && { isUnhealthy: true }),
+      transfer: state.transfers.running[0],
     }));
     try {
       await exporting.validate();
-      await state.catchUp(new AbortController().signal);
+      await state.catchUp(stopped);
       await state.refuseLostLog(directories && (await readHighWaterMark(directories.root)));
       // The read model of a joining replica is replaced by a copy, which then resumes its exporter.
       const awaitsCopy = options.fillReadModel !== undefined && options.replicas.ownState === 'JOINING';
-      await state.despiteCompaction(new AbortController().signal, () =>
+      await state.despiteCompaction(stopped, () =>
         exporting.open(() => (awaitsCopy ? Promise.resolve(undefined) : fillGap(options, state))),
       );
       return new StreamReplica(options, state, exporting);
@@ -113,6 +118,8 @@ export class StreamReplica implements Replica {
     exporting.onAdmission(() => processing.setBlocked('exporter-lag', exporting.stopsCommands));
     const statePosition = () => neededPosition(state.checkpoints);
     this.#compactionBound = new CompactionBound({ ...options, partitionId, exporting, statePosition });
+    this.#peers = new SnapshotPeers(partitionId, options.runtime);
+    this.#stopHearingPeers = options.membership.onHeartbeat((heartbeat) => this.#peers.heard(heartbeat));
     this.#role = new ReplicatedPartition({
       ...options,
       ...options.leadership,
@@ -127,6 +134,7 @@ export class StreamReplica implements Replica {
       load: () => this.#load(),
       neededPosition: () => this.#compactionBound.ownPosition,
       isUnhealthy: () => this.isHeldUp || processing.leader?.health === 'UNHEALTHY',
+      transfer: () => state.transfers.running[0],
       isBlocked: () => processing.isBlocked,
       isHistoryFailing: () => exporting.isHistoryFailing,
       // A leader without a monitor is stepping down, and takes no commands either.
@@ -179,11 +187,12 @@ export class StreamReplica implements Replica {
     return this.#state.checkpoints;
   }
 
-  /** By a log that does not answer, a disk without room for it, or a damaged checkpoint. */
+  /** Whether the log does not respond, the disk is full, or the state is missing or damaged. */
   get isHeldUp(): boolean {
     return (
       this.#logMonitor?.isStalled === true ||
       this.#options.membership.isIneligible ||
+      this.#state.isMissing ||
       this.checkpoints.isDamaged === true
     );
   }
@@ -212,7 +221,8 @@ export class StreamReplica implements Replica {
       position: await mark(),
       compact: async () => {
         const isCompacted = await this.#compaction?.upTo(paddedPosition);
-        await erasure?.moveBehind(seal);
+        // A snapshot that is being downloaded stays before the seal, and the search for messages would read all of it.
+        if (isCompacted === true || !this.#peers.areDownloading) await erasure?.moveBehind(seal);
         return isCompacted === true;
       },
     };
@@ -265,6 +275,7 @@ export class StreamReplica implements Replica {
   async #end(): Promise<void> {
     await this.#role.close();
     this.#compactionBound.close();
+    this.#stopHearingPeers();
     await this.#seen?.close();
     await this.exporting.close();
   }
@@ -325,6 +336,7 @@ export class StreamReplica implements Replica {
         if (batch.payload.length > 0) this.#seen?.follows(batch.cursor);
         this.exporting.notifyCommitted(batch.lastPosition);
       },
+      backPressure: () => state.backPressure(),
       lead: (writer) => {
         const leading = state.lead(writer);
         this.#seen?.leads(writer);
@@ -368,6 +380,8 @@ export class StreamReplica implements Replica {
       nodeId: this.nodeId,
       log,
       disk,
+      peers: this.#peers,
+      transfers: this.#state.transfers,
       takeCheckpoint: () => partition.checkpoint(),
       neededPosition: () => this.#compactionBound.lowestPosition,
       periodMs: settings.checkpoints?.periodMs ?? COMPACTION_PERIOD_MS,

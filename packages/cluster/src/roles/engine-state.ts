@@ -57,6 +57,10 @@ export class EngineState implements FollowingState {
     this.follower.apply(batch);
   }
 
+  backPressure(): Promise<void> | undefined {
+    return this.follower.backPressure;
+  }
+
   get checkpointStatus(): CheckpointStatus | undefined {
     return this.follower.checkpointStatus;
   }

@@ -40,6 +40,7 @@ export interface MembershipOptions extends BrokerIdentity {
   /** See `ClusterMember.appliedVersion`; the current version by default. */
   readonly appliedVersion?: (() => number) | undefined;
   readonly fitness?: () => Fitness;
+  readonly disk?: () => NodeHeartbeat['disk'];
   /** On a thread that has some of the partitions: it sends no heartbeats itself, but reports to the thread that does. */
   readonly thread?: {
     /** Unique in the cluster: letters and digits. */
@@ -235,6 +236,7 @@ export class Membership {
       configurationVersion: appliedVersion?.() ?? configuration?.current.version,
       ...(this.#rate?.isIdle === true && { isIdle: true }),
       fitness: knownFitness ?? this.#options.fitness?.(),
+      disk: this.#options.disk?.(),
       partitions,
     };
     channel.publish('beat', encodeHeartbeat(heartbeat));

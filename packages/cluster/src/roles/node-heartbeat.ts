@@ -1,4 +1,6 @@
 /** The heartbeat that each broker publishes periodically and at each change. It says who leads which partition. */
+import type { DiskSpace } from '@grevy/broker';
+import type { TransferProgress } from '@grevy/protocol';
 import { isClusterLayout, type AnnouncedCluster } from '../configuration/cluster-layout.js';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { isClusterDimensions } from '@grevy/scaling';
@@ -37,6 +39,8 @@ export interface PartitionHeartbeat extends Pauses {
   readonly isCaughtUp?: boolean;
   /** Only while a change of the cluster adds this replica or removes it. */
   readonly change?: 'JOINING' | 'LEAVING';
+  /** The snapshot that a follower is downloading, or that a leader is uploading. A broker of 1.3 does not send this. */
+  readonly transfer?: TransferProgress | undefined;
 }
 
 /** A broker's evidence that its links and its disk work (ADR 35). */
@@ -66,13 +70,15 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   /** Whether heartbeats at the reduced rate are enough for it (heartbeat-rate.ts). */
   readonly isIdle?: true;
   readonly fitness?: Fitness | undefined;
+  /** Undefined if the disk is not monitored, and from a broker of 1.3. */
+  readonly disk?: DiskSpace | undefined;
   readonly partitions: readonly PartitionHeartbeat[];
 }
 
 /** What the heartbeats of a process say besides its partitions. */
 export type BrokerIdentity = Omit<
   NodeHeartbeat,
-  'partitions' | 'wallMs' | 'featureLevel' | 'configurationVersion' | 'isIdle' | 'fitness'
+  'partitions' | 'wallMs' | 'featureLevel' | 'configurationVersion' | 'isIdle' | 'fitness' | 'disk'
 >;
 
 const ROLES: readonly unknown[] = ['leader', 'resigned', 'follower', 'failed'];

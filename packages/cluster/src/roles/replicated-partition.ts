@@ -51,6 +51,7 @@ export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSetting
   readonly isHistoryFailing?: () => boolean;
   /** See `PartitionHeartbeat.isStalled`. */
   readonly isStalled?: () => boolean;
+  readonly transfer?: () => PartitionHeartbeat['transfer'];
   /** Moves the leaders of the partition's streams to this machine. */
   readonly claimStreams?: () => void;
   /** Called when the leader steps down because of a fault. */
@@ -325,6 +326,8 @@ export class ReplicatedPartition {
         const { leader } = batch;
         if (leader !== undefined) this.#marked(leader, batch.epoch);
         if (!wasLevel && isLevel()) this.#notify();
+        const backPressure = state.backPressure?.();
+        if (backPressure !== undefined) await backPressure;
       }
     } finally {
       end.abort();
@@ -454,6 +457,7 @@ export class ReplicatedPartition {
       epoch: this.#epoch,
       entry: this.#writer?.confirmed?.entry ?? this.#entry,
       isCaughtUp: this.#isCaughtUp,
+      transfer: this.#options.transfer?.(),
       ...(replicas.ownState === 'ACTIVE' ? {} : { change: replicas.ownState }),
       ...pausable?.pauses(),
       ...(successor === undefined ? {} : { successor }),

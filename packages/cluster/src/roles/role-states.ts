@@ -6,6 +6,8 @@ export interface FollowingState {
   /** Behind what it reflects. */
   readonly cursor: LogCursor;
   apply(batch: FollowedBatch): void;
+  /** See `PartitionFollower.backPressure`. */
+  backPressure?(): Promise<void> | undefined;
   /** Goes on as the leader. The state belongs to it, and is not used for following again. */
   lead(writer: LogWriter, at: LogCursor): LeadingState;
   /** Keeps on the disk what it has. Nothing is applied any more. */

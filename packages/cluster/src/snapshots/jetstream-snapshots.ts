@@ -10,24 +10,24 @@
  * Invariants:
  *  1. A snapshot is valid once it has its end message. That message is written only after all chunks were read back, so the log
  *     may be compacted up to any valid snapshot.
- *  2. A writer deletes only snapshots with a lower position than its own, so concurrent writers never delete the newest one.
+ *  2. Only snapshots with a lower position than a valid one are deleted, so concurrent writers never delete the newest one.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import type { LogCursor } from '@grevy/log';
+import type { LogCursor, StreamEntry } from '@grevy/log';
 import { invariant, type Runtime } from '@grevy/protocol';
+import { sleep } from '@grevy/runtime';
 import type { NatsConnection } from '@nats-io/transport-node';
+import { despiteSilence } from '../jetstream/despite-silence.js';
 import { isObject, readAnswer, requestJetStream } from '../jetstream/jetstream-api.js';
-import { readSubject } from '../jetstream/read-subject.js';
+import { readFromLeader, readNext } from '../jetstream/read-subject.js';
 import { StreamErasure } from '../jetstream/stream-erasure.js';
 import {
-  REQUEST_TIMEOUT_MS,
-  SNAPSHOT_ATTEMPTS,
   SNAPSHOT_CHUNK_BYTES,
   SNAPSHOT_CHUNKS_AT_ONCE,
-  SNAPSHOT_READ_BYTES,
   SNAPSHOT_READ_PAUSE_MS,
   SNAPSHOT_READINGS,
 } from '../limits.js';
+import { readChunks } from './read-chunks.js';
 import { decodeSnapshotEnd, encodeSnapshotEnd, type SnapshotEnd } from './snapshot-end.js';
 import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';
 
@@ -39,14 +39,29 @@ interface SnapshotName {
 /** The last part of the subject that completes a snapshot. */
 type Ending = 'end' | 'history';
 
+export interface JetStreamSnapshotsOptions {
+  readonly ending?: Ending | undefined;
+  readonly isOnBrokerDisks?: boolean;
+  /** Ends all transfers. */
+  readonly closed?: AbortSignal;
+}
+
 export class JetStreamSnapshots implements SnapshotStore {
+  readonly isOnBrokerDisks: boolean;
+  readonly #ending: Ending;
+  readonly #closed: AbortSignal | undefined;
+
   constructor(
     private readonly connection: NatsConnection,
     private readonly stream: string,
     private readonly subject: string,
     private readonly runtime: Runtime,
-    private readonly ending: Ending = 'end',
-  ) {}
+    { ending = 'end', isOnBrokerDisks = false, closed }: JetStreamSnapshotsOptions = {},
+  ) {
+    this.isOnBrokerDisks = isOnBrokerDisks;
+    this.#ending = ending;
+    this.#closed = closed;
+  }
 
   /** Moves only the partition metadata, which shares the stream. The next snapshot replaces everything else. */
   get erasure(): StreamErasure {
@@ -54,32 +69,48 @@ export class JetStreamSnapshots implements SnapshotStore {
   }
 
   async newest(): Promise<StoredSnapshot | undefined> {
-    const ended = (await this.#subjects()).flatMap((subject) => nameOf(subject, this.ending) ?? []);
+    const ended = (await this.#subjects()).flatMap((subject) => nameOf(subject, this.#ending) ?? []);
     const newest = ended.sort((a, b) => b.position - a.position)[0];
     if (newest === undefined) return undefined;
-    const bytes = await this.#last(this.#subjectOf(newest, this.ending));
-    const end = decodeSnapshotEnd(bytes);
-    return { cursor: end.cursor, byteLength: end.byteLength, read: () => this.#read(newest, end) };
+    const wanted = { last_by_subj: this.#subjectOf(newest, this.#ending) };
+    const message = await readFromLeader(this.connection, this.stream, wanted);
+    if (message === undefined) throw new Error('The newest snapshot has just been replaced.');
+    const end = decodeSnapshotEnd(message.bytes);
+    return {
+      id: `${newest.position}-${encodeURIComponent(newest.writer)}`,
+      cursor: end.cursor,
+      byteLength: end.byteLength,
+      read: (received, stopped) => this.#read(newest, end, received, stopped),
+    };
   }
 
   async write(cursor: LogCursor, bytes: AsyncIterable<Uint8Array>): Promise<void> {
     invariant(
-      this.ending === 'end' || cursor.position === 0,
-      'A history after position 0 would delete the snapshots before it',
+      this.#ending === 'end' || cursor.position === 0,
+      'A history must be at position 0, so that every snapshot supersedes it',
     );
     const name = { position: cursor.position, writer: randomBytes(8).toString('hex') };
     let end: SnapshotEnd;
     try {
       end = await this.#writeChunks(name, cursor, bytes);
-      await this.#readBack(name, end);
+      for await (const _chunk of this.#read(name, end));
     } catch (error) {
       // If this purge fails too, the next snapshot deletes the chunks.
-      await this.#release(this.#subjectOf(name, 'chunk')).catch(() => undefined);
+      await this.#purge(this.#subjectOf(name, 'chunk')).catch(() => undefined);
       throw error;
     }
     // The chunks stay if this request fails, because the end message may have been stored nevertheless.
-    await this.#store(this.#subjectOf(name, this.ending), encodeSnapshotEnd(end));
-    await this.#compactBefore(cursor.position);
+    await this.#store(this.#subjectOf(name, this.#ending), encodeSnapshotEnd(end));
+  }
+
+  async deleteBefore(position: number): Promise<void> {
+    const subjects = await this.#retrying((timeoutMs) => this.#subjects(timeoutMs));
+    // The chunks are deleted last, so that no end message is left without its chunks.
+    for (const part of ['end', 'history', 'chunk'] as const) {
+      const older = subjects.filter((subject) => (nameOf(subject, part)?.position ?? Infinity) < position);
+      // NATS reads all chunks of a snapshot before it responds to their purge.
+      for (const subject of older) await this.#retrying((timeoutMs) => this.#purge(subject, timeoutMs));
+    }
   }
 
   async #writeChunks(
@@ -88,6 +119,7 @@ export class JetStreamSnapshots implements SnapshotStore {
     bytes: AsyncIterable<Uint8Array>,
   ): Promise<SnapshotEnd> {
     const hash = createHash('sha256');
+    const stopped = this.#untilClosedOr();
     const sending = new Set<Promise<void>>();
     let byteLength = 0;
     let chunks = 0;
@@ -95,7 +127,10 @@ export class JetStreamSnapshots implements SnapshotStore {
       hash.update(chunk);
       byteLength += chunk.length;
       const numbered = Buffer.concat([numberBytes(chunks++), chunk]);
-      const sent = this.#store(this.#subjectOf(name, 'chunk'), numbered).finally(() => sending.delete(sent));
+      // A failed request stays in the set, so that the next wait throws its error.
+      const sent: Promise<void> = this.#store(this.#subjectOf(name, 'chunk'), numbered, stopped).then(
+        () => void sending.delete(sent),
+      );
       // This prevents an unhandled rejection if reading the bytes fails before the request is awaited.
       sent.catch(() => undefined);
       sending.add(sent);
@@ -105,84 +140,63 @@ export class JetStreamSnapshots implements SnapshotStore {
     return { cursor, chunks, byteLength, sha256: hash.digest('hex') };
   }
 
-  /** Retries, because the replica that serves the read may not have all chunks yet. */
-  async #readBack(name: SnapshotName, end: SnapshotEnd): Promise<void> {
-    for (let reading = 1; ; reading++) {
-      try {
-        for await (const _chunk of this.#read(name, end));
-        return;
-      } catch (error) {
-        if (reading === SNAPSHOT_READINGS) throw error;
-      }
-      await new Promise<void>((resolve) => this.runtime.after(SNAPSHOT_READ_PAUSE_MS, resolve));
-    }
+  #read(
+    name: SnapshotName,
+    end: SnapshotEnd,
+    received?: AsyncIterable<Uint8Array>,
+    stopped?: AbortSignal,
+  ): AsyncIterable<Uint8Array> {
+    const signal = this.#untilClosedOr(stopped);
+    return readChunks(end, (from) => this.#nextChunk(name, from, signal), received);
   }
 
-  async *#read(name: SnapshotName, end: SnapshotEnd): AsyncGenerator<Uint8Array> {
-    const hash = createHash('sha256');
-    const early = new Map<number, Uint8Array>();
-    let next = 0;
-    const chunks = readSubject(
-      this.connection,
-      this.stream,
-      this.#subjectOf(name, 'chunk'),
-      SNAPSHOT_READ_BYTES,
-    );
-    for await (const { bytes } of chunks) {
-      const number = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).readUInt32BE(0);
-      // A chunk whose request was retried may be in the stream twice.
-      if (number >= next) early.set(number, bytes.subarray(4));
-      for (let chunk = early.get(next); chunk !== undefined; chunk = early.get(next)) {
-        early.delete(next++);
-        hash.update(chunk);
-        yield chunk;
-      }
+  async #nextChunk(name: SnapshotName, from: number, stopped: AbortSignal): Promise<StreamEntry> {
+    const { connection, stream, runtime } = this;
+    const request = { stream, subject: this.#subjectOf(name, 'chunk'), from };
+    for (let reading = 1; ; reading++) {
+      const chunk = await this.#retrying((timeoutMs) => readNext(connection, request, timeoutMs), stopped);
+      if (chunk !== undefined) return chunk;
+      if (reading === SNAPSHOT_READINGS)
+        throw new Error(`The snapshot up to position ${name.position} is incomplete in stream ${stream}.`);
+      await sleep(runtime, SNAPSHOT_READ_PAUSE_MS, stopped);
     }
-    if (next === end.chunks && hash.digest('hex') === end.sha256) return;
-    throw new Error(
-      `The snapshot up to position ${end.cursor.position} is incomplete in stream ${this.stream}.`,
-    );
   }
 
   /** Publishes a message with retries. If a response is lost, the message is stored twice. */
-  async #store(subject: string, bytes: Uint8Array): Promise<void> {
-    for (let attempt = 1; ; attempt++) {
-      try {
-        readAnswer((await this.connection.request(subject, bytes, { timeout: REQUEST_TIMEOUT_MS })).data);
-        return;
-      } catch (error) {
-        if (attempt === SNAPSHOT_ATTEMPTS) throw error;
-      }
-    }
+  #store(subject: string, bytes: Uint8Array, stopped?: AbortSignal): Promise<void> {
+    return this.#retrying(async (timeout) => {
+      readAnswer((await this.connection.request(subject, bytes, { timeout })).data);
+    }, stopped);
   }
 
-  async #compactBefore(position: number): Promise<void> {
-    const subjects = await this.#subjects();
-    // The chunks are deleted last, so that no end message is left without its chunks.
-    for (const part of ['end', 'history', 'chunk'] as const) {
-      const older = subjects.filter((subject) => (nameOf(subject, part)?.position ?? Infinity) < position);
-      for (const subject of older) await this.#release(subject);
-    }
+  #retrying<Result>(
+    request: (timeoutMs: number) => Promise<Result>,
+    stopped = this.#untilClosedOr(),
+  ): Promise<Result> {
+    return despiteSilence(this.runtime, stopped, request);
   }
 
-  async #release(subject: string): Promise<void> {
-    await requestJetStream(this.connection, `STREAM.PURGE.${this.stream}`, { filter: subject });
+  /** Each transfer has a signal of its own, because Node.js warns of more than ten listeners on one. */
+  #untilClosedOr(stopped?: AbortSignal): AbortSignal {
+    return AbortSignal.any([this.#closed, stopped].filter((signal) => signal !== undefined));
+  }
+
+  async #purge(subject: string, timeoutMs?: number): Promise<void> {
+    await requestJetStream(this.connection, `STREAM.PURGE.${this.stream}`, { filter: subject }, timeoutMs);
   }
 
   /** The subjects that have at least one message. */
-  async #subjects(): Promise<readonly string[]> {
-    const { state } = await requestJetStream(this.connection, `STREAM.INFO.${this.stream}`, {
-      subjects_filter: `${this.subject}.>`,
-    });
+  async #subjects(timeoutMs?: number): Promise<readonly string[]> {
+    const { state } = await requestJetStream(
+      this.connection,
+      `STREAM.INFO.${this.stream}`,
+      {
+        subjects_filter: `${this.subject}.>`,
+      },
+      timeoutMs,
+    );
     const subjects = isObject(state) ? state['subjects'] : undefined;
     return isObject(subjects) ? Object.keys(subjects) : [];
-  }
-
-  async #last(subject: string): Promise<Uint8Array> {
-    const { message } = await requestJetStream(this.connection, `STREAM.MSG.GET.${this.stream}`, {
-      last_by_subj: subject,
-    });
-    return Buffer.from(isObject(message) ? String(message['data']) : '', 'base64');
   }
 
   #subjectOf({ position, writer }: SnapshotName, part: 'chunk' | Ending): string {
@@ -201,11 +215,18 @@ function numberBytes(number: number): Uint8Array {
   return bytes;
 }
 
-/** Splits the bytes into chunks that fit into a message. */
+/** All chunks but the last have the full size, so that a reader can compute which chunk has an offset. */
 async function* chunksOf(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let pieces: Uint8Array[] = [];
+  let length = 0;
   for await (const piece of bytes) {
-    for (let start = 0; start < piece.length; start += SNAPSHOT_CHUNK_BYTES) {
-      yield piece.subarray(start, start + SNAPSHOT_CHUNK_BYTES);
-    }
+    pieces.push(piece);
+    length += piece.length;
+    if (length < SNAPSHOT_CHUNK_BYTES) continue;
+    let rest = length === piece.length ? piece : Buffer.concat(pieces);
+    for (; rest.length >= SNAPSHOT_CHUNK_BYTES; rest = rest.subarray(SNAPSHOT_CHUNK_BYTES))
+      yield rest.subarray(0, SNAPSHOT_CHUNK_BYTES);
+    [pieces, length] = [[rest], rest.length];
   }
+  if (length > 0) yield Buffer.concat(pieces);
 }

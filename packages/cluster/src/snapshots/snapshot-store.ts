@@ -1,23 +1,36 @@
-/** Where the brokers of a partition leave its state for those that have none, or too old a one. */
+/** The store from which a replica gets the state of its partition, if its own checkpoint is missing or older than the log. */
 import type { LogCursor } from '@grevy/log';
 import type { StreamErasure } from '../jetstream/stream-erasure.js';
 
-export interface StoredSnapshot {
-  /** The state holds everything up to here. */
-  readonly cursor: LogCursor;
+export interface SnapshotContent {
+  /** Snapshots with the same id have the same bytes. The id is valid as a file name. */
+  readonly id: string;
   readonly byteLength: number;
   /**
-   * The bytes as they were written.
-   * @throws {Error} at the end, when they are not whole: nothing of them may be used
+   * The bytes as they were written. They may be used only after the iteration has ended without an error.
+   * @param received the bytes of an interrupted read, which are verified but not transferred again
+   * @throws {SnapshotChecksumError} at the end. After any other error, a later read can continue.
    */
-  read(): AsyncIterable<Uint8Array>;
+  read(received?: AsyncIterable<Uint8Array>, stopped?: AbortSignal): AsyncIterable<Uint8Array>;
+}
+
+export class SnapshotChecksumError extends Error {
+  override readonly name = 'SnapshotChecksumError';
+}
+
+export interface StoredSnapshot extends SnapshotContent {
+  /** The state reflects the log up to here. */
+  readonly cursor: LogCursor;
 }
 
 export interface SnapshotStore {
   /** Undefined in a simulation, which has no files. */
   readonly erasure?: StreamErasure;
-  /** The one with the highest position that is whole. */
+  /** Whether a snapshot takes space on the disk of each replica, rather than in an external NATS. */
+  readonly isOnBrokerDisks: boolean;
+  /** The complete snapshot with the highest position. */
   newest(): Promise<StoredSnapshot | undefined>;
-  /** Stores a snapshot, and deletes older ones once it is whole. */
   write(cursor: LogCursor, bytes: AsyncIterable<Uint8Array>): Promise<void>;
+  /** @param position of a complete snapshot */
+  deleteBefore(position: number): Promise<void>;
 }

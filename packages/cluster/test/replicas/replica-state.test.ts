@@ -15,6 +15,7 @@ import {
 import { CheckpointFiles } from '../../src/replicas/checkpoint-files.js';
 import { hasOtherBatch, HighWaterMarkFile, readHighWaterMark } from '../../src/replicas/high-water-mark.js';
 import { ReplicaState } from '../../src/replicas/replica-state.js';
+import { SnapshotChecksumError } from '../../src/snapshots/snapshot-store.js';
 import { FileClock } from '../file-clock.js';
 import { containing } from '../mock-brokers.js';
 import { loggerTo, mockCheckpoints } from './mock-replica.js';
@@ -35,7 +36,7 @@ function replica(start = 0, end = 200) {
     },
     follow: ({ position }) => [{ cursor: cursorAt(position + 1) }],
   };
-  const newest = vi.fn(() => ({ cursor: cursorAt(120), read: () => ['1', '20'] }));
+  const newest = vi.fn(() => ({ id: 'a', byteLength: 3, cursor: cursorAt(120), read: () => ['1', '20'] }));
   const disk = new CheckpointFiles(join(directory, 'state'));
   const state = new ReplicaState({ disk, log, snapshots: { newest }, runtime, logger: loggerTo(lines) });
   return { ...stores, ...clock.waiting, clock, directory, log, newest, disk, state };
@@ -61,15 +62,39 @@ it('takes a snapshot only if the log lacks a record, and waits for one, whatever
   ]);
 });
 
-it('keeps its checkpoint if a snapshot is incomplete', async () => {
-  const { disk, openStores } = replica();
-  function* incomplete() {
+it.each([
+  ['continues an interrupted download', new Error('silence'), 'a', '1'],
+  ['downloads another snapshot from its start', new Error('silence'), 'b', ''],
+  ['discards a download with a wrong checksum', new SnapshotChecksumError('wrong'), 'a', ''],
+])('keeps its checkpoint, and after a restart %s', async (_, error, id, expected) => {
+  const { disk, directory, openStores } = replica();
+  function* interrupted() {
     yield '1';
-    throw new Error('incomplete');
+    throw error;
   }
-  await expect(disk.replace(incomplete())).rejects.toThrow('incomplete');
+  await expect(disk.replace({ id: 'a', byteLength: 3, read: interrupted })).rejects.toBe(error);
   expect([...openStores]).toMatchObject([{ position: 50 }]);
+
+  const restarted = new CheckpointFiles(join(directory, 'state'));
+  async function* read(received) {
+    expect(await text(received)).toBe(expected);
+    yield '120'.slice(expected.length);
+  }
+  await restarted.replace({ id, byteLength: 3, read });
+  expect(restarted.checkpoints.position).toBe(120);
 });
+
+it.each([
+  [1000, /\d+ bytes are missing.* 1000 bytes have to stay free/],
+  [2 ** 52, /\d+ bytes are missing.* 500 bytes have to stay free/],
+])(
+  'declines a download that would cross the next threshold, if processing needs %i bytes',
+  async (processingBytes, message) => {
+    const watermarks = { processingBytes, replicationBytes: 500 };
+    const disk = new CheckpointFiles(join(replica().directory, 'state'), undefined, watermarks);
+    await expect(disk.replace({ id: 'a', byteLength: 2 ** 51 })).rejects.toThrow(message);
+  },
+);
 
 it.each([
   [false, [50, 120]],
@@ -115,6 +140,7 @@ it('hands out only verified copies of a checkpoint that has records', async () =
   const { disk, directory, verifier } = replica();
   verifier.mockImplementationOnce((_program, _arguments, done) => done(new Error('bad page'), '', ''));
   await expect(disk.copy()).rejects.toThrow('bad page');
+  expect(readdirSync(directory)).toEqual(['state']);
   const copy = await disk.copy();
   expect(await text(copy.read())).toBe('50');
   await copy.remove();

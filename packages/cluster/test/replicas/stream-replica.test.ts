@@ -47,10 +47,11 @@ function mockSnapshots() {
   let newest;
   return {
     erasure: { seal: async () => 77, moveBehind: vi.fn() },
+    deleteBefore: vi.fn(),
     newest: async () => newest,
     async write(cursor, bytes) {
       const content = await text(bytes);
-      newest = { cursor, byteLength: 1, read: () => [content] };
+      newest = { id: content, cursor, byteLength: 1, read: () => [content] };
     },
   };
 }
@@ -173,6 +174,39 @@ it('a follower applies the log, serves its own exporters, and remembers what it 
   await expectAllClosed();
   expect(load.mock.settledResults[0].value.close).toHaveBeenCalledOnce();
   expect(await readHighWaterMark(clock.directory)).toMatchObject({ position: 5 });
+});
+
+it('a replica is unhealthy while it downloads its state, reports the progress, and can be stopped', async () => {
+  const { open, compact, snapshots, heartbeat, clock } = await broker(JOINING);
+  await compact();
+  const stop = new AbortController();
+  let reported;
+  Object.assign(await snapshots.newest(), {
+    byteLength: 4e6,
+    async *read(_received, stopped) {
+      yield Buffer.alloc(1e6);
+      await new Promise((resolve) => clock.runtime.after(11_000, resolve));
+      reported = heartbeat();
+      stop.abort();
+      stopped.throwIfAborted();
+    },
+  });
+  await expect(open({ stopped: stop.signal })).rejects.toThrow('closed');
+  expect(reported).toMatchObject({ isUnhealthy: true, transfer: { doneBytes: 1e6, totalBytes: 4e6 } });
+  expect(clock.lines).toContain('Transferring the state of partition 1: 1 of 4 MB (25 %)');
+});
+
+it('a follower applies no further batch while its checkpoint is behind', async () => {
+  const { open, append, clock, load } = await broker(JOINING);
+  const { host } = await open();
+  await clock.settled();
+  load.mock.settledResults[0].value.backPressure = new Promise((end) => clock.runtime.after(5000, end));
+  await append();
+  await append();
+  await clock.pass(1000);
+  expect(host.status.lastProcessedPosition).toBeLessThan(5);
+  await clock.pass(5000);
+  expect(host.status.lastProcessedPosition).toBe(5);
 });
 
 it('a joining replica takes over the pauses of its leader, and waits for a copy of the read model', async () => {

@@ -338,7 +338,8 @@ export class BrokerBackend implements ServedBackend {
     // A broker that is alone does not wait for what only several need.
     if (!sharesLogs(cluster)) return (await import('@grevy/cluster')).joinCluster(settings, broker);
     const { joinWithData } = await import('../conversion/join-with-data.js');
-    return joinWithData({ dataDirectory, settings, documents, logger, stopped }, broker);
+    const reservedBytes = this.#neededDiskBytes;
+    return joinWithData({ dataDirectory, settings, documents, reservedBytes, logger, stopped }, broker);
   }
 
   async #openNotifications(): Promise<ServerNotifications | undefined> {
@@ -383,6 +384,7 @@ export class BrokerBackend implements ServedBackend {
       broker,
       nodeId: this.#cluster?.requests.nodeId ?? 0,
       neededDiskBytes: this.#neededDiskBytes,
+      heartbeats: this.#cluster?.heartbeats,
       postgresql: this.#engine.postgresql,
       problems: this.#problems,
       transfers: this.#transfers,

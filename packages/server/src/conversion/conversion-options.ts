@@ -7,6 +7,8 @@ export interface ConversionOptions {
   readonly dataDirectory: string;
   readonly settings: ClusterSettings;
   readonly documents: DocumentSettings | undefined;
+  /** Disk space that must stay free. */
+  readonly reservedBytes: number;
   readonly logger: BrokerLogger;
   /** Aborts when the server stops before it has started. */
   readonly stopped: AbortSignal | undefined;

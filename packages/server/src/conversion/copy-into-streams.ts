@@ -4,10 +4,13 @@ import {
   FilePositionStore,
   neededPosition,
   readLocalLog,
+  Transfers,
   type DataDirectory,
+  type ReportProgress,
 } from '@grevy/broker';
 import { CheckpointFiles, BOOTSTRAP_NODE_ID, sharedPositions, type Cluster } from '@grevy/cluster';
 import { SegmentLog } from '@grevy/log';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { join } from 'node:path';
 import { archiveOf, restoreDocuments } from '../backup/documents-archive.js';
 import { importIntoStreams, type PartitionSource } from '../backup/import-partition.js';
@@ -23,6 +26,7 @@ export async function copyIntoStreams(
   directory: DataDirectory,
   { settings, logger, stopped }: ConversionOptions,
 ): Promise<void> {
+  const transfers = new Transfers(SYSTEM_RUNTIME, logger);
   for (let partitionId = 1; partitionId <= settings.partitionsCount; partitionId++) {
     logger.info({ partitionId }, `Partition ${partitionId} is being copied into the cluster`);
     // The stream of the snapshots comes first, and in it the positions: they mark an import (cluster/src/cluster-bootstrap.ts).
@@ -32,8 +36,9 @@ export async function copyIntoStreams(
     ).load();
     const shared = [...positions].filter(([id]) => !READ_MODEL_EXPORTER.test(id));
     await sharedPositions(metadata, partitionId).save(new Map(shared));
-    await copyStateAndLog(cluster, directory, partitionId, stopped);
-    // A snapshot that came after it would delete it.
+    await transfers.track({ partitionId, kind: 'STATE' }, (report) =>
+      copyStateAndLog(cluster, directory, partitionId, stopped, report),
+    );
     await storeImportedHistory(cluster, directory.path, partitionId);
   }
   const documents = new FileStorage(documentsDirectory(directory.path));
@@ -46,6 +51,7 @@ async function copyStateAndLog(
   directory: DataDirectory,
   partitionId: number,
   stopped: AbortSignal | undefined,
+  report: ReportProgress,
 ): Promise<void> {
   const directories = await directory.partition(partitionId);
   const log = await cluster.log(partitionId);
@@ -60,7 +66,7 @@ async function copyStateAndLog(
     await importIntoStreams(cluster, log, {
       ...extent,
       brokerId: BOOTSTRAP_NODE_ID,
-      checkpoint: () => checkpointOf(files),
+      checkpoint: () => checkpointOf(files, report),
       records: () => encodeLog(readLocalLog(directories, extent.lastPosition)),
     });
   } finally {
@@ -83,11 +89,17 @@ async function extentOf(
   throw new Error(`The log of partition ${partitionId} does not go back to its checkpoint.`);
 }
 
-async function* checkpointOf(files: CheckpointFiles): AsyncGenerator<Uint8Array> {
+async function* checkpointOf(files: CheckpointFiles, report: ReportProgress): AsyncGenerator<Uint8Array> {
   const copy = await files.copy();
+  if (copy === undefined) return;
   try {
-    yield* copy?.read() ?? [];
+    let doneBytes = 0;
+    for await (const piece of copy.read()) {
+      yield piece;
+      doneBytes += piece.length;
+      report(doneBytes, copy.byteLength);
+    }
   } finally {
-    await copy?.remove();
+    await copy.remove();
   }
 }

@@ -19,6 +19,7 @@ import { join } from 'node:path';
 import { restoreRoutingOfCluster } from '../backup/restore-routing.js';
 import { CONVERSION_ATTEMPTS } from '../limits.js';
 import type { ConversionOptions } from './conversion-options.js';
+import { requireConversionSpace } from './conversion-space.js';
 import { copyIntoStreams } from './copy-into-streams.js';
 import { fetchImportedHistory } from './imported-history.js';
 import { SingleBrokerData } from './single-broker-data.js';
@@ -81,6 +82,7 @@ async function copyWithRetries(
   for (let attempt = 1; ; attempt++) {
     try {
       await cluster.deletePartialImport();
+      await requireConversionSpace(options);
       return await copyIntoStreams(cluster, data.directory, options);
     } catch (error) {
       if (error instanceof ClusterError) throw error;

@@ -1,0 +1,52 @@
+/** Tells a leader whether the other replicas are downloading a snapshot, and whether their disks have space for a new one. */
+import { InsufficientSpaceError } from '@grevy/broker';
+import type { Runtime } from '@grevy/protocol';
+import { GONE_AFTER_MS, TRANSFER_SILENCE_MS } from '../limits.js';
+import type { NodeHeartbeat, PartitionHeartbeat } from '../roles/node-heartbeat.js';
+
+/** A replica that cannot even begin, for example for lack of space, must hold back neither snapshots nor the log. */
+export function isDownloading({ role, transfer }: PartitionHeartbeat): boolean {
+  return role === 'follower' && transfer !== undefined && transfer.doneBytes > 0;
+}
+
+export class SnapshotPeers {
+  /** By node id, when a download was last reported. It counts for a while, because a restarted broker continues it. */
+  readonly #downloadsMs = new Map<number, number>();
+  readonly #disks = new Map<number, Pick<NodeHeartbeat, 'disk'> & { readonly heardMs: number }>();
+
+  constructor(
+    private readonly partitionId: number,
+    private readonly runtime: Pick<Runtime, 'monotonicMs'>,
+  ) {}
+
+  heard({ nodeId, partitions, disk }: NodeHeartbeat): void {
+    const replica = partitions.find(({ partitionId }) => partitionId === this.partitionId);
+    if (replica === undefined) return;
+    const heardMs = this.runtime.monotonicMs();
+    this.#disks.set(nodeId, { disk, heardMs });
+    if (isDownloading(replica)) this.#downloadsMs.set(nodeId, heardMs);
+    else if (replica.isCaughtUp === true) this.#downloadsMs.delete(nodeId);
+  }
+
+  get areDownloading(): boolean {
+    return this.runtime.monotonicMs() - Math.max(...this.#downloadsMs.values()) < TRANSFER_SILENCE_MS;
+  }
+
+  /**
+   * A broker that is already below its threshold does not count. It would prevent compaction until the other disks were full too.
+   * @throws {InsufficientSpaceError}
+   */
+  requireSpace(bytes: number): void {
+    for (const [nodeId, { disk, heardMs }] of this.#disks) {
+      if (disk === undefined || this.runtime.monotonicMs() - heardMs >= GONE_AFTER_MS) continue;
+      const { freeBytes, reservedBytes } = disk;
+      const missingBytes = bytes + reservedBytes - freeBytes;
+      if (missingBytes <= 0 || freeBytes < reservedBytes) continue;
+      const directory = `the data directory of broker ${nodeId}`;
+      throw new InsufficientSpaceError(
+        { directory, bytes, reservedBytes, purpose: 'a snapshot' },
+        missingBytes,
+      );
+    }
+  }
+}

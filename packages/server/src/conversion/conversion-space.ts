@@ -1,0 +1,34 @@
+/** Checks before a conversion that the disk has space for the streams beside the single broker's files. */
+import { requireSpace } from '@grevy/broker';
+import { existsSync } from 'node:fs';
+import { opendir, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { documentsDirectory } from '../documents/file-storage.js';
+import { readModelDirectory } from '../read-model/start-read-model.js';
+import type { ConversionOptions } from './conversion-options.js';
+
+/** The temporary copies of an interrupted attempt, which the next attempt replaces. */
+const TEMPORARY = /^(state\.)?leaving$/;
+
+/** @throws {InsufficientSpaceError} */
+export async function requireConversionSpace(options: ConversionOptions): Promise<void> {
+  const { dataDirectory, settings, reservedBytes } = options;
+  const partitions = await bytesBelow(join(dataDirectory, 'partitions'));
+  const history = await bytesBelow(readModelDirectory(dataDirectory));
+  const documents = await bytesBelow(documentsDirectory(dataDirectory));
+  const streams = settings.existingNats === undefined ? partitions + history + documents : 0;
+  // Checkpoints and history are uploaded from temporary copies, of which one exists at a time.
+  const bytes = streams + Math.max(partitions, history);
+  await requireSpace({ directory: dataDirectory, bytes, reservedBytes, purpose: 'the conversion' });
+}
+
+async function bytesBelow(directory: string): Promise<number> {
+  if (!existsSync(directory)) return 0;
+  let bytes = 0;
+  for await (const entry of await opendir(directory)) {
+    if (TEMPORARY.test(entry.name)) continue;
+    const path = join(directory, entry.name);
+    bytes += entry.isDirectory() ? await bytesBelow(path) : (await stat(path)).size;
+  }
+  return bytes;
+}
