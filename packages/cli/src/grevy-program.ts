@@ -198,11 +198,11 @@ function addGatewayCommands(program: Command): void {
   const status = program
     .command('status')
     .summary('Show the state of the cluster')
-    .description('Show the brokers and partitions of the cluster')
+    .description('Show the brokers and partitions of the cluster, and its running transfers')
     .option('--json', 'print JSON')
     .action(async (options: OutputOptions, self: Command) => {
       const command = await import('./commands/cluster/status.js');
-      await command.status(gatewayOf(self), options);
+      await command.status(FlagValues.of(self), options);
     });
   program
     .command('contract')
@@ -366,8 +366,8 @@ function addGatewayCommands(program: Command): void {
       const command = await import('./commands/instances/business-id.js');
       await command.assignBusinessId(key, id, gatewayOf(self), options);
     });
-  for (const command of [status, businessId]) addGatewayFlags(command);
-  for (const command of [deploy, create, cancel]) addServerFlags(command);
+  addGatewayFlags(businessId);
+  for (const command of [status, deploy, create, cancel]) addServerFlags(command);
   for (const command of [status, deploy, create, cancel]) {
     // `create` and `create instance` both have a flag `--version`: what stands behind the second is its own.
     command.enablePositionalOptions();

@@ -6,6 +6,9 @@ export const MAX_LISTED_LAYOUT_IDS = 10;
 /** Largest argument that is read from a file or from standard input, in bytes: more than any gateway takes. */
 export const MAX_ARGUMENT_BYTES = 64 * 1024 * 1024;
 
+/** How long `grevy status` waits for the REST API, whose port a firewall may block. */
+export const STATUS_TRANSFERS_TIMEOUT_MS = 4_000;
+
 /** Objects and arrays within each other in a JSON text whose mistake is looked for. */
 export const MAX_JSON_DEPTH = 1_000;
 

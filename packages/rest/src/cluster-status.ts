@@ -40,12 +40,18 @@ function brokerOf(
 ): ClusterBroker {
   const member = topology.brokers.find((each) => each.nodeId === nodeId);
   const report = reports.find((each) => each.nodeId === nodeId);
+  const heard =
+    (report ?? reports.find((each) => each.snapshotTransfers !== undefined))?.snapshotTransfers ?? [];
+  const snapshots = heard.filter((each) => each.nodeId === nodeId).map(({ transfer }) => transfer);
+  const transfers = [...snapshots, ...(report?.transfers ?? [])];
   return {
     nodeId,
-    state: report !== undefined ? 'UP' : member === undefined ? 'DOWN' : 'NO_RESPONSE',
+    state:
+      report !== undefined || transfers.length > 0 ? 'UP' : member === undefined ? 'DOWN' : 'NO_RESPONSE',
     host: member?.host ?? null,
     version: member?.version ?? null,
     disk: report?.disk ?? null,
+    transfers: transfers.length > 0 ? transfers : undefined,
   };
 }
 

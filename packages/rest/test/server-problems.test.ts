@@ -28,6 +28,22 @@ it('has the step of a change that any broker reports, which is not a problem', a
   expect((await statusOf(members, [report(0, 9)])).change).toBeNull();
 });
 
+it('has the transfers of a broker that cannot report yet, from the heartbeats that the others hear', async () => {
+  const [transfer, backup] = ['STATE', 'BACKUP'].map((kind) => ({
+    partitionId: 1,
+    kind,
+    doneBytes: 1,
+    totalBytes: 2,
+  }));
+  const starting = { ...member(2, false), partitions: [{ partitionId: 1, health: 'UNHEALTHY' }] };
+  const cluster = await statusOf(topology(member(0, true), member(1, false), starting), [
+    report(0, 9),
+    { ...report(1, 9), transfers: [backup], snapshotTransfers: [{ nodeId: 2, transfer }] },
+  ]);
+  expect(cluster.brokers.map(({ transfers }) => transfers)).toEqual([undefined, [backup], [transfer]]);
+  expect(problemsOf(cluster)).toEqual(['Partition 1 is unhealthy on broker 2.']);
+});
+
 it('measures the lag of followers against the leader', async () => {
   const cluster = await statusOf(topology(member(0, false), member(1, true), member(2, false)), [
     report(0, 60),

@@ -1,9 +1,17 @@
 /** The brokers and partitions of a cluster with their replicas and exporters, and its backups. */
+import { TRANSFER_KINDS } from '@grevy/protocol';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { choice, date, flag, int64, integer, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
 import { missingHistory } from './missing-history.js';
+
+const transfer = object({
+  partitionId: integer,
+  kind: choice(...TRANSFER_KINDS),
+  doneBytes: int64,
+  totalBytes: int64,
+});
 
 const clusterBroker = object({
   nodeId: integer,
@@ -12,6 +20,8 @@ const clusterBroker = object({
   host: nullable(text),
   version: nullable(text),
   disk: nullable(object({ freeBytes: int64, neededBytes: int64 })),
+  /** Only while the broker sends or receives the state, the history or a backup of a partition. */
+  transfers: optional(listOf(transfer)),
 });
 
 const partitionReplica = object({

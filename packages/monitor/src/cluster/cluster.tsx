@@ -8,6 +8,7 @@ import { State } from '../parts/icon.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
 import { Backups } from './backups.js';
+import { Transfers } from './transfers.js';
 
 const POLL_INTERVAL_MS = 2_000;
 
@@ -42,6 +43,7 @@ export function Cluster() {
         <>
           <Summary cluster={cluster} />
           <Brokers cluster={cluster} />
+          <Transfers brokers={cluster.brokers} />
           <Partitions partitions={cluster.partitions} />
           <Exporters partitions={cluster.partitions} />
           <Backups />

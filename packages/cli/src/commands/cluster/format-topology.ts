@@ -1,5 +1,8 @@
 /** The state of a cluster as `status` shows it (spec 02 §1.3). */
 import type { BrokerInfo, Partition, TopologyResponse } from '@grevy/client';
+import { formatProgress, type TransferProgress } from '@grevy/protocol/transfer-progress';
+
+export type BrokerTransfer = TransferProgress & { readonly nodeId: number };
 
 const ROLES: Readonly<Record<string, string>> = {
   LEADER: 'Leader',
@@ -17,6 +20,14 @@ export function formatStatus(topology: TopologyResponse, gatewayAddress: string)
   );
   if (grevyVersion === undefined) return lines;
   return `${lines}\nGrevy ${grevyVersion} at ${gatewayAddress}, which clients see as Camunda ${gatewayVersion}`;
+}
+
+export function formatTransfers(transfers: readonly BrokerTransfer[]): readonly string[] {
+  const lines = transfers.map(
+    (each) =>
+      `  The ${each.kind.toLowerCase()} of partition ${each.partitionId} on broker ${each.nodeId}: ${formatProgress(each)}`,
+  );
+  return lines.length === 0 ? [] : ['Transfers:', ...lines];
 }
 
 export function formatTopology(topology: TopologyResponse): string {

@@ -1,11 +1,46 @@
-/** `grevy status`: the brokers and partitions of the cluster. */
-import { GREVY_CLIENT, withClient, type GatewayOptions } from '../../terminal/gateway-options.js';
+/** `grevy status`: the brokers and partitions of the cluster, and its running transfers. */
+import type { ClusterStatus } from '@grevy/api';
+import type { ClientSettings } from '@grevy/client';
+import { STATUS_TRANSFERS_TIMEOUT_MS } from '../../limits.js';
+import { restTransport } from '../../rest/rest-address.js';
+import { RestClient } from '../../rest/rest-client.js';
+import { CommandFailure } from '../../terminal/failure.js';
+import type { FlagValues } from '../../terminal/flag-options.js';
+import { GREVY_CLIENT, gatewayOptions, withClient } from '../../terminal/gateway-options.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
-import { formatStatus } from './format-topology.js';
+import { type BrokerTransfer, formatStatus, formatTransfers } from './format-topology.js';
 
-export async function status(gateway: GatewayOptions, options: OutputOptions): Promise<void> {
-  await withClient(gateway, GREVY_CLIENT, async (client) => {
+export async function status(flags: FlagValues, options: OutputOptions): Promise<void> {
+  await withClient(gatewayOptions(flags), GREVY_CLIENT, async (client) => {
     const topology = await client.topology();
-    printResult(options, formatStatus(topology, client.settings.address), topology);
+    const transfers = topology.grevyVersion === undefined ? [] : await readTransfers(flags, client.settings);
+    const text = [formatStatus(topology, client.settings.address), ...formatTransfers(transfers)].join('\n');
+    printResult(options, text, { ...topology, ...(transfers.length > 0 && { transfers }) });
   });
+}
+
+/** The topology needs neither the REST API nor a permission, so the command also succeeds without them. */
+async function readTransfers(
+  flags: FlagValues,
+  settings: ClientSettings,
+): Promise<readonly BrokerTransfer[]> {
+  const isAddressGiven = Boolean(
+    flags.optionalText('restAddress') ||
+    process.env['ZEEBE_REST_ADDRESS'] ||
+    process.env['CAMUNDA_REST_ADDRESS'],
+  );
+  // If the gateway has another port than the default, the default REST port may belong to another server.
+  if (!isAddressGiven && !settings.address.endsWith(':26500')) return [];
+  const rest = new RestClient(
+    restTransport(flags, { ...settings, requestTimeoutMs: STATUS_TRANSFERS_TIMEOUT_MS }),
+  );
+  try {
+    const cluster = await rest.send<Partial<ClusterStatus> | undefined>('GET', '/grevy/cluster');
+    return (cluster?.brokers ?? []).flatMap(({ nodeId, transfers = [] }) =>
+      transfers.map((each) => ({ nodeId, ...each })),
+    );
+  } catch (error) {
+    if (error instanceof CommandFailure) return [];
+    throw error;
+  }
 }

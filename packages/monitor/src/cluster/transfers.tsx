@@ -1,0 +1,44 @@
+/** The progress of the running transfers of state, history and backups. */
+import type { ClusterBroker } from '@grevy/api';
+import { formatProgress, type TransferProgress } from '@grevy/protocol/transfer-progress';
+
+const KINDS: Readonly<Record<TransferProgress['kind'], string>> = {
+  STATE: 'State',
+  HISTORY: 'History',
+  BACKUP: 'Backup',
+};
+
+export function Transfers({ brokers }: { brokers: readonly ClusterBroker[] }) {
+  const rows = brokers.flatMap(({ nodeId, transfers = [] }) =>
+    transfers.map((each) => ({ nodeId, ...each })),
+  );
+  if (rows.length === 0) return null;
+  return (
+    <section aria-label="Transfers">
+      <h2>Transfers</h2>
+      <table class="list">
+        <thead>
+          <tr>
+            <th>Broker</th>
+            <th>Partition</th>
+            <th>Data</th>
+            <th class="r">Progress</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, index) => (
+            <tr key={index}>
+              <td class="num">{row.nodeId}</td>
+              <td class="num">{row.partitionId}</td>
+              <td>{KINDS[row.kind]}</td>
+              <td class="r">
+                {formatProgress(row)}
+                <progress class="wide-only" aria-hidden value={row.doneBytes} max={row.totalBytes} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
