@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { connect as connectToNats } from '@nats-io/transport-node';
 import { freePort } from '../harness/free-port.mjs';
-import { startServer } from '../harness/server.mjs';
+import { runGrevy, startServer } from '../harness/server.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
 
 export class BenchCluster {
@@ -32,20 +32,33 @@ export class BenchCluster {
     return this.ports.map((port) => `127.0.0.1:${port}`).join(',');
   }
 
-  async startBroker(nodeId) {
+  dataOf(nodeId) {
+    return join(this.directory, String(nodeId));
+  }
+
+  /** A broker that is to be added needs a `port`. */
+  async startBroker(nodeId, port) {
+    const args = ['start', '--data', this.dataOf(nodeId)];
+    this.brokers[nodeId] = await startServer({ args, env: this.#environmentOf(nodeId, port) });
+  }
+
+  /** Runs a command with the settings and the data of a broker. */
+  run(nodeId, args) {
+    return runGrevy([...args, '--data', this.dataOf(nodeId)], this.#environmentOf(nodeId));
+  }
+
+  #environmentOf(nodeId, port = this.ports[nodeId]) {
     const size = String(this.ports.length);
-    const args = ['start', '--data', join(this.directory, String(nodeId))];
-    const env = {
+    return {
       ...this.#shared,
       ZEEBE_BROKER_CLUSTER_NODEID: String(nodeId),
       ZEEBE_BROKER_CLUSTER_CLUSTERSIZE: size,
       ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR: size,
       ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: String(this.partitionsCount),
       ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS: this.#contactPoints,
-      ZEEBE_BROKER_NETWORK_INTERNALAPI_PORT: String(this.ports[nodeId]),
+      ZEEBE_BROKER_NETWORK_INTERNALAPI_PORT: String(port),
       ...this.env,
     };
-    this.brokers[nodeId] = await startServer({ args, env });
   }
 
   async startGateway() {
@@ -65,9 +78,7 @@ export class BenchCluster {
 
   /** Which broker's `nats-server` leads the log of each partition, and whether all copies are level. */
   async streams(nodeId) {
-    const configuration = JSON.parse(
-      readFileSync(join(this.directory, String(nodeId), 'nats', 'server.conf'), 'utf8'),
-    );
+    const configuration = JSON.parse(readFileSync(join(this.dataOf(nodeId), 'nats', 'server.conf'), 'utf8'));
     const [{ user, password }] = configuration.accounts.GREVY.users;
     const connection = await connectToNats({ servers: configuration.listen, user, pass: password });
     try {

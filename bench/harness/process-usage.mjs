@@ -5,10 +5,17 @@ const MS_PER_TICK = 10;
 
 const textOf = (pid, file) => readFileSync(`/proc/${pid}/${file}`, 'utf8');
 
-export function cpuMsOf(pid) {
-  const [user, system] = textOf(pid, 'stat').split(') ')[1].split(' ').slice(11);
-  return (Number(user) + Number(system)) * MS_PER_TICK;
+export function cpuMsOf(pid, { withEndedChildren = false } = {}) {
+  const ticks = textOf(pid, 'stat')
+    .split(') ')[1]
+    .split(' ')
+    .slice(11, withEndedChildren ? 15 : 13);
+  return ticks.reduce((total, each) => total + Number(each), 0) * MS_PER_TICK;
 }
+
+/** The memory that the system cannot take back. A process that is ending has none. */
+export const anonymousMbOf = (pid) =>
+  Math.round((Number(/RssAnon:\s*(\d+)/.exec(textOf(pid, 'status'))?.[1] ?? 0) * 1024) / 1e6);
 
 export const rssMbOf = (pid) => Number(/VmRSS:\s*(\d+)/.exec(textOf(pid, 'status'))[1]) / 1_000;
 

@@ -14,19 +14,22 @@ export const NO_BACK_PRESSURE = { ZEEBE_BROKER_BACKPRESSURE_ENABLED: 'false' };
 /** A server is quiet when it uses less than a tenth of a core for this long. The read model puts writes off for less. */
 const QUIET_MS = 1_100;
 
-const running = new Set();
+export const running = new Set();
 // This listener comes first, so that no server still writes into a directory that is being removed.
 process.prependListener('exit', () => {
   for (const program of running) for (const pid of program.pids) process.kill(pid, 'SIGKILL');
 });
 
 class Program {
+  /** Its output so far. */
+  log = '';
   #child;
   #exited;
 
   constructor(child) {
     this.#child = child;
     running.add(this);
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (this.log += text));
     this.#exited = once(child, 'exit').then(() => running.delete(this));
   }
 
@@ -61,22 +64,38 @@ class Program {
   }
 }
 
-/** Runs Node.js without the Grevy settings of this shell, and resolves when the program has logged that it is ready. */
-export function startProgram(args, env) {
+/** Runs Node.js without the Grevy settings of this shell. */
+function spawnNode(args, env) {
   const { PATH, GREVY_NATS_SERVER } = process.env;
   const child = spawn(process.execPath, args, {
     env: { PATH, GREVY_NATS_SERVER, HOME: temporaryDirectory(), ...env },
   });
   const program = new Program(child);
+  const failure = (code) =>
+    new Error(`${args.join(' ')} has ended with code ${code}:\n${program.log.slice(-10_000)}`);
+  return { child, program, failure };
+}
+
+/** Resolves when the program has logged that it is ready. */
+export function startProgram(args, env) {
+  const { child, program, failure } = spawnNode(args, env);
   return new Promise((resolve, reject) => {
-    let log = '';
-    const read = (text) => {
-      log = log.slice(-10_000) + text;
-      if (log.includes('ready!')) resolve(program);
+    const streams = [child.stdout, child.stderr];
+    const check = () => {
+      if (!program.log.includes('ready!')) return;
+      for (const stream of streams) stream.off('data', check);
+      resolve(program);
     };
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', read);
-    child.on('exit', (code) => reject(new Error(`${args.join(' ')} has ended with code ${code}:\n${log}`)));
+    for (const stream of streams) stream.on('data', check);
+    child.on('exit', (code) => reject(failure(code)));
   });
+}
+
+/** Resolves when a command of `grevy` has succeeded. */
+export async function runGrevy(args, env) {
+  const { child, failure } = spawnNode([GREVY, ...args], env);
+  const [code] = await once(child, 'close');
+  if (code !== 0) throw failure(code);
 }
 
 /** By default a broker with an empty data directory. `flags` are those of its Node.js. */
@@ -85,7 +104,7 @@ export async function startServer({
   env,
   flags = [],
 } = {}) {
-  const [grpcPort, restPort] = [await freePort(), await freePort()];
+  const [grpcPort, restPort, managementPort] = [await freePort(), await freePort(), await freePort()];
   const network = [
     '--host',
     '127.0.0.1',
@@ -94,12 +113,13 @@ export async function startServer({
     '--rest-port',
     restPort,
     '--management-port',
-    0,
+    managementPort,
   ];
   const server = await startProgram([...SERVER_FLAGS, ...flags, GREVY, ...args, ...network], env);
   return Object.assign(server, {
     grpcPort,
     address: `127.0.0.1:${grpcPort}`,
     restAddress: `127.0.0.1:${restPort}`,
+    managementAddress: `127.0.0.1:${managementPort}`,
   });
 }
