@@ -1,4 +1,6 @@
 // `grevy cluster` and `/actuator/cluster` on a single broker, which can get more partitions.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { startServer } from '@grevy/server';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { run } from '@grevy/test-support/processes/run-in-process';
@@ -23,6 +25,24 @@ afterAll(() => server.stop());
 const addressOf = ({ managementAddress }) => `127.0.0.1:${managementAddress.port}`;
 const cluster = (args, target = server) =>
   run('grevy', ['cluster', ...args.split(' '), '--management-address', addressOf(target)]);
+
+it('grevy status adds the running transfers, and succeeds if it may not read them', async () => {
+  const transfers = [{ partitionId: 1, kind: 'STATE', doneBytes: 1e9, totalBytes: 4e9 }];
+  const statuses = [200, 403];
+  const rest = createServer((_, response) =>
+    response.writeHead(statuses.shift()).end(JSON.stringify({ brokers: [{ nodeId: 2, transfers }] })),
+  );
+  await once(rest.listen(0, '127.0.0.1'), 'listening');
+  const args =
+    `status --port ${server.address.port} --restAddress http://127.0.0.1:${rest.address().port}`.split(' ');
+  const [allowed, denied] = [await run('grevy', args), await run('grevy', args)];
+  rest.close();
+
+  expect(allowed.stdout).toBe(
+    `${denied.stdout}Transfers:\n  The state of partition 1 on broker 2: 1000 of 4000 MB (25 %)\n`,
+  );
+  expect(denied.exitCode).toBe(0);
+});
 
 describe('grevy cluster', () => {
   it('shows the steps of a dry run, and changes nothing', async () => {
