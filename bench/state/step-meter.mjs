@@ -5,6 +5,7 @@ import { running } from '../harness/server.mjs';
 
 const SAMPLE_MS = 250;
 const DOWNLOAD = /starts from a snapshot/g;
+/** This also counts a compaction that has failed after its snapshot was stored. */
 const FAILED_SNAPSHOT = /could not be compacted/g;
 const HISTORY_PROGRESS = /Transferring the history of partition 1: (\d+) of/g;
 

@@ -75,6 +75,9 @@ export const MOVED_MESSAGES_AT_ONCE = 16;
 /** A snapshot is written, and the log compacted, when it has grown by so much; `logSegmentSize` changes it. */
 export const COMPACTION_LOG_BYTES = 64 * 1024 * 1024;
 
+/** About how much of the log one request deletes. */
+export const COMPACTION_SLICE_BYTES = 32 * 1024 * 1024;
+
 /** The leader looks so often whether the log can be compacted; `snapshotPeriod` changes it. */
 export const COMPACTION_PERIOD_MS = 60_000;
 

@@ -290,6 +290,16 @@ describe('a leader that shortens the log', () => {
     expect(steps.at(-1)).toBe('compact 91');
   });
 
+  test('given a long log, then it is compacted in slices', async () => {
+    const log = {
+      find: async (at) => (at === 'start' ? LOG_START : { position: at - 1, entry: at - 1 }),
+      compactBefore: async (position) => steps.push(position),
+    };
+    const logSize = async () => ({ bytes: 900 * MEGABYTE, firstEntry: 1, lastEntry: 900 });
+    await (await compactionOf({ log, logSize })).now();
+    expect(steps.slice(2)).toEqual([31, 61, 91]);
+  });
+
   test('given a reader that is behind the snapshot, then what it needs stays', async () => {
     needed = 17;
     await (await compactionOf()).now();

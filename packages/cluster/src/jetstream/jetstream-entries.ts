@@ -2,6 +2,7 @@
 import type { EntryStream, PublishOutcome, StreamEntry } from '@grevy/log';
 import { messageOf } from '@grevy/protocol/message-of';
 import { headers, type NatsConnection } from '@nats-io/transport-node';
+import { TRANSFER_REQUEST_TIMEOUT_MS } from '../limits.js';
 import { subscribeLasting } from '../nats/lasting-subscription.js';
 import { jetStreamLimit } from '../nats/nats-limits.js';
 import { AppendRequests } from './append-requests.js';
@@ -79,7 +80,7 @@ export class JetStreamEntries implements EntryStream {
 
   async purgeBefore(entry: number): Promise<void> {
     const { connection, stream } = this.options;
-    await requestJetStream(connection, `STREAM.PURGE.${stream}`, { seq: entry });
+    await requestJetStream(connection, `STREAM.PURGE.${stream}`, { seq: entry }, TRANSFER_REQUEST_TIMEOUT_MS);
   }
 
   #asLeaderHasIt(wanted: JsonObject): Promise<StreamEntry | undefined> {

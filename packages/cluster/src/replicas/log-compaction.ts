@@ -14,7 +14,7 @@ import type { PartitionLog } from '@grevy/log';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { Housekeeping, staggerMs } from '@grevy/runtime';
 import type { LogSize } from '../jetstream/log-size.js';
-import { SNAPSHOT_SPACE_CHECK_BYTES } from '../limits.js';
+import { COMPACTION_SLICE_BYTES, SNAPSHOT_SPACE_CHECK_BYTES } from '../limits.js';
 import type { SnapshotStore, StoredSnapshot } from '../snapshots/snapshot-store.js';
 import type { CheckpointCopy, ReplicaDisk } from './replica-disk.js';
 import type { SnapshotPeers } from './snapshot-peers.js';
@@ -100,45 +100,64 @@ export class LogCompaction {
   async #compact(isWanted: boolean): Promise<void> {
     const { snapshots, logSize, compactionBytes } = this.#options;
     if (this.#stopped.signal.aborted) return;
-    let newest = await snapshots.newest();
+    const newest = await snapshots.newest();
+    let position = newest?.cursor.position;
     try {
       if (isWanted || isSnapshotDue(await logSize(), newest, compactionBytes)) {
-        await this.#write(newest);
-        newest = await snapshots.newest();
+        position = (await this.#write(newest)) ?? position;
       }
     } finally {
       // If a new snapshot was declined for lack of space, compacting up to the previous one may free that space.
-      if (newest !== undefined) await this.#deleteUpTo(newest.cursor.position);
+      if (position !== undefined) await this.#deleteUpTo(position);
     }
   }
 
   async #deleteUpTo(position: number): Promise<void> {
-    const { snapshots, log, peers } = this.#options;
+    const { snapshots, log, peers, neededPosition } = this.#options;
     if (this.#hasSuperseded && !peers.areDownloading) {
       await snapshots.deleteBefore(position);
       this.#hasSuperseded = false;
     }
     if (this.#stopped.signal.aborted) return;
-    await log.compactBefore(Math.min(position + 1, this.#options.neededPosition()));
+    for (const end of await this.#slicesBefore(Math.min(position + 1, neededPosition()))) {
+      if (this.#stopped.signal.aborted) return;
+      // A backup may have begun since the previous slice.
+      await log.compactBefore(Math.min(end, neededPosition()));
+    }
   }
 
-  async #write(newest: StoredSnapshot | undefined): Promise<void> {
+  /** NATS reads every block that it deletes, and stores no entry meanwhile. One large purge would block the partition for seconds. */
+  async #slicesBefore(position: number): Promise<readonly number[]> {
+    const { log, logSize } = this.#options;
+    const { bytes, firstEntry, lastEntry } = await logSize();
+    if (bytes <= COMPACTION_SLICE_BYTES) return [position];
+    const start = await log.find('start');
+    if (position <= start.position) return [];
+    const share = ((await log.find(position)).entry - start.entry) / (lastEntry - firstEntry + 1);
+    const length = Math.ceil((share * bytes) / COMPACTION_SLICE_BYTES);
+    const records = position - start.position;
+    return Array.from({ length }, (_, index) => start.position + Math.ceil((records * (index + 1)) / length));
+  }
+
+  /** @returns the position of the new snapshot, if one was written */
+  async #write(newest: StoredSnapshot | undefined): Promise<number | undefined> {
     const { log, disk, snapshots, takeCheckpoint, peers, transfers } = this.#options;
     await takeCheckpoint();
     // The copy may be of a later checkpoint, which needs no more of the log than this one.
     const cursor = await log.find(neededPosition(disk.checkpoints));
-    if (cursor.position <= (newest?.cursor.position ?? 0)) return;
+    if (cursor.position <= (newest?.cursor.position ?? 0)) return undefined;
     // A replica that downloads a snapshot needs the log after it, so a newer snapshot would free nothing.
-    if (this.#stopped.signal.aborted || peers.areDownloading) return;
+    if (this.#stopped.signal.aborted || peers.areDownloading) return undefined;
     const bytes = disk.checkpoints.usedBytes ?? disk.checkpoints.sizeBytes;
     await this.#requireSpace(bytes, bytes);
     const copy = await disk.copy();
-    if (copy === undefined) return;
+    if (copy === undefined) return undefined;
     try {
       await transfers.track({ partitionId: log.partitionId, kind: 'STATE' }, (report) =>
         snapshots.write(cursor, this.#upload(copy, report)),
       );
       this.#hasSuperseded = true;
+      return cursor.position;
     } finally {
       await copy.remove();
     }
