@@ -23,6 +23,8 @@ export { Replay, type ReplayedBatch, type ReplayStart } from './core/replay.js';
 export type { Moment } from './core/moment.js';
 export type { TurnResult } from './core/turn.js';
 export type { DiskWatermarks } from './disk/disk-watermarks.js';
+export { InsufficientSpaceError, requireSpace, type SpaceRequest } from './disk/require-space.js';
+export { type ReportProgress, Transfers } from './transfers.js';
 export type { CheckSettings } from './core/check-settings.js';
 export type { FlowControlSettings } from './flow-control/flow-control-settings.js';
 export type { PartitionLinks } from './partition-links.js';

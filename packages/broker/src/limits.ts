@@ -307,6 +307,9 @@ export const DRAINING_CHECK_MS = 200;
 /** How many changes of its base are noted for an exporter that has not acknowledged its records yet (ADR 244). */
 export const MAX_NOTED_BASES = 1_000;
 
+/** A running transfer logs its progress with this period. */
+export const TRANSFER_LOG_PERIOD_MS = 10_000;
+
 /** A commit or a sync that takes longer is overdue. */
 export const OVERDUE_WRITE_MS = 3000;
 

@@ -1,7 +1,7 @@
 /** What the operations of the API work with. */
 import type { Backup, HoldPurpose, PartitionExporter, ProblemList } from '@grevy/api';
 import type { GatewayServices, Logger } from '@grevy/gateway';
-import type { Access, Runtime, ServerProblemReason } from '@grevy/protocol';
+import type { Access, Runtime, ServerProblemReason, TransferProgress } from '@grevy/protocol';
 import type { ReadModel, Retention } from '@grevy/read-model';
 import type { ChangeNotifications } from './change-notifications.js';
 import type { ConnectorReportStore } from './connectors/connector-reports.js';
@@ -48,6 +48,8 @@ export interface BrokerReport {
   readonly change?: string | undefined;
   /** What only the broker itself can see. A broker of 1.2 does not send this. */
   readonly problems?: readonly ServerProblem[];
+  /** Its running transfers of history and backups. A broker of 1.3 does not send this. */
+  readonly transfers?: readonly TransferProgress[];
   readonly replicas: readonly {
     readonly partitionId: number;
     readonly health: string;

@@ -1,5 +1,5 @@
 /** What a broker reports about itself for `GET /v2/grevy/cluster`. */
-import type { Broker } from '@grevy/broker';
+import type { Broker, Transfers } from '@grevy/broker';
 import {
   exporterProblem,
   type ExporterStatus,
@@ -16,6 +16,7 @@ export interface ReportingBroker {
   readonly neededDiskBytes: number;
   readonly postgresql?: Pick<ServerExport, 'reportsOf'> | undefined;
   readonly problems?: Pick<BrokerProblems, 'list'> | undefined;
+  readonly transfers?: Pick<Transfers, 'running'>;
   refusedRecords(): Promise<readonly RefusedRecordsFile[]> | undefined;
 }
 
@@ -28,6 +29,7 @@ export async function brokerReport(reporting: ReportingBroker): Promise<BrokerRe
     disk: diskOf(reporting),
     change: await changeOf(broker),
     problems: (await reporting.problems?.list()) ?? [],
+    transfers: reporting.transfers?.running ?? [],
     replicas: broker.partitions.map((partition) => {
       const { health, confirmedPosition, exporting } = partition.status;
       const exporters = exporting.exporters.map((exporter) => ({

@@ -1,5 +1,5 @@
 /** The backend of a server: a broker, alone or in a cluster, with its documents, backups and refused records. */
-import { type Broker, type ExporterSpec, Scrubber } from '@grevy/broker';
+import { type Broker, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
 import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
 import { DEFAULT_RECORD_FORMAT, type RecordFormat } from '@grevy/protocol';
 import { DEFAULT_RETENTION, type LogEnds } from '@grevy/read-model';
@@ -76,6 +76,7 @@ export class BrokerBackend implements ServedBackend {
 
   readonly #engine: EngineBackend;
   readonly #refusedRecords: ServerRefusedRecords;
+  readonly #transfers: Transfers;
   /** Undefined until the backend has started. */
   #broker: Broker | undefined;
   #cluster: JoinedCluster | undefined;
@@ -96,6 +97,7 @@ export class BrokerBackend implements ServedBackend {
   ) {
     this.#engine = new EngineBackend(options, steps);
     this.#refusedRecords = new ServerRefusedRecords(options.dataDirectory);
+    this.#transfers = new Transfers(SYSTEM_RUNTIME, options.logger);
   }
 
   async start(): Promise<RunningServedBackend> {
@@ -377,6 +379,7 @@ export class BrokerBackend implements ServedBackend {
       neededDiskBytes: this.#neededDiskBytes,
       postgresql: this.#engine.postgresql,
       problems: this.#problems,
+      transfers: this.#transfers,
       refusedRecords: () => this.#refusedRecords.own?.list(),
     };
   }

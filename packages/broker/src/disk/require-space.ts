@@ -1,0 +1,32 @@
+/** Checks the free space before Grevy writes a copy, so that its own copies never take a broker below its thresholds. */
+import { freeBytesOf } from './disk-watermarks.js';
+
+export interface SpaceRequest {
+  /** An existing directory on the disk that gets the copy. */
+  readonly directory: string;
+  readonly bytes: number;
+  /** The space that has to stay free: `DiskWatermarks.processingBytes`, or 0 if the disk is not monitored. */
+  readonly reservedBytes: number;
+  /** Completes "There is not enough disk space for", such as `the snapshot of partition 1`. */
+  readonly purpose: string;
+}
+
+export class InsufficientSpaceError extends Error {
+  override readonly name = 'InsufficientSpaceError';
+
+  constructor(
+    { directory, bytes, reservedBytes, purpose }: SpaceRequest,
+    readonly missingBytes: number,
+  ) {
+    super(
+      `There is not enough disk space for ${purpose}: ${missingBytes} bytes are missing in ${directory}. ` +
+        `It takes ${bytes} bytes, and ${reservedBytes} bytes have to stay free.`,
+    );
+  }
+}
+
+/** @throws {InsufficientSpaceError} */
+export async function requireSpace(request: SpaceRequest): Promise<void> {
+  const missingBytes = request.bytes + request.reservedBytes - (await freeBytesOf(request.directory));
+  if (missingBytes > 0) throw new InsufficientSpaceError(request, missingBytes);
+}

@@ -1,0 +1,47 @@
+/** Tracks the running transfers of whole stores for the status of the cluster, and logs their progress at intervals. */
+import { formatProgress, type Runtime, type Timer, type TransferProgress } from '@grevy/protocol';
+import type { BrokerLogger } from './broker-logger.js';
+import { TRANSFER_LOG_PERIOD_MS } from './limits.js';
+
+/** Takes the bytes that have been moved so far, and the current estimate of the total. */
+export type ReportProgress = (doneBytes: number, totalBytes: number) => void;
+
+export class Transfers {
+  readonly #running = new Set<{ progress: TransferProgress }>();
+
+  constructor(
+    private readonly runtime: Pick<Runtime, 'after'>,
+    private readonly logger: Pick<BrokerLogger, 'info'>,
+  ) {}
+
+  get running(): readonly TransferProgress[] {
+    return [...this.#running].map(({ progress }) => progress);
+  }
+
+  /** Lists the transfer until `work` settles. A timer writes the log lines, so a transfer that is blocked is logged too. */
+  async track<Result>(
+    subject: Pick<TransferProgress, 'partitionId' | 'kind'>,
+    work: (report: ReportProgress) => Promise<Result>,
+  ): Promise<Result> {
+    const transfer = { progress: { ...subject, doneBytes: 0, totalBytes: 0 } };
+    const logLater = (): Timer =>
+      this.runtime.after(TRANSFER_LOG_PERIOD_MS, () => {
+        const { progress } = transfer;
+        this.logger.info(
+          progress,
+          `Transferring the ${progress.kind.toLowerCase()} of partition ${progress.partitionId}: ${formatProgress(progress)}`,
+        );
+        timer = logLater();
+      });
+    let timer = logLater();
+    this.#running.add(transfer);
+    try {
+      return await work((doneBytes, totalBytes) => {
+        transfer.progress = { ...subject, doneBytes, totalBytes: Math.max(doneBytes, totalBytes) };
+      });
+    } finally {
+      timer.cancel();
+      this.#running.delete(transfer);
+    }
+  }
+}
