@@ -87,6 +87,9 @@ export const DEPLOY_RETRY_MS = 2_000;
 /** Timeout of a request to the management port, in ms. Deleting a large backup takes longest. */
 export const MANAGEMENT_TIMEOUT_MS = 120_000;
 
+/** The width of a progress bar, how often a terminal gets it, and how often any other output gets a line instead. */
+export const PROGRESS_BAR = { columns: 12, redrawMs: 250, plainLineMs: 10_000 } as const;
+
 /** How often `grevy backup create` polls the state of its backup, in ms. */
 export const BACKUP_POLL_MS = 250;
 

@@ -12,12 +12,14 @@ export {
   type StartedReadModel,
 } from './start-read-model.js';
 export { QueryThreadPool } from './thread/query-thread-pool.js';
+export type { ReadModelImage } from './image/read-model-image.js';
+export type { RequireSpace } from './storage/free-space.js';
 export { gapsOf, type Gaps } from './restoring/gaps.js';
 export { mergeDamagedFile, type SalvageOptions } from './restoring/older-file/merge-damaged-file.js';
 export { mergeOlderFile } from './restoring/older-file/merge-older-file.js';
 export type { MergeResult } from './restoring/older-file/merge-rows.js';
 export { fileToSalvage, replaceReadModel } from './storage/damage.js';
-export { copyPartition, keepOnlyPartition } from './restoring/partition-copy.js';
+export { copyPartition, reduceToPartition } from './restoring/divide-file.js';
 export { closedFilesReleased } from './storage/file-release.js';
 export { lastRecordIn, verifyReadModel } from './storage/inspect-file.js';
 export { READ_MODEL_VERSION } from './storage/schema.js';

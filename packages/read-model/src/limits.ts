@@ -99,6 +99,10 @@ export const MIN_SQLITE_VERSION = '3.53.0';
 /** A file of up to this size gets SQLite's integrity check when it is opened. Larger ones are left to the scrub. */
 export const MAX_CHECKED_FILE_BYTES = 4 * 1024 * 1024;
 
+/** An open image checks the size of the write-ahead log with this period, and waits this long for the write lock. */
+export const IMAGE_CHECK_PERIOD_MS = 100;
+export const IMAGE_LOCK_TIMEOUT_MS = 1_000;
+
 /** Rows that a scrub reads in one transaction. */
 export const SCRUBBED_ROWS_PER_STEP = 500;
 

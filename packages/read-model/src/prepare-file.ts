@@ -6,7 +6,7 @@ import type { Progress } from './progress.js';
 import { Projection } from './projection/projection.js';
 import { isDamage, isMarkedDamaged, markDamaged, moveAside } from './storage/damage.js';
 import { closedFilesReleased } from './storage/file-release.js';
-import { makeShrinkable } from './storage/free-space.js';
+import { makeShrinkable, type RequireSpace } from './storage/free-space.js';
 import { adoptGapsOfOlderReleases } from './storage/history-gaps.js';
 import { forgetIdentity, identityOf } from './storage/identity.js';
 import { checkIfSmall } from './storage/integrity.js';
@@ -20,6 +20,8 @@ export interface FileOptions {
   readonly exportedPosition?: (exporterId: string, partitionId: number) => Promise<number | undefined>;
   /** Whether an exporter follows the change feed of these partitions. Default: false. */
   readonly hasChangeFeed?: boolean;
+  /** Is called before pages of the file are copied. Default: no check. */
+  readonly requireSpace?: RequireSpace | undefined;
   readonly runtime: Runtime;
 }
 
@@ -35,7 +37,11 @@ export async function prepareFile(file: string, options: FileOptions): Promise<P
   await closedFilesReleased();
   const damagedFile = isMarkedDamaged(file) ? moveAside(file, options.runtime.now()) : undefined;
   try {
-    return { ...(await inspect(file, options)), damagedFile, shrinkFailure: await shrinkFailureOf(file) };
+    return {
+      ...(await inspect(file, options)),
+      damagedFile,
+      shrinkFailure: await shrinkFailureOf(file, options),
+    };
   } catch (error) {
     if (!isDamage(error) || damagedFile !== undefined) throw error;
     markDamaged(file);
@@ -67,9 +73,9 @@ async function inspect(file: string, options: FileOptions) {
 }
 
 /** A file that cannot shrink works all the same, and the next start tries again. */
-async function shrinkFailureOf(file: string): Promise<string | undefined> {
+async function shrinkFailureOf(file: string, { requireSpace }: FileOptions): Promise<string | undefined> {
   try {
-    await makeShrinkable(file);
+    await makeShrinkable(file, requireSpace);
     return undefined;
   } catch (error) {
     return messageOf(error);

@@ -6,6 +6,7 @@ import { createTemporaryDirectory } from '@grevy/runtime/temporary-directory';
 import { type Pace, privateDirectoryMode } from '@grevy/runtime';
 import { EXPORTER_MODULE } from './exporter/exporter-module.js';
 import type { ReadModelExporterArguments } from './exporter/read-model-exporter.js';
+import type { ReadModelImage } from './image/read-model-image.js';
 import { DEFAULT_RETENTION_MS, MAX_RECORDS_BEHIND } from './limits.js';
 import type { NewIncidents } from './entities/incidents/new-incidents.js';
 import { prepareFile, type FileOptions } from './prepare-file.js';
@@ -69,8 +70,8 @@ export interface StartedReadModel extends Gaps {
   failure(): string | undefined;
   /** Gives the read model the state of its exporters, which only the broker knows. While they fail, queries are rejected. */
   watchWriting(writeFailure: () => string | undefined): void;
-  /** Copies the file as it is now. The target must not exist. A new read model may start from the copy. */
-  copyInto(target: string): Promise<void>;
+  /** Opens an image of the file as it is now. The caller must close the image. */
+  openImage(): Promise<ReadModelImage>;
   /** Compares all rows with their indexes. @throws at damage */
   scrub(pace: Pace): Promise<void>;
   /** Overwrites the remains of deleted rows. */
@@ -135,7 +136,7 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
     watchWriting: (writeFailure) => {
       readModel.watchWriting(writeFailure);
     },
-    copyInto: (target) => wholeFile.copyInto(target),
+    openImage: () => wholeFile.openImage({ runtime, requireSpace: options.requireSpace }),
     scrub: (pace) => wholeFile.scrub(pace),
     erase: (pace) => wholeFile.erase(pace),
     onIncidents: (listener) => {

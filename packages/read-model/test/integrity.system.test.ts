@@ -1,4 +1,4 @@
-// A flipped bit that SQLite reads without an error is noticed at a start, in a copy, and by the scrub.
+// A flipped bit that SQLite reads without an error is noticed at a start, in an image, and by the scrub.
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -45,9 +45,10 @@ describe.each(['indexOf', 'lastIndexOf'])(
       expect(started.failure()).toContain('is damaged');
     });
 
-    it('is not passed on in a copy', async () => {
-      const { started, directory } = await damaged();
-      await expect(started.copyInto(join(directory, 'copy'))).rejects.toThrow('is damaged');
+    it('is not passed on in an image', async () => {
+      const { started } = await damaged();
+      const image = await started.openImage();
+      await expect(image.read(image.byteLength - 4096, 4096)).rejects.toThrow('is damaged');
       expect(started.isDamaged()).toBe(true);
     });
 

@@ -16,10 +16,25 @@ export const STOP_DRAIN_MS = 1_000;
 /** A broker without history fetches that of another one in pieces of this size. */
 export const READ_MODEL_PIECE_BYTES = 1024 * 1024;
 
-/** A piece is requested again for so long while its broker is unreachable. Then the copy begins again at another replica. */
+/** A replica syncs the read model that it fetches after so many bytes, and continues there after a restart. */
+export const READ_MODEL_SYNC_BYTES = 16 * READ_MODEL_PIECE_BYTES;
+
+/** A piece is requested again for at least so long while its broker is unreachable. Then another replica is tried. */
 export const READ_MODEL_PIECE_RETRY_MS = 10_000;
 
-/** A copy of which nobody has fetched a piece for so long is removed. */
+/** Both sides of a transfer add its duration so far to their timeouts, but no more than this. */
+export const READ_MODEL_MAX_SILENCE_MS = 5 * 60_000;
+
+/** The pause before a replica tries again to fetch a read model for which its disk had no space. */
+export const READ_MODEL_NO_SPACE_RETRY_MS = 60_000;
+
+/** Merging an older history takes this multiple of its size: for its copy, the write-ahead log and the growth of the file. */
+export const HISTORY_MERGE_SPACE_FACTOR = 3;
+
+/** The memory for the entities of the engine's state while they fill a gap in the history. */
+export const GAP_STATE_BUDGET_BYTES = 16 * 1024 * 1024;
+
+/** An image is kept for at least so long after a replica has requested a piece of it. */
 export const READ_MODEL_COPY_SILENCE_MS = 60_000;
 
 /** How long a broker waits for a copy that it makes before it answers that the request must be repeated. */
@@ -96,6 +111,8 @@ export const ABANDONED_UPLOAD_MS = 3_600_000;
 
 /** A backup reads and writes in slices of this size, because each wait on a busy thread takes tens of milliseconds. */
 export const BACKUP_SLICE_BYTES = 2 * 1024 * 1024;
+/** A running backup updates its progress with this period. */
+export const BACKUP_PROGRESS_PERIOD_MS = 2_000;
 /** Documents that a backup reads at once, if they fit into a slice. */
 export const BACKUP_DOCUMENTS_AT_ONCE = 64;
 

@@ -1,22 +1,25 @@
 // The steps of a backup, from the gateway to the partitions of a broker (spec 15 §13).
 import { createHash } from 'node:crypto';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { setImmediate } from 'node:timers/promises';
+import { Transfers } from '@grevy/broker';
 import { BackupRefusal } from '@grevy/management';
 import { MemoryStorage } from '@grevy/rest';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { initialConfiguration } from '@grevy/scaling';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { describe, expect, it, vi } from 'vitest';
 import { answerOfBackups, backupsOfBrokers } from '../src/backup/backups-of-brokers.js';
+import { BackupSpace } from '../src/backup/backup-space.js';
 import { BrokerBackup } from '../src/backup/broker-backup.js';
 import { CoordinatedBackups } from '../src/backup/coordinated-backups.js';
 import { listBackups } from '../src/backup/list-backups.js';
-import { readManifests } from '../src/backup/manifest.js';
+import { backupInfos, readManifests } from '../src/backup/manifest.js';
 import { backupFiles, BATCH } from './backup-files.js';
 
 const STEPS = ['plan', 'begin', 'copy-read-model', 'hold', 'release', 'copy'];
-const logger = { warn() {}, error() {} };
+const logger = { info() {}, warn() {}, error() {} };
 const fail = () => Promise.reject(new Error('broken'));
 
 const storeWith = (files = {}) => ({
@@ -28,7 +31,8 @@ const storeWith = (files = {}) => ({
 });
 
 describe('a broker that leads two of three partitions', () => {
-  const readModel = { copyInto: (id, file) => writeFileSync(file, `history ${id}`), progress: () => [] };
+  const openImage = (id) => ({ byteLength: 9, read: () => Buffer.from(`history ${id}`), close() {} });
+  const readModel = { openImage, progress: () => [] };
 
   function brokerWith({
     store = storeWith(),
@@ -48,6 +52,8 @@ describe('a broker that leads two of three partitions', () => {
     const backup = new BrokerBackup({
       store,
       directory,
+      space: new BackupSpace(directory, undefined, 0),
+      transfers: new Transfers(SYSTEM_RUNTIME, logger),
       logger,
       broker: { partitions, configuration: { current } },
       documents: new MemoryStorage(),
@@ -63,7 +69,7 @@ describe('a broker that leads two of three partitions', () => {
     };
     const operations = () =>
       partitions.map(({ operate }) => operate.mock.calls.map(([{ kind }]) => kind.split('-')[0]).join());
-    return { backup, store, run, operations, routing: current.routing };
+    return { backup, store, run, partitions, operations, routing: current.routing };
   }
 
   it('stores their logs and read models with checksums, the routing, and the history that is missing', async () => {
@@ -92,6 +98,7 @@ describe('a broker that leads two of three partitions', () => {
         readModel: 'this-partition',
         missingHistory:
           partitionId === 1 ? [] : [{ partitionId, from: null, until: '1970-01-01T00:00:01.000Z' }],
+        progress: { doneBytes: 9 + 16 + BATCH.payload.length, totalBytes: 9 + 16 + BATCH.payload.length },
         checksums: {
           log: sha256(store.files[`${partitionId}/7/0/log`]),
           'read-model.db': sha256(`history ${partitionId}`),
@@ -133,7 +140,7 @@ describe('a broker that leads two of three partitions', () => {
 
   it('releases the partitions of a cancelled backup, keeps the first cause, and takes the next backup', async () => {
     const { backup, run, operations } = brokerWith({
-      readModel: { ...readModel, copyInto: vi.fn().mockImplementationOnce(fail) },
+      readModel: { ...readModel, openImage: vi.fn(openImage).mockImplementationOnce(fail) },
     });
     await expect(run()).rejects.toThrow('broken');
     expect((await run(['cancel'])).map(({ failureReason }) => failureReason)).toEqual([
@@ -142,6 +149,61 @@ describe('a broker that leads two of three partitions', () => {
     ]);
     expect(operations()[1]).toBe('begin,release,end');
     for (const step of STEPS.slice(0, 3)) expect(await backup.carryOut(step, 8)).toEqual([1, 2]);
+  });
+
+  it('responds to each step in time while the copy of the state takes minutes', async () => {
+    const { backup, partitions, run } = brokerWith();
+    let finish;
+    partitions[0].operate.mockImplementationOnce(() => new Promise((resolve) => (finish = resolve)));
+    await backup.carryOut('plan', 7);
+    expect(await backup.carryOut('begin', 7)).toEqual([1, 2]);
+    await expect.poll(() => finish).toBeDefined();
+    vi.useFakeTimers();
+    const response = backup.carryOut('copy-read-model', 7);
+    await vi.advanceTimersByTimeAsync(120_000);
+    vi.useRealTimers();
+    expect(await response).toEqual([]);
+    finish();
+    expect(await run(STEPS.slice(2))).toMatchObject([{ state: 'COMPLETED' }, { state: 'COMPLETED' }]);
+  });
+
+  it.each([
+    [false, 100],
+    [true, 1200],
+  ])(
+    'declines before it copies, and counts the history only for a store on its disk (%s)',
+    async (isLocal, bytes) => {
+      const data = directoryWith({
+        'partitions/1/state/data.mdb': 's'.repeat(100),
+        'read-model/read-model.db': 'h'.repeat(1000),
+      });
+      const { run, operations } = brokerWith({
+        space: new BackupSpace(data, isLocal ? data : undefined, 2 ** 52),
+      });
+      await expect(run()).rejects.toThrow(`It takes ${bytes} bytes`);
+      expect((await run(['cancel']))[0].failureReason).toMatch(/\d+ bytes are missing/);
+      expect(operations()[0]).not.toContain('begin');
+    },
+  );
+
+  it('shows the progress of a slow upload in the store and in its transfers', async () => {
+    const transfers = new Transfers(SYSTEM_RUNTIME, logger);
+    const seen = [];
+    let nowMs = 0;
+    const clock = vi.spyOn(SYSTEM_RUNTIME, 'monotonicMs').mockImplementation(() => (nowMs += 5_000));
+    const read = async () => {
+      seen.push(transfers.running[0].partitionId);
+      const manifests = (await readManifests(store, 3)).map((each) => ({ ...each, partitionsCount: 2 }));
+      seen.push(backupInfos(manifests)[0].progress);
+      return Buffer.alloc(9);
+    };
+    const { run, store } = brokerWith({
+      transfers,
+      readModel: { ...readModel, openImage: (id) => ({ ...openImage(id), read }) },
+    });
+    await run().finally(() => clock.mockRestore());
+    const doneBytes = 9 + store.files['1/7/0/log'].length;
+    expect(seen).toEqual([1, undefined, 2, { doneBytes, totalBytes: doneBytes + 9 }]);
   });
 
   it('lets nothing disturb a running backup', async () => {

@@ -4,7 +4,9 @@ export interface BackupStore {
   write(name: string, bytes: AsyncIterable<Uint8Array>): Promise<void>;
   /** @throws when there is none */
   read(name: string): AsyncIterable<Uint8Array>;
-  /** Names that begin so. */
+  /** The length of an object in bytes; undefined if that cannot be found out, in which case `read` reports the cause. */
+  size(name: string): Promise<number | undefined>;
+  /** The names that begin with the prefix. */
   list(prefix: string): Promise<readonly string[]>;
   /** Removes what a failed or interrupted `write` has left. A whole object of that name stays. */
   abortWrite(name: string): Promise<void>;

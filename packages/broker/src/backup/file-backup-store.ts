@@ -1,5 +1,5 @@
 /** Backups in a directory. The brokers of a cluster share it, as on a network file system. */
-import { open, readdir, rm, rmdir } from 'node:fs/promises';
+import { open, readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { createDirectory, syncDirectory, systemErrorCode } from '@grevy/log';
 import { rename } from '@grevy/runtime/rename';
@@ -31,6 +31,10 @@ export class FileBackupStore implements BackupStore {
 
   read(name: string): AsyncIterable<Uint8Array> {
     return fileChunks(this.#pathOf(name), PIECE_BYTES);
+  }
+
+  async size(name: string): Promise<number | undefined> {
+    return (await stat(this.#pathOf(name)).catch(() => undefined))?.size;
   }
 
   async list(prefix: string): Promise<readonly string[]> {

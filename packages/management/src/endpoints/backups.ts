@@ -30,6 +30,8 @@ export interface BackupInfo {
   readonly failureReason?: string;
   /** Only if its history is incomplete. The state stays `COMPLETED`, because clients reject a state that they do not know. */
   readonly missingHistory?: readonly MissingPeriod[];
+  /** Only while a backup is uploading, and has done so for a few seconds. */
+  readonly progress?: { readonly doneBytes: number; readonly totalBytes: number };
   readonly details: readonly PartitionBackupInfo[];
 }
 

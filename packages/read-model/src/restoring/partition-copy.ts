@@ -1,37 +1,51 @@
 /** Reduces a copy of a single broker's read model to one partition, as a replica keeps it. */
-import { rmSync } from 'node:fs';
 import { keepOnlyOwnShare } from '../entities/batch-operations/projection.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
-import { copyInto } from '../storage/copy.js';
+import { ROWS_PER_CLEANUP } from '../limits.js';
 import { withDatabase } from '../storage/open-database.js';
+import { pragma } from '../storage/pragma.js';
+import { primaryKeyOf } from '../storage/primary-key.js';
+import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 import { inTransaction } from '../storage/transaction.js';
 import { recount } from './recount.js';
 
 /**
- * Nobody else may have the file open.
- * @param target must not exist; the copy takes only the space that the partition needs
+ * Nobody else may have the file open, and it is of no use if this is interrupted.
+ * @returns the bytes of the pages that are still in use
  */
-export function copyPartition(file: string, partitionId: number, target: string): void {
-  const whole = `${target}.whole`;
-  copyFile(file, whole);
-  keepOnlyPartition(whole, partitionId);
-  copyFile(whole, target);
-  rmSync(whole);
-}
-
-function copyFile(file: string, target: string): void {
-  withDatabase(file, (database) => copyInto(database, target));
-}
-
-/** Nobody else may have the file open. */
-export function keepOnlyPartition(file: string, partitionId: number): void {
-  withDatabase(file, (database) =>
+export function keepOnlyPartition(file: string, partitionId: number): number {
+  return withDatabase(file, (database) => {
+    for (const [table, { partition }] of Object.entries(TABLE_RULES)) {
+      if (partition !== null) deleteInSteps(database, table, `${partition} <> ${partitionId}`);
+    }
     inTransaction(database, () => {
-      for (const [table, { partition }] of Object.entries(TABLE_RULES)) {
-        if (partition !== null) database.exec(`DELETE FROM ${table} WHERE ${partition} <> ${partitionId}`);
-      }
       recount(database);
       keepOnlyOwnShare(database, partitionId);
-    }),
-  );
+    });
+    // The file may be sent on without its write-ahead log.
+    database.exec('PRAGMA wal_checkpoint(TRUNCATE)');
+    return (
+      (pragma(database, 'page_count') - pragma(database, 'freelist_count')) * pragma(database, 'page_size')
+    );
+  });
+}
+
+/** One transaction would make the write-ahead log as large as the file. */
+function deleteInSteps(database: Database, table: string, condition: string): void {
+  const key = primaryKeyOf(database, table);
+  const keyIs = (operator: string, values: readonly SqlValue[]): string =>
+    values.length === 0 ? 'true' : `(${key.join()}) ${operator} (${key.map(() => '?').join()})`;
+  let after: readonly SqlValue[] = [];
+  do {
+    const row = database
+      .prepare<SqlRow>(
+        `SELECT ${key.join()} FROM ${table} WHERE ${keyIs('>', after)} ORDER BY ${key.join()} LIMIT 1 OFFSET ${ROWS_PER_CLEANUP}`,
+      )
+      .get(...after);
+    const last = Object.values(row ?? {});
+    database
+      .prepare(`DELETE FROM ${table} WHERE ${keyIs('>', after)} AND ${keyIs('<=', last)} AND ${condition}`)
+      .run(...after, ...last);
+    after = last;
+  } while (after.length > 0);
 }

@@ -1,4 +1,4 @@
-/** Copies the file of a read model while it is written. */
+/** Writes a compact copy of a read model that no broker is writing. A live file is read as an image instead (`image/`). */
 import { forgetIdentity } from './identity.js';
 import { checkIntegrity } from './integrity.js';
 import { connect, type Database } from './sqlite.js';

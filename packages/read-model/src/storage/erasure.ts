@@ -6,7 +6,7 @@
  *  1. The file is written only under the write lock and with an empty write-ahead log, so its pages are current and stay so.
  *  2. Only unused bytes are overwritten, so neither a reader nor a power cut can meet a half-written page.
  */
-import { fsyncSync, statSync, writeSync } from 'node:fs';
+import { fsyncSync, readSync, statSync, writeSync } from 'node:fs';
 import { ERASED_PAGES_PER_STEP, ERASURE_LOCK_TIMEOUT_MS, PAGES_PER_CLEANUP } from '../limits.js';
 import { isShrinkable } from './free-space.js';
 import { pragma } from './pragma.js';
@@ -88,7 +88,10 @@ export class FileErasure {
   }
 
   #remainsIn(first: number, last: number): readonly ByteRange[] {
-    const unused = new UnusedBytes(this.descriptor, this.#pageBytes);
+    const unused = new UnusedBytes(this.#pageBytes, (page) => {
+      const bytes = Buffer.allocUnsafe(this.#pageBytes);
+      return bytes.subarray(0, readSync(this.descriptor, bytes, 0, bytes.length, (page - 1) * bytes.length));
+    });
     const length = Math.min(last, pragma(this.#database, 'page_count')) - first + 1;
     return Array.from({ length }, (_, index) => unused.of(first + index)).flat();
   }

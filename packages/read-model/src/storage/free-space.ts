@@ -1,10 +1,13 @@
 /** Gives the pages of removed rows back to the file system. */
-import { closeSync, fsyncSync, openSync, renameSync, rmSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, renameSync, rmSync, statSync } from 'node:fs';
 import { LOCK_TIMEOUT_MS, MAX_FREE_PAGE_SHARE, MIN_RELEASED_PAGES, PAGES_PER_CLEANUP } from '../limits.js';
 import { closedFilesReleased } from './file-release.js';
 import { openDatabase } from './open-database.js';
 import { pragma } from './pragma.js';
 import type { Database } from './sqlite.js';
+
+/** Rejects with the number of missing bytes unless the disk of the read model can take so many more. */
+export type RequireSpace = (bytes: number, purpose: string) => Promise<void>;
 
 /** The value of SQLite's `auto_vacuum` with which a file can shrink step by step. */
 const INCREMENTAL = 2;
@@ -31,7 +34,7 @@ export function releaseFreePages(database: Database): boolean {
  * have the file open.
  * @throws {Error} when it cannot be copied, for instance on a full disk; it is unchanged then
  */
-export async function makeShrinkable(file: string): Promise<void> {
+export async function makeShrinkable(file: string, requireSpace?: RequireSpace): Promise<void> {
   const copy = `${file}.compacting`;
   rmSync(copy, { force: true });
   const database = openDatabase(file);
@@ -39,6 +42,7 @@ export async function makeShrinkable(file: string): Promise<void> {
     if (isShrinkable(database)) return;
     const checkpoint = database.prepare<{ busy: number }>('PRAGMA wal_checkpoint(TRUNCATE)').get();
     if (checkpoint?.busy !== 0) throw new Error('Another program is reading the file.');
+    await requireSpace?.(statSync(file).size, 'a copy of the history');
     database.exec('PRAGMA auto_vacuum = INCREMENTAL');
     database.prepare('VACUUM INTO ?').run(copy);
     syncFile(copy);

@@ -101,6 +101,6 @@ function indexesOf(database: Database, table: string) {
 }
 
 /** The words are SQLite's, so that the damage is handled like any that SQLite finds. */
-function damage(finding: string): Error {
+export function damage(finding: string): Error {
   return new Error(`database disk image is malformed: ${finding}`);
 }

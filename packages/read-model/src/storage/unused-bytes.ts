@@ -4,7 +4,6 @@
  *
  * Invariant: nothing is reported of a page unless its cells and free blocks add up exactly, so damage never spreads.
  */
-import { readSync } from 'node:fs';
 
 const FIRST_POINTER_MAP = 2;
 const POINTER_BYTES = 5;
@@ -27,8 +26,8 @@ export class UnusedBytes {
 
   /** The file must not change while this object is in use. */
   constructor(
-    private readonly descriptor: number,
     private readonly pageBytes: number,
+    private readonly readPage: (page: number) => Buffer,
   ) {
     this.#zeros = Buffer.alloc(pageBytes);
   }
@@ -95,9 +94,8 @@ export class UnusedBytes {
   }
 
   #read(page: number): Buffer {
-    const bytes = Buffer.allocUnsafe(this.pageBytes);
-    if (readSync(this.descriptor, bytes, 0, bytes.length, (page - 1) * bytes.length) < bytes.length)
-      throw malformed(page);
+    const bytes = this.readPage(page);
+    if (bytes.length < this.pageBytes) throw malformed(page);
     return bytes;
   }
 }

@@ -5,13 +5,23 @@ import type { Request } from '../requests/request.js';
 import type { ErasureCursor } from '../storage/erasure.js';
 import type { ScrubCursor } from '../storage/integrity.js';
 
+/** See `PinnedFile`. */
+type ImageRequest =
+  | { readonly kind: 'open-image'; readonly id: number; readonly descriptor: number }
+  | { readonly kind: 'read-image'; readonly id: number; readonly offset: number; readonly maxLength: number }
+  | { readonly kind: 'measure-log' }
+  | { readonly kind: 'checkpoint-log' }
+  | { readonly kind: 'close-image'; readonly id: number };
+
 /** Asked within this process only. */
 export type ThreadRequest =
   | Request
-  /** One behind which nobody waits. */
+  /** A request without a time slice, because no other request waits for it. */
   | { readonly kind: 'long'; readonly request: Request }
-  /** A copy of the whole file. */
-  | { readonly kind: 'copy'; readonly target: string }
+  | ImageRequest
+  /** See `restoring/divide-file.ts`. */
+  | { readonly kind: 'compact'; readonly target: string }
+  | { readonly kind: 'keep-partition'; readonly partitionId: number }
   | { readonly kind: 'scrub'; readonly cursor: ScrubCursor }
   | { readonly kind: 'erase'; readonly descriptor: number; readonly cursor: ErasureCursor }
   /** How many rows there are, counted to the end. */

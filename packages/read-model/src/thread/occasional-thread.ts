@@ -1,4 +1,4 @@
-/** A thread for long work. It ends when nothing waits any more: its memory is worth more than the moment of its start. */
+/** A thread for long work. The thread ends when it is idle, because its memory costs more than its next start. */
 import { QueryThread } from './query-thread.js';
 import type { ThreadRequest } from './messages.js';
 
@@ -12,13 +12,21 @@ export class OccasionalThread {
 
   async ask<Result>(file: string, request: ThreadRequest, deadlineMs: number): Promise<Result> {
     this.#thread ??= new QueryThread(this.timeSliceMs);
-    this.#waiting += 1;
+    const release = this.retain();
     try {
       return await this.#thread.ask<Result>(file, request, deadlineMs);
     } finally {
-      this.#waiting -= 1;
-      if (this.#waiting === 0) void this.close();
+      void release();
     }
+  }
+
+  /** Keeps the thread and its connections between requests, until the returned function is called. */
+  retain(): () => Promise<void> {
+    this.#waiting += 1;
+    return async () => {
+      this.#waiting -= 1;
+      if (this.#waiting === 0) await this.close();
+    };
   }
 
   async close(): Promise<void> {

@@ -7,12 +7,14 @@ import { QueryError } from '../query.js';
 import type { Request } from '../requests/request.js';
 import { find, search } from '../search/search.js';
 import { countAll } from '../search/total.js';
+import { PinnedFile } from '../image/pinned-file.js';
+import { keepOnlyPartition } from '../restoring/partition-copy.js';
 import { copyInto } from '../storage/copy.js';
 import { FileErasure } from '../storage/erasure.js';
 import { readGaps } from '../storage/history-gaps.js';
 import { scrubStep } from '../storage/integrity.js';
 import { quickly } from '../storage/long-search.js';
-import { openForReading } from '../storage/open-database.js';
+import { openForReading, withDatabase } from '../storage/open-database.js';
 import type { PartitionRow } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { exceedsStatementLimit, isStorageFailure, statementTooLarge } from '../storage/storage-failure.js';
@@ -21,6 +23,7 @@ import type { ThreadRequest } from './messages.js';
 export class RequestHandler {
   #connection: Database | undefined;
   #erasure: FileErasure | undefined;
+  #pinned: PinnedFile | undefined;
 
   constructor(
     private readonly file: string,
@@ -56,13 +59,46 @@ export class RequestHandler {
   }
 
   #execute(request: ThreadRequest): unknown {
-    if (request.kind === 'scrub') return scrubStep(this.#database, request.cursor);
-    if (request.kind === 'erase')
-      return (this.#erasure ??= new FileErasure(this.file, request.descriptor)).step(request.cursor);
-    if (request.kind === 'copy') {
-      copyInto(this.#database, request.target);
-      return undefined;
+    switch (request.kind) {
+      case 'scrub':
+        return scrubStep(this.#database, request.cursor);
+      case 'erase':
+        return (this.#erasure ??= new FileErasure(this.file, request.descriptor)).step(request.cursor);
+      case 'open-image':
+        return (this.#pinned ??= new PinnedFile(this.file, request.descriptor)).openImage(request.id);
+      case 'read-image':
+        return this.#pinnedFile.read(request.id, request.offset, request.maxLength);
+      case 'measure-log':
+        return this.#pinnedFile.dueBytes;
+      case 'checkpoint-log':
+        return this.#pinnedFile.checkpoint();
+      case 'close-image':
+        return this.#closeImage(request.id);
+      case 'compact':
+        return withDatabase(this.file, (database) => copyInto(database, request.target));
+      case 'keep-partition':
+        return keepOnlyPartition(this.file, request.partitionId);
+      default:
+        return this.#query(request);
     }
+  }
+
+  get #pinnedFile(): PinnedFile {
+    if (this.#pinned === undefined) throw new Error('The image is closed.');
+    return this.#pinned;
+  }
+
+  /** The thread outlives the images of this file, and another file may take its path. */
+  #closeImage(id: number): void {
+    const pinned = this.#pinned;
+    pinned?.closeImage(id);
+    if (pinned?.hasImages === true) return;
+    this.#pinned = undefined;
+    pinned?.close();
+    this.disconnect();
+  }
+
+  #query(request: Request | Extract<ThreadRequest, { kind: 'long' | 'count' }>): unknown {
     this.#database.exec('BEGIN');
     let isIntact = true;
     try {

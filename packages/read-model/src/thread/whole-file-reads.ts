@@ -1,7 +1,8 @@
-/** Copies, scrubs and erases the file of a read model. Each has a thread of its own, so that searches do not wait. */
+/** Images, scrubs and erasure passes over the file of a read model. They run on other threads than the searches. */
 import { closeSync, openSync } from 'node:fs';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Pace } from '@grevy/runtime';
+import { type ImageOptions, type ReadModelImage, ThreadImage } from '../image/read-model-image.js';
 import { ERASED_PAGES_PER_STEP, SCRUBBED_ROWS_PER_STEP } from '../limits.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
 import type { ErasureCursor } from '../storage/erasure.js';
@@ -11,6 +12,7 @@ import { QueryThread } from './query-thread.js';
 
 export class WholeFileReads {
   readonly #threads = new Set<QueryThread>();
+  readonly #images = new Set<ReadModelImage>();
   #damage: string | undefined;
   #isClosed = false;
   /** Stays open, because closing any descriptor of a file releases the locks that SQLite holds on it in this process. */
@@ -23,8 +25,18 @@ export class WholeFileReads {
     return this.#damage;
   }
 
-  copyInto(target: string): Promise<void> {
-    return this.#onThread((thread) => thread.ask(this.file, { kind: 'copy', target }));
+  async openImage(options: Pick<ImageOptions, 'runtime' | 'requireSpace'>): Promise<ReadModelImage> {
+    this.#requireUsable();
+    const image: ThreadImage = new ThreadImage({
+      ...options,
+      file: this.file,
+      descriptor: this.#openDescriptor(),
+      onFailure: (error) => this.#noteDamage(error),
+      onClosed: () => this.#images.delete(image),
+    });
+    this.#images.add(image);
+    await image.open();
+    return image;
   }
 
   /** Ends without an error when the file is closed, because its replica has moved or has replaced it. */
@@ -41,7 +53,7 @@ export class WholeFileReads {
 
   erase(pace: Pace): Promise<void> {
     return this.#onThread(async (thread) => {
-      const descriptor = (this.#descriptor ??= openSync(this.file, 'r+'));
+      const descriptor = this.#openDescriptor();
       for (let cursor: ErasureCursor = 'start'; cursor !== 0;) {
         cursor = await thread.ask<ErasureCursor>(this.file, { kind: 'erase', descriptor, cursor });
         // The next step is charged in advance, because the cursor tells its size.
@@ -52,23 +64,36 @@ export class WholeFileReads {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    await Promise.all([...this.#threads].map((thread) => thread.close()));
+    await Promise.all([...this.#threads, ...this.#images].map((reader) => reader.close()));
     if (this.#descriptor !== undefined) closeSync(this.#descriptor);
     this.#descriptor = undefined;
   }
 
-  async #onThread(work: (thread: QueryThread) => Promise<void>): Promise<void> {
+  #openDescriptor(): number {
+    return (this.#descriptor ??= openSync(this.file, 'r+'));
+  }
+
+  #requireUsable(): void {
     if (this.#isClosed) throw new ReadModelUnavailableError('The read model is closed.');
     if (this.#damage !== undefined) throw new ReadModelUnavailableError(this.#damage);
+  }
+
+  /** @returns the error for the caller */
+  #noteDamage(error: unknown): unknown {
+    if (!isDamage(error)) return error;
+    this.#damage = `${this.file} is damaged. A replica fetches another file; a single broker replaces it at its next start. ${messageOf(error)}`;
+    markDamaged(this.file);
+    return new ReadModelUnavailableError(this.#damage);
+  }
+
+  async #onThread(work: (thread: QueryThread) => Promise<void>): Promise<void> {
+    this.#requireUsable();
     const thread = new QueryThread();
     this.#threads.add(thread);
     try {
       await work(thread);
     } catch (error) {
-      if (!isDamage(error)) throw error;
-      this.#damage = `${this.file} is damaged. A replica fetches another file; a single broker replaces it at its next start. ${messageOf(error)}`;
-      markDamaged(this.file);
-      throw new ReadModelUnavailableError(this.#damage);
+      throw this.#noteDamage(error);
     } finally {
       await thread.close();
       this.#threads.delete(thread);

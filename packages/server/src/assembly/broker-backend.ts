@@ -295,6 +295,8 @@ export class BrokerBackend implements ServedBackend {
         true,
       requests,
       dataDirectory,
+      reservedBytes: this.#neededDiskBytes,
+      transfers: this.#transfers,
       logger,
     });
   }
@@ -356,7 +358,11 @@ export class BrokerBackend implements ServedBackend {
     const { dataDirectory, stopped } = this.options;
     const cluster = this.#cluster;
     if (cluster?.openPartition !== undefined && dataDirectory !== undefined) {
-      return startReplicaReadModels({ ...context, dataDirectory }, cluster, stopped);
+      return startReplicaReadModels(
+        { ...context, dataDirectory, transfers: this.#transfers },
+        cluster,
+        stopped,
+      );
     }
     const started = await startSingleBrokerReadModel(context);
     if (cluster !== undefined) started.readModel.onChange((change) => cluster.requests.publish(change));

@@ -4,10 +4,12 @@ import type { BackupStore } from '@grevy/broker';
 import type { ObjectStorage } from '@grevy/rest';
 import { DATA_FILE } from '@grevy/store';
 import { fileChunks } from '@grevy/runtime/file-chunks';
+import { BACKUP_SLICE_BYTES } from '../limits.js';
 import { readObject, requireAllObjects } from './backup-objects.js';
 import { DOCUMENTS_ARCHIVE, restoreDocuments } from './documents-archive.js';
 import type { PartitionSource } from './import-partition.js';
 import { type Manifest, manifestOf, readManifests } from './manifest.js';
+import type { RestoreMeter } from './restore-meter.js';
 
 /** One manifest for each partition. @throws when the backup is not completed, or does not fit the settings */
 export async function wholeBackup(
@@ -39,20 +41,20 @@ export async function wholeBackup(
 }
 
 /** @param directory into which `verifyPartition` has downloaded the checkpoint */
-export function sourceOf(store: BackupStore, manifest: Manifest, directory: string): PartitionSource {
+export function sourceOf(meter: RestoreMeter, manifest: Manifest, directory: string): PartitionSource {
   const { brokerId, firstPosition = 1, checkpointPosition = 0 } = manifest;
   return {
     brokerId,
     firstPosition,
     lastPosition: checkpointPosition,
-    checkpoint: () => fileChunks(join(directory, DATA_FILE)),
-    records: () => readObject(store, manifest, 'log'),
+    checkpoint: () => meter.counted(fileChunks(join(directory, DATA_FILE), BACKUP_SLICE_BYTES)),
+    records: () => readObject(meter, manifest, 'log'),
   };
 }
 
 /** A document that an older release has backed up damaged must not keep everything else from being restored. */
 export async function copyDocuments(
-  store: BackupStore,
+  store: Pick<BackupStore, 'read'>,
   manifest: Manifest,
   storage: Pick<ObjectStorage, 'create'>,
   onDamage: (text: string) => void,

@@ -19,7 +19,7 @@ export async function writeObject(
 
 /** @throws after the last byte if the object has changed since it was written */
 export async function* readObject(
-  store: BackupStore,
+  store: Pick<BackupStore, 'read'>,
   manifest: Manifest,
   object: string,
 ): AsyncGenerator<Uint8Array> {

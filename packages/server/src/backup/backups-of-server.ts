@@ -1,6 +1,6 @@
 /** The backups of a server: of its own partitions, or of those of the whole cluster. */
 import { join } from 'node:path';
-import type { Broker, BrokerLogger } from '@grevy/broker';
+import type { Broker, BrokerLogger, Transfers } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
 import type { Backups } from '@grevy/management';
 import { currentDimensions, isAddingPartitions } from '@grevy/scaling';
@@ -9,6 +9,7 @@ import { callBroker } from '../cluster/call-broker.js';
 import { COMPATIBLE_VERSION } from '../compatible-version.js';
 import type { BackupStep } from '../cluster/broker-request.js';
 import { BackupScheduler } from './backup-scheduler.js';
+import { BackupSpace } from './backup-space.js';
 import { BrokerBackup, type BrokerBackupOptions } from './broker-backup.js';
 import { CoordinatedBackups } from './coordinated-backups.js';
 import { readManifests, removePartitionBackup } from './manifest.js';
@@ -30,6 +31,9 @@ export interface ServerBackupOptions {
   readonly areDocumentsDamaged?: BrokerBackupOptions['areDocumentsDamaged'];
   readonly requests: BrokerRequests | undefined;
   readonly dataDirectory: string;
+  /** Disk space that has to stay free. */
+  readonly reservedBytes: number;
+  readonly transfers: Transfers;
   readonly logger: BrokerLogger;
 }
 
@@ -53,6 +57,12 @@ export async function serverBackups(options: ServerBackupOptions): Promise<Serve
     },
     // Not `backup`: people choose that name for the store itself, whose directories are also named by partition.
     directory: join(dataDirectory, 'checkpoint-copies.tmp'),
+    space: new BackupSpace(
+      dataDirectory,
+      'directory' in settings ? settings.directory : undefined,
+      options.reservedBytes,
+    ),
+    transfers: options.transfers,
     logger,
   });
   void own.failInterrupted();

@@ -4,28 +4,39 @@
  * | step | |
  * |---|---|
  * | plan | says in the store that a backup is being made |
- * | begin | copies the newest checkpoints; from now on the logs keep what they have |
- * | copy-read-model | copies the read models, so each is at a position that the backup's log has; repeated until it is done |
- * | hold | the partitions stand still; their logs count up to here |
- * | release | they go on; it fails unless all have stood still until now |
+ * | begin | starts to copy the newest checkpoints; from now on the logs are not compacted |
+ * | copy-read-model | waits for those copies, and opens images of the read models; repeated until it is done |
+ * | hold | the partitions pause; the backup has their logs up to here, so it has the position of each image |
+ * | release | the partitions resume; the step fails unless all were paused until now |
  * | copy | writes documents, logs, checkpoints and read models into the store, in the background |
  * | cancel | ends it at any point; nothing is written into the store afterwards |
  */
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Broker, type BrokerLogger, type BackupStore, encodeLog } from '@grevy/broker';
+import {
+  type Broker,
+  type BrokerLogger,
+  type BackupStore,
+  encodeLog,
+  type ReportProgress,
+  type Transfers,
+} from '@grevy/broker';
 import type { PartitionOperation } from '@grevy/management';
-import { missingHistoryOf, READ_MODEL_FILE, type Progress } from '@grevy/read-model';
+import { messageOf } from '@grevy/protocol/message-of';
+import { missingHistoryOf, READ_MODEL_FILE, type Progress, type ReadModelImage } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { Housekeeping, SYSTEM_RUNTIME } from '@grevy/runtime';
 import { isAddingPartitions } from '@grevy/scaling';
 import { createDirectory } from '@grevy/log';
 import { fileChunks } from '@grevy/runtime/file-chunks';
+import { DATA_FILE } from '@grevy/store';
 import type { BackupStep } from '../cluster/broker-request.js';
 import { isDoneInTime } from '../cluster/is-done-in-time.js';
-import { BACKUP_SLICE_BYTES } from '../limits.js';
+import { fileBytes } from '../file-bytes.js';
+import { BACKUP_PROGRESS_PERIOD_MS, BACKUP_SLICE_BYTES } from '../limits.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
 import { writeObject } from './backup-objects.js';
+import type { BackupSpace } from './backup-space.js';
 import { archiveOf, DOCUMENTS_ARCHIVE } from './documents-archive.js';
 import { equalParts } from './equal-parts.js';
 import { abortWrites, type Manifest, readManifests, writeManifest } from './manifest.js';
@@ -37,7 +48,7 @@ export interface BrokerBackupOptions {
   readonly store: BackupStore;
   readonly broker: Pick<Broker, 'partitions' | 'configuration'>;
   /** Undefined when the server keeps none. */
-  readonly readModel: Pick<ServerReadModel, 'isOneFile' | 'copyInto' | 'progress'> | undefined;
+  readonly readModel: Pick<ServerReadModel, 'isOneFile' | 'openImage' | 'progress'> | undefined;
   /** The built-in storage of documents. */
   readonly documents: ObjectStorage;
   /** A damaged replica lists only the documents that it still has. */
@@ -45,15 +56,21 @@ export interface BrokerBackupOptions {
   readonly brokerId: number;
   readonly brokerVersion: string;
   readonly partitionsCount: number;
-  /** For copies of checkpoints and read models; what is in it is deleted. */
+  /** For the copies of checkpoints. Its contents are deleted. */
   readonly directory: string;
+  readonly space: BackupSpace;
+  readonly transfers: Transfers;
   readonly logger: BrokerLogger;
 }
 
 interface PartitionBackup {
   readonly partition: Partition;
   manifest: Manifest;
-  /** Of its read model, when that had been copied. */
+  image?: ReadModelImage;
+  /** The total grows with the log and the documents, whose sizes are not known in advance. */
+  readonly uploaded: { doneBytes: number; totalBytes: number };
+  report?: ReportProgress;
+  /** The progress of the read model when its image was opened. */
   progress?: Progress | undefined;
 }
 
@@ -62,9 +79,12 @@ export class BrokerBackup {
   scheduledId: number | undefined;
   #parts: readonly PartitionBackup[] = [];
   #backupId: number | undefined;
-  #copyingReadModels: Promise<void> | undefined;
+  #copyingStates: Promise<void> | undefined;
+  #openingImages: Promise<void> | undefined;
   #copying: Promise<void> | undefined;
+  #ending: Promise<void> | undefined;
   #isCancelled = false;
+  #nextProgressMs = 0;
   /** Whether the store may show a backup of this broker as running although it has ended. */
   #mayHaveInterrupted = true;
   #failingInterrupted: Promise<void> | undefined;
@@ -98,7 +118,7 @@ export class BrokerBackup {
   /** @returns the partitions for which the step is done */
   async carryOut(step: BackupStep, backupId: number): Promise<readonly number[]> {
     if (step === 'plan') await this.#plan(backupId);
-    else if (this.#backupId !== backupId) {
+    else if (this.#backupId !== backupId || (this.#isCancelled && step !== 'cancel')) {
       if (step === 'copy-read-model') throw new Error(`Backup ${backupId} was cancelled.`);
       return [];
     }
@@ -106,16 +126,12 @@ export class BrokerBackup {
       case 'plan':
         break;
       case 'begin':
-        await this.#each(async ({ partition }) => {
-          const directory = this.#copyOf(partition);
-          await rm(directory, { recursive: true, force: true });
-          await createDirectory(directory);
-          await partition.operate({ kind: 'begin-backup', directory });
-        });
+        // A coordinator of 1.3 repeats only the next step, so that step waits for the copies and reports their failure.
+        (this.#copyingStates ??= this.#copyStates()).catch(() => undefined);
         break;
       case 'copy-read-model':
-        this.#copyingReadModels ??= this.#copyReadModels();
-        if (!(await isDoneInTime(this.#copyingReadModels, SYSTEM_RUNTIME))) return [];
+        this.#openingImages ??= this.#openImages();
+        if (!(await isDoneInTime(this.#openingImages, SYSTEM_RUNTIME))) return [];
         break;
       case 'hold':
         await this.#each(async (part) => {
@@ -144,7 +160,7 @@ export class BrokerBackup {
     const { routing } = current;
     const ofScaled = routing.messagePartitionCount < partitionsCount ? { routing } : {};
     this.#backupId = backupId;
-    // It would take the new backup for an interrupted one.
+    // The search for interrupted backups would take the new backup for an interrupted one.
     await this.#failingInterrupted;
     const createdAt = nowText();
     const origin = backupId === this.scheduledId ? ({ isScheduled: true } as const) : {};
@@ -155,6 +171,7 @@ export class BrokerBackup {
         const common = { partitionId, backupId, brokerId, brokerVersion, partitionsCount, createdAt };
         return {
           partition,
+          uploaded: { doneBytes: 0, totalBytes: 0 },
           manifest: { ...common, ...ofScaled, ...origin, state: 'IN_PROGRESS', snapshotFiles: [] },
         };
       });
@@ -172,13 +189,39 @@ export class BrokerBackup {
     throw new Error('Partitions were added meanwhile.');
   }
 
-  async #copyReadModels(): Promise<void> {
+  async #copyStates(): Promise<void> {
+    try {
+      await this.#each(({ partition }) => rm(this.#copyOf(partition), { recursive: true, force: true }));
+      await this.options.space.requireForBackup(this.#parts.map(({ partition }) => partition.partitionId));
+      const copies = this.#parts.map((part) => this.#tracked(part, () => this.#copyState(part)));
+      // No copy may still be running when a failure removes the directories.
+      await Promise.allSettled(copies);
+      await Promise.all(copies);
+    } catch (error) {
+      await this.#each((part) => this.#fail(part, `its state, which cannot be copied: ${messageOf(error)}`));
+      throw error;
+    }
+  }
+
+  async #copyState({ partition, uploaded, report }: PartitionBackup): Promise<void> {
+    const directory = this.#copyOf(partition);
+    const copiedBytes = () => fileBytes(join(directory, DATA_FILE));
+    await createDirectory(directory);
+    const copying = partition.operate({ kind: 'begin-backup', directory });
+    while (!(await isDoneInTime(copying, SYSTEM_RUNTIME, BACKUP_PROGRESS_PERIOD_MS)))
+      report?.(copiedBytes(), this.options.space.stateBytes(partition.partitionId));
+    uploaded.totalBytes += copiedBytes();
+  }
+
+  async #openImages(): Promise<void> {
+    await this.#copyingStates;
     const { readModel } = this.options;
     if (readModel === undefined) return;
     for (const part of readModel.isOneFile ? this.#parts.slice(0, 1) : this.#parts) {
       const { partition } = part;
       try {
-        await readModel.copyInto(partition.partitionId, join(this.#copyOf(partition), READ_MODEL_FILE));
+        part.image = await readModel.openImage(partition.partitionId);
+        part.uploaded.totalBytes += part.image.byteLength;
       } catch (error) {
         await this.#fail(part, `its read model, which cannot be copied: ${String(error)}`);
         throw error;
@@ -197,10 +240,13 @@ export class BrokerBackup {
   }
 
   async #copy(): Promise<void> {
+    this.#nextProgressMs = SYSTEM_RUNTIME.monotonicMs() + BACKUP_PROGRESS_PERIOD_MS;
     for (const part of this.#parts) {
       try {
-        if (part.partition.partitionId === 1) await this.#copyDocuments(part);
-        await this.#copyPartition(part);
+        await this.#tracked(part, async () => {
+          if (part.partition.partitionId === 1) await this.#copyDocuments(part);
+          await this.#copyPartition(part);
+        });
       } catch (error) {
         const { partitionId } = part.partition;
         this.options.logger.error(
@@ -214,7 +260,7 @@ export class BrokerBackup {
     await this.#end();
   }
 
-  /** It comes after the logs were cut, so a document that they refer to has been uploaded by now. */
+  /** The documents are listed after the barrier, so each document that the logs refer to has been uploaded by now. */
   async #copyDocuments(part: PartitionBackup): Promise<void> {
     const { documents, areDocumentsDamaged } = this.options;
     const keys = await documents.list('entries');
@@ -223,18 +269,19 @@ export class BrokerBackup {
         "The replica of the documents is damaged, so some may be missing. See the broker's log.",
       );
     if (keys.length === 0) return;
-    await this.#upload(part, DOCUMENTS_ARCHIVE, archiveOf(documents, keys));
+    await this.#upload(part, DOCUMENTS_ARCHIVE, addedToTotal(part, archiveOf(documents, keys)));
     part.manifest = { ...part.manifest, hasDocuments: true };
   }
 
   async #copyPartition(part: PartitionBackup): Promise<void> {
-    const { partition, manifest } = part;
+    const { partition, manifest, image } = part;
     const directory = this.#copyOf(partition);
-    const upload = (file: string, object: string) =>
-      this.#upload(part, object, fileChunks(join(directory, file), BACKUP_SLICE_BYTES));
-    const snapshotFiles = (await readdir(directory)).filter((file) => !file.startsWith(READ_MODEL_FILE));
-    for (const file of snapshotFiles) await upload(file, `snapshot/${file}`);
-    if (manifest.readModel !== undefined) await upload(READ_MODEL_FILE, READ_MODEL_FILE);
+    // The image comes first, because it takes more disk space the longer it is open.
+    if (image !== undefined)
+      await this.#upload(part, READ_MODEL_FILE, piecesOf(image)).finally(() => image.close());
+    const snapshotFiles = await readdir(directory);
+    for (const file of snapshotFiles)
+      await this.#upload(part, `snapshot/${file}`, fileChunks(join(directory, file), BACKUP_SLICE_BYTES));
     let firstPosition: number | undefined;
     let lastPosition = manifest.checkpointPosition ?? 0;
     const batches = async function* () {
@@ -244,17 +291,23 @@ export class BrokerBackup {
         yield batch;
       }
     };
-    await this.#upload(part, 'log', encodeLog(batches()));
+    await this.#upload(part, 'log', addedToTotal(part, encodeLog(batches())));
     // Without records, the checkpoint has everything.
     firstPosition ??= lastPosition + 1;
     requireEndOfLog(manifest, lastPosition);
     await (await openVerifiedCheckpoint({ ...manifest, snapshotFiles, firstPosition }, directory)).close();
     const history = part.progress && { missingHistory: missingInBackup(part.progress, firstPosition) };
-    await this.#note(part, { state: 'COMPLETED', snapshotFiles, firstPosition, ...history });
+    await this.#note(part, {
+      state: 'COMPLETED',
+      snapshotFiles,
+      firstPosition,
+      progress: part.uploaded,
+      ...history,
+    });
   }
 
   async #upload(part: PartitionBackup, object: string, bytes: AsyncIterable<Uint8Array>): Promise<void> {
-    const slices = inSlices(this.#untilCancelled(bytes));
+    const slices = this.#metered(part, inSlices(this.#untilCancelled(bytes)));
     part.manifest = await writeObject(this.options.store, part.manifest, object, slices);
   }
 
@@ -265,32 +318,70 @@ export class BrokerBackup {
     }
   }
 
+  async *#metered(
+    { uploaded, report }: PartitionBackup,
+    slices: AsyncIterable<Uint8Array>,
+  ): AsyncGenerator<Uint8Array> {
+    for await (const slice of slices) {
+      await this.options.space.requireInStore(slice.length);
+      yield slice;
+      uploaded.doneBytes += slice.length;
+      report?.(uploaded.doneBytes, uploaded.totalBytes);
+      if (SYSTEM_RUNTIME.monotonicMs() >= this.#nextProgressMs) await this.#storeProgress();
+    }
+  }
+
+  /** The manifests carry the progress, so that any broker can report that of the whole cluster. */
+  async #storeProgress(): Promise<void> {
+    await this.#each(async (part) => {
+      const { state, progress } = part.manifest;
+      if (state !== 'IN_PROGRESS' || progress?.doneBytes === part.uploaded.doneBytes) return;
+      // A store that stays unreachable fails the upload itself.
+      await this.#note(part, { progress: { ...part.uploaded } }).catch(() => undefined);
+    });
+    this.#nextProgressMs = SYSTEM_RUNTIME.monotonicMs() + BACKUP_PROGRESS_PERIOD_MS;
+  }
+
+  #tracked(part: PartitionBackup, work: () => Promise<void>): Promise<void> {
+    return this.options.transfers.track(
+      { partitionId: part.partition.partitionId, kind: 'BACKUP' },
+      (report) => {
+        part.report = report;
+        return work();
+      },
+    );
+  }
+
   async #cancel(): Promise<void> {
+    // A copy that went on would bring back a backup that is being deleted.
+    this.#isCancelled = true;
     if (this.#copying !== undefined) {
-      // A copy that went on would bring back a backup that is being deleted.
-      this.#isCancelled = true;
+      await this.#each(async ({ image }) => image?.close());
       return this.#copying;
     }
-    // It writes into the directory that is about to be removed.
-    await this.#copyingReadModels?.catch(() => undefined);
     await this.#each(async (part) => {
       await part.partition.operate({ kind: 'release-from-backup' }).catch(() => undefined);
-      if (part.manifest.state === 'IN_PROGRESS') await this.#fail(part, 'a partition did not take part');
+      await this.#fail(part, 'a partition did not take part');
     });
-    await this.#end();
+    // The copy of a checkpoint cannot be interrupted, and may take longer than this request.
+    this.#ending ??= Promise.allSettled([this.#copyingStates, this.#openingImages]).then(() => this.#end());
+    await isDoneInTime(this.#ending, SYSTEM_RUNTIME);
   }
 
   async #end(): Promise<void> {
-    await this.#each(async ({ partition }) => {
+    await this.#each(async ({ partition, image }) => {
+      await image?.close();
       await partition.operate({ kind: 'end-backup' }).catch(() => undefined);
       await rm(this.#copyOf(partition), { recursive: true, force: true });
     });
     this.#parts = [];
-    this.#backupId = this.#copyingReadModels = this.#copying = undefined;
+    this.#backupId = this.#copyingStates = this.#openingImages = this.#copying = this.#ending = undefined;
     this.#isCancelled = false;
   }
 
+  /** Keeps the first cause. */
   async #fail(part: PartitionBackup, failureReason: string): Promise<void> {
+    if (part.manifest.state !== 'IN_PROGRESS') return;
     await this.#note(part, { state: 'FAILED', failureReason }).catch(() => {
       this.#mayHaveInterrupted = true;
     });
@@ -316,6 +407,21 @@ export class BrokerBackup {
 
   async #each(work: (part: PartitionBackup) => Promise<void>): Promise<void> {
     await Promise.all(this.#parts.map(work));
+  }
+}
+
+async function* piecesOf(image: ReadModelImage): AsyncGenerator<Uint8Array> {
+  for (let offset = 0; offset < image.byteLength; offset += BACKUP_SLICE_BYTES)
+    yield await image.read(offset, BACKUP_SLICE_BYTES);
+}
+
+async function* addedToTotal(
+  { uploaded }: PartitionBackup,
+  bytes: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
+  for await (const piece of bytes) {
+    uploaded.totalBytes += piece.length;
+    yield piece;
   }
 }
 

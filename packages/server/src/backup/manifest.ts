@@ -27,6 +27,8 @@ export interface Manifest extends PartitionBackupInfo {
   readonly hasDocuments?: true;
   /** The SHA-256 of each object, by its name within the partition's backup. Releases before 1.1 store none. */
   readonly checksums?: Readonly<Record<string, string>>;
+  /** The bytes that have been uploaded. Releases before 1.4 store none. */
+  readonly progress?: BackupInfo['progress'];
   /** The schedule has taken the backup. Only the manifests of the broker that has started it say so. */
   readonly isScheduled?: true;
   /** This is a placeholder for a manifest that cannot be read, of which only the name is known. */
@@ -211,8 +213,17 @@ function infoOf(backupId: number, manifests: readonly Manifest[]): BackupInfo {
     state: stateOf(details),
     ...(failureReason === '' ? {} : { failureReason }),
     ...(missingHistory.length === 0 ? {} : { missingHistory }),
+    ...(stateOf(details) === 'IN_PROGRESS' && progressOf(manifests)),
     details,
   };
+}
+
+/** Empty until a running partition has stored its progress, because the completed ones alone would show 100 %. */
+function progressOf(manifests: readonly Manifest[]): Pick<BackupInfo, 'progress'> {
+  if (!manifests.some(({ state, progress }) => state === 'IN_PROGRESS' && progress !== undefined)) return {};
+  const sumOf = (field: 'doneBytes' | 'totalBytes') =>
+    manifests.reduce((sum, { progress }) => sum + (progress?.[field] ?? 0), 0);
+  return { progress: { doneBytes: sumOf('doneBytes'), totalBytes: sumOf('totalBytes') } };
 }
 
 /** After a failure another broker may have made it whole. */

@@ -1,4 +1,5 @@
 /** One broker's part in restoring a backup into the streams of a new cluster. A repeated command continues where they end. */
+import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BackupStore, PartitionEnd, Skip } from '@grevy/broker';
@@ -9,13 +10,15 @@ import { partitionsOf, replicasOf } from '@grevy/scaling';
 import { lockBrokerDirectory, withAllBrokers } from '../cluster/with-all-brokers.js';
 import type { ConfiguredCluster } from '../configuration/cluster-options.js';
 import { RESTORE_CONFIRMATION_TIMEOUT_MS } from '../limits.js';
+import { spaceCheck } from '../read-model/start-read-model.js';
 import { copyDocuments, sourceOf } from './backup-contents.js';
 import { appendSkip, importIntoStreams } from './import-partition.js';
 import type { Manifest } from './manifest.js';
 import { planSkip } from './plan-skip.js';
+import { objectBytes, RestoreMeter } from './restore-meter.js';
 import type { RestoreOptions } from './restore-options.js';
 import { type RestoreProgress, writeProgress } from './restore-progress.js';
-import { restoreReadModel } from './restore-read-model.js';
+import { historyOfAllPartitions, restoreReadModel } from './restore-read-model.js';
 import { restoreRoutingOfCluster } from './restore-routing.js';
 import { verifyPartition } from './verify-partition.js';
 
@@ -43,14 +46,14 @@ export async function restoreCluster(
   const settings = { ...configured.settings, partitionsCount: manifests.length };
   const partitionIds = partitionsOf(settings.nodeId, settings);
   const own = manifests.filter(({ partitionId }) => partitionIds.includes(partitionId));
-  await restoreReadModel(store, manifests, dataDirectory, partitionIds);
+  const imported = own.filter(({ partitionId }) => replicasOf(partitionId, settings)[0] === settings.nodeId);
+  const meter = await measure(options, configured, store, { manifests, own, imported });
+  await restoreReadModel(meter, manifests, dataDirectory, partitionIds);
   const ends = new Map<Manifest, PartitionEnd>();
-  for (const manifest of own.filter(
-    ({ partitionId }) => replicasOf(partitionId, settings)[0] === settings.nodeId,
-  )) {
-    ends.set(manifest, await verifyPartition(store, manifest, scratchOf(options, manifest)));
+  for (const manifest of imported) {
+    ends.set(manifest, await verifyPartition(meter, manifest, scratchOf(options, manifest)));
     // Streams keep the first version of an object, so a damaged one must not get there.
-    await copyDocuments(store, manifest, { create: () => Promise.resolve(true) }, () => undefined);
+    await copyDocuments(meter, manifest, { create: () => Promise.resolve(true) }, () => undefined);
   }
   // This directory shows that the data is still there, also with an external NATS.
   await createDirectory(join(dataDirectory, 'nats'));
@@ -59,7 +62,7 @@ export async function restoreCluster(
     await barrier.reach(STEPS.checked);
     try {
       await Promise.all(
-        [...ends].map(([manifest, end]) => restoreStreams(cluster, options, store, manifest, end)),
+        [...ends].map(([manifest, end]) => restoreStreams(cluster, options, meter, manifest, end)),
       );
       const routing = manifests[0]?.routing;
       if (routing !== undefined) await restoreRoutingOfCluster(cluster.configuration, routing, report);
@@ -73,6 +76,31 @@ export async function restoreCluster(
     }
     await barrier.reach(STEPS.done);
   });
+}
+
+/**
+ * Of all partitions of the backup, this broker has replicas of `own`, and writes the streams of `imported`.
+ * @throws {InsufficientSpaceError}
+ */
+async function measure(
+  { backupId, dataDirectory, onProgress }: RestoreOptions,
+  { settings }: ConfiguredCluster,
+  store: BackupStore,
+  { manifests, own, imported }: Readonly<Record<'manifests' | 'own' | 'imported', readonly Manifest[]>>,
+): Promise<RestoreMeter> {
+  const whole = historyOfAllPartitions(manifests);
+  const { state, log, documents } = await objectBytes(store, own);
+  const { history } = await objectBytes(store, whole === undefined ? own : [whole]);
+  // The streams of an interrupted restore have taken their space already.
+  const addsStreams = settings.existingNats === undefined && !existsSync(join(dataDirectory, 'nats'));
+  await spaceCheck(dataDirectory)(
+    history + state + (addsStreams ? state + log + documents : 0),
+    `backup ${backupId}`,
+  );
+  // These objects are read once to verify them, and once to import them.
+  const twice = await objectBytes(store, imported);
+  const historyBytes = whole === undefined ? history : history * own.length;
+  return new RestoreMeter(store, historyBytes + 2 * (twice.state + twice.log + twice.documents), onProgress);
 }
 
 /** For a broker that was killed in the last step, in which the others may still wait for it. */
@@ -91,7 +119,7 @@ export async function confirmRestore(
 async function restoreStreams(
   cluster: Cluster,
   options: RestoreOptions,
-  store: BackupStore,
+  meter: RestoreMeter,
   manifest: Manifest,
   end: PartitionEnd,
 ): Promise<void> {
@@ -104,13 +132,13 @@ async function restoreStreams(
   await (await cluster.metadata(partitionId)).write(NOTE, Buffer.from(JSON.stringify(note)));
   const log = await cluster.log(partitionId);
   try {
-    await importIntoStreams(cluster, log, sourceOf(store, manifest, scratchOf(options, manifest)));
+    await importIntoStreams(cluster, log, sourceOf(meter, manifest, scratchOf(options, manifest)));
     await appendSkip(log, brokerId, note.skip);
   } finally {
     await log.close();
   }
   if (manifest.hasDocuments === true) await cluster.ensureDocuments();
-  await copyDocuments(store, manifest, cluster.documents, options.report);
+  await copyDocuments(meter, manifest, cluster.documents, options.report);
 }
 
 /** Undefined when the streams are empty. @throws when they have anything but a part of this backup */

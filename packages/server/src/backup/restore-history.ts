@@ -6,6 +6,7 @@ import {
   DataDirectory,
   decodeLog,
   type PartitionDirectories,
+  type ReportProgress,
 } from '@grevy/broker';
 import { decodeRecords } from '@grevy/log';
 import type { HistoryDeletionValue } from '@grevy/protocol';
@@ -26,6 +27,7 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ReadModelSettings } from '../configuration/read-model-options.js';
+import { HISTORY_MERGE_SPACE_FACTOR } from '../limits.js';
 import { catchUpFromLocalLogs, fillGapsFromLocalLogs, type LocalPartitions } from '../read-model/fill-gap.js';
 import { engineStateOf } from '../read-model/known-past.js';
 import { hasFileForEachPartition } from '../read-model/single-broker-read-model.js';
@@ -38,7 +40,8 @@ import {
 import { readObject } from './backup-objects.js';
 import { type Manifest, manifestOf, readManifests } from './manifest.js';
 import { type BackupSettings, openBackupStore } from './open-backup-store.js';
-import { writeReadModel } from './restore-read-model.js';
+import { objectBytes, RestoreMeter } from './restore-meter.js';
+import { historyOfAllPartitions, writeReadModel } from './restore-read-model.js';
 import { hasCompleteHistory, hasHistory, storedBackups } from './stored-backups.js';
 
 export interface HistoryRestoreOptions {
@@ -51,7 +54,9 @@ export interface HistoryRestoreOptions {
   readonly partitionCount: number;
   /** Whether the broker is one of several, whose logs are shared. */
   readonly isReplica: boolean;
-  /** Is told what is being done. */
+  /** Begins anew for each read model of the backup. */
+  readonly onProgress?: ReportProgress | undefined;
+  /** Takes a line for the operator. */
   readonly report: (text: string) => void;
 }
 
@@ -149,7 +154,7 @@ async function restoreFile(restore: Restore, partitions: LocalPartitions, fileId
       .map(({ partitionId }) => partitionId);
     const own = manifests.filter(({ partitionId }) => partitions.has(partitionId));
     const lacking = own.filter(({ partitionId }) => partitionIds.includes(partitionId));
-    const whole = manifests.find((manifest) => manifest.readModel === 'all-partitions');
+    const whole = historyOfAllPartitions(manifests);
     const sources = whole === undefined ? lacking.filter((each) => each.readModel !== undefined) : [whole];
     const merges: MergeResult[] = [];
     for (const source of lacking.length === 0 ? [] : sources) {
@@ -166,7 +171,7 @@ async function restoreFile(restore: Restore, partitions: LocalPartitions, fileId
 
 /** @param logs the partitions of the backup whose logs continue the read model of `source` */
 async function mergeBackup(
-  { store, dataDirectory, isReplica, report }: Restore,
+  { store, context, dataDirectory, isReplica, report, onProgress }: Restore,
   readModel: StartedReadModel,
   partitions: LocalPartitions,
   source: Manifest,
@@ -177,12 +182,15 @@ async function mergeBackup(
   const directory = join(dataDirectory, 'history-restore.tmp');
   await rm(directory, { recursive: true, force: true });
   try {
-    const olderFile = await writeReadModel(readObject(store, source, READ_MODEL_FILE), directory);
+    const { history } = await objectBytes(store, [source]);
+    await context.requireSpace?.(HISTORY_MERGE_SPACE_FACTOR * history, 'the history of the backup');
+    const meter = new RestoreMeter(store, history + (await objectBytes(store, logs)).log, onProgress);
+    const olderFile = await writeReadModel(readObject(meter, source, READ_MODEL_FILE), directory);
     const older = gapsOf(olderFile, SYSTEM_RUNTIME);
     for (const manifest of logs) {
       const { partitionId, firstPosition = 1 } = manifest;
       if (!(await older.lacks(partitionId, firstPosition)))
-        await older.catchUp(partitionId, recordsOf(store, manifest));
+        await older.catchUp(partitionId, recordsOf(meter, manifest));
     }
     const positionOf = (id: number) =>
       Math.max(readModel.progressOf(id).position, manifestOf(logs, id)?.checkpointPosition ?? 0);
@@ -202,8 +210,8 @@ async function mergeBackup(
   }
 }
 
-async function* recordsOf(store: BackupStore, manifest: Manifest) {
-  for await (const { payload } of decodeLog(readObject(store, manifest, 'log'))) yield decodeRecords(payload);
+async function* recordsOf(meter: RestoreMeter, manifest: Manifest) {
+  for await (const { payload } of decodeLog(readObject(meter, manifest, 'log'))) yield decodeRecords(payload);
 }
 
 /** The log of a replica cannot be read while its broker is stopped. */

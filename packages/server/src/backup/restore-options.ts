@@ -1,4 +1,5 @@
 /** What the parts of a restore share. */
+import type { ReportProgress } from '@grevy/broker';
 import type { ConfiguredCluster } from '../configuration/cluster-options.js';
 import type { BackupSettings } from './open-backup-store.js';
 import type { SkipOptions } from './plan-skip.js';
@@ -12,4 +13,5 @@ export interface RestoreOptions extends SkipOptions {
   /** Of a single broker. */
   readonly clusterId?: string | undefined;
   readonly cluster: ConfiguredCluster | undefined;
+  readonly onProgress?: ReportProgress | undefined;
 }

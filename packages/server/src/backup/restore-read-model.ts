@@ -1,14 +1,14 @@
 /** Puts the read models of a backup into a data directory. A backup of an older release has none. */
 import { createWriteStream, existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { BackupStore } from '@grevy/broker';
 import { createDirectory, syncDirectory } from '@grevy/log';
-import { keepOnlyPartition, READ_MODEL_FILE } from '@grevy/read-model';
+import { READ_MODEL_FILE, reduceToPartition } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { rename } from '@grevy/runtime/rename';
-import { readModelDirectory } from '../read-model/start-read-model.js';
+import { readModelDirectory, spaceCheck } from '../read-model/start-read-model.js';
 import { readObject } from './backup-objects.js';
 import type { Manifest } from './manifest.js';
 
@@ -25,14 +25,19 @@ export async function moveReadModelAside(dataDirectory: string): Promise<string 
   return aside;
 }
 
+/** The manifest with the one read model of a single broker; undefined if each partition has its own. */
+export function historyOfAllPartitions(manifests: readonly Manifest[]): Manifest | undefined {
+  return manifests.find(({ readModel }) => readModel === 'all-partitions');
+}
+
 /** @param replicas the partitions of this broker in a cluster; undefined for a single broker */
 export async function restoreReadModel(
-  store: BackupStore,
+  store: Pick<BackupStore, 'read'>,
   manifests: readonly Manifest[],
   dataDirectory: string,
   replicas: readonly number[] | undefined,
 ): Promise<void> {
-  const whole = manifests.find(({ readModel }) => readModel === 'all-partitions');
+  const whole = historyOfAllPartitions(manifests);
   if (whole !== undefined && replicas === undefined) {
     await download(store, whole, readModelDirectory(dataDirectory));
     return;
@@ -42,11 +47,14 @@ export async function restoreReadModel(
     const source = whole ?? manifest;
     if (source.readModel === undefined || replicas?.includes(partitionId) === false) continue;
     const file = await download(store, source, readModelDirectory(dataDirectory, partitionId));
-    if (source === whole) keepOnlyPartition(file, partitionId);
+    if (source === whole && manifests.length > 1) {
+      await reduceToPartition(file, partitionId, spaceCheck(dataDirectory));
+      await syncDirectory(dirname(file));
+    }
   }
 }
 
-function download(store: BackupStore, manifest: Manifest, directory: string): Promise<string> {
+function download(store: Pick<BackupStore, 'read'>, manifest: Manifest, directory: string): Promise<string> {
   return writeReadModel(readObject(store, manifest, READ_MODEL_FILE), directory);
 }
 

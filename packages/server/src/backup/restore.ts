@@ -4,11 +4,10 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BackupStore, ConfigurationFile, DataDirectory, DEFAULT_CLUSTER_ID } from '@grevy/broker';
 import { SegmentLog } from '@grevy/log';
-import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { rename } from '@grevy/runtime/rename';
 import { sharesLogs } from '../configuration/cluster-options.js';
 import { documentsDirectory, FileStorage } from '../documents/file-storage.js';
-import { readModelDirectory } from '../read-model/start-read-model.js';
+import { readModelDirectory, spaceCheck } from '../read-model/start-read-model.js';
 import { secretFileOf } from '../session-secret/secret-file.js';
 import { copyDocuments, sourceOf, wholeBackup } from './backup-contents.js';
 import { appendSkip, importRecords } from './import-partition.js';
@@ -16,6 +15,7 @@ import { openBackupStore } from './open-backup-store.js';
 import type { Manifest } from './manifest.js';
 import { planSkip } from './plan-skip.js';
 import { confirmRestore, InterruptedRestore, restoreCluster, SCRATCH } from './restore-cluster.js';
+import { objectBytes, RestoreMeter } from './restore-meter.js';
 import type { RestoreOptions } from './restore-options.js';
 import { PROGRESS_FILE, readProgress, writeProgress } from './restore-progress.js';
 import { moveReadModelAside, restoreReadModel } from './restore-read-model.js';
@@ -32,7 +32,7 @@ const RESTORED_FILES = ['partitions', 'read-model', 'cluster-configuration.json'
  * @throws Error which says what is missing
  */
 export async function restoreBackup(options: RestoreOptions): Promise<boolean> {
-  const { backupId, dataDirectory, cluster, report } = options;
+  const { backupId, dataDirectory, cluster } = options;
   const progress = await readProgress(dataDirectory);
   const hasPartitions = (await readdir(join(dataDirectory, 'partitions')).catch(() => [])).length > 0;
   const hasData = hasPartitions || (sharesLogs(cluster) && existsSync(join(dataDirectory, 'nats')));
@@ -41,9 +41,7 @@ export async function restoreBackup(options: RestoreOptions): Promise<boolean> {
       await confirmRestore(options, cluster, progress);
     return false;
   }
-  await whileWaiting(restoreAll(options), SYSTEM_RUNTIME, (seconds) =>
-    report(`Still restoring backup ${backupId} after ${seconds} s.`),
-  );
+  await restoreAll(options);
   return true;
 }
 
@@ -131,20 +129,26 @@ async function restoreBroker(
   manifests: readonly Manifest[],
 ): Promise<void> {
   const { dataDirectory, clusterId = DEFAULT_CLUSTER_ID, report } = options;
+  const bytes = await objectBytes(store, manifests);
+  await spaceCheck(dataDirectory)(
+    bytes.state + bytes.log + bytes.history + bytes.documents,
+    `backup ${options.backupId}`,
+  );
+  const meter = RestoreMeter.ofLocalRestore(store, bytes, options.onProgress);
   const routing = manifests[0]?.routing;
   if (routing !== undefined) await restoreRoutingOfBroker(dataDirectory, clusterId, routing);
-  await restoreReadModel(store, manifests, dataDirectory, undefined);
+  await restoreReadModel(meter, manifests, dataDirectory, undefined);
   for (const manifest of manifests) {
     const { partitionId, brokerId, firstPosition = 1 } = manifest;
     const directories = await directory.partition(partitionId);
-    const end = await verifyPartition(store, manifest, directories.state);
+    const end = await verifyPartition(meter, manifest, directories.state);
     const log = await SegmentLog.open({ directory: directories.log, partitionId, firstPosition });
     try {
-      await importRecords(log, sourceOf(store, manifest, directories.state), log.end);
+      await importRecords(log, sourceOf(meter, manifest, directories.state), log.end);
       await appendSkip(log, brokerId, await planSkip(end, options));
     } finally {
       await log.close();
     }
-    await copyDocuments(store, manifest, new FileStorage(documentsDirectory(dataDirectory)), report);
+    await copyDocuments(meter, manifest, new FileStorage(documentsDirectory(dataDirectory)), report);
   }
 }

@@ -83,6 +83,14 @@ export class S3BackupStore implements BackupStore {
     return this.#connection.download(this.#urlOf(name));
   }
 
+  async size(name: string): Promise<number | undefined> {
+    const response = await this.#connection
+      .call({ method: 'HEAD', url: this.#urlOf(name) })
+      .catch(() => undefined);
+    const length = response?.headers['content-length'];
+    return length === undefined ? undefined : Number(length);
+  }
+
   async list(prefix: string): Promise<readonly string[]> {
     const base = this.#keyOf('');
     const names: string[] = [];
@@ -155,16 +163,8 @@ export class S3BackupStore implements BackupStore {
       });
     } catch (error) {
       // An attempt whose response was lost may have completed it.
-      if (!hasS3Code(error, 'NoSuchUpload') || (await this.#sizeOf(name)) !== size) throw error;
+      if (!hasS3Code(error, 'NoSuchUpload') || (await this.size(name)) !== size) throw error;
     }
-  }
-
-  /** NaN if it cannot be found out. */
-  async #sizeOf(name: string): Promise<number> {
-    const response = await this.#connection
-      .call({ method: 'HEAD', url: this.#urlOf(name) })
-      .catch(() => undefined);
-    return Number(response?.headers['content-length']);
   }
 
   async #abortUpload(name: string, uploadId: string): Promise<void> {

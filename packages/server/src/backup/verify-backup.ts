@@ -1,6 +1,6 @@
 /** Proves that a backup restores, in a temporary directory. It changes neither the store nor a data directory. */
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { BackupStore } from '@grevy/broker';
 import { SegmentLog } from '@grevy/log';
 import { messageOf } from '@grevy/protocol/message-of';
 import {
@@ -11,18 +11,24 @@ import {
   closedFilesReleased,
 } from '@grevy/read-model';
 import { createTemporaryDirectory } from '@grevy/runtime/temporary-directory';
+import { isOnSameDisk } from './backup-space.js';
+import { spaceCheck } from '../read-model/start-read-model.js';
 import { copyDocuments, sourceOf, wholeBackup } from './backup-contents.js';
 import { readObject } from './backup-objects.js';
 import { importRecords } from './import-partition.js';
 import { backupInfos, type Manifest, readManifests } from './manifest.js';
 import { openBackupStore } from './open-backup-store.js';
+import { objectBytes, RestoreMeter } from './restore-meter.js';
 import type { RestoreOptions } from './restore-options.js';
 import { writeReadModel } from './restore-read-model.js';
 import { verifyPartition } from './verify-partition.js';
 
-export interface VerifyOptions extends Pick<RestoreOptions, 'backups' | 'partitionCount'> {
+export interface VerifyOptions extends Pick<RestoreOptions, 'backups' | 'partitionCount' | 'onProgress'> {
   /** By default the newest completed backup. */
   readonly backupId: number | undefined;
+  /** A server may be running on this directory, whose disk has to keep `reservedBytes` free. */
+  readonly dataDirectory?: string;
+  readonly reservedBytes?: number | undefined;
 }
 
 export interface VerifiedBackup {
@@ -44,6 +50,15 @@ export async function verifyBackup(options: VerifyOptions): Promise<VerifiedBack
       ?.backupId;
   if (backupId === undefined) throw new Error('The store has no completed backup.');
   const manifests = await wholeBackup(store, backupId, options.partitionCount);
+  const reservedBytes = (await isOnSameDisk(tmpdir(), options.dataDirectory)) ? options.reservedBytes : 0;
+  for (const manifest of manifests) {
+    const { state, log, history } = await objectBytes(store, [manifest]);
+    await spaceCheck(tmpdir(), reservedBytes)(
+      state + log + history,
+      `the verification of partition ${manifest.partitionId} (TMPDIR)`,
+    );
+  }
+  const meter = RestoreMeter.ofLocalRestore(store, await objectBytes(store, manifests), options.onProgress);
   const damage: string[] = [];
   let documentCount = 0;
   const create = (folder: string) => {
@@ -52,8 +67,8 @@ export async function verifyBackup(options: VerifyOptions): Promise<VerifiedBack
   };
   for (const manifest of manifests) {
     const { path, remove } = await createTemporaryDirectory({ prefix: 'grevy-verify-' });
-    await restoreForTrial(store, manifest, path).finally(closedFilesReleased).finally(remove);
-    await copyDocuments(store, manifest, { create }, (text) => damage.push(text));
+    await restoreForTrial(meter, manifest, path).finally(closedFilesReleased).finally(remove);
+    await copyDocuments(meter, manifest, { create }, (text) => damage.push(text));
   }
   if (damage.length > 0) throw new Error(damage.join('\n'));
   return {
@@ -66,15 +81,15 @@ export async function verifyBackup(options: VerifyOptions): Promise<VerifiedBack
   };
 }
 
-async function restoreForTrial(store: BackupStore, manifest: Manifest, directory: string): Promise<void> {
+async function restoreForTrial(meter: RestoreMeter, manifest: Manifest, directory: string): Promise<void> {
   const { backupId, partitionId, firstPosition = 1 } = manifest;
   const state = join(directory, 'state');
-  await verifyPartition(store, manifest, state);
+  await verifyPartition(meter, manifest, state);
   const log = await SegmentLog.open({ directory: join(directory, 'log'), partitionId, firstPosition });
-  await importRecords(log, sourceOf(store, manifest, state), log.end).finally(() => log.close());
+  await importRecords(log, sourceOf(meter, manifest, state), log.end).finally(() => log.close());
   if (manifest.readModel === undefined) return;
   try {
-    const file = await writeReadModel(readObject(store, manifest, READ_MODEL_FILE), directory);
+    const file = await writeReadModel(readObject(meter, manifest, READ_MODEL_FILE), directory);
     verifyReadModel(file);
     // Opening the file brings that of an older release up to date.
     openDatabase(file).close();

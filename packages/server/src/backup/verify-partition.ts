@@ -14,7 +14,7 @@ import type { Manifest } from './manifest.js';
  * @throws when either is damaged or incomplete
  */
 export async function verifyPartition(
-  store: BackupStore,
+  store: Pick<BackupStore, 'read'>,
   manifest: Manifest,
   directory: string,
 ): Promise<PartitionEnd> {

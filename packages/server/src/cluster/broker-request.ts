@@ -27,7 +27,7 @@ export type BackupStep = 'plan' | 'begin' | 'copy-read-model' | 'hold' | 'releas
 export interface ReadModelCopyRequest {
   readonly kind: 'history';
   readonly partitionId: number;
-  /** Letters and digits: tells the copies apart. The first request makes the copy. */
+  /** Letters and digits that identify the transfer. Its first request opens the image. */
   readonly asker: string;
   /** Offset of the piece in bytes. */
   readonly from: number;

@@ -1,48 +1,57 @@
-/** Copies of this broker's read models, which other replicas fetch piece by piece (`read-model/other-replicas.ts`). */
+/** Supplies images of this broker's read models, which other replicas fetch piece by piece (`read-model/other-replicas.ts`). */
 import type { Runtime, Timer } from '@grevy/protocol';
-import { READ_MODEL_VERSION, type Progress } from '@grevy/read-model';
-import { open, rm } from 'node:fs/promises';
-import { join } from 'node:path';
-import { READ_MODEL_COPY_SILENCE_MS, READ_MODEL_PIECE_BYTES } from '../limits.js';
+import { READ_MODEL_VERSION, type Progress, type ReadModelImage } from '@grevy/read-model';
+import { READ_MODEL_COPY_SILENCE_MS, READ_MODEL_MAX_SILENCE_MS, READ_MODEL_PIECE_BYTES } from '../limits.js';
 import type { ReadModelCopyRequest } from './broker-request.js';
 import { isDoneInTime } from './is-done-in-time.js';
 
 export interface ReadModelPiece {
   /** In base64. */
   readonly bytes: string;
-  /** Of the whole copy. */
+  /** The length of the whole image. */
   readonly byteLength: number;
 }
 
-/** The read model of a replica. Both methods throw when it is not fit to be copied. */
-interface CopySource {
-  offer(): Progress;
-  copyInto(file: string): Promise<void>;
+export interface OfferedReadModel extends Progress {
+  /** The size of the file. A broker of 1.3 does not send this. */
+  readonly byteLength?: number;
 }
 
-interface Copy {
-  readonly file: string;
-  readonly made: Promise<void>;
+/** The read model of a replica. Both methods throw while it is being repaired. */
+interface ImageSource {
+  offer(): OfferedReadModel;
+  openImage(): Promise<ReadModelImage>;
+}
+
+interface Transfer {
+  readonly image: Promise<ReadModelImage>;
+  readonly startedMs: number;
+  /** The response to the latest request, which is repeated if that response is late or lost. */
+  latest?: { readonly from: number; readonly piece: Promise<ReadModelPiece> };
   timer?: Timer;
 }
 
+/** A transfer waits longer for a silent peer the longer it has run, because a new start would lose more work. */
+export function allowedSilenceMs(atLeastMs: number, elapsedMs: number): number {
+  return atLeastMs + Math.min(elapsedMs, READ_MODEL_MAX_SILENCE_MS);
+}
+
 export class ReadModelCopies {
-  readonly #copies = new Map<string, Copy>();
+  readonly #transfers = new Map<string, Transfer>();
 
   constructor(
-    private readonly directory: string,
-    private readonly sourceOf: (partitionId: number) => CopySource,
+    private readonly sourceOf: (partitionId: number) => ImageSource,
     private readonly runtime: Runtime,
   ) {}
 
   /** How complete a copy would be. @throws when there is nothing to copy */
-  offer(partitionId: number): Progress {
+  offer(partitionId: number): OfferedReadModel {
     return this.sourceOf(partitionId).offer();
   }
 
   /**
-   * @returns `pending` while the copy is being made: the request is then repeated
-   * @throws when there is no such copy, or none can be made
+   * @returns `pending` while the piece is not ready; the replica then repeats its request
+   * @throws when the image has been closed, or cannot be opened or read
    */
   async piece({
     partitionId,
@@ -50,50 +59,45 @@ export class ReadModelCopies {
     from,
     version = 0,
   }: ReadModelCopyRequest): Promise<ReadModelPiece | 'pending'> {
+    const { runtime } = this;
     if (version < READ_MODEL_VERSION) throw new Error('has a read model of a newer version');
-    const name = `${partitionId}-${asker.replaceAll(/\W/g, '')}`;
-    const copy = this.#copies.get(name) ?? (from === 0 ? this.#make(name, partitionId) : undefined);
-    if (copy === undefined) throw new Error('no longer has the copy of its read model');
-    copy.timer?.cancel();
-    copy.timer = this.runtime.after(
+    const name = `${partitionId}-${asker}`;
+    const transfer = this.#transfers.get(name) ?? (from === 0 ? this.#begin(name, partitionId) : undefined);
+    if (transfer === undefined) throw new Error('no longer has the image of its read model');
+    transfer.timer?.cancel();
+    const silenceMs = allowedSilenceMs(
       READ_MODEL_COPY_SILENCE_MS,
-      () => void this.#remove(name).catch(() => undefined),
+      runtime.monotonicMs() - transfer.startedMs,
     );
-    if (!(await isDoneInTime(copy.made, this.runtime))) return 'pending';
-    const piece = await readPiece(copy.file, from);
-    if (from + READ_MODEL_PIECE_BYTES >= piece.byteLength) await this.#remove(name);
-    return piece;
+    transfer.timer = runtime.after(silenceMs, () => void this.#end(name));
+    if (transfer.latest?.from !== from) transfer.latest = { from, piece: readPiece(transfer, from) };
+    const { piece } = transfer.latest;
+    return (await isDoneInTime(piece, runtime)) ? piece : 'pending';
   }
 
-  /** Removes what nobody has fetched to the end. */
   async close(): Promise<void> {
-    await Promise.all([...this.#copies.keys()].map((name) => this.#remove(name)));
+    await Promise.all([...this.#transfers.keys()].map((name) => this.#end(name)));
   }
 
-  #make(name: string, partitionId: number): Copy {
-    const file = join(this.directory, `copy-${name}.db`);
-    const copy = { file, made: this.sourceOf(partitionId).copyInto(file) };
-    this.#copies.set(name, copy);
-    return copy;
+  #begin(name: string, partitionId: number): Transfer {
+    const transfer = { image: this.sourceOf(partitionId).openImage(), startedMs: this.runtime.monotonicMs() };
+    this.#transfers.set(name, transfer);
+    return transfer;
   }
 
-  async #remove(name: string): Promise<void> {
-    const copy = this.#copies.get(name);
-    if (copy === undefined) return;
-    this.#copies.delete(name);
-    copy.timer?.cancel();
-    await copy.made.catch(() => undefined);
-    await rm(copy.file, { force: true });
+  async #end(name: string): Promise<void> {
+    const transfer = this.#transfers.get(name);
+    this.#transfers.delete(name);
+    transfer?.timer?.cancel();
+    const image = await transfer?.image.catch(() => undefined);
+    await image?.close();
   }
 }
 
-async function readPiece(path: string, from: number): Promise<ReadModelPiece> {
-  const file = await open(path, 'r');
-  try {
-    const { size: byteLength } = await file.stat();
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(READ_MODEL_PIECE_BYTES), 0, undefined, from);
-    return { bytes: buffer.toString('base64', 0, bytesRead), byteLength };
-  } finally {
-    await file.close();
-  }
+async function readPiece(transfer: Transfer, from: number): Promise<ReadModelPiece> {
+  const image = await transfer.image;
+  const bytes = await image.read(from, READ_MODEL_PIECE_BYTES);
+  // An open image delays erasure. The transfer keeps this last piece for a repeated request.
+  if (from + bytes.length === image.byteLength) await image.close();
+  return { bytes: bytes.toString('base64'), byteLength: image.byteLength };
 }

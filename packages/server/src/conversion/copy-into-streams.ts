@@ -34,7 +34,7 @@ export async function copyIntoStreams(
     await sharedPositions(metadata, partitionId).save(new Map(shared));
     await copyStateAndLog(cluster, directory, partitionId, stopped);
     // A snapshot that came after it would delete it.
-    await storeImportedHistory(cluster, directory.path, partitionId);
+    await storeImportedHistory(cluster, directory.path, partitionId, { settings, logger });
   }
   const documents = new FileStorage(documentsDirectory(directory.path));
   await cluster.ensureDocuments();

@@ -2,8 +2,9 @@
  * The read model of a single broker, split by partition, on its way to the replicas. It goes through the streams, because the
  * broker that had it may hold no replica of a partition.
  */
+import { type ReportProgress, Transfers } from '@grevy/broker';
 import { untilAnswered, type Cluster } from '@grevy/cluster';
-import { LOG_START } from '@grevy/log';
+import { createDirectory, LOG_START } from '@grevy/log';
 import { copyPartition, READ_MODEL_FILE } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { partitionsToOpen } from '@grevy/scaling';
@@ -12,14 +13,16 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileChunks } from '@grevy/runtime/file-chunks';
 import { writeReadModel } from '../backup/restore-read-model.js';
+import { fileBytes } from '../file-bytes.js';
 import { IMPORTED_HISTORY_READ_BYTES } from '../limits.js';
-import { readModelDirectory } from '../read-model/start-read-model.js';
+import { readModelDirectory, spaceCheck } from '../read-model/start-read-model.js';
 import type { ConversionOptions } from './conversion-options.js';
 
 export async function storeImportedHistory(
   cluster: Cluster,
   dataDirectory: string,
   partitionId: number,
+  { settings, logger }: Pick<ConversionOptions, 'settings' | 'logger'>,
 ): Promise<void> {
   // A single broker that was restored from the backup of a cluster has a file for each partition.
   const file = [fileOf(dataDirectory), fileOf(dataDirectory, partitionId)].find((each) => existsSync(each));
@@ -30,9 +33,15 @@ export async function storeImportedHistory(
   await removeScratch();
   await mkdir(scratch);
   try {
-    copyPartition(file, partitionId, copy);
+    const requireSpace = spaceCheck(dataDirectory);
+    await copyPartition(file, partitionId, copy, requireSpace);
+    const totalBytes = fileBytes(copy);
+    if (settings.existingNats === undefined)
+      await requireSpace(totalBytes, `the history of partition ${partitionId} in its stream`);
     const store = await cluster.importedHistory(partitionId);
-    await store.write(LOG_START, fileChunks(copy, IMPORTED_HISTORY_READ_BYTES));
+    await new Transfers(SYSTEM_RUNTIME, logger).track({ partitionId, kind: 'HISTORY' }, (report) =>
+      store.write(LOG_START, reported(fileChunks(copy, IMPORTED_HISTORY_READ_BYTES), totalBytes, report)),
+    );
   } finally {
     await removeScratch();
   }
@@ -49,12 +58,31 @@ export async function fetchImportedHistory(
     const history = await (await cluster.importedHistory(partitionId)).newest();
     if (history === undefined) return;
     logger.info({ partitionId }, `The history of partition ${partitionId} is being fetched from the cluster`);
-    await writeReadModel(history.read(), readModelDirectory(dataDirectory, partitionId));
+    await createDirectory(dataDirectory);
+    await spaceCheck(dataDirectory)(history.byteLength, `the history of partition ${partitionId}`);
+    await new Transfers(SYSTEM_RUNTIME, logger).track({ partitionId, kind: 'HISTORY' }, (report) =>
+      writeReadModel(
+        reported(history.read(), history.byteLength, report),
+        readModelDirectory(dataDirectory, partitionId),
+      ),
+    );
   };
   const fetching = partitionsToOpen(cluster.configuration.current, settings.nodeId)
     .filter((partitionId) => !existsSync(fileOf(dataDirectory, partitionId)))
     .map((id) => untilAnswered(`the history of partition ${id}`, () => fetch(id), waiting));
   await Promise.all(fetching);
+}
+
+async function* reported(
+  bytes: AsyncIterable<Uint8Array>,
+  totalBytes: number,
+  report: ReportProgress,
+): AsyncGenerator<Uint8Array> {
+  let doneBytes = 0;
+  for await (const piece of bytes) {
+    report((doneBytes += piece.length), totalBytes);
+    yield piece;
+  }
 }
 
 function fileOf(dataDirectory: string, partitionId?: number): string {

@@ -1,13 +1,23 @@
 /** Asks the other replicas of a partition how complete their read models are, and fetches one of them. */
+import { InsufficientSpaceError, type ReportProgress, type Transfers } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
 import { ClusterError } from '@grevy/cluster/errors';
 import type { Runtime } from '@grevy/protocol';
-import { READ_MODEL_VERSION, ReadModelUnavailableError, type Progress } from '@grevy/read-model';
-import { open } from 'node:fs/promises';
+import {
+  READ_MODEL_VERSION,
+  ReadModelUnavailableError,
+  type Progress,
+  type RequireSpace,
+} from '@grevy/read-model';
 import type { ReadModelCopyRequest } from '../cluster/broker-request.js';
 import { callBroker } from '../cluster/call-broker.js';
-import type { ReadModelPiece } from '../cluster/read-model-copies.js';
+import {
+  allowedSilenceMs,
+  type OfferedReadModel,
+  type ReadModelPiece,
+} from '../cluster/read-model-copies.js';
 import { OTHER_BROKERS_PAUSE_MS, READ_MODEL_PIECE_RETRY_MS } from '../limits.js';
+import { ArrivingFile } from './arriving-file.js';
 
 /** How much history a read model has. */
 export interface Completeness {
@@ -20,6 +30,8 @@ export interface Completeness {
 /** A read model that can be fetched. */
 export interface Offer extends Completeness {
   readonly nodeId: number;
+  /** 0 if the broker does not say it. */
+  readonly byteLength: number;
 }
 
 export interface Offers {
@@ -41,61 +53,111 @@ export function compareCompleteness(one: Completeness, other: Completeness): num
   return one.missingRecords - other.missingRecords || one.completeSinceMs - other.completeSinceMs;
 }
 
+export interface OtherReplicasOptions {
+  readonly requests: BrokerRequests;
+  readonly partitionId: number;
+  readonly nodeIds: () => readonly number[];
+  readonly transfers: Transfers;
+  readonly requireSpace: RequireSpace | undefined;
+  readonly runtime: Runtime;
+}
+
 export class OtherReplicas {
   #fetches = 0;
 
-  constructor(
-    private readonly requests: BrokerRequests,
-    private readonly partitionId: number,
-    private readonly nodeIds: () => readonly number[],
-    private readonly runtime: Runtime,
-  ) {}
+  constructor(private readonly options: OtherReplicasOptions) {}
 
   async offers(): Promise<Offers> {
-    const answers = await Promise.all(this.nodeIds().map((nodeId) => this.#offerOf(nodeId)));
+    const answers = await Promise.all(this.options.nodeIds().map((nodeId) => this.#offerOf(nodeId)));
     const offers = answers.filter((answer) => typeof answer === 'object');
     offers.sort(compareCompleteness);
     const haveAllAnswered = !answers.includes('unreachable');
     return { offers, haveAllAnswered, isFinal: haveAllAnswered && !answers.includes('unusable') };
   }
 
-  /** Writes a copy of that replica's read model to a file. @throws when it does not arrive whole */
-  async fetch(nodeId: number, target: string, signal: AbortSignal): Promise<void> {
-    const { requests, partitionId } = this;
-    this.#fetches += 1;
-    const asker = `${requests.member}n${this.#fetches}`;
-    const file = await open(target, 'w', 0o600);
+  /**
+   * Writes an image of that replica's read model to a file.
+   * @param stopped leaves the incomplete file for the next start
+   * @throws when the image does not arrive whole, and {InsufficientSpaceError} when the disk has no space for it
+   */
+  async fetch(offer: Offer, target: string, stopped: AbortSignal): Promise<void> {
+    const { partitionId, transfers } = this.options;
     try {
-      for (let from = 0, byteLength = 1; from < byteLength;) {
-        const request = { kind: 'history', partitionId, asker, from, version: READ_MODEL_VERSION } as const;
-        const piece = await this.#piece(nodeId, request, signal);
-        if (piece === 'pending') continue;
-        const bytes = Buffer.from(piece.bytes, 'base64');
-        if (bytes.length === 0) throw new Error('The copy of the read model is incomplete.');
-        await file.appendFile(bytes);
-        from += bytes.length;
-        ({ byteLength } = piece);
-      }
-      await file.sync();
-    } finally {
-      await file.close();
+      await transfers.track({ partitionId, kind: 'HISTORY' }, (report) =>
+        this.#fetch(offer, target, stopped, report),
+      );
+    } catch (error) {
+      if (!stopped.aborted) await ArrivingFile.remove(target);
+      throw error;
     }
+  }
+
+  async #fetch(
+    { nodeId, byteLength }: Offer,
+    target: string,
+    stopped: AbortSignal,
+    report: ReportProgress,
+  ): Promise<void> {
+    const interrupted = await ArrivingFile.resume(target, nodeId);
+    try {
+      if (interrupted !== undefined) return await this.#receive(interrupted, stopped, report);
+    } catch (error) {
+      // Any other error means that the image is gone, so a new one is needed.
+      if (stopped.aborted || isUnreachable(error) || error instanceof InsufficientSpaceError) throw error;
+    }
+    this.#fetches += 1;
+    const asker = `${this.options.requests.member}n${this.#fetches}`;
+    const file = await ArrivingFile.create(target, { nodeId, asker });
+    if (byteLength > 0) await this.#requireSpace(byteLength);
+    report(0, byteLength);
+    await this.#receive(file, stopped, report);
+  }
+
+  async #receive(file: ArrivingFile, stopped: AbortSignal, report: ReportProgress): Promise<void> {
+    const { partitionId, runtime } = this.options;
+    const { nodeId, asker } = file.image;
+    const startedMs = runtime.monotonicMs();
+    for (let totalBytes = Infinity; file.length < totalBytes;) {
+      const request = {
+        kind: 'history',
+        partitionId,
+        asker,
+        from: file.length,
+        version: READ_MODEL_VERSION,
+      } as const;
+      const silenceMs = allowedSilenceMs(READ_MODEL_PIECE_RETRY_MS, runtime.monotonicMs() - startedMs);
+      const piece = await this.#piece(nodeId, request, silenceMs, stopped);
+      if (piece === 'pending') continue;
+      const bytes = Buffer.from(piece.bytes, 'base64');
+      if (bytes.length === 0) throw new Error('The copy of the read model is incomplete.');
+      totalBytes = piece.byteLength;
+      // Each piece is checked, because the log and the transfers of other partitions fill the same disk.
+      await this.#requireSpace(totalBytes - file.length);
+      await file.append(bytes, totalBytes);
+      report(file.length, totalBytes);
+    }
+  }
+
+  async #requireSpace(bytes: number): Promise<void> {
+    const { partitionId, requireSpace } = this.options;
+    await requireSpace?.(bytes, `the history of partition ${partitionId}`);
   }
 
   /** A large copy takes minutes, and must not begin again whenever one of the two brokers is silent for a moment. */
   async #piece(
     nodeId: number,
     request: ReadModelCopyRequest,
+    silenceMs: number,
     signal: AbortSignal,
   ): Promise<ReadModelPiece | 'pending'> {
-    const { requests, runtime } = this;
+    const { requests, runtime } = this.options;
     let untilMs: number | undefined;
     for (;;) {
       signal.throwIfAborted();
       try {
         return (await callBroker(requests, nodeId, request)) as ReadModelPiece | 'pending';
       } catch (error) {
-        untilMs ??= runtime.monotonicMs() + READ_MODEL_PIECE_RETRY_MS;
+        untilMs ??= runtime.monotonicMs() + silenceMs;
         if (!isUnreachable(error) || runtime.monotonicMs() >= untilMs) throw error;
       }
       await new Promise<void>((resolve) => runtime.after(OTHER_BROKERS_PAUSE_MS, resolve));
@@ -103,16 +165,16 @@ export class OtherReplicas {
   }
 
   async #offerOf(nodeId: number): Promise<Offer | 'none' | 'unusable' | 'unreachable'> {
-    const { requests, partitionId } = this;
+    const { requests, partitionId } = this.options;
     try {
       const [progress] = (await callBroker(requests, nodeId, {
         kind: 'read-model',
         partitionId,
         request: { kind: 'progress' },
         isFromReplica: true,
-      })) as readonly Progress[];
+      })) as readonly OfferedReadModel[];
       if (progress === undefined || progress.position === 0) return 'none';
-      return { nodeId, ...completenessOf(progress) };
+      return { nodeId, byteLength: progress.byteLength ?? 0, ...completenessOf(progress) };
     } catch (error) {
       return isUnreachable(error) ? 'unreachable' : 'unusable';
     }

@@ -7,7 +7,12 @@
  *  2. A replica that joins is not caught up until it has a copy of the most complete one. The log is no substitute, and the
  *     replica that it replaces is about to delete its own (ADR 165).
  */
-import type { BrokerLogger, ExporterSpec, PartitionPort } from '@grevy/broker';
+import {
+  type BrokerLogger,
+  type ExporterSpec,
+  InsufficientSpaceError,
+  type PartitionPort,
+} from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { afterAligned } from '@grevy/runtime';
 import {
@@ -17,14 +22,17 @@ import {
   type MissingHistory,
   type Progress,
   type ReadModel,
+  type ReadModelImage,
   type StartedReadModel,
 } from '@grevy/read-model';
-import { rm } from 'node:fs/promises';
+import type { OfferedReadModel } from '../cluster/read-model-copies.js';
+import { fileBytes } from '../file-bytes.js';
 import {
   OTHER_BROKERS_PAUSE_MS,
   OTHER_BROKERS_WAIT_MS,
   READ_MODEL_CATCH_UP_TIMEOUT_MS,
   READ_MODEL_CHECK_PERIOD_MS,
+  READ_MODEL_NO_SPACE_RETRY_MS,
   READ_MODEL_RETRY_MS,
 } from '../limits.js';
 import { formatMissingHistory, MISSING_HISTORY_ADVICE } from './missing-history-text.js';
@@ -62,6 +70,8 @@ export class ReplicaReadModel {
   #catchUpPosition: number | undefined;
   #repairing: Promise<void> = Promise.resolve();
   #nextAttemptMs = 0;
+  /** Set if the disk had no space for the last fetch. */
+  #spaceFailure: string | undefined;
   #timer: Timer | undefined;
 
   constructor(
@@ -87,6 +97,8 @@ export class ReplicaReadModel {
   /** Why it does not answer at present; undefined while it does. */
   get failure(): string | undefined {
     const name = `The read model of partition ${this.options.partitionId}`;
+    if (this.#spaceFailure !== undefined && (this.#needsCopy || this.#mayBeIncomplete))
+      return this.#spaceFailure;
     if (this.#isSuspended || this.#needsCopy) return `${name} is being fetched from another broker.`;
     if (this.#mayBeIncomplete)
       return `${name} may be incomplete; the other replicas are being asked for theirs.`;
@@ -130,21 +142,21 @@ export class ReplicaReadModel {
   }
 
   /** For another replica that looks for a better read model. @throws {ReadModelUnavailableError} when this is none */
-  offer(): Progress {
+  offer(): OfferedReadModel {
     const isUsable =
       !this.#isSuspended &&
       !this.#isNew &&
       !this.#needsCopy &&
       !this.#isExporterStopped &&
       !this.#started.isDamaged();
-    if (isUsable) return this.progress;
+    if (isUsable) return { ...this.progress, byteLength: fileBytes(this.#started.file) };
     throw new ReadModelUnavailableError('The read model is being repaired.');
   }
 
   /** @throws {ReadModelUnavailableError} as `offer` does */
-  async copyInto(target: string): Promise<void> {
+  async openImage(): Promise<ReadModelImage> {
     this.offer();
-    await this.#started.copyInto(target);
+    return this.#started.openImage();
   }
 
   async acceptLoss(): Promise<void> {
@@ -217,6 +229,7 @@ export class ReplicaReadModel {
     const isWhole = !this.#isNew && this.#completeSinceMs === 0;
     const needsRepair = !isWhole || this.#isBroken;
     if ((needsRepair || isJoining()) && runtime.monotonicMs() >= this.#nextAttemptMs) {
+      this.#spaceFailure = undefined;
       this.#repairing = (isJoining() ? this.#join() : this.#repair()).catch((error: unknown) => {
         if (this.#ended.aborted) return;
         logger.warn(
@@ -226,7 +239,8 @@ export class ReplicaReadModel {
       });
       await this.#repairing;
       if (this.failure !== undefined || (this.#completeSinceMs > 0 && !isJoining())) {
-        this.#nextAttemptMs = runtime.monotonicMs() + READ_MODEL_RETRY_MS;
+        const pauseMs = this.#spaceFailure === undefined ? READ_MODEL_RETRY_MS : READ_MODEL_NO_SPACE_RETRY_MS;
+        this.#nextAttemptMs = runtime.monotonicMs() + pauseMs;
       }
     }
     if (!this.#ended.aborted)
@@ -331,14 +345,14 @@ export class ReplicaReadModel {
     for (const offer of offers) {
       const { nodeId } = offer;
       try {
-        await others.fetch(nodeId, target, this.#ended);
+        await others.fetch(offer, target, this.#ended);
         logger.info(
           { partitionId, nodeId },
           `The history of partition ${partitionId} was fetched from another broker`,
         );
         return offer;
       } catch (error) {
-        await rm(target, { force: true });
+        if (error instanceof InsufficientSpaceError) this.#spaceFailure = error.message;
         this.#ended.throwIfAborted();
         logger.warn(
           { partitionId, nodeId },

@@ -1,5 +1,5 @@
 /** The read models of a broker that is one of several: one for each partition that it has a replica of. */
-import type { PartitionPort } from '@grevy/broker';
+import type { PartitionPort, Transfers } from '@grevy/broker';
 import type { JoinedCluster } from '@grevy/cluster';
 import { ReadModelUnavailableError } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -14,11 +14,11 @@ import { readModelDirectory, startReadModelFile, type ReadModelContext } from '.
 
 /** @param stopped aborts when the server stops before it has started */
 export function startReplicaReadModels(
-  context: ReadModelContext & { readonly dataDirectory: string },
+  context: ReadModelContext & { readonly dataDirectory: string; readonly transfers: Transfers },
   { requests, replicaSetOf }: JoinedCluster,
   stopped: AbortSignal | undefined,
 ): ServerReadModel {
-  const { dataDirectory, logger } = context;
+  const { dataDirectory, transfers, requireSpace, logger } = context;
   const runtime = SYSTEM_RUNTIME;
   const incidents = new IncidentLog(logger, () => runtime.now());
   const replicas = new Map<number, ReplicaReadModel>();
@@ -38,7 +38,14 @@ export function startReplicaReadModels(
     };
     const replicaSet = replicaSetOf?.(partitionId);
     const sources = () => replicaSet?.electable.filter((nodeId) => nodeId !== requests.nodeId) ?? [];
-    const others = new OtherReplicas(requests, partitionId, sources, runtime);
+    const others = new OtherReplicas({
+      requests,
+      partitionId,
+      nodeIds: sources,
+      transfers,
+      requireSpace,
+      runtime,
+    });
     const isJoining = () => replicaSet?.ownState === 'JOINING';
     const options = { partitionId, startFile, others, isJoining, runtime, logger, stopped };
     return new ReplicaReadModel(options, await startFile());
@@ -49,7 +56,7 @@ export function startReplicaReadModels(
     throw new ReadModelUnavailableError(`This broker has no replica of partition ${partitionId}.`);
   };
   const all = () => [...replicas.values()];
-  const copies = new ReadModelCopies(readModelDirectory(dataDirectory), replicaOf, runtime);
+  const copies = new ReadModelCopies(replicaOf, runtime);
   return {
     readModel: clusterReadModel(requests),
     isOneFile: false,
@@ -93,9 +100,9 @@ export function startReplicaReadModels(
         .map((replica) => replica.failure)
         .find((failure) => failure !== undefined),
     files: () => all().map((replica) => replica.file),
-    async copyInto(partitionId, target) {
+    async openImage(partitionId) {
       await replicaOf(partitionId).repaired();
-      await replicaOf(partitionId).copyInto(target);
+      return replicaOf(partitionId).openImage();
     },
     async stopRepairs() {
       waiting = [];

@@ -1,6 +1,12 @@
 /** The read model of a server: that of a single broker, or those of the replicas on a broker of a cluster. */
 import type { PartitionCompanion } from '@grevy/broker';
-import type { MissingHistory, Progress, ReadModel, StartedReadModel } from '@grevy/read-model';
+import type {
+  MissingHistory,
+  Progress,
+  ReadModel,
+  ReadModelImage,
+  StartedReadModel,
+} from '@grevy/read-model';
 import type { ReadModelCopies } from '../cluster/read-model-copies.js';
 
 export interface ServerReadModel extends PartitionCompanion {
@@ -29,8 +35,8 @@ export interface ServerReadModel extends PartitionCompanion {
   failure(): string | undefined;
   /** The files that this broker has now. */
   files(): readonly Pick<StartedReadModel, 'scrub' | 'erase' | 'isDamaged'>[];
-  /** Copies the file that has a partition; the target must not exist. */
-  copyInto(partitionId: number, target: string): Promise<void>;
+  /** Opens an image of the file that has a partition. */
+  openImage(partitionId: number): Promise<ReadModelImage>;
   /** Is called before the partitions close; undefined where nothing is repaired while they run. */
   stopRepairs?(): Promise<void>;
   /** Close the partitions first. */

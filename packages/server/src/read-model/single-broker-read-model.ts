@@ -79,7 +79,7 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
         .map((each) => each.failure())
         .find((failure) => failure !== undefined),
     files: all,
-    copyInto: (partitionId, target) => fileOf(files, partitionId).copyInto(target),
+    openImage: (partitionId) => fileOf(files, partitionId).openImage(),
     async close() {
       await Promise.all(all().map((each) => each.close()));
     },

@@ -2,11 +2,12 @@
 import {
   FilePositionStore,
   partitionRoot,
+  requireSpace,
   type BrokerLogger,
   type PartitionDirectories,
 } from '@grevy/broker';
 import { createDirectory, syncDirectory } from '@grevy/log';
-import { QueryThreadPool, startReadModel, type StartedReadModel } from '@grevy/read-model';
+import { QueryThreadPool, type RequireSpace, startReadModel, type StartedReadModel } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { join } from 'node:path';
 import type { ConfiguredBroker } from '../configuration/broker-options.js';
@@ -24,6 +25,8 @@ export interface ReadModelContext {
   readonly partitions: ReadonlyMap<number, PartitionDirectories | undefined>;
   /** Undefined unless the history is exported to PostgreSQL. */
   readonly postgresql?: ServerExport | undefined;
+  /** Undefined when everything is kept in memory. */
+  readonly requireSpace: RequireSpace | undefined;
   readonly queryThreads: QueryThreadPool;
   readonly logger: BrokerLogger;
 }
@@ -44,9 +47,18 @@ export function readModelContext(
     isClockAdjustable: broker?.isClockAdjustable === true,
     dataDirectory,
     partitions,
+    requireSpace:
+      dataDirectory === undefined
+        ? undefined
+        : spaceCheck(dataDirectory, broker?.diskWatermarks?.processingBytes),
     queryThreads: new QueryThreadPool(),
     logger,
   };
+}
+
+/** @param reservedBytes have to stay free. A stopped broker has no threshold, so its commands may use the whole disk. */
+export function spaceCheck(directory: string, reservedBytes = 0): RequireSpace {
+  return (bytes, purpose) => requireSpace({ directory, reservedBytes, bytes, purpose });
 }
 
 /** @param partitionId for the read model of one partition; undefined for the one that has all */
@@ -63,6 +75,7 @@ export async function startReadModelFile(
     partitions,
     postgresql,
     queryThreads,
+    requireSpace,
     logger,
   }: ReadModelContext,
   partitionId?: number,
@@ -77,6 +90,7 @@ export async function startReadModelFile(
     hasChangeFeed: postgresql !== undefined,
     followsWallClock: !isClockAdjustable,
     queryThreads,
+    requireSpace,
     runtime: SYSTEM_RUNTIME,
   });
   // The file may be new, or a copy whose source is about to be deleted.

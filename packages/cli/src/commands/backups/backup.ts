@@ -4,7 +4,7 @@ import { BACKUP_POLL_MS } from '../../limits.js';
 import { managementRequest, type ManagementOptions } from '../../management/management-client.js';
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { lineWidth, printResult, type OutputOptions } from '../../terminal/output.js';
-import { ProgressLine } from '../../terminal/progress-line.js';
+import { ProgressBar } from '../../terminal/progress-bar.js';
 import { formatDate } from '../../terminal/format-date.js';
 import { tableText, type Column } from '../../terminal/table.js';
 import {
@@ -25,6 +25,7 @@ interface Backup {
   readonly state: string;
   readonly failureReason?: string;
   readonly missingHistory?: readonly MissingPeriod[];
+  readonly progress?: { readonly doneBytes: number; readonly totalBytes: number };
   readonly details: readonly { readonly createdAt?: string }[];
 }
 
@@ -52,8 +53,8 @@ export async function createBackup(id: string | undefined, options: CreateBackup
     printResult(options, text, { backupId, state: 'IN_PROGRESS' });
     return;
   }
-  const progress = new ProgressLine(options.json !== true);
-  const backup = await progress.during(`Taking backup ${backupId}`, finishedBackup(backupId, options));
+  const bar = new ProgressBar(`Taking backup ${backupId}`, options.json !== true);
+  const backup = await bar.during(finishedBackup(backupId, options, bar));
   if (backup.state !== 'COMPLETED') {
     throw new CommandFailure(`Backup ${backupId} has failed: ${backup.failureReason ?? backup.state}`);
   }
@@ -87,10 +88,11 @@ function historyNote({ missingHistory }: Backup): string {
     : `Incomplete history: ${missingHistory.map(formatMissingPeriod).join(', ')}`;
 }
 
-async function finishedBackup(backupId: number, options: BackupOptions): Promise<Backup> {
+async function finishedBackup(backupId: number, options: BackupOptions, bar: ProgressBar): Promise<Backup> {
   for (;;) {
     const backup = await managementRequest<Backup>(options, 'GET', `${BACKUPS}/${backupId}`);
     if (backup.state !== 'IN_PROGRESS') return backup;
+    if (backup.progress !== undefined) bar.update(backup.progress.doneBytes, backup.progress.totalBytes);
     await setTimeout(BACKUP_POLL_MS);
   }
 }

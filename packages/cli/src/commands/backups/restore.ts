@@ -1,6 +1,7 @@
 /** `grevy restore`: a backup becomes a data directory. */
 import { restoreBackup, type RestoreOptions } from '@grevy/server';
 import { UsageFailure } from '../../terminal/failure.js';
+import { ProgressBar } from '../../terminal/progress-bar.js';
 import { failCommand, settingsOfServer, type StoppedServerOptions } from '../server/stopped-server.js';
 
 export interface RestoreCommandOptions extends StoppedServerOptions {
@@ -11,7 +12,8 @@ export interface RestoreCommandOptions extends StoppedServerOptions {
 export async function restore({ backupId, ...server }: RestoreCommandOptions): Promise<void> {
   const id = backupIdOf(backupId);
   const { dataDirectory, backups, partitionCount = 1, cluster, gateway, broker } = restoreSettings(server);
-  const report = (text: string): void => console.log(text);
+  const bar = new ProgressBar(`Restoring backup ${id}`, true);
+  const report = (text: string): void => bar.interrupted(() => console.log(text));
   const clusterId = gateway?.settings?.clusterId;
   const options = {
     backupId: id,
@@ -22,8 +24,9 @@ export async function restore({ backupId, ...server }: RestoreCommandOptions): P
     cluster,
     lowestKeyCounter: broker?.partitions?.engine?.lowestKeyCounter,
     report,
+    onProgress: bar.update,
   };
-  const isNew = await restoreBackup(options).catch(failCommand);
+  const isNew = await bar.during(restoreBackup(options)).catch(failCommand);
   report(
     isNew
       ? `Backup ${backupId} is restored in ${dataDirectory}.`

@@ -1,7 +1,7 @@
 /** `grevy backup verify`: proves that a backup restores. It reads the store itself, and needs no server. */
 import { verifyBackup as verify } from '@grevy/server';
 import { type OutputOptions, printResult } from '../../terminal/output.js';
-import { ProgressLine } from '../../terminal/progress-line.js';
+import { ProgressBar } from '../../terminal/progress-bar.js';
 import { backupIdOf } from './backup.js';
 import { formatMissingPeriods } from '../history/format-missing-history.js';
 import { restoreSettings } from './restore.js';
@@ -12,9 +12,11 @@ export interface VerifyBackupOptions extends StoppedServerOptions, OutputOptions
 /** @throws CommandFailure when a part of the backup is damaged or missing */
 export async function verifyBackup(id: string | undefined, options: VerifyBackupOptions): Promise<void> {
   const backupId = id === undefined ? undefined : backupIdOf(id);
-  const { backups, partitionCount = 1 } = restoreSettings(options);
-  const verifying = verify({ backupId, backups, partitionCount }).catch(failCommand);
-  const backup = await new ProgressLine(options.json !== true).during('Verifying the backup', verifying);
+  const { backups, partitionCount = 1, dataDirectory, broker } = restoreSettings(options);
+  const disk = { dataDirectory, reservedBytes: broker?.diskWatermarks?.processingBytes };
+  const bar = new ProgressBar('Verifying the backup', options.json !== true);
+  const verifying = verify({ backupId, backups, partitionCount, ...disk, onProgress: bar.update });
+  const backup = await bar.during(verifying).catch(failCommand);
   const lines = [
     `Backup ${backup.backupId} can be restored: ${backup.partitionCount} partition(s), ${backup.documentCount} document(s).`,
   ];

@@ -3,6 +3,7 @@ import { restoreHistory as restore, type RestoredHistory } from '@grevy/server';
 import { sharesLogs } from '@grevy/server/configuration';
 import { UsageFailure } from '../../terminal/failure.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
+import { ProgressBar } from '../../terminal/progress-bar.js';
 import { formatMissingPeriods } from './format-missing-history.js';
 import { backupIdOf, restoreSettings } from '../backups/restore.js';
 import { failCommand, type StoppedServerOptions } from '../server/stopped-server.js';
@@ -19,9 +20,10 @@ export async function restoreHistory(options: RestoreHistoryOptions): Promise<vo
     throw new UsageFailure('These settings keep no history: set grevy.readModel.enabled to true.');
   }
   const isReplica = sharesLogs(cluster);
-  const report = (text: string): void => console.error(text);
+  const bar = new ProgressBar('Restoring the history', options.json !== true);
+  const report = (text: string): void => bar.interrupted(() => console.error(text));
   const settings = { backupId, backups, readModel, dataDirectory, partitionCount, isReplica, report };
-  const restored = await restore(settings).catch(failCommand);
+  const restored = await bar.during(restore({ ...settings, onProgress: bar.update })).catch(failCommand);
   printResult(options, formatResult(restored, isReplica), restored);
 }
 

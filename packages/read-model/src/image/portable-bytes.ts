@@ -1,0 +1,48 @@
+/** Makes the pages of an image fit to leave the broker, as a read model of its own without the remains of deleted rows. */
+import { messageOf } from '@grevy/protocol/message-of';
+import { damage } from '../storage/integrity.js';
+import { UnusedBytes } from '../storage/unused-bytes.js';
+import type { ImagePages } from './image-pages.js';
+
+/** Offsets in the header of a database (https://www.sqlite.org/fileformat.html#the_database_header). */
+const HEADER = { journalVersions: 18, largestRootPage: 52, applicationId: 68 } as const;
+const ROLLBACK_JOURNAL = 0x0101;
+
+/** @throws {Error} for which `isDamage` holds, at a malformed page */
+export function portableBytes(pages: ImagePages, offset: number, maxLength: number): Buffer {
+  const { pageBytes, pageCount } = pages;
+  const first = offset / pageBytes + 1;
+  if (!Number.isInteger(first) || first < 1 || first > pageCount)
+    throw new Error(`No page of the image begins at offset ${offset}.`);
+  const count = Math.min(Math.floor(maxLength / pageBytes), pageCount - first + 1);
+  const bytes = pages.read(first, count);
+  const hasPointerMap = pages.read(1, 1).readUInt32BE(HEADER.largestRootPage) !== 0;
+  if (hasPointerMap) clearUnusedBytes(pages, bytes, first, count);
+  if (first === 1) {
+    // Without a write-ahead log, a reader of the image creates no further files.
+    bytes.writeUInt16BE(ROLLBACK_JOURNAL, HEADER.journalVersions);
+    // This is `forgetIdentity`: the exporter of the new file must not continue at the positions of this file's exporter.
+    bytes.writeUInt32BE(0, HEADER.applicationId);
+  }
+  return bytes;
+}
+
+function clearUnusedBytes(pages: ImagePages, bytes: Buffer, first: number, count: number): void {
+  const { pageBytes } = pages;
+  const unused = new UnusedBytes(pageBytes, (page) => {
+    const start = (page - first) * pageBytes;
+    return start >= 0 && start < bytes.length
+      ? bytes.subarray(start, start + pageBytes)
+      : pages.read(page, 1);
+  });
+  try {
+    for (let page = first; page < first + count; page++) {
+      for (const { offset, length } of unused.of(page)) {
+        const start = offset - (first - 1) * pageBytes;
+        if (start >= 0 && start < bytes.length) bytes.fill(0, start, start + length);
+      }
+    }
+  } catch (error) {
+    throw error instanceof Error && 'syscall' in error ? error : damage(messageOf(error));
+  }
+}

@@ -1,0 +1,52 @@
+/** Keeps a backup from taking the disk of the data directory below its threshold. */
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { partitionRoot, requireSpace } from '@grevy/broker';
+import { READ_MODEL_FILE } from '@grevy/read-model';
+import { DATA_FILE } from '@grevy/store';
+import { fileBytes } from '../file-bytes.js';
+import { readModelDirectory } from '../read-model/start-read-model.js';
+
+export class BackupSpace {
+  /** Each backup finds this out anew, because the store may be mounted after the start. */
+  #isStoreOnThisDisk = false;
+
+  /** @param storeDirectory undefined for a store that is no directory */
+  constructor(
+    private readonly dataDirectory: string,
+    private readonly storeDirectory: string | undefined,
+    private readonly reservedBytes: number,
+  ) {}
+
+  stateBytes(partitionId: number): number {
+    return fileBytes(join(partitionRoot(this.dataDirectory, partitionId), 'state', DATA_FILE));
+  }
+
+  /** The store's directory must exist by now. @throws {InsufficientSpaceError} */
+  async requireForBackup(partitionIds: readonly number[]): Promise<void> {
+    const { dataDirectory, storeDirectory } = this;
+    this.#isStoreOnThisDisk = await isOnSameDisk(dataDirectory, storeDirectory);
+    const stateBytes = partitionIds.reduce((sum, id) => sum + this.stateBytes(id), 0);
+    if (!this.#isStoreOnThisDisk) return this.#require(stateBytes, 'a temporary copy of the state');
+    const historyBytes = [undefined, ...partitionIds]
+      .map((id) => fileBytes(join(readModelDirectory(dataDirectory, id), READ_MODEL_FILE)))
+      .reduce((sum, bytes) => sum + bytes);
+    await this.requireInStore(2 * stateBytes + historyBytes);
+  }
+
+  /** For each slice, because the sizes of the log and the documents are not known in advance. @throws {InsufficientSpaceError} */
+  async requireInStore(bytes: number): Promise<void> {
+    if (this.#isStoreOnThisDisk)
+      await this.#require(bytes, 'a backup whose store is on the disk of the data');
+  }
+
+  #require(bytes: number, purpose: string): Promise<void> {
+    return requireSpace({ directory: this.dataDirectory, reservedBytes: this.reservedBytes, bytes, purpose });
+  }
+}
+
+/** False if the other directory is undefined or missing. */
+export async function isOnSameDisk(directory: string, other: string | undefined): Promise<boolean> {
+  const status = other === undefined ? undefined : await stat(other).catch(() => undefined);
+  return status?.dev === (await stat(directory)).dev;
+}

@@ -1,0 +1,72 @@
+/**
+ * The file into which a replica fetches a read model. A note beside it names the image and the bytes that are durable, so that the
+ * transfer continues after a restart of this broker.
+ */
+import { appendFile, readFile, rm, truncate, writeFile } from 'node:fs/promises';
+import { writeFileAtomically } from '@grevy/broker';
+import { fileBytes } from '../file-bytes.js';
+import { READ_MODEL_SYNC_BYTES } from '../limits.js';
+
+/** Identifies an image at another broker. */
+export interface ImageName {
+  readonly nodeId: number;
+  readonly asker: string;
+}
+
+interface Note extends ImageName {
+  readonly length: number;
+}
+
+export class ArrivingFile {
+  #length: number;
+
+  static async create(path: string, image: ImageName): Promise<ArrivingFile> {
+    await ArrivingFile.remove(path);
+    await writeFile(path, '', { mode: 0o600 });
+    return new ArrivingFile(path, image, 0);
+  }
+
+  /** Undefined unless a transfer from that broker was interrupted. */
+  static async resume(path: string, nodeId: number): Promise<ArrivingFile | undefined> {
+    const note = await readFile(noteOf(path), 'utf8')
+      .then((text) => JSON.parse(text) as Note)
+      .catch(() => undefined);
+    if (note?.nodeId !== nodeId || fileBytes(path) < note.length) return undefined;
+    await truncate(path, note.length);
+    return new ArrivingFile(path, note, note.length);
+  }
+
+  static async remove(path: string): Promise<void> {
+    for (const file of [noteOf(path), path]) await rm(file, { force: true });
+  }
+
+  private constructor(
+    private readonly path: string,
+    readonly image: ImageName,
+    length: number,
+  ) {
+    this.#length = length;
+  }
+
+  get length(): number {
+    return this.#length;
+  }
+
+  /** The file is durable after its last piece. */
+  async append(piece: Buffer, totalBytes: number): Promise<void> {
+    const length = this.#length + piece.length;
+    const isLast = length >= totalBytes;
+    const isNoteDue = length % READ_MODEL_SYNC_BYTES < piece.length;
+    await appendFile(this.path, piece, { flush: isLast || isNoteDue });
+    this.#length = length;
+    // A full disk or a deletion must not leave a file whose pages are shifted.
+    if (fileBytes(this.path) !== length) throw new Error(`${this.path} was changed during the transfer.`);
+    const note: Note = { ...this.image, length };
+    if (isLast) await rm(noteOf(this.path), { force: true });
+    else if (isNoteDue) await writeFileAtomically(noteOf(this.path), JSON.stringify(note));
+  }
+}
+
+function noteOf(path: string): string {
+  return `${path}.json`;
+}
