@@ -33,7 +33,7 @@ export type { CommonPartitionSettings, PartitionSettings } from './partition/par
 export type { PartitionContext } from './partition/partition-context.js';
 export type { Respond } from './partition/waiting-requests.js';
 export type { BrokerCluster, ClusteredBroker } from './replicas/broker-cluster.js';
-export { neededPosition } from './partition/recovery.js';
+export { loadCheckpoint, neededPosition } from './partition/recovery.js';
 export { Partition, type PartitionOptions } from './partition/partition.js';
 export type { ProcessingStatus } from './partition/partition-status.js';
 export { PHASE_AFTER, readPauseFile, writePauseFile, type PausablePhase } from './exporting/pause-file.js';

@@ -13,8 +13,12 @@ export type PartitionOperation =
   | { readonly kind: 'retry-refused-records'; readonly exporterId: string; readonly lines: readonly string[] }
   /** Closes the exporters that run on each replica, and forgets their positions. The log keeps all that it has meanwhile. */
   | { readonly kind: 'suspend-replica-exporters' }
-  /** Opens them again, also if they have stopped by themselves. */
-  | { readonly kind: 'resume-replica-exporters' }
+  /** Opens those exporters again, also if they have stopped by themselves. */
+  | {
+      readonly kind: 'resume-replica-exporters';
+      /** A gap in the read model is only reported, and the exporters then stay closed. By default the gap is filled. */
+      readonly defersGap?: boolean;
+    }
   /** Gives them the committed records at once, which a follower otherwise does in large steps. */
   | { readonly kind: 'update-replica-exporters' }
   /** Without disk space clients' commands are refused and nothing is processed or written. */

@@ -103,6 +103,9 @@ export const MAX_CHECKED_FILE_BYTES = 4 * 1024 * 1024;
 export const IMAGE_CHECK_PERIOD_MS = 100;
 export const IMAGE_LOCK_TIMEOUT_MS = 1_000;
 
+/** A gap is filled in steps of so many restored bytes or checked rows, between which its thread does other work. */
+export const RESTORING_STEP = { bytes: 2 * 1024 * 1024, rows: 2_000 } as const;
+
 /** Rows that a scrub reads in one transaction. */
 export const SCRUBBED_ROWS_PER_STEP = 500;
 
@@ -252,6 +255,9 @@ export const MAX_CLEANUP_PERIOD_MS = 60_000;
 /** Free pages of 4 KiB go back to the file system when there are more than so many, and than this share of the file. */
 export const MIN_RELEASED_PAGES = 64;
 export const MAX_FREE_PAGE_SHARE = 0.1;
+
+/** No file keeps more free pages (256 MiB), because a broker that has stopped for a full disk does not reuse them. */
+export const MAX_FREE_PAGES = 65_536;
 
 /** A sweep begins every hour, or once within the shortest retention. */
 export const MAX_SWEEP_PERIOD_MS = 3_600_000;

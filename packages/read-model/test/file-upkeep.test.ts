@@ -2,15 +2,16 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { keyFromText } from '@grevy/protocol';
+import { keyFromText, makeKey } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { runningState } from '@grevy/test-support/read-model/running-state';
 import { prepareFile } from '../src/prepare-file.js';
 import { Projection } from '../src/projection/projection.js';
+import { copyPartition } from '../src/restoring/divide-file.js';
 import { restore } from '../src/restoring/restore.js';
 import { releaseFreePages } from '../src/storage/free-space.js';
-import { openDatabase } from '../src/storage/open-database.js';
+import { openDatabase, withDatabase } from '../src/storage/open-database.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import { connect } from '../src/storage/sqlite.js';
 import { field, Scenario } from '@grevy/test-support/read-model/scenario';
@@ -116,4 +117,18 @@ it('corrects the instances that an older version has shown as completed after a 
   }
   expect(wrongCounters(database)).toEqual([]);
   database.close();
+});
+
+it('divides a file in several steps, and checks the space before each copy', { tags: 'long' }, async () => {
+  withDatabase(file, (database) =>
+    database.exec(`WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 12000)
+      INSERT INTO largeValues SELECT ${makeKey(1, 0)} * (1 + i % 3) + i, hex(zeroblob(100)) FROM n;
+      PRAGMA wal_checkpoint(TRUNCATE)`),
+  );
+  const [target, checks] = [join(directory, 'part.db'), []];
+  await copyPartition(file, 2, target, async (bytes) => void checks.push(bytes));
+  expect(checks).toHaveLength(2);
+  expect(statSync(target).size).toBeLessThanOrEqual(checks[1]);
+  const rows = `SELECT rowid / ${makeKey(1, 0)} AS id, count(*) AS count FROM largeValues GROUP BY 1`;
+  expect(withDatabase(target, (database) => database.prepare(rows).all())).toEqual([{ id: 2, count: 4000 }]);
 });

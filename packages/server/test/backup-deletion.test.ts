@@ -63,6 +63,7 @@ function serverWith(
     readLog,
   };
   return serverBackups({
+    transfers: { track: (_, work) => work(() => {}) },
     settings: { directory: join(directory, store) },
     broker: { partitions: [partition], configuration } as never,
     documents: new MemoryStorage(),

@@ -52,7 +52,7 @@ describe('a broker that leads two of three partitions', () => {
     const backup = new BrokerBackup({
       store,
       directory,
-      space: new BackupSpace(directory, undefined, 0),
+      space: new BackupSpace(directory),
       transfers: new Transfers(SYSTEM_RUNTIME, logger),
       logger,
       broker: { partitions, configuration: { current } },
@@ -178,7 +178,7 @@ describe('a broker that leads two of three partitions', () => {
         'read-model/read-model.db': 'h'.repeat(1000),
       });
       const { run, operations } = brokerWith({
-        space: new BackupSpace(data, isLocal ? data : undefined, 2 ** 52),
+        space: new BackupSpace(data, isLocal ? data : undefined, { processingBytes: 2 ** 52 }),
       });
       await expect(run()).rejects.toThrow(`It takes ${bytes} bytes`);
       expect((await run(['cancel']))[0].failureReason).toMatch(/\d+ bytes are missing/);

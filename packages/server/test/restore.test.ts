@@ -1,7 +1,7 @@
 // A restore brings back everything in a backup, or says why it cannot (spec 15 §13.4).
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ConfigurationFile, DataDirectory } from '@grevy/broker';
+import { ConfigurationFile, DataDirectory, FileBackupStore } from '@grevy/broker';
 import { SegmentLog } from '@grevy/log';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { describe, expect, it, vi } from 'vitest';
@@ -168,5 +168,24 @@ describe('a restore of the history', () => {
 
   it('needs a broker with data', async () => {
     await expect(restoreHistory(optionsWith({}))).rejects.toThrow('has no partitions');
+  });
+});
+
+describe.each([restoreBackup, verifyBackup])('$name', (command) => {
+  it('reports its bytes up to a total that it knows from the start', async () => {
+    const [files, onProgress] = [backupFiles(), vi.fn()];
+    await command({ ...optionsWith(files), onProgress });
+    const { length } = files['1/7/0/log'];
+    expect(onProgress.mock.calls).toEqual([
+      [length, 2 * length],
+      [2 * length, 2 * length],
+    ]);
+  });
+
+  it('declines a backup that does not fit, and leaves nothing behind', async () => {
+    const size = vi.spyOn(FileBackupStore.prototype, 'size').mockResolvedValue(2 ** 52);
+    const options = optionsWith(backupFiles());
+    await expect(command(options).finally(() => size.mockRestore())).rejects.toThrow(/\d+ bytes are missing/);
+    expect(await readProgress(options.dataDirectory)).toBeUndefined();
   });
 });

@@ -10,10 +10,16 @@
 import { closeSync, fstatSync, mkdirSync, openSync } from 'node:fs';
 import { mkdtemp, rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import { CheckpointCorruptionError, CheckpointWriteError, type EntityKey } from './checkpoint-error.js';
+import type { Transaction } from 'lmdb';
+import {
+  CheckpointCorruptionError,
+  CheckpointError,
+  CheckpointWriteError,
+  type EntityKey,
+} from './checkpoint-error.js';
 import { readHeader, type CheckpointHeader } from './checkpoint-header.js';
 import { CheckpointWriter } from './checkpoint-writer.js';
-import type { Checkpoints, NextCheckpointOptions, RewriteOptions } from './checkpoints.js';
+import type { Checkpoints, NextCheckpointOptions, PinnedCheckpoint, RewriteOptions } from './checkpoints.js';
 import { guarded, needsReopening } from './corruption.js';
 import { forgetDataSize, recordDataSize, requireReadableDataFile } from './data-file.js';
 import { entryKey, isHashed, isIndexTable, tablePrefix } from './entry-key.js';
@@ -60,6 +66,7 @@ export class CheckpointStore implements Checkpoints {
   /** Bytes read since the file was mapped into memory. */
   #mappedBytes = 0;
   #runningBackups = 0;
+  readonly #pins = new Set<Transaction>();
   /** Counts the running scans and verifications. The file must not be replaced during one. */
   #runningReads = 0;
   #rewrite: { readonly cancelled: AbortController; readonly done: Promise<void> } | undefined;
@@ -133,13 +140,32 @@ export class CheckpointStore implements Checkpoints {
     }
   }
 
-  #read(table: string, key: EntityKey): Uint8Array | undefined {
+  pin(): PinnedCheckpoint {
+    if (this.#damage !== undefined) throw this.#damage;
+    const transaction = this.#environment.useReadTransaction();
+    this.#pins.add(transaction);
+    return {
+      read: (table, key) => this.#read(table, key, { transaction }),
+      release: () => {
+        if (this.#pins.delete(transaction)) transaction.done();
+      },
+    };
+  }
+
+  #releasePins(): void {
+    for (const transaction of this.#pins) transaction.done();
+    this.#pins.clear();
+  }
+
+  #read(table: string, key: EntityKey, pin?: { readonly transaction: Transaction }): Uint8Array | undefined {
     this.#requireWholeFile();
     if (isIndexTable(table) && !this.#header.tables.has(table)) return undefined;
     const storedKey = entryKey(this.#prefix(table), key);
-    const sealed = this.#reopeningOnce(() =>
-      guarded(this.directory, () => this.#environment.getBinary(storedKey), table, key),
-    );
+    const sealed = this.#reopeningOnce(() => {
+      if (pin !== undefined && !this.#pins.has(pin.transaction))
+        throw new CheckpointError(`The checkpoint in ${this.directory} was closed while it was being read`);
+      return guarded(this.directory, () => this.#environment.get(storedKey, pin), table, key);
+    });
     if (sealed === undefined) return undefined;
     this.#recentBytes += sealed.length;
     this.#mappedBytes += sealed.length;
@@ -303,7 +329,7 @@ export class CheckpointStore implements Checkpoints {
   #requireUnused(): void {
     this.#closed.signal.throwIfAborted();
     if (this.#damage !== undefined) throw this.#damage;
-    if (this.#writer !== undefined || this.#runningBackups + this.#runningReads > 0)
+    if (this.#writer !== undefined || this.#runningBackups + this.#runningReads + this.#pins.size > 0)
       throw new CheckpointWriteError('The checkpoint is being written, copied or verified');
   }
 
@@ -325,6 +351,7 @@ export class CheckpointStore implements Checkpoints {
     await this.#writer?.abort();
     await this.#rewrite?.done.catch(() => undefined);
     await this.#thread?.close();
+    this.#releasePins();
     await this.#environment.close();
     if (this.#file !== undefined) closeSync(this.#file);
     this.#file = undefined;
@@ -343,6 +370,7 @@ export class CheckpointStore implements Checkpoints {
 
   #reopen(whileClosed?: () => void): void {
     this.#thread?.waitUntilClosed();
+    this.#releasePins();
     // This thread has no pending writes, so the environment closes synchronously.
     void this.#environment.close();
     try {
@@ -359,7 +387,7 @@ export class CheckpointStore implements Checkpoints {
     this.#header = readHeader(this.#environment, this.directory);
     recordDataSize(this.directory);
     this.#leastBytes = this.sizeBytes;
-    if (this.#mappedBytes > MAX_MAPPED_BYTES && this.#runningBackups === 0) this.#mapAnew();
+    if (this.#mappedBytes > MAX_MAPPED_BYTES && this.#runningBackups + this.#pins.size === 0) this.#mapAnew();
   }
 
   /** Releases the mapped pages. This thread and the writer thread share the memory map, so both have to close it. */

@@ -18,6 +18,11 @@ export interface RewriteOptions {
   readonly syncDirectory: (directory: string) => Promise<void>;
 }
 
+/** Reads one checkpoint while newer ones are written. The file cannot reuse its pages until it is released. */
+export interface PinnedCheckpoint extends Pick<Checkpoints, 'read'> {
+  release(): void;
+}
+
 export interface Checkpoints {
   /** The position of the log that the newest checkpoint reflects; 0 when there is none. */
   readonly position: number;
@@ -39,6 +44,8 @@ export interface Checkpoints {
    * @throws CheckpointCorruptionError at a damaged entity, or at the end when some are missing
    */
   scan(table: string): Iterable<readonly [EntityKey, Uint8Array]>;
+  /** Pins the newest checkpoint. */
+  readonly pin?: () => PinnedCheckpoint;
   /** Starts the next checkpoint. @throws CheckpointWriteError while another one is written */
   begin(options?: NextCheckpointOptions): NextCheckpoint;
   /**

@@ -135,7 +135,9 @@ export class PartitionHost implements PartitionPort {
         if (replica.setOwnExportersSuspended === undefined) {
           throw new Error('A partition whose log is on this disk has no other replicas.');
         }
-        return replica.setOwnExportersSuspended(operation.kind === 'suspend-replica-exporters');
+        return operation.kind === 'suspend-replica-exporters'
+          ? replica.setOwnExportersSuspended(true)
+          : replica.setOwnExportersSuspended(false, operation.defersGap);
       case 'update-replica-exporters':
         return replica.updateOwnExporters?.();
       case 'disk-space':

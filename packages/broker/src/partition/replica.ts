@@ -68,7 +68,7 @@ export interface Replica {
   /** See `PartitionPort.readLog`. */
   readLog(lastPosition: number): AsyncIterable<LogBatch>;
   /** Stops or restarts the exporters that run on each replica; undefined where there are no other replicas. */
-  setOwnExportersSuspended?(isSuspended: boolean): Promise<void>;
+  setOwnExportersSuspended?(isSuspended: boolean, defersGap?: boolean): Promise<void>;
   /** Gives those exporters the committed records without the usual delay. */
   updateOwnExporters?(): Promise<void>;
   close(): Promise<void>;

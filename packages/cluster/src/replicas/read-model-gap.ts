@@ -8,26 +8,29 @@ export interface KnownPast {
   readonly partitionId: number;
   /** Of the oldest record that the log still has. */
   readonly firstPosition: number;
-  /** What is there now; everything before `firstPosition` has become part of it. */
+  /** The state, which includes the effects of all records before `firstPosition`. */
   readonly checkpoints: Checkpoints;
-  /** What the log has, up to a position. */
+  /** The records that the log still has, up to a position. */
   records(lastPosition: number): AsyncIterable<readonly AnyRecord[]>;
 }
 
 /**
  * Closes the gap of a read model, if there is one, before its exporter opens.
- * @returns false if a gap remains, because the checkpoint is older than the log
+ * @param defersGap only reports a gap, because the read model of another replica may be about to replace this one
+ * @returns false if a gap remains, because it is deferred or the checkpoint is older than the log
  */
-export type FillReadModel = (past: KnownPast) => Promise<boolean>;
+export type FillReadModel = (past: KnownPast, defersGap: boolean) => Promise<boolean>;
 
 /** @returns the position up to which nobody misses what the log no longer has; undefined if a gap remains */
 export async function fillReadModelGap(
   log: PartitionLog,
   checkpoints: Checkpoints,
-  fill: FillReadModel,
+  fill: (past: KnownPast) => Promise<boolean>,
 ): Promise<number | undefined> {
   const start = await log.find('start');
   if (start.position === 0) return 0;
+  // The replica may write newer checkpoints while the gap is being filled.
+  const { position } = checkpoints;
   const isFilled = await fill({
     partitionId: log.partitionId,
     firstPosition: start.position + 1,
@@ -36,5 +39,5 @@ export async function fillReadModelGap(
       for await (const { payload } of readLog(log, start, lastPosition)) yield decodeRecords(payload);
     },
   });
-  return isFilled ? Math.max(start.position, checkpoints.position) : undefined;
+  return isFilled ? Math.max(start.position, position) : undefined;
 }

@@ -232,10 +232,10 @@ export class StreamReplica implements Replica {
     this.exporting.notifyOwn();
   }
 
-  setOwnExportersSuspended(isSuspended: boolean): Promise<void> {
+  setOwnExportersSuspended(isSuspended: boolean, defersGap = false): Promise<void> {
     return isSuspended
       ? this.exporting.suspend()
-      : this.exporting.resume(() => fillGap(this.#options, this.#state));
+      : this.exporting.resume(() => fillGap(this.#options, this.#state, defersGap));
   }
 
   /** All that the log has. @throws when that does not go back to the checkpoint of the backup */
@@ -380,8 +380,11 @@ export class StreamReplica implements Replica {
 function fillGap(
   { log, fillReadModel }: ReplicaOptions,
   { checkpoints }: ReplicaState,
+  defersGap = true,
 ): Promise<number | undefined> {
-  return fillReadModel === undefined ? Promise.resolve(0) : fillReadModelGap(log, checkpoints, fillReadModel);
+  return fillReadModel === undefined
+    ? Promise.resolve(0)
+    : fillReadModelGap(log, checkpoints, (past) => fillReadModel(past, defersGap));
 }
 
 function exportingOf({ settings, context, log, runtime, sharedPositions }: ReplicaOptions): ReplicaExporting {

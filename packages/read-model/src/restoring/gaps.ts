@@ -1,5 +1,6 @@
 /** Finds and fills the gaps of a read model's file, on any thread. */
 import type { Runtime } from '@grevy/protocol';
+import { Housekeeping } from '@grevy/runtime';
 import { writtenChannel, type Written } from '../exporter/written.js';
 import { MAX_UNWRITTEN_ROWS } from '../limits.js';
 import { ANY_CHANGE, type Progress } from '../progress.js';
@@ -13,6 +14,8 @@ import { restore, type Past } from './restore.js';
 export interface Gaps {
   /** Whether records are missing up to the oldest one that the log of a partition still has. */
   lacks(partitionId: number, firstPosition: number): Promise<boolean>;
+  /** Publishes the progress as if the gap were recorded, so that it can be compared with other replicas. The file is unchanged. */
+  announce(partitionId: number, firstPosition: number): Promise<void>;
   /** Fills the gap, before the partition's exporter opens. */
   restore(partitionId: number, past: Past): Promise<void>;
   /** Projects records as the exporter would, which must not be open. They have to continue what the file has. */
@@ -26,11 +29,18 @@ export function gapsOf(file: string, runtime: Runtime): Gaps {
   return {
     lacks: (partitionId, firstPosition) =>
       withProjection(file, partitionId, (projection) => projection.lacks(firstPosition)),
+    announce: (partitionId, firstPosition) =>
+      withProjection(file, partitionId, ({ progress }) => {
+        const { position: fromPosition, recordTimeMs: fromMs, gaps = [] } = progress;
+        const until = { untilPosition: Math.max(fromPosition, firstPosition - 1), untilMs: runtime.now() };
+        const gap = { fromPosition, fromMs, ...until, isAccepted: false };
+        publish(file, { ...progress, completeSinceMs: until.untilMs, gaps: [...gaps, gap] });
+      }),
     restore: (partitionId, past) =>
       withProjection(file, partitionId, async (projection) => {
         // Whoever answers from the file must know of the gap before any of it is filled.
         publish(file, { ...projection.progress, completeSinceMs: runtime.now() });
-        await restore(projection, past, runtime.now());
+        await restore(projection, past, runtime.now(), () => Housekeeping.of(runtime).yieldToCommands());
         publish(file, projection.progress);
       }),
     catchUp: (partitionId, records) =>

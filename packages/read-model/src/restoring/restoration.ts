@@ -5,10 +5,11 @@
  * Invariant: restoring may be interrupted and started again, because it sets values and never adds to them.
  */
 import { type IntentOf, makeKey, MAX_KEY_COUNTER, type ValueType } from '@grevy/protocol';
-import { MAX_UNWRITTEN_ROWS } from '../limits.js';
+import { estimatedBytes } from '@grevy/runtime/memory';
+import { MAX_UNWRITTEN_ROWS, RESTORING_STEP } from '../limits.js';
 import type { ProjectedEvent } from '../projection/projected-event.js';
 import type { Tables } from '../projection/tables.js';
-import type { RunningState, StateEntry } from './running-state.js';
+import type { RunningState, StateEntries, StateEntry } from './running-state.js';
 
 /** The part of a `Projection` that restoring needs. */
 interface RowWriter {
@@ -19,11 +20,14 @@ interface RowWriter {
 }
 
 export class Restoration {
+  #stepBytes = 0;
+
   /** @param nowMs the end of whatever has ended unseen, and the start of whatever has no known start */
   constructor(
     private readonly writer: RowWriter,
     readonly running: RunningState,
     readonly nowMs: number,
+    private readonly yieldThread: () => Promise<void>,
   ) {}
 
   get tables(): Tables {
@@ -34,28 +38,41 @@ export class Restoration {
     return this.writer.partitionId;
   }
 
-  /** Restores each entry of the state, and writes whenever enough rows are waiting. @returns the keys of the entries */
-  each<Entry extends { readonly key: number }>(
-    entries: Iterable<Entry>,
-    restoreEntry: (entry: Entry) => void,
-  ): ReadonlySet<number> {
-    const keys = new Set<number>();
+  /** Restores each entry of the state or the log, in steps. */
+  async each<Entry>(entries: Iterable<Entry>, restoreEntry: (entry: Entry) => void): Promise<void> {
     for (const entry of entries) {
-      keys.add(entry.key);
       restoreEntry(entry);
-      if (this.writer.unwritten >= MAX_UNWRITTEN_ROWS) this.writer.write();
+      this.#stepBytes += estimatedBytes(entry);
+      if (this.#stepBytes >= RESTORING_STEP.bytes || this.writer.unwritten >= MAX_UNWRITTEN_ROWS)
+        await this.#endStep();
     }
-    return keys;
   }
 
   /** The keys of the partition's rows that are open, although the engine no longer has them. */
-  endedUnseen(table: string, isOpen: string, living: ReadonlySet<number>): readonly number[] {
+  async *endedUnseen(
+    table: string,
+    isOpen: string,
+    living: Pick<StateEntries<unknown>, 'has'>,
+  ): AsyncGenerator<number> {
+    const step = this.tables.database.prepare<{ last: number | null; open: string }>(
+      `SELECT max(key) AS last, json_group_array(key) FILTER (WHERE isOpenRow) AS open FROM (
+         SELECT key, (${isOpen}) AS isOpenRow FROM ${table} WHERE key > ? AND key <= ?
+         ORDER BY key LIMIT ${RESTORING_STEP.rows})`,
+    );
+    for (let after = makeKey(this.partitionId, 0) - 1; ;) {
+      await this.#endStep();
+      const { last = null, open = '[]' } = step.get(after, makeKey(this.partitionId, MAX_KEY_COUNTER)) ?? {};
+      if (last === null) return;
+      yield* (JSON.parse(open) as number[]).filter((key) => !living.has(key));
+      after = last;
+    }
+  }
+
+  /** A replica fills a gap on the thread of its partition, which has to keep following the log. */
+  async #endStep(): Promise<void> {
+    this.#stepBytes = 0;
     this.writer.write();
-    return this.tables.database
-      .prepare<{ key: number }>(`SELECT key FROM ${table} WHERE ${isOpen} AND key BETWEEN ? AND ?`)
-      .all(makeKey(this.partitionId, 0), makeKey(this.partitionId, MAX_KEY_COUNTER))
-      .map(({ key }) => key)
-      .filter((key) => !living.has(key));
+    await this.yieldThread();
   }
 
   /** Makes up the event that the projection has missed. */

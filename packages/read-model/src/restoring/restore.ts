@@ -1,7 +1,6 @@
 /** Brings the read model of a partition over a gap in its records. */
 import type { AnyRecord } from '@grevy/protocol';
 import { ALL_ENTITIES } from '../entities/entities.js';
-import { MAX_UNWRITTEN_ROWS } from '../limits.js';
 import { deleteHistory } from '../projection/history-deletion.js';
 import type { Projection } from '../projection/projection.js';
 import { Restoration } from './restoration.js';
@@ -17,39 +16,38 @@ export async function restore(
   projection: Projection,
   { records, running }: Past,
   nowMs: number,
+  yieldThread = (): Promise<void> => Promise.resolve(),
 ): Promise<void> {
   // The gap may have had a purge.
   if (running.purge !== undefined) projection.purge(running.purge);
-  const restoration = new Restoration(projection, running, nowMs);
-  restoreEntities(restoration, { areDeployed: true });
+  const restoration = new Restoration(projection, running, nowMs, yieldThread);
+  await restoreEntities(restoration, { areDeployed: true });
   let isBegun = false;
   for await (const batch of records) {
-    for (const record of batch) {
-      if (record.position > running.position) break;
+    await restoration.each(batch, (record) => {
+      if (record.position > running.position) return;
       if (!isBegun) projection.beginRestoring(record, running.purge?.commandPosition);
       isBegun = true;
-      if (isPurged(record, running)) continue;
-      projection.apply(record);
-      if (projection.unwritten >= MAX_UNWRITTEN_ROWS) projection.write();
-    }
+      if (!isPurged(record, running)) projection.apply(record);
+    });
   }
   const next = { position: running.position + 1, timestamp: nowMs };
   if (!isBegun) projection.beginRestoring(next, running.purge?.commandPosition);
-  restoreEntities(restoration, { areDeployed: false });
+  await restoreEntities(restoration, { areDeployed: false });
   // After this write, the instances that have ended in the gap are in the file and can be deleted.
   projection.write();
-  for (const deletion of running.historyDeletions) {
-    deleteHistory(projection.tables, deletion);
-    if (projection.unwritten >= MAX_UNWRITTEN_ROWS) projection.write();
-  }
+  await restoration.each(running.historyDeletions, (deletion) => deleteHistory(projection.tables, deletion));
   projection.endRestoring(running.position);
   projection.write();
 }
 
-function restoreEntities(restoration: Restoration, { areDeployed }: { readonly areDeployed: boolean }): void {
+async function restoreEntities(
+  restoration: Restoration,
+  { areDeployed }: { readonly areDeployed: boolean },
+): Promise<void> {
   for (const { restoring } of ALL_ENTITIES) {
     const { fromState, isDeployed = false } = restoring;
-    if (isDeployed === areDeployed && typeof fromState === 'function') fromState(restoration);
+    if (isDeployed === areDeployed && typeof fromState === 'function') await fromState(restoration);
   }
 }
 

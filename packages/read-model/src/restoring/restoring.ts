@@ -7,7 +7,7 @@ import type { Restoration } from './restoration.js';
 
 export interface Restoring<Rows> {
   /** Makes the rows agree with the engine's state. A string says why the entity needs no such step. */
-  readonly fromState: ((restoration: Restoration) => void) | string;
+  readonly fromState: ((restoration: Restoration) => void | Promise<void>) | string;
   /** Whether `fromState` runs before the remaining records of the log, because they refer to the entity. */
   readonly isDeployed?: true;
   readonly olderRows: MergeRules<Rows>;

@@ -9,6 +9,11 @@ export interface StateEntry<V extends ValueType> {
   readonly value: ValueOf<V>;
 }
 
+/** The entries of a table, which may not fit into memory. */
+export interface StateEntries<Entry> extends Iterable<Entry> {
+  has(key: number): boolean;
+}
+
 export interface RunningElement extends StateEntry<'PROCESS_INSTANCE'> {
   /** Epoch milliseconds, or 0 if the start is unknown. */
   readonly startedMs: number;
@@ -47,33 +52,33 @@ export interface RunningState {
   readonly position: number;
   /** The last purge, with the position of the command that has deleted the state. Absent if there was no purge. */
   readonly purge?: Purge & { readonly commandPosition: number };
-  readonly processes: readonly StateEntry<'PROCESS'>[];
+  readonly processes: Iterable<StateEntry<'PROCESS'>>;
   /** One entry for each definition and each partition on which it drains. */
   readonly drainingDefinitions: readonly ValueOf<'PROCESS_DRAINING'>[];
-  readonly decisionRequirements: readonly StateEntry<'DECISION_REQUIREMENTS'>[];
-  readonly decisions: readonly StateEntry<'DECISION'>[];
-  readonly forms: readonly StateEntry<'FORM'>[];
-  readonly resources: readonly StateEntry<'RESOURCE'>[];
+  readonly decisionRequirements: Iterable<StateEntry<'DECISION_REQUIREMENTS'>>;
+  readonly decisions: Iterable<StateEntry<'DECISION'>>;
+  readonly forms: Iterable<StateEntry<'FORM'>>;
+  readonly resources: Iterable<StateEntry<'RESOURCE'>>;
   /** The process instances and their element instances, in ascending order of their keys. */
-  readonly elements: Iterable<RunningElement>;
-  readonly jobs: Iterable<RunningJob>;
+  readonly elements: StateEntries<RunningElement>;
+  readonly jobs: StateEntries<RunningJob>;
   readonly suspensions: Iterable<
     StateEntry<'PROCESS_INSTANCE_SUSPENSION'> & { readonly suspendedMs: number }
   >;
   /** The native user tasks. */
-  readonly userTasks: Iterable<RunningUserTask>;
+  readonly userTasks: StateEntries<RunningUserTask>;
   readonly jobPolicies: Iterable<{ readonly value: ValueOf<'JOB_POLICY'> }>;
   readonly permitLedgers: Iterable<Pick<ValueOf<'JOB_PERMIT'>, 'limitKey' | 'ledger'>>;
   readonly globalListeners: readonly ValueOf<'GLOBAL_LISTENER'>[];
-  readonly incidents: Iterable<StateEntry<'INCIDENT'> & { readonly createdMs: number }>;
+  readonly incidents: StateEntries<StateEntry<'INCIDENT'> & { readonly createdMs: number }>;
   readonly variables: Iterable<StateEntry<'VARIABLE'>>;
   readonly clusterVariables: Iterable<StateEntry<'CLUSTER_VARIABLE'>>;
-  readonly timers: Iterable<StateEntry<'TIMER'>>;
-  readonly signalSubscriptions: Iterable<StateEntry<'SIGNAL_SUBSCRIPTION'>>;
-  readonly conditionalSubscriptions: Iterable<StateEntry<'CONDITIONAL_SUBSCRIPTION'>>;
+  readonly timers: StateEntries<StateEntry<'TIMER'>>;
+  readonly signalSubscriptions: StateEntries<StateEntry<'SIGNAL_SUBSCRIPTION'>>;
+  readonly conditionalSubscriptions: StateEntries<StateEntry<'CONDITIONAL_SUBSCRIPTION'>>;
   /** The subscriptions that a message would still correlate with. */
-  readonly messageSubscriptions: Iterable<StateEntry<'PROCESS_MESSAGE_SUBSCRIPTION'>>;
-  readonly messageStartEventSubscriptions: Iterable<StateEntry<'MESSAGE_START_EVENT_SUBSCRIPTION'>>;
+  readonly messageSubscriptions: StateEntries<StateEntry<'PROCESS_MESSAGE_SUBSCRIPTION'>>;
+  readonly messageStartEventSubscriptions: StateEntries<StateEntry<'MESSAGE_START_EVENT_SUBSCRIPTION'>>;
   readonly batchOperations: Iterable<RunningBatchOperation>;
   /** The latest deletions, whether the read model has seen them or not. */
   readonly historyDeletions: Iterable<ValueOf<'HISTORY_DELETION'>>;

@@ -79,7 +79,9 @@ export class Cleanup {
       this.#sweptMs(wallClockMs),
     );
     if (hasMore) write();
-    if (!hasMore && !releaseFreePages(projection.tables.database)) {
+    // A round takes long after the retention was shortened, and a full disk must not wait for its end.
+    const hasFreePages = releaseFreePages(projection.tables.database);
+    if (!hasMore && !hasFreePages) {
       this.#endedRounds.push({ roundMs: nowMs, wallClockMs });
       return this.periodMs;
     }

@@ -44,7 +44,8 @@ export function replaceReadModel(
   if (keepsReplaced || isMarkedDamaged(file)) moveAside(file, nowMs);
   else removeDatabase(file);
   renameSync(copy, file);
-  endSalvage(file);
+  // A damaged file may have the history that an incomplete copy lacks.
+  if (!keepsReplaced) endSalvage(file);
 }
 
 /** Removes a file that nobody has open, with its write-ahead log. */

@@ -1,6 +1,12 @@
 /** Gives the pages of removed rows back to the file system. */
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, statSync } from 'node:fs';
-import { LOCK_TIMEOUT_MS, MAX_FREE_PAGE_SHARE, MIN_RELEASED_PAGES, PAGES_PER_CLEANUP } from '../limits.js';
+import {
+  LOCK_TIMEOUT_MS,
+  MAX_FREE_PAGE_SHARE,
+  MAX_FREE_PAGES,
+  MIN_RELEASED_PAGES,
+  PAGES_PER_CLEANUP,
+} from '../limits.js';
 import { closedFilesReleased } from './file-release.js';
 import { openDatabase } from './open-database.js';
 import { pragma } from './pragma.js';
@@ -66,7 +72,7 @@ export function isShrinkable(database: Database): boolean {
 
 function hasManyFreePages(database: Database): boolean {
   const allowed = Math.max(MIN_RELEASED_PAGES, pragma(database, 'page_count') * MAX_FREE_PAGE_SHARE);
-  return pragma(database, 'freelist_count') > allowed;
+  return pragma(database, 'freelist_count') > Math.min(allowed, MAX_FREE_PAGES);
 }
 
 function syncFile(file: string): void {

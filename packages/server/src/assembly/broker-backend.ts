@@ -295,7 +295,7 @@ export class BrokerBackend implements ServedBackend {
         true,
       requests,
       dataDirectory,
-      reservedBytes: this.#neededDiskBytes,
+      watermarks: this.options.broker?.diskWatermarks,
       transfers: this.#transfers,
       logger,
     });
@@ -318,7 +318,7 @@ export class BrokerBackend implements ServedBackend {
     if (dataDirectory === undefined) {
       throw new Error('Several brokers need a data directory each: start without --ephemeral.');
     }
-    const history = readModel && dataDirectory;
+    const history = readModel && { dataDirectory, reservedBytes: this.#neededDiskBytes };
     const { settings: configured, ...leadership } = cluster;
     const settings = { ...configured, directory: join(dataDirectory, 'nats') };
     const broker: JoiningBroker = {

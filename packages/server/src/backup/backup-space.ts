@@ -1,7 +1,7 @@
 /** Keeps a backup from taking the disk of the data directory below its threshold. */
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { partitionRoot, requireSpace } from '@grevy/broker';
+import { type DiskWatermarks, InsufficientSpaceError, partitionRoot, requireSpace } from '@grevy/broker';
 import { READ_MODEL_FILE } from '@grevy/read-model';
 import { DATA_FILE } from '@grevy/store';
 import { fileBytes } from '../file-bytes.js';
@@ -15,7 +15,7 @@ export class BackupSpace {
   constructor(
     private readonly dataDirectory: string,
     private readonly storeDirectory: string | undefined,
-    private readonly reservedBytes: number,
+    private readonly watermarks: DiskWatermarks | undefined,
   ) {}
 
   stateBytes(partitionId: number): number {
@@ -27,7 +27,7 @@ export class BackupSpace {
     const { dataDirectory, storeDirectory } = this;
     this.#isStoreOnThisDisk = await isOnSameDisk(dataDirectory, storeDirectory);
     const stateBytes = partitionIds.reduce((sum, id) => sum + this.stateBytes(id), 0);
-    if (!this.#isStoreOnThisDisk) return this.#require(stateBytes, 'a temporary copy of the state');
+    if (!this.#isStoreOnThisDisk) return this.#requireForState(stateBytes);
     const historyBytes = [undefined, ...partitionIds]
       .map((id) => fileBytes(join(readModelDirectory(dataDirectory, id), READ_MODEL_FILE)))
       .reduce((sum, bytes) => sum + bytes);
@@ -40,8 +40,22 @@ export class BackupSpace {
       await this.#require(bytes, 'a backup whose store is on the disk of the data');
   }
 
-  #require(bytes: number, purpose: string): Promise<void> {
-    return requireSpace({ directory: this.dataDirectory, reservedBytes: this.reservedBytes, bytes, purpose });
+  /** A broker that has stopped already may go down to its lower threshold, so that it can be backed up before history is removed. */
+  async #requireForState(bytes: number): Promise<void> {
+    const purpose = 'a temporary copy of the state';
+    await this.#require(bytes, purpose).catch((error: unknown) => {
+      const hasStopped = error instanceof InsufficientSpaceError && error.missingBytes > bytes;
+      if (!hasStopped) throw error;
+      return this.#require(bytes, purpose, this.watermarks?.replicationBytes);
+    });
+  }
+
+  #require(
+    bytes: number,
+    purpose: string,
+    reservedBytes = this.watermarks?.processingBytes ?? 0,
+  ): Promise<void> {
+    return requireSpace({ directory: this.dataDirectory, reservedBytes, bytes, purpose });
   }
 }
 

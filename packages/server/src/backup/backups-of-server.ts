@@ -1,6 +1,6 @@
 /** The backups of a server: of its own partitions, or of those of the whole cluster. */
 import { join } from 'node:path';
-import type { Broker, BrokerLogger, Transfers } from '@grevy/broker';
+import type { Broker, BrokerLogger, DiskWatermarks, Transfers } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
 import type { Backups } from '@grevy/management';
 import { currentDimensions, isAddingPartitions } from '@grevy/scaling';
@@ -31,8 +31,7 @@ export interface ServerBackupOptions {
   readonly areDocumentsDamaged?: BrokerBackupOptions['areDocumentsDamaged'];
   readonly requests: BrokerRequests | undefined;
   readonly dataDirectory: string;
-  /** Disk space that has to stay free. */
-  readonly reservedBytes: number;
+  readonly watermarks: DiskWatermarks | undefined;
   readonly transfers: Transfers;
   readonly logger: BrokerLogger;
 }
@@ -60,7 +59,7 @@ export async function serverBackups(options: ServerBackupOptions): Promise<Serve
     space: new BackupSpace(
       dataDirectory,
       'directory' in settings ? settings.directory : undefined,
-      options.reservedBytes,
+      options.watermarks,
     ),
     transfers: options.transfers,
     logger,

@@ -29,7 +29,7 @@ import { join } from 'node:path';
 import type { ReadModelSettings } from '../configuration/read-model-options.js';
 import { HISTORY_MERGE_SPACE_FACTOR } from '../limits.js';
 import { catchUpFromLocalLogs, fillGapsFromLocalLogs, type LocalPartitions } from '../read-model/fill-gap.js';
-import { engineStateOf } from '../read-model/known-past.js';
+import { deletionsIn } from '../read-model/known-past.js';
 import { hasFileForEachPartition } from '../read-model/single-broker-read-model.js';
 import {
   readModelContext,
@@ -147,7 +147,7 @@ async function restoreFile(restore: Restore, partitions: LocalPartitions, fileId
   }
   const readModel = await startReadModelFile(context, fileId);
   try {
-    if (!isReplica) await fillGapsFromLocalLogs(readModel, partitions, context.logger);
+    if (!isReplica) await fillGapsFromLocalLogs(readModel, partitions, context.logger, context.requireSpace);
     const progress = () => [...partitions.keys()].map((id) => readModel.progressOf(id));
     const partitionIds = progress()
       .filter(({ completeSinceMs }) => completeSinceMs !== undefined)
@@ -220,7 +220,7 @@ async function deletionsInCheckpoints(partitions: LocalPartitions): Promise<read
   for (const [partitionId, { state }] of partitions) {
     const checkpoints = CheckpointStore.open(state);
     try {
-      deletions.push([...engineStateOf({ partitionId, checkpoints }).historyDeletions.all()]);
+      deletions.push(await deletionsIn({ partitionId, checkpoints }));
     } finally {
       await checkpoints.close();
     }

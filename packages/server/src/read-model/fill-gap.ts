@@ -13,35 +13,48 @@ import {
   mergeDamagedFile,
   READ_MODEL_FILE,
   type Gaps,
+  type RequireSpace,
   type SalvageOptions,
   type StartedReadModel,
 } from '@grevy/read-model';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { catchUp, engineStateOf, firstPositionOf, withLocalPast } from './known-past.js';
+import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
+import type { ReadModelLocation } from '../cluster/replica-program.js';
+import { fileBytes } from '../file-bytes.js';
+import { HISTORY_MERGE_SPACE_FACTOR } from '../limits.js';
+import { catchUp, firstPositionOf, withEngineState, withLocalPast } from './known-past.js';
 import { runningState } from './running-state.js';
-import { readModelDirectory } from './start-read-model.js';
+import { readModelDirectory, spaceCheck } from './start-read-model.js';
 
 /** The partitions of a file whose logs are on this disk, by their ids. */
 export type LocalPartitions = ReadonlyMap<number, PartitionDirectories>;
 
 /** @returns false if the log does not go back to the checkpoint, so that a gap remains */
-async function fillGap(readModel: Gaps, past: KnownPast): Promise<boolean> {
+async function fillGap(readModel: Gaps, past: KnownPast, logger: BrokerLogger): Promise<boolean> {
+  const { partitionId } = past;
   const { position } = past.checkpoints;
   if (position + 1 < past.firstPosition) return false;
-  await readModel.restore(past.partitionId, {
-    records: past.records(position),
-    running: runningState(engineStateOf(past), position),
-  });
+  const restoring = withEngineState(past, (state) =>
+    readModel.restore(partitionId, {
+      records: past.records(position),
+      running: runningState(state, position),
+    }),
+  );
+  await whileWaiting(restoring, SYSTEM_RUNTIME, (seconds) =>
+    logger.info(
+      { partitionId },
+      `Still filling the gap in the history of partition ${partitionId} from its state after ${seconds} s`,
+    ),
+  );
   return true;
 }
 
-/** For replicas. @param dataDirectory undefined when the server keeps no read model */
 export function fillReplicaReadModel(
-  dataDirectory: string | undefined,
+  location: ReadModelLocation,
   logger: BrokerLogger,
 ): FillReadModel | undefined {
-  if (dataDirectory === undefined) return undefined;
-  return async (past) => {
+  if (location === undefined) return undefined;
+  const { dataDirectory, reservedBytes } = location;
+  return async (past, defersGap) => {
     const { partitionId, firstPosition } = past;
     const file = join(readModelDirectory(dataDirectory, partitionId), READ_MODEL_FILE);
     const gaps = gapsOf(file, SYSTEM_RUNTIME);
@@ -51,15 +64,16 @@ export function fillReplicaReadModel(
           { partitionId },
           `The read model of this broker has missed records of partition ${partitionId}`,
         );
-        if (!(await fillGap(gaps, past))) return false;
+        if (defersGap) await gaps.announce(partitionId, firstPosition);
+        if (defersGap || !(await fillGap(gaps, past, logger))) return false;
       }
-      await salvage(file, logger, {
+      await salvage(file, logger, spaceCheck(dataDirectory, reservedBytes), {
         partitionIds: [partitionId],
         catchUp: (positions) => catchUp(gaps, past, positions.get(partitionId) ?? 0),
       });
       return true;
     } catch (error) {
-      // The replica runs without it until `ReplicaReadModel` has repaired it.
+      // The replica runs without its read model until `ReplicaReadModel` has repaired it.
       logger.error(
         { error, partitionId },
         `The gap in the read model of partition ${partitionId} remains: ${String(error)}`,
@@ -74,15 +88,16 @@ export async function fillGapsFromLocalLogs(
   readModel: StartedReadModel,
   partitions: LocalPartitions,
   logger: BrokerLogger,
+  requireSpace?: RequireSpace,
 ): Promise<void> {
   let hasChanged = false;
   for (const [partitionId, directories] of partitions) {
     const firstPosition = await firstPositionOf(directories);
     if (firstPosition === undefined || !(await readModel.lacks(partitionId, firstPosition))) continue;
-    await withLocalPast(partitionId, directories, (past) => fillGap(readModel, past));
+    await withLocalPast(partitionId, directories, (past) => fillGap(readModel, past, logger));
     hasChanged = true;
   }
-  const isSalvaged = await salvage(readModel.file, logger, {
+  const isSalvaged = await salvage(readModel.file, logger, requireSpace, {
     partitionIds: [...partitions.keys()],
     catchUp: (positions) => catchUpFromLocalLogs(readModel, partitions, (id) => positions.get(id) ?? 0),
   });
@@ -106,11 +121,14 @@ export async function catchUpFromLocalLogs(
 async function salvage(
   file: string,
   logger: BrokerLogger,
+  requireSpace: RequireSpace | undefined,
   options: Omit<SalvageOptions, 'nowMs'>,
 ): Promise<boolean> {
   const damagedFile = fileToSalvage(file);
   if (damagedFile === undefined) return false;
   try {
+    // Without the space, the file stays noted, and the next start tries again.
+    await requireSpace?.(HISTORY_MERGE_SPACE_FACTOR * fileBytes(damagedFile), 'the damaged history');
     const result = await mergeDamagedFile(file, damagedFile, { ...options, nowMs: SYSTEM_RUNTIME.now() });
     if (result === undefined) return true;
     const { addedInstances, damagedTables } = result;

@@ -1,5 +1,5 @@
 /** What a broker's checkpoint and log still say about the past of a partition. */
-import type { PartitionDirectories } from '@grevy/broker';
+import { loadCheckpoint, type PartitionDirectories } from '@grevy/broker';
 import type { KnownPast } from '@grevy/cluster';
 import { EngineState } from '@grevy/engine';
 import { decodeRecords, LocalLogReader, LogError } from '@grevy/log';
@@ -8,16 +8,30 @@ import type { Gaps } from '@grevy/read-model';
 import { CheckpointStore, DATA_FILE } from '@grevy/store';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { GAP_STATE_BUDGET_BYTES } from '../limits.js';
 
-export function engineStateOf({
-  partitionId,
-  checkpoints,
-}: Pick<KnownPast, 'partitionId' | 'checkpoints'>): EngineState {
-  const state = new EngineState(partitionId);
-  for (const table of checkpoints.tables) {
-    for (const [key, bytes] of checkpoints.scan(table)) state.tables.load(table, key, bytes);
+type Checkpoint = Pick<KnownPast, 'partitionId' | 'checkpoints'>;
+
+/** The state reads its entities on demand from the checkpoint that is the newest at this call. */
+export async function withEngineState<Result>(
+  { partitionId, checkpoints }: Checkpoint,
+  work: (state: EngineState) => Result | Promise<Result>,
+): Promise<Result> {
+  const pinned = checkpoints.pin?.();
+  try {
+    const state = new EngineState(partitionId, {
+      budgetBytes: GAP_STATE_BUDGET_BYTES,
+      coldReader: (table, key) => (pinned ?? checkpoints).read(table, key),
+    });
+    loadCheckpoint(state, checkpoints);
+    return await work(state);
+  } finally {
+    pinned?.release();
   }
-  return state;
+}
+
+export function deletionsIn(checkpoint: Checkpoint): Promise<HistoryDeletionValue[]> {
+  return withEngineState(checkpoint, (state) => [...state.historyDeletions.all()]);
 }
 
 /**
@@ -29,7 +43,7 @@ export async function catchUp(
   past: KnownPast,
   position: number,
 ): Promise<readonly HistoryDeletionValue[]> {
-  const deletions = [...engineStateOf(past).historyDeletions.all()];
+  const deletions = await deletionsIn(past);
   async function* records(): AsyncGenerator<readonly AnyRecord[]> {
     for await (const batch of past.records(position)) {
       for (const { recordType, valueType, value } of batch) {

@@ -6,6 +6,7 @@
  *  1. Such a read model answers no query until the other replicas have been asked for a more complete one.
  *  2. A replica that joins is not caught up until it has a copy of the most complete one. The log is no substitute, and the
  *     replica that it replaces is about to delete its own (ADR 165).
+ *  3. A gap is filled from the engine's state only after the other replicas have been asked, and none has supplied its file.
  */
 import {
   type BrokerLogger,
@@ -272,12 +273,16 @@ export class ReplicaReadModel {
   }
 
   async #repair(): Promise<void> {
-    const offers = await this.#betterOffers();
+    // The deadline is shared, so that a replica that is down is awaited only once.
+    const untilMs = this.options.runtime.monotonicMs() + OTHER_BROKERS_WAIT_MS;
+    const offers = await this.#betterOffers(untilMs);
     if (offers.length > 0 || this.#started.isDamaged() || this.#isSuspended) await this.#replace(offers);
-    else if (this.#isExporterStopped) await this.#partition?.operate({ kind: 'resume-replica-exporters' });
+    else if (this.#isExporterStopped)
+      await this.#partition?.operate({ kind: 'resume-replica-exporters', defersGap: !this.#mayBeIncomplete });
     else return this.#accept();
     // Opening the exporter may have revealed a gap, and the fetched file may have one.
-    if (this.#mayBeIncomplete && (await this.#betterOffers()).length === 0) this.#accept();
+    if (this.#isExporterStopped || !this.#mayBeIncomplete) return;
+    if ((await this.#betterOffers(untilMs)).length === 0) this.#accept();
   }
 
   #accept(): void {
@@ -293,10 +298,9 @@ export class ReplicaReadModel {
     this.#acceptedSinceMs = this.#completeSinceMs;
   }
 
-  /** Where history would be lost, it waits a while for replicas that are unreachable. */
-  async #betterOffers(): Promise<readonly Offer[]> {
+  /** Where history would be lost, unreachable replicas are awaited until the deadline. No transfer has a deadline. */
+  async #betterOffers(untilMs: number): Promise<readonly Offer[]> {
     const { others, runtime } = this.options;
-    const untilMs = runtime.monotonicMs() + OTHER_BROKERS_WAIT_MS;
     for (;;) {
       this.#ended.throwIfAborted();
       const { offers, haveAllAnswered } = await others.offers();

@@ -1,6 +1,6 @@
-/** What runs in a partition, from the engine's state, as the read model takes it. */
+/** Presents the engine's state of a partition to the read model. The entities are read one by one, and evicted again. */
 import type { EngineState } from '@grevy/engine';
-import type { RunningElement, RunningJob, RunningState } from '@grevy/read-model';
+import type { RunningElement, RunningJob, RunningState, StateEntries } from '@grevy/read-model';
 import { type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 
 const JOB_PHASES = {
@@ -14,6 +14,9 @@ const JOB_PHASES = {
 /** @param position of the last record that the state has seen */
 export function runningState(state: EngineState, position: number): RunningState {
   const { purgedId, purgedKey, commandPosition } = state.purges.status;
+  const each = tableReader(state);
+  const entitiesOf = <Stored extends { readonly value: unknown }>(table: Table<Stored>) =>
+    each(table, (key, stored): { key: Key; value: Stored['value'] } => ({ key, value: stored.value }));
   return {
     position,
     purge: { changeId: purgedId, key: purgedKey, commandPosition },
@@ -23,8 +26,8 @@ export function runningState(state: EngineState, position: number): RunningState
     decisions: entitiesOf(state.decisions),
     forms: entitiesOf(state.forms),
     resources: entitiesOf(state.resources),
-    elements: elementsOf(state),
-    jobs: jobsOf(state),
+    elements: each(state.elementInstances, (key) => elementOf(state, key)),
+    jobs: each(state.jobs, (key) => jobOf(state, key)),
     suspensions: each(state.suspensions.table, (key, { actor, suspendedMs }) => {
       const { processDefinitionKey } = state.instanceOf(key).value;
       const value = VALUE_TYPES.PROCESS_INSTANCE_SUSPENSION.value.create({ processDefinitionKey, actor });
@@ -35,14 +38,13 @@ export function runningState(state: EngineState, position: number): RunningState
     permitLedgers: each(state.jobPolicies.ledgers, (limitKey, ledger) => ({ limitKey, ledger })),
     globalListeners: state.globalListeners.all,
     incidents: each(state.incidents, (key, { value, createdMs }) => ({ key, value, createdMs })),
-    variables: variablesOf(state),
+    variables: each(state.variables, (key) => variableOf(state, key)),
     clusterVariables: state.clusterVariables.all(),
     timers: entitiesOf(state.timers.table),
     signalSubscriptions: entitiesOf(state.signalSubscriptions.table),
     conditionalSubscriptions: entitiesOf(state.conditionalSubscriptions.table),
-    messageSubscriptions: entitiesOf(
-      state.processMessageSubscriptions.table,
-      ({ state }) => state !== 'CLOSING',
+    messageSubscriptions: each(state.processMessageSubscriptions.table, (key, { value, state }) =>
+      state === 'CLOSING' ? undefined : { key, value },
     ),
     messageStartEventSubscriptions: entitiesOf(state.messageStartEventSubscriptions.table),
     batchOperations: each(state.batchOperations.table, (_key, operation) => ({
@@ -56,69 +58,79 @@ export function runningState(state: EngineState, position: number): RunningState
 
 interface Table<Stored> {
   entries(): Iterable<readonly [number, Stored]>;
+  get(key: number): Stored | undefined;
 }
 
-function entitiesOf<Stored extends { readonly value: unknown }>(
-  table: Table<Stored>,
-  isWanted: (stored: Stored) => boolean = () => true,
-): readonly { readonly key: Key; readonly value: Stored['value'] }[] {
-  return [...table.entries()].flatMap(([key, stored]) =>
-    isWanted(stored) ? [{ key: key as Key, value: stored.value }] : [],
-  );
+/** The returned function maps the entities of a table, and leaves out those that are mapped to undefined. */
+function tableReader({ tables }: EngineState) {
+  let limitBytes = tables.budgetBytes;
+  const evictIfFull = (): void => {
+    if (tables.hotBytes < limitBytes) return;
+    for (const _count of tables.evict());
+    // The indexes of a checkpoint of an older release cannot be evicted.
+    limitBytes = tables.hotBytes + tables.budgetBytes / 2;
+  };
+  return <Stored, Entry>(
+    table: Table<Stored>,
+    map: (key: Key, stored: Stored) => Entry | undefined,
+  ): StateEntries<Entry> => ({
+    *[Symbol.iterator]() {
+      for (const [key, stored] of table.entries()) {
+        const entry = map(key as Key, stored);
+        if (entry !== undefined) yield entry;
+        evictIfFull();
+      }
+    },
+    has(key) {
+      evictIfFull();
+      const stored = table.get(key);
+      return stored !== undefined && map(key as Key, stored) !== undefined;
+    },
+  });
 }
 
-function* each<Stored, Result>(
-  table: Table<Stored>,
-  map: (key: Key, stored: Stored) => Result,
-): Generator<Result> {
-  for (const [key, stored] of table.entries()) yield map(key as Key, stored);
+function elementOf(state: EngineState, key: Key): RunningElement {
+  const { value, startedMs, loopCardinality, takenSequenceFlows } = state.elementInstances.getOrThrow(key);
+  const waitingTokens = takenSequenceFlows.filter(({ gatewayId }) => {
+    const gateway = state.modelOf(value).elementsById.get(gatewayId);
+    return gateway?.elementType === 'PARALLEL_GATEWAY' && gateway.incoming.length > 1;
+  });
+  return { key, value, startedMs, cardinality: loopCardinality, waitingTokens };
 }
 
-function* elementsOf(state: EngineState): Generator<RunningElement> {
-  const sorted = [...state.elementInstances.entries()].sort(([left], [right]) => left - right);
-  for (const [, { key, value, startedMs, loopCardinality, takenSequenceFlows }] of sorted) {
-    const { elementsById } = state.processModel(value.processDefinitionKey);
-    const waitingTokens = takenSequenceFlows.filter(({ gatewayId }) => {
-      const gateway = elementsById.get(gatewayId);
-      return gateway?.elementType === 'PARALLEL_GATEWAY' && gateway.incoming.length > 1;
-    });
-    yield { key, value, startedMs, cardinality: loopCardinality, waitingTokens };
-  }
+function jobOf(state: EngineState, key: Key): RunningJob {
+  const { value, state: jobState, backingOff } = state.jobs.getOrThrow(key);
+  return {
+    key,
+    value,
+    phase: backingOff ? 'BACKING_OFF' : JOB_PHASES[jobState],
+    createdMs: state.elementInstances.get(value.elementInstanceKey)?.startedMs ?? 0,
+    taskAttributes: state.userTasks.jobAttributes.get(key),
+  };
 }
 
-function* jobsOf(state: EngineState): Generator<RunningJob> {
-  for (const [key, { value, state: jobState, backingOff }] of state.jobs.entries()) {
-    const createdMs = state.elementInstances.get(value.elementInstanceKey)?.startedMs ?? 0;
-    yield {
-      key: key as Key,
+/** Undefined for a variable whose scope does not exist yet, because no instance could show it. */
+function variableOf(
+  state: EngineState,
+  storedKey: Key,
+): { key: Key; value: ValueOf<'VARIABLE'> } | undefined {
+  const { key, name, value, scopeKey } = state.variables.getOrThrow(storedKey);
+  const scope = state.elementInstances.get(scopeKey)?.value;
+  if (scope === undefined) return undefined;
+  const { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId } = scope;
+  return {
+    key,
+    value: {
+      name,
       value,
-      phase: backingOff ? 'BACKING_OFF' : JOB_PHASES[jobState],
-      createdMs,
-      taskAttributes: state.userTasks.jobAttributes.get(key),
-    };
-  }
-}
-
-/** Those of scopes that are not there yet belong to nothing that could be shown. */
-function* variablesOf(state: EngineState): Generator<{ key: Key; value: ValueOf<'VARIABLE'> }> {
-  for (const [, { key, name, value, scopeKey }] of state.variables.entries()) {
-    const scope = state.elementInstances.get(scopeKey)?.value;
-    if (scope === undefined) continue;
-    const { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId } = scope;
-    yield {
-      key,
-      value: {
-        name,
-        value,
-        scopeKey,
-        processInstanceKey,
-        processDefinitionKey,
-        bpmnProcessId,
-        tenantId,
-        itemIndex: 0,
-        basePosition: 0,
-        secretPlaces: [],
-      },
-    };
-  }
+      scopeKey,
+      processInstanceKey,
+      processDefinitionKey,
+      bpmnProcessId,
+      tenantId,
+      itemIndex: 0,
+      basePosition: 0,
+      secretPlaces: [],
+    },
+  };
 }

@@ -34,10 +34,12 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
   const incidents = new IncidentLog(context.logger, () => SYSTEM_RUNTIME.now());
   const startFile = async (ofFile: ReadModelContext['partitions'], partitionId?: number): Promise<void> => {
     const started = await startReadModelFile(context, partitionId);
-    await fillGapsFromLocalLogs(started, onDisk(ofFile), context.logger).catch(async (error: unknown) => {
-      await started.close();
-      throw error;
-    });
+    await fillGapsFromLocalLogs(started, onDisk(ofFile), context.logger, context.requireSpace).catch(
+      async (error: unknown) => {
+        await started.close();
+        throw error;
+      },
+    );
     started.onIncidents((notification) => incidents.report(notification));
     started.watchWriting(() => writeFailure(partitions, started.exporter.id));
     if (!isOneFile) started.readModel.onChange((change) => listeners.forEach((listener) => listener(change)));

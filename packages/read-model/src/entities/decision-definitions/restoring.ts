@@ -5,9 +5,11 @@ import type { DecisionDefinitionTables } from './row.js';
 
 export const DECISION_DEFINITION_RESTORING: Restoring<DecisionDefinitionTables> = {
   isDeployed: true,
-  fromState: (restoration) => {
+  fromState: async (restoration) => {
     const { tables, running } = restoration;
-    for (const entry of running.decisions) applyDecision(tables, restoration.eventOf(entry, 'CREATED'));
+    await restoration.each(running.decisions, (entry) =>
+      applyDecision(tables, restoration.eventOf(entry, 'CREATED')),
+    );
   },
   olderRows: { decisions: HISTORY },
 };

@@ -5,10 +5,11 @@ import type { DecisionRequirementsTables } from './row.js';
 
 export const DECISION_REQUIREMENTS_RESTORING: Restoring<DecisionRequirementsTables> = {
   isDeployed: true,
-  fromState: (restoration) => {
+  fromState: async (restoration) => {
     const { tables, running } = restoration;
-    for (const entry of running.decisionRequirements)
-      applyDecisionRequirements(tables, restoration.eventOf(entry, 'CREATED'));
+    await restoration.each(running.decisionRequirements, (entry) =>
+      applyDecisionRequirements(tables, restoration.eventOf(entry, 'CREATED')),
+    );
   },
   olderRows: { decisionRequirements: HISTORY },
 };

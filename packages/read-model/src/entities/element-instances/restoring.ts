@@ -62,13 +62,16 @@ export function restoreElementInstance(restoration: Restoration, element: Runnin
   if (row.startedMs === 0) tables.elementInstances.put(Object.assign(row, { startedMs }));
 }
 
-export function endUnseenElementInstances(
+export async function endUnseenElementInstances(
   restoration: Restoration,
-  living: ReadonlySet<number>,
   ended: Partial<ElementInstanceRow>,
-): void {
-  const { tables } = restoration;
-  for (const key of restoration.endedUnseen('elementInstances', `state = ${ACTIVE}`, living)) {
+): Promise<void> {
+  const { tables, running } = restoration;
+  for await (const key of restoration.endedUnseen(
+    'elementInstances',
+    `state = ${ACTIVE}`,
+    running.elements,
+  )) {
     const row = tables.elementInstances.find(key);
     if (row !== undefined) changeElement(tables, row, { ...ended, incident: null });
     tables.statements.add('UPDATE elementInstances SET isOutcomeUnknown = 1 WHERE key = ?', key);

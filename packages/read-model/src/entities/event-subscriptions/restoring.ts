@@ -9,25 +9,18 @@ export const EVENT_SUBSCRIPTION_RESTORING: Restoring<EventSubscriptionTables> = 
   olderRows: { timers: PRESENT, signalSubscriptions: PRESENT, conditionalSubscriptions: PRESENT },
 };
 
-function restoreEventSubscriptions(restoration: Restoration): void {
+async function restoreEventSubscriptions(restoration: Restoration): Promise<void> {
   const { tables, running } = restoration;
-  const keepOnly = (table: keyof EventSubscriptionTables, living: ReadonlySet<number>): void => {
-    for (const key of restoration.endedUnseen(table, 'true', living)) tables[table].remove(key);
-  };
-  keepOnly(
-    'timers',
-    restoration.each(running.timers, (entry) => applyTimer(tables, restoration.eventOf(entry, 'CREATED'))),
+  await restoration.each(running.timers, (entry) =>
+    applyTimer(tables, restoration.eventOf(entry, 'CREATED')),
   );
-  keepOnly(
-    'signalSubscriptions',
-    restoration.each(running.signalSubscriptions, (entry) =>
-      applySignalSubscription(tables, restoration.eventOf(entry, 'CREATED')),
-    ),
+  await restoration.each(running.signalSubscriptions, (entry) =>
+    applySignalSubscription(tables, restoration.eventOf(entry, 'CREATED')),
   );
-  keepOnly(
-    'conditionalSubscriptions',
-    restoration.each(running.conditionalSubscriptions, (entry) =>
-      applyConditionalSubscription(tables, restoration.eventOf(entry, 'CREATED')),
-    ),
+  await restoration.each(running.conditionalSubscriptions, (entry) =>
+    applyConditionalSubscription(tables, restoration.eventOf(entry, 'CREATED')),
   );
+  for (const table of ['timers', 'signalSubscriptions', 'conditionalSubscriptions'] as const) {
+    for await (const key of restoration.endedUnseen(table, 'true', running[table])) tables[table].remove(key);
+  }
 }

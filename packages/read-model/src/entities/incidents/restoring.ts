@@ -46,10 +46,10 @@ function renewCause(database: Database, key: number): void {
   for (const statement of [insert, update]) database.prepare(statement).run(key);
 }
 
-function restoreIncidents(restoration: Restoration): void {
+async function restoreIncidents(restoration: Restoration): Promise<void> {
   const { tables, running, nowMs } = restoration;
   const { incidents, elementInstances } = tables;
-  const living = restoration.each(running.incidents, (incident) => {
+  await restoration.each(running.incidents, (incident) => {
     const { key, value, createdMs } = incident;
     if (incidents.find(key) === undefined) {
       applyIncident(tables, restoration.eventOf(incident, 'CREATED', createdMs || nowMs));
@@ -59,7 +59,7 @@ function restoreIncidents(restoration: Restoration): void {
     const element = elementInstances.find(value.elementInstanceKey);
     if (element !== undefined) elementInstances.change(element, { incident: key });
   });
-  for (const key of restoration.endedUnseen('incidents', `state = ${ACTIVE}`, living)) {
+  for await (const key of restoration.endedUnseen('incidents', `state = ${ACTIVE}`, running.incidents)) {
     const row = incidents.find(key);
     if (row !== undefined) incidents.change(row, { state: RESOLVED, until: running.position });
   }

@@ -46,10 +46,10 @@ export const JOB_RESTORING: Restoring<JobTables> = {
   },
 };
 
-function restoreJobs(restoration: Restoration): void {
+async function restoreJobs(restoration: Restoration): Promise<void> {
   const { tables, running, nowMs } = restoration;
-  const living = restoration.each(running.jobs, (job) => restoreJob(restoration, job));
-  for (const key of restoration.endedUnseen('jobs', IS_OPEN_JOB, living)) {
+  await restoration.each(running.jobs, (job) => restoreJob(restoration, job));
+  for await (const key of restoration.endedUnseen('jobs', IS_OPEN_JOB, running.jobs)) {
     const row = tables.jobs.find(key);
     if (row !== undefined)
       tables.jobs.change(row, { phase: JobPhase.ENDED, state: CANCELED, endedMs: nowMs });

@@ -19,18 +19,19 @@ export const MESSAGE_SUBSCRIPTION_RESTORING: Restoring<MessageSubscriptionTables
     ),
 };
 
-function restoreMessageSubscriptions(restoration: Restoration): void {
+async function restoreMessageSubscriptions(restoration: Restoration): Promise<void> {
   const { tables, running, nowMs } = restoration;
   const { messageSubscriptions } = tables;
   const isOpen = (key: number): boolean => messageSubscriptions.find(key)?.isOpen === 1;
-  const ofElements = restoration.each(running.messageSubscriptions, (entry) => {
+  await restoration.each(running.messageSubscriptions, (entry) => {
     if (!isOpen(entry.key)) applyProcessMessageSubscription(tables, restoration.eventOf(entry, 'CREATED'));
   });
-  const ofStartEvents = restoration.each(running.messageStartEventSubscriptions, (entry) => {
+  await restoration.each(running.messageStartEventSubscriptions, (entry) => {
     if (!isOpen(entry.key)) applyMessageStartEventSubscription(tables, restoration.eventOf(entry, 'CREATED'));
   });
-  const living = new Set([...ofElements, ...ofStartEvents]);
-  for (const key of restoration.endedUnseen('messageSubscriptions', 'isOpen = 1', living)) {
+  const has = (key: number): boolean =>
+    running.messageSubscriptions.has(key) || running.messageStartEventSubscriptions.has(key);
+  for await (const key of restoration.endedUnseen('messageSubscriptions', 'isOpen = 1', { has })) {
     const row = messageSubscriptions.find(key);
     if (row !== undefined) messageSubscriptions.change(row, { state: DELETED, isOpen: 0, updatedMs: nowMs });
   }

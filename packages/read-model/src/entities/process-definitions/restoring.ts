@@ -5,9 +5,11 @@ import type { ProcessDefinitionTables } from './row.js';
 
 export const PROCESS_DEFINITION_RESTORING: Restoring<ProcessDefinitionTables> = {
   isDeployed: true,
-  fromState: (restoration) => {
+  fromState: async (restoration) => {
     const { tables, running } = restoration;
-    for (const entry of running.processes) applyProcess(tables, restoration.eventOf(entry, 'CREATED'));
+    await restoration.each(running.processes, (entry) =>
+      applyProcess(tables, restoration.eventOf(entry, 'CREATED')),
+    );
     tables.database.exec('DELETE FROM drainingDefinitions');
     for (const value of running.drainingDefinitions) applyDraining(tables, value, true);
   },

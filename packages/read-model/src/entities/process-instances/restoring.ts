@@ -67,29 +67,33 @@ export const PROCESS_INSTANCE_RESTORING: Restoring<ProcessInstanceTables> = {
 };
 
 /** Element instances are restored in the same pass, because a called instance needs the row of its call activity. */
-function restoreInstances(restoration: Restoration): void {
+async function restoreInstances(restoration: Restoration): Promise<void> {
   const { tables, running, nowMs } = restoration;
-  const living = restoration.each(running.elements, (element) => {
+  await restoration.each(running.elements, (element) => {
     if (element.value.bpmnElementType === 'PROCESS') restoreInstance(restoration, element);
     else restoreElementInstance(restoration, element);
   });
-  restoreSuspensions(restoration);
+  await restoreSuspensions(restoration);
   const ended = { state: TERMINATED, endedMs: nowMs, until: running.position, incidents: 0, tokens: null };
-  endUnseenElementInstances(restoration, living, ended);
-  for (const key of restoration.endedUnseen('processInstances', `state = ${ACTIVE}`, living)) {
+  await endUnseenElementInstances(restoration, ended);
+  for await (const key of restoration.endedUnseen(
+    'processInstances',
+    `state = ${ACTIVE}`,
+    running.elements,
+  )) {
     const row = tables.processInstances.find(key);
     if (row !== undefined) changeInstance(tables, row, ended);
     tables.statements.add('UPDATE processInstances SET isOutcomeUnknown = 1 WHERE key = ?', key);
   }
 }
 
-function restoreSuspensions(restoration: Restoration): void {
+async function restoreSuspensions(restoration: Restoration): Promise<void> {
   const { tables, running, partitionId } = restoration;
   tables.statements.add(
     `DELETE FROM suspendedInstances WHERE instance / ${KEYS_PER_PARTITION} = ?`,
     partitionId,
   );
-  restoration.each(running.suspensions, (suspension) =>
+  await restoration.each(running.suspensions, (suspension) =>
     applySuspension(
       tables,
       restoration.eventOf<'PROCESS_INSTANCE_SUSPENSION'>(suspension, 'SUSPENDED', suspension.suspendedMs),

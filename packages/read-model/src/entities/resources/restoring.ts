@@ -5,10 +5,14 @@ import type { ResourceTables } from './row.js';
 
 export const RESOURCE_RESTORING: Restoring<ResourceTables> = {
   isDeployed: true,
-  fromState: (restoration) => {
+  fromState: async (restoration) => {
     const { tables, running } = restoration;
-    for (const entry of running.forms) applyForm(tables, restoration.eventOf(entry, 'CREATED'));
-    for (const entry of running.resources) applyResource(tables, restoration.eventOf(entry, 'CREATED'));
+    await restoration.each(running.forms, (entry) =>
+      applyForm(tables, restoration.eventOf(entry, 'CREATED')),
+    );
+    await restoration.each(running.resources, (entry) =>
+      applyResource(tables, restoration.eventOf(entry, 'CREATED')),
+    );
   },
   olderRows: {
     forms: HISTORY,

@@ -28,15 +28,15 @@ export const USER_TASK_RESTORING: Restoring<UserTaskTables> = {
 };
 
 /** The jobs must have been restored before, because a job-based task stays open as long as its job. */
-function restoreUserTasks(restoration: Restoration): void {
+async function restoreUserTasks(restoration: Restoration): Promise<void> {
   const { tables, running, nowMs } = restoration;
-  const living = restoration.each(running.userTasks, (task) => {
+  await restoration.each(running.userTasks, (task) => {
     // MIGRATED is the only event that sets every column.
     if (task.state !== 'CREATING') applyUserTask(tables, restoration.eventOf(task, 'MIGRATED'));
     applyUserTask(tables, restoration.eventOf(task, task.state));
   });
   const isOpenWithoutJob = `endedMs IS NULL AND NOT EXISTS (SELECT 1 FROM jobs WHERE jobs.key = userTasks.key AND ${IS_OPEN_JOB})`;
-  for (const key of restoration.endedUnseen('userTasks', isOpenWithoutJob, living)) {
+  for await (const key of restoration.endedUnseen('userTasks', isOpenWithoutJob, running.userTasks)) {
     const row = tables.userTasks.find(key);
     if (row !== undefined) tables.userTasks.change(row, { state: CANCELED, endedMs: nowMs });
   }

@@ -22,9 +22,9 @@ export const VARIABLE_RESTORING: Restoring<VariableTables> = {
   completeRows: completeVariables,
 };
 
-function restoreVariables(restoration: Restoration): void {
+async function restoreVariables(restoration: Restoration): Promise<void> {
   const { tables, running } = restoration;
-  restoration.each(running.variables, (variable) => {
+  await restoration.each(running.variables, (variable) => {
     const known = tables.variables.find(variable.key);
     if (known?.value === variable.value.value) return;
     applyVariable(tables, restoration.eventOf(variable, known === undefined ? 'CREATED' : 'UPDATED'));
