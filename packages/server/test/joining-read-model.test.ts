@@ -29,7 +29,7 @@ async function joining(others: { offers: object[]; isFinal: boolean; failing?: n
       close: async () => undefined,
     };
   };
-  const fetch = async (nodeId: number, target: string) => {
+  const fetch = async ({ nodeId }, target: string) => {
     if (nodeId === others.failing) throw new Error('The connection broke.');
     const { completeSinceMs } = [COMPLETE, WITH_GAP][nodeId];
     writeFileSync(target, JSON.stringify({ position: 20, completeSinceMs, from: nodeId }));

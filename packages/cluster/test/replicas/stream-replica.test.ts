@@ -342,7 +342,9 @@ it.each(['before its start', 'while it loads'])(
     else load.mockImplementationOnce((options) => compact().then(() => loadMockEngine(options)));
     const fillReadModel = vi.fn(async () => true);
     await open({ fillReadModel });
-    expect(fillReadModel.mock.calls).toMatchObject([[{ firstPosition: 3, checkpoints: { position: 2 } }]]);
+    expect(fillReadModel.mock.calls).toMatchObject([
+      [{ firstPosition: 3, checkpoints: { position: 2 } }, true],
+    ]);
     expect(heartbeat()).toMatchObject({ role: 'leader', neededPosition: 3 });
   },
 );
