@@ -39,7 +39,9 @@ export class ThreadImage implements ReadModelImage {
   readonly #id = ++imageCount;
   readonly #releaseThread = thread.retain();
   readonly #ended = new AbortController();
-  #scrubbing: Promise<void> | undefined;
+  /** Undefined once the scrub has ended. */
+  #scrubCursor: ScrubCursor | undefined = { table: '' };
+  #scrubbedBytes = 0;
   /** The thread reorders requests, so the image is closed only after these have ended. */
   readonly #requests = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
@@ -51,12 +53,11 @@ export class ThreadImage implements ReadModelImage {
     while (this.byteLength === 0)
       this.byteLength =
         (await this.#ask<number | undefined>({ kind: 'open-image', id: this.#id, descriptor })) ?? 0;
-    this.#scrubbing = this.#scrub().catch((error: unknown) => this.#fail(error));
     this.#boundLog().catch((error: unknown) => this.#fail(error));
   }
 
   async read(offset: number, maxLength: number): Promise<Buffer> {
-    if (offset + maxLength >= this.byteLength) await this.#scrubbing;
+    await this.#scrubUpTo(offset + maxLength < this.byteLength ? offset : Infinity);
     const bytes = await this.#ask<Uint8Array>({ kind: 'read-image', id: this.#id, offset, maxLength });
     return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   }
@@ -76,10 +77,18 @@ export class ThreadImage implements ReadModelImage {
     this.options.onClosed();
   }
 
-  /** The scrub runs on the thread of the checkpoints, because its transactions would otherwise keep the log from restarting. */
-  async #scrub(): Promise<void> {
-    for (let cursor: ScrubCursor | undefined = { table: '' }; cursor !== undefined;)
-      cursor = await this.#ask<ScrubCursor | undefined>({ kind: 'scrub', cursor });
+  /**
+   * The scrub takes longer than the reading, so it advances with the pieces, whose progress then describes the whole work.
+   * It runs on the thread of the checkpoints, because its transactions would otherwise keep the log from restarting.
+   */
+  async #scrubUpTo(bytes: number): Promise<void> {
+    while (this.#scrubCursor !== undefined && this.#scrubbedBytes < bytes) {
+      this.#scrubCursor = await this.#ask<ScrubCursor | undefined>({
+        kind: 'scrub',
+        cursor: this.#scrubCursor,
+      });
+      this.#scrubbedBytes += this.#scrubCursor?.stepBytes ?? 0;
+    }
   }
 
   /** Runs until the image is closed, also while nobody reads the image. */

@@ -15,6 +15,8 @@ export interface ScrubCursor {
   readonly table: string;
   /** The primary key of the last row that was read; undefined once the table is finished. */
   readonly after?: readonly SqlValue[];
+  /** The length of the values that the last step has read, as an estimate of its share of the file. */
+  readonly stepBytes?: number;
 }
 
 /** Versions of SQLite round differently when they convert text to a number, so entries of this index may differ from their rows. */
@@ -46,18 +48,39 @@ export function checkIntegrity(database: Database): void {
 export function scrubStep(database: Database, { table: last, after }: ScrubCursor): ScrubCursor | undefined {
   const table = after === undefined ? tableAfter(database, last) : last;
   if (table === undefined) return undefined;
-  const key = primaryKeyOf(database, table);
-  const rows = database
-    .prepare<SqlRow & { isFound: number }>(scrubQuery(database, table, after !== undefined))
-    .all(...(after ?? []));
-  const keyOf = (row: SqlRow | undefined) => key.map((column) => row?.[column] ?? null);
-  const lost = rows.find(({ isFound }) => isFound !== 1);
-  if (lost !== undefined) throw damage(`row ${keyOf(lost).join()} of ${table} does not match its indexes`);
-  if (rows.length < SCRUBBED_ROWS_PER_STEP) return { table };
-  const next = keyOf(rows.at(-1));
+  const { key, sql } = stepQueryOf(database, table, after !== undefined);
+  const row = database
+    .prepare<SqlRow & Record<'isFound' | 'stepRows' | 'stepBytes', number>>(sql)
+    .get(...(after ?? []));
+  if (row === undefined) return { table };
+  const { isFound, stepRows, stepBytes } = row;
+  const next = key.map((column) => row[column] ?? null);
+  if (isFound !== 1) throw damage(`row ${next.join()} of ${table} does not match its indexes`);
+  if (stepRows < SCRUBBED_ROWS_PER_STEP) return { table, stepBytes };
   if (next.join() === after?.join())
     throw new Error(`The scrub does not get past row ${next.join()} of ${table}.`);
-  return { table, after: next };
+  return { table, after: next, stepBytes };
+}
+
+interface StepQuery {
+  readonly table: string;
+  readonly key: readonly string[];
+  readonly sql: string;
+}
+
+/** The query that continues the current table. Building it takes as long as a step. */
+const continuations = new WeakMap<Database, StepQuery>();
+
+/** Selects a damaged row or else the last one, because passing all rows to JavaScript costs more than checking them. */
+function stepQueryOf(database: Database, table: string, isContinued: boolean): StepQuery {
+  const known = continuations.get(database);
+  if (isContinued && known?.table === table) return known;
+  const key = primaryKeyOf(database, table);
+  const sql = `WITH step AS MATERIALIZED (${scrubQuery(database, table, isContinued)})
+    SELECT * FROM step, (SELECT count(*) AS stepRows, sum(rowBytes) AS stepBytes FROM step)
+    ORDER BY isFound, ${key.map((column) => `${column} DESC`).join()} LIMIT 1`;
+  if (isContinued) continuations.set(database, { table, key, sql });
+  return { table, key, sql };
 }
 
 export function scrubQuery(database: Database, table: string, isContinued: boolean): string {
@@ -70,8 +93,8 @@ export function scrubQuery(database: Database, table: string, isContinued: boole
     ) ELSE 1 END`,
   );
   // The cast makes SQLite follow the overflow pages of a long value.
-  const lengths = columnsOf(database, table).map((column) => `length(CAST("${column}" AS BLOB))`);
-  return `SELECT ${key.join()}, max(0, ${lengths.join()}) AS longest,
+  const lengths = columnsOf(database, table).map((column) => `ifnull(length(CAST("${column}" AS BLOB)), 0)`);
+  return `SELECT ${key.join()}, ${lengths.join(' + ')} AS rowBytes,
       ${[`EXISTS (SELECT 1 FROM ${table} WHERE ${isSameRow})`, ...lookUps].join(' AND ')} AS isFound
     FROM ${table} AS scrubbed ${isContinued ? `WHERE (${key.join()}) > (${key.map(() => '?').join()})` : ''}
     ORDER BY ${key.join()} LIMIT ${SCRUBBED_ROWS_PER_STEP}`;
