@@ -301,6 +301,8 @@ export class BrokerBackend implements ServedBackend {
         true,
       requests,
       dataDirectory,
+      watermarks: this.options.broker?.diskWatermarks,
+      transfers: this.#transfers,
       logger,
     });
   }
@@ -322,7 +324,7 @@ export class BrokerBackend implements ServedBackend {
     if (dataDirectory === undefined) {
       throw new Error('Several brokers need a data directory each: start without --ephemeral.');
     }
-    const history = readModel && dataDirectory;
+    const history = readModel && { dataDirectory, reservedBytes: this.#neededDiskBytes };
     const { settings: configured, ...leadership } = cluster;
     const settings = { ...configured, directory: join(dataDirectory, 'nats') };
     const broker: JoiningBroker = {
@@ -363,7 +365,11 @@ export class BrokerBackend implements ServedBackend {
     const { dataDirectory, stopped } = this.options;
     const cluster = this.#cluster;
     if (cluster?.openPartition !== undefined && dataDirectory !== undefined) {
-      return startReplicaReadModels({ ...context, dataDirectory }, cluster, stopped);
+      return startReplicaReadModels(
+        { ...context, dataDirectory, transfers: this.#transfers },
+        cluster,
+        stopped,
+      );
     }
     const started = await startSingleBrokerReadModel(context);
     if (cluster !== undefined) started.readModel.onChange((change) => cluster.requests.publish(change));

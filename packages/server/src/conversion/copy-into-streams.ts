@@ -39,7 +39,7 @@ export async function copyIntoStreams(
     await transfers.track({ partitionId, kind: 'STATE' }, (report) =>
       copyStateAndLog(cluster, directory, partitionId, stopped, report),
     );
-    await storeImportedHistory(cluster, directory.path, partitionId);
+    await storeImportedHistory(cluster, directory.path, partitionId, { settings, logger });
   }
   const documents = new FileStorage(documentsDirectory(directory.path));
   await cluster.ensureDocuments();
