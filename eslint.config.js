@@ -46,7 +46,7 @@ const ALLOWED_IMPORTS = {
   api: ['protocol', 'identity'],
   'read-model': ['protocol', 'identity', 'runtime', 'xml', 'exporter-api', 'api'],
   rest: ['protocol', 'identity', 'runtime', 'gateway', 'api', 'read-model'],
-  /** Of `api` the types and the subpaths, of `testing` the types of what `grevy coverage` and `grevy replay --all` have found. Besides them `message-of` and `resource-name` of `@grevy/protocol`. */
+  /** Of `api` the types and the subpaths, of `testing` the types of what `grevy coverage` and `grevy replay --all` have found. Besides them `masked-placeholder`, `message-of` and `resource-name` of `@grevy/protocol`. */
   monitor: ['feel', 'forms', 'bpmn', 'api', 'testing'],
   'exporters/jsonl': ['protocol', 'exporter-api'],
   'exporters/debug': ['protocol', 'exporter-api'],

@@ -105,9 +105,13 @@ export async function useFeatures(
   await call('POST', '/grevy/jobs/retry-now', { jobType: 'unused' });
 
   // The key is not that of an incident, so the partition stores the command and rejects it.
-  const correct = () =>
-    send(server, 'POST', `/grevy/incidents/${cancelled.processInstanceKey}/correction`, { body: {} });
-  await expect.poll(correct, EVENTUALLY).toMatchObject({ status: 404 });
+  const correct = (body: object) =>
+    send(server, 'POST', `/grevy/incidents/${cancelled.processInstanceKey}/correction`, { body });
+  await expect.poll(() => correct({}), EVENTUALLY).toMatchObject({ status: 404 });
+  // The previous release has the route, and rejects these fields as unknown.
+  const choices = { otherIncidentKeys: [cancelled.userTaskKey], scopeId: name, refresh: ['count'] };
+  const outcomes = { ...NEW_ROUTE_OUTCOMES, released: { status: 400 }, upgraded: { status: 404 } };
+  await expect.poll(() => correct(choices), EVENTUALLY).toMatchObject(outcomes[stage]);
 
   const yearly = modelToXml(`process ${name}-yearly\n  start: startEvent timeCycle=R/P1Y`);
   await expect.poll(async () => (await deployed(server, yearly, 'yearly.bpmn')).status, EVENTUALLY).toBe(200);

@@ -94,3 +94,6 @@ export const DEFAULT_STEP_WAIT_MS = 10_000;
 
 /** The elements, and the variables, that such a wait may name. */
 export const MAX_NAMES_OF_STEP_WAIT = 100;
+
+/** The names in `refresh` of a correction. */
+export const MAX_REFRESHED_COPIES = 200;

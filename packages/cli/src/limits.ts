@@ -100,6 +100,10 @@ export const CLUSTER_UNREACHABLE_MS = 60_000;
 export const INCIDENT_WAIT_MS = 2_000;
 export const INCIDENT_POLL_MS = 100;
 
+/** `grevy resolve` checks so many resolved incidents with one search, and repeats the search so often while the read model is behind. */
+export const VERIFIED_INCIDENTS_PER_SEARCH = 500;
+export const RESOLUTION_POLLS = 30;
+
 /** Largest file of records that `grevy replay` reads, in bytes. */
 export const MAX_REPLAYED_BYTES = 256 * 1024 * 1024;
 

@@ -173,14 +173,40 @@ describe('grevy resolve', () => {
 
   it.each([
     [409, "Nothing was changed: 'iban'", "'iban'"],
-    [409, 'Finish the upgrade of the cluster', 'needs Grevy 1.3'],
-    [404, 'There is no endpoint at /v2/grevy/incidents/2/correction', 'needs Grevy 1.3'],
+    [409, 'Finish the upgrade of the cluster', 'needs Grevy 1.4'],
+    [404, 'There is no endpoint at /v2/grevy/incidents/2/correction', 'needs Grevy 1.4'],
   ])('retries nothing if the correction gets %i %s', async (status, detail, text) => {
     const { requests, exitCode, stderr } = await grevy('resolve process:order --yes --variables {"a":1}', {
       'POST /incidents/search': pageOf([INCIDENT]),
       'POST /grevy/incidents/2/correction': rejected(status, detail),
     });
     expect([exitCode, requests.length, stderr]).toEqual([1, 2, expect.stringContaining(text)]);
+  });
+
+  it.each([
+    [400, 'Request property [otherIncidentKeys] is unknown'],
+    [409, 'Finish the upgrade of the cluster'],
+  ])('corrects one by one during an upgrade (%i), and retries all or none', async (status, detail) => {
+    const { requests, stderr } = await grevy('resolve process:order --yes --variables {"a":1}', {
+      'POST /incidents/search': pageOf([INCIDENT, { ...INCIDENT, incidentKey: '4' }]),
+      'POST /grevy/incidents/2/correction': inTurn(rejected(status, detail), {}),
+      'POST /grevy/incidents/4/correction': rejected(409),
+    });
+    expect(requests.slice(1).map(([, body]) => body.otherIncidentKeys)).toEqual([
+      ['4'],
+      undefined,
+      undefined,
+    ]);
+    expect(stderr).toContain('corrected 1 of 2, and none was retried');
+  });
+
+  it('reports no success while the read model still shows the incident', async () => {
+    skipPauses();
+    const { exitCode, stderr } = await grevy('resolve process:order --yes', {
+      'POST /incidents/search': pageOf([{ ...INCIDENT, errorType: 'CONDITION_ERROR' }]),
+      'POST /incidents/2/resolution': {},
+    });
+    expect([exitCode, stderr]).toEqual([1, expect.stringContaining('its outcome is unknown')]);
   });
 
   it('retries while the server is busy, and groups the rejections with the commonest first', async () => {
@@ -193,8 +219,15 @@ describe('grevy resolve', () => {
       inTurn(rejected(503), {}),
     ];
     const result = await grevy('resolve process:order --yes', {
-      'POST /incidents/search': pageOf(
-        responses.map((_, key) => ({ ...INCIDENT, incidentKey: String(key), errorType: 'IO_MAPPING_ERROR' })),
+      'POST /incidents/search': inTurn(
+        pageOf(
+          responses.map((_, key) => ({
+            ...INCIDENT,
+            incidentKey: String(key),
+            errorType: 'IO_MAPPING_ERROR',
+          })),
+        ),
+        pageOf([]),
       ),
       ...Object.fromEntries(
         responses.map((response, key) => [`POST /incidents/${key}/resolution`, response]),
@@ -203,7 +236,7 @@ describe('grevy resolve', () => {
     expect([result.exitCode, result.lines, result.requests.length]).toEqual([
       1,
       ['Resolved 2 incidents.'],
-      8,
+      9,
     ]);
     expect(result.stderr).toMatch(
       /^grevy: 3 incidents could not be changed:\n +2, such as [12]: Gone.*\n +1, such as 0: No \(CODE\)\n$/,

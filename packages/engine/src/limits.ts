@@ -332,3 +332,9 @@ export const SCHEDULES_PER_PAGE = 100;
 
 /** The next runs that are shown of a schedule. */
 export const LISTED_RUNS = 3;
+
+/** A correction searches so many element instances for failed steps that were not selected, to refresh their copies too. */
+export const MAX_VISITED_CORRECTION_SCOPES = 20_000;
+
+/** A correction refreshes such steps only up to this share of a batch, so that they never make it too large. */
+export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;

@@ -34,18 +34,18 @@ class Scene extends InstanceScene {
     return this;
   }
 
-  correct(variables: object, localVariables = [], { key } = this.rows('incidents')[0]) {
+  correct(variables: object, fields = {}, { key } = this.rows('incidents')[0]) {
     return this.send('VARIABLE_DOCUMENT', 'CORRECT', key, {
       scopeKey: -1,
       variables: JSON.stringify(variables),
-      localVariables,
+      ...fields,
     });
   }
 
   /** Each correction is sent twice, as by a client that has lost the response. */
-  retry(variables: object) {
+  retry(variables: object, fields = {}) {
     for (const incident of this.rows('incidents')) {
-      for (const _ of [1, 2]) expect(this.correct(variables, [], incident).reason).toBeUndefined();
+      for (const _ of [1, 2]) expect(this.correct(variables, fields, incident).reason).toBeUndefined();
       if (incident.jobKey > 0) this.send('JOB', 'UPDATE_RETRIES', incident.jobKey, { retries: 1 });
       this.send('INCIDENT', 'RESOLVE', incident.key, {});
     }
@@ -54,9 +54,9 @@ class Scene extends InstanceScene {
     return this;
   }
 
-  refusalOf(variables: object) {
+  refusalOf(variables: object, fields = {}) {
     const from = this.records.length;
-    const { reason } = this.correct(variables);
+    const { reason } = this.correct(variables, fields);
     expect(this.records.slice(from).filter(({ recordType }) => recordType === 'EVENT')).toEqual([]);
     return reason;
   }
@@ -83,12 +83,7 @@ describe('a failed job', () => {
       { amount: 2 },
       { year: 2032 },
     ],
-    [
-      'a variable that is mapped to itself',
-      task('in.amount="=amount * 100"'),
-      { amount: 5 },
-      { amount: 500 },
-    ],
+    ['a variable that is mapped to itself', task('in.amount="=amount"'), { amount: 5 }, { amount: 5 }],
     ['a missing source', task('in.to="=other.iban"'), { other: NEW.payee }, { to: 'new' }],
     ['the source of a sub-process', inSubProcess(IBAN, task('in.to="=iban"')), NEW, { to: 'new' }],
     ['the input of a start listener', task(`${IBAN} listeners=start:check`), NEW, { iban: 'new' }],
@@ -113,12 +108,7 @@ describe('a failed job', () => {
     ['a random value', task('in.id="=payee.iban + uuid()"'), NEW, "'id' of 'pay'"],
     ['a string with a secret', task('in.url="=payee.iban + camunda.secrets.KEY"'), NEW, "'url' of 'pay'"],
     ['a mapping that would fail', task(`in.iban=${ASSERTED}`), { payee: {} }, "'iban' of 'pay'"],
-    [
-      'a value that its mapping would lose',
-      task('in.payee="=payee.iban"'),
-      { payee: 'new' },
-      "'payee' of 'pay'",
-    ],
+    ['the variable of a path', task(IBAN), { 'payee.iban': 'new' }, "the whole value of 'payee'"],
     [
       'what a caller has computed',
       called(`${IBAN} propagateAllParentVariables=false`),
@@ -147,15 +137,15 @@ describe('a failed job', () => {
   it('never loses the progress that its worker has stored in a copy', () => {
     const scene = new Scene(task(`${IBAN} in.left="=payee.parts"`)).fail({ left: 1 });
     expect(scene.refusalOf({ payee: { parts: 5 } })).toContain("'left' of 'pay'");
-    scene.correct(NEW);
-    scene.correct(NEW);
-    expect(scene.inputs).toMatchObject([{ iban: 'new', left: 1 }]);
+    expect(scene.refusalOf(NEW)).toContain("'left' of 'pay'");
+    expect(scene.retry({ ...NEW, left: 1 }).inputs).toMatchObject([{ iban: 'new', left: 1 }]);
   });
 
   it('takes values for its own scopes, which stay local', () => {
     const scene = new Scene(task(`${IBAN} in.to="=iban"`)).fail();
     const [job] = scene.rows('jobs');
-    const at = (scopeKey) => scene.correct({}, [{ scopeKey, variables: '{"iban":"new"}' }]);
+    const at = (scopeKey) =>
+      scene.correct({}, { localVariables: [{ scopeKey, variables: '{"iban":"new"}' }] });
     expect(at(scene.start('p')).rejectionType).toBe('INVALID_ARGUMENT');
     at(job.elementInstanceKey);
     expect(scene.inputs[0].to).toBe('new');
@@ -167,6 +157,83 @@ describe('a failed job', () => {
     scene.ban(scene.rows('jobs')[0].processInstanceKey);
     expect(scene.refusalOf(NEW)).toContain('banned');
   });
+});
+
+describe('namesakes', () => {
+  it.each([
+    ['1', 1],
+    ['amount * 100', 500],
+  ])('need a scope if a mapping computes one as %s', (source, afterOuterCorrection) => {
+    const failed = () => new Scene(task(`in.outer="=amount" in.amount="=${source}"`)).fail();
+    expect(failed().refusalOf({ amount: 5 })).toContain('--variable-scope p or --variable-scope pay');
+    expect(failed().refusalOf({ amount: 5 }, { scopeId: 'start' })).toContain('does not contain');
+    expect(failed().retry({ amount: 5 }, { scopeId: 'pay' }).inputs).toMatchObject([{ outer: 1, amount: 5 }]);
+    expect(failed().retry({ amount: 5 }, { scopeId: 'p' }).inputs).toMatchObject([
+      { outer: 5, amount: afterOuterCorrection },
+    ]);
+  });
+
+  it('need a scope once a copy has diverged', () => {
+    expect(new Scene(task('in.amount="=amount"')).fail({ amount: 2 }).refusalOf({ amount: 5 })).toContain(
+      'ambiguous',
+    );
+  });
+
+  it('are not overwritten for an activation that would compute its own', () => {
+    const scene = new Scene(task(`in.amount=${ASSERTED}`), { amount: 1 });
+    expect(scene.refusalOf({ amount: 5 })).toContain('ambiguous');
+    expect(scene.refusalOf({ amount: 5 }, { scopeId: 'pay' })).toContain('Correct its source');
+  });
+});
+
+describe('several incidents', () => {
+  const others = (scene) => ({
+    otherIncidentKeys: scene
+      .rows('incidents')
+      .slice(1)
+      .map(({ key }) => key),
+  });
+
+  it('can be corrected one by one', () => {
+    const scene = new Scene(task(`${LOOP} in.sum="=amount + loopCounter"`)).fail();
+    expect(scene.retry({ amount: 10 }).inputs).toMatchObject([{ sum: 11 }, { sum: 12 }]);
+  });
+
+  it.each([task(`${LOOP} ${IBAN}`), called(`${LOOP} ${IBAN}`)])(
+    'keep their different values (%#)',
+    (body) => {
+      const scene = new Scene(body).fail();
+      expect(scene.refusalOf({ iban: 'new' }, others(scene))).toContain('Select one incident');
+    },
+  );
+
+  it('must belong to one call hierarchy, in which none is banned', () => {
+    const scene = new Scene(task());
+    const second = scene.start('p');
+    expect(scene.fail().refusalOf(NEW, others(scene))).toContain('one process instance');
+    scene.ban(second);
+    expect(scene.refusalOf(NEW, others(scene))).toContain('banned');
+  });
+
+  it('can be thousands', { tags: 'long' }, () => {
+    const list = (prefix) => payees(...Array.from({ length: 2_000 }, (_, index) => prefix + index));
+    const scene = new Scene(task(`${LOOP} ${IBAN}`), list('old'), '8.9.0').fail();
+    expect(scene.correct(list('new'), others(scene)).reason).toBeUndefined();
+    expect(scene.lastValueOf('iban')).toBe('"new1999"');
+  });
+});
+
+it('asks about a copy whose source was set earlier, and computes it again on request', () => {
+  const scene = new Scene(
+    inSubProcess(IBAN, task('in.iban="=iban" in.id="=[amount, uuid()]" in.page="=0"')),
+  ).fail({ page: 3 });
+  expect(scene.correct({}).reason).toBeUndefined();
+  const [{ processInstanceKey: scopeKey }] = scene.rows('jobs');
+  scene.send('VARIABLE_DOCUMENT', 'UPDATE', -1, { scopeKey, variables: JSON.stringify(NEW) });
+  for (const variables of [{}, NEW, { payee: { iban: 'new', country: 'DE' } }])
+    expect(scene.refusalOf(variables)).toContain('again with --refresh iban (');
+  expect(scene.refusalOf({}, { refresh: ['amount'] })).toContain("'amount' cannot be refreshed");
+  expect(scene.retry({}, { refresh: ['iban'] }).inputs).toMatchObject([{ iban: 'new', page: 3 }]);
 });
 
 describe.each(['8.3.0', '8.9.0'])('a loop of %s', (platform) => {
@@ -181,7 +248,7 @@ describe.each(['8.3.0', '8.9.0'])('a loop of %s', (platform) => {
   it('takes a corrected item, and later items from a corrected list', () => {
     const scene = new Scene(inSubProcess(`${LOOP} loop.sequential=true`, task(IBAN)), OLD, platform);
     expect(scene.fail().retry(payees('x', 'y')).inputs).toMatchObject([{ iban: 'x' }]);
-    expect(scene.fail().retry(NEW).inputs).toMatchObject([{ iban: 'new' }]);
+    expect(scene.fail().retry(NEW, { scopeId: 'sub' }).inputs).toMatchObject([{ iban: 'new' }]);
     expect(scene.finish().inputs).toMatchObject([{ iban: 'y' }]);
   });
 
@@ -196,7 +263,8 @@ describe('a failed completion', () => {
   const OUTPUT = `out.account=${ASSERTED}`;
 
   it.each([task(OUTPUT), called(OUTPUT)])('takes a corrected result (%#)', (body) => {
-    expect(new Scene(body).finish({ payee: {} }).retry(NEW).lastValueOf('account')).toBe('"new"');
+    expect(new Scene(body).finish({ payee: {} }).refusalOf(NEW)).toContain('ambiguous');
+    expect(new Scene(body, {}).finish({ payee: {} }).retry(NEW).lastValueOf('account')).toBe('"new"');
   });
 
   it('keeps a result that was set locally', () => {
@@ -219,7 +287,7 @@ describe('a failed completion', () => {
   });
 
   it('names the output that an end listener would read', () => {
-    const scene = new Scene(task(`${OUTPUT} listeners=end:check`)).finish(OLD).fail();
+    const scene = new Scene(task(`${OUTPUT} listeners=end:check`), {}).finish(OLD).fail();
     expect(scene.refusalOf(NEW)).toContain("'account'");
     expect(scene.retry({ ...NEW, account: 'new' }).inputs).toMatchObject([{ ...NEW, account: 'new' }]);
   });

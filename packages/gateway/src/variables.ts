@@ -1,6 +1,8 @@
 /** The `variables` of requests. */
-import { type JsonDocument, parseDocument } from '@grevy/protocol';
+import { type Access, type JsonDocument, parseDocument } from '@grevy/protocol';
+import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
 import { invalidArgument } from './errors.js';
+import type { GatewaySettings } from './settings.js';
 
 /** The JSON text of a client, or a document that was read with the rest of its request and need not be checked again. */
 export type GivenVariables = string | { readonly document: JsonDocument };
@@ -14,4 +16,12 @@ export function parseVariables(given: GivenVariables): JsonDocument {
   const parsed = parseDocument(given);
   if (!parsed.ok) throw invalidArgument(parsed.message);
   return parsed.document;
+}
+
+/** Without masks, the placeholder is an ordinary string. */
+export function hasMaskedValues(variables: JsonDocument, access: Access, settings: GatewaySettings): boolean {
+  return (
+    [settings, access].some(({ maskedVariables = [] }) => maskedVariables.length > 0) &&
+    hasPlaceholder(variables)
+  );
 }

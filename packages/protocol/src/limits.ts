@@ -87,3 +87,6 @@ export const MAX_ERROR_ITEMS = 20;
 
 /** Levels of nested objects that are shown below a thrown object which is no `Error`. */
 export const MAX_THROWN_OBJECT_DEPTH = 2;
+
+/** The incidents of one correction. Their refreshed copies have to fit into one batch. */
+export const MAX_CORRECTED_INCIDENTS = 5_000;

@@ -238,6 +238,22 @@ describe('an order with an incident, a user task and a message', () => {
     expect(jobs[0].variables.total).toBe(given);
     expect(await admin.error('resolveIncident', { incidentKey: key })).toContain('NOT_FOUND');
   });
+
+  it('is not started with a placeholder, and reports an incident that returns', async () => {
+    const model = 'process limit\n start: startEvent\n t: serviceTask type="=kind"\n f: start -> t';
+    await deployed(server, modelToXml(model), 'limit.bpmn', ADMIN);
+    const start = { processDefinitionId: 'limit' };
+    expect(
+      await admin.error('createProcessInstance', { ...start, variables: { iban: '(hidden)' } }),
+    ).toContain('cannot be stored');
+    await admin.text('createProcessInstance', start);
+    const { incidentKey } = await first('searchIncidents', start);
+    const error = await admin.error('resolveIncident', { incidentKey, variables: { kind: 7 } });
+    const [, next] = /new incident (\d+)/.exec(error);
+    expect(
+      await admin.text('resolveIncident', { incidentKey: next, variables: { kind: 'a' }, scopeId: 'limit' }),
+    ).toBe('Done.');
+  });
 });
 
 describe('checkModels', () => {

@@ -314,7 +314,13 @@ function changing(program: Command, name: string, summary: string): Command {
     .command(name)
     .summary(summary)
     .argument('<key...>', 'key of an instance, incident or job, or search terms as for "grevy incidents"')
-    .option('--variables <json>', 'set these variables of the instance first: a JSON object, @FILE, or -')
+    .option('--variables <json>', 'correct these variables first: a JSON object, @FILE, or -')
+    .option('--variable-scope <id>', 'ID or key of the process or element whose variables are meant')
+    .option(
+      '--refresh <name>',
+      'compute this input or loop item again; can be repeated',
+      (name: string, names: readonly string[] = []) => [...names, name],
+    )
     .option('--dry-run', 'only show what would be done')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON');

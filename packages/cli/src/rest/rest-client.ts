@@ -18,6 +18,10 @@ export class RestFailure extends CommandFailure {
   ) {
     super(message);
   }
+
+  get isBusy(): boolean {
+    return this.status === 429 || this.status === 503;
+  }
 }
 
 export class RestClient {

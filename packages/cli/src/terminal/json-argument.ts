@@ -1,6 +1,7 @@
 /** Arguments that hold a JSON object: the text itself, `@FILE`, or `-` for standard input. */
 import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
 import { canonicalJson, parseDocument, type JsonDocument } from '@grevy/protocol';
+import { hasPlaceholder, PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 import { messageOf } from '@grevy/protocol/message-of';
 import { readAll } from '@grevy/runtime/memory';
 import { open, type FileHandle } from 'node:fs/promises';
@@ -26,6 +27,13 @@ export async function jsonObjectArgument(argument: string, option: string): Prom
     `${option} needs a JSON object such as '{"total": 5}', but got ${problemIn(text, parsed.message)}` +
       adviceFor(argument, option),
   );
+}
+
+/** `--variables` of a command that stores them as they are. */
+export async function variablesArgument(argument = '{}'): Promise<JsonDocument> {
+  const variables = await jsonObjectArgument(argument, '--variables');
+  if (hasPlaceholder(variables)) throw new UsageFailure(`--variables: ${PLACEHOLDER_REJECTION}`);
+  return variables;
 }
 
 function adviceFor(argument: string, option: string): string {

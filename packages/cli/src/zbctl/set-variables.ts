@@ -1,7 +1,7 @@
 /** `zbctl set variables`: sets variables of an element instance. */
 import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';
-import { variablesOf } from './variables.js';
+import { editedVariablesOf } from './variables.js';
 import type { ZbctlCommand } from './zbctl-command.js';
 
 export const setVariables: ZbctlCommand = {
@@ -22,7 +22,7 @@ export const setVariables: ZbctlCommand = {
   prepare: (args) => {
     const elementInstanceKey = singleKey(args);
     return async ({ client, flags }) => {
-      const variables = variablesOf(flags);
+      const variables = editedVariablesOf(flags);
       const response = await client.setVariables({
         elementInstanceKey,
         variables,

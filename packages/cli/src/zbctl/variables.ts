@@ -1,4 +1,5 @@
 /** The flag `--variables`: a JSON object, and for some commands a file that holds one. */
+import { hasPlaceholder, PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
 import { readFile } from 'node:fs/promises';
 import type { FlagValues } from '../terminal/flag-options.js';
@@ -23,21 +24,31 @@ export const VARIABLES_OR_FILE_FLAG: Flag = {
  * @throws ZbctlFailure
  */
 export function variablesOf(flags: FlagValues): string {
+  return withoutPlaceholder(editedVariablesOf(flags));
+}
+
+/** As `variablesOf`, for the command with which the server keeps masked values. */
+export function editedVariablesOf(flags: FlagValues): string {
   return checked(flags.text('variables'));
 }
 
 /** As `variablesOf`; a text that is no JSON object is the path of a file. */
 export async function variablesOrFileOf(flags: FlagValues): Promise<string> {
   const text = flags.text('variables');
-  if (problemOf(text) === undefined) return text;
+  if (problemOf(text) === undefined) return withoutPlaceholder(text);
   const content = await readFile(text).catch(() => undefined);
-  if (content !== undefined) return checked(decoded(content, text));
+  if (content !== undefined) return withoutPlaceholder(checked(decoded(content, text)));
   try {
     return checked(text);
   } catch (error) {
     if (!(error instanceof ZbctlFailure)) throw error;
     throw new ZbctlFailure(`invalid --variables passed. Invalid file or ${error.message}`);
   }
+}
+
+function withoutPlaceholder(variables: string): string {
+  if (hasPlaceholder(variables)) throw new ZbctlFailure(PLACEHOLDER_REJECTION);
+  return variables;
 }
 
 function decoded(content: Uint8Array, path: string): string {

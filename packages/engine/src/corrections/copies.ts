@@ -21,6 +21,8 @@ import { variableOf } from '../state/variable-scopes.js';
 export interface Copy {
   readonly name: string;
   readonly isLoopItem: boolean;
+  /** The FEEL text of the mapping's source, or the ID of the loop. */
+  readonly expression: string;
   /** The names of the variables from which the copy is computed. */
   readonly sources: readonly string[];
   /** Undefined if these variables give no value. */
@@ -31,6 +33,15 @@ export interface Copy {
 export function inputCopiesOf(scope: ElementContext): readonly Copy[] {
   return isFlowNode(scope) ? [...loopItemOf(scope), ...targetsOf(scope, scope.element.inputMappings)] : [];
 }
+
+/** Whether the activation of a scope reads a variable of this name from the scopes around it. */
+export function readsOuter(scope: ElementContext, name: string): boolean {
+  const first = inputCopiesOf(scope).find((copy) => copy.name === name || copy.sources.includes(name));
+  return first?.sources.includes(name) === true;
+}
+
+/** A model has one expression for all targets. Only corrections need them one by one, and do so for every item of a loop. */
+const COMPILED_TARGETS = new WeakMap<VariableMapping['targets'][number], ReturnType<typeof compile>>();
 
 export function targetsOf(scope: ElementContext, mapping: VariableMapping | undefined): readonly Copy[] {
   if (mapping === undefined) return [];
@@ -43,17 +54,28 @@ export function targetsOf(scope: ElementContext, mapping: VariableMapping | unde
       name === CAMUNDA_VARIABLE && variableOf(state, scope.key, name) === undefined
         ? camundaOfScope(state, scope.key, { named, textOf: secretReferenceOf })
         : variables(name);
-  return mapping.targets.map(({ name, source }) => {
-    const result = compile(source);
+  return mapping.targets.map((target) => {
+    const { name, source } = target;
+    const result = COMPILED_TARGETS.get(target) ?? compile(source);
+    COMPILED_TARGETS.set(target, result);
     return {
       name,
       isLoopItem: false,
+      expression: source.trim(),
       sources: (result.ok ? result.expression : mapping.compiled).freeNames,
       compute: (variables) =>
         result.ok ? valueOf(scope, result.expression, withSecrets(variables)) : undefined,
     };
   });
 }
+
+interface Collection {
+  readonly list: FeelValue | undefined;
+  texts?: ReadonlySet<JsonText | undefined>;
+}
+
+/** The items of a loop share the lookups of its body, so a correction evaluates the collection once for all of them. */
+const COLLECTIONS = new WeakMap<Lookup, Collection>();
 
 function loopItemOf(scope: ElementContext): readonly Copy[] {
   if (!isFlowNode(scope) || scope.element.flowScope.elementType !== 'MULTI_INSTANCE_BODY') return [];
@@ -62,17 +84,30 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
   const { state } = scope.processing;
   const current = state.localVariable(scope.key, name)?.value;
   const compute = (variables: Lookup): FeelValue | undefined => {
-    const list = valueOf(scope, inputCollection.compiled, variables);
+    const collection = COLLECTIONS.get(variables) ?? {
+      list: valueOf(scope, inputCollection.compiled, variables),
+    };
+    COLLECTIONS.set(variables, collection);
+    const { list } = collection;
     if (list === undefined || !isList(list)) return undefined;
     const item = list[state.instanceOf(scope.key).loopCounter - 1];
     if (textOf(scope, item) === current) return item;
+    collection.texts ??= new Set(list.map((other) => textOf(scope, other)));
     // After items were removed or reordered, the position may hold the item of another instance, which would be processed twice.
     const mayHaveMoved =
       list.length !== state.instanceOf(scope.value.flowScopeKey).loopCardinality ||
-      list.some((other) => textOf(scope, other) === current);
+      collection.texts.has(current);
     return mayHaveMoved ? undefined : item;
   };
-  return [{ name, isLoopItem: true, sources: inputCollection.compiled.freeNames, compute }];
+  return [
+    {
+      name,
+      isLoopItem: true,
+      expression: scope.element.id,
+      sources: inputCollection.compiled.freeNames,
+      compute,
+    },
+  ];
 }
 
 export function valueOf(

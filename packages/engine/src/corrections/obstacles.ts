@@ -1,52 +1,56 @@
-/** Finds what would keep a correction from the retried step. The texts name variables but no values, which may be masked. */
-import { documentEntries, EMPTY_DOCUMENT, type IncidentValue, keyToText } from '@grevy/protocol';
+/** Finds the obstacles that would keep a correction from the retried step. The texts name variables but no values, which may be masked. */
+import { documentEntries, EMPTY_DOCUMENT, type IncidentValue } from '@grevy/protocol';
 import { variablesOf } from '../behaviours/variables/expressions.js';
 import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { variableOf } from '../state/variable-scopes.js';
 import { type Copy, inputCopiesOf, targetsOf, textOf, valueOf } from './copies.js';
-import { type CorrectedVariables, withCorrections } from './corrected-scope.js';
-
-/** Whether resolving the incident computes the loop item and the input mappings again. */
-export function repeatsActivation(
-  { processing: { state }, key }: ElementContext,
-  { jobKey }: IncidentValue,
-): boolean {
-  return jobKey < 0 && state.instanceOf(key).state === 'ELEMENT_ACTIVATING';
-}
+import { type CorrectedVariables, type ScopeView, withCorrections } from './corrected-scope.js';
+import { type FailedStep, formatScope } from './failed-step.js';
 
 export function findObstacle(
-  step: ElementContext,
-  incident: IncidentValue,
+  { context: step, incident, repeatsActivation }: FailedStep,
+  around: ScopeView,
   corrected: CorrectedVariables,
 ): string | undefined {
   return (
     staleCopies(corrected) ??
-    (repeatsActivation(step, incident) ? repeatedInput(step, corrected) : undefined) ??
+    (repeatsActivation ? repeatedInput(step, around, corrected) : undefined) ??
     appliedOutput(step, incident, corrected) ??
     staleJobType(step, incident, corrected) ??
     submittedVariable(step, corrected)
   );
 }
 
+/** The monitor reads the names and the flags from this text, and lets the operator choose. */
 function staleCopies(corrected: CorrectedVariables): string | undefined {
-  const stale = [...corrected]
-    .filter(([, { value }]) => value === undefined)
-    .map(([name, { scope }]) => `'${name}' of '${scope.element.id}' (key ${keyToText(scope.key)})`);
+  const stale = [...corrected].filter(([, { value }]) => value === undefined);
   if (stale.length === 0) return undefined;
+  const names = stale.map(([name, { scope }]) => `'${name}' of ${formatScope(scope)}`);
+  const flags = stale.flatMap(([name, { isRefreshable }]) =>
+    isRefreshable === true ? `--refresh ${name}` : [],
+  );
+  const alternative =
+    flags.length > 0
+      ? `compute them again with ${flags.join(' ')} ("refresh" in the API)`
+      : 'set them in their scopes and retry without one';
   return (
-    `these local variables were computed from a corrected one, and cannot be refreshed safely: ${stale.join(', ')}. ` +
-    `Add their values to the correction, or set them in their scopes and retry without one`
+    `these local variables may be outdated, and cannot be refreshed safely: ${names.join(', ')}. ` +
+    `Add their values to the correction, or ${alternative}`
   );
 }
 
-function repeatedInput(step: ElementContext, corrected: CorrectedVariables): string | undefined {
+function repeatedInput(
+  step: ElementContext,
+  around: ScopeView,
+  corrected: CorrectedVariables,
+): string | undefined {
   const copies = inputCopiesOf(step);
   const item = copies.find(
     ({ isLoopItem, sources }) => isLoopItem && sources.some((name) => corrected.has(name)),
   );
   const keepsItems = step.processing.state.inputCollections.has(step.value.flowScopeKey);
-  if (keepsItems && item !== undefined && valueAfter(step, item, corrected) === undefined)
+  if (keepsItems && item !== undefined && item.compute(around.after) === undefined)
     return `the loop would keep its item '${item.name}'. Correct the collection without adding, removing or reordering items`;
   return overwrittenValue(step, copies, corrected);
 }
@@ -82,7 +86,7 @@ function appliedOutput(
   );
 }
 
-/** @param copies what the retry computes again */
+/** @param copies the copies that the retry computes again */
 function overwrittenValue(
   step: ElementContext,
   copies: readonly Copy[],

@@ -1,143 +1,103 @@
-/** Follows a correction from the outermost calling process down to the step with the incident (spec 13 §9.7, ADR 312). */
+/** Plans all writes of a correction before the first one, so that a rejection changes nothing (spec 13 §9.7, ADR 312). */
 import type { MultiInstanceBody } from '@grevy/bpmn';
-import {
-  documentEntries,
-  type DocumentEntry,
-  EMPTY_DOCUMENT,
-  type IncidentValue,
-  type Key,
-  keyToText,
-  type ValueOf,
-} from '@grevy/protocol';
+import { EMPTY_DOCUMENT, type IncidentValue, type JsonText, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
-import { ELEMENTS } from '../elements/registry.js';
-import { contextOf } from '../elements/transitions.js';
 import type { Processing } from '../kernel/processing.js';
 import { Rejection } from '../kernel/rejection.js';
-import { type CorrectedVariables, correctHiding, correctScope } from './corrected-scope.js';
-import { findObstacle, repeatsActivation } from './obstacles.js';
+import { MAX_UNSELECTED_CORRECTION_SHARE } from '../limits.js';
+import { type FailedStep, failedStepOf, failedStepsIn } from './failed-step.js';
+import { type CorrectedScope, Propagation } from './propagation.js';
+import { Targets } from './targets.js';
 
-export interface CorrectionPlan {
-  /** By scope, outermost first. All are in the incident's own process instance. */
-  readonly writes: ReadonlyMap<Key, readonly DocumentEntry[]>;
-  /** The loops around the step whose input collection reads a corrected variable. */
-  readonly loops: readonly ElementContext<MultiInstanceBody>[];
+/** An estimate of the two records that write a variable, without its value. */
+const BYTES_PER_WRITE = 300;
+
+export class CorrectionPlan {
+  /** By the key of the scope. A scope comes before the scopes inside it. */
+  readonly writes = new Map<Key, Map<string, JsonText>>();
+  /** The loops whose input collection reads a corrected variable. */
+  readonly loops = new Map<Key, ElementContext<MultiInstanceBody>>();
+  readonly changedScopes = new Set<Key>();
+  #estimatedBytes = 0;
+
+  /** @returns false if the plan would exceed `maxBytes`; nothing is added then */
+  add(path: readonly CorrectedScope[], maxBytes = Infinity): boolean {
+    const writes = path.flatMap(({ scope: { key }, corrected }) =>
+      [...corrected].flatMap(([name, { scope, value, previous, isGiven }]) => {
+        const isNew = scope.key === key && this.writes.get(key)?.has(name) !== true;
+        return isNew && value !== undefined && (isGiven || value !== previous)
+          ? { key, name, value, previous }
+          : [];
+      }),
+    );
+    const bytes = writes.reduce(
+      (sum, { value }) => sum + BYTES_PER_WRITE + 2 * value.length,
+      this.#estimatedBytes,
+    );
+    if (bytes > maxBytes) return false;
+    this.#estimatedBytes = bytes;
+    for (const { key, name, value, previous } of writes) {
+      this.writes.set(key, (this.writes.get(key) ?? new Map<string, JsonText>()).set(name, value));
+      if (value !== previous) this.changedScopes.add(key);
+    }
+    for (const { scope, corrected } of path) {
+      const { element } = scope;
+      if (element.elementType !== 'MULTI_INSTANCE_BODY') continue;
+      const collection = element.loop.inputCollection;
+      if (collection.kind === 'feel' && collection.compiled.freeNames.some((name) => corrected.has(name)))
+        this.loops.set(scope.key, { ...scope, element });
+    }
+    return true;
+  }
 }
 
 export function planCorrection(
   processing: Processing,
-  incident: IncidentValue,
-  { variables, localVariables }: ValueOf<'VARIABLE_DOCUMENT'>,
+  incidents: readonly IncidentValue[],
+  correction: ValueOf<'VARIABLE_DOCUMENT'>,
 ): CorrectionPlan | Rejection {
-  const { state } = processing;
-  const { processInstanceKey } = incident;
-  const scopes = scopesDownTo(processing, incident.elementInstanceKey);
-  const step = scopes.at(-1);
-  if (step === undefined)
-    return new Rejection(
-      'INVALID_STATE',
-      `Expected to correct the variables of '${incident.elementId}', but the element or its definition is gone`,
-    );
-  const isOwn = ({ value }: ElementContext) => value.processInstanceKey === processInstanceKey;
-  const documents = [{ scopeKey: processInstanceKey, variables }, ...localVariables];
-  const foreign = documents.find(
-    ({ scopeKey }) => !scopes.some((scope) => scope.key === scopeKey && isOwn(scope)),
-  );
-  if (foreign !== undefined)
-    return new Rejection(
-      'INVALID_ARGUMENT',
-      `Expected the scope with key '${keyToText(foreign.scopeKey)}' to be the element with the incident or to contain it`,
-    );
-
-  const permittedIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
-  const corrected: CorrectedVariables = new Map();
-  const writes = new Map<Key, readonly DocumentEntry[]>();
-  const loops: ElementContext<MultiInstanceBody>[] = [];
-  for (const [index, scope] of scopes.entries()) {
-    const { element, key, value } = scope;
-    const isProcess = element.elementType === 'PROCESS';
-    if (isProcess) enterProcess(scope, scopes[index - 1], corrected);
-    // A calling process is not changed. Assuming the values there shows which inputs of the called process are stale.
-    const given = documents.filter(({ scopeKey }) => scopeKey === (isProcess ? processInstanceKey : key));
-    for (const [name, text] of given.flatMap((each) => documentEntries(each.variables)))
-      corrected.set(name, {
-        value: text,
-        previous: state.localVariable(key, name)?.value,
-        isGiven: true,
-        scope,
-      });
-
-    if (scope === step) correctStep(step, incident, corrected);
-    else correctScope(scope, corrected, permittedIds?.includes(value.bpmnProcessId) ?? true);
-    if (!isOwn(scope)) continue;
-    const entries = [...corrected].flatMap(([name, variable]): DocumentEntry[] =>
-      variable.scope === scope && variable.value !== undefined ? [[name, variable.value]] : [],
-    );
-    if (entries.length > 0) writes.set(key, entries);
-    if (element.elementType === 'MULTI_INSTANCE_BODY' && readsAny(element, corrected))
-      loops.push({ ...scope, element });
-  }
-  const obstacle = findObstacle(step, incident, corrected);
-  return obstacle === undefined
-    ? { writes, loops }
-    : new Rejection(
+  const steps: FailedStep[] = [];
+  for (const incident of incidents) {
+    const step = failedStepOf(processing, incident);
+    if (step === undefined)
+      return new Rejection(
         'INVALID_STATE',
-        `Nothing was changed. The correction would not reach '${step.element.id}', because ${obstacle}`,
+        `Expected to correct the variables of '${incident.elementId}', but the element or its definition is gone`,
       );
-}
-
-function scopesDownTo(processing: Processing, key: Key): readonly ElementContext[] {
-  const { state } = processing;
-  const scopes: ElementContext[] = [];
-  let instance = state.elementInstances.get(key);
-  while (instance !== undefined && !state.hasLostDefinition(instance.value)) {
-    scopes.push(contextOf(processing, ELEMENTS, instance.key, instance.value));
-    instance = state.elementInstances.get(
-      state.parentScopeOf(instance.key) ?? instance.value.parentElementInstanceKey,
-    );
+    steps.push(step);
   }
-  return scopes.reverse();
+  const targets = Targets.find(steps, correction);
+  if (targets instanceof Rejection) return targets;
+
+  const { variables, localVariables, refresh } = correction;
+  const isEmpty = variables === EMPTY_DOCUMENT && localVariables.length + refresh.length === 0;
+  const propagation = new Propagation(targets, isEmpty);
+  const plan = new CorrectionPlan();
+  for (const step of steps) {
+    const path = propagation.follow(step, true);
+    if (typeof path === 'string')
+      return new Rejection(
+        'INVALID_STATE',
+        `Nothing was changed. The correction would not reach '${step.context.element.id}', because ${path}`,
+      );
+    plan.add(path);
+  }
+  processing.expressionBudget.withShare(2, () => addUnselectedSteps(processing, steps, propagation, plan));
+  return plan;
 }
 
-/** A name may mean something else in the caller, so what the caller has computed from it is never refreshed. */
-function enterProcess(
-  scope: ElementContext,
-  call: ElementContext | undefined,
-  corrected: CorrectedVariables,
+/** Once a source has changed, a later correction could no longer tell the copies of other failed steps from a worker's changes. */
+function addUnselectedSteps(
+  processing: Processing,
+  selected: readonly FailedStep[],
+  propagation: Propagation,
+  plan: CorrectionPlan,
 ): void {
-  const passesAll = call?.element.elementType === 'CALL_ACTIVITY' && call.element.propagateAllParentVariables;
-  for (const [name, passed] of corrected) {
-    const previous = scope.processing.state.localVariable(scope.key, name)?.value;
-    const isReceived = previous !== undefined && (passesAll || passed.scope === call);
-    if (!isReceived || passed.value === passed.previous) corrected.delete(name);
-    else
-      corrected.set(name, {
-        value: passed.value === previous ? previous : undefined,
-        previous,
-        isGiven: false,
-        scope,
-      });
+  const selectedKeys = new Set(selected.map(({ context }) => context.key));
+  const maxBytes = processing.environment.limits.maxBatchBytes * MAX_UNSELECTED_CORRECTION_SHARE;
+  for (const step of failedStepsIn(processing, [...plan.changedScopes])) {
+    if (selectedKeys.has(step.context.key)) continue;
+    const path = propagation.follow(step, false);
+    if (typeof path !== 'string' && !plan.add(path, maxBytes)) return;
   }
-}
-
-function correctStep(step: ElementContext, incident: IncidentValue, corrected: CorrectedVariables): void {
-  if (repeatsActivation(step, incident)) {
-    for (const name of corrected.keys()) correctHiding(step, corrected, name);
-    return;
-  }
-  // A value for a variable of the step's result corrects that result, and not the inputs from which the result came.
-  const result = step.processing.state.ownEventTrigger(step.key)?.variables ?? EMPTY_DOCUMENT;
-  const ofResult = documentEntries(result).map(([name]) => [name, corrected.get(name)] as const);
-  for (const [name] of ofResult) corrected.delete(name);
-  correctScope(step, corrected, true);
-  for (const [name, variable] of ofResult) {
-    if (variable?.isGiven === true) corrected.set(name, { ...variable, scope: step });
-    else corrected.delete(name);
-  }
-}
-
-function readsAny({ loop: { inputCollection } }: MultiInstanceBody, corrected: CorrectedVariables): boolean {
-  return (
-    inputCollection.kind === 'feel' && inputCollection.compiled.freeNames.some((name) => corrected.has(name))
-  );
 }

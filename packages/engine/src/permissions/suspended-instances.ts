@@ -65,7 +65,10 @@ export function elementsChangedBy(
     case 'AD_HOC_SUB_PROCESS_INSTRUCTION':
       return [instanceWith(state, command.value.adHocSubProcessInstanceKey)];
     case 'VARIABLE_DOCUMENT':
-      if (command.intent === 'CORRECT') return [state.incidents.get(command.key)?.value];
+      if (command.intent === 'CORRECT')
+        return [command.key, ...command.value.otherIncidentKeys].map(
+          (key) => state.incidents.get(key)?.value,
+        );
       // The variables of a user task are an update of the task, which calls its listeners.
       return [state.userTasks.ofElement(command.value.scopeKey)?.value];
     case 'PROCESS_INSTANCE_MODIFICATION': {

@@ -1,27 +1,38 @@
-/** Sets variables so that the step with an incident reads them when it is retried. */
-import { NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
+/** Sets variables so that the steps with incidents read them when they are retried. */
+import { type Key, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
 import { invalidArgument } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
-import { parseVariables } from '../variables.js';
+import { hasMaskedValues, parseVariables } from '../variables.js';
 
 export interface CorrectVariables extends Referenced {
   readonly incidentKey: GivenKey;
-  /** For the incident's process instance. */
+  readonly otherIncidentKeys: readonly GivenKey[];
+  /** The ID of the element or process whose `variables` are meant. If it is empty, the engine finds their scopes. */
+  readonly scopeId: string;
+  readonly refresh: readonly string[];
   readonly variables: string;
   readonly localVariables: readonly { readonly scopeKey: GivenKey; readonly variables: string }[];
 }
 
 export const correctVariables: UnaryCommand<CorrectVariables> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: (request, caller, { commands }) => {
+  execute: (request, caller, { commands, settings }) => {
+    const variables = parseVariables(request.variables);
+    const localVariables = request.localVariables.map((local) => ({
+      scopeKey: possibleKey(local.scopeKey, 'scope'),
+      variables: parseVariables(local.variables),
+    }));
     const value = VALUE_TYPES.VARIABLE_DOCUMENT.value.create({
       scopeKey: NO_KEY,
-      variables: parseVariables(request.variables),
-      localVariables: request.localVariables.map(({ scopeKey, variables }) => {
-        if (typeof scopeKey !== 'number') throw invalidArgument(`No scope has the key '${scopeKey}'`);
-        return { scopeKey, variables: parseVariables(variables) };
-      }),
+      variables,
+      localVariables,
+      otherIncidentKeys: request.otherIncidentKeys.map((key) => possibleKey(key, 'incident')),
+      scopeId: request.scopeId,
+      refresh: request.refresh,
+      keepsMaskedValues: [{ variables }, ...localVariables].some((each) =>
+        hasMaskedValues(each.variables, caller.access, settings),
+      ),
     });
     return commands.sendByKey(
       {
@@ -40,3 +51,8 @@ export const correctVariables: UnaryCommand<CorrectVariables> = {
     );
   },
 };
+
+function possibleKey(key: GivenKey, entity: string): Key {
+  if (typeof key !== 'number') throw invalidArgument(`No ${entity} has the key '${key}'`);
+  return key;
+}

@@ -2,7 +2,7 @@
 import { type Key, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
 import type { GivenKey } from '../given-key.js';
-import { parseVariables } from '../variables.js';
+import { hasMaskedValues, parseVariables } from '../variables.js';
 
 export interface SetVariables extends Referenced {
   readonly elementInstanceKey: GivenKey;
@@ -12,8 +12,9 @@ export interface SetVariables extends Referenced {
 
 export const setVariables: UnaryCommand<SetVariables, { readonly key: Key }> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: (request, caller, { commands }) => {
+  execute: (request, caller, { commands, settings }) => {
     const variables = parseVariables(request.variables);
+    const keepsMaskedValues = hasMaskedValues(variables, caller.access, settings);
     const updateSemantics = request.local ? 'LOCAL' : 'PROPAGATE';
     return commands.sendByKey(
       {
@@ -22,7 +23,12 @@ export const setVariables: UnaryCommand<SetVariables, { readonly key: Key }> = {
         keyOfRecord: 'none',
         operationReference: request.operationReference,
         valueFor: (scopeKey) =>
-          VALUE_TYPES.VARIABLE_DOCUMENT.value.create({ scopeKey, updateSemantics, variables }),
+          VALUE_TYPES.VARIABLE_DOCUMENT.value.create({
+            scopeKey,
+            updateSemantics,
+            variables,
+            keepsMaskedValues,
+          }),
         unknownKey: (elementInstanceKey) => ({
           rejectionType: 'NOT_FOUND',
           reason: `Expected to update variables for element with key '${elementInstanceKey}', but no such element was found`,

@@ -1,6 +1,5 @@
 /** Assigns, updates and completes user tasks (spec 31 §4). Each command is answered once the listeners of the task are done. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
-import { PLACEHOLDER } from '@grevy/forms';
 import {
   ALL_PERMISSIONS,
   EMPTY_DOCUMENT,
@@ -11,6 +10,7 @@ import {
   perResource,
   VALUE_TYPES,
 } from '@grevy/protocol';
+import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
 import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
@@ -137,7 +137,7 @@ export const completeUserTask: UnaryCommand<CompleteUserTask> = {
       if (!(error instanceof UpgradeNotFinishedError)) throw error;
       if (request.keptValues !== undefined) {
         // An older broker would store the placeholders. Without any, it only cannot validate the masked values.
-        if (parseVariables(request.variables).includes(JSON.stringify(PLACEHOLDER))) throw error;
+        if (hasPlaceholder(parseVariables(request.variables))) throw error;
         return completeUserTask.execute({ ...request, keptValues: undefined }, caller, services);
       }
       // As long as older brokers run, every task is a job.

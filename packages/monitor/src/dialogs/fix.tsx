@@ -1,28 +1,33 @@
 /** Fix and retry: change or add the variables that an incident comes from, then try again. */
-import type { SearchPage, Variable, WaitingReason, WaitState } from '@grevy/api';
-import { incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
+import type { SearchPage, Variable, WaitState } from '@grevy/api';
+import { incidentInPlainWords } from '@grevy/api/plain-words';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Icon } from '../parts/icon.js';
-import { JsonText, jsonOf } from '../server/json-text.js';
+import { jsonOf } from '../server/json-text.js';
 import { get, post, send } from '../server/request.js';
-import { callText, commandLine } from '../format/commands.js';
-import { typeChangeOf, validationErrorOf, HIDDEN } from '../format/json.js';
+import { callText } from '../format/commands.js';
+import { typeChangeOf, validationErrorOf, validationErrorOfNewValue, HIDDEN } from '../format/json.js';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { ActionFoot } from './action-foot.js';
+import {
+  commandsOf,
+  correctionPathOf,
+  hasFailedAgain,
+  type IncidentReason,
+  stepsOf,
+} from './fix-requests.js';
 import { missingVariablesIn, type NamedVariable, rangeOfField, variableNamedBy } from './named-variable.js';
 import { isBlank, nameErrorOf, type NewVariable, NewVariableFields } from './new-variable.js';
-
-type Incident = Extract<WaitingReason, { kind: 'INCIDENT' }>;
+import { OutdatedCopies, outdatedCopiesIn, type OutdatedCopy } from './outdated-copies.js';
 
 interface Field {
   readonly name: string;
-  /** Where it is set. */
   readonly scopeKey: string;
   readonly isMissing: boolean;
   readonly isHidden: boolean;
@@ -30,12 +35,6 @@ interface Field {
   readonly named?: NamedVariable;
   readonly old: string;
   readonly value: string;
-}
-
-interface Step {
-  readonly method: 'POST' | 'PUT' | 'PATCH';
-  readonly path: string;
-  readonly body: object;
 }
 
 const MAX_FIELDS = 500;
@@ -48,7 +47,7 @@ interface FixProps {
   /** Names of scopes by their key. */
   readonly scopes: ReadonlyMap<string, string>;
   /** Undefined only changes variables. */
-  readonly place: (WaitState & { readonly reason: Incident }) | undefined;
+  readonly place: (WaitState & { readonly reason: IncidentReason }) | undefined;
   /** Whether it opens with the fields of a new variable. */
   readonly isAdding: boolean;
   readonly hasIncident: boolean;
@@ -68,6 +67,7 @@ export function Fix({
   const [fields, setFields] = useState<readonly Field[]>();
   const [problem, setProblem] = useState<string>();
   const [tries, setTries] = useState(1);
+  const [outdated, setOutdated] = useState<readonly OutdatedCopy[]>([]);
   useEffect(() => {
     fieldsOf(processInstanceKey, scopes).then(
       (known) =>
@@ -77,7 +77,7 @@ export function Fix({
       (error: unknown) => setProblem(formatRejection(error)),
     );
   }, []);
-  // They come after the dialog, which has nothing better to begin with until then.
+  // The fields arrive after the dialog has opened, so the first one gets the focus only now.
   useEffect(() => {
     const [first] = fields ?? [];
     if (first === undefined || isAdding) return;
@@ -91,11 +91,43 @@ export function Fix({
   const nameError = (variable: NewVariable) => nameErrorOf(variable, [...(fields ?? []), ...added]);
   const written = [...changed, ...added.map((each) => ({ ...each, name: each.name.trim() }))];
   const isWrong =
-    written.some(({ value }) => validationErrorOf(value) !== undefined) ||
+    changed.some(({ value }) => validationErrorOf(value) !== undefined) ||
+    added.some(({ value }) => validationErrorOfNewValue(value) !== undefined) ||
     added.some((each) => fields === undefined || nameError(each) !== undefined);
   const isMissing = (fields ?? []).some(({ isMissing, value }) => isMissing && value === '');
-  const steps = stepsOf(isWrong ? [] : written, place?.reason, tries);
+  const copies = outdated.filter((copy) => !isAmong(written, copy));
+  const chosen = (choice: OutdatedCopy['choice']) => copies.filter((copy) => copy.choice === choice);
+  const kept = (fields ?? [])
+    .filter((field) => isAmong(chosen('keep'), field))
+    .map((field) => (field.isHidden ? { ...field, value: HIDDEN } : field));
+  const repair = {
+    variables: isWrong ? [] : [...written, ...kept],
+    refresh: chosen('refresh').map((copy) => copy.name),
+    incident: place?.reason,
+    retries: tries,
+  };
+  const steps = stepsOf(repair);
   const name = place?.elementName ?? '';
+  const unaskedIn = (error: unknown) =>
+    outdatedCopiesIn(error).filter((copy) => !isAmong([...written, ...outdated], copy));
+  const submit = async () => {
+    try {
+      // An empty correction finds the copies whose sources were edited earlier. Copies exist only in inner scopes.
+      if (place !== undefined && fields?.every(({ scopeKey }) => scopeKey === processInstanceKey) !== true)
+        await send('POST', correctionPathOf(place.reason), {}).catch((error: unknown) => {
+          if (outdatedCopiesIn(error).length === 0 || unaskedIn(error).length > 0) throw error;
+        });
+      for (const { method, path, body } of steps) await send(method, path, body);
+    } catch (error) {
+      if (unaskedIn(error).length === 0) throw error;
+      setOutdated([...outdated, ...unaskedIn(error)]);
+      return undefined;
+    }
+    if (place === undefined) return { text: 'Variables saved.' };
+    // If the search fails, "Retrying" is still true, and the page shows the outcome.
+    const isBack = await hasFailedAgain(place.reason).catch(() => false);
+    return { text: isBack ? `${name} failed again, and has a new incident.` : `Retrying ${name}.` };
+  };
   const title =
     place !== undefined ? `Fix and retry ${name}` : isAdding ? 'Add a variable' : 'Edit variables';
   return (
@@ -106,12 +138,8 @@ export function Fix({
           effect={effectOf(place === undefined ? undefined : tries, changed, added, fields?.length ?? 0)}
           action={place !== undefined ? 'Retry' : 'Save'}
           needs={NEEDS.updateInstance(processId)}
-          isReady={!isWrong && (place !== undefined || written.length > 0)}
-          send={async () => {
-            if (isWrong) return undefined;
-            for (const { method, path, body } of steps) await send(method, path, body);
-            return { text: place === undefined ? 'Variables saved.' : `Retrying ${name}.` };
-          }}
+          isReady={!isWrong && chosen(undefined).length === 0 && (place !== undefined || written.length > 0)}
+          send={async () => (isWrong ? undefined : submit())}
         />
       }
     >
@@ -122,9 +150,16 @@ export function Fix({
       )}
       {place === undefined && hasIncident && (
         <p class="soft">
-          A failed step keeps its copies of these variables. To refresh them too, use Fix and retry.
+          Failed steps and called instances keep their copies of these variables. To correct a failed step,
+          change the values in its Fix and retry instead.
         </p>
       )}
+      <OutdatedCopies
+        copies={copies}
+        onChoose={(copy, choice) =>
+          setOutdated(outdated.map((each) => (each === copy ? { ...copy, choice } : each)))
+        }
+      />
       {problem !== undefined && <p class="red">{problem}</p>}
       {[...new Set(fields?.map(({ scopeKey }) => scopeKey))].map((scopeKey, number) => (
         <Scope
@@ -166,12 +201,18 @@ export function Fix({
       )}
       {steps.length > 0 && (
         <SameAs
-          command={commandsOf(isWrong ? [] : written, place?.reason, tries, processInstanceKey).join('\n')}
+          command={commandsOf(repair, [...scopes.keys()]).join('\n')}
           call={steps.map(({ method, path, body }) => callText(method, path, jsonOf(body))).join('\n\n')}
         />
       )}
     </Dialog>
   );
+}
+
+type VariableId = Pick<Field, 'name' | 'scopeKey'>;
+
+function isAmong(variables: readonly VariableId[], { name, scopeKey }: VariableId): boolean {
+  return variables.some((each) => each.name === name && each.scopeKey === scopeKey);
 }
 
 function selectValue(input: HTMLInputElement | HTMLTextAreaElement, named: NamedVariable | undefined): void {
@@ -304,8 +345,8 @@ async function fieldsOf(
   return whole
     .sort((a, b) => order.indexOf(a.scopeKey) - order.indexOf(b.scopeKey))
     .map(({ name, scopeKey, value: text }): Field => {
-      // A hidden value stays as it is unless somebody types another one.
-      const isHidden = text.includes(HIDDEN);
+      // A masked value stays unless somebody types another one. The server also keeps the masked fields of an edited object.
+      const isHidden = text === HIDDEN;
       const value = isHidden ? '' : text;
       return { name, scopeKey, isMissing: false, isHidden, old: value, value };
     });
@@ -314,7 +355,7 @@ async function fieldsOf(
 /** Adds the variables that the error calls missing, and puts them first; without any, the variable that the error names. */
 function withNamedFirst(
   known: readonly Field[],
-  incident: Incident,
+  incident: IncidentReason,
   expressions: readonly string[],
   scopeKey: string,
 ): readonly Field[] {
@@ -326,66 +367,6 @@ function withNamedFirst(
   const first = known.find(({ name }) => name === named?.name);
   if (named === undefined || first === undefined) return known;
   return [{ ...first, named }, ...known.filter((field) => field !== first)];
-}
-
-function stepsOf(
-  changed: readonly NewVariable[],
-  incident: Incident | undefined,
-  retries: number,
-): readonly Step[] {
-  const localVariables = byScope(changed);
-  if (incident === undefined) {
-    return localVariables.map(({ scopeKey, variables }) => ({
-      method: 'PUT',
-      path: `/element-instances/${scopeKey}/variables`,
-      body: { variables, local: true },
-    }));
-  }
-  const { jobKey, incidentKey } = incident;
-  const steps: Step[] = [];
-  if (changed.length > 0)
-    steps.push({
-      method: 'POST',
-      path: `/grevy/incidents/${incidentKey}/correction`,
-      body: { localVariables },
-    });
-  if (jobKey !== null)
-    steps.push({ method: 'PATCH', path: `/jobs/${jobKey}`, body: { changeset: { retries } } });
-  return [...steps, { method: 'POST', path: `/incidents/${incidentKey}/resolution`, body: {} }];
-}
-
-/** The command line corrects variables from the process instance down, so those of inner scopes are set before. */
-function commandsOf(
-  changed: readonly NewVariable[],
-  incident: Incident | undefined,
-  retries: number,
-  processInstanceKey: string,
-): readonly string[] {
-  const scopes = byScope(changed);
-  const corrected = incident && scopes.find(({ scopeKey }) => scopeKey === processInstanceKey);
-  const updates = scopes
-    .filter((scope) => scope !== corrected)
-    .map(({ scopeKey, variables }) =>
-      commandLine('set', 'variables', scopeKey, '--local', '--variables', jsonOf(variables)),
-    );
-  if (incident === undefined) return updates;
-  const { incidentKey } = incident;
-  const retry =
-    retries > 1 && isOutOfRetries(incident.errorType)
-      ? ['retry', incidentKey, '--retries', String(retries)]
-      : ['resolve', incidentKey];
-  const flags = corrected === undefined ? [] : ['--variables', jsonOf(corrected.variables)];
-  return [...updates, commandLine(...retry, ...flags)];
-}
-
-function byScope(changed: readonly NewVariable[]) {
-  return [...new Set(changed.map((field) => field.scopeKey))].map((scopeKey) => {
-    const ofScope = changed.filter((field) => field.scopeKey === scopeKey);
-    return {
-      scopeKey,
-      variables: Object.fromEntries(ofScope.map(({ name, value }) => [name, new JsonText(value)])),
-    };
-  });
 }
 
 function effectOf(

@@ -1,6 +1,6 @@
 /** The fields for a variable that an instance does not have yet. */
 import { useEffect, useRef } from 'preact/hooks';
-import { validationErrorOf } from '../format/json.js';
+import { validationErrorOfNewValue } from '../format/json.js';
 import { TextField } from './variables-field.js';
 
 export interface NewVariable {
@@ -19,6 +19,8 @@ export function isBlank({ name, value }: NewVariable): boolean {
 export function nameErrorOf(variable: NewVariable, all: readonly NewVariable[]): string | undefined {
   const name = variable.name.trim();
   if (name === '') return 'Enter a name.';
+  const parent = all.find((each) => ['.', '['].some((mark) => name.startsWith(each.name + mark)));
+  if (parent !== undefined) return `To change a field, edit the variable ${parent.name}.`;
   const namesakes = all.filter((each) => each.scopeKey === variable.scopeKey && each.name.trim() === name);
   return namesakes.length > 1 ? 'A variable with this name already exists.' : undefined;
 }
@@ -46,7 +48,7 @@ export function NewVariableFields({ variable, nameError, scopes, onChange }: New
       <TextField
         name="Value"
         value={variable.value}
-        validationError={variable.value === '' ? undefined : validationErrorOf(variable.value)}
+        validationError={variable.value === '' ? undefined : validationErrorOfNewValue(variable.value)}
         onChange={(value) => onChange({ ...variable, value })}
       />
       {scopes.size > 1 && (

@@ -7,7 +7,12 @@ import { Dialog } from '../parts/dialog.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
 import { get, post } from '../server/request.js';
 import { callText, commandInTenant } from '../format/commands.js';
-import { validationErrorOf, validationErrorOfVariables, HIDDEN } from '../format/json.js';
+import {
+  validationErrorOf,
+  validationErrorOfNewValue,
+  validationErrorOfVariables,
+  HIDDEN,
+} from '../format/json.js';
 import { formatRejection } from '../format/rejections.js';
 import { startFormOf } from '../forms/form-content.js';
 import { collectFrom } from '../forms/form-view.js';
@@ -99,7 +104,7 @@ function StartWithVariables({ definition, example = '{}', opensIt = false }: Sta
   const isForm = fields.length > 0;
   const variables = isForm ? objectText(fields) : text;
   const isWrong = isForm
-    ? fields.some(({ value }) => validationErrorOf(value) !== undefined)
+    ? fields.some(({ value }) => validationErrorOfNewValue(value) !== undefined)
     : validationErrorOfVariables(text) !== undefined;
   const body = {
     processDefinitionKey,
@@ -154,7 +159,7 @@ function StartWithVariables({ definition, example = '{}', opensIt = false }: Sta
 }
 
 function ValueField({ field, onChange }: { field: Field; onChange: (value: string) => void }) {
-  const validationError = validationErrorOf(field.value);
+  const validationError = validationErrorOfNewValue(field.value);
   return (
     <label class={`field${validationError === undefined ? '' : ' wrong'}`}>
       <span>{field.name}</span>

@@ -1,4 +1,5 @@
 /** Values that people type and read. */
+import { hasPlaceholder, PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 
 export { HIDDEN } from '@grevy/api/search';
 
@@ -25,8 +26,17 @@ export function typeChangeOf(old: string, text: string): string | undefined {
     : 'Without quotes, this value is no longer a string.';
 }
 
+/** For a value that is stored as it is. Only the edit of an existing variable can keep a masked value. */
+export function validationErrorOfNewValue(text: string): string | undefined {
+  return hasPlaceholder(text) ? PLACEHOLDER_REJECTION : validationErrorOf(text);
+}
+
 /** What is wrong with the variables of a command, which are a JSON object. */
 export function validationErrorOfVariables(text: string): string | undefined {
+  return hasPlaceholder(text) ? PLACEHOLDER_REJECTION : validationErrorOfObject(text);
+}
+
+export function validationErrorOfObject(text: string): string | undefined {
   if (text.trim() === '') return undefined;
   const validationError = validationErrorOf(text);
   if (validationError !== undefined) return 'Invalid JSON. Enter an object, such as {"total": 10}';

@@ -1,6 +1,6 @@
 /** The sample variables of a form or a decision, which can be edited in the page. */
 import type { PreviewSample } from '@grevy/api/preview';
-import { validationErrorOfVariables } from '../format/json.js';
+import { validationErrorOfObject } from '../format/json.js';
 import { useTabState } from './use-tab-state.js';
 
 interface Edit {
@@ -25,7 +25,7 @@ export function useEditedSample(key: string, sample: EditedSample['sample']): Ed
   const { text, variables } = current ?? { text: sample.variables, variables: sample.variables };
   const edit = (edited: string | null) => {
     if (edited === null) return store(null);
-    const isValid = validationErrorOfVariables(edited) === undefined;
+    const isValid = validationErrorOfObject(edited) === undefined;
     store({ text: edited, variables: isValid ? edited.trim() || '{}' : variables, savedText });
   };
   return { sample, text, variables, isEdited: current !== undefined, edit };
@@ -33,7 +33,7 @@ export function useEditedSample(key: string, sample: EditedSample['sample']): Ed
 
 export function SampleEditor({ title, edited }: { readonly title: string; readonly edited: EditedSample }) {
   const { sample, text, isEdited } = edited;
-  const problem = validationErrorOfVariables(text);
+  const problem = validationErrorOfObject(text);
   return (
     <section class="sample">
       <header>

@@ -9,6 +9,7 @@ import {
   NARROW,
   WIDE,
 } from '@grevy/test-support/browser/browser';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { CARD_ERROR, Shop } from '@grevy/test-support/browser/shop';
 
 let server: RunningServer;
@@ -61,5 +62,24 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     expect(browser.takeProblems()).toEqual([]);
     await page.close();
     await shop.post(`/process-instances/${order}/cancellation`, {});
+  });
+
+  it('after its variables were edited and saved', async () => {
+    const model =
+      'process payout\n start: startEvent\n pay: serviceTask type=pay in.iban="=payee.iban"\n f: start -> pay';
+    await shop.deployText('payout.bpmn', modelToXml(model));
+    const key = await shop.start('payout', { payee: { iban: 'old' } });
+    await shop.fail('pay', 'Closed account');
+    const page = await browser.open(`/processes/${key}`, WIDE);
+    const dialog = page.getByRole('dialog');
+    await page.getByRole('button', { name: 'Edit…' }).click();
+    await dialog.getByLabel('payee').fill('{"iban":"new"}');
+    await dialog.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: 'Fix and retry…' }).click();
+    await dialog.getByRole('button', { name: 'Retry' }).click();
+    await dialog.getByLabel('Copy iban').selectOption('Compute it again');
+    await dialog.getByRole('button', { name: 'Retry' }).click();
+    expect(await shop.activate('pay')).toMatchObject([{ variables: { iban: 'new' } }]);
+    await page.close();
   });
 });

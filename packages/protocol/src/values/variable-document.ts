@@ -4,7 +4,7 @@ import { EMPTY_DOCUMENT } from '../json-text.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9, STORED_ONLY_SINCE_1_3 } from '../schema/since.js';
+import { SINCE_8_9, STORED_ONLY_SINCE_1_3, STORED_ONLY_SINCE_1_4 } from '../schema/since.js';
 
 const scopeVariables = object((field) => ({
   scopeKey: field.key(),
@@ -19,6 +19,14 @@ export const variableDocument = object(
     variables: field.document(EMPTY_DOCUMENT),
     /** Only in CORRECT: values for the element with the incident, and for the scopes around it. */
     localVariables: field.listOf(scopeVariables, STORED_ONLY_SINCE_1_3),
+    /** Only in CORRECT: further incidents of the same call hierarchy. */
+    otherIncidentKeys: field.keys(STORED_ONLY_SINCE_1_4),
+    /** Only in CORRECT: the ID of the element or process whose `variables` are meant. */
+    scopeId: field.string('', STORED_ONLY_SINCE_1_4),
+    /** Only in CORRECT: the loop items and targets of input mappings to compute again. */
+    refresh: field.identifiers(STORED_ONLY_SINCE_1_4),
+    /** Only in commands: whether the placeholder of a masked value stands for the stored value. */
+    keepsMaskedValues: field.boolean(false, STORED_ONLY_SINCE_1_4),
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );
@@ -30,6 +38,6 @@ export const variableDocumentIntents = {
   /** These two only for the scope of a native user task, whose listeners may deny the update (spec 31 §5). */
   UPDATING: event(2, SINCE_8_9),
   UPDATE_DENIED: event(3, SINCE_8_9),
-  /** Its key is that of an incident, and `variables` are for that incident's process instance (spec 13 §9.7). */
+  /** The key of the command is that of an incident (spec 13 §9.7). */
   CORRECT: command(100, STORED_ONLY_SINCE_1_3),
 } as const;

@@ -19,7 +19,7 @@ import { readOnlyServer } from '../problem.js';
 import type { RestResponse } from '../response.js';
 import { found } from '../search.js';
 import { operationAt } from './call-operation.js';
-import { rawArgumentsIn } from './tool-arguments.js';
+import { rawArgumentsIn, rejectPlaceholder } from './tool-arguments.js';
 import { isAllowed, type Tool } from './tool.js';
 import { TOOLS } from './tools.js';
 
@@ -122,11 +122,13 @@ async function startProcess(
   const { messageName, tenantId, processDefinitionId } = start;
   const toolName = start.toolName ?? '';
   const processDefinitionKey = keyFromText(start.processDefinitionKey ?? '') ?? NO_KEY;
+  const variables = documentFromEntries(rawArgumentsIn(message));
+  rejectPlaceholder(variables, call.access);
   try {
     const { processInstanceKey } = await call.send(correlateMessage, {
       name: messageName,
       correlationKey: '',
-      variables: documentFromEntries(rawArgumentsIn(message)),
+      variables,
       tenantId,
       tool: { toolName, processDefinitionKey },
     });

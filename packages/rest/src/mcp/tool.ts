@@ -20,7 +20,9 @@ interface Definition {
   /** For a tool that does more than call its operation. */
   readonly run?: RunTool;
   /** The schemas of optional arguments that only `run` reads. */
-  readonly moreArguments?: Readonly<Record<string, { readonly type: string }>>;
+  readonly moreArguments?: Readonly<
+    Record<string, { readonly type: string; readonly items?: { readonly type: string } }>
+  >;
   /** What a model can do about a result that is too large. */
   readonly ifTooLarge?: string;
   /** Whether it is listed only for callers who have the role and the permission of its operation. */

@@ -4,7 +4,7 @@ import { DEFAULT_TOOL_PAGE_ITEMS } from '../limits.js';
 import { callOperation, operationAt } from './call-operation.js';
 import { CHECK_MODELS_OPERATION } from './tools/check-models.js';
 import { createProcessInstance } from './tools/create-process-instance.js';
-import { resolveIncident } from './tools/resolve-incident.js';
+import { CORRECTION_ARGUMENTS, resolveIncident } from './tools/resolve-incident.js';
 import { getWaitingReasons, searchMessages } from './tools/waiting-reasons.js';
 import { membersOf, type ToolArguments } from './tool-arguments.js';
 import { type Tool, tool } from './tool.js';
@@ -32,9 +32,9 @@ export const TOOLS: readonly Tool[] = [
     name: 'resolveIncident',
     description:
       'Retry what an incident has stopped. A job without retries gets one first. Unless the cause was fixed, a new incident follows. ' +
-      'Variables correct the data first, also in the copies that the step reads.',
+      'Variables correct the data first, also in the copies that the step reads. Give scopeId or refresh only if a rejection asks for it.',
     operation: operationAt('POST', '/incidents/{incidentKey}/resolution'),
-    moreArguments: { variables: { type: 'object' } },
+    moreArguments: CORRECTION_ARGUMENTS,
     run: resolveIncident,
   }),
   searchTool(

@@ -38,6 +38,7 @@ export interface ConfiguredGateway {
 export function gatewayOptions(configuration: Configuration): ConfiguredGateway {
   const { gateway, tls: tlsFiles } = sectionsOf(configuration);
   const tls = tlsKeys(tlsFiles);
+  const maskedVariables = configuration.value(SETTINGS['grevy.rest.maskedVariables']);
   checkSecretDirectory(gateway.secrets.directory);
   return {
     processes: gatewayProcesses(configuration, usableCores()),
@@ -50,6 +51,7 @@ export function gatewayOptions(configuration: Configuration): ConfiguredGateway 
       clusterId:
         configuration.value(SETTINGS['zeebe.broker.cluster.clusterId']) ?? clusterName(configuration),
       maxMessageSizeBytes: configuration.value(SETTINGS['zeebe.broker.network.maxMessageSize']),
+      ...(maskedVariables.length > 0 && { maskedVariables }),
       multiTenancyEnabled: checksTenants(configuration),
       authentication: authentication(configuration),
       identityData: identityDataSettings(configuration, authentication(configuration)),

@@ -1,31 +1,29 @@
-/** `grevy resolve` and `grevy retry`: what stands still gets another try. */
+/** `grevy resolve` and `grevy retry`: they correct variables, resolve incidents and check the outcome. */
 import type { Incident } from '@grevy/api';
 import { both, type Filter, INCIDENT_TERMS, selectionOf } from '@grevy/api/search';
 import { isOutOfRetries } from '@grevy/api/plain-words';
-import { type RestClient, RestFailure } from '../../rest/rest-client.js';
+import type { RestClient } from '../../rest/rest-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
-import { jsonObjectArgument } from '../../terminal/json-argument.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { entityOf } from '../entity.js';
+import { Correction, type CorrectionOptions } from './correction.js';
 import { INCIDENT_COLUMNS } from './incidents.js';
+import { returnedIncidents } from './returned-incidents.js';
 import { endBackoffsOf, formatEndedBackoffs } from '../jobs/job-recovery.js';
 import { runBatchOperation, type BatchOptions, type Narrowed } from '../instances/batch-operation.js';
 
-export interface ResolveOptions extends BatchOptions {
-  /** JSON, `@FILE` or `-`. */
-  readonly variables?: string;
-}
+export type ResolveOptions = BatchOptions & CorrectionOptions;
 
 export interface RetryOptions extends ResolveOptions {
   readonly retries?: string;
 }
 
-/** Every incident that is found. A failed job gets one more try: without it the incident would be back at once. */
+/** Resolves every selected incident. A failed job gets one retry, without which the engine rejects the resolution. */
 export function resolve(words: readonly string[], rest: RestClient, options: ResolveOptions): Promise<void> {
   return again(words, rest, options, undefined, 1);
 }
 
-/** Only incidents of failed jobs, with as many tries as are asked for. A key also ends the backoffs of its jobs. */
+/** Resolves only the incidents of failed jobs, and gives them `--retries`. A key also ends the backoffs of its jobs. */
 export async function retry(
   words: readonly string[],
   rest: RestClient,
@@ -36,7 +34,8 @@ export async function retry(
     throw new UsageFailure(`--retries needs a number of at least 1, but got "${retries}"`);
   }
   // Variables are only set for incidents, and a job that backs off would use up a retry without them.
-  const key = isOneKey(words) && options.variables === undefined ? words[0] : undefined;
+  const corrects = (options.variables ?? options.variableScope ?? options.refresh) !== undefined;
+  const key = isOneKey(words) && !corrects ? words[0] : undefined;
   const endedBackoffs = key === undefined ? 0 : await endBackoffsOf(key, rest, options);
   return again(words, rest, options, ofFailedJobs, Number(retries), endedBackoffs);
 }
@@ -49,8 +48,7 @@ async function again(
   retries: number,
   endedBackoffs = 0,
 ): Promise<void> {
-  const variables =
-    options.variables === undefined ? undefined : await jsonObjectArgument(options.variables, '--variables');
+  const correction = await Correction.of(options, rest);
   const { path, filter } = await selectionOfIncidents(words, rest);
   await runBatchOperation<Incident>(
     rest,
@@ -67,8 +65,10 @@ async function again(
       ...(endedBackoffs > 0 && {
         report: () => ({ lines: [formatEndedBackoffs(endedBackoffs)], fields: { endedBackoffs } }),
       }),
-      apply: async ({ incidentKey, errorType, jobKey }) => {
-        if (variables !== undefined) await correct(incidentKey, variables, rest);
+      verify: (resolved) => returnedIncidents(resolved, rest),
+      apply: async (incident, selected) => {
+        const { incidentKey, errorType, jobKey } = incident;
+        await correction?.applyTo(incident, selected);
         if (isOutOfRetries(errorType) && jobKey !== null) {
           await rest.send('PATCH', `/jobs/${jobKey}`, { changeset: { retries } });
         }
@@ -77,21 +77,6 @@ async function again(
     },
     options,
   );
-}
-
-/** An older server could only set the variables, and the step might be retried with a stale copy of them. */
-async function correct(incidentKey: string, variables: string, rest: RestClient): Promise<void> {
-  const path = `/grevy/incidents/${incidentKey}/correction`;
-  await rest.sendText('POST', path, `{"variables":${variables}}`).catch((error: unknown) => {
-    if (!(error instanceof RestFailure)) throw error;
-    const { status, code, message } = error;
-    const isTooOld = message.includes(status === 404 ? path : 'Finish the upgrade');
-    if (!isTooOld) throw error;
-    const advice =
-      '--variables needs Grevy 1.3 on every broker and gateway. Until the upgrade has finished, set the variables and ' +
-      'their local copies with "grevy set variables", and run this command without --variables.';
-    throw new RestFailure(advice, status, code);
-  });
 }
 
 function ofFailedJobs(found: readonly Incident[]): Narrowed<Incident> {

@@ -43,9 +43,11 @@ export interface Change<Row> {
   readonly noun: string;
   /** As in `to version 2 of order`. */
   readonly destination?: string;
-  /** Named by its key: nobody need be asked. */
+  /** Whether the user has named a key, which needs no confirmation. */
   readonly isCertain: boolean;
-  readonly apply: (row: Row) => Promise<unknown>;
+  readonly apply: (row: Row, selected: readonly Row[]) => Promise<unknown>;
+  /** Finds the rows whose change was accepted but has not helped. They count as failed. */
+  readonly verify?: (changed: readonly Row[]) => Promise<readonly Failed[]>;
   /** Prints the result of a dry run, where that is more than the list of rows. */
   readonly preview?: (rows: readonly Row[]) => Promise<void>;
   /** Lines that a person should read before confirming. */
@@ -59,7 +61,7 @@ export interface Narrowed<Row> {
   readonly leftOut: readonly Failed[];
 }
 
-interface Failed {
+export interface Failed {
   readonly key: string;
   readonly message: string;
 }
@@ -74,7 +76,7 @@ export async function runBatchOperation<Row extends object>(
   const isForPeople = options.json !== true;
   const found = await selected(rest, change);
   const { rows, leftOut } = change.narrow?.(found) ?? { rows: found, leftOut: [] };
-  const notes = leftOut.length === 0 ? [] : [reasons(leftOut, noun, 'would be left out')];
+  const notes = reasons(leftOut, noun, 'would be left out');
   const destination = change.destination === undefined ? '' : ` ${change.destination}`;
   const what = `${counted(rows.length, noun)}${destination}`;
   if (options.dryRun === true && change.preview !== undefined) return change.preview(rows);
@@ -91,13 +93,21 @@ export async function runBatchOperation<Row extends object>(
     const question = [...notes, ...((await change.warnings?.(rows)) ?? []), `${verb} ${what}`].join('\n');
     await confirm(question, isForPeople, 'Confirm with --yes, or preview with --dry-run');
   }
-  const failed = [...leftOut, ...(await applied(rows, change, new ProgressLine(isForPeople)))];
+  const rejected = [...leftOut, ...(await applied(rows, change, new ProgressLine(isForPeople)))];
+  const rejectedKeys = new Set(rejected.map(({ key }) => key));
+  const ineffective =
+    (await change.verify?.(rows.filter((row) => !rejectedKeys.has(String(row[change.keyField]))))) ?? [];
+  const failed = [...rejected, ...ineffective];
   const count = rows.length + leftOut.length;
   const result = { selected: count, changed: count - failed.length, failed };
   const { lines = [], fields = {} } = change.report?.() ?? {};
   const summary = `${done} ${counted(result.changed, noun)}${destination}.`;
   printResult(options, [summary, ...lines].join('\n'), { ...result, ...fields });
-  if (failed.length > 0) throw new CommandFailure(reasons(failed, noun, 'could not be changed'));
+  const failures = [
+    ...reasons(rejected, noun, 'could not be changed'),
+    ...reasons(ineffective, noun, 'did not get the intended result'),
+  ];
+  if (failures.length > 0) throw new CommandFailure(failures.join('\n'));
 }
 
 async function selected<Row extends object>(
@@ -132,7 +142,7 @@ async function applied<Row extends object>(
   const work = async (): Promise<void> => {
     // All workers take from the same rows.
     for (const row of waiting) {
-      const message = await problemOf(() => apply(row));
+      const message = await problemOf(() => apply(row, rows));
       if (message !== undefined) failed.push({ key: String(row[keyField]), message });
       progress.show(`${++ended} of ${rows.length}, ${failed.length} failed`);
     }
@@ -141,7 +151,7 @@ async function applied<Row extends object>(
   return failed;
 }
 
-/** Why the server refuses; undefined if it does not. One that is busy is asked again. */
+/** The reason of the server's rejection, or undefined after a success. The request is retried while the server is busy. */
 async function problemOf(send: () => Promise<unknown>): Promise<string | undefined> {
   for (let attempt = 1; ; attempt++) {
     try {
@@ -149,15 +159,15 @@ async function problemOf(send: () => Promise<unknown>): Promise<string | undefin
       return undefined;
     } catch (error) {
       if (!(error instanceof RestFailure)) throw error;
-      const isBusy = error.status === 429 || error.status === 503;
-      if (!isBusy || attempt === MAX_BUSY_RESPONSES) return error.message;
+      if (!error.isBusy || attempt === MAX_BUSY_RESPONSES) return error.message;
       await delay(BUSY_PAUSE_MS);
     }
   }
 }
 
-/** The most frequent first; keys differ in each message, so the first one stands for all alike. */
-function reasons(failed: readonly Failed[], noun: string, outcome: string): string {
+/** Lists the most frequent reason first. Messages that differ only in their keys are counted together. */
+function reasons(failed: readonly Failed[], noun: string, outcome: string): readonly string[] {
+  if (failed.length === 0) return [];
   const groups = new Map<string, { count: number; readonly first: Failed }>();
   for (const each of failed) {
     const kind = each.message.replaceAll(/\d{16,}/g, '#');
@@ -168,5 +178,5 @@ function reasons(failed: readonly Failed[], noun: string, outcome: string): stri
   const lines = [...groups.values()]
     .sort((left, right) => right.count - left.count)
     .map(({ count, first }) => `  ${count}, such as ${first.key}: ${first.message}`);
-  return [`${counted(failed.length, noun)} ${outcome}:`, ...lines].join('\n');
+  return [`${counted(failed.length, noun)} ${outcome}:`, ...lines];
 }

@@ -3,7 +3,7 @@ import type { UserTask } from '@grevy/api';
 import { tasksWaitingFor } from '@grevy/api/identity';
 import type { RestClient } from '../../rest/rest-client.js';
 import { formatDate } from '../../terminal/format-date.js';
-import { jsonObjectArgument } from '../../terminal/json-argument.js';
+import { variablesArgument } from '../../terminal/json-argument.js';
 import { keyArgument } from '../../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import type { Column } from '../../terminal/table.js';
@@ -84,7 +84,7 @@ export async function completeTask(
   options: CompleteTaskOptions,
 ): Promise<void> {
   const userTaskKey = keyArgument(key);
-  const variables = await jsonObjectArgument(options.variables ?? '{}', '--variables');
+  const variables = await variablesArgument(options.variables);
   // As text, so that numbers keep their digits.
   const body = `{"variables":${variables},"action":${JSON.stringify(options.action ?? 'complete')}}`;
   await rest.sendText('POST', `/user-tasks/${userTaskKey}/completion`, body);

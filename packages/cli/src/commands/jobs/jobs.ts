@@ -7,7 +7,7 @@ import { listedProblems } from '../../rest/listed-problems.js';
 import type { RestClient } from '../../rest/rest-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import { formatDate } from '../../terminal/format-date.js';
-import { jsonObjectArgument } from '../../terminal/json-argument.js';
+import { variablesArgument } from '../../terminal/json-argument.js';
 import { isInteger, keyArgument } from '../../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import type { Column } from '../../terminal/table.js';
@@ -102,7 +102,7 @@ export interface EndJobOptions extends OutputOptions {
 /** Does what a worker would, also while a worker has a lease on the job. */
 export async function endJob(key: string, rest: RestClient, options: EndJobOptions): Promise<void> {
   const jobKey = keyArgument(key);
-  const variables = await jsonObjectArgument(options.variables ?? '{}', '--variables');
+  const variables = await variablesArgument(options.variables);
   const { path, fields, done } = outcomeOf(options);
   // The variables stay text, so that numbers keep their digits.
   const body = `{"variables":${variables},${JSON.stringify({ ...fields, ignoreLease: true }).slice(1)}`;

@@ -243,10 +243,9 @@ function setsVariables({ change }: UserTask): boolean {
 }
 
 function variableDocumentOf({ change: { value, updateSemantics } }: UserTask): ValueOf<'VARIABLE_DOCUMENT'> {
-  return {
+  return VALUE_TYPES.VARIABLE_DOCUMENT.value.create({
     scopeKey: value.elementInstanceKey,
     updateSemantics,
     variables: value.variables,
-    localVariables: [],
-  };
+  });
 }

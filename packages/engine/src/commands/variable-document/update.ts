@@ -1,12 +1,21 @@
 /** VARIABLE_DOCUMENT UPDATE: a client sets variables of an element instance (spec 13 §8.5). */
-import { keyToText, type ValueOf } from '@grevy/protocol';
+import {
+  documentEntries,
+  type DocumentEntry,
+  documentFromEntries,
+  keyToText,
+  VALUE_TYPES,
+  type ValueOf,
+} from '@grevy/protocol';
+import { keepMaskedValues } from '../../behaviours/variables/masked-values.js';
 import { mergeDocument } from '../../behaviours/variables/variables.js';
 import type { Processing } from '../../kernel/processing.js';
-import { notFound } from '../../kernel/rejection.js';
+import { notFound, Rejection } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 import { checkUnchanging, requestChange } from '../user-task/requested-changes.js';
 import type { UserTask } from '../../state/user-tasks.js';
+import { variableOf } from '../../state/variable-scopes.js';
 
 export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
   find(processing, { value: { scopeKey } }) {
@@ -18,8 +27,12 @@ export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
     );
   },
   needs: toUpdateInstance,
-  process(processing, scope, { value }) {
+  process(processing, scope, command) {
     const { state } = processing;
+    const value = command.value.keepsMaskedValues
+      ? withMaskedValues(processing, command.value)
+      : command.value;
+    if (value instanceof Rejection) return processing.rejectWith(value);
     const task = state.userTasks.ofElement(scope.key);
     // The variables that an incident asks for cannot wait for the listeners, which wait for the incident.
     if (task !== undefined && state.incidentOfElement(scope.key) === undefined) {
@@ -32,7 +45,24 @@ export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
   },
 });
 
-/** It is an update of the task, which its listeners may deny (spec 31 §5). */
+function withMaskedValues(
+  { state }: Processing,
+  { scopeKey, updateSemantics, variables }: ValueOf<'VARIABLE_DOCUMENT'>,
+): ValueOf<'VARIABLE_DOCUMENT'> | Rejection {
+  const entries: DocumentEntry[] = [];
+  for (const [name, given] of documentEntries(variables)) {
+    const value = keepMaskedValues(name, given, variableOf(state, scopeKey, name));
+    if (value instanceof Rejection) return value;
+    entries.push([name, value]);
+  }
+  return VALUE_TYPES.VARIABLE_DOCUMENT.value.create({
+    scopeKey,
+    updateSemantics,
+    variables: documentFromEntries(entries),
+  });
+}
+
+/** Setting the variables of a user task is an update of the task, which its listeners may deny (spec 31 §5). */
 function updateVariablesOfTask(
   processing: Processing,
   { value: task }: UserTask,

@@ -13,6 +13,7 @@ import {
   type JsonDocument,
   VALUE_TYPES,
 } from '@grevy/protocol';
+import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
 import type { BundleItem, Finding } from '../../bundle/bundle-item.js';
 import { finding } from '../findings.js';
 import { UnreadableSource } from '../../records/record-source.js';
@@ -53,7 +54,11 @@ export async function* sharedData(api: SourceApi, findings: Finding[]): AsyncGen
     const value = jsonOf((row.isTruncated ? await api.get<WholeClusterVariable>(path) : row).value);
     if (value === undefined)
       throw new UnreadableSource(`The value of the cluster variable '${name}' is not JSON.`);
-    // Versions before 8.10 have none.
+    if (hasPlaceholder(value))
+      throw new UnreadableSource(
+        `The source masks the cluster variable '${name}'. Turn its masks off for the import.`,
+      );
+    // Versions before 8.10 have no metadata.
     const metadata = JSON.stringify({ ...row.metadata }) as JsonDocument;
     yield {
       kind: 'cluster-variable',

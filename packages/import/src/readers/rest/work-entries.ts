@@ -15,6 +15,7 @@ import {
   type UserTaskAttributes,
   VALUE_TYPES,
 } from '@grevy/protocol';
+import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
 import { putEntry } from '../running-instances.js';
 import { type Derivation, isOpen, nameOf, type SearchedElement } from './searched-element.js';
 import { keyOf } from './source-api.js';
@@ -148,6 +149,11 @@ export function addVariable(scope: SearchedElement, variable: Variable, { report
     return report(
       'unsearchable-state',
       `The value of the variable '${variable.name}' of ${nameOf(scope)} is not whole JSON.`,
+    );
+  if (hasPlaceholder(text))
+    return report(
+      'unsearchable-state',
+      `The source masks the variable '${variable.name}' of ${nameOf(scope)}.`,
     );
   const value = VALUE_TYPES.VARIABLE.value.create({
     ...scope.value,

@@ -236,6 +236,9 @@ export function subjectOfPart({ valueType, intent, key, value }: AnyRecord): Sub
       return {
         operationType: AUDITED_OPERATIONS.indexOf(intent === 'CREATED' ? 'CREATE' : 'UPDATE'),
         entityKey: key,
+        // One correction can change several instances of a call hierarchy.
+        instance: value.processInstanceKey,
+        definition: value.processDefinitionKey,
         elementInstance: value.scopeKey,
         description: value.name,
       };

@@ -1,7 +1,7 @@
 /**
  * Finds out who has set a variable. A VARIABLE record does not say that, but it names the command whose processing wrote it. If
  * that command carries the variable with the same value, its sender has set the variable. The process has set all other variables
- * itself, except for the copies that a correction refreshes.
+ * itself, except for the copies that a correction refreshes and the variables that keep a masked value.
  *
  * Invariant: only the commands that are not yet processed are kept. Processing follows the order of the log.
  */
@@ -48,8 +48,12 @@ export class Authors {
     const { position, sourceRecordPosition } = record;
     if (sourceRecordPosition > this.#firstPosition) this.#forgetBefore(sourceRecordPosition);
     if (record.valueType === 'USER_TASK' && record.intent === 'COMPLETED') this.#noteCompletion(record);
-    // What follows the event of a correction is the work of conditional events.
-    if (record.valueType === 'VARIABLE_DOCUMENT' && isCorrection(this.#commands.get(sourceRecordPosition)))
+    // Conditional events have written the variables that follow the event of a correction.
+    if (
+      record.valueType === 'VARIABLE_DOCUMENT' &&
+      record.intent !== 'UPDATING' &&
+      isCorrection(this.#commands.get(sourceRecordPosition))
+    )
       this.#commands.delete(sourceRecordPosition);
     if (record.recordType !== 'COMMAND' || sourceRecordPosition > 0) return;
     if (documentsOf(record).length === 0 && !isCorrection(record)) return;
@@ -97,8 +101,12 @@ export class Authors {
   }
 }
 
+/** Whether the command makes the engine write other values than it carries. */
 function isCorrection(command: AnyRecord | undefined): boolean {
-  return command?.valueType === 'VARIABLE_DOCUMENT' && command.intent === 'CORRECT';
+  return (
+    command?.valueType === 'VARIABLE_DOCUMENT' &&
+    (command.intent === 'CORRECT' || command.value.keepsMaskedValues)
+  );
 }
 
 function documentsOf({ valueType, value }: AnyRecord): readonly JsonDocument[] {

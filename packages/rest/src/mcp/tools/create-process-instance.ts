@@ -10,11 +10,12 @@ import { MAX_TOOL_RESULT_LENGTH } from '../../limits.js';
 import type { Operation } from '../../operation.js';
 import type { CreatedInstance } from '../../process-instances/creation.js';
 import { callOperation } from '../call-operation.js';
-import { scalarOf, stringsOf, type ToolArguments } from '../tool-arguments.js';
+import { rejectPlaceholder, scalarOf, stringsOf, type ToolArguments } from '../tool-arguments.js';
 import { textOf } from '../tool-result.js';
 import type { RunTool } from '../tool.js';
 
 export const createProcessInstance: RunTool = async (operation, given, call) => {
+  rejectPlaceholder(given.get('variables') ?? '', call.access);
   const hasMasks = call.access.maskedVariables.length > 0;
   const result = await (hasMasks ? createMasked : create)(operation, given, call);
   if (textOf(result).length <= MAX_TOOL_RESULT_LENGTH) return result;

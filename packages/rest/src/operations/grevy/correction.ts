@@ -1,4 +1,4 @@
-/** Correcting variables for the step with an incident (spec 13 §9.7). */
+/** Correcting variables for the steps with incidents (spec 13 §9.7). */
 import { correctionRequest } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import { correctVariables } from '@grevy/gateway/commands/correct-variables';
@@ -9,17 +9,27 @@ import { NO_CONTENT } from '../../response.js';
 export const CORRECTION_OPERATION = operation({
   method: 'POST',
   path: '/grevy/incidents/{incidentKey}/correction',
-  summary: 'Set variables, and refresh the copies that the step with the incident reads',
+  summary: 'Set variables, and refresh the copies that the steps with the incidents read',
   writes: true,
   permission: correctVariables.permission,
   body: jsonBody(correctionRequest),
   response: NO_CONTENT,
-  handle: async ({ path, body: { variables = '{}', localVariables = [], operationReference } }, call) => {
+  handle: async ({ path, body }, call) => {
+    const {
+      variables = '{}',
+      localVariables = [],
+      otherIncidentKeys = [],
+      scopeId = '',
+      refresh = [],
+    } = body;
     await call.send(correctVariables, {
       incidentKey: givenKey(path.incidentKey),
+      otherIncidentKeys: otherIncidentKeys.map((key) => givenKey(key)),
+      scopeId,
+      refresh,
       variables,
       localVariables: localVariables.map((local) => ({ ...local, scopeKey: givenKey(local.scopeKey) })),
-      operationReference,
+      operationReference: body.operationReference,
     });
     return undefined;
   },

@@ -50,7 +50,7 @@ const VALUES: readonly (readonly [RegExp, Value])[] = [
   [/([eE]lementInstance|[sS]cope|ProcessInstance|after)Key$/, keyOf('elementInstance', 'processInstance')],
   [/^jobKey$/, keyOf('job')],
   [/^userTaskKeys?$/, keyOf('userTask', 'userTask', 'job')],
-  [/^incidentKey$/, keyOf('incident')],
+  [/^(incidentKey|otherIncidentKeys)$/, keyOf('incident')],
   [/^variableKey$/, keyOf('variable')],
   [/^timerKey$/, keyOf('timer')],
   [/^resourceKey$/, keyOf('processDefinition', 'decisionRequirements', 'form', 'resource')],

@@ -1,6 +1,6 @@
 /** The rule of each operation that changes something. An RPC stands beside its REST twin. */
 import { DELETION_PERMISSIONS } from './effect-rules.js';
-import { textOf } from './exchange.js';
+import { listOf, textOf } from './exchange.js';
 import {
   all,
   any,
@@ -141,9 +141,14 @@ export const CHANGE_RULES: Rules = {
   ...each(
     onKey('incidentKey', IN_INSTANCE, onProcess(UPDATE)),
     'ResolveIncident',
-    'POST /grevy/incidents/{incidentKey}/correction',
     'POST /incidents/{incidentKey}/resolution',
   ),
+  'POST /grevy/incidents/{incidentKey}/correction': (context) => {
+    const { incidentKey = null, otherIncidentKeys } = context.fields;
+    const updates = onKey('key', IN_INSTANCE, onProcess(UPDATE));
+    const keys = [incidentKey, ...listOf(otherIncidentKeys)];
+    return all(...keys.map((key) => () => updates({ ...context, fields: { key } })))(context);
+  },
 
   ...each(firstOf(updatesJob, completesTaskAsJob), 'CompleteJob', 'POST /jobs/{jobKey}/completion'),
   ...each(updatesJob, 'FailJob', 'POST /jobs/{jobKey}/failure', 'ThrowError', 'POST /jobs/{jobKey}/error'),

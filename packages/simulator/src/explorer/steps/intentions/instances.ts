@@ -155,8 +155,22 @@ function resolve(situation: Situation): Fields | undefined {
 }
 
 function correct(situation: Situation): Fields | undefined {
-  const incident = resolve(situation);
-  return incident && { ...incident, variables: drawVariables(situation.dice, 0.5), localVariables: [] };
+  const { dice, product } = situation;
+  const incidents = replayedRowsOf(product, (state) => state.incidents);
+  const incident = dice.anyOf(incidents);
+  if (incident === undefined) return undefined;
+  const { processInstanceKey, elementId, bpmnProcessId } = incident.value;
+  const others = incidents.filter(
+    (other) => other !== incident && other.value.processInstanceKey === processInstanceKey,
+  );
+  return {
+    incidentKey: situation.placeholder('incident', incident.key),
+    otherIncidentKeys: others.map(({ key }) => situation.placeholder('incident', key)),
+    variables: drawVariables(dice, 0.5),
+    scopeId: dice.anyOf(['', elementId, bpmnProcessId]) ?? '',
+    localVariables: [],
+    refresh: [],
+  };
 }
 
 function activateAdHoc(situation: Situation): Fields | undefined {

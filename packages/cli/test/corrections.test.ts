@@ -1,0 +1,118 @@
+// What a worker gets after `grevy retry --variables`, on a server that masks variables.
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+
+let server;
+beforeAll(async () => {
+  server = await startEmbeddedApi({
+    partitionCount: 1,
+    maskedVariables: ['iban'],
+    settings: { maskedVariables: ['iban'] },
+  });
+});
+afterAll(() => server.stop());
+
+const post = async (path, body) => (await send(server, 'POST', path, { body })).body;
+const grevy = (line: string) =>
+  run('grevy', line.split(' '), {
+    env: {
+      ZEEBE_REST_ADDRESS: `http://${server.restAddress}`,
+      ZEEBE_ADDRESS: server.gatewayAddress,
+      ZEEBE_INSECURE_CONNECTION: 'true',
+    },
+  });
+
+/** Fails the jobs for good, and returns the variables that they had. */
+async function failJobs(type: string) {
+  const { jobs } = await post('/jobs/activation', {
+    type,
+    timeout: 600_000,
+    maxJobsToActivate: 9,
+    requestTimeout: -1,
+  });
+  for (const { jobKey } of jobs) await post(`/jobs/${jobKey}/failure`, { retries: 0 });
+  await expect
+    .poll(
+      async () =>
+        (await post('/incidents/search', { filter: { processDefinitionId: type, state: 'ACTIVE' } })).items
+          .length,
+    )
+    .toBeGreaterThanOrEqual(jobs.length || 1);
+  return jobs.map(({ variables }) => variables);
+}
+
+async function failed(id: string, attributes: string, variables: object) {
+  await deployed(
+    server,
+    modelToXml(
+      `process ${id}\n start: startEvent\n step: serviceTask type=${id} ${attributes}\n f: start -> step`,
+    ),
+  );
+  const { processInstanceKey } = await post('/process-instances', { processDefinitionId: id, variables });
+  await failJobs(id);
+  return processInstanceKey;
+}
+
+it('corrects all items of a loop', async () => {
+  const key = await failed(
+    'upload',
+    'loop.inputCollection="=[1,2,3]" loop.inputElement=n in.target="=folder + string(n)"',
+    { folder: 'old' },
+  );
+  expect((await grevy(`retry ${key} --variables {"folder":"new"}`)).stdout).toBe('Resolved 3 incidents.\n');
+  expect((await failJobs('upload')).map(({ target }) => target)).toEqual(['new1', 'new2', 'new3']);
+});
+
+it('asks which namesake is meant, and takes its ID or its key', async () => {
+  const key = await failed('invoice', 'in.total="=amount" in.amount="=price"', {
+    amount: 100,
+    price: '30,00',
+  });
+  expect(await grevy(`retry ${key} --variables {"amount":30}`)).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringContaining('--variable-scope invoice or --variable-scope step'),
+  });
+  await grevy(`retry ${key} --variables {"amount":30} --variable-scope step`);
+  expect(await failJobs('invoice')).toMatchObject([{ total: 100, amount: 30 }]);
+  await grevy(`retry ${key} --variables {"amount":90} --variable-scope ${key}`);
+  expect(await failJobs('invoice')).toMatchObject([{ total: 90, amount: 30 }]);
+});
+
+it('keeps masked values, and refreshes a copy on request', async () => {
+  const key = await failed('payout', 'in.to="=payee"', { payee: { country: 'XX', iban: 'DE02' } });
+  const edited = (country) => `--variables {"payee":{"country":"${country}","iban":"(hidden)"}}`;
+  await grevy(`retry ${key} ${edited('DE')}`);
+  expect(await failJobs('payout')).toMatchObject([{ to: { country: 'DE', iban: 'DE02' } }]);
+  await grevy(`set variables ${key} ${edited('FR')}`);
+  expect((await grevy(`retry ${key} ${edited('FR')}`)).stderr).toContain('--refresh to');
+  await grevy(`retry ${key} --refresh to`);
+  expect(await failJobs('payout')).toMatchObject([{ to: { country: 'FR', iban: 'DE02' } }]);
+  expect((await grevy(`set variables ${key} --variables {"other":"(hidden)"}`)).stderr).toContain(
+    'no value is stored',
+  );
+});
+
+it.each([
+  'create payout',
+  'create instance payout',
+  'complete job 1',
+  'publish message m --correlationKey k',
+])('grevy %s rejects the placeholder', async (command) => {
+  expect((await grevy(`${command} --variables {"iban":"(hidden)"}`)).stderr).toContain('cannot be stored');
+});
+
+it('fails if the incident returns at once', async () => {
+  const key = await failed('limit', 'in.checked="=assert(amount, amount > 5)"', {});
+  expect(await grevy(`resolve ${key} --variables {"amount":"7"}`)).toMatchObject({
+    exitCode: 1,
+    stdout: 'Resolved 0 incidents.\n',
+    stderr: expect.stringMatching(/'step' was retried and failed again, with the new incident \d+/),
+  });
+  expect(await grevy(`resolve ${key} --variables {"amount":7}`)).toMatchObject({
+    exitCode: 0,
+    stdout: 'Resolved 1 incident.\n',
+  });
+});
