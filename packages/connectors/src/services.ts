@@ -8,6 +8,12 @@ export interface ConnectorServices extends JobServices {
   readonly client: GrevyClient;
   readonly rest: RestGateway;
   readonly definitions: Definitions;
+  readonly hidesErrorMessages?: boolean | undefined;
   /** Aborted when the connectors begin to stop. */
   readonly stopped: AbortSignal;
+}
+
+/** The error message of a job or an instance, as the log may show it. */
+export function loggedError({ hidesErrorMessages }: ConnectorServices, message: string): string {
+  return hidesErrorMessages === true ? '(hidden)' : message;
 }

@@ -40,6 +40,8 @@ export interface ConnectorsOptions extends AddressOptions, SecretOptions, Worker
   readonly managementHost?: string | undefined;
   /** `console` by default. */
   readonly log?: Log | undefined;
+  /** Keeps the error messages of jobs and instances out of the log, because they can repeat masked variables. */
+  readonly hidesErrorMessages?: boolean | undefined;
 }
 
 export interface RunningConnectors {
@@ -150,6 +152,7 @@ function servicesOf(options: ConnectorsOptions, own: Endpoint[], stopped: AbortS
     client,
     rest,
     log,
+    hidesErrorMessages: options.hidesErrorMessages,
     stopped,
     definitions: new Definitions(rest, stopped),
     networks: new TenantNetworks(options, own, proxies),

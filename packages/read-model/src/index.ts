@@ -65,6 +65,7 @@ export { compared } from '@grevy/api/compared-values';
 export { inMemoryFilter } from './search/in-memory-filter.js';
 export { assembleResult } from './result-size.js';
 export { openDatabase, ReadModelError, ReadModelUnavailableError } from './storage/open-database.js';
+export { MAX_LOGGED_MESSAGE_LENGTH } from './limits.js';
 export type { NewIncident, NewIncidents } from './entities/incidents/new-incidents.js';
 export type { Past } from './restoring/restore.js';
 export type * from './restoring/running-state.js';

@@ -35,3 +35,22 @@ it('names the first incidents of a minute, counts the others, and leaves old one
     expect.stringContaining('Incident 5'),
   ]);
 });
+
+it.each([
+  [
+    'as the read model masks it',
+    async (_kind, _key, { maskedVariables }) => ({ errorMessage: `No ${maskedVariables}` }),
+    '"No iban"',
+  ],
+  ['hidden if the read model lacks it', async () => undefined, '"(hidden)"'],
+  ['hidden if the read model fails', () => Promise.reject(new Error('closed')), '"(hidden)"'],
+])('with masks, logs a message %s', async (_name, find, message) => {
+  const line = await new Promise<string>((resolve) => {
+    const log = new IncidentLog({ warn: (_fields, text) => resolve(text) }, () => 0, ['iban']);
+    log.report(
+      { named: [{ errorType: 'JOB_NO_RETRIES', errorMessage: 'No DE02', createdMs: 0 }], count: 1 },
+      { find },
+    );
+  });
+  expect(line.split(': ').at(-1)).toBe(message);
+});

@@ -29,7 +29,7 @@ export async function prepareConnectors(
   if (missing !== undefined) throw new UsageFailure(`--connectors needs ${missing}`);
   const options = await optionsOfFlags(flags);
   return ({ gatewayAddress, restAddress = gatewayAddress, managementAddress }) => {
-    const { tls, contextPath = '' } = settings.rest ?? {};
+    const { tls, contextPath = '', maskedVariables = [] } = settings.rest ?? {};
     const client = {
       environment: clientEnvironment,
       host: hostToCall(gatewayAddress),
@@ -38,7 +38,8 @@ export async function prepareConnectors(
       restAddress: `${tls === undefined ? 'http' : 'https'}://${hostToCall(restAddress)}:${restAddress.port}${contextPath}`,
     };
     const ownEndpoints = [managementAddress, settings.cluster?.settings.internalApi ?? []].flat();
-    return launchConnectors({ ...options, environment, client, ownEndpoints }, log);
+    const hidesErrorMessages = maskedVariables.length > 0;
+    return launchConnectors({ ...options, environment, client, ownEndpoints, hidesErrorMessages }, log);
   };
 }
 

@@ -14,7 +14,7 @@ import type { Connector } from '../connector.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
 import { jsonText } from '../json.js';
 import { DEFAULT_CONCURRENT_JOBS, DEFAULT_LEASE_MS, UNREADABLE_MODEL_BACKOFF_MS } from '../limits.js';
-import type { ConnectorServices } from '../services.js';
+import { type ConnectorServices, loggedError } from '../services.js';
 import type { JobReport } from './job-report.js';
 import { JobSlots } from './job-slots.js';
 import { variableOf } from './lacking-inputs.js';
@@ -146,7 +146,7 @@ async function deliver(
         return await context.throwError({ ...report, variables });
       case 'failed':
         services.log.warn(
-          `Job ${job.key} of '${job.elementId}' in '${job.bpmnProcessId}' failed, with ${report.retries} retries left: ${report.errorMessage}`,
+          `Job ${job.key} of '${job.elementId}' in '${job.bpmnProcessId}' failed, with ${report.retries} retries left: ${loggedError(services, report.errorMessage)}`,
         );
         return await context.fail({ ...report, retryBackOffMs: report.retryBackoffMs, variables });
     }

@@ -9,6 +9,7 @@ import { parseJson } from '../json.js';
 import { DEFAULT_POLLING_INTERVAL_MS, MAX_CONCURRENT_POLLS } from '../limits.js';
 import { callRest, REST_CREDENTIALS, REST_INPUTS } from '../outbound/rest.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
+import { loggedError } from '../services.js';
 import { deliver } from './correlation.js';
 import { ElementProperties } from './element-properties.js';
 import { EventReader } from './event-reader.js';
@@ -155,7 +156,7 @@ class Poller {
       const problem = isUnmatched || signal.aborted ? undefined : mask.text(messageOf(error));
       if (problem !== undefined && problem !== instance.problem)
         log.warn(
-          `Polling for the instance ${subscription.processInstanceKey} has failed, and goes on. ${problem}`,
+          `Polling for the instance ${subscription.processInstanceKey} has failed, and goes on. ${loggedError(services, problem)}`,
         );
       instance.problem = problem;
       return error instanceof ConnectorError ? (error.retryAfterMs ?? 0) : 0;

@@ -200,9 +200,10 @@ export class BrokerBackend implements ServedBackend {
     if (cluster?.natsReport !== undefined && this.options.cluster?.settings.tls !== undefined)
       this.#certificates.addClusterPort(cluster.natsReport);
     const clusterId = gateway?.settings?.clusterId;
+    const maskedVariables = this.options.rest?.maskedVariables ?? gateway?.settings?.maskedVariables;
     const { broker } = await this.#engine.start(
       { clusterId, version, advertisedHost, advertisedPort, cluster, exporters: this.#exporters() },
-      (context) => this.#startReadModel(context),
+      (context) => this.#startReadModel({ ...context, maskedVariables }),
     );
     const storage = brokerStorage({
       broker,

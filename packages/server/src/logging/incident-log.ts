@@ -1,6 +1,13 @@
-/** Says in the log of the server which instances have got into trouble, without flooding it. */
+/** Logs new incidents at a limited rate, and without the values of masked variables. */
 import type { BrokerLogger } from '@grevy/broker';
-import type { NewIncident, NewIncidents } from '@grevy/read-model';
+import { FULL_ACCESS } from '@grevy/protocol';
+import {
+  HIDDEN_TEXT,
+  MAX_LOGGED_MESSAGE_LENGTH,
+  type NewIncident,
+  type NewIncidents,
+  type ReadModel,
+} from '@grevy/read-model';
 import { incidentInPlainWords } from '@grevy/api/plain-words';
 import { LogWindow } from '@grevy/runtime/log-rate';
 import { INCIDENT_LINES_PER_PERIOD, INCIDENT_LOG_PERIOD_MS } from '../limits.js';
@@ -11,17 +18,20 @@ export class IncidentLog {
   constructor(
     private readonly logger: BrokerLogger,
     private readonly now: () => number,
+    private readonly maskedVariables: readonly string[] = [],
   ) {}
 
-  report({ named, count }: NewIncidents): void {
+  /** @param readModel has the incidents already */
+  report({ named, count }: NewIncidents, readModel: ReadModel): void {
     const nowMs = this.now();
-    // After a loss of the read model old ones are read again.
+    // A read model that is rebuilt reports old incidents again.
     const recent = named.filter(({ createdMs }) => createdMs > nowMs - INCIDENT_LOG_PERIOD_MS);
     if (recent.length === 0) return;
     for (const incident of recent) {
       if (!this.#window.admits(nowMs)) continue;
       this.#reportOmitted();
-      this.#write(incident);
+      if (this.maskedVariables.length === 0) this.#write(incident);
+      else void this.#writeMasked(incident, readModel);
     }
     this.#window.omit(count - named.length);
   }
@@ -30,6 +40,16 @@ export class IncidentLog {
     const incidents = this.#window.takeOmitted();
     if (incidents > 0)
       this.logger.warn({ incidents }, 'Further incidents were raised and are not logged individually');
+  }
+
+  /** Only the read model knows the masked values of the instance. If it does not answer, the whole message is hidden. */
+  async #writeMasked(incident: NewIncident, readModel: ReadModel): Promise<void> {
+    const access = { ...FULL_ACCESS, maskedVariables: this.maskedVariables };
+    const masked = await readModel.find('incidents', incident.incidentKey, access).catch(() => undefined);
+    this.#write({
+      ...incident,
+      errorMessage: masked?.errorMessage.slice(0, MAX_LOGGED_MESSAGE_LENGTH) ?? HIDDEN_TEXT,
+    });
   }
 
   #write(incident: NewIncident): void {

@@ -20,7 +20,7 @@ export function startReplicaReadModels(
 ): ServerReadModel {
   const { dataDirectory, logger } = context;
   const runtime = SYSTEM_RUNTIME;
-  const incidents = new IncidentLog(logger, () => runtime.now());
+  const incidents = new IncidentLog(logger, () => runtime.now(), context.maskedVariables);
   const replicas = new Map<number, ReplicaReadModel>();
   /** The partitions that have opened before `start`; undefined after it. */
   let waiting: PartitionPort[] | undefined = [];
@@ -32,7 +32,7 @@ export function startReplicaReadModels(
         if (isLedHere()) requests.publish(change);
       });
       started.onIncidents((notification) => {
-        if (isLedHere()) incidents.report(notification);
+        if (isLedHere()) incidents.report(notification, started.readModel);
       });
       return started;
     };

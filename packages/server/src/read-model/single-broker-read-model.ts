@@ -31,14 +31,14 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
   const files = new Map<number | undefined, StartedReadModel>();
   const partitions: PartitionPort[] = [];
   const listeners = new Set<(change: Change) => void>();
-  const incidents = new IncidentLog(context.logger, () => SYSTEM_RUNTIME.now());
+  const incidents = new IncidentLog(context.logger, () => SYSTEM_RUNTIME.now(), context.maskedVariables);
   const startFile = async (ofFile: ReadModelContext['partitions'], partitionId?: number): Promise<void> => {
     const started = await startReadModelFile(context, partitionId);
     await fillGapsFromLocalLogs(started, onDisk(ofFile), context.logger).catch(async (error: unknown) => {
       await started.close();
       throw error;
     });
-    started.onIncidents((notification) => incidents.report(notification));
+    started.onIncidents((notification) => incidents.report(notification, started.readModel));
     started.watchWriting(() => writeFailure(partitions, started.exporter.id));
     if (!isOneFile) started.readModel.onChange((change) => listeners.forEach((listener) => listener(change)));
     files.set(partitionId, started);

@@ -24,6 +24,8 @@ export interface ReadModelContext {
   readonly partitions: ReadonlyMap<number, PartitionDirectories | undefined>;
   /** Undefined unless the history is exported to PostgreSQL. */
   readonly postgresql?: ServerExport | undefined;
+  /** The log hides their values in the messages of incidents. */
+  readonly maskedVariables?: readonly string[] | undefined;
   readonly queryThreads: QueryThreadPool;
   readonly logger: BrokerLogger;
 }
