@@ -27,6 +27,8 @@ export interface ReadModelContext {
   readonly postgresql?: ServerExport | undefined;
   /** Undefined when everything is kept in memory. */
   readonly requireSpace: RequireSpace | undefined;
+  /** The log hides their values in the messages of incidents. */
+  readonly maskedVariables?: readonly string[] | undefined;
   readonly queryThreads: QueryThreadPool;
   readonly logger: BrokerLogger;
 }
