@@ -29,3 +29,8 @@ export function splitTenantScoped(name: string): { readonly tenantId: string; re
   const end = name.indexOf('\u0000');
   return { tenantId: name.slice(0, end), id: name.slice(end + 1) };
 }
+
+/** A deleted version has an empty checksum, which matches no file. */
+export function isSameChecksum(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte, index) => byte === b[index]);
+}

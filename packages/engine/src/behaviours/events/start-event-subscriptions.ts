@@ -1,6 +1,6 @@
 /**
- * What a process definition waits for with its start events (spec 12 §12.7.1, §12.11.2, §12.13.3, spec 30 §3.3).
- * Names and timers of start events see no variables but those of the cluster; the model was checked for that.
+ * The message, signal and conditional subscriptions of a definition's start events (spec 12 §12.7.1, §12.13.3, spec 30 §3.3).
+ * Their names can read only cluster variables, which the deployment has checked.
  */
 import type { Expression } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
@@ -12,33 +12,6 @@ import {
 } from './conditional-subscriptions.js';
 import { evaluateString } from '../variables/expressions.js';
 import { awaitsDefinitions } from '../partitions/partitions.js';
-import { cancelTimer, createStartTimer, evaluateFirstOccurrence } from './timers.js';
-
-/** A start timer of a deployment cannot be created although its model was accepted (spec 12 §12.10). */
-export class StartTimerError extends Error {
-  override readonly name = 'StartTimerError';
-}
-
-/** @throws StartTimerError when a timer cannot be evaluated; the whole step has to be taken back */
-export function createStartTimers(processing: Processing, definition: ValueOf<'PROCESS'>): void {
-  const process = processing.state.processModel(definition.processDefinitionKey);
-  for (const { id, event } of process.startEvents) {
-    if (event.type !== 'TIMER') continue;
-    const occurrence = evaluateFirstOccurrence(processing, event.timer, definition.processDefinitionKey);
-    if (isFailure(occurrence)) {
-      throw new StartTimerError(
-        `Expected to create timer for start event, but encountered the following error: ${occurrence.message}`,
-      );
-    }
-    createStartTimer(processing, definition, id, occurrence);
-  }
-}
-
-/** Cancels the start timers of several versions, ascending by timer key. */
-export function cancelStartTimers(processing: Processing, processDefinitionKeys: readonly Key[]): void {
-  const timers = processDefinitionKeys.flatMap((key) => [...processing.state.timers.ofOwner(key)]);
-  for (const timer of timers.sort((a, b) => a.key - b.key)) cancelTimer(processing, timer);
-}
 
 export function openStartEventSubscriptions(processing: Processing, definition: ValueOf<'PROCESS'>): void {
   // A new partition may lack later versions and cluster variables. It gets its subscriptions from the first one (ADR 165).
@@ -75,7 +48,7 @@ export function openStartEventSubscriptions(processing: Processing, definition: 
   }
 }
 
-/** Closes what the newest of these versions that waits for something waits for: messages, signals, then conditions. */
+/** Closes the subscriptions of these versions, the newest first: messages, signals, then conditions. */
 export function closeStartEventSubscriptions(
   processing: Processing,
   processDefinitionKeys: readonly Key[],

@@ -5,7 +5,7 @@
 import { NO_KEY } from '@grevy/protocol';
 import { clusterVariablesOf } from '../../behaviours/variables/camunda-variable.js';
 import { distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
-import { StartTimerError } from '../../behaviours/events/start-event-subscriptions.js';
+import { StartTimerError } from '../../behaviours/events/start-timers.js';
 import { invariant } from '../../failure.js';
 import { UpgradeNotFinishedError } from '../../kernel/errors.js';
 import type { CommandHandler } from '../handler.js';

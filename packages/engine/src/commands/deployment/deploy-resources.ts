@@ -47,7 +47,7 @@ export function deployResources(
   const formMetadata: FormMetadata[] = [];
   const resourceMetadata: ResourceMetadata[] = [];
   const duplicates = findDuplicates(processing, resources, tenantId);
-  const deploymentKey = upcomingDeploymentKey(processing, resources, duplicates);
+  const deploymentKey = upcomingDeploymentKey(processing, resources, duplicates, tenantId);
   const versions = { tenantId, deploymentKey };
   for (const resource of resources) {
     switch (resource.kind) {

@@ -9,6 +9,7 @@ import type {
 } from '@grevy/bpmn';
 import type { DmnModel } from '@grevy/dmn';
 import type { Key } from '@grevy/protocol';
+import { isSameChecksum } from '../../state/process-definition.js';
 
 export interface ResourceFile {
   readonly resourceName: string;
@@ -61,11 +62,6 @@ export function isSameFile(file: DeployedResource, resourceName: string, checksu
 
 function fileNameOf(path: string): string {
   return path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
-}
-
-/** A deleted version has an empty checksum, which is that of no file. */
-export function isSameChecksum(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
 
 /** Why a resource is rejected: its block of the rejection's reason, and the same as single problems with their places. */

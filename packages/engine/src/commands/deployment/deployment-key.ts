@@ -3,28 +3,40 @@
  * those versions and of their start timers (spec 14 §2.2), so these are counted beforehand.
  */
 import { NO_KEY, type Key } from '@grevy/protocol';
+import { planStartTimers } from '../../behaviours/events/start-timers.js';
 import type { Processing } from '../../kernel/processing.js';
+import type { EngineState } from '../../state/engine-state.js';
 import type { DeployedResource } from './deployed-resource.js';
 import type { Duplicates } from './duplicates.js';
 
-/** None while a broker could not store it. */
+/** NO_KEY while some broker cannot store the key of a deployment. */
 export function upcomingDeploymentKey(
   { state }: Processing,
   resources: readonly DeployedResource[],
   duplicates: Duplicates,
+  tenantId: string,
 ): Key {
   if (!state.featureLevel.has('ENGINE_OF_8_9')) return NO_KEY;
-  return state.keys.peek(resources.reduce((count, resource) => count + newKeyCount(resource, duplicates), 0));
+  return state.keys.peek(
+    resources.reduce((count, resource) => count + newKeyCount(state, resource, duplicates, tenantId), 0),
+  );
 }
 
-function newKeyCount(resource: DeployedResource, duplicates: Duplicates): number {
+function newKeyCount(
+  state: EngineState,
+  resource: DeployedResource,
+  duplicates: Duplicates,
+  tenantId: string,
+): number {
   switch (resource.kind) {
     case 'bpmn': {
       const processes = resource.processes.filter(
         (process) => duplicates.processes.get(process) === undefined,
       );
-      const startEvents = processes.flatMap((process) => process.startEvents);
-      return processes.length + startEvents.filter(({ event }) => event.type === 'TIMER').length;
+      const timers = processes.flatMap((process) =>
+        planStartTimers(state, process, resource.checksum, state.latestProcess(process.id, tenantId)?.value),
+      );
+      return processes.length + timers.length;
     }
     case 'dmn':
       return duplicates.graphs.get(resource) === undefined ? 1 + resource.model.decisions.length : 0;

@@ -1,11 +1,14 @@
 /** The start events of a new process version take the place of those of the versions before it (spec 14 §2.2). */
 import type { Key, ProcessMetadata, ValueOf } from '@grevy/protocol';
 import {
-  cancelStartTimers,
   closeStartEventSubscriptions,
-  createStartTimers,
   openStartEventSubscriptions,
 } from '../../behaviours/events/start-event-subscriptions.js';
+import {
+  cancelStartTimers,
+  createStartTimers,
+  planStartTimers,
+} from '../../behaviours/events/start-timers.js';
 import type { Processing } from '../../kernel/processing.js';
 import { tenantScoped } from '../../state/process-definition.js';
 
@@ -18,9 +21,18 @@ export function newDefinitionKeys(processes: readonly ProcessMetadata[]): readon
 
 /** @throws StartTimerError when a timer of the new version cannot be evaluated */
 export function replaceStartTimers(processing: Processing, processDefinitionKey: Key): void {
-  const definition = processing.state.processDefinitions.getOrThrow(processDefinitionKey).value;
-  cancelStartTimers(processing, olderVersions(processing, definition));
-  createStartTimers(processing, definition);
+  const { state } = processing;
+  const definition = state.processDefinitions.getOrThrow(processDefinitionKey).value;
+  const previousKey = versions(processing, definition).find((key) => key !== processDefinitionKey);
+  const previous = previousKey === undefined ? undefined : state.processDefinitions.get(previousKey)?.value;
+  const timers = planStartTimers(
+    state,
+    state.processModel(processDefinitionKey),
+    definition.checksum,
+    previous,
+  );
+  if (previousKey !== undefined) cancelStartTimers(processing, previousKey);
+  createStartTimers(processing, definition, timers);
 }
 
 /**
@@ -34,10 +46,6 @@ export function replaceStartEventSubscriptions(processing: Processing, processDe
   if (latest?.value.processDefinitionKey !== processDefinitionKey) return;
   closeStartEventSubscriptions(processing, versions(processing, definition));
   openStartEventSubscriptions(processing, definition);
-}
-
-function olderVersions(processing: Processing, definition: ValueOf<'PROCESS'>): readonly Key[] {
-  return versions(processing, definition).filter((key) => key !== definition.processDefinitionKey);
 }
 
 /** The newest two. Each version has closed the start events of the one before it, so no older one has any. */

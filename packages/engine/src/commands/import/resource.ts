@@ -17,7 +17,7 @@ import {
   isDistributed,
   otherPartitions,
 } from '../../behaviours/partitions/command-distribution.js';
-import { cancelStartTimers } from '../../behaviours/events/start-event-subscriptions.js';
+import { cancelStartTimers } from '../../behaviours/events/start-timers.js';
 import { Findings } from '../../import/findings.js';
 import { checkResource, keyOfResource } from '../../import/validation/check-resource.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -132,6 +132,6 @@ function writeProcess(processing: Processing, { value }: EntryOf<'PROCESS'>): vo
   // An import that was rolled back may have left another model under this key.
   processing.state.processModels.forget(key);
   processing.event('PROCESS', 'CREATED', key, value);
-  if (latestKey !== undefined && latestKey < key) cancelStartTimers(processing, [latestKey]);
+  if (latestKey !== undefined && latestKey < key) cancelStartTimers(processing, latestKey);
   replaceStartEventSubscriptions(processing, key);
 }

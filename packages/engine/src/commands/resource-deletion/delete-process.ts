@@ -1,14 +1,17 @@
 /**
- * Deletes a process definition (spec 14 §5). The version before the latest one takes over what that waited for with its
- * start events. A definition with running instances drains, and is removed after the last one (spec 36 §8).
+ * Deletes a process definition (spec 14 §5). If it was the latest version, the start events of the previous version
+ * become active. A definition with running instances drains, and is removed after the last one (spec 36 §8).
  */
 import { NO_BYTES, VALUE_TYPES, type ProcessValue, type ValueOf } from '@grevy/protocol';
 import {
-  cancelStartTimers,
   closeStartEventSubscriptions,
-  createStartTimers,
   openStartEventSubscriptions,
 } from '../../behaviours/events/start-event-subscriptions.js';
+import {
+  cancelStartTimers,
+  createStartTimers,
+  planStartTimers,
+} from '../../behaviours/events/start-timers.js';
 import type { Processing } from '../../kernel/processing.js';
 import { reportDraining } from '../process-draining/report.js';
 
@@ -23,15 +26,24 @@ export function deleteProcess(
     state.latestProcess(bpmnProcessId, tenantId)?.value.processDefinitionKey === processDefinitionKey;
   const deleted = { ...definition, checksum: NO_BYTES, resource: NO_BYTES };
   processing.newEvent('PROCESS', 'DELETING', deleted);
+  const previous = wasLatest ? state.latestProcess(bpmnProcessId, tenantId)?.value : undefined;
+  // As after a deployment, only the first partition runs start timers. Each further one would start an instance of its own.
+  const timers =
+    previous !== undefined && state.partitionId === 1
+      ? planStartTimers(
+          state,
+          state.processModel(previous.processDefinitionKey),
+          previous.checksum,
+          definition,
+        )
+      : [];
   // Up to 1.0.0, a deletion gave start timers to every partition, so even an older version may have some.
-  cancelStartTimers(processing, [processDefinitionKey]);
+  cancelStartTimers(processing, processDefinitionKey);
   if (wasLatest) {
     closeStartEventSubscriptions(processing, [processDefinitionKey]);
-    const previous = state.latestProcess(bpmnProcessId, tenantId);
     if (previous !== undefined) {
-      // As after a deployment, only the first partition runs start timers. Each further one would start an instance of its own.
-      if (state.partitionId === 1) createStartTimers(processing, previous.value);
-      openStartEventSubscriptions(processing, previous.value);
+      createStartTimers(processing, previous, timers);
+      openStartEventSubscriptions(processing, previous);
     } else if (state.pausedSchedules.of(definition).length > 0) {
       processing.newEvent(
         'SCHEDULE',

@@ -1,0 +1,83 @@
+/** The timers of a definition's start events, and how they pass from one latest version to the next (spec 12 §12.11.2). */
+import type { ExecutableProcess, TimerDefinition, TimerOccurrence } from '@grevy/bpmn';
+import type { Key, ProcessValue } from '@grevy/protocol';
+import { isFailure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import type { EngineState } from '../../state/engine-state.js';
+import { isSameChecksum } from '../../state/process-definition.js';
+import type { Timer } from '../../state/timers.js';
+import { PARKED_MS } from './timer-cycles.js';
+import { cancelTimer, createStartTimer, evaluateFirstOccurrence } from './timers.js';
+
+/** A start timer of a deployment cannot be created although its model was accepted (spec 12 §12.10). */
+export class StartTimerError extends Error {
+  override readonly name = 'StartTimerError';
+}
+
+interface PlannedTimer {
+  readonly elementId: string;
+  readonly definition: TimerDefinition;
+  /** The predecessor's timer, if the new timer continues it. */
+  readonly kept?: Timer['value'];
+}
+
+/**
+ * The timers that a version gets when it becomes the latest. A version with the same file as its predecessor continues the
+ * predecessor's timers, so a timer that has had its last run gets no successor. Call this before those timers are canceled.
+ */
+export function planStartTimers(
+  state: EngineState,
+  process: ExecutableProcess,
+  checksum: Uint8Array,
+  predecessor: ProcessValue | undefined,
+): readonly PlannedTimer[] {
+  const all = process.startEvents.flatMap(({ id, event }) =>
+    event.type === 'TIMER' ? { elementId: id, definition: event.timer } : [],
+  );
+  if (predecessor === undefined || !isSameChecksum(checksum, predecessor.checksum)) return all;
+  const waiting = new Map(
+    Array.from(state.timers.ofOwner(predecessor.processDefinitionKey), ({ value }) => [
+      value.targetElementId,
+      value,
+    ]),
+  );
+  return all.flatMap((timer) => {
+    const kept = waiting.get(timer.elementId);
+    return kept === undefined ? [] : { ...timer, kept };
+  });
+}
+
+/** @throws StartTimerError when a timer cannot be evaluated; the whole step has to be taken back */
+export function createStartTimers(
+  processing: Processing,
+  definition: ProcessValue,
+  timers: readonly PlannedTimer[],
+): void {
+  for (const timer of timers)
+    createStartTimer(
+      processing,
+      definition,
+      timer.elementId,
+      occurrenceOf(processing, timer, definition.processDefinitionKey),
+    );
+}
+
+export function cancelStartTimers(processing: Processing, processDefinitionKey: Key): void {
+  for (const timer of [...processing.state.timers.ofOwner(processDefinitionKey)])
+    cancelTimer(processing, timer);
+}
+
+function occurrenceOf(
+  processing: Processing,
+  { definition, kept }: PlannedTimer,
+  scopeKey: Key,
+): TimerOccurrence {
+  // A parked timer is scheduled now, because resolving its incident would look for it in the predecessor.
+  if (kept !== undefined && kept.dueDate !== PARKED_MS)
+    return { dueDateMs: kept.dueDate, repetitions: kept.repetitions };
+  const first = evaluateFirstOccurrence(processing, definition, scopeKey);
+  if (!isFailure(first)) return { ...first, repetitions: (kept ?? first).repetitions };
+  throw new StartTimerError(
+    `Expected to create timer for start event, but encountered the following error: ${first.message}`,
+  );
+}
