@@ -19,6 +19,8 @@ const planFields = {
   resubscribeElementIds: optional(listOf(text), []),
   /** Elements of the target whose jobs are created anew if their type has changed. */
   recreateJobElementIds: optional(listOf(text)),
+  /** User tasks of the target whose open tasks get the target's form. */
+  replaceFormElementIds: optional(listOf(text), []),
 };
 
 export const automaticMigration = object(planFields);

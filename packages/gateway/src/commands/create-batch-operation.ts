@@ -31,6 +31,7 @@ export type BatchOperationPlan = Pick<
   | 'jobChanges'
   | 'resubscribedIds'
   | 'recreatedJobIds'
+  | 'replacedFormIds'
   | 'moveInstructions'
   | 'includesCalledInstances'
   | 'skipsListeners'

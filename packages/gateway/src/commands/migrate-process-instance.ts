@@ -18,6 +18,8 @@ export interface MigrateProcessInstance extends Referenced {
   readonly resubscribedIds?: readonly string[];
   /** Elements of the target whose jobs are created anew if their type has changed. */
   readonly recreatedJobIds?: readonly string[];
+  /** User tasks of the target whose open tasks get the target's form. */
+  readonly replacedFormIds?: readonly string[];
 }
 
 /** Where the engine maps equal ids, the result has the events and jobs that keep what the old model said (ADR 135). */
@@ -52,6 +54,7 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
                 reportsChangedEvents,
                 recreatedJobIds: request.recreatedJobIds ?? [],
                 reportsChangedJobs,
+                replacedFormIds: request.replacedFormIds ?? [],
               }),
             unknownKey: (key) => ({
               rejectionType: 'NOT_FOUND',

@@ -5,6 +5,7 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import {
   STORED_ONLY_SINCE_1_1,
+  STORED_ONLY_SINCE_1_4,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
@@ -62,6 +63,7 @@ export const batchOperationCreation = object((field) => ({
   isErasure: field.boolean(false, STORED_ONLY_SINCE_1_1),
   /** Of a migration. */
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
+  replacedFormIds: field.identifiers(STORED_ONLY_SINCE_1_4),
 }));
 export type BatchOperationCreationValue = Infer<typeof batchOperationCreation>;
 

@@ -6,6 +6,7 @@ import { object } from '../schema/object.js';
 import {
   SINCE_8_9,
   STORED_ONLY_SINCE_1_1,
+  STORED_ONLY_SINCE_1_4,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
@@ -60,6 +61,8 @@ export const processInstanceMigration = object((field) => ({
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
   reportsChangedJobs: field.boolean(false, STORED_ONLY_SINCE_1_1),
   changedJobs: field.listOf(changedJob, STORED_ONLY_SINCE_1_1),
+  /** Our own: user tasks of the new definition whose open tasks get the form that a new task would get. */
+  replacedFormIds: field.identifiers(STORED_ONLY_SINCE_1_4),
 }));
 export type ProcessInstanceMigrationValue = Infer<typeof processInstanceMigration>;
 export type MigrationReport = Pick<ProcessInstanceMigrationValue, 'changedEvents' | 'changedJobs'>;

@@ -62,6 +62,7 @@ export function migrationRequestOf(
     mapsEqualIds: true,
     resubscribedIds: plan.resubscribeElementIds,
     recreatedJobIds: plan.recreateJobElementIds ?? [],
+    replacedFormIds: plan.replaceFormElementIds,
   };
 }
 

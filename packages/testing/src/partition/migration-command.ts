@@ -15,13 +15,22 @@ export interface MigrationOptions {
   readonly resubscribe?: readonly ElementId[];
   /** Elements of the target whose jobs are created anew if their type has changed. */
   readonly recreateJobs?: readonly ElementId[];
+  /** User tasks of the target whose open tasks get the target's form. */
+  readonly replaceForms?: readonly ElementId[];
 }
 
 /** @throws Error if the instance has ended, or there is no such version */
 export function migrationCommand(
   states: readonly EngineState[],
   instanceKey: string,
-  { processId, version, mapping = {}, resubscribe = [], recreateJobs = [] }: MigrationOptions,
+  {
+    processId,
+    version,
+    mapping = {},
+    resubscribe = [],
+    recreateJobs = [],
+    replaceForms = [],
+  }: MigrationOptions,
 ): LogCommand<'PROCESS_INSTANCE_MIGRATION'> {
   const key = keyFromText(instanceKey) ?? NO_KEY;
   const state = states.find(({ elementInstances }) => elementInstances.has(key));
@@ -47,6 +56,7 @@ export function migrationCommand(
     mapsEqualIds: true,
     resubscribedIds: resubscribe,
     recreatedJobIds: recreateJobs,
+    replacedFormIds: replaceForms,
   };
   return { valueType: 'PROCESS_INSTANCE_MIGRATION', intent: 'MIGRATE', key, value };
 }

@@ -92,14 +92,17 @@ export function commandLine(command: Draft, context: LineContext): string {
         (each) => [each.sourceElementId, each.targetElementId || null] as const,
       );
       const mapping = pairs.length === 0 ? undefined : Object.fromEntries(pairs);
-      const [resubscribe, recreateJobs] = [command.value.resubscribedIds, command.value.recreatedJobIds].map(
-        (ids) => (ids.length === 0 ? undefined : [...ids]),
-      );
+      const [resubscribe, recreateJobs, replaceForms] = [
+        command.value.resubscribedIds,
+        command.value.recreatedJobIds,
+        command.value.replacedFormIds,
+      ].map((ids) => (ids.length === 0 ? undefined : [...ids]));
       return call('engine.migrate', new Code(instanceOf(key)), {
         processId,
         mapping,
         resubscribe,
         recreateJobs,
+        replaceForms,
       });
     }
     case 'PROCESS_INSTANCE_SUSPENSION':

@@ -306,6 +306,7 @@ export class TestWriter implements ReplayEngine {
       mapsEqualIds: true,
       resubscribedIds: value.resubscribedIds,
       recreatedJobIds: value.recreatedJobIds,
+      replacedFormIds: value.replacedFormIds,
     });
   }
 

@@ -88,6 +88,7 @@ function migration(
     mapsEqualIds,
     resubscribedIds,
     recreatedJobIds,
+    replacedFormIds,
   }: BatchOperationCreationValue,
 ): ItemCommand {
   const value = VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
@@ -97,6 +98,7 @@ function migration(
     mapsEqualIds,
     resubscribedIds,
     recreatedJobIds,
+    replacedFormIds,
   });
   return {
     command: { valueType: 'PROCESS_INSTANCE_MIGRATION', intent: 'MIGRATE', key, value },

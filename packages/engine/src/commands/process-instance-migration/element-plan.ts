@@ -52,9 +52,9 @@ export function planElement(migration: Migration, mapped: MappedInstance): Eleme
   const context = contextInTarget(migration, mapped);
   const subscriptions = planSubscriptions(migration, mapped, context, catchEvents);
   if (isViolation(subscriptions)) return subscriptions;
-  const userTask = planUserTask(mapped, context);
+  const userTask = planUserTask(migration, mapped, context);
   if (isViolation(userTask)) return userTask;
-  const jobHeaders = planJobHeaders(mapped, context);
+  const jobHeaders = planJobHeaders(migration, mapped, context);
   if (isViolation(jobHeaders)) return jobHeaders;
   const job = planJob(migration, mapped, context);
   if (isViolation(job)) return job;

@@ -43,7 +43,7 @@ function migrateReferences({ processing }: Migration, { context, references }: E
   });
 }
 
-/** What the job was created with, its type and headers, stays; only the header of an embedded form changes. */
+/** A job keeps its type and its headers, except for the header of a replaced form. */
 function migrateJob(migration: Migration, { instance: { jobKey }, context, jobHeaders }: ElementPlan): void {
   const { processing } = migration;
   const job = processing.state.jobs.get(jobKey);

@@ -1,4 +1,4 @@
-/** An embedded form is a part of its process definition, so a task with one gets the form of its target (spec 31 §9). */
+/** The form that an open task has after a migration (spec 30 §8.8, spec 31 §9). */
 import { EMBEDDED_FORM_PREFIX, RESERVED_HEADER_PREFIX, type UserTaskForm } from '@grevy/bpmn';
 import { documentEntries, documentFromEntries, jsonString, type JsonDocument } from '@grevy/protocol';
 import {
@@ -9,17 +9,19 @@ import {
 import type { ElementContext } from '../../elements/element.js';
 import { isFailure } from '../../failure.js';
 import { jobBasedUserTask } from '../user-task/requested-changes.js';
-import { isViolation, type MappedInstance, type Violation } from './migration.js';
+import { isViolation, type MappedInstance, type Migration, type Violation } from './migration.js';
 
 const FORM_HEADER = `${RESERVED_HEADER_PREFIX}formKey`;
 
-/** Linked and external forms do not depend on the definition, and stay. */
+/** An embedded form is a part of its definition, and is always replaced. A linked or external form is replaced only on request. */
 export function formInTarget(
+  { replacedFormIds }: Migration,
   context: ElementContext,
   { formKey, externalFormReference }: FormReference,
   targetForm: UserTaskForm | undefined,
 ): FormReference | Violation {
-  if (!externalFormReference.startsWith(EMBEDDED_FORM_PREFIX)) return { formKey, externalFormReference };
+  if (!replacedFormIds.has(context.element.id) && !externalFormReference.startsWith(EMBEDDED_FORM_PREFIX))
+    return { formKey, externalFormReference };
   const form = evaluateForm(context, targetForm);
   return isFailure(form)
     ? `the user task with id '${context.element.id}' cannot get its form: ${form.message}`
@@ -31,13 +33,14 @@ export function formInTarget(
  * @param context the element instance as it is going to be
  */
 export function planJobHeaders(
+  migration: Migration,
   { instance: { jobKey }, target }: MappedInstance,
   context: ElementContext,
 ): { readonly customHeaders: JsonDocument } | Violation | undefined {
   if (target.elementType !== 'USER_TASK' || target.implementation === 'native') return undefined;
   const task = jobBasedUserTask(context.processing, jobKey);
   if (task === undefined) return undefined;
-  const form = formInTarget(context, task, target.job.userTask?.form);
+  const form = formInTarget(migration, context, task, target.job.userTask?.form);
   if (isViolation(form)) return form;
   const header = formKeyHeaderOf(form);
   if (header === formKeyHeaderOf(task)) return undefined;

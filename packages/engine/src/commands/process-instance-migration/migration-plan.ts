@@ -14,6 +14,7 @@ import {
   unknownCatchEvent,
   unknownElements,
   unknownJobElement,
+  unknownUserTask,
 } from './migration-rules.js';
 import { partThatNeedsUpgrade } from './upgrade-rules.js';
 
@@ -74,6 +75,7 @@ export function planMigration(
     unknownElements(migration) ??
     unknownCatchEvent(migration) ??
     unknownJobElement(migration) ??
+    unknownUserTask(migration) ??
     planInstance(migration, instance)
   );
 }
@@ -98,6 +100,7 @@ export function migrationOf(
     mapsEqualIds,
     resubscribedIds: new Set(resubscribedIds),
     recreatedJobIds: new Set(value.recreatedJobIds),
+    replacedFormIds: new Set(value.replacedFormIds),
     isUpgraded: state.featureLevel.has('ENGINE_OF_8_9'),
   };
 }

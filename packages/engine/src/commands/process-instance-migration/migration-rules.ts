@@ -63,6 +63,25 @@ export function unknownJobElement({
   );
 }
 
+export function unknownUserTask({
+  processInstanceKey,
+  target,
+  replacedFormIds,
+}: Migration): Rejection | undefined {
+  const unknown = [...replacedFormIds].find((id) => {
+    const element = target.elementsById.get(id);
+    return (
+      (element && 'innerActivity' in element ? element.innerActivity : element)?.elementType !== 'USER_TASK'
+    );
+  });
+  if (unknown === undefined) return undefined;
+  return new Rejection(
+    'INVALID_ARGUMENT',
+    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the form of '${unknown}' ` +
+      `cannot be replaced. The target process definition has no user task with this id.`,
+  );
+}
+
 function unknownElement(
   { processInstanceKey }: Migration,
   side: 'source' | 'target',

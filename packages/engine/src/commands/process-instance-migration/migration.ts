@@ -19,6 +19,8 @@ export interface Migration {
   readonly resubscribedIds: ReadonlySet<string>;
   /** Elements of the target whose jobs are created anew if their type has changed (spec 30 §8.7). */
   readonly recreatedJobIds: ReadonlySet<string>;
+  /** User tasks of the target whose open tasks get the target's form (spec 30 §8.8). */
+  readonly replacedFormIds: ReadonlySet<string>;
   /** False while some broker can only replay the migrations of spec 11 §11.21 (upgrade-rules.ts). */
   readonly isUpgraded: boolean;
 }

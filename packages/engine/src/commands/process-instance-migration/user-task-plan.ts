@@ -3,12 +3,15 @@ import type { NativeUserTask } from '@grevy/bpmn';
 import type { UserTaskValue } from '@grevy/protocol';
 import { cancelJobOf } from '../../behaviours/jobs/jobs.js';
 import { userTaskValue } from '../../behaviours/user-tasks/user-task-lifecycle.js';
-import { evaluateAssigneeAndPriority } from '../../behaviours/user-tasks/user-task-properties.js';
+import {
+  evaluateAssigneeAndPriority,
+  formKeyHeaderOf,
+} from '../../behaviours/user-tasks/user-task-properties.js';
 import type { ElementContext } from '../../elements/element.js';
 import { isFailure } from '../../failure.js';
 import { jobBasedUserTask } from '../user-task/requested-changes.js';
 import { formInTarget } from './form-plan.js';
-import { isViolation, type MappedInstance, type Violation } from './migration.js';
+import { isViolation, type MappedInstance, type Migration, type Violation } from './migration.js';
 
 export interface UserTaskPlan {
   /** The task with the values that it is going to have, and the key that it has now. */
@@ -22,6 +25,7 @@ export interface UserTaskPlan {
  * @returns undefined if it has no task, or keeps its job
  */
 export function planUserTask(
+  migration: Migration,
   { instance, source, target }: MappedInstance,
   context: ElementContext,
 ): UserTaskPlan | Violation | undefined {
@@ -30,7 +34,9 @@ export function planUserTask(
   const native = processing.state.userTasks.ofElement(instance.key);
   if (native === undefined) {
     const task = jobBasedUserTask(processing, instance.jobKey);
-    return task && target.implementation === 'native' ? replaceJob(context, target, task) : undefined;
+    return task && target.implementation === 'native'
+      ? replaceJob(migration, context, target, task)
+      : undefined;
   }
   if (target.implementation !== 'native') {
     return (
@@ -44,7 +50,12 @@ export function planUserTask(
       `Please retry the migration when its task listeners are done, or when all brokers have been upgraded.`
     );
   }
-  return { task: native.value, replacesJob: false };
+  if (!migration.replacedFormIds.has(target.id)) return { task: native.value, replacesJob: false };
+  const form = formInTarget(migration, context, native.value, target.task.form);
+  if (isViolation(form)) return form;
+  if (native.state === 'COMPLETING' && formKeyHeaderOf(form) !== formKeyHeaderOf(native.value))
+    return `the user task with id '${source.id}' has been submitted with its old form, and waits for a task listener.`;
+  return { task: { ...native.value, ...form }, replacesJob: false };
 }
 
 /** No listener runs: for people it is the same task. */
@@ -74,8 +85,9 @@ export function migrateUserTask(context: ElementContext, { task, replacesJob }: 
   processing.event('USER_TASK', 'ASSIGNED', key, assigned);
 }
 
-/** Assignee and priority are the target's, and so is the form where the job has an embedded one. */
+/** Assignee and priority are the target's. */
 function replaceJob(
+  migration: Migration,
   context: ElementContext,
   target: NativeUserTask,
   task: UserTaskValue,
@@ -83,7 +95,7 @@ function replaceJob(
   const assignment = evaluateAssigneeAndPriority(context, target.task);
   if (isFailure(assignment))
     return `the user task with id '${target.id}' cannot be created: ${assignment.message}`;
-  const form = formInTarget(context, task, target.task.form);
+  const form = formInTarget(migration, context, task, target.task.form);
   if (isViolation(form)) return form;
   return { task: { ...task, ...assignment, ...form }, replacesJob: true };
 }

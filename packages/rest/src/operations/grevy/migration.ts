@@ -57,6 +57,7 @@ export const MIGRATION_OPERATIONS = [
         mapsEqualIds: true,
         resubscribedIds: body.resubscribeElementIds,
         recreatedJobIds: body.recreateJobElementIds ?? [],
+        replacedFormIds: body.replaceFormElementIds,
       };
       const { changedEvents, changedJobs } = await sampleChanges(body, call);
       return { ...(await startBatchOperation(call, plan, body)), changedEvents, changedJobs };
