@@ -173,6 +173,14 @@ export async function useFeatures(
   const plan = { targetProcessDefinitionKey: waiting.processDefinitionKey };
   await call('POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, plan);
 
+  const replaceForm = async () =>
+    (
+      await send(server, 'POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, {
+        body: { ...plan, replaceFormElementIds: ['review'] },
+      })
+    ).status;
+  await expect.poll(replaceForm, EVENTUALLY).toBe({ released: 400, upgrading: 409, upgraded: 204 }[stage]);
+
   for (const change of ['suspension', 'resumption', 'suspension']) {
     await call('POST', `/process-instances/${waiting.processInstanceKey}/${change}`, {});
   }

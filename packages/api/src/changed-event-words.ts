@@ -1,5 +1,5 @@
-/** What a migration says about changed events, changed jobs and missing variables, for the monitor and the command line. */
-import type { ChangedEvent, ChangedJob, MissingVariable } from './grevy/migration.js';
+/** What a migration says about changed events, changed jobs, kept models and missing variables, for the monitor and the command line. */
+import type { ChangedEvent, ChangedJob, KeptModel, MissingVariable } from './grevy/migration.js';
 
 const PROPERTY_NAMES: Readonly<Record<ChangedEvent['property'], string>> = {
   MESSAGE_NAME: 'message',
@@ -23,6 +23,29 @@ export function formatChangedJob({ elementId, kept, target }: ChangedJob): strin
   return `'${elementId}' keeps the job type '${kept}'; the target has '${target}'.`;
 }
 
+type KeptPlace = Pick<KeptModel, 'calledProcessId' | 'elementId' | 'kind' | 'id'>;
+
+export function formatKeptModel({
+  calledProcessId,
+  elementId,
+  kind,
+  id,
+  misfits,
+}: KeptPlace & Pick<KeptModel, 'misfits'>): string {
+  const element = `'${elementId}'${calledProcessId === null ? '' : ` in the called process '${calledProcessId}'`}`;
+  const kept =
+    kind === 'form'
+      ? `The open task ${element} keeps its version of the form '${id}'.`
+      : `The instance that ${element} has called keeps its version of '${id}'.`;
+  return [kept, ...(misfits.length > 0 ? misfits : ['No conflict was found in its variables.'])].join(' ');
+}
+
+export function keptModelAdvice({ calledProcessId, elementId, kind, id }: KeptPlace): string {
+  if (kind === 'process')
+    return `Migrate the called instances too, and begin with "grevy migrate ${id} --dry-run". If one has its result already, leave it and its caller on their versions.`;
+  return `To give the open tasks the new form, migrate ${calledProcessId === null ? '' : `${calledProcessId} `}with --replace-form ${elementId}`;
+}
+
 export const MISSING_VARIABLE_ADVICE =
   'A missing variable is read as null. Set it before you migrate, unless it is optional or a worker still provides it.';
 
@@ -31,6 +54,8 @@ export function formatMissingVariable({
   writtenBy,
   readBy,
 }: Omit<MissingVariable, 'processInstanceKeys'>): string {
+  if (readBy === '')
+    return `'${name}' is missing. The calling process may read it, but the target writes it at '${writtenBy}', which is already passed.`;
   if (writtenBy === '') return `'${name}' is missing. The target needs it at '${readBy}'.`;
   return `'${name}' is missing. The target reads it at '${readBy}', but writes it at '${writtenBy}', which is already passed.`;
 }

@@ -1,7 +1,7 @@
 /** A process definition with the forms, decisions and called processes that its instances would use now. */
 import type { BoundModel } from '@grevy/api';
 import type { Caller } from '@grevy/gateway';
-import { isPermitted, unauthorizedReadReason } from '@grevy/protocol';
+import { isPermitted, unauthorizedReadReason, withAllPermissions } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
 import { MAX_BOUND_MODELS_BYTES } from './limits.js';
 import { conflict, forbidden, notFound } from './problem.js';
@@ -50,4 +50,15 @@ export async function boundModels(
     });
   }
   return models;
+}
+
+/** The form of an open task. The caller's permission on the form is not checked. */
+export async function formModel(key: string, readModel: ReadModel, { access }: Caller): Promise<BoundModel> {
+  const form = await readModel.ask(
+    'definition-resource',
+    { kind: 'forms', key, wantsBytes: true },
+    withAllPermissions(access),
+  );
+  if (form?.base64 === undefined) throw notFound(`Form with key '${key}' not found`);
+  return { key, kind: 'form', id: form.resourceId, base64: form.base64, links: [] };
 }

@@ -25,7 +25,7 @@ export {
 export { MemoryStorage } from './documents/memory-storage.js';
 export * from './documents/object-storage.js';
 export type { PublicAddressSettings } from './http/public-address.js';
-export { boundModels } from './bound-models.js';
+export { boundModels, formModel } from './bound-models.js';
 export { caseNameOf } from './inbox/case-name.js';
 export { OPERATIONS } from './operations/operations.js';
 export type {

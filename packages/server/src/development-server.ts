@@ -3,10 +3,11 @@ import type { Job, ProblemList } from '@grevy/api';
 import type { Caller } from '@grevy/gateway';
 import { deployResources, type DeployResources } from '@grevy/gateway/commands/deploy-resources';
 import { releaseJobs } from '@grevy/gateway/commands/recover-jobs';
+import { readScheduleState } from '@grevy/gateway/commands/schedules';
 import type { RunningServer } from '@grevy/gateway/model-check/release/running-server';
 import { DEFAULT_TENANT_ID, type DeploymentValue, FULL_ACCESS } from '@grevy/protocol';
 import type { Filter, Query, ReadModel } from '@grevy/read-model';
-import { boundModels, type RestApiOptions } from '@grevy/rest';
+import { boundModels, formModel, type RestApiOptions } from '@grevy/rest';
 import { MAX_LISTED_PROBLEMS, MAX_PROBLEM_GROUPS, MAX_PROBLEM_LAG_MS } from './limits.js';
 import type { Server, ServerOptions } from './server-options.js';
 import { startListening } from './server.js';
@@ -50,6 +51,9 @@ export class DevelopmentServer {
         return readModel.ask('running-versions', { tenantId: DEFAULT_TENANT_ID }, FULL_ACCESS);
       },
       modelsOf: (key) => boundModels(key, readModel, api.gateway, OWNER),
+      formOf: (key) => formModel(key, readModel, OWNER),
+      scheduleOf: (bpmnProcessId) =>
+        readScheduleState({ tenantId: DEFAULT_TENANT_ID, bpmnProcessId }, OWNER, api.gateway),
       statesOf: (processDefinitionKey, request) =>
         readModel.ask('instance-states', { processDefinitionKey, ...request }, FULL_ACCESS),
     };

@@ -5,7 +5,7 @@ import { listOf, object } from '../schema/composites.js';
 import { targets } from '../schema/filter.js';
 import type { Result } from '../schema/result.js';
 import { choice, flag, integer, key, text } from '../schema/scalars.js';
-import { optional } from '../schema/schema.js';
+import { nullable, optional } from '../schema/schema.js';
 import { batchOperationCreatedFields } from '../types/batch-operations.js';
 
 const planFields = {
@@ -61,6 +61,19 @@ const missingVariable = object({
   ...instanceFields,
 });
 
+/** The instances in which an open task keeps another form, or a called instance another version, than the target would use. */
+const keptModel = object({
+  /** The called process that has the element; null for an element of the target itself. */
+  calledProcessId: nullable(text),
+  elementId: text,
+  kind: choice('process', 'form'),
+  /** The ID of the kept form or process. */
+  id: text,
+  /** A sentence for each result that the target would misread. */
+  misfits: listOf(text),
+  ...instanceFields,
+});
+
 const reportFields = { changedEvents: listOf(changedEvent), changedJobs: listOf(changedJob) };
 
 export const migrationResult = object(reportFields);
@@ -78,7 +91,8 @@ export const migrationDryRun = object({
   rejections: listOf(migrationRejection),
   ...reportFields,
   missingVariables: listOf(missingVariable),
-  /** How many of the migratable instances `missingVariables` says nothing about. */
+  keptModels: listOf(keptModel),
+  /** How many of the migratable instances `missingVariables` and `keptModels` say nothing about. */
   instancesWithUncheckedVariables: integer,
   /** The filter matches more instances than one request checks. */
   isIncomplete: flag,
@@ -90,9 +104,10 @@ export type ChangedJob = Result<typeof changedJob>;
 export type MigrationResult = Result<typeof migrationResult>;
 export type MigrationDryRun = Result<typeof migrationDryRun>;
 export type MissingVariable = Result<typeof missingVariable>;
+export type KeptModel = Result<typeof keptModel>;
 export type MigrationVariables = Pick<
   MigrationDryRun,
-  'missingVariables' | 'instancesWithUncheckedVariables'
+  'missingVariables' | 'keptModels' | 'instancesWithUncheckedVariables'
 >;
 
 const MAX_EXAMPLES = 5;
@@ -113,11 +128,16 @@ export function groupedByChange(results: readonly Partial<MigrationResult>[]): M
   };
 }
 
-/** One entry for each name, the most frequent first. */
+/** One entry for each variable and each kept model, the most frequent first. */
 export function groupedByVariable(results: readonly Partial<MigrationVariables>[]): MigrationVariables {
   const variables = results.flatMap(({ missingVariables = [] }) => missingVariables);
   return {
     missingVariables: grouped(variables, ({ name }) => name),
+    keptModels: grouped(
+      results.flatMap(({ keptModels = [] }) => keptModels),
+      ({ calledProcessId, elementId, id, misfits }) =>
+        JSON.stringify([calledProcessId, elementId, id, misfits]),
+    ),
     instancesWithUncheckedVariables: results.reduce(
       (sum, each) => sum + (each.instancesWithUncheckedVariables ?? 0),
       0,
@@ -125,7 +145,7 @@ export function groupedByVariable(results: readonly Partial<MigrationVariables>[
   };
 }
 
-function grouped<Entry extends MigrationRejection | ChangedEvent | ChangedJob | MissingVariable>(
+function grouped<Entry extends Omit<MigrationRejection, 'reason'>>(
   entries: readonly Entry[],
   likenessOf: (entry: Entry) => string,
 ): readonly Entry[] {

@@ -3,7 +3,7 @@ import { MAX_STATE_PATHS } from '../limits.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { choice, flag, integer, key, text } from '../schema/scalars.js';
-import { optional } from '../schema/schema.js';
+import { nullable, optional } from '../schema/schema.js';
 
 export const runningVersion = object({
   processDefinitionKey: key,
@@ -31,6 +31,15 @@ export const instanceStatesRequest = object({
   processInstanceKeys: optional(listOf(key)),
 });
 
+/** The form of an open task, or the version of a running called instance. */
+const openLink = object({
+  /** The called process that has the element; null for an element of the instance itself. */
+  calledProcessId: nullable(text),
+  elementId: text,
+  kind: choice('process', 'form'),
+  key,
+});
+
 /** The running instances that are in the same state. */
 export const instanceGroup = object({
   count: integer,
@@ -45,6 +54,8 @@ export const instanceGroup = object({
     }),
   ),
   jobs: listOf(object({ type: text, elementId: text })),
+  /** A broker of 1.3 does not list them. */
+  openLinks: nullable(listOf(openLink)),
   /** The requested paths that exist in the root scope. A masked value is `unknown`. */
   values: listOf(
     object({
@@ -55,5 +66,6 @@ export const instanceGroup = object({
 });
 
 export type RunningVersion = Result<typeof runningVersion>;
+export type OpenLink = Result<typeof openLink>;
 export type BoundModel = Result<typeof boundModel>;
 export type InstanceGroup = Result<typeof instanceGroup>;

@@ -51,6 +51,20 @@ export const schedule = object({
 
 export type Schedule = Result<typeof schedule>;
 
+/** The facts from which the check of a release predicts the start timers of a new version. */
+export const scheduleState = object({
+  /** The MD5 of the latest version's file in hexadecimal; null if the process is not deployed. */
+  checksum: nullable(text),
+  timers: listOf(object({ elementId: text, dueDate: date, repetitions: integer })),
+  /** An empty ID stands for all timer start events. */
+  pausedElementIds: listOf(text),
+  /** The clock and the zone of the engine. */
+  now: date,
+  timeZone: text,
+});
+
+export type ScheduleState = Result<typeof scheduleState>;
+
 // A misspelled field is refused, because leaving one out widens the change.
 export const scheduleScope = object(
   { tenantId: optional(text, ''), processDefinitionId: text, elementId: optional(text) },

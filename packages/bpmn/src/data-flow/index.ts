@@ -5,6 +5,7 @@ export { followers } from './followers.js';
 export { literalOf } from './literals.js';
 export { SkippedWrites, type SkippedWrite } from './running/skipped-writes.js';
 export { withMappedIds, type InstanceState } from './running/instance-state.js';
+export { readKeptModel, type KeptLink, type KeptModel } from './running/kept-model.js';
 export { BreakingChanges } from './running/breaking-changes.js';
 export { Release, type BreakingChange } from './running/release.js';
 export { readModelData, type ModelData, type ModelSource } from './model-data.js';

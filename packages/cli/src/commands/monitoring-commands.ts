@@ -161,12 +161,17 @@ export function addMonitoringCommands(program: Command): void {
       (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
     )
     .option(
+      '--replace-form <id>',
+      'give the open tasks of this user task the form of the target; repeat it for several',
+      (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
+    )
+    .option(
       '--contract <file>',
       'the contract that a dry run checks variables with (default: that of ./models or of this folder)',
     )
     .option(
       '--dry-run',
-      'only say how many instances would move, why the others would not, and which events and job types have changed',
+      'only say how many instances would move, why the others would not, and which events, job types, forms and called processes have changed',
     )
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')

@@ -1,6 +1,7 @@
 /** Finds the REST API of the server that a deployment goes to, and warns of what the deployment breaks there. */
 import type { ClientSettings } from '@grevy/client';
 import type { LocalFile } from '@grevy/gateway/model-check/read-models';
+import type { RunningServer } from '@grevy/gateway/model-check/release/running-server';
 import { messageOf } from '@grevy/protocol/message-of';
 import { RELEASE_WARNINGS_TIMEOUT_MS } from '../limits.js';
 import { restTransport } from '../rest/rest-address.js';
@@ -8,6 +9,7 @@ import { RestClient, RestFailure } from '../rest/rest-client.js';
 import type { FlagValues } from '../terminal/flag-options.js';
 import { formatText } from '../terminal/format-text.js';
 import { runningServerAt } from './rest-server.js';
+import { mayHaveTimers } from './timer-files.js';
 
 /** Beside a gateway on another port than the usual one, the usual port of the REST API may belong to another server. */
 export function knowsRestAddress(flags: FlagValues, { address }: ClientSettings): boolean {
@@ -24,19 +26,43 @@ export async function releaseWarnings(
   flags: FlagValues,
   settings: ClientSettings,
 ): Promise<readonly string[]> {
-  if (!knowsRestAddress(flags, settings)) return [];
+  const timeout = AbortSignal.timeout(RELEASE_WARNINGS_TIMEOUT_MS);
+  const connect = (): RunningServer => {
+    if (!knowsRestAddress(flags, settings)) throw new Error('Name the REST API with --restAddress.');
+    const transport = restTransport(flags, {
+      ...settings,
+      requestTimeoutMs: RELEASE_WARNINGS_TIMEOUT_MS / 2,
+    });
+    return runningServerAt(new RestClient(transport), settings.tenantId, timeout);
+  };
+  return [...(await startTimerWarnings(files, connect)), ...(await instanceWarnings(files, connect))];
+}
+
+async function startTimerWarnings(
+  files: readonly LocalFile[],
+  connect: () => RunningServer,
+): Promise<readonly string[]> {
+  if (!files.some(mayHaveTimers)) return [];
+  const { formatReleaseFindings, startTimerFindings } = await import('./release-report.js');
+  return startTimerFindings(files, { scheduleOf: async (id) => connect().scheduleOf(id) }).then(
+    (findings) => formatReleaseFindings(findings, 'warning'),
+    (error: unknown) => [formatText(`note: The start timers were not checked. ${messageOf(error)}`)],
+  );
+}
+
+async function instanceWarnings(
+  files: readonly LocalFile[],
+  connect: () => RunningServer,
+): Promise<readonly string[]> {
   let hasApi = false;
   try {
-    const rest = new RestClient(
-      restTransport(flags, { ...settings, requestTimeoutMs: RELEASE_WARNINGS_TIMEOUT_MS / 2 }),
-    );
-    const server = runningServerAt(rest, settings.tenantId, AbortSignal.timeout(RELEASE_WARNINGS_TIMEOUT_MS));
+    const server = connect();
     const versions = await server.versions();
     hasApi = true;
     if (versions.length === 0) return [];
     // The analysis takes longer to load than a deployment takes.
-    const { formatReleaseFindings, releaseFindings } = await import('./release-report.js');
-    return formatReleaseFindings(await releaseFindings(files, versions, server), 'warning');
+    const { formatReleaseFindings, instanceFindings } = await import('./release-report.js');
+    return formatReleaseFindings(await instanceFindings(files, versions, server), 'warning');
   } catch (error) {
     hasApi ||= error instanceof RestFailure && error.status !== 404;
     return hasApi ? [formatText(`note: The running instances were not checked. ${messageOf(error)}`)] : [];

@@ -1,15 +1,20 @@
 /** Checks the variables of a migration with the contract, which the server does not have. */
 import { groupedByVariable, type MigrationVariables, type ProcessInstance } from '@grevy/api';
-import { withMappedIds, type Contract } from '@grevy/bpmn/data-flow';
+import type { Contract } from '@grevy/bpmn/data-flow';
 import { readContract, readContractFile } from '@grevy/gateway/model-check/contract/read-contract';
-import { analyseTarget, type MigratedInstances } from '@grevy/gateway/model-check/release/migration-target';
-import { stateOf, type RunningServer } from '@grevy/gateway/model-check/release/running-server';
+import { MigrationTarget, type TargetPlan } from '@grevy/gateway/model-check/release/migration-target';
+import {
+  loadOpenFiles,
+  stateOf,
+  type OpenFiles,
+  type RunningServer,
+} from '@grevy/gateway/model-check/release/running-server';
 import { join } from 'node:path';
 import { orDefaultFolder } from '../check/default-folder.js';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../limits.js';
 import { CommandFailure } from '../terminal/failure.js';
 
-type Plan = Pick<MigratedInstances, 'mappingInstructions'> & { readonly targetProcessDefinitionKey: string };
+type Plan = TargetPlan & { readonly targetProcessDefinitionKey: string };
 
 /**
  * The server's result, with what the contract adds to it.
@@ -39,26 +44,42 @@ export async function withContractVariables(
     ({ name, count }) => !found.missingVariables.some((each) => each.name === name && each.count >= count),
   );
   const kept = found.missingVariables.filter(({ name }) => !added.some((each) => each.name === name));
-  return groupedByVariable([{ ...found, missingVariables: [...kept, ...added] }]);
+  return groupedByVariable([
+    { ...found, missingVariables: [...kept, ...added], keptModels: declared.keptModels },
+  ]);
 }
 
-async function checkVariables(
-  contract: Contract,
+/** Only reads, so it costs much less than the server's dry run. Undefined for a server of 1.3. */
+export async function checkVariables(
+  contract: Contract | undefined,
   rows: readonly ProcessInstance[],
   plan: Plan,
   server: RunningServer,
 ): Promise<MigrationVariables | undefined> {
-  const skipped = analyseTarget(await server.modelsOf(plan.targetProcessDefinitionKey), contract);
-  if (skipped === undefined) return undefined;
-  const results: Pick<MigrationVariables, 'missingVariables'>[] = [];
+  const bound = await server.modelsOf(plan.targetProcessDefinitionKey);
+  const openFiles: OpenFiles = new Map();
+  const target = new MigrationTarget(bound, plan, openFiles, contract);
+  const results: Partial<MigrationVariables>[] = [];
+  // A group of instances does not tell which of them have a caller.
+  const isCalled = rows.every((row) => row.parentProcessInstanceKey !== null);
   for (const source of new Set(rows.map((row) => row.processDefinitionKey))) {
     const keys = rows.flatMap((row) => (row.processDefinitionKey === source ? row.processInstanceKey : []));
     for (let first = 0; first < keys.length; first += DRY_RUN_INSTANCES_PER_REQUEST) {
       const processInstanceKeys = keys.slice(first, first + DRY_RUN_INSTANCES_PER_REQUEST);
-      for (const group of await server.statesOf(source, { paths: skipped.paths, processInstanceKeys })) {
-        const instances = { count: group.count, processInstanceKeys: [group.processInstanceKey] };
-        const missing = skipped.of(withMappedIds(stateOf(group), plan.mappingInstructions));
-        results.push({ missingVariables: missing.map((each) => ({ ...each, ...instances })) });
+      for (const group of await server.statesOf(source, { paths: target.paths, processInstanceKeys })) {
+        const { count, processInstanceKey, openLinks } = group;
+        if (!openLinks) return undefined;
+        await loadOpenFiles(openFiles, openLinks, bound, server);
+        const counted = <Entry>(entry: Entry) => ({
+          ...entry,
+          count,
+          processInstanceKeys: [processInstanceKey],
+        });
+        const { missingVariables, keptModels } = target.check({ ...stateOf(group), isCalled }, openLinks);
+        results.push({
+          missingVariables: missingVariables.map(counted),
+          keptModels: keptModels.map(counted),
+        });
       }
     }
   }

@@ -1,21 +1,46 @@
-/** What a release breaks for running instances, for `grevy deploy` and `grevy dev`. */
+/** What a release breaks for running instances and does to start timers, for `grevy deploy` and `grevy dev`. */
 import type { RunningVersion } from '@grevy/api';
+import { withAcceptance } from '@grevy/gateway/model-check/contract/acceptances';
 import { readContract } from '@grevy/gateway/model-check/contract/read-contract';
 import { readModels, type LocalFile } from '@grevy/gateway/model-check/read-models';
 import { checkRelease, type ReleaseFinding } from '@grevy/gateway/model-check/release/check-release';
 import type { RunningServer } from '@grevy/gateway/model-check/release/running-server';
+import { checkStartTimers, type StartTimerFinding } from '@grevy/gateway/model-check/release/start-timers';
 import { formatWithKind } from '../check/report.js';
 import { feelRuntime } from '../feel/feel-runtime.js';
 import { counted } from '../terminal/counted.js';
 import { CommandFailure } from '../terminal/failure.js';
 import { formatText } from '../terminal/format-text.js';
+import { mayHaveTimers } from './timer-files.js';
+
+type Finding = ReleaseFinding | StartTimerFinding;
 
 /** @throws CommandFailure if the contract cannot be read */
 export async function releaseFindings(
   files: readonly LocalFile[],
   versions: readonly RunningVersion[],
   server: RunningServer,
-): Promise<readonly ReleaseFinding[]> {
+): Promise<readonly Finding[]> {
+  return [...(await startTimerFindings(files, server)), ...(await instanceFindings(files, versions, server))];
+}
+
+export async function startTimerFindings(
+  files: readonly LocalFile[],
+  server: Pick<RunningServer, 'scheduleOf'>,
+): Promise<readonly Finding[]> {
+  const runtime = feelRuntime(undefined);
+  const findings = await checkStartTimers(readModels(files.filter(mayHaveTimers), runtime), server, runtime);
+  if (findings.length === 0) return [];
+  const { acceptances = [] } = await readContract(files.map(({ path }) => path));
+  return findings.map((finding) => withAcceptance(finding, acceptances));
+}
+
+/** @throws CommandFailure if the contract cannot be read */
+export async function instanceFindings(
+  files: readonly LocalFile[],
+  versions: readonly RunningVersion[],
+  server: RunningServer,
+): Promise<readonly Finding[]> {
   if (versions.length === 0) return [];
   const contract = await readContract(files.map(({ path }) => path));
   const [problem] = contract.problems;
@@ -23,16 +48,37 @@ export async function releaseFindings(
   return checkRelease(readModels(files, feelRuntime(undefined)), contract, versions, server);
 }
 
-/** One line for each finding that is not accepted. */
+/** Every change of a process with an interval shifts its timer, so that is only a warning. */
+export function failsDryRun({ kind, accepted }: Finding): boolean {
+  return accepted === undefined && kind !== 'start-timer';
+}
+
+/** One line for each finding that is not accepted, and the further steps that a migration would need. */
 export function formatReleaseFindings(
-  findings: readonly ReleaseFinding[],
+  findings: readonly Finding[],
   severity: 'warning' | 'error',
 ): readonly string[] {
-  return findings
-    .filter(({ accepted }) => accepted === undefined)
-    .map((finding) => {
-      const { processDefinitionId, version, count, processInstanceKey: key } = finding;
-      const file = `${processDefinitionId}, version ${version}, ${counted(count, 'instance')}${key === undefined ? '' : ` such as ${key}`}`;
-      return formatText(formatWithKind({ ...finding, file, severity }));
-    });
+  const open = findings.filter(({ accepted }) => accepted === undefined);
+  const notes = open.flatMap((finding) =>
+    ('version' in finding ? (finding.migrationAdvice ?? []) : [])
+      .filter((advice) => !finding.message.includes(advice))
+      .map(
+        (advice) =>
+          `${finding.processDefinitionId}: note: A migration keeps open forms and called instances. ${advice}`,
+      ),
+  );
+  const lines = open.map((finding) =>
+    formatWithKind({
+      ...finding,
+      file: subjectOf(finding),
+      severity: failsDryRun(finding) ? severity : 'warning',
+    }),
+  );
+  return [...lines, ...new Set(notes)].map((line) => formatText(line));
+}
+
+function subjectOf(finding: Finding): string {
+  if (!('version' in finding)) return finding.processDefinitionId;
+  const { processDefinitionId, version, count, processInstanceKey: key } = finding;
+  return `${processDefinitionId}, version ${version}, ${counted(count, 'instance')}${key === undefined ? '' : ` such as ${key}`}`;
 }

@@ -1,7 +1,8 @@
 /** Reads the running versions over the REST API. */
+import type { ScheduleState } from '@grevy/api';
 import type { RunningServer } from '@grevy/gateway/model-check/release/running-server';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol/enums';
-import type { Method, RestClient } from '../rest/rest-client.js';
+import { RestFailure, type Method, type RestClient } from '../rest/rest-client.js';
 
 /** @param timeout after it, no further request is sent */
 export function runningServerAt(
@@ -9,13 +10,29 @@ export function runningServerAt(
   tenantId: string = DEFAULT_TENANT_ID,
   timeout?: AbortSignal,
 ): RunningServer {
-  const items = async <Item>(method: Method, path: string, body?: object): Promise<readonly Item[]> => {
+  const send = async <Result>(method: Method, path: string, body?: object): Promise<Result> => {
     if (timeout?.aborted === true) throw new Error('The check took too long. A dry run has no time limit.');
-    return (await rest.send<{ items: readonly Item[] }>(method, `/grevy${path}`, body)).items;
+    return rest.send<Result>(method, path, body);
   };
+  const items = async <Item>(method: Method, path: string, body?: object): Promise<readonly Item[]> =>
+    (await send<{ items: readonly Item[] }>(method, `/grevy${path}`, body)).items;
   return {
     versions: () => items('GET', `/running-versions?tenantId=${encodeURIComponent(tenantId)}`),
     modelsOf: (key) => items('GET', `/process-definitions/${key}/models`),
+    formOf: async (key) => {
+      const { formId: id, schema } = await send<{ formId: string; schema: string }>('GET', `/forms/${key}`);
+      return { key, kind: 'form', id, base64: Buffer.from(schema).toString('base64'), links: [] };
+    },
+    scheduleOf: (processDefinitionId) =>
+      send<ScheduleState>(
+        'GET',
+        `/grevy/schedules/state?${new URLSearchParams({ tenantId, processDefinitionId }).toString()}`,
+      ).catch((error: unknown) => {
+        if (!(error instanceof RestFailure) || ![404, 409].includes(error.status)) throw error;
+        throw new Error(
+          'A broker older than Grevy 1.4 does so for every new version, also of an unchanged file.',
+        );
+      }),
     statesOf: (key, request) => items('POST', `/process-definitions/${key}/instance-states`, request),
   };
 }

@@ -1,4 +1,5 @@
 /** Lists, pauses and resumes the timer start events of processes (spec 12 §12.11.6). */
+import type { ScheduleState } from '@grevy/api';
 import {
   hasAccessToTenant,
   isPermitted,
@@ -8,12 +9,13 @@ import {
   SCHEDULE_PARTITION_ID,
   type ScheduleEntry,
   type ScheduleValue,
+  upgradeNotFinishedMessage,
   VALUE_TYPES,
 } from '@grevy/protocol';
 import { authorize } from '../authorize.js';
 import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
-import { invalidArgument } from '../errors.js';
+import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
 
 export interface ChangeSchedule {
   readonly intent: 'PAUSE' | 'RESUME';
@@ -66,4 +68,35 @@ export async function listSchedules(
     ({ tenantId, bpmnProcessId }) =>
       hasAccessToTenant(access, tenantId) && isPermitted(access.permissions, TO_LIST, bpmnProcessId),
   );
+}
+
+/** Does not check the caller's access. @throws UpgradeNotFinishedError while a broker of 1.3 leads the partition of schedules */
+export async function readScheduleState(
+  process: Pick<ScheduleValue, 'tenantId' | 'bpmnProcessId'>,
+  caller: Caller,
+  { commands }: CommandServices,
+): Promise<ScheduleState> {
+  if (process.bpmnProcessId === '') throw invalidArgument('processDefinitionId must not be empty.');
+  const query = {
+    valueType: 'SCHEDULE',
+    intent: 'QUERY',
+    key: NO_KEY,
+    value: VALUE_TYPES.SCHEDULE.value.create(process),
+  } as const;
+  const { checksum, timers, pausedElementIds, nowMs, timeZone } = (
+    await commands.sendTo(SCHEDULE_PARTITION_ID, query, caller)
+  ).value;
+  if (timeZone === '')
+    throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('The state of a schedule'));
+  return {
+    checksum: checksum || null,
+    timers: timers.map(({ targetElementId, dueDate, repetitions }) => ({
+      elementId: targetElementId,
+      dueDate: new Date(dueDate).toISOString(),
+      repetitions,
+    })),
+    pausedElementIds,
+    now: new Date(nowMs).toISOString(),
+    timeZone,
+  };
 }

@@ -43,6 +43,8 @@ const SEVERITIES = {
   incomplete: 'warning',
   'breaking-change': 'warning',
   unchecked: 'warning',
+  'immediate-start': 'warning',
+  'start-timer': 'warning',
 } as const satisfies Record<string, Severity>;
 
 export type FindingKind = keyof typeof SEVERITIES;

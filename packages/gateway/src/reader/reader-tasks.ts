@@ -9,9 +9,9 @@ import { withPlaces } from '../model-warnings/rejection-places.js';
 import { evaluateExpression, type ExpressionOutcome, type ExpressionRequest } from './evaluate-expression.js';
 import { findLinks, type Link } from '../model-check/release/linked-models.js';
 import {
-  findSkippedWrites,
+  checkMigratedData,
   type MigratedInstances,
-  type SkippedWritesByInstance,
+  type MigratedData,
 } from '../model-check/release/migration-target.js';
 import { screenDeployment, type Screening } from './screen-deployment.js';
 
@@ -22,7 +22,7 @@ interface Signatures {
   checkModels: { input: readonly LocalFile[]; result: string };
   evaluateExpression: { input: ExpressionRequest; result: ExpressionOutcome };
   findLinks: { input: Pick<BoundModel, 'id' | 'base64'>; result: readonly Link[] };
-  findSkippedWrites: { input: MigratedInstances; result: SkippedWritesByInstance };
+  checkMigratedData: { input: MigratedInstances; result: readonly MigratedData[] };
 }
 
 export type TaskName = keyof Signatures;
@@ -46,7 +46,7 @@ const TASKS: { readonly [Name in TaskName]: (input: InputOf<Name>, runtime: Feel
     },
     evaluateExpression,
     findLinks,
-    findSkippedWrites,
+    checkMigratedData,
   };
 
 export function runTask<Name extends TaskName>(

@@ -37,7 +37,7 @@ export class Reader {
       placeErrors: deployments,
       checkModels: checks,
       findLinks: checks,
-      findSkippedWrites: checks,
+      checkMigratedData: checks,
       evaluateExpression: createThread(limits, runtime),
     };
   }

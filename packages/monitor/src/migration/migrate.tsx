@@ -21,6 +21,7 @@ import { ChangedEvents } from './changed-events.js';
 import { ChangedJobs } from './changed-jobs.js';
 import { DefinitionChoice, definitionName, definitionsOf, type ProcessScope } from './definitions.js';
 import { DryRun } from './dry-run.js';
+import { KeptModels } from './kept-models.js';
 import { type Mapping, MappingTable, SideBySide } from './mapping-editor.js';
 import { mappableIn, type Proposal, proposeMapping } from './proposal.js';
 import { tenantTerms } from '../instances/filter.js';
@@ -47,10 +48,9 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   const pair = source && target && `${sourceKey} ${targetKey}`;
   const { models, proposals, mapping, onMap } = useMapping(pair, sourceKey, targetKey);
   const [selectedId, setSelectedId] = useState<string>();
-  const [resubscribed, setResubscribed] = useState({ pair, ids: NO_IDS });
-  const resubscribedIds = resubscribed.pair === pair ? resubscribed.ids : NO_IDS;
-  const [recreated, setRecreated] = useState({ pair, ids: NO_IDS });
-  const recreatedIds = recreated.pair === pair ? recreated.ids : NO_IDS;
+  const [resubscribedIds, setResubscribedIds] = useChosenIds(pair);
+  const [recreatedIds, setRecreatedIds] = useChosenIds(pair);
+  const [replacedIds, setReplacedIds] = useChosenIds(pair);
 
   const isSingle = processInstanceKey !== undefined;
   const needs = (isSingle ? NEEDS.migrateInstance : NEEDS.batchMigrate)(ownId, target?.processDefinitionId);
@@ -70,6 +70,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
     })),
     ...(resubscribedIds.length > 0 && { resubscribeElementIds: resubscribedIds }),
     ...(recreatedIds.length > 0 && { recreateJobElementIds: recreatedIds }),
+    ...(replacedIds.length > 0 && { replaceFormElementIds: replacedIds }),
   };
   const dryRun = useQuery(
     models && jsonOf({ filter, ...plan }),
@@ -86,6 +87,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
     isIncomplete = true,
     changedEvents = [],
     changedJobs = [],
+    keptModels = [],
   } = dryRun.value ?? {};
   const some = migratable > 0 && migratable < checked ? `${numberText(migratable)} of ` : '';
   const what = isIncomplete || migratable === 0 ? 'instances' : some + counted(checked, 'instance');
@@ -140,23 +142,23 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
                   instances of version {source.version} are migrated.
                 </p>
               )}
+              <KeptModels models={keptModels} replacedIds={replacedIds} onChange={setReplacedIds} />
               <ChangedEvents
                 events={changedEvents}
                 resubscribedIds={resubscribedIds}
-                onChange={(ids) => setResubscribed({ pair, ids })}
+                onChange={setResubscribedIds}
               />
-              <ChangedJobs
-                jobs={changedJobs}
-                recreatedIds={recreatedIds}
-                onChange={(ids) => setRecreated({ pair, ids })}
-              />
+              <ChangedJobs jobs={changedJobs} recreatedIds={recreatedIds} onChange={setRecreatedIds} />
               <SameAs
                 command={commandOf(
                   source,
                   target,
                   instructions,
-                  resubscribedIds,
-                  recreatedIds,
+                  {
+                    '--resubscribe': resubscribedIds,
+                    '--recreate-job': recreatedIds,
+                    '--replace-form': replacedIds,
+                  },
                   processInstanceKey,
                   selection,
                   tenantId,
@@ -169,6 +171,15 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
       )}
     </Dialog>
   );
+}
+
+/** The elements that the person has ticked for this pair of versions. */
+function useChosenIds(pair: string | undefined) {
+  const [chosen, setChosen] = useState({ pair, ids: NO_IDS });
+  return [
+    chosen.pair === pair ? chosen.ids : NO_IDS,
+    (ids: readonly string[]) => setChosen({ pair, ids }),
+  ] as const;
 }
 
 interface VersionChoice {
@@ -247,8 +258,7 @@ function commandOf(
   source: ProcessDefinition,
   target: ProcessDefinition,
   instructions: readonly (readonly [string, string])[],
-  resubscribedIds: readonly string[],
-  recreatedIds: readonly string[],
+  idsByOption: Readonly<Record<string, readonly string[]>>,
   processInstanceKey: string | undefined,
   selection: Selection | undefined,
   tenantId: string | undefined,
@@ -268,8 +278,7 @@ function commandOf(
   const options = [
     ...['--to', `${process}${target.version}`],
     ...instructions.flatMap(([sourceId, targetId]) => ['--map', `${sourceId}=${targetId}`]),
-    ...resubscribedIds.flatMap((id) => ['--resubscribe', id]),
-    ...recreatedIds.flatMap((id) => ['--recreate-job', id]),
+    ...Object.entries(idsByOption).flatMap(([option, ids]) => ids.flatMap((id) => [option, id])),
   ];
   return [searchCommand('migrate', terms), ...options.map(quoted)].join(' ');
 }

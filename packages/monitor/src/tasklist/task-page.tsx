@@ -42,7 +42,9 @@ export function TaskPage({ taskKey, ...rest }: TaskPageProps) {
   const last = useRef(value);
   last.current = value ?? last.current;
   const isWithdrawn = rejection?.status === 403 || rejection?.status === 404;
-  if (last.current !== undefined) return <Task item={last.current} isWithdrawn={isWithdrawn} {...rest} />;
+  // The key opens the task anew when a migration has replaced its form.
+  if (last.current !== undefined)
+    return <Task key={last.current.task.formKey} item={last.current} isWithdrawn={isWithdrawn} {...rest} />;
   if (rejection === undefined) return <p class="no-page">{texts.loading}</p>;
   const isUnknown = isWithdrawn || rejection.status === 400;
   return <Page title={isUnknown ? texts.task.notFound : formatProblem(rejection)} back={toInbox()} />;

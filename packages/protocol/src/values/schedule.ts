@@ -4,6 +4,8 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_1_4 } from '../schema/since.js';
+import { timer } from './timer.js';
 
 /** Only this partition runs start timers. */
 export const SCHEDULE_PARTITION_ID = 1;
@@ -33,6 +35,12 @@ export const schedule = object((field) => ({
   /** A query lists the definitions with higher keys. Its result has the cursor of the next page, or none at the end. */
   cursorKey: field.key(NO_KEY),
   entries: field.listOf(scheduleEntry),
+  /** A query with a `bpmnProcessId` gets the following fields and `pausedElementIds` instead of entries. */
+  timers: field.listOf(timer, STORED_ONLY_SINCE_1_4),
+  /** The MD5 of the latest version's file in hexadecimal; empty if the process is not deployed. */
+  checksum: field.identifier('', STORED_ONLY_SINCE_1_4),
+  nowMs: field.long(0, STORED_ONLY_SINCE_1_4),
+  timeZone: field.identifier('', STORED_ONLY_SINCE_1_4),
 }));
 export type ScheduleValue = Infer<typeof schedule>;
 

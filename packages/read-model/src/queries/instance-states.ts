@@ -1,5 +1,5 @@
-/** Groups the running instances of a process definition by their tokens, their open jobs and the types of some variables. */
-import type { InstanceGroup } from '@grevy/api';
+/** Groups the running instances of a process definition by their tokens, their open jobs, forms and calls, and the types of some variables. */
+import type { InstanceGroup, OpenLink } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { MAX_INSTANCE_STATES } from '../limits.js';
 import { QueryError } from '../query.js';
@@ -8,6 +8,7 @@ import { IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTIVE } from '../storage/states.js';
 import { tokensOf } from './instance-tokens.js';
+import { openLinksOf } from './open-links.js';
 import type { QueryDefinition } from './query-definition.js';
 import { isDefinitionVisible, keyOf, keyTextOf } from './result-rows.js';
 
@@ -97,10 +98,10 @@ function instanceStates(
   for (const path of query.paths) pathsByName.set(path[0], [...(pathsByName.get(path[0]) ?? []), path]);
   const variableOf = variableReader(pathsByName);
   const groups = new Map<string, Omit<InstanceGroup, 'count'> & { count: number }>();
-  for (const row of instancesOf(database, query)) {
+  for (const [row, openLinks] of instancesOf(database, query, access)) {
     const [jobs, variables] = [distinct(row.jobs).join(), distinct(row.variables).map(variableOf)];
     const ids = [...new Set(variables.map(({ id }) => id))];
-    const state = `${row.tokens} ${distinct(row.elements).join()} ${jobs} ${ids.join()}`;
+    const state = `${row.tokens} ${distinct(row.elements).join()} ${jobs} ${ids.join()} ${JSON.stringify(openLinks)}`;
     const group = groups.get(state);
     if (group !== undefined) {
       group.count += 1;
@@ -112,6 +113,7 @@ function instanceStates(
       processInstanceKey,
       tokens: tokensOf(database, processInstanceKey).tokens,
       jobs: JSON.parse(`[${jobs}]`) as InstanceGroup['jobs'],
+      openLinks,
       values: variables.flatMap(({ values }) => values),
     });
     if (groups.size > MAX_INSTANCE_STATES)
@@ -126,17 +128,20 @@ function instanceStates(
 function* instancesOf(
   database: Database,
   { processDefinitionKey, processInstanceKeys, paths }: InstanceStatesQuery,
-): Generator<InstanceRow> {
+  access: Access,
+): Generator<readonly [InstanceRow, readonly OpenLink[]]> {
   const selected = processInstanceKeys ? JSON.stringify(processInstanceKeys.map(keyOf)) : null;
   const found = database.prepare<{ keys: string }>(KEYS).get(keyOf(processDefinitionKey), selected);
   const keys = JSON.parse(found?.keys ?? '[]') as readonly number[];
   const names = [paths, paths.filter(({ length }) => length > 1)].map((some) =>
     JSON.stringify(some.map(([name]) => name)),
   );
-  for (let first = 0; first < keys.length; first += INSTANCES_PER_READ)
-    yield* database
-      .prepare<InstanceRow>(INSTANCES)
-      .all(JSON.stringify(keys.slice(first, first + INSTANCES_PER_READ)), ...names);
+  for (let first = 0; first < keys.length; first += INSTANCES_PER_READ) {
+    const some = keys.slice(first, first + INSTANCES_PER_READ);
+    const links = openLinksOf(database, some, access);
+    for (const row of database.prepare<InstanceRow>(INSTANCES).all(JSON.stringify(some), ...names))
+      yield [row, links.get(row.key) ?? []];
+  }
 }
 
 /** The lines, sorted and each once. */

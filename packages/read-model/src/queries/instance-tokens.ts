@@ -1,8 +1,10 @@
 /** For a list of instances: where their tokens are, and the names of the variables that each token sees. */
+import type { OpenLink } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTIVE } from '../storage/states.js';
+import { openLinksOf } from './open-links.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf } from './result-rows.js';
 
@@ -16,6 +18,9 @@ export interface InstanceTokens {
   readonly variables: readonly string[];
   /** Equal tokens, such as those of a multi-instance activity, are listed once. */
   readonly tokens: readonly InstanceToken[];
+  /** A broker of 1.3 sends neither of these two fields. */
+  readonly openLinks?: readonly OpenLink[];
+  readonly isCalled?: boolean;
 }
 
 interface InstanceToken {
@@ -53,12 +58,19 @@ const NAMES = `
   WHERE v.instance = ? AND (v.scope IS NULL OR (SELECT state FROM elementInstances i WHERE i.key = v.scope) = ${ACTIVE})
   GROUP BY v.scope`;
 
+const IS_CALLED = 'SELECT 1 FROM processInstances WHERE key = ? AND parent IS NOT NULL';
+
 export const INSTANCE_TOKENS: QueryDefinition<InstanceTokensQuery, readonly InstanceTokens[]> = {
   permission: READ_INSTANCES,
-  run: (database: Database, { processInstanceKeys }: InstanceTokensQuery, access: Access) =>
-    processInstanceKeys
-      .filter((key) => isVisible(database, key, access))
-      .map((key) => tokensOf(database, key)),
+  run: (database: Database, { processInstanceKeys }: InstanceTokensQuery, access: Access) => {
+    const keys = processInstanceKeys.filter((key) => isVisible(database, key, access));
+    const links = openLinksOf(database, keys.map(keyOf), access);
+    return keys.map((key) => ({
+      ...tokensOf(database, key),
+      openLinks: links.get(keyOf(key)) ?? [],
+      isCalled: database.prepare(IS_CALLED).get(keyOf(key)) !== undefined,
+    }));
+  },
   merge: async ({ processInstanceKeys }, shards) =>
     (await shards.askOwners(processInstanceKeys, (own) => ({ processInstanceKeys: own }))).flat(),
   mask: hasNoValues,

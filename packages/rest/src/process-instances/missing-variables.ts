@@ -1,7 +1,8 @@
-/** Finds the variables that instances would lack after a migration, as far as the caller may read them (ADR 135). */
+/** Finds the variables that instances would lack after a migration and the models that they would keep, as far as the caller may read them (ADR 135). */
 import { groupedByVariable, type automaticMigration, type MigrationVariables, type Read } from '@grevy/api';
+import { loadOpenFiles, type OpenFiles } from '@grevy/gateway/model-check/release/running-server';
 import { inPages } from '@grevy/read-model';
-import { boundModels } from '../bound-models.js';
+import { boundModels, formModel } from '../bound-models.js';
 import type { Call } from '../call.js';
 
 type Plan = Read<typeof automaticMigration>;
@@ -20,27 +21,43 @@ export async function checkVariables(
 /** One result for each instance that could be checked. */
 async function checkEach(
   keys: readonly string[],
-  { targetProcessDefinitionKey: processDefinitionKey, mappingInstructions }: Plan,
+  plan: Plan,
   call: Call,
-): Promise<readonly Pick<MigrationVariables, 'missingVariables'>[]> {
-  const { access } = call;
-  const { reader } = call.services.gateway;
+): Promise<readonly Partial<MigrationVariables>[]> {
+  const { gateway } = call.services;
   const readModel = await call.readModel();
-  const target = await boundModels(processDefinitionKey, readModel, call.services.gateway, call);
+  const server = {
+    modelsOf: (key: string) => boundModels(key, readModel, gateway, call),
+    formOf: (key: string) => formModel(key, readModel, call),
+  };
+  const target = await server.modelsOf(plan.targetProcessDefinitionKey);
+  const openFiles: OpenFiles = new Map();
   return inPages(keys, async (processInstanceKeys) => {
-    const found = await readModel.ask('instance-tokens', { processInstanceKeys }, access);
-    const skipped = await reader.run(
-      'findSkippedWrites',
-      { target, mappingInstructions, instances: found },
+    const found = await readModel.ask('instance-tokens', { processInstanceKeys }, call.access);
+    const instances = found.flatMap(({ openLinks, ...instance }) =>
+      openLinks ? { ...instance, openLinks } : [],
+    );
+    await loadOpenFiles(
+      openFiles,
+      instances.flatMap(({ openLinks }) => openLinks),
+      target,
+      server,
+    );
+    const results = await gateway.reader.run(
+      'checkMigratedData',
+      { target, plan, openFiles, instances },
       call,
     );
-    return found.flatMap(({ processInstanceKey }, index) => {
-      const missingVariables = skipped?.[index]?.map((each) => ({
-        ...each,
+    return instances.flatMap(({ processInstanceKey }, index) => {
+      const counted = <Entry>(entry: Entry) => ({
+        ...entry,
         count: 1,
         processInstanceKeys: [processInstanceKey],
-      }));
-      return missingVariables === undefined ? [] : { missingVariables };
+      });
+      const data = results[index];
+      return data
+        ? { missingVariables: data.missingVariables.map(counted), keptModels: data.keptModels.map(counted) }
+        : [];
     });
   });
 }

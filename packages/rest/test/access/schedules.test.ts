@@ -72,3 +72,11 @@ it.each([
 ])('rejects %j with %i', async (fields, status) => {
   expect(await post('pause', { processDefinitionId: 'billing', ...fields })).toBe(status);
 });
+
+it('shows the state of a schedule only to those who may read its process', async () => {
+  const headers = caller('rita', { 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION': ['billing'] });
+  const stateOf = (id: string) =>
+    send(server, 'GET', `/grevy/schedules/state?tenantId=<default>&processDefinitionId=${id}`, { headers });
+  expect((await stateOf('billing')).body.timers).toMatchObject([{ elementId: 'monthly', repetitions: -1 }]);
+  expect((await stateOf('other1')).status).toBe(403);
+});

@@ -2,6 +2,7 @@
 import { similarNames } from '../mistakes/similar-names.js';
 import { listed, NOUNS } from '../violations/violation.js';
 import type { Write } from '../variable.js';
+import { elementOf } from './kept-misfits.js';
 import type { Need } from './needs.js';
 import type { Outlook } from './outlook.js';
 import type { Comparison, Hazard } from './release.js';
@@ -31,16 +32,32 @@ function isStricter(need: Need, old: Need): boolean {
 /** An open task keeps its form, and a called instance keeps its version, so these write what they would have written before. */
 function lacks(need: Need, after: Outlook, before: Outlook): boolean {
   const { flow } = before.version;
-  const arrives = ({ by }: Write): boolean =>
+  const arrives = ({ by }: Pick<Write, 'by'>): boolean =>
     [by, ...before.version.callsTo(by.process)].every(
       (each) =>
         each.element.id === need.by.element.id ||
         each.assignments.every(({ kind }) => kind !== 'output') ||
         each.assignments.some(({ variable }) => variable === need.name),
     );
+  const kept = (before.state.keptLinks ?? []).flatMap((link) => {
+    const by = elementOf(link, before.version);
+    return by ? { by, results: link.model.results } : [];
+  });
+  const isCurrent = ({ by }: Write): boolean =>
+    !kept.some((link) => link.by === by || before.version.callsTo(by.process).includes(link.by));
   return (
-    after.lacks(need) && !flow.writes.get(need.name)?.some((write) => before.isFixed(write) && arrives(write))
+    after.lacks(need) &&
+    !kept.some((link) => link.results.has(need.name) && arrives(link)) &&
+    !flow.writes.get(need.name)?.some((write) => before.isFixed(write) && isCurrent(write) && arrives(write))
   );
+}
+
+/** Each iteration of a loop starts with null in the variable of its output element, so having that variable proves nothing. */
+function isLoopResult({ name, by }: Need): boolean {
+  for (let scope = by.element; 'flowScope' in scope; scope = scope.flowScope)
+    if ('loop' in scope && scope.loop.output?.elementVariable === name && scope.loop.inputElement !== name)
+      return true;
+  return false;
 }
 
 /** A form or a called process no longer writes what the running version reads. */
@@ -63,7 +80,9 @@ function* droppedByModel(need: Need, old: Need, { release, before }: Comparison)
       by: need.by,
       message: `The new ${writer} no longer writes '${need.name}', which this element reads. Keep the name, give the new ${writer} another ID, or migrate the instances.`,
       hits: (after, earlier) =>
-        earlier.willMeet(write) && after.reaches(need) && (!isIntended || after.lacks(need)),
+        earlier.willMeet(write) &&
+        after.reaches(need) &&
+        (!isIntended || isLoopResult(need) || after.lacks(need)),
     };
   }
 }
@@ -156,7 +175,7 @@ function* droppedByProgram(need: Need, { release, before, after }: Comparison): 
     message: `This element reads '${name}', which the contract does not promise for the ${listed([...new Set(suspects.map(({ text }) => text))], ' or the ')}. Keep sending and declaring it, or migrate the instances.`,
     hits: (outlook, earlier) =>
       suspects.some(({ point }) => outlook.precedes(point, need.point)) &&
-      lacks(need, outlook, earlier) &&
+      (lacks(need, outlook, earlier) || (writes.length === 0 && isLoopResult(need))) &&
       !outlook.meetsUnknownWriter(need),
   };
 }

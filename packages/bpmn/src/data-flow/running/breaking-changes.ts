@@ -1,10 +1,12 @@
-/** What a release breaks for the instances of one running version (ADR 315). */
+/** What a release breaks for the instances of one running version (ADR 304). */
 import type { ExecutableProcess } from '../../model/elements.js';
 import { Exchanges } from '../exchanges.js';
 import type { ModelData } from '../model-data.js';
 import { absentVariables, formatReader } from './absent-variables.js';
 import { changedValues, droppedFields, outdatedValues } from './changed-values.js';
 import type { InstanceState } from './instance-state.js';
+import { keptMisfits } from './kept-misfits.js';
+import type { KeptLink } from './kept-model.js';
 import { lostPartners, unservedJobs, type WasServed } from './lost-partners.js';
 import { Outlook } from './outlook.js';
 import type { BreakingChange, Comparison, Hazard, Release } from './release.js';
@@ -63,15 +65,17 @@ export class BreakingChanges {
 
   /** False if the state of no instance matters, as for the process of another application. */
   get isAffected(): boolean {
-    const { release, after } = this.#comparison;
+    const { release, before, after } = this.#comparison;
     return (
       this.#hazards.length > 0 ||
+      after !== before ||
       after.needs.some(({ input }) => input) ||
       release.hasProcess(after.process.id)
     );
   }
 
-  of(state: InstanceState): readonly BreakingChange[] {
+  /** @param outdated the open forms and called instances that differ from those which the bindings select after the release */
+  of(state: InstanceState, outdated: readonly KeptLink[]): readonly BreakingChange[] {
     const { release, before, after } = this.#comparison;
     const outlook = new Outlook(after, state, after !== before);
     const earlier = after === before ? outlook : new Outlook(before, state);
@@ -89,6 +93,11 @@ export class BreakingChanges {
     return [
       ...this.#hazards.filter(({ hits }) => hits(outlook, earlier)),
       ...misfits,
+      ...outdated.flatMap((link) =>
+        keptMisfits(link, outlook).flatMap(({ by, message, isProven }): BreakingChange | [] =>
+          isProven ? { kind: 'breaking-change', by, message, link } : [],
+        ),
+      ),
       ...unservedJobs(outlook, release, this.#wasServed),
     ];
   }

@@ -1,4 +1,5 @@
 /** What the analysis knows of a running instance. */
+import type { KeptLink } from './kept-model.js';
 
 /** An active element, or a sequence flow on which a token waits. */
 export interface Token {
@@ -16,6 +17,11 @@ export interface InstanceState {
   readonly tokens: readonly Token[];
   /** The open jobs. After a migration, their types may differ from those in the model. */
   readonly jobs?: readonly { readonly type: string; readonly elementId: string }[];
+  /** The open forms and called instances that differ from those which the bindings select. */
+  readonly keptLinks?: readonly KeptLink[];
+  /** The tasks whose forms a migration replaces. */
+  readonly replacedFormIds?: readonly string[];
+  readonly isCalled?: boolean;
   /** The variables and fields that exist in the root scope, among those that the analysis has asked for. */
   readonly values?: readonly {
     readonly path: readonly string[];

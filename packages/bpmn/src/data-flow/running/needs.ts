@@ -1,6 +1,9 @@
 /** Lists the variables that the models read and that workers need, each with the writes that can supply it. */
+import { propertyOf } from '@grevy/forms';
+import type { ExecutableProcess } from '../../model/elements.js';
 import type { ContractFlow } from '../contract-flow.js';
 import type { Point } from '../control-flow.js';
+import type { PlacedRead } from '../data-flow.js';
 import { textIn } from '../decision-variables.js';
 import type { ElementData } from '../element-data.js';
 import type { Exchange } from '../exchanges.js';
@@ -40,7 +43,9 @@ export function* needsOf(flow: ContractFlow): Generator<Need> {
     if (!by || !position || read.kind !== 'variable' || read.mayBeField || read.name === 'camunda') continue;
     const { name, value } = read;
     if (value?.isStored !== true || (place.field && by.form?.submitted('partial').has(name))) continue;
-    const isOptional = expectsAbsence(placed, flow) || (!text && toleratesNull(name, placed, flow));
+    const isOptional =
+      !suppliesRequiredChoice(placed) &&
+      (expectsAbsence(placed, flow) || (!text && toleratesNull(name, placed, flow)));
     // A task gets its form when it is created.
     const { point } = place.field ? flow.positionOf(by, 'active') : position;
     yield {
@@ -56,6 +61,30 @@ export function* needsOf(flow: ContractFlow): Generator<Need> {
       yield { ...need, key: `${need.key} input`, input: { exchange, shape } };
     }
   }
+}
+
+/** The variables that a process writes itself and still has at its end, as needs of its caller. */
+export function resultsOf(flow: ContractFlow, process: ExecutableProcess): readonly Need[] {
+  const by = flow.dataOf(process);
+  if (by === undefined) return [];
+  const isGiven = ({ point }: Write): boolean =>
+    point.element === process.noneStartEvent && point.stage === 'result';
+  return [...flow.writes.keys()]
+    .map((name) => needAt(flow, by, name, flow.positionOf(by, 'exit'), false))
+    .filter(({ writes }) => !writes.every(isGiven));
+}
+
+/** Without the variable, a required choice has no options, and nobody can submit its form. */
+function suppliesRequiredChoice({ read, place: { field } }: PlacedRead): boolean {
+  if (read.kind !== 'variable' || read.isGuarded || !field || propertyOf(field, 'validate.required') !== true)
+    return false;
+  const isNamedIn = (property: string): boolean => {
+    const text = propertyOf(field, property);
+    return (
+      typeof text === 'string' && (text === read.name || text.split(/[^\p{L}\p{N}_]+/u).includes(read.name))
+    );
+  };
+  return (isNamedIn('valuesKey') || isNamedIn('valuesExpression')) && !isNamedIn('conditional.hide');
 }
 
 function needAt(

@@ -2,6 +2,7 @@
 import { ContractFlow } from '../contract-flow.js';
 import type { ElementData } from '../element-data.js';
 import type { ModelData } from '../model-data.js';
+import type { KeptLink } from './kept-model.js';
 import { needsOf, type Need } from './needs.js';
 import type { Outlook } from './outlook.js';
 import { contractOfRunning, type RunningFlow } from './running-flow.js';
@@ -51,6 +52,8 @@ export interface BreakingChange {
   readonly by: ElementData;
   /** With a remedy. */
   readonly message: string;
+  /** The open form or called instance that causes the change. Its remedy is not a part of the message. */
+  readonly link?: KeptLink;
 }
 
 /** A change that breaks some instances, depending on where they are. */

@@ -2,26 +2,34 @@
 import type { ExecutableProcess } from '../../model/elements.js';
 import type { ModelData } from '../model-data.js';
 import type { InstanceState } from './instance-state.js';
+import { keptMisfits } from './kept-misfits.js';
+import type { KeptLink } from './kept-model.js';
+import { resultsOf, type Need } from './needs.js';
 import { Outlook } from './outlook.js';
 import { RunningFlow } from './running-flow.js';
 import { pathsOf, storedMisfits } from './stored-values.js';
 
 export interface SkippedWrite {
   readonly name: string;
-  /** Empty for an input of a worker that the process never writes. */
+  /** Empty if the process never writes the variable. */
   readonly writtenBy: string;
+  /** Empty for a result that a called instance returns to its caller. */
   readonly readBy: string;
 }
 
 export class SkippedWrites {
   readonly paths: ReturnType<typeof pathsOf>;
   readonly #version: RunningFlow;
+  readonly #results: readonly Need[];
   readonly #known = new Map<string, readonly SkippedWrite[]>();
 
   /** @param models the process, with its forms, decisions and called processes */
   constructor(process: ExecutableProcess, models: ModelData) {
     this.#version = new RunningFlow(process, models);
-    this.paths = pathsOf(this.#version.needs);
+    this.#results = resultsOf(this.#version.flow, process).filter(
+      ({ presence, isOptional }) => presence === 'present' && !isOptional,
+    );
+    this.paths = pathsOf([...this.#version.needs, ...this.#results]);
   }
 
   /** At most one for each name. Instances in the same state share their result. */
@@ -31,6 +39,8 @@ export class SkippedWrites {
       state.tokens,
       state.jobs,
       state.values,
+      state.replacedFormIds,
+      state.isCalled,
       this.paths.map(([name = '']) => present.has(name)),
     ]);
     const skipped = this.#known.get(key) ?? this.#find(new Outlook(this.#version, state));
@@ -38,27 +48,52 @@ export class SkippedWrites {
     return skipped;
   }
 
+  /** The reasons why a kept form or called instance does not fit the process. */
+  misfitsOf(link: KeptLink, state: InstanceState): readonly string[] {
+    const needs = [...this.#version.needs, ...(state.isCalled ? this.#results : [])];
+    return keptMisfits(link, new Outlook(this.#version, state), needs).map(({ message }) => message);
+  }
+
   /** Reads that expect null count too: without its variable, `isFraud = true` silently takes the wrong flow. */
   #find(outlook: Outlook): readonly SkippedWrite[] {
     const skipped = new Map<string, SkippedWrite>();
-    for (const need of this.#version.needs) {
+    const results = new Set(outlook.state.isCalled ? this.#results : []);
+    for (const need of [...this.#version.needs, ...results]) {
       const writer = need.writes.find((write) => !write.isDeclaredOptional && outlook.hasPassed(write));
       // The output mapping `total` = `total` reads the worker's result.
       const readsResult =
         need.place.xml?.attribute('target') === need.name &&
         need.point.stage === 'result' &&
         outlook.meetsUnknownWriter(need);
-      const isExpected = need.input
-        ? !need.isOptional && (writer !== undefined || !outlook.meetsUnknownWriter(need))
-        : writer !== undefined && !readsResult;
+      const isExpected =
+        need.input || (need.place.field && !need.isOptional)
+          ? !need.isOptional && (writer !== undefined || !outlook.meetsUnknownWriter(need))
+          : writer !== undefined && !readsResult;
       const missing =
-        isExpected && outlook.lacks(need)
+        isExpected && (outlook.lacks(need) || lacksInReplacedForm(need, outlook))
           ? [need]
           : storedMisfits(need, outlook).filter(({ types }) => !types);
       for (const { name } of missing)
         if (!skipped.has(name))
-          skipped.set(name, { name, writtenBy: writer?.by.element.id ?? '', readBy: need.by.element.id });
+          skipped.set(name, {
+            name,
+            writtenBy: writer?.by.element.id ?? '',
+            readBy: results.has(need) ? '' : need.by.element.id,
+          });
     }
     return [...skipped.values()];
   }
+}
+
+/** A replaced form opens with the variables that its task has, because input mappings are not evaluated again. */
+function lacksInReplacedForm({ name, by, place }: Need, { state, version }: Outlook): boolean {
+  if (!place.field || by.process !== version.process || !state.replacedFormIds?.includes(by.element.id))
+    return false;
+  const tasks = state.tokens.filter(
+    (token) => token.elementId === by.element.id && !token.isMultiInstanceBody && !token.isRepeated,
+  );
+  return (
+    !state.variables.includes(name) &&
+    tasks.some(({ locals }) => !locals.some((local) => local.name === name))
+  );
 }

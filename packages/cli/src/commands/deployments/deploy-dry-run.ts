@@ -5,7 +5,7 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { checkFiles } from '../../check/check-files.js';
 import { formatFinding } from '../../check/report.js';
 import { knowsRestAddress } from '../../release/deployment-target.js';
-import { formatReleaseFindings, releaseFindings } from '../../release/release-report.js';
+import { failsDryRun, formatReleaseFindings, releaseFindings } from '../../release/release-report.js';
 import { runningServerAt } from '../../release/rest-server.js';
 import { RestFailure } from '../../rest/rest-client.js';
 import { withRest } from '../../rest/with-rest.js';
@@ -18,7 +18,7 @@ import { tenantOf, type DeployOptions } from './deploy.js';
 
 const UNCHECKED = 'The running instances could not be checked.';
 
-/** @throws SilentFailure after the report, if it has a finding that the contract does not accept */
+/** @throws SilentFailure after the report, if it has an error that the contract does not accept */
 export async function deployDryRun(
   paths: readonly string[],
   flags: FlagValues,
@@ -48,9 +48,10 @@ export async function deployDryRun(
     const findings = await releaseFindings(files, versions, server);
     const lines = formatReleaseFindings(findings, 'error');
     const instances = versions.reduce((sum, version) => sum + version.instances, 0);
-    const accepted = findings.length > lines.length ? `, ${findings.length - lines.length} accepted` : '';
-    const total = `${counted(instances, 'running instance')} of ${counted(versions.length, 'version')}: ${counted(lines.length, 'finding')}${accepted}. Nothing was deployed.`;
-    const ok = lines.length === 0;
+    const open = findings.filter((finding) => finding.accepted === undefined).length;
+    const accepted = findings.length > open ? `, ${findings.length - open} accepted` : '';
+    const total = `${counted(instances, 'running instance')} of ${counted(versions.length, 'version')}: ${counted(open, 'finding')}${accepted}. Nothing was deployed.`;
+    const ok = !findings.some(failsDryRun);
     printResult(options, [...lines, total].join('\n'), {
       ok,
       findings,

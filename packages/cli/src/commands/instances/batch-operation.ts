@@ -50,6 +50,8 @@ export interface Change<Row> {
   readonly preview?: (rows: readonly Row[]) => Promise<void>;
   /** Lines that a person should read before confirming. */
   readonly warnings?: (rows: readonly Row[]) => Promise<readonly string[]>;
+  /** Runs after the confirmation, before the first row is changed. */
+  readonly prepare?: (rows: readonly Row[]) => Promise<void>;
   /** What the result has besides the counts: lines for people, and fields for JSON. */
   readonly report?: () => { readonly lines: readonly string[]; readonly fields: object };
 }
@@ -91,6 +93,7 @@ export async function runBatchOperation<Row extends object>(
     const question = [...notes, ...((await change.warnings?.(rows)) ?? []), `${verb} ${what}`].join('\n');
     await confirm(question, isForPeople, 'Confirm with --yes, or preview with --dry-run');
   }
+  await change.prepare?.(rows);
   const failed = [...leftOut, ...(await applied(rows, change, new ProgressLine(isForPeople)))];
   const count = rows.length + leftOut.length;
   const result = { selected: count, changed: count - failed.length, failed };

@@ -3,27 +3,14 @@ import {
   groupedByChange,
   groupedByReason,
   groupedByVariable,
-  type ChangedEvent,
-  type ChangedJob,
+  type KeptModel,
   type MigrationDryRun,
   type MigrationRejection,
   type MigrationResult,
-  type MigrationVariables,
-  type MissingVariable,
   type ProcessDefinition,
   type ProcessInstance,
   type SearchPage,
 } from '@grevy/api';
-import {
-  CORRELATION_KEY_ADVICE,
-  formatChangedEvent,
-  formatChangedJob,
-  formatMissingVariable,
-  formatUncheckedVariables,
-  MISSING_VARIABLE_ADVICE,
-  RECREATED_JOB_WARNING,
-  resubscribableIds,
-} from '@grevy/api/changed-event-words';
 import { both, type Filter, RUNNING_INSTANCES } from '@grevy/api/search';
 import { messageOf } from '@grevy/protocol/message-of';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../../limits.js';
@@ -33,10 +20,17 @@ import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { printResult } from '../../terminal/output.js';
 import { ProgressLine } from '../../terminal/progress-line.js';
-import { counted } from '../../terminal/counted.js';
 import { runBatchOperation, type BatchOptions } from './batch-operation.js';
 import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
+import {
+  formatChanges,
+  formatDryRun,
+  formatKeptModels,
+  formatWarnings,
+  NOUN,
+  type DryRun,
+} from './migration-report.js';
 
 export interface MigrateOptions extends BatchOptions {
   /** `VERSION`, `PROCESS`, `PROCESS:VERSION`, or the key of a process definition. */
@@ -47,6 +41,8 @@ export interface MigrateOptions extends BatchOptions {
   readonly resubscribe?: readonly string[];
   /** Ids of elements in the target, also with commas between them. */
   readonly recreateJob?: readonly string[];
+  /** Ids of user tasks in the target, also with commas between them. */
+  readonly replaceForm?: readonly string[];
   readonly contract?: string;
 }
 
@@ -58,14 +54,14 @@ interface Plan {
   }[];
   readonly resubscribeElementIds?: readonly string[];
   readonly recreateJobElementIds?: readonly string[];
+  readonly replaceFormElementIds?: readonly string[];
 }
 
 const SEARCH = '/process-instances/search';
-const NOUN = 'process instance';
 
 /**
- * Instances that run the target version already are left alone, so the command can be repeated. With `--resubscribe` or
- * `--recreate-job` they are included, because an earlier migration may have kept their subscriptions and jobs.
+ * Instances that run the target version already are left alone, so the command can be repeated. With `--resubscribe`,
+ * `--recreate-job` or `--replace-form` they are included, because an earlier migration may have kept their subscriptions, jobs and forms.
  */
 export async function migrate(
   words: readonly string[],
@@ -77,15 +73,18 @@ export async function migrate(
   const target = await targetOf(await sourceOf(running, rest), options.to, rest);
   const resubscribeElementIds = idsOf(options.resubscribe);
   const recreateJobElementIds = idsOf(options.recreateJob);
+  const replaceFormElementIds = idsOf(options.replaceForm);
   const plan: Plan = {
     targetProcessDefinitionKey: target.processDefinitionKey,
     mappingInstructions,
     // An older server does not know these fields.
     ...(resubscribeElementIds !== undefined && { resubscribeElementIds }),
     ...(recreateJobElementIds !== undefined && { recreateJobElementIds }),
+    ...(replaceFormElementIds !== undefined && { replaceFormElementIds }),
   };
   const outdated = both(running, { processDefinitionKey: { $neq: target.processDefinitionKey } });
   const results: MigrationResult[] = [];
+  let keptModels: readonly KeptModel[] = [];
   const check = async (rows: readonly ProcessInstance[]): Promise<DryRun> => {
     const result = await dryRun(rows, plan, rest, new ProgressLine(options.json !== true));
     const { withContractVariables } = await import('../../release/migration-contract.js');
@@ -99,7 +98,10 @@ export async function migrate(
     rest,
     {
       path: SEARCH,
-      filter: (resubscribeElementIds ?? recreateJobElementIds) === undefined ? outdated : running,
+      filter:
+        (resubscribeElementIds ?? recreateJobElementIds ?? replaceFormElementIds) === undefined
+          ? outdated
+          : running,
       keyField: 'processInstanceKey',
       columns: INSTANCE_COLUMNS,
       verb: 'Migrate',
@@ -112,10 +114,18 @@ export async function migrate(
         if (result !== undefined) results.push(result);
       },
       warnings: async (rows) => formatWarnings(await check(rows)),
+      prepare: async (rows) => {
+        // With --yes or a key, nobody has seen a dry run. A migration needs no permission to read the models.
+        const { checkVariables } = await import('../../release/migration-contract.js');
+        const found = await checkVariables(undefined, rows, plan, runningServerAt(rest)).catch(
+          () => undefined,
+        );
+        keptModels = found?.keptModels.filter(({ misfits }) => misfits.length > 0) ?? [];
+      },
       report: () => {
-        const grouped = groupedByChange(results);
+        const grouped = { ...groupedByChange(results), keptModels };
         return {
-          lines: formatChanges(grouped),
+          lines: [...formatKeptModels(keptModels), ...formatChanges(grouped)],
           fields: Object.fromEntries(Object.entries(grouped).filter(([, changes]) => changes.length > 0)),
         };
       },
@@ -202,8 +212,6 @@ function definitionFilter(source: ProcessInstance, to: string): Filter {
     : { processDefinitionId, version: Number(version) };
 }
 
-type DryRun = Omit<MigrationDryRun, 'isIncomplete'>;
-
 async function dryRun(
   rows: readonly ProcessInstance[],
   plan: Plan,
@@ -241,70 +249,4 @@ async function dryRun(
     ...groupedByChange(results),
     ...groupedByVariable(results),
   };
-}
-
-function formatDryRun({ checked, migratable, rejections, ...changes }: DryRun, destination: string): string {
-  return [
-    `This would migrate ${migratable.toLocaleString('en')} of ${counted(checked, NOUN)} ${destination}.`,
-    ...(rejections.length === 0 ? [] : [`${counted(checked - migratable, NOUN)} would not move:`]),
-    ...rejections.map((rejection) => groupLine(rejection, rejection.reason)),
-    ...formatWarnings(changes),
-  ].join('\n');
-}
-
-function formatWarnings(result: MigrationResult & MigrationVariables): readonly string[] {
-  const unchecked = result.instancesWithUncheckedVariables;
-  return [
-    ...formatChanges(result),
-    ...formatMissingVariables(result.missingVariables),
-    ...(unchecked === 0 ? [] : [formatUncheckedVariables(counted(unchecked, NOUN))]),
-  ];
-}
-
-function formatMissingVariables(variables: readonly MissingVariable[]): readonly string[] {
-  if (variables.length === 0) return [];
-  return [
-    'Some instances lack variables that the target needs:',
-    ...variables.map((variable) => groupLine(variable, formatMissingVariable(variable))),
-    MISSING_VARIABLE_ADVICE,
-  ];
-}
-
-function formatChanges({ changedEvents, changedJobs }: MigrationResult): readonly string[] {
-  return [...formatChangedEvents(changedEvents), ...formatChangedJobs(changedJobs)];
-}
-
-function formatChangedJobs(jobs: readonly ChangedJob[]): readonly string[] {
-  if (jobs.length === 0) return [];
-  const ids = [...new Set(jobs.map(({ elementId }) => elementId))];
-  return [
-    'Some jobs still need a worker for their old type:',
-    ...jobs.map((job) => groupLine(job, formatChangedJob(job))),
-    `To create them anew with the type of the target, run the command with --recreate-job ${ids.join(',')}`,
-    RECREATED_JOB_WARNING,
-  ];
-}
-
-function formatChangedEvents(events: readonly ChangedEvent[]): readonly string[] {
-  if (events.length === 0) return [];
-  const ids = resubscribableIds(events);
-  const lines = [
-    'Some events go on waiting for what the old version says:',
-    ...events.map((event) => groupLine(event, formatChangedEvent(event))),
-  ];
-  if (ids.length > 0)
-    lines.push(`To wait for what the target says, run the command with --resubscribe ${ids.join(',')}`);
-  if (events.some(({ property }) => property === 'TIMER'))
-    lines.push(
-      'A resubscribed timer starts again in every selected instance, also in those that run the target already.',
-    );
-  if (events.some(({ elementId }) => !ids.includes(elementId))) lines.push(CORRELATION_KEY_ADVICE);
-  return lines;
-}
-
-function groupLine(
-  { count, processInstanceKeys }: MigrationRejection | ChangedEvent | ChangedJob | MissingVariable,
-  text: string,
-): string {
-  return `  ${count.toLocaleString('en')}, such as ${processInstanceKeys[0] ?? ''}: ${text}`;
 }

@@ -1,4 +1,5 @@
 /** SCHEDULE QUERY: the next runs of start timers. Only the partition has their time zone and the cluster variables that a cycle may read. */
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { formatInZone, formatZone, nextOccurrence, zoneOfTimer, type Timer as Cycle } from '@grevy/bpmn';
 import { NO_KEY, type Key, type ScheduleEntry, type ScheduleValue } from '@grevy/protocol';
 import type { Evaluator } from '../../behaviours/variables/expressions.js';
@@ -16,6 +17,8 @@ export function querySchedules(
   query: ScheduleValue,
   nowMs: number,
 ): ScheduleValue {
+  if (query.bpmnProcessId !== '')
+    return { ...withStateOfProcess(state, query), nowMs, timeZone: environment.zone };
   const expressionBudget = new ExpressionBudget(
     environment.limits,
     () => undefined,
@@ -31,6 +34,17 @@ export function querySchedules(
       return { ...query, entries, cursorKey: key };
   }
   return { ...query, entries, cursorKey: NO_KEY };
+}
+
+function withStateOfProcess(state: EngineState, query: ScheduleValue): ScheduleValue {
+  const latest = state.latestProcess(query.bpmnProcessId, query.tenantId)?.value;
+  if (latest === undefined) return query;
+  return {
+    ...query,
+    pausedElementIds: state.pausedSchedules.of(query),
+    timers: Array.from(state.timers.ofOwner(latest.processDefinitionKey), ({ value }) => value),
+    checksum: bytesToHex(latest.checksum),
+  };
 }
 
 function definitionKeysOf(

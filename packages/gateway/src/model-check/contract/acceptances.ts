@@ -13,6 +13,7 @@ export interface Acceptance {
 }
 
 const KEYS = ['kind', 'element', 'name', 'reason'];
+const RELEASE_KINDS = ['breaking-change', 'unchecked', 'immediate-start', 'start-timer'];
 
 export function readAcceptances(source: ContractSource): readonly Acceptance[] {
   const entries = source.valueAt(['accept']) ?? [];
@@ -53,7 +54,7 @@ export function unusedAcceptances(
   findings: readonly Finding[],
 ): readonly Finding[] {
   return acceptances
-    .filter(({ kind }) => kind !== 'breaking-change' && kind !== 'unchecked')
+    .filter(({ kind }) => !RELEASE_KINDS.includes(kind))
     .filter((each) => !findings.some((finding) => accepts(each, finding)))
     .map(({ line }) => ({
       line,

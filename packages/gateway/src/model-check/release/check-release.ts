@@ -1,25 +1,30 @@
-/** Checks a release against the instances that are running (ADR 315). */
-import type { RunningVersion } from '@grevy/api';
-import { BreakingChanges, readModelData, Release } from '@grevy/bpmn/data-flow';
+/** Checks a release against the instances that are running (ADR 304). */
+import type { BoundModel, InstanceGroup, OpenLink, RunningVersion } from '@grevy/api';
+import { formatKeptModel, keptModelAdvice } from '@grevy/api/changed-event-words';
+import { BreakingChanges, readModelData, Release, type BreakingChange } from '@grevy/bpmn/data-flow';
 import { messageOf } from '@grevy/protocol/message-of';
 import { placeOf } from '../../model-warnings/model-place.js';
 import { withAcceptance } from '../contract/acceptances.js';
 import type { ReadContract } from '../contract/read-contract.js';
 import type { Finding } from '../finding.js';
 import { modelDataOf, type ReadModel } from '../read-models.js';
-import { follow, modelsOfRelease, readBound, type LinkedModel } from './linked-models.js';
-import { stateOf, type RunningServer } from './running-server.js';
+import { follow, modelsOfRelease, readBound, type Linked, type LinkedModel } from './linked-models.js';
+import { OpenModels } from './open-models.js';
+import { loadOpenFiles, stateOf, type RunningServer } from './running-server.js';
 
 export interface ReleaseFinding extends Finding, Pick<RunningVersion, 'processDefinitionId' | 'version'> {
   /** The instances that can still meet it. */
   readonly count: number;
   readonly processInstanceKey?: string;
+  /** The further steps that a migration of these instances needs, because of their open tasks and called instances. */
+  readonly migrationAdvice?: readonly string[];
 }
 
 interface Checking {
   readonly release: Release;
   readonly released: readonly LinkedModel[];
   readonly server: RunningServer;
+  readonly open: OpenModels;
   readonly isOwn: (processId: string) => boolean;
 }
 
@@ -35,7 +40,13 @@ export async function checkRelease(
     .filter(({ deployedWith }) => contract && deployedWith.some((id) => release.hasProcess(id)))
     .flatMap(({ deployedWith }) => deployedWith);
   const isOwn = (id: string): boolean => release.hasProcess(id) || removed.includes(id);
-  const checking = { release, released: modelsOfRelease(files), server, isOwn };
+  const checking = {
+    release,
+    released: modelsOfRelease(files),
+    server,
+    isOwn,
+    open: new OpenModels(new Map(), contract),
+  };
   const check = (running: RunningVersion): Promise<readonly ReleaseFinding[]> =>
     checkVersion(running, checking).then(
       (found) => found.map((finding) => withAcceptance(finding, acceptances)),
@@ -60,16 +71,29 @@ export async function checkRelease(
 
 async function checkVersion(running: RunningVersion, checking: Checking): Promise<readonly ReleaseFinding[]> {
   const { processDefinitionKey, processDefinitionId, version } = running;
-  const changes = await changesOf(running, checking);
+  const { server, open } = checking;
+  const bound = await server.modelsOf(processDefinitionKey);
+  const { changes, current, next } = await changesOf(running, bound, checking);
   if (!changes.isAffected) return [];
   const findings = new Map<string, ReleaseFinding>();
-  for (const group of await checking.server.statesOf(processDefinitionKey, { paths: changes.paths })) {
+  for (const group of await server.statesOf(processDefinitionKey, { paths: changes.paths })) {
+    const links = openLinksOf(group, current);
+    await loadOpenFiles(open.files, links, bound, server);
+    const state = { ...stateOf(group), keptLinks: open.keptAgainst(current, links) };
+    const advice = adviceForMigration(links, checking);
     const distinct = new Map(
-      changes.of(stateOf(group)).map((each) => [`${each.by.element.id} ${each.message}`, each]),
+      changes.of(state, open.keptAgainst(next, links)).map((change) => {
+        const message = formatChange(change);
+        return [`${change.by.element.id} ${message}`, { ...change, message }];
+      }),
     );
     for (const [key, { kind, by, message }] of distinct) {
       const { elementId, label } = placeOf(by.xml);
-      const { count = 0, processInstanceKey = group.processInstanceKey } = findings.get(key) ?? {};
+      const {
+        count = 0,
+        processInstanceKey = group.processInstanceKey,
+        migrationAdvice = [],
+      } = findings.get(key) ?? {};
       findings.set(key, {
         kind,
         processDefinitionId,
@@ -79,23 +103,47 @@ async function checkVersion(running: RunningVersion, checking: Checking): Promis
         message,
         count: count + group.count,
         processInstanceKey,
+        migrationAdvice: [...new Set([...migrationAdvice, ...advice])],
       });
     }
   }
   return [...findings.values()];
 }
 
+function openLinksOf(
+  { openLinks, tokens }: InstanceGroup,
+  { process, targets }: Linked,
+): readonly OpenLink[] {
+  if (!openLinks && tokens.some(({ elementId }) => targets.has(`${process.id} ${elementId}`)))
+    throw new Error('A broker of Grevy 1.3 does not tell which forms and called instances are open.');
+  return openLinks ?? [];
+}
+
+function formatChange({ link, message }: BreakingChange): string {
+  return link ? `${formatKeptModel({ ...link, misfits: [message] })} ${keptModelAdvice(link)}` : message;
+}
+
+function adviceForMigration(links: readonly OpenLink[], { open, released }: Checking): readonly string[] {
+  return links.flatMap((link) => {
+    const files = open.files.get(link.key) ?? [];
+    const isReleased = files.every(({ base64 }) => released.some((model) => model.base64 === base64));
+    return isReleased ? [] : keptModelAdvice({ ...link, id: files[0]?.id ?? '' });
+  });
+}
+
 async function changesOf(
   running: RunningVersion,
+  bound: readonly BoundModel[],
   { release, released, server, isOwn }: Checking,
-): Promise<BreakingChanges> {
-  const deployed = readBound(await server.modelsOf(running.processDefinitionKey));
-  const { process, sources, usesRelease, unfollowed } = follow(deployed, released);
+): Promise<{ readonly changes: BreakingChanges; readonly current: Linked; readonly next: Linked }> {
+  const deployed = readBound(bound);
+  const [current, next] = [follow(deployed), follow(deployed, released)];
+  const { process, sources, usesRelease, unfollowed } = next;
   const declared = release.models.contract;
   // Another application may give one of its user tasks the same ID.
   const contract = declared && !isOwn(process.id) ? { ...declared, userTasks: new Map() } : declared;
   const after = readModelData(sources, contract);
-  const before = usesRelease ? readModelData(follow(deployed).sources, contract) : after;
+  const before = usesRelease ? readModelData(current.sources, contract) : after;
   const latest =
     contract || !isOwn(process.id)
       ? undefined
@@ -113,5 +161,5 @@ async function changesOf(
   });
   if ([release.models, before, after].some(({ budget }) => budget.isExhausted))
     throw new Error('The models are too large for the data-flow analysis.');
-  return changes;
+  return { changes, current, next };
 }

@@ -18,7 +18,7 @@ export interface Link extends Pick<BoundModel, 'kind' | 'id'> {
 }
 
 /** One process, form or decision. */
-export interface LinkedModel extends Pick<BoundModel, 'base64'> {
+export interface LinkedModel extends Pick<BoundModel, 'id' | 'base64'> {
   readonly name: string;
   readonly source: ModelSource;
   /** Only of a deployed model. */
@@ -30,6 +30,10 @@ export interface LinkedModel extends Pick<BoundModel, 'base64'> {
 export interface Linked {
   readonly process: ExecutableProcess;
   readonly sources: readonly ModelSource[];
+  /** The model that each element links to, by `PROCESS ELEMENT`. It is unknown if an expression selects it. */
+  readonly targets: ReadonlyMap<string, LinkedModel | 'unknown'>;
+  /** The contents of all linked files, in base64. */
+  readonly files: ReadonlySet<string>;
   readonly usesRelease: boolean;
   readonly unfollowed: readonly {
     processId: string;
@@ -55,7 +59,7 @@ export function findLinks(model: Pick<BoundModel, 'id' | 'base64'>): readonly Li
   return [...links.values()];
 }
 
-/** By their keys, in the same order. */
+/** The models by their keys, in the given order. */
 export function readBound(models: readonly BoundModel[]): ReadonlyMap<string, LinkedModel> {
   return new Map(
     models.map((model) => [
@@ -77,7 +81,7 @@ export function modelsOfRelease(files: readonly ReadModel[]): readonly LinkedMod
           : whole.kind === 'dmn'
             ? { ...whole, decisionId: id }
             : whole;
-      return { name: nameOf(kind, id), source, base64, versionTag };
+      return { name: nameOf(kind, id), id, source, base64, versionTag };
     });
   });
 }
@@ -93,6 +97,8 @@ export function follow(
   // The data flow knows one version of each model.
   const found = new Map([[root.name, root]]);
   const unfollowed: Linked['unfollowed'][number][] = [];
+  const targets = new Map<string, LinkedModel | 'unknown'>();
+  const files = new Set([root.base64]);
   const isChanged = ({ name, base64 }: LinkedModel): boolean =>
     ![...deployed.values()].some((each) => each.name === name && each.base64 === base64);
   for (const model of found.values()) {
@@ -102,6 +108,7 @@ export function follow(
       const { kind, targetId, binding, elementId } = reference;
       const place = { processId: owner.id, elementId };
       if (targetId === undefined || binding.type === 'evaluatedVersionTag') {
+        targets.set(`${owner.id} ${elementId}`, 'unknown');
         const mayChange = binding.type !== 'deployment' && release.some(({ name }) => name.startsWith(kind));
         const message = `An expression selects the ${kind}, so it was not checked. Test the change, and accept this finding in the contract.`;
         if (mayChange) unfollowed.push({ ...place, message, isExpression: true });
@@ -109,11 +116,15 @@ export function follow(
       }
       // A running instance has passed its start form.
       const isStart = elementId === owner.noneStartEvent?.id;
-      if (isStart && model !== root) continue;
       const name = nameOf(kind, targetId);
       const target =
         release.find((each) => !isStart && each.name === name && selects(reference, model, each)) ??
         deployedTarget(name, elementId, model, deployed);
+      if (target !== undefined) {
+        targets.set(`${owner.id} ${elementId}`, target);
+        files.add(target.base64);
+      }
+      if (isStart && model !== root) continue;
       const known = found.get(name);
       if (target !== undefined && known === undefined) found.set(name, target);
       if (isStart || !target || !known || isChanged(target) === isChanged(known)) continue;
@@ -125,6 +136,8 @@ export function follow(
   return {
     process,
     sources: models.map(({ source }) => source),
+    targets,
+    files,
     usesRelease: models.some(({ links }) => !links),
     unfollowed,
   };

@@ -1,5 +1,5 @@
-/** Analyses the target of a migration, for the variables in its dry run. */
-import type { BoundModel } from '@grevy/api';
+/** Analyses the target of a migration, for the variables, forms and called instances in its dry run. */
+import type { BoundModel, KeptModel, OpenLink } from '@grevy/api';
 import {
   readModelData,
   SkippedWrites,
@@ -8,30 +8,86 @@ import {
   type InstanceState,
   type SkippedWrite,
 } from '@grevy/bpmn/data-flow';
-import { follow, readBound } from './linked-models.js';
+import { follow, readBound, type Linked } from './linked-models.js';
+import { OpenModels } from './open-models.js';
+import type { OpenFiles } from './running-server.js';
+
+export interface TargetPlan {
+  readonly mappingInstructions: Parameters<typeof withMappedIds>[1];
+  readonly replaceFormElementIds?: readonly string[];
+}
 
 export interface MigratedInstances {
   readonly target: readonly BoundModel[];
-  readonly mappingInstructions: Parameters<typeof withMappedIds>[1];
-  readonly instances: readonly InstanceState[];
+  readonly plan: TargetPlan;
+  readonly openFiles: OpenFiles;
+  readonly instances: readonly (InstanceState & { readonly openLinks: readonly OpenLink[] })[];
 }
 
-/** For each instance; undefined if the target is too large for the analysis. */
-export type SkippedWritesByInstance = readonly (readonly SkippedWrite[])[] | undefined;
-
-/** Undefined if the target is too large. */
-export function analyseTarget(target: readonly BoundModel[], contract?: Contract): SkippedWrites | undefined {
-  const { process, sources } = follow(readBound(target));
-  const models = readModelData(sources, contract);
-  const skipped = new SkippedWrites(process, models);
-  return models.budget.isExhausted ? undefined : skipped;
+export interface MigratedData {
+  readonly missingVariables: readonly SkippedWrite[];
+  readonly keptModels: readonly Omit<KeptModel, 'count' | 'processInstanceKeys'>[];
 }
 
-export function findSkippedWrites({
+export class MigrationTarget {
+  readonly #linked: Linked;
+  readonly #skipped: SkippedWrites;
+  readonly #open: OpenModels;
+
+  /** @throws Error if the target is too large */
+  constructor(
+    target: readonly BoundModel[],
+    private readonly plan: TargetPlan,
+    openFiles: OpenFiles,
+    contract?: Contract,
+  ) {
+    this.#linked = follow(readBound(target));
+    const models = readModelData(this.#linked.sources, contract);
+    this.#skipped = new SkippedWrites(this.#linked.process, models);
+    this.#open = new OpenModels(openFiles, contract);
+    if (models.budget.isExhausted) throw new Error('The target is too large for the data-flow analysis.');
+  }
+
+  get paths(): SkippedWrites['paths'] {
+    return this.#skipped.paths;
+  }
+
+  check(instance: InstanceState, openLinks: readonly OpenLink[]): MigratedData {
+    const { mappingInstructions, replaceFormElementIds: replacedFormIds = [] } = this.plan;
+    const state = { ...withMappedIds(instance, mappingInstructions), replacedFormIds };
+    const links = openLinks.flatMap((link) => {
+      if (link.calledProcessId !== null) return link;
+      const elementId =
+        mappingInstructions.find((each) => each.sourceElementId === link.elementId)?.targetElementId ??
+        link.elementId;
+      return replacedFormIds.includes(elementId) ? [] : { ...link, elementId };
+    });
+    const keptModels = this.#open.keptAgainst(this.#linked, links).flatMap((link) => {
+      const { calledProcessId, elementId, kind, id } = link;
+      const misfits = this.#skipped.misfitsOf(link, state);
+      // The links inside a called instance are its own concern, unless they reach this instance.
+      return calledProcessId !== null && misfits.length === 0
+        ? []
+        : { calledProcessId, elementId, kind, id, misfits };
+    });
+    return { missingVariables: this.#skipped.of(state), keptModels };
+  }
+}
+
+/** One result for each instance. */
+export function checkMigratedData({
   target,
-  mappingInstructions,
+  plan,
+  openFiles,
   instances,
-}: MigratedInstances): SkippedWritesByInstance {
-  const skipped = analyseTarget(target);
-  return skipped && instances.map((instance) => skipped.of(withMappedIds(instance, mappingInstructions)));
+}: MigratedInstances): readonly MigratedData[] {
+  const analysed = new MigrationTarget(target, plan, openFiles);
+  const byState = new Map<string, MigratedData>();
+  return instances.map((instance) => {
+    const { tokens, variables, openLinks, isCalled } = instance;
+    const state = JSON.stringify([tokens, variables, openLinks, isCalled]);
+    const data = byState.get(state) ?? analysed.check(instance, openLinks);
+    byState.set(state, data);
+    return data;
+  });
 }

@@ -1,11 +1,13 @@
 /** What the checks of a release and of a migration read from a server. */
-import type { BoundModel, InstanceGroup, RunningVersion } from '@grevy/api';
+import type { BoundModel, InstanceGroup, OpenLink, RunningVersion, ScheduleState } from '@grevy/api';
 import type { InstanceState } from '@grevy/bpmn/data-flow';
 
 export interface RunningServer {
   versions(): Promise<readonly RunningVersion[]>;
   /** The process comes first. */
   modelsOf(processDefinitionKey: string): Promise<readonly BoundModel[]>;
+  formOf(formKey: string): Promise<BoundModel>;
+  scheduleOf(processDefinitionId: string): Promise<ScheduleState>;
   statesOf(
     processDefinitionKey: string,
     request: {
@@ -17,4 +19,24 @@ export interface RunningServer {
 
 export function stateOf(group: InstanceGroup): InstanceState {
   return { ...group, variables: group.values.flatMap(({ path }) => (path.length === 1 ? path : [])) };
+}
+
+/** By the key of an open link: a form, or a process with the models that it links to. */
+export type OpenFiles = Map<string, readonly BoundModel[]>;
+
+/** Adds the missing files. A form among the `bound` models needs no request, and so no further permission. */
+export async function loadOpenFiles(
+  files: OpenFiles,
+  links: readonly OpenLink[],
+  bound: readonly BoundModel[],
+  server: Pick<RunningServer, 'modelsOf' | 'formOf'>,
+): Promise<void> {
+  for (const { kind, key } of links)
+    if (!files.has(key))
+      files.set(
+        key,
+        kind === 'process'
+          ? await server.modelsOf(key)
+          : [bound.find((model) => model.key === key) ?? (await server.formOf(key))],
+      );
 }

@@ -1,4 +1,4 @@
-/** What the check of a release reads (ADR 315). */
+/** What the check of a release reads (ADR 304). */
 import {
   boundModel,
   instanceGroup,
@@ -6,9 +6,11 @@ import {
   listOf,
   object,
   runningVersion,
+  scheduleState,
   text,
   type BoundModel,
 } from '@grevy/api';
+import { readScheduleState } from '@grevy/gateway/commands/schedules';
 import { isPermitted, type Permission, perResource, unauthorizedReadReason } from '@grevy/protocol';
 import { boundModels } from '../../bound-models.js';
 import type { Call } from '../../call.js';
@@ -71,6 +73,22 @@ export const RUNNING_VERSION_OPERATIONS = [
     body: jsonBody(instanceStatesRequest),
     response: ok(object({ items: listOf(instanceGroup) })),
     handle: ({ path, body }, call) => queryItems('instance-states', { ...path, ...body }, call),
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/schedules/state',
+    summary:
+      'The start timers and pauses of one process, with the checksum of its file and the clock of the engine',
+    writes: false,
+    permission: 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION',
+    resourceId: ({ query }) => query.processDefinitionId,
+    query: { tenantId: text, processDefinitionId: text },
+    response: ok(scheduleState),
+    handle: ({ query }, call) => {
+      const { gateway } = call.services;
+      const tenantId = gateway.tenants.ofRequest('GetScheduleState', query.tenantId, call.access);
+      return readScheduleState({ tenantId, bpmnProcessId: query.processDefinitionId }, call, gateway);
+    },
   }),
 ];
 

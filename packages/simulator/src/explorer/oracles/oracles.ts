@@ -11,6 +11,7 @@ import { replayOracle } from './replay.js';
 import { searchesOracle } from './searches/searches-oracle.js';
 import { secretsOracle } from './secrets.js';
 import { sizesOracle } from './sizes.js';
+import { startTimersOracle } from './start-timers.js';
 import { suspensionOracle } from './suspension.js';
 import { partitionsOracle } from './twins/partitions.js';
 import { repetitionsOracle } from './twins/repetitions.js';
@@ -24,6 +25,7 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   jobActivationsOracle,
   jobPoliciesOracle,
   secretsOracle,
+  startTimersOracle,
   suspensionOracle,
   // Before the oracle of dead ends, which cancels all instances.
   problemsOracle,

@@ -19,14 +19,18 @@ export class Deployments {
     const { dice } = this.situation;
     const callableIds = this.processIds.slice(this.processIds.indexOf(processId) + 1);
     const newest = this.#newestTexts.get(processId);
+    // Under another name, an unchanged file gets a new version even without a binding.
+    const isRenamed = newest !== undefined && /startEvent.* time/.test(newest) && dice.chance(0.4);
     const text =
       newest === undefined
         ? drawProcess(dice, processId, callableIds)
-        : drawNextVersion(dice, newest, callableIds);
+        : isRenamed
+          ? newest
+          : drawNextVersion(dice, newest, callableIds);
     this.#newestTexts.set(processId, text);
     const bindsCalls = /calls=.*binding=deployment/.test(text);
     const models = [processId, ...(bindsCalls ? callableIds : [])].map((id) => ({
-      name: `${id}.bpmn`,
+      name: `${id}${isRenamed ? '-renamed' : ''}.bpmn`,
       text: this.#newestTexts.get(id) ?? drawProcess(dice, id, []),
     }));
     const resources = drawResources(

@@ -154,6 +154,10 @@ export const READ_RULES: Rules = {
   ),
   // The caller also needs the tenant.
   'GET /grevy/running-versions': all(needs('PROCESS_DEFINITION', READ), () => undefined),
+  'GET /grevy/schedules/state': all(
+    needs('PROCESS_DEFINITION', READ_DEFINITION, 'processDefinitionId'),
+    () => undefined,
+  ),
   [`POST /grevy${DEFINITION}/instance-states`]: onDefinition(READ),
   [`GET /grevy${DEFINITION}/models`]: all(
     onDefinition(READ_DEFINITION),

@@ -33,7 +33,7 @@ import {
 } from './scoped-searches.js';
 import { getOf, searchOf } from './search-check.js';
 import { instanceStates, runningVersions } from './running-versions.js';
-import { schedules, startTimers } from './start-timers.js';
+import { schedules, scheduleState, startTimers } from './start-timers.js';
 import * as definitions from './statistics/definition-statistics.js';
 import * as elements from './statistics/element-statistics.js';
 import * as incidents from './statistics/incident-statistics.js';
@@ -105,6 +105,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'GET /grevy/variables/{variableKey}/changes': histories.variableChanges,
   'GET /grevy/process-definitions/{processDefinitionKey}/start-timers': startTimers,
   'GET /grevy/schedules': schedules,
+  'GET /grevy/schedules/state': scheduleState,
   'GET /grevy/running-versions': runningVersions,
   'POST /grevy/process-definitions/{processDefinitionKey}/instance-states': instanceStates,
   'GET /grevy/jobs/{jobKey}/failures': histories.jobFailures,

@@ -3,8 +3,8 @@ import { keyToText, NO_KEY } from '@grevy/protocol';
 import { entriesOf } from './engine-state.js';
 import { PROCESS_DEFINITIONS } from './entities/process-definitions.js';
 import { itemsOf } from './entity.js';
-import { type Check, expectCounts, type Inspection, pick, readItems } from './inspection.js';
-import { dateOf } from './item.js';
+import { type Check, expectCounts, type Inspection, pick, read, readItems } from './inspection.js';
+import { dateOf, itemIn, itemsIn } from './item.js';
 import { pathOf } from './search-check.js';
 
 export const startTimers: Check = async (operation, inspection) => {
@@ -25,6 +25,17 @@ export const schedules: Check = async (operation, inspection) => {
   const fields = ['tenantId', 'processDefinitionId', 'processDefinitionKey', 'elementId', 'paused'];
   const actual = await readItems({ operation }, inspection);
   expectCounts({ operation }, actual, startTimersOf(inspection), ['timerKey'], fields);
+};
+
+export const scheduleState: Check = async (operation, inspection) => {
+  const timers = startTimersOf(inspection);
+  const sample = pick(timers, inspection);
+  if (sample === undefined) return;
+  const { tenantId, processDefinitionId, processDefinitionKey } = sample;
+  const query = { operation, query: { tenantId, processDefinitionId } };
+  const actual = itemsIn(itemIn(await read(query, inspection))['timers']);
+  const expected = timers.filter((timer) => timer.processDefinitionKey === processDefinitionKey);
+  expectCounts(query, actual, expected, ['elementId'], ['dueDate', 'repetitions']);
 };
 
 function startTimersOf({ product, history }: Inspection) {

@@ -30,6 +30,9 @@ function migrate(situation: Situation): Fields | undefined {
     filter: drawFilter(situation, instance),
     ...plan,
     migrationPlan: plan,
+    replaceFormElementIds: situation
+      .modelOf(target)
+      .elements.flatMap(({ id, elementType }) => (elementType === 'USER_TASK' && dice.chance(0.5) ? id : [])),
   };
 }
 

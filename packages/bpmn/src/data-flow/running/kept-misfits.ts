@@ -1,0 +1,160 @@
+/** Compares the results of a kept form or called instance with those that the process expects of its current link. */
+import { catchersOf } from '../caught-errors.js';
+import type { ElementData } from '../element-data.js';
+import { literalOf } from '../literals.js';
+import { isUnknown, kindsOf, union, type Shape } from '../shape.js';
+import type { Write } from '../variable.js';
+import { allows, formatKinds, optionsOf } from '../violations/misfits.js';
+import { thrownBy, type KeptLink } from './kept-model.js';
+import type { Need } from './needs.js';
+import type { Outlook } from './outlook.js';
+import type { RunningFlow } from './running-flow.js';
+
+export interface KeptMisfit {
+  /** The task or the call activity. */
+  readonly by: ElementData;
+  /** A sentence whose subject, "It", is the kept form or called instance. */
+  readonly message: string;
+  /** A reader demands something else. Otherwise, only the current link says that the value is unexpected. */
+  readonly isProven: boolean;
+}
+
+type Difference = Omit<KeptMisfit, 'by'>;
+
+export function keptMisfits(
+  link: KeptLink,
+  outlook: Outlook,
+  needs = outlook.version.needs,
+): readonly KeptMisfit[] {
+  const { version, state } = outlook;
+  const by = elementOf(link, version);
+  if (by === undefined) return [];
+  const { results } = link.model;
+  const isFromLink = (write: Write): boolean =>
+    write.by === by
+      ? write.source === undefined && write.point.stage === 'result'
+      : version.callsTo(write.by.process).includes(by);
+  const oldNames = [...results.keys()].filter((name) => !version.flow.writes.get(name)?.some(isFromLink));
+  const found = [...uncaughtEvents(link, by, version)];
+  for (const need of needs) {
+    const writes = need.writes.filter(isFromLink);
+    const isInside = version.callsTo(need.by.process).includes(by);
+    const isShownOnly = need.place.field !== undefined && need.isOptional;
+    if (writes.length === 0 || isInside || isShownOnly || !outlook.reaches(need)) continue;
+    const kept = results.get(need.name)?.shape;
+    if (kept !== undefined) {
+      const expected = need.input?.shape ?? union(writes.flatMap(({ infer }) => infer?.() ?? []));
+      found.push(...differences([need.name], kept, expected, need, version));
+      continue;
+    }
+    const isRenamed = oldNames.length > 0;
+    const readsOldName = version.needs.some((other) => other.by === need.by && oldNames.includes(other.name));
+    const copes = need.isOptional && (readsOldName || (need.input !== undefined && !isRenamed));
+    const isPresent = state.variables.includes(need.name);
+    const missing = unwritten(need.name, need, isRenamed);
+    // An earlier value may be the intended one, or a stale one from the last round of a loop.
+    if (!copes && (isRenamed || !isPresent))
+      found.push({ ...missing, isProven: missing.isProven && !isPresent });
+  }
+  return [...new Map(found.map((each) => [each.message, { ...each, by }])).values()];
+}
+
+/** Undefined if the current version of a called process no longer has the element. */
+export function elementOf(
+  { calledProcessId, elementId }: KeptLink,
+  { flow, process }: RunningFlow,
+): ElementData | undefined {
+  const owner =
+    calledProcessId === null
+      ? process
+      : flow.models.processes.find((each) => each !== process && each.id === calledProcessId);
+  const element = owner?.elementsById.get(elementId);
+  return element && flow.dataOf('innerActivity' in element ? element.innerActivity : element);
+}
+
+function formatReader({ by, point }: Need): string {
+  return by.element === by.process && point.stage === 'exit'
+    ? 'a caller of the target'
+    : `'${by.element.id}'`;
+}
+
+function unwritten(name: string, need: Need, isRenamed: boolean): Difference {
+  return {
+    message: `It does not write '${name}', which ${formatReader(need)} expects.`,
+    isProven: isRenamed || !need.isOptional,
+  };
+}
+
+function* differences(
+  path: readonly string[],
+  kept: Shape,
+  expected: Shape,
+  need: Need,
+  version: RunningFlow,
+): Generator<Difference> {
+  if (isUnknown(kept) || isUnknown(expected)) return;
+  const [name, reader, isInput] = [path.join('.'), formatReader(need), need.input !== undefined];
+  const uses = version.flow.reads.flatMap(({ read, place }) =>
+    'operand' in read && !place.field && read.operand.name === path.at(-1) ? read : [],
+  );
+  const tested = uses.flatMap((use) => (use.kind === 'comparison' ? (literalOf(use.other) ?? []) : []));
+  const [kinds, expectedKinds] = [[...kindsOf(kept)], kindsOf(expected)];
+  if (kinds.length > 0 && expectedKinds.size > 0 && !kinds.some((kind) => expectedKinds.has(kind))) {
+    const demanded = [
+      ...tested.map((literal) => typeof literal),
+      ...uses.flatMap((use) => (use.kind === 'operand' ? use.accepted : [])),
+    ];
+    yield {
+      message: `It writes '${name}' as ${formatKinds(kinds)}, but ${reader} expects ${formatKinds(expectedKinds)}.`,
+      isProven: isInput || (demanded.length > 0 && !kinds.some((kind) => demanded.includes(kind))),
+    };
+    return;
+  }
+  const isNamed = (option: string | number | boolean): boolean =>
+    tested.includes(option) || need.feel?.includes(JSON.stringify(option)) === true;
+  for (const option of optionsOf(kept))
+    if (!allows(expected, option) && (isInput || !isNamed(option)))
+      yield {
+        message: `It can set '${name}' to ${JSON.stringify(option)}, which ${reader} does not expect.`,
+        isProven: isInput || optionsOf(expected).some((each) => isNamed(each) && !allows(kept, each)),
+      };
+  if (kept.item && expected.item) yield* differences(path, kept.item, expected.item, need, version);
+  if (!kept.object || !expected.object) return;
+  const { fields } = expected.object;
+  const isRenamed = [...kept.object.fields.keys()].some((key) => !fields.has(key));
+  for (const [key, field] of fields) {
+    if (!isInput && !version.needs.some(({ feel }) => feel?.includes(key))) continue;
+    const keptField = kept.object.fields.get(key);
+    // A form edits single fields of an object, so the object may have the other fields from an earlier step.
+    const isMissing = kept.object.extent !== 'partial' || submitsField(need, [...path, key]);
+    if (keptField) yield* differences([...path, key], keptField.shape, field.shape, need, version);
+    else if (isMissing && !(isInput && field.isOptional)) yield unwritten(`${name}.${key}`, need, isRenamed);
+  }
+}
+
+function submitsField({ writes }: Need, [name = '', ...keys]: readonly string[]): boolean {
+  return writes.some(({ by }) =>
+    keys.reduce(
+      (field, key) => (field?.shape.item ?? field?.shape)?.object?.fields.get(key),
+      by.form?.submitted('partial').get(name),
+    ),
+  );
+}
+
+/** If the current version throws the code too, a caller further out may catch it, or the incident is intended. */
+function* uncaughtEvents(
+  { model }: KeptLink,
+  { element }: ElementData,
+  { flow }: RunningFlow,
+): Generator<Difference> {
+  const called = flow.exchanges.calledBy(element);
+  const expected = called ? thrownBy(called) : model.thrown;
+  for (const { type, code } of model.thrown) {
+    const isCaught = (thrown: string): boolean => catchersOf([element], type, thrown, () => []).length > 0;
+    if (!isCaught(code) && !expected.some((each) => each.type === type && each.code === code))
+      yield {
+        message: `It can throw the ${type.toLowerCase()} '${code}', which the calling process does not catch.`,
+        isProven: expected.some((each) => isCaught(each.code)),
+      };
+  }
+}

@@ -1,0 +1,56 @@
+/** While the latest version of a process has the same file, no deployment or deletion changes its start timers (spec 12 §12.11.2). */
+import { type Oracle, Violation } from '../oracle.js';
+import type { Product } from '../product.js';
+
+/** A timer whose cycle could not be evaluated waits until this date, and a new version schedules it. */
+const PARKED_MS = Date.UTC(3000, 0);
+
+export function startTimersOracle(product: Product): Oracle {
+  let before = schedulesOf(product);
+  let seenRecords = 0;
+  return {
+    afterAction: () => {
+      const after = schedulesOf(product);
+      // The clock moves before each action, so a timer of the old version may have fired since the last one.
+      const fired = product.records
+        .slice(seenRecords)
+        .flatMap(({ valueType, intent, value }) =>
+          valueType === 'TIMER' && intent === 'TRIGGERED' ? value.processDefinitionKey : [],
+        );
+      seenRecords = product.records.length;
+      for (const [file, { key, timers }] of after) {
+        const old = before.get(file);
+        if (!old || old.key === key || old.isParked || fired.includes(old.key)) continue;
+        if (old.timers !== timers || fired.includes(key))
+          throw new Violation(
+            'start timers: an unchanged file keeps its timers',
+            `${old.timers} became ${timers}`,
+          );
+      }
+      before = after;
+      return Promise.resolve();
+    },
+  };
+}
+
+/** The start timers of each latest version, by its tenant, process and checksum. */
+function schedulesOf(product: Product) {
+  const state = product.stateOf(1);
+  return new Map(
+    [...state.processVersions.entries()].map(([process, { latestKey: key }]) => {
+      const timers = [...state.timers.ofOwner(key)];
+      const texts = timers.map(
+        ({ value, isSuspended }) =>
+          `${value.targetElementId} ${value.dueDate} ${value.repetitions} ${isSuspended}`,
+      );
+      return [
+        `${process} ${state.processDefinitions.get(key)?.value.checksum.join()}`,
+        {
+          key,
+          timers: texts.sort().join(),
+          isParked: timers.some(({ value }) => value.dueDate === PARKED_MS),
+        },
+      ] as const;
+    }),
+  );
+}
