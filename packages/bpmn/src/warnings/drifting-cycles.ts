@@ -21,7 +21,7 @@ export function driftOfCycle(timeCycle: XmlElement): string | undefined {
   const event = timeCycle.parent?.parent;
   const startsProcess = event?.localName === 'startEvent' && event.parent?.localName === 'process';
   const origin = startsProcess
-    ? 'the deployment of each version'
+    ? 'each deployment that changes this file'
     : 'the moment at which the event begins to wait';
   const shifts = amount.months !== 0 && local.getUTCDate() > 28 ? 'a short month or an outage' : 'an outage';
   const drift = `the cycle '${text}' does not keep its day and time: once its start date has passed, it counts from ${origin}, and ${shifts} can shift it`;

@@ -30,7 +30,7 @@ export function runningServerAt(
       ).catch((error: unknown) => {
         if (!(error instanceof RestFailure) || ![404, 409].includes(error.status)) throw error;
         throw new Error(
-          'A broker older than Grevy 1.4 does so for every new version, also of an unchanged file.',
+          'A broker older than Grevy 1.4 restarts the timers of every new version, even of an unchanged file.',
         );
       }),
     statesOf: (key, request) => items('POST', `/process-definitions/${key}/instance-states`, request),
