@@ -81,7 +81,11 @@ export class ExporterProgress {
 
   /** Ignored unless the position is above the last one. */
   acknowledge(position: number, metadata: Uint8Array | undefined): void {
-    this.#acknowledge(position, metadata, this.#acknowledged.deliveredPosition);
+    const { deliveredPosition } = this.#acknowledged;
+    this.#acknowledge(position, metadata, deliveredPosition);
+    // On a quiet partition, no later record would move the position past the records that were filtered out meanwhile.
+    if (this.#acknowledged.position >= this.#passedPosition)
+      this.#acknowledge(this.#exportedPosition, undefined, deliveredPosition);
   }
 
   /** The records of a batch are in the target; the last of them has `deliveredPosition`. */

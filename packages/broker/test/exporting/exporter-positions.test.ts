@@ -13,6 +13,8 @@ it.each([
   ['acknowledge 10.5', 10],
   ['passedBy 11', 11],
   ['passed 11, passedBy 12', 10],
+  ['passed 11, passedBy 12, acknowledge 11', 12],
+  ['passed 11, passed 12, passedBy 13, acknowledge 11', 11],
   ['passed 11, acknowledge 11, passedBy 12', 12],
   ['passed 11, passedBy 12, delivered 11', 12],
   ['moveTo 5', 5],
