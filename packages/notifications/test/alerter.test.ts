@@ -303,14 +303,15 @@ test('names and error messages stay text, and no error message is stored', async
   expect(Buffer.from(cluster.metadata).toString()).not.toContain('declined');
 });
 
-test('a restart of a broker raises no alert, and an unsent alert of the server is stored where 1.2 does not read it', async () => {
+test('a restart of a broker raises no alert, and an unsent alert that 1.3 has stored is sent', async () => {
   const cluster = new Cluster({ kinds: ['server'] });
   const subject = { processDefinitionId: '', reason: 'BROKER_DOWN' };
   const down = [cause('a', { tenantId: '', subject, message: 'Broker 2 is down.', mayBeTransient: true })];
   expect(await cluster.pass(3, down)).toEqual([]);
   cluster.reply = () => ({ kind: 'deferred', reason: 'later' });
   await cluster.pass(2);
-  expect(JSON.parse(new TextDecoder().decode(cluster.metadata)).outbox).toEqual([]);
+  const stored = JSON.parse(new TextDecoder().decode(cluster.metadata));
+  cluster.metadata = Buffer.from(JSON.stringify({ ...stored, outbox: [], outboxSince1_3: stored.outbox }));
   await cluster.failOver();
   cluster.reply = () => ({ kind: 'sent' });
   await cluster.pass(10);

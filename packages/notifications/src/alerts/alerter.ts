@@ -9,7 +9,7 @@ import { DeliveryLoop, type DeliveryLoopOptions } from '../delivery/delivery-loo
 import { TOO_OLD } from '../delivery/delivery-report.js';
 import { Outbox, type OutboxEntry } from '../delivery/outbox.js';
 import { FAILURES_BEFORE_BLOCKED, MAX_NOTIFICATION_AGE_MS } from '../limits.js';
-import type { AlertExporterArguments, AlertKind } from '../settings.js';
+import type { AlertExporterArguments } from '../settings.js';
 import { alertNotice } from './alert-notice.js';
 import type { AlertSource, ConditionReading } from './alert-source.js';
 import { type AlertEvent, idOfAlertEvent } from './alert.js';
@@ -26,16 +26,9 @@ type Entry = OutboxEntry<AlertEvent>;
 
 interface StoredAlerts extends FiringState {
   readonly outbox: readonly Entry[];
-  /** A broker of 1.2 may lead next, and would fail for ever on a message of a kind that it has no words for. */
+  /** Only 1.3 writes this part of the outbox. */
   readonly outboxSince1_3?: readonly Entry[];
 }
-
-const KINDS_SINCE_1_3: readonly AlertKind[] = [
-  'unreachable-tasks',
-  'banned-instances',
-  'inbound-connectors',
-  'server',
-];
 
 const NOTHING_STORED: StoredAlerts = { alerts: [], quotas: [], firedCount: 0, outbox: [] };
 
@@ -161,13 +154,7 @@ export class Alerter {
   }
 
   #save(): void {
-    const { entries } = this.#outbox;
-    const isNewer = ({ event }: Entry) => KINDS_SINCE_1_3.includes(event.alert.kind);
-    const stored: StoredAlerts = {
-      ...this.#firing.state,
-      outbox: entries.filter((entry) => !isNewer(entry)),
-      outboxSince1_3: entries.filter(isNewer),
-    };
+    const stored: StoredAlerts = { ...this.#firing.state, outbox: this.#outbox.entries };
     this.options.controller.replaceMetadata?.(new TextEncoder().encode(JSON.stringify(stored)));
   }
 }
