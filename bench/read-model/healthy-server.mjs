@@ -5,7 +5,7 @@ export const HEALTHY_SERVER = {
   bus: { topology: () => ({ partitionsCount: 1, clusterSize: 1, brokers }) },
   state: {
     partitions: async () => [{ partitionId: 1, position: 0 }],
-    brokers: async () => [{ nodeId: 0, replicas: [], refusedRecords: [] }],
+    brokers: async () => [{ nodeId: 0, problems: [], replicas: [], refusedRecords: [] }],
     connectors: { list: async () => [] },
   },
   gateway: { settings: { authentication: { mode: 'none' } } },

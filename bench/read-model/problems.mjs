@@ -1,24 +1,26 @@
 // The CPU time of the list of problems, without its cache, while many jobs wait for a worker, behind a pause, or in a backoff.
-import assert from 'node:assert';
+// Each instance also has a token that rightly waits at a join. With COMPARE=1, the latest release reads the same file.
 import { join } from 'node:path';
-import { FULL_ACCESS, NO_KEY } from '@grevy/protocol';
-import { openDatabase, Projection, READ_MODEL_FILE, startReadModel } from '@grevy/read-model';
-import { SYSTEM_RUNTIME as runtime } from '@grevy/runtime';
-import { listProblems } from '../../packages/server/dist/problems/list-problems.js';
+import { pathToFileURL } from 'node:url';
+import { NO_KEY } from '@grevy/protocol';
+import { openDatabase, Projection, READ_MODEL_FILE } from '@grevy/read-model';
 import { BenchPartition, START_TIME } from '../engine/bench-partition.mjs';
-import { cpuTimer } from '../harness/cpu-time.mjs';
 import { print } from '../harness/result.mjs';
 import { sizeOf } from '../harness/settings.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
-import { HEALTHY_SERVER } from './healthy-server.mjs';
+import { buildReleased, LATEST_RELEASE } from '../side-by-side/released.mjs';
+import { medianListCpuMs } from './list-time.mjs';
 
 const JOBS = sizeOf('WAITING', 100_000);
 const PROCESSES = sizeOf('PROCESSES', 10);
-const RUNS = 7;
+const released = process.env.COMPARE && pathToFileURL(`${buildReleased(LATEST_RELEASE)}/`);
+const WORKERS = [{ jobType: 'work', tenantIds: ['<default>'], isPolling: true }];
 
 const model = (id) => `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
   xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="bench"><process id="${id}" isExecutable="true">
-  <startEvent id="start" /><sequenceFlow id="flow" sourceRef="start" targetRef="work" />
+  <startEvent id="start" /><sequenceFlow id="flow" sourceRef="start" targetRef="fork" />
+  <parallelGateway id="fork" /><parallelGateway id="join" /><sequenceFlow id="direct" sourceRef="fork" targetRef="join" />
+  <sequenceFlow id="branch" sourceRef="fork" targetRef="work" /><sequenceFlow id="done" sourceRef="work" targetRef="join" />
   <serviceTask id="work"><extensionElements><zeebe:taskDefinition type="work" /></extensionElements></serviceTask>
   </process></definitions>`;
 
@@ -32,44 +34,22 @@ partition.onRecord = (record) => {
   if (record.position % 10_000 === 0) projection.write();
 };
 
-async function medianCpuMs(kind, workers = []) {
+async function medianCpuMs(kind, workers = [], atMs = nowMs + 60_000) {
   projection.write();
-  // Collecting the garbage of the engine must not count towards the list.
-  globalThis.gc();
-  const history = await startReadModel({ directory, runtime });
-  const sources = {
-    ...HEALTHY_SERVER,
-    readModel: {
-      ask: (name, { isPeriodic: _isPeriodic, ...query }, access) =>
-        history.readModel.ask(name, query, access),
-      search: (...request) => history.readModel.search(...request),
-      reached: (...request) => history.readModel.reached(...request),
-    },
-    clock: { now: () => nowMs + 60_000 },
-    survey: { workers: async () => workers },
+  const totals = kind === undefined ? [] : [{ kind, problems: PROCESSES, count: JOBS }];
+  const list = { directory, nowMs: atMs, workers, totals };
+  return {
+    current: await medianListCpuMs(list),
+    released: released && (await medianListCpuMs({ ...list, root: released })),
   };
-  const times = [];
-  while (times.length < RUNS) {
-    const cpuMs = cpuTimer();
-    const { totals, unchecked } = await listProblems(sources, FULL_ACCESS);
-    times.push(cpuMs());
-    assert.deepEqual(unchecked, []);
-    assert.deepEqual(
-      totals.filter(({ count }) => count > 0),
-      [{ kind, problems: PROCESSES, count: JOBS }],
-    );
-  }
-  await history.close();
-  return Math.round(times.sort((one, other) => one - other)[RUNS >> 1]);
 }
 
 for (let index = 0; index < PROCESSES; index += 1) partition.deploy('model.bpmn', model(`p${index}`));
 for (let index = 0; index < JOBS; index += 1, nowMs += Math.ceil(600_000 / JOBS))
   partition.create(`p${index % PROCESSES}`);
+const healthy = await medianCpuMs(undefined, WORKERS, START_TIME);
 const withoutWorker = await medianCpuMs('unserved-jobs');
-const stalled = await medianCpuMs('growing-backlogs', [
-  { jobType: 'work', tenantIds: ['<default>'], isPolling: true },
-]);
+const stalled = await medianCpuMs('growing-backlogs', WORKERS);
 
 partition.send('JOB_POLICY', 'PAUSE', NO_KEY, { jobType: 'work' });
 const paused = await medianCpuMs('growing-backlogs');
@@ -78,4 +58,4 @@ const failure = { retries: 2, retryBackoff: 3_600_000, errorMessage: 'Request fa
 for (const key of partition.jobs) partition.send('JOB', 'FAIL', key, failure);
 const backingOff = await medianCpuMs('failing-jobs');
 
-print({ jobs: JOBS, cpuMsPerList: { withoutWorker, stalled, paused, backingOff } });
+print({ jobs: JOBS, cpuMsPerList: { healthy, withoutWorker, stalled, paused, backingOff } });

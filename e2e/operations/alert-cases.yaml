@@ -17,6 +17,10 @@ tests:
         values: 0x19 1x40
       - series: grevy_disk_free_bytes{job="grevy", instance="a"}
         values: 50000000000x19 50000000000-1000000000x40
+      - series: grevy_disk_free_bytes{job="grevy", instance="bulk"}
+        values: 30000000000x9 30000000000-300000000x20 24000000000x30
+      - series: grevy_disk_filling{job="grevy", instance="b"}
+        values: 0x19 1x40
       - series: grevy_disk_free_bytes{job="grevy", instance="unmonitored"}
         values: 0x60
       - series: zeebe_received_request_count_total{job="grevy", instance="a", partition="1"}
@@ -46,7 +50,7 @@ tests:
       - series: grevy_exporter_refused_records{job="grevy", instance="a", partition="1", exporter="search"}
         values: 2x19 3x40
       - series: grevy_read_model_lag_seconds{job="grevy", instance="a", partition="1"}
-        values: 1x19 30x40
+        values: 20x19 90x40
       - series: grevy_storage_damaged{job="grevy", instance="a", store="history"}
         values: 0x19 1x40
       - series: grevy_storage_scrub_failed{job="grevy", instance="a", store="history"}
@@ -103,8 +107,8 @@ tests:
         values: 0x9 1 1 0x7 1x40
       - series: grevy_backup_due_timestamp_seconds{job="grevy", instance="a"}
         values: 600x150
-      - series: grevy_certificate_expiry_timestamp_seconds{job="grevy", instance="a", port="cluster"}
-        values: 606000x60
+      - series: grevy_certificate_overdue_timestamp_seconds{job="grevy", instance="a", port="cluster"}
+        values: 1200x60
       - series: grevy_backup_store_up{job="grevy", instance="a"}
         values: 1x19 0x40
     alert_rule_test:
@@ -137,13 +141,15 @@ tests:
         eval_time: 45m
         exp_alerts:
           - exp_labels: { severity: warning, job: grevy, instance: a }
-            exp_annotations: { summary: The data disk of a is filling up. }
+            exp_annotations: { summary: A disk of a is filling up. }
+          - exp_labels: { severity: warning, job: grevy, instance: b }
+            exp_annotations: { summary: A disk of b is filling up. }
       - { alertname: GrevyCertificateExpiring, eval_time: 19m }
       - alertname: GrevyCertificateExpiring
         eval_time: 45m
         exp_alerts:
           - exp_labels: { severity: warning, job: grevy, instance: a, port: cluster }
-            exp_annotations: { summary: The certificate of the cluster port of a expires within a week. }
+            exp_annotations: { summary: A certificate of the cluster port of a expires soon. }
       - { alertname: GrevyBackPressure, eval_time: 19m }
       - alertname: GrevyBackPressure
         eval_time: 45m

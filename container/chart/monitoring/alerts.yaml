@@ -31,17 +31,18 @@ groups:
           summary: 'The thread of partition {{ $labels.partition }} hangs on {{ $labels.instance }}.'
       - alert: GrevyDiskFillingUp
         expr: >-
-          predict_linear(grevy_disk_free_bytes[1h], 6 * 3600) < 2 * 1024 ^ 3 and grevy_disk_free_bytes > 0
+          grevy_disk_filling == 1 or (predict_linear(grevy_disk_free_bytes[15m], 3600) < 2 * 1024 ^ 3 and
+          grevy_disk_free_bytes > 0)
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: 'The data disk of {{ $labels.instance }} is filling up.'
+          summary: 'A disk of {{ $labels.instance }} is filling up.'
       - alert: GrevyCertificateExpiring
-        expr: grevy_certificate_expiry_timestamp_seconds - time() < 7 * 86400
+        expr: grevy_certificate_overdue_timestamp_seconds < time()
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: 'The certificate of the {{ $labels.port }} port of {{ $labels.instance }} expires within a week.'
+          summary: 'A certificate of the {{ $labels.port }} port of {{ $labels.instance }} expires soon.'
       - alert: GrevyBackPressure
         expr: >-
           sum by (namespace, job, partition) (rate(zeebe_dropped_request_count_total[5m])) / sum by
@@ -99,7 +100,7 @@ groups:
         annotations:
           summary: 'The target of exporter {{ $labels.exporter }} has rejected records.'
       - alert: GrevyReadModelBehind
-        expr: grevy_read_model_lag_seconds > 10
+        expr: grevy_read_model_lag_seconds > 60
         for: 5m
         labels: { severity: warning }
         annotations:

@@ -12,6 +12,8 @@ interface KindWords {
   readonly describe: (problem: ListedProblem) => string;
 }
 
+export const DEADLOCK_REPAIR = 'Modify the instance to add a token to each missing branch, or cancel it.';
+
 function formatError({ errorType = '', errorMessage = '' }: ListedProblem): string {
   return summaryOf(incidentInPlainWords(errorType, errorMessage)) || 'No error message';
 }
@@ -53,6 +55,11 @@ export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
     counted: ['incident in a stopped loop', 'incidents in stopped loops'],
     describe: formatError,
   },
+  deadlocks: {
+    title: 'Deadlocks',
+    counted: ['deadlocked instance', 'deadlocked instances'],
+    describe: () => `A join waits for a token that can no longer arrive. ${DEADLOCK_REPAIR}`,
+  },
   deadlines: {
     title: 'Missed deadlines',
     counted: ['instance past its deadline', 'instances past their deadline'],
@@ -85,9 +92,11 @@ export function isOutage(kind: ProblemKind): boolean {
   return kind === 'server' || kind === 'inbound-connectors';
 }
 
+export const HISTORY_EXPORTER = 'read-model';
+
 /** The id of the read model's exporter ends with the identity of its database, which tells people nothing. */
 export function exporterName(exporterId: string): string {
-  return exporterId.replace(/^read-model-\d+$/, 'read-model');
+  return exporterId.replace(/^read-model-\d+$/, HISTORY_EXPORTER);
 }
 
 /** One line for each reason. */

@@ -22,7 +22,7 @@ export { PartitionCore, type CommandFailure, type CoreSettings, type Offer } fro
 export { Replay, type ReplayedBatch, type ReplayStart } from './core/replay.js';
 export type { Moment } from './core/moment.js';
 export type { TurnResult } from './core/turn.js';
-export type { DiskWatermarks } from './disk/disk-watermarks.js';
+export { type DiskWatermarks, freeBytesOf } from './disk/disk-watermarks.js';
 export type { CheckSettings } from './core/check-settings.js';
 export type { FlowControlSettings } from './flow-control/flow-control-settings.js';
 export type { PartitionLinks } from './partition-links.js';

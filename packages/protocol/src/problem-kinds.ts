@@ -5,6 +5,7 @@ export const PROBLEM_KINDS = [
   'unserved-jobs',
   'growing-backlogs',
   'stopped-loops',
+  'deadlocks',
   'deadlines',
   'unreachable-tasks',
   'banned-instances',
@@ -20,11 +21,15 @@ export type ServerProblemReason =
   | 'NO_LEADER'
   | 'BROKER_DOWN'
   | 'DISK_FULL'
+  | 'DISK_FILLING'
   | 'NOT_PROCESSING'
   | 'OVERLOADED'
   | 'EXPORTER_STUCK'
   | 'EXPORTING_PAUSED'
   | 'RECORDS_REFUSED'
+  | 'HISTORY_BEHIND'
+  | 'HISTORY_UNAVAILABLE'
+  | 'HISTORY_INCOMPLETE'
   | 'BACKUP_OVERDUE'
   | 'CERTIFICATE_EXPIRING';
 

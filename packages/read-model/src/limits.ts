@@ -65,6 +65,12 @@ export const MAX_CACHED_VALUE_LENGTH = 1_000;
 /** Definitions whose elements stay in memory. */
 export const MAX_CACHED_DEFINITIONS = 200;
 
+/** Definitions with joins whose paths stay in memory. Any other one is parsed again for a check for deadlocks. */
+export const MAX_CACHED_FLOW_GRAPHS = 1_000;
+
+/** The scan for deadlocks after an upgrade yields to the event loop after this many scopes. */
+export const SCOPES_PER_DEADLOCK_SCAN = 2_000;
+
 /** Batch operations whose type and sender stay in memory for the audit log; more than one write can hold. */
 export const MAX_CACHED_BATCH_OPERATIONS = MAX_UNWRITTEN_ROWS;
 
@@ -324,6 +330,9 @@ export const RETRIED_JOB_SAMPLE = { atEachEnd: 20, followingJobs: 100 } as const
 
 /** The latest completions of a job type from which the list of problems judges its pace and its timeouts. */
 export const COMPLETED_JOB_SAMPLE = 200;
+
+/** The latest finished jobs of a type among which the list of problems looks for one of a worker that may be hung. */
+export const FINISHED_JOB_SAMPLE = 20_000;
 
 /** The latest timeouts whose job types the list of problems examines. */
 export const JOB_TIMEOUT_SAMPLE = 1_000;

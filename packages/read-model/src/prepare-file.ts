@@ -2,6 +2,7 @@
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { startFeed, stopFeed } from './change-feed/feed-switch.js';
+import { completeDeadlocks } from './entities/deadlocks/restoring.js';
 import type { Progress } from './progress.js';
 import { Projection } from './projection/projection.js';
 import { isDamage, isMarkedDamaged, markDamaged, moveAside } from './storage/damage.js';
@@ -52,6 +53,7 @@ async function inspect(file: string, options: FileOptions) {
     inTransaction(database, () => {
       for (const partitionId of partitionIds) (hasChangeFeed ? startFeed : stopFeed)(database, partitionId);
     });
+    for (const partitionId of partitionIds) await completeDeadlocks(database, partitionId);
     // A projection reads from every table, as the exporters will.
     const progress = partitionIds.map((partitionId) => new Projection(database, partitionId).progress);
     const exporterId = () => `read-model-${identityOf(database, runtime)}`;

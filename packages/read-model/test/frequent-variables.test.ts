@@ -35,7 +35,7 @@ beforeAll(() => {
     INSERT INTO processes VALUES (1, 'order', 'a');
     INSERT INTO definitions (key, process, version, resourceName, isDeleted) VALUES (1, 1, 1, '', 0);
     INSERT INTO names VALUES (1, 'order');
-    INSERT INTO partitions VALUES (1, 9, 9, NULL, 0, ${BACK_MS}, 0), (2, 9, 9, NULL, 0, ${BACK_MS}, 0);
+    INSERT INTO partitions VALUES (1, 9, 9, NULL, 0, ${BACK_MS}, 0, 9), (2, 9, 9, NULL, 0, ${BACK_MS}, 0, 9);
     BEGIN`);
   const instance = database.prepare(
     'INSERT INTO processInstances (key, definition, process, startedMs, since, state, incidents) VALUES (?, 1, 1, ?, 1, ?, 0)',

@@ -12,7 +12,7 @@ export async function readClusterStatus(
 ): Promise<ClusterState & { readonly problems: readonly ServerProblem[] }> {
   const [reports, ofGateway = []] = await Promise.all([server.brokers(), server.gatewayProblems?.()]);
   const cluster = clusterStateOf(bus.topology(), reports);
-  const reported = [...reports.flatMap(({ problems = [] }) => problems), ...ofGateway];
+  const reported = [...reports.flatMap(({ problems }) => problems), ...ofGateway];
   return { ...cluster, problems: serverProblemsOf(cluster, reported) };
 }
 

@@ -46,8 +46,8 @@ export interface BrokerReport {
   readonly disk: ReturnType<ServerState['disk']>;
   /** The step of the change of the cluster that is in progress, as a sentence. */
   readonly change?: string | undefined;
-  /** What only the broker itself can see. A broker of 1.2 does not send this. */
-  readonly problems?: readonly ServerProblem[];
+  /** The problems that only the broker itself can see. */
+  readonly problems: readonly ServerProblem[];
   readonly replicas: readonly {
     readonly partitionId: number;
     readonly health: string;

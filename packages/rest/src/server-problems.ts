@@ -1,6 +1,6 @@
 /** What is wrong with the brokers, the most urgent first. One cause is one problem, however many partitions it affects. */
 import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionExporter } from '@grevy/api';
-import { exporterName } from '@grevy/api/problem-words';
+import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import type { ServerProblem } from './rest-services.js';
 
 /** @param reported what the brokers have found themselves */
@@ -10,11 +10,14 @@ export function serverProblemsOf(
 ): readonly ServerProblem[] {
   if (brokers.length === 0)
     return [{ reason: 'NO_LEADER', subject: '', message: 'The gateway is not connected to any broker.' }];
+  const isOfHistory = ({ subject }: ServerProblem) => subject === HISTORY_EXPORTER;
   const all = [
     ...leaderProblems(partitions),
     ...brokers.flatMap((broker) => brokerProblem(broker, partitions) ?? []),
+    // A broker says more about its history than the state of that exporter does.
+    ...reported.filter(isOfHistory),
     ...exporterProblems(partitions.flatMap(({ exporters }) => exporters)),
-    ...reported,
+    ...reported.filter((problem) => !isOfHistory(problem)),
   ];
   return all.filter(
     (problem) =>

@@ -17,6 +17,7 @@ const report = (nodeId: number, position: number, exporters = [], refusedRecords
   nodeId,
   replicas: [{ partitionId: 1, health: 'HEALTHY', position, exporters }],
   refusedRecords,
+  problems: [],
 });
 
 it('has the step of a change that any broker reports, which is not a problem', async () => {
@@ -77,4 +78,14 @@ it('names a full disk, stopped and paused exporters, and a gateway without broke
     expect.stringContaining('Exporting is paused'),
   ]);
   expect(problemsOf(await statusOf(undefined, []))).toEqual(['The gateway is not connected to any broker.']);
+});
+
+it('names a history that cannot be written once, in the words of its broker', async () => {
+  const problems = [
+    { reason: 'EXPORTER_STUCK', subject: 'read-model', message: 'The history cannot be written.' },
+  ];
+  const leader = { ...report(0, 9, [{ exporterId: 'read-model-7', state: 'BLOCKED', lag: 5 }]), problems };
+  expect((await statusOf({ ...topology(member(0, true)), clusterSize: 1 }, [leader])).problems).toEqual(
+    problems,
+  );
 });

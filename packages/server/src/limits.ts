@@ -191,6 +191,9 @@ export const MAX_STORED_ALERT_MESSAGE_LENGTH = 400;
 /** Time that a check of problems waits for the read model to catch up. */
 export const MAX_PROBLEM_LAG_MS = 10_000;
 
+/** The hourly samples from which a broker predicts when its disk is full. Older ones are dropped. */
+export const MAX_DISK_SAMPLES = 100 * 24;
+
 /** How long a survey of workers waits for the other gateways, how long it serves further callers, and how long a response counts. */
 export const WORKER_SURVEY = { waitMs: 250, reusedMs: 2_000, keptMs: 45_000 } as const;
 

@@ -1,43 +1,77 @@
 /** When the certificates of this server's ports expire. Each port is asked what it has loaded, because its files may be newer. */
 import { X509Certificate } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
 import type { NatsReport } from '@grevy/cluster/gateway';
 import type { TlsKeys } from '@grevy/gateway';
 import { resultInTime } from './metrics/scraped-metrics.js';
 
+/** One certificate of a port's chain. */
 export interface ServedCertificate {
   readonly port: 'grpc' | 'rest' | 'cluster';
+  readonly isIssuer: boolean;
   readonly expiresMs: number;
+  /** When it should have been renewed. */
+  readonly overdueMs: number;
 }
 
 interface ClientPort {
   tlsKeys(): TlsKeys | undefined;
 }
 
+/** Of a certificate's life. Automatic renewal usually begins when a third or 30 days are left. */
+const OVERDUE = { shareLeft: 1 / 5, maxLeftMs: 14 * 24 * 3_600_000 };
+
+const PEM_CERTIFICATE = /-----BEGIN [A-Z0-9 ]*CERTIFICATE-----[^-]+-----END [A-Z0-9 ]*CERTIFICATE-----/g;
+
 export class ServedCertificates {
   readonly #clientPorts = new Map<'grpc' | 'rest', ClientPort>();
-  #natsReport: (() => Promise<NatsReport>) | undefined;
-  #clusterExpiresMs: number | undefined;
+  #clusterPort: { readonly natsReport: () => Promise<NatsReport>; readonly chainPath: string } | undefined;
+  #clusterChain: readonly ServedCertificate[] = [];
 
   addClientPort(name: 'grpc' | 'rest', port: ClientPort): void {
     this.#clientPorts.set(name, port);
   }
 
-  addClusterPort(natsReport: () => Promise<NatsReport>): void {
-    this.#natsReport = natsReport;
+  addClusterPort(natsReport: () => Promise<NatsReport>, chainPath: string): void {
+    this.#clusterPort = { natsReport, chainPath };
   }
 
   /** Ports without TLS are left out. While `nats-server` does not respond, its last answer counts. */
   async list(): Promise<readonly ServedCertificate[]> {
-    const certificates: ServedCertificate[] = [];
-    for (const [port, served] of this.#clientPorts) {
-      const chain = served.tlsKeys()?.certificateChain;
-      if (chain !== undefined)
-        certificates.push({ port, expiresMs: Date.parse(new X509Certificate(chain).validTo) });
-    }
-    const report = this.#natsReport && (await resultInTime(this.#natsReport()));
-    const expiresMs = (this.#clusterExpiresMs =
-      report?.server?.certificateExpiresMs ?? this.#clusterExpiresMs);
-    if (expiresMs !== undefined) certificates.push({ port: 'cluster', expiresMs });
-    return certificates;
+    await resultInTime(this.#readClusterChain());
+    const ofClients = [...this.#clientPorts].flatMap(([port, served]) =>
+      chainOf(port, served.tlsKeys()?.certificateChain.toString() ?? ''),
+    );
+    return [...ofClients, ...this.#clusterChain];
   }
+
+  /** `nats-server` reports only when its own certificate expires, so the chain is read from the file if that has the same one. */
+  async #readClusterChain(): Promise<void> {
+    if (this.#clusterPort === undefined) return;
+    const expiresMs = (await this.#clusterPort.natsReport()).server?.certificateExpiresMs;
+    if (expiresMs === undefined) return;
+    const ofFile = await readFile(this.#clusterPort.chainPath, 'utf8')
+      .then((text) => chainOf('cluster', text))
+      .catch(() => []);
+    this.#clusterChain = [ofFile, this.#clusterChain].find(([own]) => own?.expiresMs === expiresMs) ?? [
+      { port: 'cluster', isIssuer: false, expiresMs, overdueMs: expiresMs - OVERDUE.maxLeftMs },
+    ];
+  }
+}
+
+function chainOf(port: ServedCertificate['port'], pem: string): readonly ServedCertificate[] {
+  const chain = Array.from(pem.matchAll(PEM_CERTIFICATE), ([text]) => {
+    const { validFrom, validTo } = new X509Certificate(text);
+    return { expiresMs: Date.parse(validTo), lifeMs: Date.parse(validTo) - Date.parse(validFrom) };
+  });
+  return chain.map(({ expiresMs, lifeMs }, index) => {
+    // A chain is renewed at the pace of its first certificate, which is too slow for an issuer with a shorter life.
+    const leftMs = Math.max(lifeMs, chain[0]?.lifeMs ?? 0) * OVERDUE.shareLeft;
+    return {
+      port,
+      isIssuer: index > 0,
+      expiresMs,
+      overdueMs: expiresMs - Math.min(leftMs, OVERDUE.maxLeftMs),
+    };
+  });
 }

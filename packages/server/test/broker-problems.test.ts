@@ -2,27 +2,31 @@
 import { VirtualRuntime } from '@grevy/runtime';
 import { expect, test } from 'vitest';
 import { BrokerProblems } from '../src/problems/broker-problems.js';
+import { HistoryProblems } from '../src/problems/history-problems.js';
 
 const HOUR_MS = 3_600_000;
 const NOW_MS = Date.UTC(2030, 0, 1);
 
-function brokerWith({ stalls = [], backups, expiresMs = Infinity, ...changes }) {
+function brokerWith({ stalls = [], backups, overdueMs = Infinity, id = 'search', ...changes }) {
   const runtime = new VirtualRuntime({ startMs: NOW_MS });
-  const exporter = { id: 'search', acknowledgedPosition: 9 };
+  const exporter = { id, acknowledgedPosition: 9 };
   const exporting = { phase: 'EXPORTING', exporters: [exporter] };
   const status = { health: 'HEALTHY', confirmedPosition: 9, exporting, ...changes };
+  const broker = { stalls, partitions: [{ partitionId: 1, status }] };
+  const history = { failure: () => undefined, missingHistory: () => [] };
   const problems = new BrokerProblems({
-    broker: { stalls, partitions: [{ partitionId: 1, status }] },
+    broker,
+    history: new HistoryProblems(broker, history, 0),
     nodeId: 0,
     backups: { status: backups },
-    certificates: { list: async () => [{ port: 'rest', expiresMs }] },
+    certificates: { list: async () => [{ port: 'rest', expiresMs: NOW_MS + HOUR_MS, overdueMs }] },
     runtime,
   });
   const reasonsAfter = async (ms: number) => {
     runtime.advance(ms);
     return (await problems.list()).map(({ reason }) => reason).join();
   };
-  return { status, exporter, reasonsAfter };
+  return { history, status, exporter, reasonsAfter };
 }
 
 test.each([
@@ -30,14 +34,15 @@ test.each([
   [{ phase: 'PAUSED' }, 'NOT_PROCESSING'],
   [{ hold: 'IMPORT' }, 'NOT_PROCESSING'],
   [{ stalls: ['The thread of partition 1 does not respond'] }, 'NOT_PROCESSING'],
-  [{ shedStarts: [{ forMs: 5_000 }] }, ''],
-  [{ shedStarts: [{ forMs: 60_000 }] }, 'OVERLOADED'],
+  [{ shedStarts: [{ reason: 'limit', forMs: 5_000 }] }, ''],
+  [{ shedStarts: [{ reason: 'history', forMs: 60_000 }] }, ''],
+  [{ shedStarts: [{ reason: 'limit', forMs: 60_000 }] }, 'OVERLOADED'],
   [{ backups: { dueMs: NOW_MS - HOUR_MS } }, ''],
   [{ backups: { dueMs: NOW_MS - 3 * HOUR_MS } }, 'BACKUP_OVERDUE'],
   [{ backups: { dueMs: NOW_MS - 1, failures: 1 } }, 'BACKUP_OVERDUE'],
   [{ backups: { failures: 1 } }, ''],
-  [{ expiresMs: NOW_MS + 200 * HOUR_MS }, ''],
-  [{ expiresMs: NOW_MS + 100 * HOUR_MS }, 'CERTIFICATE_EXPIRING'],
+  [{ overdueMs: NOW_MS + 1 }, ''],
+  [{ overdueMs: NOW_MS }, 'CERTIFICATE_EXPIRING'],
 ])('%j gives "%s"', async (state, reasons) => {
   expect(await brokerWith(state).reasonsAfter(0)).toBe(reasons);
 });
@@ -50,4 +55,43 @@ test('an exporter is stuck while it stays behind at one position, but not while 
   expect(await reasonsAfter(HOUR_MS / 10)).toBe('EXPORTER_STUCK');
   exporter.acknowledgedPosition = 10;
   expect(await reasonsAfter(0)).toBe('');
+});
+
+const FOLLOWER = { id: 'read-model-7', isFollower: true };
+
+test.each([
+  [20, ''],
+  [90, 'HISTORY_BEHIND'],
+])('a history that stays %i seconds behind a bulk gives "%s"', async (lagSeconds, reasons) => {
+  const { status, exporter, reasonsAfter } = brokerWith(FOLLOWER);
+  for (let second = 0; second < 600; second += 10) {
+    status.confirmedPosition = second * 50_000;
+    exporter.acknowledgedPosition = (second - lagSeconds) * 50_000;
+    await reasonsAfter(10_000);
+  }
+  expect(await reasonsAfter(0)).toBe(reasons);
+  exporter.acknowledgedPosition = status.confirmedPosition;
+  expect(await reasonsAfter(0)).toBe('');
+});
+
+test('a history has three minutes to catch up after a pause', async () => {
+  const { status, reasonsAfter } = brokerWith({ id: FOLLOWER.id, confirmedPosition: 99 });
+  status.exporting.phase = 'PAUSED';
+  expect(await reasonsAfter(HOUR_MS)).toBe('');
+  status.exporting.phase = 'EXPORTING';
+  expect(await reasonsAfter(180_000)).toBe('');
+  expect(await reasonsAfter(HOUR_MS)).toBe('HISTORY_BEHIND');
+});
+
+test('the history of a follower is a problem while it is unavailable, cannot be written, or has a gap', async () => {
+  const { history, exporter, reasonsAfter } = brokerWith(FOLLOWER);
+  history.failure = () => 'It is being fetched.';
+  expect(await reasonsAfter(120_000)).toBe('');
+  expect(await reasonsAfter(120_000)).toBe('HISTORY_UNAVAILABLE');
+  exporter.blocked = { message: 'disk I/O error' };
+  expect(await reasonsAfter(0)).toBe('EXPORTER_STUCK');
+  [exporter.blocked, history.failure] = [undefined, () => undefined];
+  expect(await reasonsAfter(0)).toBe('');
+  history.missingHistory = () => [{ partitionId: 1, from: null, until: '2030-01-01' }];
+  expect(await reasonsAfter(0)).toBe('HISTORY_INCOMPLETE');
 });

@@ -19,9 +19,14 @@ class Shop {
   readonly #projected = new Map<Scenario, number>();
   #started = 0;
 
-  constructor(private readonly retryBackoff = 60_000) {
+  constructor(
+    private readonly retryBackoff = 60_000,
+    more = '',
+  ) {
     for (const each of this.partitions)
-      each.deploy('process order\n  start: startEvent\n  pay: serviceTask type=charge\n  f: start -> pay');
+      each.deploy(
+        `process order\n  start: startEvent\n  pay: serviceTask type=charge\n  f: start -> pay\n${more}`,
+      );
   }
 
   start(count: number): void {
@@ -46,12 +51,13 @@ class Shop {
   }
 
   /** Takes up to so many jobs from each partition. Returns the function that completes them. */
-  take(maxJobsToActivate: number, timeout = 100 * HOUR_MS): () => void {
-    const poll = { type: 'charge', worker: 'till', timeout, maxJobsToActivate, tenantIds: ['<default>'] };
+  take(maxJobsToActivate: number, timeout = 100 * HOUR_MS, type = 'charge', worker = 'till') {
+    const poll = { type, worker, timeout, maxJobsToActivate, tenantIds: ['<default>'] };
     const taken = this.partitions.flatMap(({ engine }) =>
       engine.send('JOB_BATCH', 'ACTIVATE', NO_KEY, poll).record.value.jobKeys.map((key) => ({ engine, key })),
     );
-    return () => taken.forEach(({ engine, key }) => engine.send('JOB', 'COMPLETE', key, {}));
+    return (intent = 'COMPLETE', value = {}) =>
+      taken.forEach(({ engine, key }) => engine.send('JOB', intent, key, value));
   }
 
   /** Returns the problems after this time. */
@@ -92,7 +98,10 @@ class Shop {
       bus: { topology: () => ({ partitionsCount: 1 }) },
       state: { partitions: async () => [{ partitionId: 1 }] },
       clock: { now: () => this.partitions[0].engine.now },
-      survey: { workers: async () => [{ jobType: 'charge', tenantIds: ['<default>'], isPolling: true }] },
+      survey: {
+        workers: async () =>
+          ['charge', 'ship'].map((jobType) => ({ jobType, tenantIds: ['<default>'], isPolling: true })),
+      },
     };
     const kinds = await checkProblems(sources, [
       'incidents',
@@ -251,4 +260,52 @@ test('jobs that are completed only after a timeout are failing, but not those of
   await round(30_000);
   expect(await round(30_000)).toMatchObject([{ kind: 'failing-jobs', errorType: 'TIMED_OUT', count: 120 }]);
   expect(await round(60_000)).toEqual([]);
+});
+
+test('a bulk whose jobs end in modelled errors is being worked off', async () => {
+  const shop = new Shop(0, 'declined: boundaryEvent attachedTo=pay error=declined');
+  shop.start(90);
+  for (let minute = 0; minute < 15; minute++) {
+    shop.take(2)('THROW_ERROR', { errorCode: 'declined' });
+    expect(await shop.wait(MINUTE_MS)).toEqual([]);
+  }
+});
+
+test.each([
+  ['a bulk is no problem', 240, 0, 2, []],
+  ['a steady load is a problem', 0, 12, 2, ['SLOW']],
+  ['a bulk is a problem if it does nothing', 240, 0, 0, ['STALLED']],
+])('a slower second task in %s', async (_, bulk, starts, shipped, reasons) => {
+  const shop = new Shop(0, 'ship: serviceTask type=ship\ng: pay -> ship');
+  shop.start(bulk);
+  const seen = new Set();
+  for (let minute = 0; minute < 40; minute++) {
+    shop.start(starts);
+    shop.take(4)();
+    if (shipped > 0) shop.take(shipped, HOUR_MS, 'ship')();
+    for (const { reason } of await shop.wait(MINUTE_MS)) seen.add(reason);
+  }
+  expect([...seen]).toEqual(reasons);
+});
+
+test.each([
+  [
+    'finishes none is listed, also beside a healthy one',
+    Infinity,
+    [{ reason: 'STALLED', worker: 'till', count: 60 }],
+  ],
+  ['needs ten hours for each is no problem', 10, []],
+])('a worker that keeps taking jobs with a long lease and %s', async (_, jobHours, expected) => {
+  const shop = new Shop();
+  const [held, seen] = [[], []];
+  while (seen.length < 20) {
+    shop.start(6);
+    shop.take(1, HOUR_MS, 'charge', 'other')();
+    held.push(shop.take(1, 24 * HOUR_MS));
+    if (held.length > jobHours) held.shift()();
+    seen.push(await shop.wait(HOUR_MS));
+  }
+  expect(seen).toMatchObject([...Array(12).fill([]), ...Array(7).fill(expected.map(() => ({}))), expected]);
+  for (const finish of held) finish();
+  expect(await shop.wait(0)).toEqual([]);
 });

@@ -118,13 +118,13 @@ test.each([
   for (const { unchecked } of kinds) expect(unchecked).toEqual(reason && expect.stringContaining(reason));
 });
 
-test('beside a broker of 1.2, only the newer kinds are unchecked', async () => {
-  const kinds = await checkProblems(sourcesWith({ lowerFeatureLevel: 7 }), [
+test('beside a broker of 1.3, only the newer kind is unchecked', async () => {
+  const kinds = await checkProblems(sourcesWith({ lowerFeatureLevel: 8 }), [
     'incidents',
-    'banned-instances',
+    'deadlocks',
     'growing-backlogs',
   ]);
-  expect(kinds.map(({ unchecked }) => unchecked?.includes('upgraded'))).toEqual([undefined, true, true]);
+  expect(kinds.map(({ unchecked }) => unchecked?.includes('upgraded'))).toEqual([undefined, true, undefined]);
 });
 
 test('instances that an error of the engine has stopped are listed with a search that finds them', async () => {

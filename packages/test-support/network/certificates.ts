@@ -15,6 +15,7 @@ export interface CertificateOptions {
   readonly host: string;
   /** In the form `20200101000000Z`. */
   readonly validUntil?: string;
+  readonly validFrom?: string;
 }
 
 /** `req -x509` can make no certificate that has expired. */
@@ -34,7 +35,7 @@ commonName = supplied
 /** A certificate that is its own authority. @param directory a new one, for the files */
 export function makeCertificate(
   directory: string,
-  { host, validUntil = '20990101000000Z' }: CertificateOptions,
+  { host, validFrom = '20190101000000Z', validUntil = '20990101000000Z' }: CertificateOptions,
 ): Certificate {
   mkdirSync(directory);
   writeFileSync(join(directory, 'authority.cnf'), AUTHORITY);
@@ -55,7 +56,7 @@ export function makeCertificate(
   // Authorities are told apart by their names.
   const subject = ['-subj', `/CN=${basename(directory)}`, '-addext', `subjectAltName=${host}`];
   openssl('req', '-new', ...newKey, ...subject, '-out', 'request.pem');
-  const validity = ['-startdate', '20190101000000Z', '-enddate', validUntil];
+  const validity = ['-startdate', validFrom, '-enddate', validUntil];
   const signing = ['-selfsign', '-config', 'authority.cnf', '-in', 'request.pem', '-keyfile', 'key.pem'];
   openssl('ca', '-batch', '-notext', ...signing, ...validity, '-out', 'certificate.pem');
   return {

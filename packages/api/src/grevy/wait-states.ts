@@ -125,11 +125,13 @@ export type WaitingReason =
   | { readonly kind: 'AD_HOC_ACTIVATION' }
   /** A compensation throw event. The handlers that it has started have reasons of their own. */
   | { readonly kind: 'COMPENSATION' }
-  /** A parallel gateway that some branches have not reached. */
+  /** A parallel or inclusive gateway that some branches have not reached. */
   | {
       readonly kind: 'JOIN';
       readonly arrivedFlowIds: readonly string[];
       readonly missingFlowIds: readonly string[];
+      /** Present if the gateway can never fire, because no token can arrive on these flows. */
+      readonly deadlock?: { readonly unreachableFlowIds: readonly string[]; readonly repair: string };
     }
   | {
       readonly kind: 'MULTI_INSTANCE';

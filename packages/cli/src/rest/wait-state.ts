@@ -81,7 +81,9 @@ export function formatReason(
     case 'COMPENSATION':
       return 'the compensation handlers that it has started';
     case 'JOIN': {
-      const { arrivedFlowIds: arrived, missingFlowIds: missing } = reason;
+      const { arrivedFlowIds: arrived, missingFlowIds: missing, deadlock } = reason;
+      if (deadlock !== undefined)
+        return `a repair of its deadlock: no token can arrive on ${deadlock.unreachableFlowIds.join(', ')} any more. ${deadlock.repair}`;
       if (elementType === 'INCLUSIVE_GATEWAY') {
         return `the branches that are still running: ${arrived.join(', ')} arrived, ${missing.join(', ')} may still arrive`;
       }

@@ -198,6 +198,15 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
         actions: [],
       };
     case 'JOIN':
+      if (reason.deadlock !== undefined)
+        return {
+          state: 'idle',
+          title: `${elementName} is deadlocked`,
+          short: 'Deadlocked',
+          detail: `No token can arrive any more from: ${around.sourcesOf(reason.deadlock.unreachableFlowIds).join(', ')}.`,
+          outlook: reason.deadlock.repair,
+          actions: [],
+        };
       return {
         state: 'wait',
         title: `${elementName}: ${branchesText(reason)} branches arrived`,

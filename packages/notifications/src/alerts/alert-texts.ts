@@ -56,6 +56,12 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         firing: 'A loop that ran without waiting was stopped with an incident.',
         cleared: 'No loop of this process is stopped any more.',
       },
+      deadlocks: {
+        title: 'Deadlock',
+        counted: 'Instances',
+        firing: 'A join waits for a token that can no longer arrive. Modify or cancel the instances.',
+        cleared: 'No instance is deadlocked at this join any more.',
+      },
       deadlines: {
         title: 'Deadline missed',
         counted: 'Instances',
@@ -109,6 +115,10 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       DISK_FULL: 'Disk full',
       NOT_PROCESSING: 'Not processing',
       OVERLOADED: 'Overloaded',
+      DISK_FILLING: 'Disk filling up',
+      HISTORY_BEHIND: 'History behind',
+      HISTORY_UNAVAILABLE: 'History unavailable',
+      HISTORY_INCOMPLETE: 'History incomplete',
       EXPORTER_STUCK: 'Exporter stuck',
       EXPORTING_PAUSED: 'Exporting paused',
       RECORDS_REFUSED: 'Records rejected',
@@ -159,6 +169,13 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         counted: 'Incidents bisher',
         firing: 'Eine Schleife ohne Wartezustand wurde mit einem Incident angehalten.',
         cleared: 'Keine Schleife dieses Prozesses ist mehr angehalten.',
+      },
+      deadlocks: {
+        title: 'Deadlock',
+        counted: 'Instanzen',
+        firing:
+          'Ein Gateway wartet auf ein Token, das nicht mehr ankommen kann. Ändern Sie die Instanzen oder brechen Sie sie ab.',
+        cleared: 'An diesem Gateway ist keine Instanz mehr blockiert.',
       },
       deadlines: {
         title: 'Frist überschritten',
@@ -213,6 +230,10 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       DISK_FULL: 'Festplatte voll',
       NOT_PROCESSING: 'Keine Verarbeitung',
       OVERLOADED: 'Überlastet',
+      DISK_FILLING: 'Speicherplatz wird knapp',
+      HISTORY_BEHIND: 'Historie im Rückstand',
+      HISTORY_UNAVAILABLE: 'Historie nicht verfügbar',
+      HISTORY_INCOMPLETE: 'Historie unvollständig',
       EXPORTER_STUCK: 'Exporter hängt',
       EXPORTING_PAUSED: 'Export pausiert',
       RECORDS_REFUSED: 'Records abgelehnt',

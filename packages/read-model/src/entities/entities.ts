@@ -13,6 +13,7 @@ import { BATCH_OPERATIONS } from './batch-operations/entity.js';
 import { CLUSTER_VARIABLES } from './cluster-variables/entity.js';
 import { COMMANDS } from './commands/entity.js';
 import { CORRELATED_MESSAGE_SUBSCRIPTIONS } from './correlated-message-subscriptions/entity.js';
+import { DEADLOCKS } from './deadlocks/entity.js';
 import { DECISION_DEFINITIONS } from './decision-definitions/entity.js';
 import { DECISION_INSTANCES } from './decision-instances/entity.js';
 import { DECISION_REQUIREMENTS } from './decision-requirements/entity.js';
@@ -58,6 +59,7 @@ const SEARCHABLE_ENTITIES = {
 
 const OTHER_ENTITIES = [
   SEQUENCE_FLOWS,
+  DEADLOCKS,
   EVENT_SUBSCRIPTIONS,
   MESSAGES,
   DOCUMENT_REFERENCES,

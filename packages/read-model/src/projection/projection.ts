@@ -220,7 +220,8 @@ export class Projection {
          VALUES (?, ?, ?, ?, ?, ?, ?)
          ON CONFLICT (id) DO UPDATE SET position = excluded.position, recordTimeMs = excluded.recordTimeMs,
            completeSinceMs = excluded.completeSinceMs, isRestoring = excluded.isRestoring,
-           startsBackMs = excluded.startsBackMs, purgeId = excluded.purgeId`,
+           startsBackMs = excluded.startsBackMs, purgeId = excluded.purgeId,
+           deadlocksPosition = iif(deadlocksPosition = position, excluded.position, deadlocksPosition)`,
       )
       .run(
         this.partitionId,

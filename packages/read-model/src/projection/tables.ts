@@ -2,6 +2,7 @@
 import type { Key } from '@grevy/protocol';
 import { NotedChanges } from '../change-feed/changed-keys.js';
 import { AUDIT_LOG_TABLE, type AuditRow } from '../entities/audit-logs/row.js';
+import { DeadlockProjection } from '../entities/deadlocks/projection.js';
 import { ELEMENT_INSTANCES_TABLE, type ElementInstanceRow } from '../entities/element-instances/row.js';
 import {
   CONDITIONAL_SUBSCRIPTIONS_TABLE,
@@ -66,6 +67,7 @@ export class Tables {
   readonly names;
   readonly actors;
   readonly joins: JoinModels;
+  readonly deadlocks: DeadlockProjection;
   readonly statements: PendingStatements;
   readonly lists: StoredLists;
   readonly changes = new Changes();
@@ -143,6 +145,7 @@ export class Tables {
     this.names = new Dictionary<[string]>(database, 'names', ['name'], MAX_CACHED_ROWS);
     this.actors = new Dictionary<[number, string]>(database, 'actors', ['kind', 'name'], MAX_CACHED_ROWS);
     this.joins = new JoinModels(database);
+    this.deadlocks = new DeadlockProjection(this);
     this.statements = new PendingStatements(database);
     this.lists = new StoredLists(this.statements);
     this.startOrder = new StartOrder(database, partitionId);
@@ -168,6 +171,7 @@ export class Tables {
       this.incidentCounts,
       this.usageCounts,
       this.finishedCounts,
+      this.deadlocks,
       this.statements,
     ];
   }

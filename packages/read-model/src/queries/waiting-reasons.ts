@@ -1,5 +1,6 @@
 /** Finds the wait states of a process instance, each with the reason for which it waits. */
 import type { WaitingReason, WaitState } from '@grevy/api';
+import { DEADLOCK_REPAIR } from '@grevy/api/problem-words';
 import {
   type Access,
   BPMN_ELEMENT_TYPES,
@@ -7,6 +8,8 @@ import {
   JOB_KINDS,
   JOB_LISTENER_EVENT_TYPES,
 } from '@grevy/protocol';
+import { CERTAIN_DEADLOCKS } from '../entities/deadlocks/certain-deadlocks.js';
+import type { DeadlockRow } from '../entities/deadlocks/row.js';
 import type {
   ConditionalSubscriptionRow,
   SignalSubscriptionRow,
@@ -38,7 +41,7 @@ export const WAITING_REASONS: QueryDefinition<WaitingReasonsQuery, readonly Wait
     masking.ofInstances(waitStates, [processInstanceKey, ...waitStates.map(failedInstanceOf)]),
 };
 
-/** A suspension comes first, and then incidents, including those of called instances. Boundary events and event sub-processes come last. */
+/** A suspension comes first, and then incidents, including those of called instances, and deadlocks. Boundary events and event sub-processes come last. */
 export function waitingReasons(
   database: Database,
   { processInstanceKey }: WaitingReasonsQuery,
@@ -55,6 +58,7 @@ function rankOf(waitState: WaitState): number {
   const { elementId, elementType, reason } = waitState;
   if (reason.kind === 'BANNED' || reason.kind === 'SUSPENDED' || reason.kind === 'INCIDENT') return 0;
   if (failedInstanceOf(waitState) !== undefined || waitState.missingPermission !== undefined) return 1;
+  if (reason.kind === 'JOIN' && reason.deadlock !== undefined) return 1;
   const isOwnEvent = !('targetElementId' in reason) || reason.targetElementId === elementId;
   return isOwnEvent || elementType === 'EVENT_BASED_GATEWAY' ? 2 : 3;
 }
@@ -368,9 +372,9 @@ function jobReason(row: JobColumns, database: Database): WaitingReason {
 /** A token that waits at a gateway has no element instance, so it is read from the scope around the gateway. */
 function joins(database: Database, instance: number): readonly WaitState[] {
   const scopes = database
-    .prepare<{ tokens: string; definition: number }>(
-      `SELECT tokens, definition FROM processInstances WHERE key = ?1 AND tokens IS NOT NULL
-       UNION ALL SELECT tokens, e.definition FROM elementInstances i JOIN elements e ON e.id = i.element
+    .prepare<{ key: number; tokens: string; definition: number }>(
+      `SELECT key, tokens, definition FROM processInstances WHERE key = ?1 AND tokens IS NOT NULL
+       UNION ALL SELECT key, tokens, e.definition FROM elementInstances i JOIN elements e ON e.id = i.element
        WHERE instance = ?1 AND state = 0 AND tokens IS NOT NULL`,
     )
     .all(instance);
@@ -380,7 +384,7 @@ function joins(database: Database, instance: number): readonly WaitState[] {
     FROM elements WHERE id = ?`);
   const idsOf = (flows: readonly number[]) => flows.flatMap((flow) => element.get(flow)?.elementId ?? []);
   const models = new JoinModels(database);
-  return scopes.flatMap(({ tokens, definition }) => {
+  return scopes.flatMap(({ key, tokens, definition }) => {
     const arrived = waitingTokens(tokens);
     const waiting = [...models.of(definition).flowsInto].filter(([, flows]) =>
       flows.some((flow) => arrived.has(flow)),
@@ -391,8 +395,24 @@ function joins(database: Database, instance: number): readonly WaitState[] {
           kind: 'JOIN',
           arrivedFlowIds: idsOf(flows.filter((flow) => arrived.has(flow))),
           missingFlowIds: idsOf(flows.filter((flow) => !arrived.has(flow))),
+          ...deadlockAt(database, key, gateway),
         }),
       ),
     );
   });
+}
+
+function deadlockAt(
+  database: Database,
+  scope: number,
+  gateway: number,
+): Pick<Extract<WaitingReason, { kind: 'JOIN' }>, 'deadlock'> | undefined {
+  const row = database
+    .prepare<Pick<DeadlockRow, 'unreachableFlowIds'>>(
+      `SELECT unreachableFlowIds FROM ${CERTAIN_DEADLOCKS} AND x.scope = ? AND x.element = ?`,
+    )
+    .get(scope, gateway);
+  if (row === undefined) return undefined;
+  const unreachableFlowIds = JSON.parse(row.unreachableFlowIds) as readonly string[];
+  return { deadlock: { unreachableFlowIds, repair: DEADLOCK_REPAIR } };
 }

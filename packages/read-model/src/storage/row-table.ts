@@ -79,6 +79,11 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     for (const { row, isWhole } of this.#unwritten.values()) if (isWhole) yield row;
   }
 
+  /** The rows that the next `write` adds or changes. */
+  changedRows(): Row[] {
+    return Array.from(this.#unwritten.values(), ({ row }) => row);
+  }
+
   /** The keys of the rows that the next `write` adds or changes. */
   unwrittenKeys(): number[] {
     return Array.from(this.#unwritten.keys(), (place) => this.#firstKey + place);

@@ -5,7 +5,7 @@
  *
  * An older release may have written the file in the meantime. Each addition says how it stays right in that case.
  */
-import { IS_COMPLETED_JOB, IS_RETRIED_JOB, IS_RUNNABLE_JOB } from '../entities/jobs/row.js';
+import { IS_ABORTED_JOB, IS_COMPLETED_JOB, IS_RETRIED_JOB, IS_RUNNABLE_JOB } from '../entities/jobs/row.js';
 import { INDEXED_VALUE_LENGTH } from '../limits.js';
 
 export const SCHEMA_ADDITIONS = `
@@ -40,6 +40,14 @@ CREATE INDEX IF NOT EXISTS jobTimeoutsByTime ON jobTimeouts (firstMs);
 -- The list of problems counts jobs without reading or sorting their rows. SQLite maintains the indexes under every release.
 CREATE INDEX IF NOT EXISTS runnableJobs ON jobs (phase, type, element, createdMs, instance) WHERE ${IS_RUNNABLE_JOB};
 CREATE INDEX IF NOT EXISTS retriedJobs ON jobs (type, element, createdMs, phase, instance) WHERE ${IS_RETRIED_JOB};
+CREATE INDEX IF NOT EXISTS abortedJobs ON jobs (type, updatedMs, element) WHERE ${IS_ABORTED_JOB};
+
+-- The joins that can never fire. After an older release has written the file, deadlocksPosition is no longer the position of the
+-- partition, and the running instances are scanned again.
+CREATE TABLE IF NOT EXISTS deadlocks (
+  scope INTEGER, element INTEGER, instance INTEGER NOT NULL, unreachableFlowIds TEXT NOT NULL, upstreamDeadlocks INTEGER NOT NULL,
+  PRIMARY KEY (scope, element)
+) WITHOUT ROWID;
 
 -- The page of job types plots the completions and failures of the last minutes.
 CREATE INDEX IF NOT EXISTS completedJobs ON jobs (type, endedMs, element) WHERE ${IS_COMPLETED_JOB};

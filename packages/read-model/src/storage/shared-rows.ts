@@ -54,6 +54,8 @@ export interface PartitionRow {
   readonly startsBackMs: number;
   /** The change id of the last purge that the partition has reached. */
   readonly purgeId: number;
+  /** Equals `position`, unless a release that finds no deadlocks has written since this position. */
+  readonly deadlocksPosition: number;
 }
 
 /** SQL for the change id of the latest purge that any partition of the file has come to; 0 if there was none. */

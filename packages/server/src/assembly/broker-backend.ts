@@ -8,7 +8,7 @@ import { ConnectorReports } from '@grevy/rest/connector-reports';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { join } from 'node:path';
 import { type ServerBackups, serverBackups } from '../backup/backups-of-server.js';
-import { brokerReport, type ReportingBroker } from '../broker-report.js';
+import { brokerReport, diskOf, type ReportingBroker } from '../broker-report.js';
 import { refuseUnfinishedRestore } from '../backup/restore-progress.js';
 import { handleRequests } from '../cluster/handle-requests.js';
 import { operatedCluster } from '../cluster/operated-cluster.js';
@@ -30,12 +30,15 @@ import { storageMetrics } from '../metrics/storage-metrics.js';
 import { registerClusterMetrics } from '../metrics/cluster-metrics.js';
 import { registerJobMetrics } from '../metrics/job-metrics.js';
 import { registerMissingHistoryMetrics } from '../metrics/missing-history-metrics.js';
-import { registerProblemMetrics } from '../metrics/problem-metrics.js';
+import { registerDiskForecastMetric, registerProblemMetrics } from '../metrics/problem-metrics.js';
 import { registerQuarantineMetrics } from '../metrics/quarantine-metrics.js';
 import { registerReadModelMetrics } from '../metrics/read-model-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
 import type { ServerNotifications } from '../notifications/server-notifications.js';
 import { BrokerProblems } from '../problems/broker-problems.js';
+import { DiskProblems } from '../problems/disk/disk-problems.js';
+import { DiskUsage } from '../problems/disk/disk-usage.js';
+import { HistoryProblems } from '../problems/history-problems.js';
 import { fillReplicaReadModel } from '../read-model/fill-gap.js';
 import { historyOfCluster, historyOfSingleBroker } from '../read-model/history-of-brokers.js';
 import { startReplicaReadModels } from '../read-model/replica-read-models.js';
@@ -198,7 +201,10 @@ export class BrokerBackend implements ServedBackend {
     this.#notifications = await this.#openNotifications();
     const cluster = (this.#cluster = await this.#joinCluster());
     if (cluster?.natsReport !== undefined && this.options.cluster?.settings.tls !== undefined)
-      this.#certificates.addClusterPort(cluster.natsReport);
+      this.#certificates.addClusterPort(
+        cluster.natsReport,
+        this.options.cluster.settings.tls.certificateChainPath,
+      );
     const clusterId = gateway?.settings?.clusterId;
     const { broker } = await this.#engine.start(
       { clusterId, version, advertisedHost, advertisedPort, cluster, exporters: this.#exporters() },
@@ -219,11 +225,16 @@ export class BrokerBackend implements ServedBackend {
       history: this.#caseHistory(broker),
     }));
     this.#backups = await this.#startBackups(broker, documents.builtIn);
+    const nodeId = cluster?.requests.nodeId ?? 0;
+    const disk = this.#diskProblems(broker, nodeId);
+    registerDiskForecastMetric(broker.metrics.registry, disk);
     this.#problems = new BrokerProblems({
       broker,
-      nodeId: cluster?.requests.nodeId ?? 0,
+      nodeId,
       backups: this.#backups?.scheduler,
       certificates: this.#certificates,
+      history: this.#history && new HistoryProblems(broker, this.#history, nodeId),
+      disk,
       runtime: SYSTEM_RUNTIME,
     });
     const scaling = (this.#scaling = new BrokerScaling({ broker, cluster, backups: this.#backups, logger }));
@@ -251,6 +262,21 @@ export class BrokerBackend implements ServedBackend {
       logger.info({}, 'Waiting for the read models to be checked, and completed from other replicas'),
     );
     return { broker, documents, secret };
+  }
+
+  #diskProblems(broker: Broker, nodeId: number): DiskProblems | undefined {
+    const { dataDirectory, backups, readModel, logger } = this.options;
+    if (dataDirectory === undefined) return undefined;
+    return new DiskProblems({
+      nodeId,
+      dataDirectory,
+      disk: () => diskOf(this.#reporting(broker)),
+      usage: new DiskUsage(dataDirectory, backups && 'directory' in backups ? backups.directory : undefined),
+      retention: readModel?.retention ?? DEFAULT_RETENTION,
+      backups,
+      clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
+      logger,
+    });
   }
 
   #caseHistory(broker: Broker): CaseHistory | undefined {

@@ -56,7 +56,8 @@ export class RemoteBackend implements ServedBackend {
     const { bus, requests, natsReport } = this.#membership;
     registerNatsMetrics(this.#registry, natsReport);
     const certificates = new ServedCertificates();
-    if (this.cluster.tls !== undefined) certificates.addClusterPort(natsReport);
+    if (this.cluster.tls !== undefined)
+      certificates.addClusterPort(natsReport, this.cluster.tls.certificateChainPath);
     this.#documents = new ServerDocuments({
       settings: documents,
       builtIn: { cluster: requests },

@@ -1,16 +1,33 @@
 /** The certificates of the ports that use TLS. */
+import { groupBy } from '@grevy/protocol/group-by';
 import type { Registry } from 'prom-client';
 import type { ServedCertificate, ServedCertificates } from '../served-certificates.js';
-import { registerScrapedMetrics, type ScrapedMetric } from './scraped-metrics.js';
+import { registerScrapedMetrics, type Sample, type ScrapedMetric } from './scraped-metrics.js';
 
 const METRICS: readonly ScrapedMetric<readonly ServedCertificate[]>[] = [
   {
     name: 'grevy_certificate_expiry_timestamp_seconds',
-    help: 'When the certificate that a port presents to new connections expires',
+    help: 'When the first certificate expires of the chain that a port presents to new connections',
     labelNames: ['port'],
-    read: (certificates) => certificates.map(({ port, expiresMs }) => [{ port }, expiresMs / 1_000]),
+    read: (certificates) => earliest(certificates, 'expiresMs'),
+  },
+  {
+    name: 'grevy_certificate_overdue_timestamp_seconds',
+    help: 'When a certificate of that chain becomes a problem unless it is renewed',
+    labelNames: ['port'],
+    read: (certificates) => earliest(certificates, 'overdueMs'),
   },
 ];
+
+function earliest(
+  certificates: readonly ServedCertificate[],
+  time: 'expiresMs' | 'overdueMs',
+): readonly Sample[] {
+  return [...groupBy(certificates, ({ port }) => port)].map(([port, chain]) => [
+    { port },
+    Math.min(...chain.map((certificate) => certificate[time])) / 1_000,
+  ]);
+}
 
 export function registerCertificateMetrics(registry: Registry, certificates: ServedCertificates): void {
   registerScrapedMetrics(registry, () => certificates.list(), METRICS);

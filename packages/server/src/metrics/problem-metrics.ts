@@ -1,7 +1,8 @@
-/** The list of problems as metrics. One broker reports the whole cluster. */
+/** The list of problems as metrics. One broker reports the whole cluster, and each its own disk. */
 import { PROBLEM_KINDS } from '@grevy/protocol';
 import type { Registry } from 'prom-client';
 import { type CheckedKind, checkProblems, withoutDoubts } from '../problems/check-problems.js';
+import type { DiskProblems } from '../problems/disk/disk-problems.js';
 import type { ProblemSources } from '../problems/problem-check.js';
 import { registerScrapedMetrics, resultInTime, type ScrapedMetric } from './scraped-metrics.js';
 
@@ -38,4 +39,14 @@ export function registerProblemMetrics(
     return (await resultInTime(pending))?.map(withoutDoubts) ?? TOO_SLOW;
   };
   registerScrapedMetrics(registry, load, METRICS);
+}
+
+export function registerDiskForecastMetric(registry: Registry, disk: DiskProblems | undefined): void {
+  registerScrapedMetrics(registry, () => disk?.list() ?? [], [
+    {
+      name: 'grevy_disk_filling',
+      help: '1 if processing or a backup is predicted to stop for lack of space',
+      read: (problems) => problems.length > 0,
+    },
+  ]);
 }

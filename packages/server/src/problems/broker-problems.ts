@@ -2,24 +2,29 @@
 import type { Broker } from '@grevy/broker';
 import type { PartitionStatus } from '@grevy/management';
 import { holdReason, type Runtime, type Timer } from '@grevy/protocol';
-import { exporterName } from '@grevy/api/problem-words';
+import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import type { ServerProblem } from '@grevy/rest';
 import type { BackupScheduler } from '../backup/backup-scheduler.js';
 import type { ServedCertificates } from '../served-certificates.js';
+import type { DiskProblems } from './disk/disk-problems.js';
+import type { HistoryProblems } from './history-problems.js';
 
 const MINUTE_MS = 60_000;
 const SHED_MS = MINUTE_MS;
+/** A bulk that runs at the pace of the history has its starts shed too, but is healthy. */
+const OVERLOADS: readonly string[] = ['limit', 'backlog'];
 /** An exporter that hangs, or never acknowledges, reports no error. */
 const EXPORTER_IDLE_MINUTES = 10;
-/** These two are as in the alert rules of the chart. */
+/** As in the alert rules of the chart. */
 const BACKUP_LATE_MS = 120 * MINUTE_MS;
-const CERTIFICATE_WARNING_MS = 7 * 24 * 60 * MINUTE_MS;
 
 interface BrokerProblemsOptions {
   readonly broker: Pick<Broker, 'partitions' | 'stalls'>;
   readonly nodeId: number;
   readonly backups: Pick<BackupScheduler, 'status'> | undefined;
   readonly certificates: Pick<ServedCertificates, 'list'>;
+  readonly history: HistoryProblems | undefined;
+  readonly disk: DiskProblems | undefined;
   readonly runtime: Runtime;
 }
 
@@ -29,14 +34,16 @@ export class BrokerProblems {
   #timer: Timer;
 
   constructor(private readonly options: BrokerProblemsOptions) {
-    this.#timer = this.#countIdleMinutesLater();
+    this.#timer = this.#checkLater();
   }
 
   async list(): Promise<readonly ServerProblem[]> {
-    const { nodeId, certificates, runtime } = this.options;
+    const { nodeId, certificates, history, disk, runtime } = this.options;
     return [
       ...this.#processingProblems(),
+      ...(history?.list() ?? []),
       ...this.#exporterProblems(),
+      ...(disk?.list() ?? []),
       ...this.#backupProblems(),
       ...(await certificateProblems(certificates, `broker ${nodeId}`, runtime.now())),
     ];
@@ -61,7 +68,9 @@ export class BrokerProblems {
         yield { reason, subject, message: `Processing is paused on ${subject} until it is resumed.` };
       if (status.hold !== undefined)
         yield { reason, subject: 'hold', message: holdReason(status.hold === 'EXPORT') };
-      if (status.shedStarts?.some(({ forMs }) => forMs >= SHED_MS) === true) {
+      if (
+        status.shedStarts?.some((shed) => OVERLOADS.includes(shed.reason) && shed.forMs >= SHED_MS) === true
+      ) {
         const message =
           'Back-pressure keeps delaying or rejecting new instances, because there is more work than the brokers can do.';
         yield { reason: 'OVERLOADED', subject: '', message };
@@ -71,7 +80,8 @@ export class BrokerProblems {
 
   *#exporterProblems(): Iterable<ServerProblem> {
     for (const { subject, place } of this.#exportersBehind()) {
-      if ((this.#idleMinutes.get(place) ?? 0) <= EXPORTER_IDLE_MINUTES) continue;
+      if (subject === HISTORY_EXPORTER || (this.#idleMinutes.get(place) ?? 0) <= EXPORTER_IDLE_MINUTES)
+        continue;
       const message = `The exporter ‘${subject}’ has acknowledged no record for over ${EXPORTER_IDLE_MINUTES} minutes, so the log grows.`;
       yield { reason: 'EXPORTER_STUCK', subject, message };
     }
@@ -106,12 +116,14 @@ export class BrokerProblems {
     );
   }
 
-  #countIdleMinutesLater(): Timer {
+  #checkLater(): Timer {
     return this.options.runtime.after(MINUTE_MS, () => {
+      this.options.history?.check();
+      void this.options.disk?.check();
       this.#idleMinutes = new Map(
         this.#exportersBehind().map(({ place }) => [place, (this.#idleMinutes.get(place) ?? 0) + 1]),
       );
-      this.#timer = this.#countIdleMinutesLater();
+      this.#timer = this.#checkLater();
     });
   }
 }
@@ -123,11 +135,11 @@ export async function certificateProblems(
   nowMs: number,
 ): Promise<readonly ServerProblem[]> {
   return (await certificates.list())
-    .filter(({ expiresMs }) => expiresMs - nowMs < CERTIFICATE_WARNING_MS)
-    .map(({ port, expiresMs }) => ({
+    .filter(({ overdueMs }) => overdueMs <= nowMs)
+    .map(({ port, isIssuer, expiresMs }) => ({
       reason: 'CERTIFICATE_EXPIRING',
       subject: String(expiresMs),
-      message: `The certificate of the ${port} port of ${owner} ${expiresMs > nowMs ? 'expires' : 'expired'} at ${formatTime(expiresMs)}.`,
+      message: `${isIssuer ? 'A CA certificate in the chain' : 'The certificate'} of the ${port} port of ${owner} ${expiresMs > nowMs ? 'expires' : 'expired'} at ${formatTime(expiresMs)}.`,
     }));
 }
 

@@ -5,6 +5,7 @@ import type { Queries } from '@grevy/read-model';
 import { MAX_PROBLEM_GROUPS, MAX_PROBLEM_LAG_MS } from '../limits.js';
 import { BANNED_INSTANCES } from './kinds/banned-instances.js';
 import { DEADLINES } from './kinds/deadlines.js';
+import { DEADLOCKS } from './kinds/deadlocks.js';
 import { FAILING_JOBS } from './kinds/failing-jobs.js';
 import { GROWING_BACKLOGS } from './kinds/growing-backlogs.js';
 import { INBOUND_CONNECTORS } from './kinds/inbound-connectors.js';
@@ -21,6 +22,7 @@ const CHECKS: Readonly<Record<ProblemKind, ProblemCheck>> = {
   'unserved-jobs': UNSERVED_JOBS,
   'growing-backlogs': GROWING_BACKLOGS,
   'stopped-loops': STOPPED_LOOPS,
+  deadlocks: DEADLOCKS,
   deadlines: DEADLINES,
   'unreachable-tasks': UNREACHABLE_TASKS,
   'banned-instances': BANNED_INSTANCES,

@@ -38,6 +38,8 @@ export type ProblemQueryName =
   | 'late-jobs'
   | 'job-queues'
   | 'queue-flows'
+  | 'last-finished-jobs'
+  | 'deadlocked-instances'
   | 'missed-deadlines'
   | 'addressed-tasks'
   | 'banned-instances';

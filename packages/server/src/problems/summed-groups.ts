@@ -7,6 +7,9 @@ import type { Finding } from './problem-check.js';
 /** For the term `state` of a search. */
 export const RUNNING = 'active,suspended';
 
+/** Where no search term finds the instances of a problem, the search names this many of them. */
+export const SEARCHED_KEYS = 20;
+
 /** The groups of one problem, from all partitions and versions. */
 interface Summed<Group> {
   readonly finding: Omit<Finding, 'search'>;
@@ -56,6 +59,10 @@ export function newestOf(causes: readonly IncidentCause[]): IncidentCause {
 
 export function searchOf(terms: Readonly<Record<string, string>>): string {
   return lineOf(Object.entries(terms).map(([name, value]) => ({ name, value })));
+}
+
+export function searchOfKeys(processInstanceKeys: readonly string[]): string {
+  return searchOf({ state: RUNNING, key: processInstanceKeys.slice(0, SEARCHED_KEYS).join() });
 }
 
 export function processOf({

@@ -145,6 +145,9 @@ export interface LeasedJobRow {
 /** The condition of the index `completedJobs`. The redundant phase keeps searches by state from choosing that index. */
 export const IS_COMPLETED_JOB = `state = ${JOB_STATES.indexOf('COMPLETED')} AND phase = ${JobPhase.ENDED}`;
 
+/** The condition of the index `abortedJobs`: the job has left its queue by a BPMN error, a cancellation or an incident. */
+export const IS_ABORTED_JOB = `phase > ${JobPhase.BACKING_OFF} AND state <> ${JOB_STATES.indexOf('COMPLETED')}`;
+
 /** @param job SQL for the key of the job */
 export function priorityOfJob(job: string): string {
   return `coalesce((SELECT priority FROM jobPriorities WHERE job = ${job}), 0)`;

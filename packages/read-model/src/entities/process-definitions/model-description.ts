@@ -62,7 +62,7 @@ export function propertyOfProcess(file: Uint8Array, processId: string, name: str
   return properties?.children.find((each) => each.attribute('name') === name)?.attribute('value');
 }
 
-function processIn(file: Uint8Array, processId: string): XmlElement | undefined {
+export function processIn(file: Uint8Array, processId: string): XmlElement | undefined {
   const parsed = parseXml(file);
   if (!parsed.ok) return undefined;
   return parsed.document.root.children.find(

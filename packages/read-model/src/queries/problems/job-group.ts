@@ -1,4 +1,5 @@
 /** The SQL that the queries of problems with jobs share. Each has a subquery `j` with a row for each job type and element. */
+import { IS_ABORTED_JOB, IS_COMPLETED_JOB } from '../../entities/jobs/row.js';
 import { IS_UNSUSPENDED_JOB, SUSPENDED_KEYS } from '../../entities/process-instances/suspension.js';
 import type { Database } from '../../storage/sqlite.js';
 import { PROCESS_COLUMNS, type ProblemGroup } from './problem-group.js';
@@ -13,6 +14,12 @@ export const JOB_COLUMNS = `${PROCESS_COLUMNS}, n.name AS jobType, e.elementId, 
 
 export const JOB_JOINS = `CROSS JOIN names n ON n.id = j.type CROSS JOIN elements e ON e.id = j.element
   CROSS JOIN definitions d ON d.key = e.definition CROSS JOIN processes p ON p.id = d.process`;
+
+/** The two indexes of the jobs that have left their queues, each with the column that says when. */
+export const DEPARTURES = [
+  { jobs: `jobs INDEXED BY completedJobs WHERE ${IS_COMPLETED_JOB}`, leftMs: 'endedMs' },
+  { jobs: `jobs INDEXED BY abortedJobs WHERE ${IS_ABORTED_JOB}`, leftMs: 'updatedMs' },
+] as const;
 
 const POLICIES = `jobPolicies y WHERE y.jobType = n.name AND y.tenantId = p.tenantId AND y.bpmnProcessId IN ('', p.processId)
   AND y.elementId IN ('', e.elementId)`;

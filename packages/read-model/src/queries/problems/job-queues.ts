@@ -5,7 +5,7 @@ import { canRun, IS_PAUSED, IS_RESTRICTED, JOB_COLUMNS, JOB_JOINS, type JobGroup
 import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js';
 
 export interface JobQueuesQuery extends ProblemGroupsQuery {
-  /** A server of 1.2 would take paused jobs for jobs without a worker, so they are returned only on request. */
+  /** Waiting jobs that are paused need no worker, so they are returned only on request. */
   readonly withPaused?: true;
 }
 
@@ -14,10 +14,11 @@ export interface JobQueue extends JobGroup {
   readonly holder: string | null;
   /** 1 if a policy limits the activations of the jobs. */
   readonly isLimited: number;
-  /** A broker of 1.2 sends none of the following. */
-  readonly isPaused?: number;
+  readonly isPaused: number;
   /** When the holder last activated or extended one of the jobs. */
-  readonly heldSinceMs?: number | null;
+  readonly heldSinceMs: number | null;
+  /** The earliest such time of any of the jobs. A broker of 1.3 does not send this. */
+  readonly longestHeldSinceMs?: number | null;
 }
 
 const COUNTS = `count(*) AS count, min(createdMs) AS oldestMs FROM jobs INDEXED BY runnableJobs WHERE ${IS_RUNNABLE_JOB}`;
@@ -27,10 +28,11 @@ export const JOB_QUEUES = problemGroupsQuery<JobQueue, JobQueuesQuery>(
   (database, { limit, withPaused = false }, visible) =>
     database
       .prepare<JobQueue>(
-        `SELECT ${JOB_COLUMNS}, holder, count, oldestMs, heldSinceMs, ${IS_RESTRICTED} AS isLimited, ${IS_PAUSED} AS isPaused
+        `SELECT ${JOB_COLUMNS}, holder, count, oldestMs, heldSinceMs, longestHeldSinceMs, ${IS_RESTRICTED} AS isLimited, ${IS_PAUSED} AS isPaused
        FROM (
-         SELECT type, element, worker AS holder, max(updatedMs) AS heldSinceMs, ${COUNTS} AND phase = ${JobPhase.ACTIVATED} GROUP BY 1, 2, 3
-         UNION ALL SELECT type, element, NULL, NULL, ${COUNTS} AND phase = ${JobPhase.WAITING} AND ${canRun(database)} GROUP BY 1, 2) j
+         SELECT type, element, worker AS holder, max(updatedMs) AS heldSinceMs, min(updatedMs) AS longestHeldSinceMs,
+           ${COUNTS} AND phase = ${JobPhase.ACTIVATED} GROUP BY 1, 2, 3
+         UNION ALL SELECT type, element, NULL, NULL, NULL, ${COUNTS} AND phase = ${JobPhase.WAITING} AND ${canRun(database)} GROUP BY 1, 2) j
        ${JOB_JOINS}
        WHERE n.name <> ? AND ${visible.sql} AND (? OR holder IS NOT NULL OR NOT isPaused)
        ORDER BY holder IS NULL, count DESC LIMIT ?`,

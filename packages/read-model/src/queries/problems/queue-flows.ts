@@ -1,19 +1,19 @@
 /** Counts the jobs that have lately joined and left the queues of job types. Paused jobs are left out. */
-import { IS_COMPLETED_JOB, IS_RUNNABLE_JOB, JobPhase } from '../../entities/jobs/row.js';
+import { IS_OPEN_JOB, IS_RUNNABLE_JOB, JobPhase } from '../../entities/jobs/row.js';
 import { COMPLETED_JOB_SAMPLE } from '../../limits.js';
-import { canRun, IS_PAUSED, IS_RESTRICTED, JOB_JOINS, RATE_PERIOD_MS } from './job-group.js';
+import { canRun, DEPARTURES, IS_PAUSED, IS_RESTRICTED, JOB_JOINS, RATE_PERIOD_MS } from './job-group.js';
 import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js';
 
 /** All times are by the engine's clock. */
 export interface QueueFlowsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
   readonly queues: readonly (readonly [jobType: string, sinceMs: number])[];
-  /** A type with many completions is measured from a later time than its `sinceMs`, but at least from this one. */
+  /** A type with many departures is measured from a later time than its `sinceMs`, but at least from this one. */
   readonly latestSinceMs: number;
   /** A job that was younger than this at `sinceMs` has overtaken the queue rather than left it. */
   readonly minAgeMs: number;
 }
 
-/** The waiting or the completed jobs of one element. A queue has grown by about `joined - left` since `sinceMs`. */
+/** The waiting or the departed jobs of one element. A queue has grown by about `joined - left` since `sinceMs`. */
 export interface QueueFlow {
   /** The index in the query's `queues`. */
   readonly queue: number;
@@ -23,39 +23,63 @@ export interface QueueFlow {
   /** The longest period of the rates that apply; 0 without a rate. */
   readonly ratePeriodMs: number;
   readonly sinceMs: number;
-  /** The waiting jobs that were created since then. */
+  /** The waiting jobs that were created since then, except for the later steps of a bulk. */
   readonly joined: number;
-  /** The older jobs that have been completed since then. */
+  /** The older jobs that have left the queue since then, in whichever way. */
   readonly left: number;
   /** 1 if a job has waited throughout since `latestSinceMs`. An old job that has just come back from a backoff has not. */
   readonly hasWaited: number;
 }
 
-const COMPLETED = 'jobs INDEXED BY completedJobs';
+/**
+ * Instances that start within `spanMs` are one bulk. Their jobs are a fixed amount of work, even while an earlier step passes them on
+ * faster than they are done. Older instances may create jobs for ever.
+ */
+const BULK = { spanMs: 5 * 60_000, maxAgeMs: 24 * 3_600_000 };
+
+/** When the root instance of a job was started. */
+const ROOT_START = `(SELECT iif(i.root IS NULL, i.startedMs, (SELECT startedMs FROM processInstances WHERE key = i.root))
+  FROM processInstances i WHERE i.key = jobs.instance)`;
+
+const SAMPLE_STARTS = DEPARTURES.map(
+  ({ jobs, leftMs }) =>
+    `coalesce((SELECT ${leftMs} FROM ${jobs} AND type = n.id ORDER BY ${leftMs} DESC LIMIT 1 OFFSET ${COMPLETED_JOB_SAMPLE}), 0)`,
+).join(', ');
+
+const DEPARTED = DEPARTURES.map(
+  ({ jobs, leftMs }) => `SELECT queue, type, element, sinceMs, count(*) AS "left" FROM q CROSS JOIN ${jobs}
+    AND type = typeId AND ${leftMs} >= sinceMs AND createdMs <= sinceMs - ?3 GROUP BY queue, element`,
+).join(' UNION ALL ');
 
 export const QUEUE_FLOWS = problemGroupsQuery<QueueFlow, QueueFlowsQuery>((database, query, visible) => {
   const waiting = `jobs INDEXED BY runnableJobs WHERE ${IS_RUNNABLE_JOB} AND phase = ${JobPhase.WAITING} AND ${canRun(database)}`;
   return database
     .prepare<QueueFlow>(
       `WITH RECURSIVE q AS MATERIALIZED (
-         SELECT asked.key AS queue, n.id AS typeId, max(value ->> 1, min(?2, coalesce((
-           SELECT endedMs FROM ${COMPLETED} WHERE ${IS_COMPLETED_JOB} AND type = n.id
-           ORDER BY endedMs DESC LIMIT 1 OFFSET ${COMPLETED_JOB_SAMPLE}), 0))) AS sinceMs
+         SELECT asked.key AS queue, n.id AS typeId, max(value ->> 1, min(?2, max(${SAMPLE_STARTS}))) AS sinceMs
          FROM json_each(?1) asked CROSS JOIN names n ON n.name = value ->> 0),
        -- Steps from one element with waiting jobs to the next, so that the old jobs are not read.
        w AS (
          SELECT q.*, -1 AS place FROM q UNION ALL
          SELECT queue, typeId, sinceMs, (SELECT min(element) FROM ${waiting} AND type = typeId AND element > place)
-         FROM w WHERE place IS NOT NULL)
+         FROM w WHERE place IS NOT NULL),
+       departed AS MATERIALIZED (${DEPARTED}),
+       -- The bulk is that of the oldest job of the element, or else of the type. It matters only in a queue that moves.
+       b AS MATERIALIZED (
+         SELECT w.*, iif(queue IN (SELECT queue FROM departed), coalesce(
+           (SELECT ${ROOT_START} FROM ${waiting} AND type = typeId AND element = place AND createdMs < sinceMs ORDER BY createdMs),
+           (SELECT ${ROOT_START} FROM jobs INDEXED BY openJobsByType
+            WHERE ${IS_OPEN_JOB} AND type = typeId AND phase = ${JobPhase.WAITING} AND createdMs < sinceMs ORDER BY createdMs), 0), 0) AS bulkMs
+         FROM w WHERE place >= 0)
        SELECT queue, p.tenantId, p.processId AS processDefinitionId, ${IS_RESTRICTED} AS isLimited, ${RATE_PERIOD_MS} AS ratePeriodMs,
          sinceMs, joined, "left", hasWaited
        FROM (
          SELECT queue, typeId AS type, place AS element, sinceMs, 0 AS "left",
-           (SELECT count(*) FROM ${waiting} AND type = typeId AND element = place AND createdMs >= sinceMs) AS joined,
+           (SELECT count(*) FROM ${waiting} AND type = typeId AND element = place AND createdMs >= sinceMs
+              AND (bulkMs < sinceMs - ${BULK.maxAgeMs}
+                OR coalesce(${ROOT_START}, 0) NOT BETWEEN bulkMs - ${BULK.spanMs} AND min(bulkMs + ${BULK.spanMs}, sinceMs - 1))) AS joined,
            EXISTS (SELECT 1 FROM ${waiting} AND type = typeId AND element = place AND updatedMs < ?2) AS hasWaited
-         FROM w WHERE place >= 0
-         UNION ALL SELECT queue, type, element, sinceMs, count(*), 0, 0 FROM q CROSS JOIN ${COMPLETED}
-         WHERE ${IS_COMPLETED_JOB} AND type = typeId AND endedMs >= sinceMs AND createdMs <= sinceMs - ?3 GROUP BY queue, element) j
+         FROM b UNION ALL SELECT *, 0, 0 FROM departed) j
        ${JOB_JOINS} WHERE NOT ${IS_PAUSED} AND ${visible.sql} LIMIT ?`,
     )
     .all(

@@ -12,5 +12,12 @@ export const PROBLEMS_OPERATION = operation({
   permission: READS_INSTANCES,
   isShared: true,
   response: ok(problemList),
-  handle: async (_request, call) => call.services.listProblems(await call.readModel(), call.access),
+  async handle(_request, call) {
+    // A read model that lacks the caller's last change is itself a problem, which the list has to show.
+    const readModel = await call.readModel().catch((error: unknown) => {
+      if (call.services.readModel === undefined) throw error;
+      return call.services.readModel;
+    });
+    return call.services.listProblems(readModel, call.access);
+  },
 });

@@ -1,12 +1,14 @@
 /**
  * Old jobs wait, and their queue does not shrink. A queue has the jobs of one type and tenant, because the jobs of one process
  * may wait behind the bulk of another. Jobs under a limit are a queue of their own, because the others overtake them.
+ * The jobs of a hung worker count as a backlog too.
  */
 import { type BacklogReason, FEATURE_LEVELS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { JobQueue, QueueFlow } from '@grevy/read-model';
+import { jobsOfHungWorkers } from '../hung-workers.js';
 import type { Finding, ProblemCheck } from '../problem-check.js';
-import { findingOfJobs, maxBy, summed, sumOf } from '../summed-groups.js';
+import { findingOfJobs, maxBy, searchOf, summed, sumOf } from '../summed-groups.js';
 
 const HOUR_MS = 3_600_000;
 /** A queue is measured over half the age of its oldest job, within these limits, so that slow queues show a trend too. */
@@ -30,14 +32,16 @@ interface Queue {
 
 export const GROWING_BACKLOGS: ProblemCheck = {
   featureLevel: FEATURE_LEVELS.GREVY_1_3,
-  async find({ ask, findingsOf, state, nowMs }) {
+  async find(context) {
+    const { ask, findingsOf, state, nowMs } = context;
     const halted = (await state.partitions()).find(
       ({ health, hold, isPaused }) => health === 'UNHEALTHY' || hold !== undefined || isPaused,
     );
     if (halted !== undefined) throw new Error(`Partition ${halted.partitionId} is not processing.`);
     const all = await ask('job-queues', { isPeriodic: true, withPaused: true });
     const isOld = ({ holder, oldestMs }: JobQueue) => holder === null && nowMs - oldestMs > OLD_MS;
-    if (!all.some(isOld)) return [];
+    const hung = await jobsOfHungWorkers(all, context);
+    if (hung.length === 0 && !all.some(isOld)) return [];
     // A missing worker is the explanation that has a kind of its own.
     const unserved = new Set(
       (await findingsOf('unserved-jobs')).filter(({ doubt }) => doubt === undefined).map(placeOf),
@@ -68,11 +72,16 @@ export const GROWING_BACKLOGS: ProblemCheck = {
       const worker = (reason === 'STALLED' && queue.held[0]?.holder) || undefined;
       if (reason !== undefined) for (const jobs of queue.waiting) stuck.set(jobs, { reason, worker });
     });
+    for (const jobs of hung) stuck.set(jobs, { reason: 'STALLED', worker: jobs.holder || undefined });
     return summed([...stuck.keys()], ({ jobType }) => [jobType])
-      .filter(({ groups }) => groups.some(isOld))
+      .filter(({ groups }) => groups.some((jobs) => jobs.holder !== null || isOld(jobs)))
       .map((jobs) =>
         Object.assign(findingOfJobs(jobs), stuck.get(jobs.largest), {
-          isPaused: jobs.largest.isPaused === 1,
+          isPaused: stuck.get(jobs.largest)?.reason === 'PAUSE',
+          // The search by job type finds no activated jobs.
+          ...(jobs.largest.holder !== null && {
+            search: searchOf({ state: 'active', at: jobs.largest.elementId }),
+          }),
         }),
       );
   },

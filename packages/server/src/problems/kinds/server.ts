@@ -1,6 +1,14 @@
 /** The problems of the brokers themselves. They are read from memory, so a full disk does not hide them. */
+import type { ServerProblemReason } from '@grevy/protocol';
 import { readClusterStatus } from '@grevy/rest';
 import type { ProblemCheck } from '../problem-check.js';
+
+const TRANSIENT: readonly ServerProblemReason[] = [
+  'BROKER_DOWN',
+  'EXPORTING_PAUSED',
+  'OVERLOADED',
+  'HISTORY_UNAVAILABLE',
+];
 
 export const SERVER: ProblemCheck = {
   needsNoReadModel: true,
@@ -16,7 +24,7 @@ export const SERVER: ProblemCheck = {
       search: '',
       reason,
       errorMessage: message,
-      mayBeTransient: reason === 'BROKER_DOWN' || reason === 'EXPORTING_PAUSED' || reason === 'OVERLOADED',
+      mayBeTransient: TRANSIENT.includes(reason),
     }));
   },
 };

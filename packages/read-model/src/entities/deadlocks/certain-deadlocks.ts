@@ -1,0 +1,25 @@
+/** Leaves out the deadlocks of scopes whose rows do not show all tokens, or that are ending anyway. */
+import { ERROR_TYPES, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
+import { ACTIVE } from '../../storage/states.js';
+import { IS_OPEN_JOB } from '../jobs/row.js';
+
+/** The incident of a stopped loop has this type, and holds the tokens of its whole hierarchy between two elements (ADR 266). */
+const STOPPED_ROOTS = `SELECT coalesce(o.root, o.key) FROM incidents n INDEXED BY activeIncidents
+  CROSS JOIN processInstances o ON o.key = n.instance WHERE n.state = ${ACTIVE} AND errorType = ${ERROR_TYPES.indexOf('UNKNOWN')}`;
+
+const DOUBTS = [
+  // A suspension and a ban hold tokens between two elements.
+  'suspendedInstances WHERE instance = x.instance',
+  'bannedInstances WHERE key = x.instance',
+  // An interrupted scope keeps its tokens while listeners or an incident delay its end.
+  'instanceTerminations WHERE instance = x.instance',
+  `processInstances c CROSS JOIN instanceTerminations t ON t.instance = c.key WHERE c.parent = x.instance AND +c.state = ${ACTIVE}`,
+  `incidents INDEXED BY incidentsByInstance WHERE instance = x.instance AND elementInstance = x.scope AND state = ${ACTIVE}`,
+  `jobs INDEXED BY jobsByInstance WHERE instance = x.instance AND ${IS_OPEN_JOB}
+     AND (elementInstance = x.scope OR listenerEventType = ${JOB_LISTENER_EVENT_TYPES.indexOf('CANCELING')})`,
+];
+
+/** Follows `FROM`. It names the deadlock `x` and its process instance `i`, and ends with a condition. */
+export const CERTAIN_DEADLOCKS = `deadlocks x CROSS JOIN processInstances i ON i.key = x.instance
+  WHERE i.state = ${ACTIVE} AND ${DOUBTS.map((rows) => `NOT EXISTS (SELECT 1 FROM ${rows})`).join(' AND ')}
+  AND ((SELECT incidents FROM processInstances WHERE key = coalesce(i.root, i.key)) = 0 OR coalesce(i.root, i.key) NOT IN (${STOPPED_ROOTS}))`;

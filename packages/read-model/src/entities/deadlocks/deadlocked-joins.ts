@@ -1,0 +1,60 @@
+/**
+ * Finds the joins of one scope that can never fire. Every condition is assumed to be true and every event to occur, so a join that
+ * is not reached even then is deadlocked for certain.
+ *
+ * Invariant: a further active element never adds a deadlock.
+ */
+import type { GraphNode } from './flow-graph.js';
+
+export interface DeadlockedJoin {
+  readonly join: GraphNode;
+  readonly unreachableFlows: readonly GraphNode[];
+  readonly upstreamDeadlocks: number;
+}
+
+/** @param arrived the flows on which tokens wait at joins */
+export function deadlockedJoins(
+  arrived: readonly GraphNode[],
+  active: readonly GraphNode[],
+): readonly DeadlockedJoin[] {
+  const waiting = new Set(arrived.flatMap(({ next }) => next));
+  const reached = new Set([...arrived, ...active]);
+  // A join that fires may release an inclusive join that was visited before, so the search repeats until it finds nothing new.
+  for (let size = 0; size < reached.size;) {
+    size = reached.size;
+    for (const node of reached) {
+      waiting.delete(node);
+      if (waiting.size === 0 || node.mayEndScope) return [];
+      for (const next of node.next)
+        if (!reached.has(next) && canFire(next, reached, waiting)) reached.add(next);
+    }
+  }
+  const joins = [...waiting].map((join) => ({ join, downstream: downstreamOf(join) }));
+  // A token behind the join may have been put there by a modification, after which the scope can complete (spec 10 §2.5).
+  return joins
+    .filter(({ downstream }) => !active.some((node) => downstream.has(node)))
+    .map(({ join }) => ({
+      join,
+      unreachableFlows: join.previous.filter((flow) => !reached.has(flow)),
+      upstreamDeadlocks: joins.filter((other) => other.join !== join && other.downstream.has(join)).length,
+    }));
+}
+
+/** An inclusive join waits for ever only for a token that is stuck at another join (spec 30 §2.1). */
+function canFire(node: GraphNode, reached: ReadonlySet<GraphNode>, waiting: ReadonlySet<GraphNode>): boolean {
+  if (node.gateway === undefined || node.previous.every((flow) => reached.has(flow))) return true;
+  if (node.gateway === 'parallelGateway') return false;
+  return [...waiting].every((other) => {
+    if (other === node) return true;
+    const downstream = downstreamOf(other, node);
+    const flows = node.previous.filter((flow) => downstream.has(flow));
+    return flows.length === 0 || flows.some((flow) => reached.has(flow));
+  });
+}
+
+/** @param end a node that no path passes through */
+function downstreamOf(start: GraphNode, end?: GraphNode): ReadonlySet<GraphNode> {
+  const nodes = new Set([start]);
+  for (const node of nodes) if (node !== end) for (const next of node.next) nodes.add(next);
+  return nodes;
+}

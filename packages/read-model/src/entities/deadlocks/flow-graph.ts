@@ -1,0 +1,91 @@
+/** The paths that tokens can take through a process. No path leaves its flow scope, so one graph serves all scopes. */
+import { groupBy } from '@grevy/protocol/group-by';
+import type { XmlElement } from '@grevy/xml';
+import { processIn } from '../process-definitions/model-description.js';
+
+/** A sequence flow is a node too. */
+export interface GraphNode {
+  readonly id: string;
+  /** Includes the boundary events of an activity, and the catch event of a link. */
+  readonly next: GraphNode[];
+  readonly previous: GraphNode[];
+  readonly gateway: 'parallelGateway' | 'inclusiveGateway' | undefined;
+  /** Whether a token here may end its flow scope, and with it the tokens that wait at joins. */
+  readonly mayEndScope: boolean;
+}
+
+const SCOPES: readonly string[] = ['subProcess', 'adHocSubProcess', 'transaction'];
+const THROW_EVENTS: readonly string[] = ['endEvent', 'intermediateThrowEvent'];
+
+/** The nodes by their IDs. */
+export function flowGraphOf(file: Uint8Array, processId: string): ReadonlyMap<string, GraphNode> {
+  const nodes = new Map<string, GraphNode>();
+  const process = processIn(file, processId);
+  if (process !== undefined) addScope(nodes, process);
+  return nodes;
+}
+
+function addScope(nodes: Map<string, GraphNode>, { children }: XmlElement): void {
+  for (const element of children) {
+    const [id, type] = [idIn(element), element.localName];
+    const gateway = type === 'parallelGateway' || type === 'inclusiveGateway' ? type : undefined;
+    if (id !== '') nodes.set(id, { id, next: [], previous: [], gateway, mayEndScope: mayEndScope(element) });
+    if (SCOPES.includes(type)) addScope(nodes, element);
+  }
+  const connect = (sourceId: string, targetId: string): void => {
+    const [source, target] = [nodes.get(sourceId), nodes.get(targetId)];
+    if (source === undefined || target === undefined) return;
+    source.next.push(target);
+    target.previous.push(source);
+  };
+  const catchEvents = groupBy(
+    children.filter(({ localName }) => localName === 'intermediateCatchEvent'),
+    linkOf,
+  );
+  for (const element of children) {
+    const id = idIn(element);
+    if (element.localName === 'sequenceFlow') {
+      connect(idIn(element, 'sourceRef'), id);
+      connect(id, idIn(element, 'targetRef'));
+    } else if (element.localName === 'boundaryEvent') {
+      connect(idIn(element, 'attachedToRef'), id);
+    } else if (element.localName === 'intermediateThrowEvent' && linkOf(element) !== undefined) {
+      for (const target of catchEvents.get(linkOf(element)) ?? []) connect(id, idIn(target));
+    }
+  }
+}
+
+function mayEndScope(element: XmlElement): boolean {
+  const start = childOf(element, 'startEvent');
+  const interrupts =
+    start !== undefined && isSet(element, 'triggeredByEvent', false) && isSet(start, 'isInterrupting', true);
+  return interrupts || childOf(element, 'terminateEventDefinition') !== undefined || throwsOutwards(element);
+}
+
+/** An interrupting event around the join may catch these. */
+function throwsOutwards(element: XmlElement): boolean {
+  if (SCOPES.includes(element.localName)) return element.children.some(throwsOutwards);
+  return (
+    THROW_EVENTS.includes(element.localName) &&
+    ['error', 'escalation', 'signal'].some((kind) => childOf(element, `${kind}EventDefinition`) !== undefined)
+  );
+}
+
+function linkOf(event: XmlElement): string | undefined {
+  return childOf(event, 'linkEventDefinition')?.attribute('name');
+}
+
+function childOf({ children }: XmlElement, name: string): XmlElement | undefined {
+  return children.find(({ localName }) => localName === name);
+}
+
+/** A reference may have a namespace prefix. */
+function idIn(element: XmlElement, attribute = 'id'): string {
+  const value = element.attribute(attribute) ?? '';
+  return value.slice(value.indexOf(':') + 1).trim();
+}
+
+function isSet(element: XmlElement, attribute: string, byDefault: boolean): boolean {
+  const value = element.attribute(attribute)?.trim();
+  return value === undefined ? byDefault : value === 'true' || value === '1';
+}

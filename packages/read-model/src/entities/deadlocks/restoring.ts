@@ -1,0 +1,35 @@
+/** Finds the deadlocks in a file that a release before 1.4 has written. */
+import { setImmediate } from 'node:timers/promises';
+import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
+import { SCOPES_PER_DEADLOCK_SCAN } from '../../limits.js';
+import type { Database } from '../../storage/sqlite.js';
+import { ACTIVE } from '../../storage/states.js';
+import { inTransaction } from '../../storage/transaction.js';
+import { ScopeCheck, type WaitingScope } from './scope-check.js';
+
+const WAITING_SCOPES = [
+  'SELECT key, key AS instance, definition, tokens FROM processInstances s INDEXED BY runningInstances',
+  `SELECT s.key, instance, definition, tokens FROM elementInstances s INDEXED BY runningElementInstancesByKey
+   CROSS JOIN elements e ON e.id = element`,
+].map(
+  (scopes) => `${scopes} WHERE state = ${ACTIVE} AND tokens IS NOT NULL AND s.key > ? AND s.key <= ?
+    ORDER BY s.key LIMIT ${SCOPES_PER_DEADLOCK_SCAN}`,
+);
+
+/** To be called before anybody reads or writes the partition's rows. */
+export async function completeDeadlocks(database: Database, partitionId: number): Promise<void> {
+  const unscanned = 'SELECT 1 FROM partitions WHERE id = ? AND deadlocksPosition <> position';
+  if (database.prepare(unscanned).get(partitionId) === undefined) return;
+  const [firstKey, lastKey] = [makeKey(partitionId, 0), makeKey(partitionId, MAX_KEY_COUNTER)];
+  database.prepare('DELETE FROM deadlocks WHERE scope BETWEEN ? AND ?').run(firstKey, lastKey);
+  const check = new ScopeCheck(database);
+  for (const query of WAITING_SCOPES) {
+    const select = database.prepare<WaitingScope>(query);
+    for (let after: number | undefined = firstKey; after !== undefined; await setImmediate()) {
+      const scopes: readonly WaitingScope[] = select.all(after, lastKey);
+      inTransaction(database, () => scopes.forEach((scope) => check.run(scope)));
+      after = scopes.at(-1)?.key;
+    }
+  }
+  database.prepare('UPDATE partitions SET deadlocksPosition = position WHERE id = ?').run(partitionId);
+}

@@ -1,0 +1,17 @@
+/** The rows of deadlocks. They are derived from the tokens and the element instances of a scope (ADR 301). */
+
+export interface DeadlockTables {
+  readonly deadlocks: DeadlockRow;
+}
+
+/** A join at which a token waits, and which can never fire. */
+export interface DeadlockRow {
+  /** The key of the process instance, or of the sub-process around the join. */
+  readonly scope: number;
+  readonly element: number;
+  readonly instance: number;
+  /** A JSON list of the IDs of the incoming flows that no token can reach. */
+  readonly unreachableFlowIds: string;
+  /** The number of other deadlocked joins that lead to this one. The join with the fewest is the cause. */
+  readonly upstreamDeadlocks: number;
+}

@@ -1,0 +1,84 @@
+/** Predicts from hourly samples when a disk is full. Only lasting growth counts, and only until retention ends it. */
+
+/** Bytes at an hour since the epoch; undefined before the first sample. */
+export type Series = (hour: number) => number | undefined;
+
+/** Data of which retention removes as much as is added, once the oldest has expired. */
+export interface RetainedData {
+  readonly bytes: Series;
+  readonly retentionHours: number;
+}
+
+/** The longer a growth has lasted, the further it is projected. */
+const TRENDS = [
+  { periodHours: 24, periods: 7, horizonHours: 7 * 24 },
+  { periodHours: 6, periods: 3, horizonHours: 3 * 24 },
+  { periodHours: 1, periods: 3, horizonHours: 6 },
+] as const;
+
+/** A bulk that is shorter than a period shows in at most two. */
+const LASTING_PERIODS = 3;
+
+/** Undefined if the spare bytes last beyond every horizon. */
+export function hoursUntilFull(
+  spare: Series,
+  retained: readonly RetainedData[],
+  now: number,
+): number | undefined {
+  const spareBytes = spare(now) ?? Infinity;
+  const forecasts = TRENDS.flatMap(({ periodHours, periods, horizonHours }) => {
+    const growths = (bytes: Series) => growthsOf(bytes, now, periodHours, periods);
+    let otherRate = lastingRate(growths(spare).map((rate) => -rate));
+    if (otherRate * horizonHours <= spareBytes) return [];
+    const parts = retained.map((data) => {
+      const rate = Math.min(otherRate, lastingRate(growths(data.bytes)));
+      otherRate -= rate;
+      return futureGrowth(data, rate, now, periodHours);
+    });
+    for (let hours = 1; hours <= horizonHours; hours++) {
+      const grown = parts.reduce((sum, growthIn) => sum + growthIn(hours), otherRate * hours);
+      if (grown > spareBytes) return hours;
+    }
+    return [];
+  });
+  return forecasts.length === 0 ? undefined : Math.min(...forecasts);
+}
+
+/** Bytes per hour in each of the periods before `end` that have samples, the latest first. */
+function growthsOf(bytes: Series, end: number, periodHours: number, periods: number): readonly number[] {
+  return Array.from({ length: periods }, (_, index) => end - index * periodHours).flatMap((hour) => {
+    const [before, after] = [bytes(hour - periodHours), bytes(hour)];
+    return before === undefined || after === undefined ? [] : (after - before) / periodHours;
+  });
+}
+
+/** The mean allows for quiet weekends and for space that was freed. */
+function lastingRate(growths: readonly number[]): number {
+  const repeated = growths.toSorted((one, other) => other - one)[LASTING_PERIODS - 1] ?? 0;
+  if (repeated <= 0) return 0;
+  return Math.max(0, Math.min(repeated, growths.reduce((sum, rate) => sum + rate) / growths.length));
+}
+
+/** Returns the bytes that will be added within a number of hours. */
+function futureGrowth(
+  { bytes, retentionHours }: RetainedData,
+  rate: number,
+  now: number,
+  periodHours: number,
+): (hours: number) => number {
+  if (rate === 0) return () => 0;
+  const spanHours = LASTING_PERIODS * periodHours;
+  let began = now - spanHours;
+  for (
+    let start = began;
+    start >= now - 2 * retentionHours && bytes(start) !== undefined;
+    start -= periodHours
+  )
+    if (lastingRate(growthsOf(bytes, start + spanHours, periodHours, LASTING_PERIODS)) >= rate / 2)
+      began = start;
+  const hoursToLevel = began + retentionHours - now;
+  if (hoursToLevel > -2 * periodHours) return (hours) => rate * Math.max(0, Math.min(hours, hoursToLevel));
+  // Retention has had its time, so growth that still goes on has another cause, such as instances that never end.
+  const [latestRate = 0] = growthsOf(bytes, now, periodHours, 1);
+  return (hours) => hours * Math.max(0, Math.min(rate, latestRate));
+}

@@ -1,0 +1,72 @@
+/** Measures the space that a broker's data and its backups take. */
+import { lstat, readdir, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { freeBytesOf } from '@grevy/broker';
+import { documentsDirectory } from '../../documents/file-storage.js';
+import { readModelDirectory } from '../../read-model/start-read-model.js';
+
+export interface BackupStoreUsage {
+  readonly freeBytes: number;
+  readonly isOnDataDisk: boolean;
+  /** Of each backup, the newest first. */
+  readonly backupBytes: readonly number[];
+}
+
+const BLOCK_BYTES = 512;
+
+export class DiskUsage {
+  constructor(
+    private readonly dataDirectory: string,
+    private readonly backupDirectory: string | undefined,
+  ) {}
+
+  history(): Promise<number> {
+    return bytesIn(readModelDirectory(this.dataDirectory));
+  }
+
+  /** Visits every document, so it is measured only for a problem. */
+  async otherData(): Promise<Readonly<Record<string, number>>> {
+    const { dataDirectory } = this;
+    const partitions = join(dataDirectory, 'partitions');
+    const ids = await numbersIn(partitions);
+    const ofPartitions = (name: string) => bytesIn(...ids.map((id) => join(partitions, id, name)));
+    return {
+      state: await ofPartitions('state'),
+      log: await ofPartitions('log'),
+      'replicated logs, snapshots and documents': await bytesIn(join(dataDirectory, 'nats')),
+      documents: await bytesIn(documentsDirectory(dataDirectory)),
+    };
+  }
+
+  /** Undefined unless backups go to a directory that can be read. */
+  async backupStore(): Promise<BackupStoreUsage | undefined> {
+    const { backupDirectory: directory, dataDirectory } = this;
+    if (directory === undefined) return undefined;
+    const status = await stat(directory).catch(() => undefined);
+    if (status === undefined) return undefined;
+    const partitionIds = await numbersIn(directory);
+    const backupBytes = [];
+    for (const backupId of await numbersIn(join(directory, '1')))
+      backupBytes.push(await bytesIn(...partitionIds.map((id) => join(directory, id, backupId))));
+    const isOnDataDisk = status.dev === (await stat(dataDirectory)).dev;
+    return { freeBytes: await freeBytesOf(directory), isOnDataDisk, backupBytes };
+  }
+}
+
+/** The names that are numbers, the highest first. */
+async function numbersIn(directory: string): Promise<readonly string[]> {
+  const names = await readdir(directory).catch(() => []);
+  return names.filter((name) => /^\d+$/.test(name)).sort((one, other) => Number(other) - Number(one));
+}
+
+/** Files may be sparse, and may be removed meanwhile. They are read one by one, so that the log never waits for the thread pool. */
+async function bytesIn(...paths: readonly string[]): Promise<number> {
+  let bytes = 0;
+  for (const path of paths) {
+    const status = await lstat(path).catch(() => undefined);
+    bytes += (status?.blocks ?? 0) * BLOCK_BYTES;
+    if (status?.isDirectory() !== true) continue;
+    for (const name of await readdir(path).catch(() => [])) bytes += await bytesIn(join(path, name));
+  }
+  return bytes;
+}

@@ -1,0 +1,41 @@
+/** Finds the workers that keep taking jobs with a long lease, and finish none. Their queue may be empty, and no job times out. */
+import { FEATURE_LEVELS } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
+import type { JobQueue } from '@grevy/read-model';
+import type { CheckContext } from './problem-check.js';
+import { maxBy, sumOf } from './summed-groups.js';
+
+/** A job may take this long, or twice as long as the worker's last one. Extending its timeout shows that the worker is alive. */
+const LONG_JOB_MS = 12 * 3_600_000;
+/** Jobs that were taken together may be one round of long jobs. */
+const KEEPS_TAKING = { minJobs: 3, minSpanMs: 60_000 };
+
+export async function jobsOfHungWorkers(
+  all: readonly JobQueue[],
+  { ask, bus, nowMs }: CheckContext,
+): Promise<readonly JobQueue[]> {
+  const held = all.filter(({ holder }) => holder !== null);
+  const sinceOf = ({ longestHeldSinceMs }: JobQueue) => longestHeldSinceMs ?? nowMs;
+  const suspects = [...groupBy(held, (jobs) => JSON.stringify(workerOf(jobs))).values()]
+    .map((groups) => ({ groups, first: maxBy(groups, (jobs) => -sinceOf(jobs)) }))
+    .filter(
+      ({ groups, first }) =>
+        nowMs - sinceOf(first) > LONG_JOB_MS &&
+        sumOf(groups, ({ count }) => count) >= KEEPS_TAKING.minJobs &&
+        groups.some(({ heldSinceMs }) => (heldSinceMs ?? 0) - sinceOf(first) > KEEPS_TAKING.minSpanMs),
+    );
+  if (suspects.length === 0 || (bus.topology()?.lowerFeatureLevel ?? Infinity) < FEATURE_LEVELS.GREVY_1_4)
+    return [];
+  const workers = suspects.map(({ first }) => workerOf(first));
+  const finished = groupBy(await ask('last-finished-jobs', { workers }), ({ worker }) => worker);
+  return suspects.flatMap(({ groups, first }, index) => {
+    const own = finished.get(index);
+    const { createdMs = 0, finishedMs = 0 } = own === undefined ? {} : maxBy(own, (job) => job.finishedMs);
+    const silenceMs = nowMs - Math.max(sinceOf(first), finishedMs);
+    return silenceMs > Math.max(LONG_JOB_MS, 2 * (finishedMs - createdMs)) ? groups : [];
+  });
+}
+
+function workerOf({ jobType, tenantId, holder }: JobQueue): readonly [string, string, string] {
+  return [jobType, tenantId, holder ?? ''];
+}
