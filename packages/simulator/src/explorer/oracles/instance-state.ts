@@ -26,7 +26,7 @@ interface Owned {
 }
 
 /** The entities through which an element instance goes on. The owner of a start event's entity is no key. */
-function waitStatesOf(product: Product): readonly Owned[] {
+export function waitStatesOf(product: Product): readonly Owned[] {
   const owned = (kind: string, tableOf: TableOf<{ readonly value: { readonly elementInstanceKey: Key } }>) =>
     rowsOf(product, tableOf).map(({ key, value }) => ({ kind, key, ownerKey: value.elementInstanceKey }));
   return [
@@ -79,7 +79,7 @@ export function checkWaitStates(product: Product): void {
 }
 
 /** An instance may rest in the middle of any step, if a suspension or an incident of its hierarchy will release that step. */
-function instancesWithDeferredSteps(product: Product): readonly Key[] {
+export function instancesWithDeferredSteps(product: Product): readonly Key[] {
   const keepers = product.partitionIds.flatMap((id) => {
     const state = product.stateOf(id);
     const withIncident = [...state.incidents.entries()].map(([, { value }]) => value.processInstanceKey);

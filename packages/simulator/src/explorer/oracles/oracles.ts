@@ -11,6 +11,7 @@ import { replayOracle } from './replay.js';
 import { searchesOracle } from './searches/searches-oracle.js';
 import { secretsOracle } from './secrets.js';
 import { sizesOracle } from './sizes.js';
+import { stuckInstancesOracle } from './stuck-instances.js';
 import { suspensionOracle } from './suspension.js';
 import { partitionsOracle } from './twins/partitions.js';
 import { repetitionsOracle } from './twins/repetitions.js';
@@ -27,6 +28,7 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   suspensionOracle,
   // Before the oracle of dead ends, which cancels all instances.
   problemsOracle,
+  stuckInstancesOracle,
   deadEndsOracle,
   searchesOracle,
 ];

@@ -24,7 +24,14 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
         await call('POST /jobs/activation', { ...poll, type: value.type, tenantIds: [value.tenantId] });
       }
       const before = new Set(waitingJobs(product).map(({ key }) => key));
+      const firstRecord = product.records.length;
       await product.advance(QUIET_MS);
+      // A queue from which a timer has just canceled jobs is shrinking.
+      const shrinking = product.records
+        .slice(firstRecord)
+        .flatMap((record) =>
+          record.valueType === 'JOB' && record.intent === 'CANCELED' ? record.value.type : [],
+        );
       const list = itemIn((await call('GET /grevy/problems')).body);
       const check = (kinds: readonly string[], min: number, max = min): void => {
         const count = itemsIn(list['totals'])
@@ -38,7 +45,7 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
       const waiting = waitingJobs(product);
       check(
         ['unserved-jobs', 'growing-backlogs'],
-        waiting.filter(({ key }) => before.has(key)).length,
+        waiting.filter(({ key, value }) => before.has(key) && !shrinking.includes(value.type)).length,
         waiting.length,
       );
       check(['incidents', 'stopped-loops'], rowsOf(product, (state) => state.incidents).length);
