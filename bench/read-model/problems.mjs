@@ -6,7 +6,7 @@ import { NO_KEY } from '@grevy/protocol';
 import { openDatabase, Projection, READ_MODEL_FILE } from '@grevy/read-model';
 import { BenchPartition, START_TIME } from '../engine/bench-partition.mjs';
 import { print } from '../harness/result.mjs';
-import { sizeOf } from '../harness/settings.mjs';
+import { selected, sizeOf } from '../harness/settings.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
 import { buildReleased, LATEST_RELEASE } from '../side-by-side/released.mjs';
 import { medianListCpuMs } from './list-time.mjs';
@@ -47,15 +47,22 @@ async function medianCpuMs(kind, workers = [], atMs = nowMs + 60_000) {
 for (let index = 0; index < PROCESSES; index += 1) partition.deploy('model.bpmn', model(`p${index}`));
 for (let index = 0; index < JOBS; index += 1, nowMs += Math.ceil(600_000 / JOBS))
   partition.create(`p${index % PROCESSES}`);
-const healthy = await medianCpuMs(undefined, WORKERS, START_TIME);
-const withoutWorker = await medianCpuMs('unserved-jobs');
-const stalled = await medianCpuMs('growing-backlogs', WORKERS);
-
-partition.send('JOB_POLICY', 'PAUSE', NO_KEY, { jobType: 'work' });
-const paused = await medianCpuMs('growing-backlogs');
 
 const failure = { retries: 2, retryBackoff: 3_600_000, errorMessage: 'Request failed with status code 503' };
-for (const key of partition.jobs) partition.send('JOB', 'FAIL', key, failure);
-const backingOff = await medianCpuMs('failing-jobs');
+const CASES = {
+  healthy: () => medianCpuMs(undefined, WORKERS, START_TIME),
+  withoutWorker: () => medianCpuMs('unserved-jobs'),
+  stalled: () => medianCpuMs('growing-backlogs', WORKERS),
+  paused() {
+    partition.send('JOB_POLICY', 'PAUSE', NO_KEY, { jobType: 'work' });
+    return medianCpuMs('growing-backlogs');
+  },
+  backingOff() {
+    for (const key of partition.jobs) partition.send('JOB', 'FAIL', key, failure);
+    return medianCpuMs('failing-jobs');
+  },
+};
 
-print({ jobs: JOBS, cpuMsPerList: { healthy, withoutWorker, stalled, paused, backingOff } });
+const cpuMsPerList = {};
+for (const [name, measure] of selected(Object.entries(CASES))) cpuMsPerList[name] = await measure();
+print({ jobs: JOBS, cpuMsPerList });
