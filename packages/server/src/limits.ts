@@ -188,8 +188,8 @@ export const MAX_LISTED_PROBLEMS = 200;
 /** Characters of the error of a connector or of the server that its alert has. */
 export const MAX_STORED_ALERT_MESSAGE_LENGTH = 400;
 
-/** Time that a check of problems waits for the read model to catch up. */
-export const MAX_PROBLEM_LAG_MS = 10_000;
+/** Time that a check of problems waits for the read model. A stuck history must be listed before the command line gives up after 10 s. */
+export const MAX_PROBLEM_LAG_MS = 5_000;
 
 /** The hourly samples from which a broker predicts when its disk is full. Older ones are dropped. */
 export const MAX_DISK_SAMPLES = 100 * 24;
