@@ -13,6 +13,7 @@ import { searchesOracle } from './searches/searches-oracle.js';
 import { secretsOracle } from './secrets.js';
 import { sizesOracle } from './sizes.js';
 import { startTimersOracle } from './start-timers.js';
+import { stuckInstancesOracle } from './stuck-instances.js';
 import { suspensionOracle } from './suspension.js';
 import { partitionsOracle } from './twins/partitions.js';
 import { repetitionsOracle } from './twins/repetitions.js';
@@ -31,6 +32,7 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   suspensionOracle,
   // Before the oracle of dead ends, which cancels all instances.
   problemsOracle,
+  stuckInstancesOracle,
   deadEndsOracle,
   searchesOracle,
 ];
