@@ -29,6 +29,7 @@ import type { AddressedTasks } from './problems/addressed-tasks.js';
 import type { BannedInstance } from './problems/banned-instances.js';
 import type { LateJobs, LateJobsQuery } from './problems/late-jobs.js';
 import type { QueueFlow, QueueFlowsQuery } from './problems/queue-flows.js';
+import type { HeldJobs, HeldJobsQuery } from './problems/held-jobs.js';
 import type { DeadlockedInstances, DeadlocksQuery } from './problems/deadlocked-instances.js';
 import type { FinishedJob, LastFinishedJobsQuery } from './problems/last-finished-jobs.js';
 import type { RetriedJobs } from './problems/retried-jobs.js';
@@ -170,6 +171,7 @@ export interface Queries {
   readonly 'banned-instances': QueryType<ProblemGroupsQuery, readonly BannedInstance[]>;
   readonly 'late-jobs': QueryType<LateJobsQuery, readonly LateJobs[]>;
   readonly 'queue-flows': QueryType<QueueFlowsQuery, readonly QueueFlow[]>;
+  readonly 'held-jobs': QueryType<HeldJobsQuery, readonly HeldJobs[]>;
   readonly 'last-finished-jobs': QueryType<LastFinishedJobsQuery, readonly FinishedJob[]>;
   readonly 'deadlocked-instances': QueryType<DeadlocksQuery, readonly DeadlockedInstances[]>;
   readonly 'retried-jobs': QueryType<ProblemGroupsQuery, readonly RetriedJobs[]>;

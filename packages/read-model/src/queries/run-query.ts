@@ -5,6 +5,7 @@ import { ADDRESSED_TASKS } from './problems/addressed-tasks.js';
 import { BANNED_INSTANCES } from './problems/banned-instances.js';
 import { LATE_JOBS } from './problems/late-jobs.js';
 import { QUEUE_FLOWS } from './problems/queue-flows.js';
+import { HELD_JOBS } from './problems/held-jobs.js';
 import { DEADLOCKED_INSTANCES } from './problems/deadlocked-instances.js';
 import { LAST_FINISHED_JOBS } from './problems/last-finished-jobs.js';
 import { RETRIED_JOBS } from './problems/retried-jobs.js';
@@ -136,6 +137,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'banned-instances': BANNED_INSTANCES,
   'late-jobs': LATE_JOBS,
   'queue-flows': QUEUE_FLOWS,
+  'held-jobs': HELD_JOBS,
   'last-finished-jobs': LAST_FINISHED_JOBS,
   'deadlocked-instances': DEADLOCKED_INSTANCES,
   'retried-jobs': RETRIED_JOBS,

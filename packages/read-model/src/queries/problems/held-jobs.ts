@@ -1,0 +1,36 @@
+/** Counts the jobs that wait under a pause or a limit, and how many have lately joined and left each queue. Only embedding programs ask. */
+import { IS_COMPLETED_JOB, IS_RUNNABLE_JOB, JobPhase } from '../../entities/jobs/row.js';
+import { canRun, IS_PAUSED, IS_RESTRICTED, JOB_COLUMNS, JOB_JOINS, type JobGroup } from './job-group.js';
+import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js';
+
+export interface HeldJobsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
+  /** By the engine's clock. */
+  readonly sinceMs: number;
+}
+
+/** The queue has grown by about `joined - left` since `sinceMs`. */
+export interface HeldJobs extends JobGroup {
+  readonly isPaused: number;
+  readonly newestMs: number;
+  /** The waiting jobs that were created since then. */
+  readonly joined: number;
+  /** The older jobs that have been completed since then. */
+  readonly left: number;
+}
+
+export const HELD_JOBS = problemGroupsQuery<HeldJobs, HeldJobsQuery>(
+  (database, { sinceMs, limit }, visible) =>
+    database
+      .prepare<HeldJobs>(
+        `SELECT ${JOB_COLUMNS}, count, oldestMs, newestMs, joined, ${IS_PAUSED} AS isPaused,
+         (SELECT count(*) FROM jobs INDEXED BY completedJobs
+          WHERE ${IS_COMPLETED_JOB} AND type = j.type AND endedMs >= ?1 AND element = j.element AND createdMs < ?1) AS "left"
+       FROM (
+         SELECT type, element, count(*) AS count, min(createdMs) AS oldestMs, max(createdMs) AS newestMs, sum(createdMs >= ?1) AS joined
+         FROM jobs INDEXED BY runnableJobs WHERE ${IS_RUNNABLE_JOB} AND phase = ${JobPhase.WAITING} AND ${canRun(database)}
+           AND type IN (SELECT id FROM jobPolicies JOIN names ON name = jobType WHERE isRestricting)
+         GROUP BY 1, 2) j
+       ${JOB_JOINS} WHERE ${IS_RESTRICTED} AND ${visible.sql} ORDER BY count DESC LIMIT ?`,
+      )
+      .all(sinceMs, ...visible.parameters, limit),
+);
