@@ -72,7 +72,9 @@ function spawnNode(args, env) {
   });
   const program = new Program(child);
   const failure = (code) =>
-    new Error(`${args.join(' ')} has ended with ${child.signalCode ?? `code ${code}`}:\n${program.log.slice(-10_000)}`);
+    new Error(
+      `${args.join(' ')} has ended with ${child.signalCode ?? `code ${code}`}:\n${program.log.slice(-10_000)}`,
+    );
   return { child, program, failure };
 }
 
