@@ -451,13 +451,14 @@ export class ReplicatedPartition {
       ? this.#successors.best(replicas.electable, runtime.monotonicMs())
       : undefined;
     const leadershipTransfer = this.#role === 'resigned' ? this.#leadershipTransfer : undefined;
+    const transfer = this.#options.transfer?.();
     return {
       partitionId: log.partitionId,
       role: this.#role,
       epoch: this.#epoch,
       entry: this.#writer?.confirmed?.entry ?? this.#entry,
       isCaughtUp: this.#isCaughtUp,
-      transfer: this.#options.transfer?.(),
+      ...(transfer === undefined ? {} : { transfer }),
       ...(replicas.ownState === 'ACTIVE' ? {} : { change: replicas.ownState }),
       ...pausable?.pauses(),
       ...(successor === undefined ? {} : { successor }),
