@@ -11,6 +11,7 @@ import { parentPort, receiveMessageOnPort, workerData, type MessagePort } from '
 import { messageOf } from '@grevy/protocol/message-of';
 import { readHeader } from './checkpoint-header.js';
 import { openEnvironment, type Environment } from './environment.js';
+import { seedFreeList } from './free-list.js';
 import { WriteTransaction } from './write-transaction.js';
 import type { WriterReply, WriterRequest, WriterSetup } from './writer-protocol.js';
 
@@ -52,6 +53,7 @@ class CheckpointWorker {
   #serveCheckpoint(dropsIndexes: boolean): WriterReply {
     let reply: WriterReply = { type: 'aborted' };
     try {
+      seedFreeList(this.#environment);
       this.#environment.transactionSync(() => {
         if (this.#writeCheckpoint(dropsIndexes)) {
           reply = { type: 'committed' };
