@@ -10,7 +10,7 @@ beforeAll(async () => {
   server = await startEmbeddedApi({
     partitionCount: 1,
     maskedVariables: ['iban'],
-    settings: { maskedVariables: ['iban'] },
+    settings: { keepsHiddenValues: true },
   });
 });
 afterAll(() => server.stop());

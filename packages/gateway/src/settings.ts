@@ -38,8 +38,8 @@ export interface GatewaySettings {
   readonly identityData?: IdentityDataSettings | undefined;
   /** The budget of an expression that a caller has evaluated, as for those of the engine. */
   readonly expressionTimeoutMs?: number | undefined;
-  /** The names that the REST API masks. Their placeholders can come back over gRPC too. */
-  readonly maskedVariables?: readonly string[] | undefined;
+  /** Whether `"(hidden)"` keeps the stored value also over gRPC. It is on if `grevy.rest.maskedVariables` is set. */
+  readonly keepsHiddenValues?: boolean | undefined;
   /** Where the values of `camunda.secrets.NAME` are. */
   readonly secrets?: SecretSettings | undefined;
   /** Those of the exporter of traces; with them, jobs have the custom header `traceparent`. */

@@ -21,7 +21,6 @@ export function parseVariables(given: GivenVariables): JsonDocument {
 /** Without masks, the placeholder is an ordinary string. */
 export function hasMaskedValues(variables: JsonDocument, access: Access, settings: GatewaySettings): boolean {
   return (
-    [settings, access].some(({ maskedVariables = [] }) => maskedVariables.length > 0) &&
-    hasPlaceholder(variables)
+    (settings.keepsHiddenValues === true || access.maskedVariables.length > 0) && hasPlaceholder(variables)
   );
 }

@@ -214,7 +214,9 @@ export class BrokerBackend implements ServedBackend {
         this.options.cluster.settings.tls.certificateChainPath,
       );
     const clusterId = gateway?.settings?.clusterId;
-    const maskedVariables = this.options.rest?.maskedVariables ?? gateway?.settings?.maskedVariables;
+    // A broker without the REST API knows only that some variables are masked, so its log hides all values.
+    const maskedVariables =
+      this.options.rest?.maskedVariables ?? (gateway?.settings?.keepsHiddenValues === true ? ['*'] : []);
     const { broker } = await this.#engine.start(
       { clusterId, version, advertisedHost, advertisedPort, cluster, exporters: this.#exporters() },
       (context) => this.#startReadModel({ ...context, maskedVariables }),

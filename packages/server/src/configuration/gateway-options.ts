@@ -51,7 +51,7 @@ export function gatewayOptions(configuration: Configuration): ConfiguredGateway 
       clusterId:
         configuration.value(SETTINGS['zeebe.broker.cluster.clusterId']) ?? clusterName(configuration),
       maxMessageSizeBytes: configuration.value(SETTINGS['zeebe.broker.network.maxMessageSize']),
-      ...(maskedVariables.length > 0 && { maskedVariables }),
+      ...(maskedVariables.length > 0 && { keepsHiddenValues: true }),
       multiTenancyEnabled: checksTenants(configuration),
       authentication: authentication(configuration),
       identityData: identityDataSettings(configuration, authentication(configuration)),
