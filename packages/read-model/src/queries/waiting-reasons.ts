@@ -19,7 +19,7 @@ import type { IncidentRow } from '../entities/incidents/row.js';
 import { JobPhase, type JobRow, priorityOfJob } from '../entities/jobs/row.js';
 import type { BannedInstanceRow, SuspendedInstanceRow } from '../entities/process-instances/row.js';
 import { JoinModels } from '../entities/sequence-flows/join-models.js';
-import { waitingTokens } from '../entities/sequence-flows/joins.js';
+import { waitingTokens } from '../entities/sequence-flows/waiting-tokens.js';
 import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';

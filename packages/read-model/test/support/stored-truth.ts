@@ -1,6 +1,6 @@
 // The same as engine-truth.ts, from the tables of the read model; and the counters against the rows that they count.
 import { BPMN_ELEMENT_TYPES, ERROR_TYPES, type Key, keyToText } from '@grevy/protocol';
-import { waitingTokens } from '../../src/entities/sequence-flows/joins.js';
+import { waitingTokens } from '../../src/entities/sequence-flows/waiting-tokens.js';
 import { durationBucket } from '../../src/storage/duration-buckets.js';
 import { HOURLY_COUNT_ROWS } from '../../src/storage/hourly-count-rows.js';
 import type { Database, SqlRow } from '../../src/storage/sqlite.js';

@@ -1,6 +1,6 @@
 /** Finds the deadlocks in a file that a release before 1.4 has written. */
-import { setImmediate } from 'node:timers/promises';
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { SCOPES_PER_DEADLOCK_SCAN } from '../../limits.js';
 import type { Database } from '../../storage/sqlite.js';
 import { ACTIVE } from '../../storage/states.js';
@@ -16,6 +16,8 @@ const WAITING_SCOPES = [
     ORDER BY s.key LIMIT ${SCOPES_PER_DEADLOCK_SCAN}`,
 );
 
+const nextTurn = () => new Promise<void>((resolve) => SYSTEM_RUNTIME.defer(resolve));
+
 /** To be called before anybody reads or writes the partition's rows. */
 export async function completeDeadlocks(database: Database, partitionId: number): Promise<void> {
   const unscanned = 'SELECT 1 FROM partitions WHERE id = ? AND deadlocksPosition <> position';
@@ -25,7 +27,7 @@ export async function completeDeadlocks(database: Database, partitionId: number)
   const check = new ScopeCheck(database);
   for (const query of WAITING_SCOPES) {
     const select = database.prepare<WaitingScope>(query);
-    for (let after: number | undefined = firstKey; after !== undefined; await setImmediate()) {
+    for (let after: number | undefined = firstKey; after !== undefined; await nextTurn()) {
       const scopes: readonly WaitingScope[] = select.all(after, lastKey);
       inTransaction(database, () => scopes.forEach((scope) => check.run(scope)));
       after = scopes.at(-1)?.key;

@@ -6,7 +6,7 @@ import type { Database, Statement } from '../../storage/sqlite.js';
 import { ACTIVE } from '../../storage/states.js';
 import type { ElementRow } from '../process-definitions/row.js';
 import type { ResourceRow } from '../resources/row.js';
-import { waitingTokens } from '../sequence-flows/joins.js';
+import { waitingTokens } from '../sequence-flows/waiting-tokens.js';
 import { deadlockedJoins } from './deadlocked-joins.js';
 import { flowGraphOf, type GraphNode } from './flow-graph.js';
 

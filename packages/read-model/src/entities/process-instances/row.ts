@@ -30,7 +30,7 @@ export interface ProcessInstanceRow {
   incidents: number;
   /** 1 if `incidents` has ever been above 0. */
   hadIncident: number;
-  /** The tokens that wait at joins, as `sequence-flows/joins.ts` describes them. */
+  /** The tokens that wait at joins, as `sequence-flows/waiting-tokens.ts` describes them. */
   tokens: string | null;
   /** A JSON list; null for none. */
   readonly tags: string | null;

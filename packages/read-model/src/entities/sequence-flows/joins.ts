@@ -1,21 +1,8 @@
-/**
- * Keeps track of the tokens that wait at joining gateways. The column `tokens` of their scope is a JSON object with the number of
- * tokens by the id of their flow, or null if no token waits.
- */
+/** Keeps track of the tokens that wait at joining gateways. */
 import type { Tables } from '../../projection/tables.js';
 import type { ElementInstanceRow } from '../element-instances/row.js';
 import type { ProcessInstanceRow } from '../process-instances/row.js';
-
-export function waitingTokens(tokens: string | null): ReadonlyMap<number, number> {
-  if (tokens === null) return new Map();
-  const counts = JSON.parse(tokens) as Record<string, number>;
-  return new Map(Object.entries(counts).map(([flow, count]) => [Number(flow), count]));
-}
-
-/** The value of the column `tokens`. */
-export function textOf(tokens: ReadonlyMap<number, number>): string | null {
-  return tokens.size === 0 ? null : JSON.stringify(Object.fromEntries(tokens));
-}
+import { textOf, waitingTokens } from './waiting-tokens.js';
 
 export function tokenArrived(tables: Tables, scopeKey: number, definition: number, flow: number): void {
   if (!tables.joins.of(definition).gatewayBehind.has(flow)) return;

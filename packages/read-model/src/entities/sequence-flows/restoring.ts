@@ -4,7 +4,7 @@ import { currentId } from '../../restoring/older-file/merge-statements.js';
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { RunningElement } from '../../restoring/running-state.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
-import { textOf } from './joins.js';
+import { textOf } from './waiting-tokens.js';
 import type { SequenceFlowTables } from './row.js';
 
 const OLDER_POSITION = `(SELECT position FROM older.partitions WHERE id = o.instance / ${KEYS_PER_PARTITION})`;
