@@ -301,3 +301,12 @@ describe('a failed completion', () => {
     expect(scene.fail().refusalOf(NEW)).toContain("'payee' as it was submitted");
   });
 });
+
+it.each(['8.3.0', '8.9.0'])(
+  'does not give a failed item the value of a completed one that has moved (%s)',
+  (platform) => {
+    const scene = new Scene(task(`${LOOP} ${IBAN}`), payees('paid', 'wrong'), platform).finish().fail();
+    expect(scene.refusalOf(payees('right', 'paid'))).toContain("'payee'");
+    expect(scene.retry(payees('paid', 'right')).inputs).toMatchObject([{ iban: 'right' }]);
+  },
+);

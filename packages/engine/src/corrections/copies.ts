@@ -11,7 +11,7 @@ import {
 } from '@grevy/feel';
 import { type JsonText, secretReferenceOf } from '@grevy/protocol';
 import { camundaOfScope } from '../behaviours/variables/camunda-variable.js';
-import { evaluationContextOf } from '../behaviours/variables/expressions.js';
+import { evaluationContextOf, variablesOf } from '../behaviours/variables/expressions.js';
 import { resultText } from '../behaviours/variables/result-text.js';
 import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
@@ -72,6 +72,7 @@ export function targetsOf(scope: ElementContext, mapping: VariableMapping | unde
 interface Collection {
   readonly list: FeelValue | undefined;
   texts?: ReadonlySet<JsonText | undefined>;
+  displaced?: ReadonlySet<JsonText | undefined>;
 }
 
 /** The items of a loop share the lookups of its body, so a correction evaluates the collection once for all of them. */
@@ -93,10 +94,12 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
     const item = list[state.instanceOf(scope.key).loopCounter - 1];
     if (textOf(scope, item) === current) return item;
     collection.texts ??= new Set(list.map((other) => textOf(scope, other)));
+    collection.displaced ??= displacedItems(scope, inputCollection.compiled, list);
     // After items were removed or reordered, the position may hold the item of another instance, which would be processed twice.
     const mayHaveMoved =
       list.length !== state.instanceOf(scope.value.flowScopeKey).loopCardinality ||
-      collection.texts.has(current);
+      collection.texts.has(current) ||
+      collection.displaced.has(textOf(scope, item));
     return mayHaveMoved ? undefined : item;
   };
   return [
@@ -108,6 +111,17 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
       compute,
     },
   ];
+}
+
+/** The items of the stored collection whose positions hold other values in the corrected list. */
+function displacedItems(
+  scope: ElementContext,
+  collection: FeelExpression,
+  corrected: readonly FeelValue[],
+): ReadonlySet<JsonText | undefined> {
+  const stored = valueOf(scope, collection, variablesOf(scope.processing, scope.value.flowScopeKey));
+  const texts = stored !== undefined && isList(stored) ? stored.map((item) => textOf(scope, item)) : [];
+  return new Set(texts.filter((text, index) => text !== textOf(scope, corrected[index])));
 }
 
 export function valueOf(
