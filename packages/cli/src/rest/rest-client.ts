@@ -8,6 +8,15 @@ import { CommandFailure } from '../terminal/failure.js';
 
 export type Method = RestRequest['method'];
 
+/** A server's timers do not keep the process alive, so a command would exit with status 0 while it pauses before a retry. */
+const FOREGROUND_RUNTIME: typeof SYSTEM_RUNTIME = {
+  ...SYSTEM_RUNTIME,
+  after(delayMs, callback) {
+    const timer = setTimeout(callback, delayMs);
+    return { cancel: () => clearTimeout(timer) };
+  },
+};
+
 /** The server refused a request; `code` is the one that it gives, as in `NOT_FOUND`. */
 export class RestFailure extends CommandFailure {
   override readonly name = 'RestFailure';
@@ -83,7 +92,7 @@ export class RestClient {
       hasWarned = true;
       return true;
     };
-    return longPoll({ timeoutMs, send, isEmpty, shouldRetry }, SYSTEM_RUNTIME).catch((error: unknown) => {
+    return longPoll({ timeoutMs, send, isEmpty, shouldRetry }, FOREGROUND_RUNTIME).catch((error: unknown) => {
       throw error instanceof GatewayError ? failureWithoutResponse(transport.root, error) : error;
     });
   }
