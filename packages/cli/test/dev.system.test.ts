@@ -100,6 +100,24 @@ describe('grevy dev', { timeout: 180_000 }, () => {
     await printed(/p, version 1, 1 instance .*warning: .*job type 'old'[^]*Deployed process p, version 2/);
   });
 
+  it('masks the messages that it prints', async () => {
+    const { printed } = startProject({
+      'config/application.yaml': 'grevy.rest.maskedVariables: [iban]',
+      'models/p.bpmn': modelToXml(
+        'process p\ns: startEvent\nt: serviceTask type=t in.x="=assert(1, false, iban)"\nf: s -> t',
+      ),
+    });
+    const [, address] = await printed(/gRPC\): (127.0.0.1:\d+)\n[^]*Ctrl-C/);
+    const starter = new GrevyClient({ address });
+    await starter
+      .createProcessInstance({ bpmnProcessId: 'p', variables: { iban: 'DE0212030000' } })
+      .finally(() => starter.close());
+
+    const [line] = await printed(/1 incident at 't'.*\n/);
+    expect(line).toContain('(hidden)');
+    expect(line).not.toContain('DE02');
+  });
+
   it('releases the jobs of the worker that it restarts, and not those of another program', async () => {
     let finish;
     const other = client.openWorker({

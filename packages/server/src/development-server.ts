@@ -5,7 +5,7 @@ import { deployResources, type DeployResources } from '@grevy/gateway/commands/d
 import { releaseJobs } from '@grevy/gateway/commands/recover-jobs';
 import { readScheduleState } from '@grevy/gateway/commands/schedules';
 import type { RunningServer } from '@grevy/gateway/model-check/release/running-server';
-import { DEFAULT_TENANT_ID, type DeploymentValue, FULL_ACCESS } from '@grevy/protocol';
+import { type Access, DEFAULT_TENANT_ID, type DeploymentValue, FULL_ACCESS } from '@grevy/protocol';
 import type { Filter, Query, ReadModel } from '@grevy/read-model';
 import { boundModels, formModel, type RestApiOptions } from '@grevy/rest';
 import { MAX_LISTED_PROBLEMS, MAX_PROBLEM_GROUPS, MAX_PROBLEM_LAG_MS } from './limits.js';
@@ -25,6 +25,7 @@ export class DevelopmentServer {
     readonly running: Server,
     private readonly api: RestApiOptions,
     private readonly readModel: ReadModel,
+    private readonly maskedVariables: readonly string[],
   ) {}
 
   static async start(options: ServerOptions): Promise<DevelopmentServer> {
@@ -33,7 +34,8 @@ export class DevelopmentServer {
     const gateway = { ...options.gateway, processes: 1 };
     const running = await startListening({ ...options, gateway }, (api) => served.push(api));
     const [api] = served;
-    if (api?.readModel !== undefined) return new DevelopmentServer(running, api, api.readModel);
+    if (api?.readModel !== undefined)
+      return new DevelopmentServer(running, api, api.readModel, options.rest?.maskedVariables ?? []);
     await running.stop();
     throw new Error('The settings switch off the REST API or the read model, and grevy dev needs both.');
   }
@@ -67,7 +69,7 @@ export class DevelopmentServer {
   }
 
   problems(): Promise<ProblemList> {
-    return this.api.listProblems(this.readModel, FULL_ACCESS);
+    return this.api.listProblems(this.readModel, this.#maskedAccess);
   }
 
   async polledJobTypes(): Promise<ReadonlySet<string>> {
@@ -87,7 +89,7 @@ export class DevelopmentServer {
       page: { kind: 'offset', from: 0, limit: MAX_LISTED_PROBLEMS },
       maxTotal: MAX_LISTED_PROBLEMS,
     };
-    return (await this.readModel.search('jobs', query, FULL_ACCESS)).items;
+    return (await this.readModel.search('jobs', query, this.#maskedAccess)).items;
   }
 
   /** Releases the active jobs of workers that have gone. A stream or a poll that is still open belongs to another program. */
@@ -106,6 +108,11 @@ export class DevelopmentServer {
       else released += await releaseJobs.execute({ worker, jobType }, OWNER, gateway);
     }
     return { released, kept };
+  }
+
+  /** Error messages are printed, so they are masked like those in the server's log. */
+  get #maskedAccess(): Access {
+    return { ...FULL_ACCESS, maskedVariables: this.maskedVariables };
   }
 
   async #catchUp(): Promise<void> {
