@@ -1,6 +1,6 @@
 // The modules that a server and a standalone gateway load at their start, as the built packages import them.
 import { readFileSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
@@ -22,10 +22,14 @@ function fileOf(name: string, importer: string): string | undefined {
   if (own === undefined) return undefined;
   const directory = own.replace(/^exporter-(?!api$)/, 'exporters/');
   const manifest = JSON.parse(readFileSync(`${PACKAGES}${directory}/package.json`, 'utf8')) as Manifest;
-  const entry = manifest.exports[`.${rest}`] ?? manifest.exports[`.${dirname(rest)}/*`];
+  const pattern =
+    Object.keys(manifest.exports).find(
+      (key) => key.endsWith('*') && `.${rest}`.startsWith(key.slice(0, -1)),
+    ) ?? '';
+  const entry = manifest.exports[`.${rest}`] ?? manifest.exports[pattern];
   if (entry === undefined) throw new Error(`${name} is not exported.`);
   const file = ('import' in entry ? entry.import : entry).default;
-  return resolve(PACKAGES, directory, file.replace('*', basename(rest)));
+  return resolve(PACKAGES, directory, file.replace('*', `.${rest}`.slice(pattern.length - 1)));
 }
 
 /** Adds a file, all that it imports when it is loaded, and the packages of others among that. */

@@ -111,7 +111,18 @@ describe('a command on the data of a stopped server', () => {
     await restore({ backupId: '7', data: 'here' });
     expect(loadConfiguration.mock.lastCall[0].flags).toEqual({ '--data': 'here' });
     expect(server.restoreBackup.mock.calls).toEqual([
-      [{ ...DATA, backupId: 7, partitionCount: 3, clusterId: 'c', cluster, lowestKeyCounter: 500, report }],
+      [
+        {
+          ...DATA,
+          backupId: 7,
+          partitionCount: 3,
+          clusterId: 'c',
+          cluster,
+          lowestKeyCounter: 500,
+          report,
+          onProgress: expect.any(Function),
+        },
+      ],
     ]);
     expect(lines).toEqual([containing(text)]);
   });
@@ -143,7 +154,17 @@ describe('a command on the data of a stopped server', () => {
     });
     await restoreHistory({ backupId: '7' });
     expect(server.restoreHistory.mock.calls).toEqual([
-      [{ ...DATA, backupId: 7, readModel: {}, partitionCount: 1, isReplica, report }],
+      [
+        {
+          ...DATA,
+          backupId: 7,
+          readModel: {},
+          partitionCount: 1,
+          isReplica,
+          report,
+          onProgress: expect.any(Function),
+        },
+      ],
     ]);
     expect(lines).toEqual(texts.map(containing));
   });
@@ -165,7 +186,15 @@ describe('a command on the data of a stopped server', () => {
     });
     await verifyBackup(backupId?.toString(), {});
     expect(server.verifyBackup.mock.calls).toEqual([
-      [{ backupId, backups: DATA.backups, partitionCount: 1 }],
+      [
+        {
+          backupId,
+          backups: DATA.backups,
+          dataDirectory: '/data',
+          partitionCount: 1,
+          onProgress: expect.any(Function),
+        },
+      ],
     ]);
     expect(lines).toEqual([
       'Backup 7 can be restored: 1 partition(s), 2 document(s).',

@@ -67,7 +67,10 @@ it('keeps overlapping images while the file is changed, shrunk, checkpointed and
     () => write(1 + below(60), String(seed).repeat(below(90))),
     () => database.exec(`DELETE FROM notes WHERE id > ${below(30)}; PRAGMA incremental_vacuum`),
     () => database.exec('PRAGMA wal_checkpoint(TRUNCATE)'),
-    () => query.exec((isQuerying = !isQuerying) ? 'BEGIN; SELECT count(*) FROM notes' : 'COMMIT'),
+    () => {
+      isQuerying = !isQuerying;
+      query.exec(isQuerying ? 'BEGIN; SELECT count(*) FROM notes' : 'COMMIT');
+    },
     () => pinned.checkpoint(),
   ];
   const expected = Array.from({ length: 10 }, (_, id) => {

@@ -13,6 +13,7 @@ const WHOLE_VALUE = 'The value has just been read in full.';
 
 /** By the file below `src`: the fields of responses to which it gives an empty literal. */
 const EMPTY_LITERALS = {
+  'bound-models.ts': { links: 'A form links to no other file.' },
   'case-erasure.ts': { batchOperationKey: EMPTY_CASE },
   'change-notifications.ts': { 'processDefinitionKeys processInstanceKeys': NO_RESPONSE },
   'cluster-status.ts': { 'brokers change partitions replicationFactor': EMPTY_CASE },
@@ -51,7 +52,7 @@ const EMPTY_LITERALS = {
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
   'requests/own-requests.ts': { nextCursor: 'The last page has no next one.' },
   'rows.ts': { hasMoreTotalItems: EXACT_COUNT },
-  'sign-in/claim-sources.ts': { values: NO_RESPONSE },
+  'sign-in/claim-sources.ts': { 'isComplete values': NO_RESPONSE },
   'sign-in/issuer-sessions.ts': { value: NO_RESPONSE },
   'whole-values.ts': { isTruncated: WHOLE_VALUE },
 };

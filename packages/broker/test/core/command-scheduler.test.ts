@@ -157,14 +157,14 @@ it.each(['a follower', 'a restart from a checkpoint'])(
 
 it('runs a long loop at the pace of a slow history, and still completes it', () => {
   const RECORDS_PER_MS = 3;
-  let partitions;
-  const historyPosition = () =>
-    Math.min((partitions?.at.monotonicMs ?? 0) * RECORDS_PER_MS, partitions?.cores[0].lastPosition ?? 0);
+  let historyPosition = () => 0;
   const model = OTHERS.replace('items: task', 'items: task loop.sequential=true');
-  partitions = new SteppedPartitions(model, {
+  const partitions = new SteppedPartitions(model, {
     limits,
-    settings: { flowControl: undefined, historyPosition },
+    settings: { flowControl: undefined, historyPosition: () => historyPosition() },
   });
+  historyPosition = () =>
+    Math.min(partitions.at.monotonicMs * RECORDS_PER_MS, partitions.cores[0].lastPosition);
   partitions.batchMs = 30;
   partitions.create('large', { count: 9_000 });
   const [core] = partitions.cores;

@@ -325,7 +325,7 @@ function changing(program: Command, name: string, summary: string): Command {
     .option(
       '--refresh <name>',
       'compute this input or loop item again; can be repeated',
-      (name: string, names: readonly string[] = []) => [...names, name],
+      (name: string, names: readonly string[] | undefined) => [...(names ?? []), name],
     )
     .option('--dry-run', 'only show what would be done')
     .option('--yes', 'do not ask for confirmation')
