@@ -170,7 +170,10 @@ const withSteadyActivity = (text: string) =>
     .replace(/,?\{"name":"[^"]*","activeJobs":0,[^}]*\}|"isPolling":\w+/g, '')
     .replaceAll('"workers":[,', '"workers":[');
 const summary = (visits: readonly Visit[]) =>
-  visits.map(({ request, status, text }) => `${request} ${status} ${withSteadyActivity(text)}`);
+  visits.map(
+    ({ request, status, text }) =>
+      `${request} ${status} ${withSteadyActivity(text).replace(/"now":"[^"]+"/, '')}`,
+  );
 
 /** Opens an event stream; `text` grows until the stream ends. */
 async function listen(api: Api, headers: Headers, path = '/grevy/events') {

@@ -192,8 +192,11 @@ describe('a caller with just the permission that is named', WALK, () => {
   it('reads what an administrator reads', async () => {
     // Commands without an instance, such as deployments, are shown only to those who may read every process.
     const reads = READS.filter(({ path }) => path !== '/grevy/commands' && path !== '/grevy/audit-groups');
-    // Waiting times grow between two requests.
-    const withoutDurations = (each) => ({ ...each, text: each.text.replace(/(?<=Ms":)\d+/g, '0') });
+    // The clock and the waiting times advance between two requests.
+    const withoutDurations = (each) => ({
+      ...each,
+      text: each.text.replace(/(?<=Ms":)\d+|(?<="now":")[^"]+/g, '0'),
+    });
     for (const operation of reads) {
       // The read model may still be catching up between the two requests.
       await vi.waitFor(

@@ -433,7 +433,7 @@ async function* inSlices(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
   }
 }
 
-/** A read model whose exporter was given up also lacks what the log has dropped since. */
+/** A read model that cannot be written also lacks what the log has dropped since. */
 function missingInBackup(progress: Progress, firstPosition: number) {
   const { position: fromPosition, recordTimeMs: fromMs, gaps = [] } = progress;
   if (firstPosition <= fromPosition + 1) return missingHistoryOf([progress]);
