@@ -1,4 +1,4 @@
-/** The progress of a transfer on standard error: a bar on a terminal, and elsewhere a plain line at intervals. */
+/** The progress of a transfer: a bar on a terminal, and elsewhere a plain line at intervals. */
 import type { WriteStream } from 'node:tty';
 import { formatProgress } from '@grevy/protocol';
 import { PROGRESS_BAR } from '../limits.js';

@@ -1,5 +1,5 @@
 /**
- * One line of progress for a person: at the bottom of a terminal, on standard error, gone when the work is done.
+ * One line of progress for a person: at the bottom of a terminal, on standard error by default, gone when the work is done.
  *
  * Invariant: nothing is written where there is no terminal, so that no program ever reads it.
  */

@@ -12,7 +12,7 @@ export interface RestoreCommandOptions extends StoppedServerOptions {
 export async function restore({ backupId, ...server }: RestoreCommandOptions): Promise<void> {
   const id = backupIdOf(backupId);
   const { dataDirectory, backups, partitionCount = 1, cluster, gateway, broker } = restoreSettings(server);
-  const bar = new ProgressBar(`Restoring backup ${id}`, true);
+  const bar = new ProgressBar(`Restoring backup ${id}`, true, process.stdout);
   const report = (text: string): void => bar.interrupted(() => console.log(text));
   const clusterId = gateway?.settings?.clusterId;
   const options = {
