@@ -1,5 +1,5 @@
 /** The oracle of the list of problems: after a quiet time it counts what cannot go on and nothing else, so a healthy run lists nothing. */
-import { keyToText, USER_TASK_JOB_TYPE } from '@grevy/protocol';
+import { type JobValue, keyToText, USER_TASK_JOB_TYPE } from '@grevy/protocol';
 import { rowsOf } from '../engine-rows.js';
 import { type Oracle, Violation } from '../oracle.js';
 import { ADMINISTRATOR, type Json, type Product } from '../product.js';
@@ -12,6 +12,8 @@ import { itemIn, itemsIn, textIn } from './searches/item.js';
 
 /** Longer than the manual lets a job be held while others wait. */
 const QUIET_MS = 7 * 3_600_000;
+/** Longer than the period over which the pace of a queue is measured. */
+const PACE_MS = 61 * 60_000;
 
 export function problemsOracle(product: Product, random: () => number): Oracle {
   const call = (operation: string, body?: Json) =>
@@ -24,13 +26,14 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
         await call('POST /jobs/activation', { ...poll, type: value.type, tenantIds: [value.tenantId] });
       }
       const before = new Set(waitingJobs(product).map(({ key }) => key));
+      await product.advance(QUIET_MS - PACE_MS);
       const firstRecord = product.records.length;
-      await product.advance(QUIET_MS);
-      // A queue from which a timer has just canceled jobs is shrinking.
+      await product.advance(PACE_MS);
+      // The manual counts a recent cancellation as progress of the queue, as when a boundary timer has fired.
       const shrinking = product.records
         .slice(firstRecord)
-        .flatMap((record) =>
-          record.valueType === 'JOB' && record.intent === 'CANCELED' ? record.value.type : [],
+        .flatMap(({ valueType, intent, value }) =>
+          valueType === 'JOB' && intent === 'CANCELED' ? queueOf(value) : [],
         );
       const list = itemIn((await call('GET /grevy/problems')).body);
       const check = (kinds: readonly string[], min: number, max = min): void => {
@@ -45,7 +48,7 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
       const waiting = waitingJobs(product);
       check(
         ['unserved-jobs', 'growing-backlogs'],
-        waiting.filter(({ key, value }) => before.has(key) && !shrinking.includes(value.type)).length,
+        waiting.filter(({ key, value }) => before.has(key) && !shrinking.includes(queueOf(value))).length,
         waiting.length,
       );
       check(['incidents', 'stopped-loops'], rowsOf(product, (state) => state.incidents).length);
@@ -54,6 +57,10 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
       check(['banned-instances', 'inbound-connectors', 'server'], 0);
     },
   };
+}
+
+function queueOf({ tenantId, type }: JobValue): string {
+  return `${tenantId} ${type}`;
 }
 
 function waitingJobs(product: Product) {
