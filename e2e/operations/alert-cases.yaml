@@ -27,6 +27,13 @@ tests:
         values: 0+100x60
       - series: zeebe_dropped_request_count_total{job="grevy", instance="a", partition="1"}
         values: 0+1x19 20+50x40
+      # A bulk that runs at the pace of the history is no overload.
+      - series: zeebe_received_request_count_total{job="bulk", instance="a", partition="1"}
+        values: 0+100x60
+      - series: zeebe_dropped_request_count_total{job="bulk", instance="a", partition="1"}
+        values: 0+50x60
+      - series: grevy_shed_starts_seconds{job="bulk", instance="a", partition="1", reason="history"}
+        values: 0+60x60
       - series: zeebe_log_appender_commit_latency_bucket{job="grevy", instance="a", partition="1", le="0.05"}
         values: 0+10x19 200x40
       - series: zeebe_log_appender_commit_latency_bucket{job="grevy", instance="a", partition="1", le="1"}

@@ -46,7 +46,8 @@ groups:
       - alert: GrevyBackPressure
         expr: >-
           sum by (namespace, job, partition) (rate(zeebe_dropped_request_count_total[5m])) / sum by
-          (namespace, job, partition) (rate(zeebe_received_request_count_total[5m])) > 0.05
+          (namespace, job, partition) (rate(zeebe_received_request_count_total[5m])) > 0.05 unless on
+          (namespace, job, partition) last_over_time(grevy_shed_starts_seconds{reason="history"}[5m])
         for: 10m
         labels: { severity: warning }
         annotations:

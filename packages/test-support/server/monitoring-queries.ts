@@ -12,8 +12,12 @@ export const PANEL_QUERIES = DASHBOARD.panels.flatMap(({ targets = [] }) => targ
 
 /** Prometheus adds them. */
 const OF_PROMETHEUS = ['up', 'namespace', 'job', 'instance'];
-/** Only a server with the export to PostgreSQL or with TLS has these, and the tests of those features read them. */
-const OPTIONAL = ['grevy_postgresql_blocked', 'grevy_certificate_overdue_timestamp_seconds'];
+/** Only a server with the export to PostgreSQL, with TLS or under overload has these, and the tests of those features read them. */
+const OPTIONAL = [
+  'grevy_postgresql_blocked',
+  'grevy_certificate_overdue_timestamp_seconds',
+  'grevy_shed_starts_seconds',
+];
 const KEYWORDS = ['and', 'or', 'unless', 'bool', 'offset', 'sum', 'avg', 'min', 'max', 'count'];
 const LABEL_LIST = /\b(?:by|on|without|ignoring|group_left|group_right) \(([^)]*)\)/g;
 /** The match ignores these labels because only its left side has them. */
