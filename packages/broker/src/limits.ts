@@ -64,16 +64,16 @@ export const TOLERATED_BACKLOG = 300;
 /** Each interval without congestion multiplies the room for further quick jobs by this factor. */
 export const BACKLOG_RELIEF_FACTOR = 4;
 
-/** When the lag of the read model is congestion (spec 15 §7). The numbers of records are for all partitions together. */
+/** A load that lasts longer, or has more starts on all partitions together, is a bulk load (spec 15 §7). */
+export const BURST = { durationMs: 5_000, starts: 5_000 } as const;
+
+/** When the lag of the read model is congestion (spec 15 §7). */
 export const HISTORY_LAG = {
   /** The lag at which a bulk load is held. */
   targetMs: 1_000,
-  /** A larger lag may grow for this long or by this many records, which is about 5,000 starts, before it is congestion. */
-  lastingMs: 5_000,
-  burstRecords: 150_000,
   /** Above the target, the partition writes this share of the read model's rate, so that the lag shrinks. */
   admittedShare: 0.5,
-  /** Starts may always write at this rate, which is about 50 starts a second. */
+  /** Starts may always write at this rate on all partitions together, which is about 50 starts a second. */
   ordinaryRecordsPerMs: 1.5,
   /** Heavy processes also wait while this many long loops are unfinished. */
   postponedChains: 8,

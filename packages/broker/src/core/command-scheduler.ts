@@ -35,6 +35,7 @@ export class CommandScheduler {
   readonly #remedies = new Fifo<Chain>();
   readonly #others = new Fifo<Chain>();
   #remedyCommands = 0;
+  #queuedFollowUps = 0;
   /** Steps that the main queue may take before a postponed command is next. */
   #leadSteps = 0;
   #isPostponedRunning = false;
@@ -59,6 +60,10 @@ export class CommandScheduler {
   /** The main queue, whose commands are processed before a new command. */
   get queued(): Pick<Fifo<LoggedCommand>, 'length' | 'first' | 'last'> {
     return this.#queue;
+  }
+
+  get queuedFollowUps(): number {
+    return this.#queuedFollowUps;
   }
 
   get postponed(): Pick<PostponedCommands, 'size' | 'oldestPosition'> {
@@ -95,6 +100,7 @@ export class CommandScheduler {
     if (last?.loggedMs !== undefined)
       invariant(command.record.position > last.record.position, 'Commands must be queued in log order');
     this.#queue.push(command);
+    if (command.record.sourceRecordPosition >= 0) this.#queuedFollowUps += 1;
     if (command.chain.isRemedy) this.#remedyCommands += 1;
   }
 
@@ -102,13 +108,13 @@ export class CommandScheduler {
   next(monotonicMs: number, onlyRemedies: boolean): LoggedCommand | undefined {
     if (this.restMs(monotonicMs) === 0) this.#restsUntilMs = undefined;
     for (let first = this.#queue.first; first && this.#isToBePostponed(first); first = this.#queue.first) {
-      this.#queue.shift();
+      this.#shift();
       this.#postpone(first);
     }
     const isDue = this.hasPostponedWork && (this.#queue.length === 0 || this.#leadSteps <= 0);
     const postponed = isDue ? this.#nextPostponed(onlyRemedies) : undefined;
     this.#isPostponedRunning = postponed !== undefined;
-    const command = postponed ?? this.#queue.shift();
+    const command = postponed ?? this.#shift();
     if (command?.chain.isRemedy === true) this.#remedyCommands -= 1;
     return command;
   }
@@ -123,7 +129,13 @@ export class CommandScheduler {
 
   clear(): void {
     for (const each of [this.#queue, this.#queuesOfChains, this.#remedies, this.#others]) each.clear();
-    this.#remedyCommands = 0;
+    this.#remedyCommands = this.#queuedFollowUps = 0;
+  }
+
+  #shift(): LoggedCommand | undefined {
+    const command = this.#queue.shift();
+    if (command !== undefined && command.record.sourceRecordPosition >= 0) this.#queuedFollowUps -= 1;
+    return command;
   }
 
   #isToBePostponed({ record, chain, keepsPlace }: LoggedCommand): boolean {

@@ -131,6 +131,7 @@ export class PartitionCore {
         historyPosition: historyPosition?.(),
         partitionCount: currentPartitionCount(engine),
         postponedChains: this.#logged.postponedChains,
+        queuedFollowUps: this.#logged.queuedFollowUps,
       }),
     );
     this.#skippedCommands = new Set(skippedCommands);

@@ -28,6 +28,8 @@ interface InFlight {
 export interface PartitionLoad extends HistoryReading {
   /** The large chains that have postponed commands (ADR 266). */
   readonly postponedChains: number;
+  /** The follow-up commands that are processed before a new command. */
+  readonly queuedFollowUps: number;
 }
 
 export class CommandLimiter {
@@ -106,6 +108,7 @@ export class CommandLimiter {
     if ((share.inFlight += 1) === 1) this.#startingProcesses += 1;
     if (share.isHeavy) this.#lastHeavyStartMs = monotonicMs;
     share.addWork(1);
+    this.#history.started();
   }
 
   /** Commands have waited for a turn, or for its end, during this time. */
@@ -164,12 +167,19 @@ export class CommandLimiter {
   #reasonToShed({ isHeavy, inFlight }: Share, limit: number, monotonicMs: number): ShedReason | undefined {
     if (isHeavy && this.#waitsForHistory(monotonicMs)) return 'history';
     const yieldsToOthers = this.#isFixed || this.#congestion.isCongested;
-    const used = yieldsToOthers ? this.#inFlight.size : this.#counts.new;
+    const used =
+      (yieldsToOthers ? this.#inFlight.size : this.#counts.new) + (isHeavy ? this.#countedFollowUps : 0);
     // Beyond the limit, a quiet process still gets an equal part of it, and a heavy one a single place.
     const ownPlaces = isHeavy ? 1 : limit / this.#startingProcesses;
     if (used >= limit && inFlight >= ownPlaces) return 'limit';
     const mayPause = isHeavy && monotonicMs - this.#lastHeavyStartMs < MAX_START_PAUSE_MS;
     return mayPause && inFlight >= this.#backlog.room ? 'backlog' : undefined;
+  }
+
+  /** A start gets its response before the items of its loop have run, and every later command waits for those items. */
+  get #countedFollowUps(): number {
+    const isBulkLoad = this.#history.isCongested || this.#congestion.outlastsBurst;
+    return isBulkLoad && !this.#isFixed ? this.readLoad().queuedFollowUps : 0;
   }
 
   /** Accepted loops wait for the history too, and have to finish before further ones start. */

@@ -6,7 +6,7 @@
  *  2. During congestion, the backlog returns to the records that the read model writes in `HISTORY_LAG.targetMs`.
  */
 import { MIN_SKIPPED_POSITIONS } from '@grevy/protocol';
-import { HISTORY_LAG, MAX_START_PAUSE_MS } from '../limits.js';
+import { BURST, HISTORY_LAG, MAX_START_PAUSE_MS } from '../limits.js';
 import { LeakyBucket } from './leaky-bucket.js';
 
 export interface HistoryReading {
@@ -30,8 +30,10 @@ export class HistoryBacklog {
   #lastProgress: { readonly position: number; readonly atMs: number } | undefined;
   /** A moving average. It keeps its value during a long transaction, so that waiting starts go on moving. */
   #recordsPerMs = 0;
-  readonly #allRecords = new LeakyBucket(MAX_START_PAUSE_MS, HISTORY_LAG.lastingMs);
-  readonly #recordsOfStarts = new LeakyBucket(MAX_START_PAUSE_MS, HISTORY_LAG.lastingMs);
+  /** The starts since the backlog was last at its lowest. */
+  #starts = 0;
+  readonly #allRecords = new LeakyBucket(MAX_START_PAUSE_MS, BURST.durationMs);
+  readonly #recordsOfStarts = new LeakyBucket(MAX_START_PAUSE_MS, BURST.durationMs);
 
   get isCongested(): boolean {
     return this.#phase.name === 'congested';
@@ -40,6 +42,10 @@ export class HistoryBacklog {
   /** Whether heavy processes have to wait. Shedding a few starts would not help if timers or workers cause the backlog. */
   get isFull(): boolean {
     return this.isCongested && this.#allRecords.isExceeded && this.#recordsOfStarts.isExceeded;
+  }
+
+  started(): void {
+    this.#starts += 1;
   }
 
   written(records: number, isOfStart: boolean): void {
@@ -81,13 +87,14 @@ export class HistoryBacklog {
     const phase = this.#phase;
     if (phase.name === 'congested') return phase;
     if (backlog <= this.#targetRecords) return LEVEL;
-    if (phase.name === 'level' || backlog <= phase.lowest)
+    if (phase.name === 'level' || backlog <= phase.lowest) {
+      this.#starts = 0;
       return { name: 'behind', sinceMs: monotonicMs, lowest: backlog, peak: backlog };
+    }
     if (backlog <= phase.peak) return phase;
-    const growth = backlog - phase.lowest;
-    const isLasting = monotonicMs - phase.sinceMs >= HISTORY_LAG.lastingMs && growth > this.#targetRecords;
-    const exceedsBurst = growth > HISTORY_LAG.burstRecords / partitionCount;
-    return isLasting || exceedsBurst
+    const exceedsBurst =
+      monotonicMs - phase.sinceMs >= BURST.durationMs || this.#starts > BURST.starts / partitionCount;
+    return exceedsBurst && backlog - phase.lowest > this.#targetRecords
       ? { name: 'congested', lastFullMs: monotonicMs }
       : { ...phase, peak: backlog };
   }
@@ -97,7 +104,7 @@ export class HistoryBacklog {
     this.#recordsOfStarts.leak(HISTORY_LAG.ordinaryRecordsPerMs / partitionCount, monotonicMs);
     if (backlog <= this.#targetRecords) this.#allRecords.clear();
     if (this.#phase.name !== 'congested') return;
-    if (monotonicMs - this.#phase.lastFullMs >= HISTORY_LAG.lastingMs) this.#phase = LEVEL;
+    if (monotonicMs - this.#phase.lastFullMs >= BURST.durationMs) this.#phase = LEVEL;
     else if (this.isFull) this.#phase = { name: 'congested', lastFullMs: monotonicMs };
   }
 }

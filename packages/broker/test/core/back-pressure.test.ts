@@ -40,8 +40,12 @@ const { state } = partitions.cores[0].engine;
 const JOB = partitions.records.find(({ valueType }) => valueType === 'JOB').value;
 const RECORDS_OF_CALLED = partitions.records.filter(({ value }) => value.bpmnProcessId === 'called');
 
-function limiterOf(settings) {
-  const limiter = new CommandLimiter(settings, state, () => ({ logPosition: 0, partitionCount: 1 }));
+function limiterOf(settings, queuedFollowUps = 0) {
+  const limiter = new CommandLimiter(settings, state, () => ({
+    logPosition: 0,
+    partitionCount: 1,
+    queuedFollowUps,
+  }));
   let [lastId, committedId] = [0, 0];
   return {
     limiter,
@@ -214,4 +218,17 @@ describe('half a minute of more starts than a worker can finish', () => {
     const startsAt = (atMs) => (atMs < DURATION_MS - 5_000 ? 150 : 5);
     expect(run({ startsAt }).reported).toEqual([]);
   });
+});
+
+it.each([
+  ['a burst of starts passes', 3, 16],
+  ['a lasting load has one start in flight', 7, 1],
+])('while the items of loops queue, %s', (_, seconds, accepted) => {
+  const { limiter, offer } = limiterOf(DEFAULT_FLOW_CONTROL, 2_000);
+  for (let atMs = 0; atMs < seconds * 1_000; atMs += 100) {
+    limiter.queued(atMs, atMs + 100);
+    limiter.batchWritten(START, RECORDS_OF_CALLED);
+  }
+  expect(offer(START, 16, seconds * 1_000)).toBe(accepted);
+  expect(offer(QUIET_START, 5, seconds * 1_000)).toBe(5);
 });

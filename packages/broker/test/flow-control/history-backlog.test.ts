@@ -33,6 +33,7 @@ function run({
       if (backlog.isFull) shed += 1;
       else {
         accepted += 1;
+        backlog.started();
         write(recordsPerStart, true);
       }
       observe();
@@ -61,6 +62,10 @@ test('the lag that a pause has left shrinks during a bulk load', () => {
 
 test.each([
   ['a burst on top of most of the pace', { starts: (second) => (second < 1 ? 4_000 : 800) }],
+  [
+    'a burst of starts with many variables',
+    { starts: (second) => (second < 4 ? 1_000 : 0), recordsPerStart: 120 },
+  ],
   ['bursts of 5,000 starts', { starts: (second) => (second % 20 < 1 ? 5_000 : 15) }],
   [
     'most of the pace after a pause',
