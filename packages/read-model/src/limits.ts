@@ -21,6 +21,9 @@ export const MASKED_PREFIX_LENGTH = 16;
 /** Process instances whose variables one query keeps in memory for masking. */
 export const MAX_KEPT_INSTANCE_MASKS = 100;
 
+/** Rows in which a search by an exact text checks whether that text is hidden. Each check reads all variables of an instance. */
+export const MAX_CHECKED_EXACT_MATCHES = 50;
+
 /** Milliseconds after which a change is written although no query has needed it. */
 export const MAX_WRITE_DELAY_MS = 1_000;
 

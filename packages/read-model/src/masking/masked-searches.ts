@@ -3,7 +3,7 @@
  * with many searches.
  */
 import { ENTITIES } from '../entities/entities.js';
-import { MAX_PAGE_SIZE } from '../limits.js';
+import { MAX_CHECKED_EXACT_MATCHES, MAX_PAGE_SIZE } from '../limits.js';
 import {
   type Comparison,
   type EntityKind,
@@ -23,22 +23,31 @@ import type { Masking } from './masking.js';
 interface SearchedTexts {
   /** Identifies the rows that a condition must skip. */
   readonly keyField: string;
-  readonly within: EntityMasking['textsWithin'];
+  readonly within: NonNullable<EntityMasking['textsWithin']>;
   /** Whether the texts are variables, of which the process instance's own variable hides the local ones. */
   readonly prefersOwnVariable?: boolean;
 }
 
+const EXACT_OPERATORS: ReadonlySet<Comparison['operator']> = new Set(['$eq', '$neq', '$in', '$notIn']);
+
 /**
  * Changes a filter so that a text is found only by its visible part.
+ * @param required conditions that every result meets, so that no other row has to be checked
  * @throws QueryError for a condition on a masked variable
  */
-export async function maskedFilter(kind: EntityKind, filter: Filter, masking: Masking): Promise<Filter> {
+export async function maskedFilter(
+  kind: EntityKind,
+  filter: Filter,
+  masking: Masking,
+  required: readonly Filter[] = [],
+): Promise<Filter> {
   switch (filter.kind) {
     case 'all':
     case 'any': {
+      const narrowed = [...required, ...conditionsWithoutTexts(kind, filter)];
       // Each condition may read a page of texts, so the conditions are checked one after the other.
       const filters: Filter[] = [];
-      for (const each of filter.filters) filters.push(await maskedFilter(kind, each, masking));
+      for (const each of filter.filters) filters.push(await maskedFilter(kind, each, masking, narrowed));
       return { ...filter, filters };
     }
     case 'variable': {
@@ -65,11 +74,19 @@ export async function maskedFilter(kind: EntityKind, filter: Filter, masking: Ma
         keyField,
         masking: { searchedTexts, textsWithin },
       } = ENTITIES[kind];
-      return searchedTexts.includes(filter.field)
-        ? withoutHiddenMatches(kind, filter, filter, { keyField, within: textsWithin }, masking)
-        : filter;
+      if (!searchedTexts.includes(filter.field)) return filter;
+      const within = textsWithin ?? { kind, filter: { kind: 'all', filters: required } };
+      return withoutHiddenMatches(kind, filter, filter, { keyField, within }, masking);
     }
   }
+}
+
+/** The conditions on plain fields that every match of a filter meets. Masking changes none of them. */
+function conditionsWithoutTexts(kind: EntityKind, filter: Filter): readonly Filter[] {
+  if (filter.kind === 'all') return filter.filters.flatMap((each) => conditionsWithoutTexts(kind, each));
+  return filter.kind === 'field' && !ENTITIES[kind].masking.searchedTexts.includes(filter.field)
+    ? [filter]
+    : [];
 }
 
 function maskedVariable(name: string): QueryError {
@@ -84,15 +101,20 @@ async function withoutHiddenMatches(
   texts: SearchedTexts,
   masking: Masking,
 ): Promise<Filter> {
-  // Searches by the whole value of a variable are frequent and match many rows, and they can only confirm a guess.
-  const isChecked = field === 'value' ? comparison.operator === '$like' : comparison.operator !== '$exists';
-  if (!isChecked) return filter;
+  if (!isChecked(kind, field, comparison)) return filter;
   const positive = positiveOf(comparison);
   const value = await keysMatchedByHiddenText(kind, texts, field, positive, masking);
   if (value.length === 0) return filter;
   return positive === comparison
     ? { kind: 'all', filters: [filter, condition(texts.keyField, { operator: '$notIn', value })] }
     : { kind: 'any', filters: [filter, condition(texts.keyField, { operator: '$in', value })] };
+}
+
+/** Searches by the whole value of a variable, or by whom a task is for, are frequent, and they can only confirm a guess. */
+function isChecked(kind: EntityKind, field: string, { operator }: Comparison): boolean {
+  if (field === 'value') return operator === '$like';
+  if (EXACT_OPERATORS.has(operator)) return ENTITIES[kind].masking.findsExactTexts !== true;
+  return operator !== '$exists';
 }
 
 /** @throws QueryError for a sort by texts that may repeat a masked value, or for a search by such values */
@@ -109,7 +131,10 @@ export function checkQuery(kind: EntityKind, { filter, sort }: Query, masked: Ma
   }
 }
 
-/** Reads only one page. A guess that matches more rows is too vague to reveal anything about one of them. */
+/**
+ * Reads only one page. A pattern that matches more rows is too vague to reveal anything about one of them, and an exact text that
+ * many rows have, such as the name of a message, is not checked at all.
+ */
 async function keysMatchedByHiddenText(
   kind: EntityKind,
   { keyField, within, prefersOwnVariable = false }: SearchedTexts,
@@ -117,11 +142,14 @@ async function keysMatchedByHiddenText(
   comparison: Comparison,
   masking: Masking,
 ): Promise<readonly string[]> {
-  const { items }: Page = await masking.unmasked.search(within?.kind ?? kind, {
-    filter: { kind: 'all', filters: [condition(field, comparison), ...(within ? [within.filter] : [])] },
+  const isExact = EXACT_OPERATORS.has(comparison.operator);
+  const { items }: Page = await masking.unmasked.search(within.kind, {
+    filter: { kind: 'all', filters: [condition(field, comparison), within.filter] },
     sort: [],
-    page: { kind: 'offset', from: 0, limit: MAX_PAGE_SIZE },
+    page: { kind: 'offset', from: 0, limit: isExact ? MAX_CHECKED_EXACT_MATCHES + 1 : MAX_PAGE_SIZE },
+    maxTotal: 0,
   });
+  if (isExact && items.length > MAX_CHECKED_EXACT_MATCHES) return [];
   const shown = await masking.ofEach(items, (row) => row.processInstanceKey);
   // A condition on a list is met by any of its items.
   const shownField = ENTITIES[kind].lists?.[field] ?? field;

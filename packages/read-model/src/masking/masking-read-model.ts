@@ -2,8 +2,8 @@
  * The queries of a read model, without the values of the variables that the caller's `Access` masks. Every read model extends
  * this class, so none can ignore the masks.
  *
- * Invariant: no result shows such a value, under its own name or repeated elsewhere, and no filter or sort on a masked
- * variable or on a text that repeats it tells anything about it.
+ * Invariant: no result shows such a value, under its own name or repeated elsewhere, and no filter or sort spells one
+ * out. A search by the whole of a text that repeats the value can at most confirm a guess.
  */
 import type { RowOf, WholeRowOf } from '@grevy/api';
 import { type Access, withAllPermissions, withoutMasks } from '@grevy/protocol';
