@@ -88,3 +88,28 @@ it('deletes a document that was uploaded for a removed instance after a day', as
 
   expect(await survivors(documents, true)).toEqual([false, true]);
 });
+
+it('looks for the document of a released reference once, also if a controlled clock has dated it ahead', async () => {
+  const store = new DocumentStore('local', new MemoryStorage(), SYSTEM_RUNTIME);
+  vi.spyOn(store.storage, 'list').mockResolvedValue(['an-entry']);
+  const read = vi.spyOn(store.storage, 'read');
+  const releasedMs = Date.now() + 30 * 86_400_000;
+  const released = (holder) => ({ holder, document: `d${holder}`, proof: '', releasedMs, isErased: 0 });
+  const references = [released(2), released(3)];
+  const ask = async (_name, { after }) => (after.holder === undefined ? references : []);
+  const history = {
+    readModel: { ask, reached: async () => true },
+    isResponsible: () => true,
+    logEnds: async () => ({ partitionCount: 1, partitions: [{ partitionId: 1, position: 1 }] }),
+  };
+  const sweep = new CaseDocumentSweep({ stores: [store] }, history, SYSTEM_RUNTIME, true);
+  const run = () => sweep.run(false, new AbortController().signal);
+
+  await run();
+  await run();
+  // A pinned clock gives later releases the same time, so a new one can come first.
+  references.unshift(released(1));
+  await run();
+
+  expect(read.mock.calls.map(([, name]) => name)).toEqual(['d2', 'd3', 'd1']);
+});

@@ -13,7 +13,7 @@ import {
 } from '@grevy/read-model';
 import { CaseDocuments, distinctStores, type DocumentStores, uploadsFor } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { CASE_SWEEP_OVERLAP_MS, MISSING_INSTANCE_GRACE_MS } from '../limits.js';
+import { CASE_SWEEP_OVERLAP_MS, DOCUMENT_SWEEP_PERIOD_MS, MISSING_INSTANCE_GRACE_MS } from '../limits.js';
 
 export interface CaseHistory {
   readonly readModel: ReadModel;
@@ -25,6 +25,11 @@ export interface CaseHistory {
 export class CaseDocumentSweep {
   #releasedSinceMs = 1;
   #hasSeenDocuments = false;
+  /**
+   * When to examine a reference again that the next sweep will read again. A controlled clock dates references days ahead, and
+   * each sweep reads them until the machine's clock has caught up.
+   */
+  #dueTimes = new Map<string, number>();
 
   constructor(
     private readonly stores: DocumentStores,
@@ -39,6 +44,8 @@ export class CaseDocumentSweep {
     const startedMs = SYSTEM_RUNTIME.now();
     const documents = new CaseDocuments(this.stores, readModel, this.clock.now());
     const isOnlyErased = !this.deletesWithHistory;
+    const nextSinceMs = startedMs - CASE_SWEEP_OVERLAP_MS;
+    const dueTimes = new Map<string, number>();
     for (const { partitionId } of (await this.#catchUp()).partitions) {
       let after: ReleasedReferencesQuery['after'] | undefined = { releasedMs: this.#releasedSinceMs };
       while (after !== undefined && !stopped.aborted) {
@@ -47,11 +54,13 @@ export class CaseDocumentSweep {
           { partitionId, after, isOnlyErased },
           FULL_ACCESS,
         );
-        await this.#delete(documents, page);
+        for (const [reference, dueMs] of await this.#examine(documents, page))
+          if ((reference.releasedMs ?? 0) >= nextSinceMs) dueTimes.set(idOf(reference), dueMs);
         after = page.at(-1);
       }
     }
-    this.#releasedSinceMs = startedMs - CASE_SWEEP_OVERLAP_MS;
+    this.#releasedSinceMs = nextSinceMs;
+    this.#dueTimes = dueTimes;
     if (isOnlyErased || !isFullSweep) return;
     // No variable needs to refer to a document that was uploaded for an instance.
     const owners = [...(await documents.uploads()).keys()];
@@ -63,11 +72,32 @@ export class CaseDocumentSweep {
     );
   }
 
-  async #delete(documents: CaseDocuments, references: readonly DocumentReference[]): Promise<void> {
+  /** Deletes the documents of the references that are due. @returns when each reference is due next, by the monotonic clock */
+  async #examine(
+    documents: CaseDocuments,
+    references: readonly DocumentReference[],
+  ): Promise<ReadonlyMap<DocumentReference, number>> {
+    const nowMs = SYSTEM_RUNTIME.monotonicMs();
+    const dueTimes = new Map(references.map((each) => [each, this.#dueTimes.get(idOf(each)) ?? nowMs]));
+    const due = [...dueTimes].filter(([, dueMs]) => dueMs <= nowMs).map(([reference]) => reference);
+    const holders = await this.#delete(documents, due);
+    // A document that was found may have been kept for a holder that only the queried replica still had.
+    for (const each of due)
+      dueTimes.set(each, holders.has(each.holder) ? nowMs + DOCUMENT_SWEEP_PERIOD_MS : Infinity);
+    return dueTimes;
+  }
+
+  /** @returns the holders whose documents were found */
+  async #delete(
+    documents: CaseDocuments,
+    references: readonly DocumentReference[],
+  ): Promise<ReadonlySet<number>> {
     const { own } = await documents.find(references);
-    if (own.length === 0) return;
-    await this.#catchUp();
-    await documents.deleteUnreferenced(own);
+    if (own.length > 0) {
+      await this.#catchUp();
+      await documents.deleteUnreferenced(own);
+    }
+    return new Set(own.flatMap(({ holders }) => holders));
   }
 
   /** @throws unless every partition has a leader, and its history is current */
@@ -83,4 +113,8 @@ export class CaseDocumentSweep {
       this.#hasSeenDocuments ||= (await storage.list('entries')).length > 0;
     return this.#hasSeenDocuments;
   }
+}
+
+function idOf({ holder, document, proof, releasedMs, isErased }: DocumentReference): string {
+  return [holder, document, proof, releasedMs, isErased].join();
 }
