@@ -21,6 +21,13 @@ export const MASKED_PREFIX_LENGTH = 16;
 /** Process instances whose variables one query keeps in memory for masking. */
 export const MAX_KEPT_INSTANCE_MASKS = 100;
 
+/** Up to this many masked values, a text is searched for each of them in turn. */
+export const MAX_SEPARATELY_SEARCHED_VALUES = 16;
+
+/** Deployed files whose constants a query thread keeps for masking, and the size up to which it keeps those of a file. */
+export const MAX_KEPT_MODEL_SOURCES = 64;
+export const MAX_KEPT_MODEL_BYTES = 256 * 1024;
+
 /** Rows in which a search by an exact text checks whether that text is hidden. Each check reads all variables of an instance. */
 export const MAX_CHECKED_EXACT_MATCHES = 50;
 

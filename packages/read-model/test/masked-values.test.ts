@@ -27,7 +27,7 @@ it.each([
 });
 
 it('hides a value only outside of the independent texts', () => {
-  const values = new MaskedValues(['["Lisbon","Conference in Lisboa"]'], ['Conference in Lisbon']);
+  const values = new MaskedValues(['["Lisbon","Conference in Lisboa"]'], () => ['Conference in Lisbon']);
   expect(values.hideIn('Lisbon: Conference in Lisbon, Lisbon')).toBe(
     '(hidden): Conference in Lisbon, (hidden)',
   );

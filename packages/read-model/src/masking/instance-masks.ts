@@ -1,5 +1,4 @@
 /** Reads the masked values of process instances, and the independent texts that those values must not hide (ADR 149). */
-import { inflateRawSync } from 'node:zlib';
 import { estimatedBytes } from '@grevy/runtime/memory';
 import type { RemovedCallerRow } from '../entities/variables/row.js';
 import { type WrittenValue, writtenValuesOf } from '../entities/variables/written-values.js';
@@ -59,11 +58,10 @@ const PEOPLE = `${TREE} SELECT username AS name FROM instanceStarters WHERE inst
 export class InstanceMasks {
   readonly #values = remembering((key) => {
     // The mask is kept with the object that is built from it, whose private fields `estimatedBytes` cannot see.
-    const mask = this.of(key);
-    return {
-      mask,
-      built: mask.isTooLarge ? UNKNOWN_VALUES : new MaskedValues(mask.values, mask.independentTexts),
-    };
+    const mask = this.of(key, false);
+    // If the independent texts are too large, every repetition is hidden.
+    const built = new MaskedValues(mask.values, () => this.of(key).independentTexts ?? []);
+    return { mask, built: mask.isTooLarge ? UNKNOWN_VALUES : built };
   });
   readonly #instance = remembering((key) => this.#readInstance(key));
   readonly #hierarchy = remembering((root) => this.#readHierarchy(root));
@@ -79,16 +77,16 @@ export class InstanceMasks {
     return this.#values(key).built;
   }
 
-  of(key: number): InstanceMask {
+  of(key: number, withIndependentTexts = true): InstanceMask {
     try {
-      return this.#readMask(key);
+      return this.#readMask(key, withIndependentTexts);
     } catch (error) {
       if (error instanceof ResultTooLargeError) return TOO_LARGE_MASK;
       throw error;
     }
   }
 
-  #readMask(key: number): InstanceMask {
+  #readMask(key: number, withIndependentTexts: boolean): InstanceMask {
     const chain = this.#withCallers(key);
     const top = chain.at(-1);
     if (top === undefined) return { values: [] };
@@ -96,17 +94,21 @@ export class InstanceMasks {
     const passed = top.parent === null ? [] : top.written.filter(({ isInitial }) => isInitial === 1);
     const masked = [...chain.flatMap((each) => each.masked), ...passed, ...this.#thrownValues(top.root)];
     const values = distinctValues(masked);
-    if (values.length === 0) return { values };
+    if (values.length === 0 || !withIndependentTexts) return { values };
 
     const { constants, computedNames, textsOfPeople } = this.#hierarchy(top.root);
-    const written = chain.flatMap((each) => each.written);
+    const finder = finderOf(values);
+    // An escape in a JSON text can disguise a value.
+    const written = chain
+      .flatMap((each) => each.written)
+      .filter(({ value }) => finder.mayBeIn(value) || value.includes('\\'));
     const ofVariables = independentTextsIn(written, this.names, values, new Set(computedNames));
     // A constant that the model itself puts into a masked variable is meant to be hidden.
-    const fromOutside = distinctValues(masked.filter(({ origin }) => origin !== 'process'));
+    const fromOutside = finderOf(distinctValues(masked.filter(({ origin }) => origin !== 'process')));
     return {
       values,
       independentTexts: [
-        ...containing([...ofVariables, ...textsOfPeople], values),
+        ...containing([...ofVariables, ...textsOfPeople], finder),
         ...containing(constants, fromOutside),
       ],
     };
@@ -173,7 +175,7 @@ export class InstanceMasks {
     const row = this.database
       .prepare<{ content: Uint8Array }>('SELECT content FROM resources WHERE key = ?')
       .get(key);
-    return row && modelSourcesOf(inflateRawSync(row.content), this.names);
+    return row && modelSourcesOf(row.content, this.names);
   }
 }
 
@@ -181,10 +183,12 @@ function distinctValues(written: readonly WrittenValue[]): readonly string[] {
   return [...new Set(written.map(({ value }) => value))];
 }
 
-function containing(texts: readonly string[], jsonValues: readonly string[]): readonly string[] {
-  if (texts.length === 0) return [];
-  const finder = new TextFinder(jsonValues.flatMap(scalarsIn));
-  return [...new Set(texts)].filter((text) => finder.isIn(text));
+function finderOf(jsonValues: readonly string[]): TextFinder {
+  return new TextFinder(jsonValues.flatMap(scalarsIn));
+}
+
+function containing(texts: readonly string[], finder: TextFinder): readonly string[] {
+  return [...new Set(texts.filter((text) => finder.isIn(text)))];
 }
 
 function remembering<Value>(read: (key: number) => Value): (key: number) => Value {

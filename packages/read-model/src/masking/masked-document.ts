@@ -11,7 +11,7 @@ export function maskedDocument(variables: JsonDocument, maskedVariables: readonl
   const masked = entries.flatMap(([name, json]) => names.valuesIn(name, json));
   // The document does not say who has written a value, and the writer may have read the masked ones, as a worker has.
   const written = entries.map(([name, value]) => ({ name, value, origin: 'worker', isInitial: 0 }) as const);
-  const values = new MaskedValues(masked, independentTextsIn(written, names, masked));
+  const values = new MaskedValues(masked, () => independentTextsIn(written, names, masked));
   return documentFromEntries(
     entries.map(([name, json]) => [
       name,

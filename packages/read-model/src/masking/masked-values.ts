@@ -8,15 +8,17 @@ import { type Span, TextFinder } from './text-finder.js';
 
 export class MaskedValues {
   readonly #masked: TextFinder;
-  readonly #independent: TextFinder;
+  readonly #readIndependentTexts: () => readonly string[];
+  #independent: TextFinder | undefined;
 
   /**
    * @param jsonTexts whole values, or their beginnings
-   * @param independentTexts the texts that contain such a value without being a copy of it (ADR 149)
+   * @param readIndependentTexts gives the texts that contain such a value without being a copy of it (ADR 149). They take longer to
+   * read than the values, so they are read only when a text contains a value.
    */
-  constructor(jsonTexts: readonly string[], independentTexts: readonly string[] = []) {
+  constructor(jsonTexts: readonly string[], readIndependentTexts: () => readonly string[] = () => []) {
     this.#masked = new TextFinder(jsonTexts.flatMap(scalarsIn));
-    this.#independent = new TextFinder([HIDDEN_TEXT, ...independentTexts]);
+    this.#readIndependentTexts = readIndependentTexts;
   }
 
   /** The text with a placeholder wherever it repeats one of the values. */
@@ -43,6 +45,8 @@ export class MaskedValues {
   }
 
   *#copiesIn(text: string): Generator<Span> {
+    if (!this.#masked.isIn(text)) return;
+    this.#independent ??= new TextFinder([HIDDEN_TEXT, ...this.#readIndependentTexts()]);
     const independent = this.#independent.spansIn(text);
     let around: Span | undefined = [0, 0];
     for (const [from, until] of this.#masked.spansIn(text)) {

@@ -85,8 +85,12 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
     const reader: UnmaskedReader = {
       search: (kind, query) => this.search(kind, query, unmasked),
       find: (kind, key) => this.find(kind, key, unmasked),
-      maskedValues: (processInstanceKeys) =>
-        this.ask('variable-values', { processInstanceKeys, namePattern: names.pattern.source }, unmasked),
+      maskedValues: (processInstanceKeys, onlyValues) =>
+        this.ask(
+          'variable-values',
+          { processInstanceKeys, onlyValues, namePattern: names.pattern.source },
+          unmasked,
+        ),
       decisionFile: async (key) =>
         (await this.ask('definition-resource', { kind: 'decision-definitions', key }, unmasked))?.content ??
         '',

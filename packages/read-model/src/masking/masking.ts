@@ -29,9 +29,13 @@ const JSON_FIELDS: ReadonlySet<string> = new Set(['value', 'result', 'inputValue
 export interface UnmaskedReader {
   search<Kind extends EntityKind>(kind: Kind, query: Query): Promise<Page<RowOf<Kind>>>;
   find<Kind extends EntityKind>(kind: Kind, key: string): Promise<WholeRowOf<Kind> | undefined>;
-  /** Every value that a masked variable has had in these instances, as JSON text. */
+  /**
+   * Every value that a masked variable has had in these instances, as JSON text.
+   * @param onlyValues whether the independent texts may be left out
+   */
   maskedValues(
     processInstanceKeys: readonly string[],
+    onlyValues: boolean,
   ): Promise<readonly (InstanceMask & { readonly processInstanceKey: string })[]>;
   /** The DMN file of a decision; empty if there is none. */
   decisionFile(decisionDefinitionKey: string): Promise<string>;
@@ -45,17 +49,19 @@ export class Masking {
 
   /** Each item without the masked values of its own process instance. */
   async ofEach<Item>(items: readonly Item[], instanceOf: (item: Item) => unknown): Promise<readonly Item[]> {
-    const found = await this.#valuesOf(items.map(instanceOf));
-    // The instances that one caller has started mostly have the same values, which may be many.
-    const built = new Map<string, MaskedValues>();
-    const byInstance = new Map<unknown, MaskedValues>();
-    for (const { processInstanceKey, values, independentTexts, isTooLarge } of found) {
-      const id = JSON.stringify([values, independentTexts]);
-      const masked = built.get(id) ?? new MaskedValues(values, independentTexts);
-      built.set(id, masked);
-      byInstance.set(processInstanceKey, isTooLarge ? UNKNOWN_VALUES : masked);
-    }
-    return items.map((item) => this.#without(item, byInstance.get(instanceOf(item)) ?? NO_VALUES));
+    // Few items contain a masked value, and only their instances need the independent texts.
+    const repeated = new Set<MaskedValues>();
+    const masks = masksOf(await this.#valuesOf(items.map(instanceOf), true), (mask) => repeated.add(mask));
+    const shown = items.map((item) => ({
+      item,
+      masked: this.#without(item, masks.get(instanceOf(item)) ?? NO_VALUES),
+    }));
+    const repeating = [...masks].filter(([, mask]) => repeated.has(mask)).map(([key]) => key);
+    const wholeMasks = masksOf(await this.#valuesOf(repeating));
+    return shown.map(({ item, masked }) => {
+      const whole = wholeMasks.get(instanceOf(item));
+      return whole === undefined ? masked : this.#without(item, whole);
+    });
   }
 
   /** A result without the masked values of any of these process instances. */
@@ -64,12 +70,14 @@ export class Masking {
     if (found.some(({ isTooLarge }) => isTooLarge)) return this.#without(result, UNKNOWN_VALUES);
     const values = [...new Set(found.flatMap((each) => each.values))];
     const independentTexts = found.flatMap((each) => each.independentTexts ?? []);
-    return this.#without(result, new MaskedValues(values, independentTexts));
+    return this.#without(result, new MaskedValues(values, () => independentTexts));
   }
 
-  async #valuesOf(keys: readonly unknown[]) {
+  async #valuesOf(keys: readonly unknown[], onlyValues = false) {
     const processInstanceKeys = [...new Set(keys)].filter((key) => typeof key === 'string');
-    return processInstanceKeys.length === 0 ? [] : this.unmasked.maskedValues(processInstanceKeys);
+    return processInstanceKeys.length === 0
+      ? []
+      : this.unmasked.maskedValues(processInstanceKeys, onlyValues);
   }
 
   #without<Result>(result: Result, values: MaskedValues): Result {
@@ -96,4 +104,26 @@ export class Masking {
     // Strings are replaced by strings, so the result keeps its type.
     return walk(result, false) as Result;
   }
+}
+
+/** @param onRepetition is called for a mask when it first meets a text that contains one of its values */
+function masksOf(
+  found: readonly (InstanceMask & { readonly processInstanceKey: string })[],
+  onRepetition?: (mask: MaskedValues) => void,
+): ReadonlyMap<unknown, MaskedValues> {
+  // The instances that one caller has started mostly have the same values, which may be many.
+  const built = new Map<string, MaskedValues>();
+  const byInstance = new Map<unknown, MaskedValues>();
+  for (const { processInstanceKey, values, independentTexts = [], isTooLarge } of found) {
+    const id = JSON.stringify([values, independentTexts]);
+    const mask: MaskedValues =
+      built.get(id) ??
+      new MaskedValues(values, () => {
+        onRepetition?.(mask);
+        return independentTexts;
+      });
+    built.set(id, mask);
+    byInstance.set(processInstanceKey, isTooLarge ? UNKNOWN_VALUES : mask);
+  }
+  return byInstance;
 }

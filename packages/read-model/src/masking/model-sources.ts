@@ -1,5 +1,9 @@
 /** Reads the values that a BPMN or DMN file produces by itself, and that are therefore no copies of masked variables. */
+import { createHash } from 'node:crypto';
+import { inflateRawSync } from 'node:zlib';
+import { BoundedMap } from '@grevy/runtime';
 import { parseXml, type XmlElement } from '@grevy/xml';
+import { MAX_KEPT_MODEL_BYTES, MAX_KEPT_MODEL_SOURCES } from '../limits.js';
 import { scalarsIn } from './json-tokens.js';
 import type { MaskedNames } from './masked-names.js';
 
@@ -30,7 +34,21 @@ export function namesIn(expression: string): readonly string[] {
   return [...expression.matchAll(FEEL_TOKEN)].flatMap(([, quoted, plain]) => quoted ?? plain ?? []);
 }
 
-export function modelSourcesOf(file: Uint8Array, names: MaskedNames): ModelSources {
+/** Parsing a model takes longer than masking a page of its instances. The content is the key, because a purge reuses keys. */
+const keptSources = new BoundedMap<string, ModelSources>(MAX_KEPT_MODEL_SOURCES);
+
+/** @param content the file as it is stored, compressed */
+export function modelSourcesOf(content: Uint8Array, names: MaskedNames): ModelSources {
+  const id = `${createHash('sha256').update(content).digest('base64')} ${names.pattern.source}`;
+  const kept = keptSources.get(id);
+  if (kept !== undefined) return kept;
+  const file = inflateRawSync(content);
+  const sources = readSources(file, names);
+  if (file.length <= MAX_KEPT_MODEL_BYTES) keptSources.set(id, sources);
+  return sources;
+}
+
+function readSources(file: Uint8Array, names: MaskedNames): ModelSources {
   const parsed = parseXml(file);
   const elements = parsed.ok ? [parsed.document.root] : [];
   const isComputed = new Map<string, boolean>();
@@ -44,7 +62,7 @@ export function modelSourcesOf(file: Uint8Array, names: MaskedNames): ModelSourc
     else if (ARITHMETIC.test(expression)) isComputed.set(target, true);
   }
   return {
-    constants: elements.flatMap(constantsOf),
+    constants: [...new Set(elements.flatMap(constantsOf))],
     computedNames: [...isComputed.keys()].filter((name) => isComputed.get(name) === true),
     readsCaughtErrors: elements.some(
       (element) => element.attribute('source')?.includes('caught error') === true,

@@ -1,5 +1,10 @@
 /** Finds any of many strings in a text. Messages shorten long values, so the beginning of a long string is found too. */
-import { MASKED_PREFIX_LENGTH, MAX_MASKED_WORD_LENGTH, MIN_MASKED_VALUE_LENGTH } from '../limits.js';
+import {
+  MASKED_PREFIX_LENGTH,
+  MAX_MASKED_WORD_LENGTH,
+  MAX_SEPARATELY_SEARCHED_VALUES,
+  MIN_MASKED_VALUE_LENGTH,
+} from '../limits.js';
 
 const WORD_CHARACTER = /[\p{L}\p{N}]/u;
 
@@ -32,7 +37,14 @@ export class TextFinder {
   }
 
   isIn(text: string): boolean {
-    return this.spansIn(text).next().done !== true;
+    return this.mayBeIn(text) && this.spansIn(text).next().done !== true;
+  }
+
+  /** Rules out most texts quickly: for a few strings, the built-in search is much faster than a look at each position. */
+  mayBeIn(text: string): boolean {
+    if (this.#initials.size > MAX_SEPARATELY_SEARCHED_VALUES) return true;
+    for (const initial of this.#initials) if (text.includes(initial)) return true;
+    return false;
   }
 
   /** Each span begins and ends after the previous one does, but may overlap it. */

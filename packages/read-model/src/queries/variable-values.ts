@@ -14,6 +14,8 @@ export interface VariableValuesQuery {
   readonly processInstanceKeys: readonly string[];
   /** A regular expression for the names of the variables; case does not matter. */
   readonly namePattern: string;
+  /** Leaves out the independent texts. A broker of 1.4 ignores this. */
+  readonly onlyValues?: boolean;
 }
 
 /** Instances without such variables are left out. */
@@ -37,14 +39,14 @@ export const VARIABLE_VALUES: QueryDefinition<VariableValuesQuery, readonly Vari
 
 function variableValues(
   database: Database,
-  { processInstanceKeys, namePattern }: VariableValuesQuery,
+  { processInstanceKeys, namePattern, onlyValues = false }: VariableValuesQuery,
   access: Access,
 ): readonly VariableValues[] {
   const masks = new InstanceMasks(database, MaskedNames.ofPattern(namePattern));
   let freeBytes = RESULT_LIMIT_BYTES * MASKS_RESULT_SHARE;
   return processInstanceKeys.flatMap((processInstanceKey) => {
     if (!isVisible(database, processInstanceKey, access)) return [];
-    const mask = masks.of(keyOf(processInstanceKey));
+    const mask = masks.of(keyOf(processInstanceKey), !onlyValues);
     if (mask.values.length === 0 && !mask.isTooLarge) return [];
     const bytes = estimatedBytes(mask);
     // Half stays free, so that the small masks of later instances still fit.
