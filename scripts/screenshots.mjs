@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { GrevyClient } from '@grevy/client';
+import { chromium } from 'playwright-core';
 import { freePort } from '../bench/harness/free-port.mjs';
-import { startBrowser } from '../bench/monitor/browser.mjs';
 
 const GREVY = fileURLToPath(new URL('../packages/grevy/dist/main.js', import.meta.url));
 const IMAGES = fileURLToPath(new URL('../docs/images/', import.meta.url));
@@ -195,7 +195,10 @@ const SETS = {
   cluster: [startCluster, showCluster],
 };
 const selected = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(SETS);
-const browser = await startBrowser();
+const browser = await chromium.launch({
+  executablePath: process.env.GREVY_CHROMIUM ?? '/usr/bin/chromium',
+  chromiumSandbox: process.getuid?.() !== 0,
+});
 try {
   for (const [start, show] of selected.map((name) => SETS[name])) {
     const addresses = await start();

@@ -13,11 +13,6 @@ export const BENCHMARKS = {
     quick: { ITEMS: 50, ROUNDS: 1 },
   },
   'job-policies': { file: 'engine/job-policies.mjs', quick: { WAITING: 200, CALLS: 10 } },
-  problems: {
-    file: 'read-model/problems.mjs',
-    flags: ['--expose-gc', '--single-threaded-gc'],
-    quick: { WAITING: 200 },
-  },
   feel: { file: 'feel/expressions.mjs', quick: { CALLS: 1_000 } },
   'feel-budget': {
     file: 'feel/budget.mjs',
@@ -27,7 +22,6 @@ export const BENCHMARKS = {
   dmn: { file: 'dmn/decision-table.mjs', quick: { CALLS: 20 } },
   'unit-tests': { file: 'testing/unit-tests.mjs', quick: { TESTS: 3 } },
   'save-to-deploy': { file: 'testing/save-to-deploy.mjs', quick: { SAVES: 1 } },
-  'release-dry-run': { file: 'testing/release-dry-run.mjs', quick: { VERSIONS: 2, INSTANCES: 20 } },
   calls: { file: 'gateway/calls.mjs', quick: { CALLS: 100, ROUNDS: 1 } },
   gateway: { file: 'gateway/long-polls.mjs', quick: { POLLS: 50 } },
   questions: { file: 'read-model/questions.mjs', quick: { INSTANCES: 1_000, ROUNDS: 1 } },
@@ -36,16 +30,9 @@ export const BENCHMARKS = {
     quick: { WAITS: 20, STEPS: 2, INSTANCES: 100 },
     isSlow: true,
   },
-  inbox: { file: 'read-model/inbox.mjs', quick: { TASKS: 500 } },
   'history-export': { file: 'read-model/export.mjs', quick: { INSTANCES: 400 }, isSlow: true },
   retention: { file: 'read-model/retention.mjs', quick: { INSTANCES: 200 } },
   sweep: { file: 'read-model/sweep.mjs', quick: { INSTANCES: 200 } },
-  'monitor-pages': {
-    file: 'monitor/pages.mjs',
-    quick: { INSTANCES: 2_000, ROUNDS: 1 },
-    needs: 'chromium',
-    isSlow: true,
-  },
   postgresql: {
     file: 'postgresql/export.mjs',
     quick: { SCALE: 0.02, ROUNDS: 1, MODELS: 'one-task' },
@@ -125,10 +112,8 @@ export const BENCHMARKS = {
     isSlow: true,
   },
   company: {
-    file: 'side-by-side/company.mjs',
-    quick: { PRODUCTS: 'grevy', PARTITIONS: 3, JOB_TYPES: 6, PHASE_SECONDS: 1 },
-    needs: 'micromamba',
-    isSlow: true,
+    file: 'company/company.mjs',
+    quick: { CASES: 20, GROWTH: 1, ROUNDS: 1, IDLE_SECONDS: 1 },
   },
   'last-release': {
     file: 'side-by-side/last-release.mjs',

@@ -1,4 +1,4 @@
-// The models of the side-by-side benchmark, with the variables of their instances. Except in `company`, every task has the job type `work`.
+// The models of the side-by-side benchmark, with the variables of their instances. Every task has the job type `work`.
 import { randomUUID } from 'node:crypto';
 import { halfAKilobyte, randomAmount, randomCustomer, randomNote } from '../harness/random-values.mjs';
 
@@ -9,11 +9,10 @@ export const LAST_TASK = 'last';
 export const PAYMENT_TASK = 'pay';
 export const MESSAGE_NAME = 'paid';
 
-export const ORDER_TASKS = ['check', 'reserve', PAYMENT_TASK, 'ship', LAST_TASK];
+const ORDER_TASKS = ['check', 'reserve', PAYMENT_TASK, 'ship', LAST_TASK];
 
-const taskOfType = (id, type) =>
-  `<bpmn:serviceTask id="${id}"><bpmn:extensionElements><zeebe:taskDefinition type="${type}"/></bpmn:extensionElements></bpmn:serviceTask>`;
-const task = (id) => taskOfType(id, JOB_TYPE);
+const task = (id) =>
+  `<bpmn:serviceTask id="${id}"><bpmn:extensionElements><zeebe:taskDefinition type="${JOB_TYPE}"/></bpmn:extensionElements></bpmn:serviceTask>`;
 
 const flows = (...ids) =>
   ids
@@ -38,13 +37,12 @@ const FIVE_TASKS = definitions(`<bpmn:process id="five-tasks" isExecutable="true
   ${flows('start', ...FIVE_TASK_IDS, 'end')}
 </bpmn:process>`);
 
-const orderProcess = (id, taskOf) =>
-  definitions(`<bpmn:message id="payment" name="${MESSAGE_NAME}">
+const REALISTIC = definitions(`<bpmn:message id="payment" name="${MESSAGE_NAME}">
   <bpmn:extensionElements><zeebe:subscription correlationKey="=orderId"/></bpmn:extensionElements>
 </bpmn:message>
-<bpmn:process id="${id}" isExecutable="true">
+<bpmn:process id="realistic" isExecutable="true">
   <bpmn:startEvent id="start"/>
-  ${ORDER_TASKS.map(taskOf).join('\n')}
+  ${ORDER_TASKS.map(task).join('\n')}
   <bpmn:businessRuleTask id="rate">
     <bpmn:extensionElements><zeebe:calledDecision decisionId="risk" resultVariable="risk"/></bpmn:extensionElements>
   </bpmn:businessRuleTask>
@@ -113,16 +111,10 @@ export const MODELS = {
     singleInstances: 500,
   },
   realistic: {
-    resources: { 'risk.dmn': RISK, 'order.bpmn': orderProcess('realistic', task) },
+    resources: { 'risk.dmn': RISK, 'order.bpmn': REALISTIC },
     variablesOf: orderOf,
     warmUpInstances: 4_000,
     roundInstances: 1_500,
     singleInstances: 500,
   },
-};
-
-/** The model `realistic`, with the ID of each task as its job type. */
-export const COMPANY_MODEL = {
-  resources: { 'risk.dmn': RISK, 'order.bpmn': orderProcess('company', (id) => taskOfType(id, id)) },
-  variablesOf: orderOf,
 };

@@ -44,7 +44,7 @@ function grevy(folder, profile = PROFILE) {
       const brokers = [];
       while (brokers.length < size) brokers.push(await brokerPorts());
       const server = new RunningServer(
-        { ...brokers[0], gateways: brokers },
+        brokers[0],
         brokers.map(({ managementPort }) => managementPort),
       );
       for (const [nodeId, { grpcPort, restPort, managementPort }] of brokers.entries()) {

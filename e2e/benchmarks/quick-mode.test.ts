@@ -4,7 +4,6 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { CHROMIUM } from '@grevy/test-support/browser/browser';
 import { NATS_SERVER } from '@grevy/test-support/nats/nats-program';
 import { filesBelow, readText } from '@grevy/test-support/repository/repository';
 import { hasPostgres, type PostgresServer, startPostgres } from '@grevy/test-support/servers/postgres-server';
@@ -13,7 +12,6 @@ import { BENCHMARKS } from '../../bench/harness/benchmarks.mjs';
 const RUN = fileURLToPath(new URL('../../bench/run.mjs', import.meta.url));
 const IS_RELEASE = process.env['GREVY_RELEASE_TEST'] === 'true';
 const HAS_TOOL = {
-  chromium: CHROMIUM !== undefined,
   micromamba: spawnSync('micromamba', ['--version']).status === 0,
   'nats-server': NATS_SERVER !== undefined,
   postgresql: hasPostgres,
@@ -28,7 +26,7 @@ async function postgresqlUrl(): Promise<string> {
 }
 
 async function runQuickly(name: string, variables: NodeJS.ProcessEnv = {}) {
-  const env = { ...process.env, GREVY_CHROMIUM: CHROMIUM, ...variables };
+  const env = { ...process.env, ...variables };
   // A process group, so that a benchmark that hangs can be stopped with its servers.
   const child = spawn(process.execPath, [RUN, '--quick', name], { env, detached: true });
   onTestFinished(() => {

@@ -1,0 +1,86 @@
+// The everyday operations of the company. Each is performed by somebody whose role allows it.
+import { randomClaim, stepsOf, untilJobsAreDone } from './cases.mjs';
+import { ADMIN_PAGE, MONITOR_PAGES, TASK_LIST_PAGES } from './pages.mjs';
+
+const LISTS = [
+  'status',
+  'processes',
+  'instances',
+  'incidents',
+  'jobs',
+  'job-types',
+  'messages',
+  'tasks',
+  'audit',
+  'schedules',
+];
+
+const page = (username, requestsOf) => ({
+  perform: (installation, samples) =>
+    Promise.all(requestsOf(samples).map(([path, body]) => installation.request(username, path, body))),
+});
+
+const command = (username, argsOf, exitCodes) => ({
+  perform: (installation, samples) => installation.command(username, argsOf(samples), exitCodes),
+});
+
+/** The work includes the jobs that follow, and the history of it all. */
+const work = (perform) => ({
+  async perform(installation) {
+    await perform(stepsOf(installation));
+    await untilJobsAreDone(installation);
+  },
+});
+
+const named = (prefix, entries) => Object.fromEntries(entries.map(([name, each]) => [prefix + name, each]));
+
+export const OPERATIONS = {
+  ...named(
+    'Monitor: ',
+    Object.entries(MONITOR_PAGES).map(([name, requestsOf]) => [name, page('oli', requestsOf)]),
+  ),
+  ...named(
+    'Task list: ',
+    Object.entries(TASK_LIST_PAGES).map(([name, opening]) => [name, page(...opening)]),
+  ),
+  'Admin page': page('admin', ADMIN_PAGE),
+  ...named(
+    'grevy ',
+    LISTS.map((name) => [name, command('oli', () => [name])]),
+  ),
+  'grevy documents': command('admin', () => ['documents']),
+  // The command exits with 1 because there are incidents.
+  'grevy problems': command('oli', () => ['problems'], [0, 1]),
+  'grevy instance': command('oli', ({ incident }) => ['instance', incident.processInstanceKey]),
+  'grevy deploy --dry-run': {
+    ...command('admin', ({ nextRelease }) => ['deploy', '--dry-run', nextRelease]),
+    isOnce: true,
+  },
+  'Dry run of a migration of 30 instances': page(
+    'admin',
+    ({ newestKeys, definitionKey, otherDefinitionKey }) => [
+      [
+        '/grevy/process-instances/migration-dry-run',
+        {
+          filter: { processInstanceKey: { $in: newestKeys }, processDefinitionKey: definitionKey },
+          targetProcessDefinitionKey: otherDefinitionKey,
+          mappingInstructions: [],
+        },
+      ],
+    ],
+  ),
+  'A start with its jobs': work(({ report }) => report(randomClaim())),
+  'A message with a document': work(async ({ startAt, sendReceipts }) => {
+    const claim = randomClaim();
+    await startAt('await-docs', claim);
+    await sendReceipts(claim);
+  }),
+  'A decision with its payment': work(async ({ startAt, decide }) => decide(await startAt('decide'), 'pay')),
+  'A correction': page('oli', ({ incident: { incidentKey } }) => [
+    [
+      `/grevy/incidents/${incidentKey}/correction`,
+      { variables: { payout: Math.ceil(Math.random() * 1_000) } },
+    ],
+  ]),
+  'A backup': { ...command('admin', () => ['backup', 'create']), isOnce: true },
+};
