@@ -108,10 +108,8 @@ export async function useFeatures(
   const correct = (body: object) =>
     send(server, 'POST', `/grevy/incidents/${cancelled.processInstanceKey}/correction`, { body });
   await expect.poll(() => correct({}), EVENTUALLY).toMatchObject({ status: 404 });
-  // The previous release has the route, and rejects these fields as unknown.
   const choices = { otherIncidentKeys: [cancelled.userTaskKey], scopeId: name, refresh: ['count'] };
-  const outcomes = { ...NEW_ROUTE_OUTCOMES, released: { status: 400 }, upgraded: { status: 404 } };
-  await expect.poll(() => correct(choices), EVENTUALLY).toMatchObject(outcomes[stage]);
+  await expect.poll(() => correct(choices), EVENTUALLY).toMatchObject({ status: 404 });
 
   const yearly = modelToXml(`process ${name}-yearly\n  start: startEvent timeCycle=R/P1Y`);
   await expect.poll(async () => (await deployed(server, yearly, 'yearly.bpmn')).status, EVENTUALLY).toBe(200);
@@ -190,13 +188,10 @@ export async function useFeatures(
   const plan = { targetProcessDefinitionKey: waiting.processDefinitionKey };
   await call('POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, plan);
 
-  const replaceForm = async () =>
-    (
-      await send(server, 'POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, {
-        body: { ...plan, replaceFormElementIds: ['review'] },
-      })
-    ).status;
-  await expect.poll(replaceForm, EVENTUALLY).toBe({ released: 400, upgrading: 409, upgraded: 204 }[stage]);
+  await call('POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, {
+    ...plan,
+    replaceFormElementIds: ['review'],
+  });
 
   for (const change of ['suspension', 'resumption', 'suspension']) {
     await call('POST', `/process-instances/${waiting.processInstanceKey}/${change}`, {});
