@@ -49,8 +49,8 @@ export interface BrokerReport {
   readonly change?: string | undefined;
   /** The problems that only the broker itself can see. */
   readonly problems: readonly ServerProblem[];
-  /** Its running transfers of history and backups. A broker of 1.3 does not send this. */
-  readonly transfers?: readonly TransferProgress[];
+  /** Its running transfers of history and backups. */
+  readonly transfers: readonly TransferProgress[];
   /** Those of all brokers, from their heartbeats. A starting broker cannot report until it has its state. */
   readonly snapshotTransfers?: readonly { readonly nodeId: number; readonly transfer: TransferProgress }[];
   readonly replicas: readonly {

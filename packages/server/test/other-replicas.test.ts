@@ -84,7 +84,7 @@ test.each([false, true])(
 
 test.each([
   ['before an image is opened', {}, 0],
-  ['at the first piece of a broker of 1.3', { byteLength: 0 }, 1],
+  ['at the first piece if the file has grown since the offer', { byteLength: 0 }, 1],
 ])('a broker without space declines %s', async (_, offer, images) => {
   const { fetch, openImage, files } = link({ reservedBytes: 2 ** 52 });
   await expect(fetch(offer)).rejects.toThrow(

@@ -39,7 +39,7 @@ export interface PartitionHeartbeat extends Pauses {
   readonly isCaughtUp?: boolean;
   /** Only while a change of the cluster adds this replica or removes it. */
   readonly change?: 'JOINING' | 'LEAVING';
-  /** The snapshot that a follower is downloading, or that a leader is uploading. A broker of 1.3 does not send this. */
+  /** The snapshot that a follower is downloading, or that a leader is uploading. */
   readonly transfer?: TransferProgress | undefined;
 }
 
@@ -70,7 +70,7 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   /** Whether heartbeats at the reduced rate are enough for it (heartbeat-rate.ts). */
   readonly isIdle?: true;
   readonly fitness?: Fitness | undefined;
-  /** Undefined if the disk is not monitored, and from a broker of 1.3. */
+  /** Undefined if the disk is not monitored. */
   readonly disk?: DiskSpace | undefined;
   readonly partitions: readonly PartitionHeartbeat[];
 }

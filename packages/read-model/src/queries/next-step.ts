@@ -50,7 +50,7 @@ export type NextStepResult =
       readonly waitingInstanceKeys: readonly string[];
       /** Whether the engine seems to be still creating parallel tasks. */
       readonly mayGrow: boolean;
-      /** A broker of version 1.3 ignores `onlyNamed`, and does not send this field. */
+      /** A gateway of 1.4 rejects a request with `onlyNamed` unless the result has this field. */
       readonly knowsOnlyNamed?: true;
     };
 

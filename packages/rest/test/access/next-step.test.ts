@@ -88,15 +88,6 @@ it('names the permission that a backend lacks, whatever the state of its instanc
   expect(await wait(key, NOW, backend)).toMatchObject(lacks('READ_PROCESS_INSTANCE'));
 });
 
-it('takes no step from a broker that ignores onlyNamed', async () => {
-  const other = await gatewayWith({
-    ask: async (...query) => ({ ...(await api.readModel.ask(...query)), knowsOnlyNamed: undefined }),
-  });
-  const { key } = await start('ben');
-  expect((await wait(key, NOW, ADMIN, other)).status).toBe('TIMEOUT');
-  expect((await wait(key, { ...NOW, onlyNamed: true }, ADMIN, other)).status).toBe(503);
-});
-
 it('tells a requester of an incident, but not its message', async () => {
   const { key, go } = await start({ not: 'a name' }, person('ana'));
   await go();

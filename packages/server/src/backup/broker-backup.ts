@@ -126,7 +126,7 @@ export class BrokerBackup {
       case 'plan':
         break;
       case 'begin':
-        // A coordinator of 1.3 repeats only the next step, so that step waits for the copies and reports their failure.
+        // The coordinator repeats only the next step, so that step waits for the copies and reports their failure.
         (this.#copyingStates ??= this.#copyStates()).catch(() => undefined);
         break;
       case 'copy-read-model':

@@ -13,8 +13,8 @@ export interface ReadModelPiece {
 }
 
 export interface OfferedReadModel extends Progress {
-  /** The size of the file. A broker of 1.3 does not send this. */
-  readonly byteLength?: number;
+  /** The size of the file. */
+  readonly byteLength: number;
 }
 
 /** The read model of a replica. Both methods throw while it is being repaired. */

@@ -55,8 +55,6 @@ export class PartitionSteps {
       const query = { request, minPosition, hasTimedOut: timeLeftMs() === 0 };
       const result = await this.readModel.ask('next-step', query, access);
       if (result.kind === 'behind') throw this.#unavailable('has not caught up with its log');
-      if (result.kind === 'step' && request.onlyNamed === true && result.knowsOnlyNamed !== true)
-        throw this.#unavailable('supports onlyNamed only once its brokers are upgraded');
       return result;
     };
     let keys = new Set([request.processInstanceKey]);

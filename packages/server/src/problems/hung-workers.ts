@@ -1,5 +1,4 @@
 /** Finds the workers that keep taking jobs with a long lease, and finish none. Their queue may be empty, and no job times out. */
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { JobQueue } from '@grevy/read-model';
 import type { CheckContext } from './problem-check.js';
@@ -12,7 +11,7 @@ const KEEPS_TAKING = { minJobs: 3, minSpanMs: 60_000 };
 
 export async function jobsOfHungWorkers(
   all: readonly JobQueue[],
-  { ask, bus, nowMs }: CheckContext,
+  { ask, nowMs }: CheckContext,
 ): Promise<readonly JobQueue[]> {
   const held = all.filter(({ holder }) => holder !== null);
   const sinceOf = ({ longestHeldSinceMs }: JobQueue) => longestHeldSinceMs ?? nowMs;
@@ -24,8 +23,7 @@ export async function jobsOfHungWorkers(
         sumOf(groups, ({ count }) => count) >= KEEPS_TAKING.minJobs &&
         groups.some(({ heldSinceMs }) => (heldSinceMs ?? 0) - sinceOf(first) > KEEPS_TAKING.minSpanMs),
     );
-  if (suspects.length === 0 || (bus.topology()?.lowerFeatureLevel ?? Infinity) < FEATURE_LEVELS.GREVY_1_4)
-    return [];
+  if (suspects.length === 0) return [];
   const workers = suspects.map(({ first }) => workerOf(first));
   const finished = groupBy(await ask('last-finished-jobs', { workers }), ({ worker }) => worker);
   return suspects.flatMap(({ groups, first }, index) => {

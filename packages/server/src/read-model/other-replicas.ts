@@ -108,7 +108,7 @@ export class OtherReplicas {
     this.#fetches += 1;
     const asker = `${this.options.requests.member}n${this.#fetches}`;
     const file = await ArrivingFile.create(target, { nodeId, asker });
-    if (byteLength > 0) await this.#requireSpace(byteLength);
+    await this.#requireSpace(byteLength);
     report(0, byteLength);
     await this.#receive(file, stopped, report);
   }
@@ -174,7 +174,7 @@ export class OtherReplicas {
         isFromReplica: true,
       })) as readonly OfferedReadModel[];
       if (progress === undefined || progress.position === 0) return 'none';
-      return { nodeId, byteLength: progress.byteLength ?? 0, ...completenessOf(progress) };
+      return { nodeId, byteLength: progress.byteLength, ...completenessOf(progress) };
     } catch (error) {
       return isUnreachable(error) ? 'unreachable' : 'unusable';
     }

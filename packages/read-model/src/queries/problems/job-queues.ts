@@ -17,8 +17,8 @@ export interface JobQueue extends JobGroup {
   readonly isPaused: number;
   /** When the holder last activated or extended one of the jobs. */
   readonly heldSinceMs: number | null;
-  /** The earliest such time of any of the jobs. A broker of 1.3 does not send this. */
-  readonly longestHeldSinceMs?: number | null;
+  /** The earliest such time of any of the jobs. */
+  readonly longestHeldSinceMs: number | null;
 }
 
 const COUNTS = `count(*) AS count, min(createdMs) AS oldestMs FROM jobs INDEXED BY runnableJobs WHERE ${IS_RUNNABLE_JOB}`;
