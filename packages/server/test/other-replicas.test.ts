@@ -41,7 +41,8 @@ function link({ pieces = 3, pieceMs = 0, isLost = (_piece: number) => false, res
       requests: { member, ask },
       partitionId: 1,
       transfers,
-      requireSpace: spaceCheck(directory, reservedBytes),
+      requireSpace: (bytes, subject) =>
+        spaceCheck(directory, bytes === 0 ? 0 : reservedBytes)(bytes, subject),
       runtime: { ...withoutTimers, after: (delayMs, then) => ((nowMs += delayMs), then()) },
     }).fetch({ nodeId: 1, byteLength }, file, stopped);
   const hasArrived = () => readFileSync(file).equals(content);
