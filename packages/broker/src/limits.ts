@@ -154,7 +154,7 @@ export const ACKNOWLEDGEMENT_DELAY_MS = 50;
 export const RETRANSMISSION_TIMEOUT_MS = 1000;
 export const MAX_RETRANSMISSION_TIMEOUT_MS = 4000;
 
-/** Longest time that the response to a deployment waits for the other partitions. It includes at least one retransmission. */
+/** Longest time that the response to a deployment or a resumption waits for the other partitions. It includes at least one retransmission. */
 export const DISTRIBUTION_TIMEOUT_MS = MAX_RETRANSMISSION_TIMEOUT_MS + 1_000;
 
 /** After a check for missed deployments, a partition takes messages for this long. */

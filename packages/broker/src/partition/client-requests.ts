@@ -6,6 +6,7 @@ import { momentOf } from './current-moment.js';
 import { DeploymentCatchUp } from './deployment-catch-up.js';
 import { DistributionWait } from './distribution-wait.js';
 import type { PartitionListener } from './partition-listener.js';
+import { ResumptionWait } from './resumption-wait.js';
 import { WaitingRequests, type Respond } from './waiting-requests.js';
 
 interface Leader {
@@ -20,6 +21,7 @@ interface Leader {
 export class ClientRequests {
   readonly #requests = new WaitingRequests();
   readonly #distributionWait: DistributionWait;
+  readonly #resumptionWait: ResumptionWait;
   readonly #catchUp: DeploymentCatchUp;
   /** Requests that have had to wait for the catch-up. Their ids are negative, because the core numbers requests in log order. */
   readonly #heldRequests = new WaitingRequests();
@@ -35,6 +37,10 @@ export class ClientRequests {
       respond: (response, position) => this.#requests.answer(response, position),
       timedOut: (receiverId) => listener.distributionTimedOut?.(receiverId),
       interrupted: () => listener.distributionInterrupted?.(),
+      failed: (error) => this.leader.fail(error),
+    });
+    this.#resumptionWait = new ResumptionWait(core.engine.state, runtime, {
+      respond: (response, position) => this.#distributionWait.add(response, position),
       failed: (error) => this.leader.fail(error),
     });
     this.#catchUp = new DeploymentCatchUp(core, runtime, {
@@ -70,12 +76,13 @@ export class ClientRequests {
     (requestId < 0 ? this.#heldRequests : this.#requests).forget(requestId);
   }
 
-  /** Sends a durable response. The response to a distributed command first waits for the other partitions. */
+  /** Sends a durable response. The response to a distributed command or a resumption first waits for the other partitions. */
   respond(response: EngineResponse, position: number): void {
-    this.#distributionWait.add(response, position);
+    this.#resumptionWait.add(response, position);
   }
 
   commandsProcessed(commands: readonly AnyRecord[]): void {
+    this.#resumptionWait.commandsProcessed(commands);
     this.#distributionWait.commandsProcessed(commands);
   }
 
@@ -90,6 +97,7 @@ export class ClientRequests {
   }
 
   failAll(outcomeOf: (requestId: RequestId) => CommandFailure): void {
+    this.#resumptionWait.stop();
     this.#distributionWait.stop();
     this.#requests.failAll(outcomeOf);
     this.close();

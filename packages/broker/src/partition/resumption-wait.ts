@@ -1,0 +1,72 @@
+/**
+ * Delays the response to a resumption until the instance has caught up (ADR 106). A subscription that has declined a message is closed
+ * until then, so the client's next message would be lost if it had no time to live.
+ */
+import type { EngineResponse, EngineState } from '@grevy/engine';
+import type { AnyRecord, Key, Runtime, Timer } from '@grevy/protocol';
+import { DISTRIBUTION_TIMEOUT_MS } from '../limits.js';
+
+export interface ResumptionWaitEvents {
+  respond(response: EngineResponse, position: number): void;
+  /** An entity was evicted, and the checkpoint cannot be read. */
+  failed(error: unknown): void;
+}
+
+interface DelayedResponse {
+  readonly response: EngineResponse;
+  readonly position: number;
+  readonly rootKey: Key;
+  readonly timer: Timer;
+}
+
+export class ResumptionWait {
+  readonly #delayed = new Set<DelayedResponse>();
+
+  constructor(
+    private readonly state: EngineState,
+    private readonly runtime: Pick<Runtime, 'after'>,
+    private readonly events: ResumptionWaitEvents,
+  ) {}
+
+  /** Takes a response whose command is committed, and passes it on now or later. */
+  add(response: EngineResponse, position: number): void {
+    const isResumption =
+      response.kind === 'accepted' &&
+      response.record.valueType === 'PROCESS_INSTANCE_SUSPENSION' &&
+      response.record.intent === 'RESUMED';
+    const rootKey = isResumption ? this.#runningCatchUp(response.record.key) : undefined;
+    if (rootKey === undefined) return this.events.respond(response, position);
+    // The instance is resumed also while the partition of its messages is down, so the request must not fail then.
+    const timer = this.runtime.after(DISTRIBUTION_TIMEOUT_MS, () => this.#release(delayed));
+    const delayed = { response, position, rootKey, timer };
+    this.#delayed.add(delayed);
+  }
+
+  /** Sends the responses whose wait these committed commands have ended. */
+  commandsProcessed(commands: readonly AnyRecord[]): void {
+    if (this.#delayed.size === 0 || !commands.some(({ valueType }) => valueType === 'CATCH_UP')) return;
+    for (const delayed of this.#delayed)
+      if (this.#runningCatchUp(delayed.rootKey) === undefined) this.#release(delayed);
+  }
+
+  /** The resumptions succeed, because the next leader finishes their catch-ups. */
+  stop(): void {
+    for (const delayed of this.#delayed) this.#release(delayed);
+  }
+
+  #release(delayed: DelayedResponse): void {
+    this.#delayed.delete(delayed);
+    delayed.timer.cancel();
+    this.events.respond(delayed.response, delayed.position);
+  }
+
+  /** The key of the instance's root, while that call hierarchy is catching up. */
+  #runningCatchUp(processInstanceKey: Key): Key | undefined {
+    try {
+      return this.state.catchUps.table.get(this.state.rootOf(processInstanceKey))?.rootKey;
+    } catch (error) {
+      this.events.failed(error);
+      return undefined;
+    }
+  }
+}
