@@ -27,6 +27,22 @@ it.each([
   ]);
 });
 
+it.each(['resume 1', 'resume process:order --yes'])('grevy %s names the expired messages', async (line) => {
+  const missOf = (messageName: string, reason: string) => ({
+    message: { messageName, correlationKey: 'A-1', publishDate: INSTANCE.startDate },
+    subscription: { processInstanceKey: '1', processDefinitionId: 'order', elementId: 'pay', messageName },
+    reasons: [reason],
+  });
+  const nearMisses = [missOf('paid', 'EXPIRED_SUSPENDED'), missOf('other', 'OTHER_KEY')];
+  const { exitCode, stderr } = await grevy(line, {
+    [SEARCH]: pageOf([instance('1')]),
+    'POST /grevy/messages/search': { subscriptions: [{ closeDate: null, nearMisses }] },
+    'POST /process-instances/1/resumption': {},
+  });
+  expect([exitCode, stderr]).toEqual([0, containing('expired while the instance was suspended')]);
+  expect(stderr).not.toContain('other');
+});
+
 describe('grevy cancel', () => {
   const CANCEL = 'POST /process-instances/1/cancellation';
   const found = [

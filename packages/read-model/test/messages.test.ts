@@ -1,5 +1,5 @@
 // The messages that the read model keeps: who may see them, for how long, and over several shards.
-import { FULL_ACCESS, listedTenants, NO_KEY } from '@grevy/protocol';
+import { FULL_ACCESS, keyFromText, listedTenants, NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { MESSAGE_OVERVIEW } from '../src/queries/messages/message-overview.js';
 import { NEAR_MISS_CANDIDATES } from '../src/queries/messages/near-miss-candidates.js';
@@ -85,4 +85,24 @@ it('keeps a message for the retention period after its time to live', () => {
   };
 
   expect([-1, 999, 1_001].map((ms) => statesAt(expiryMs + ms))).toEqual([['BUFFERED'], ['EXPIRED'], []]);
+});
+
+it.each([0, 60_000])('names a message that has expired after %i ms of a suspension', (timeToLive) => {
+  const scenario = waiting();
+  const { engine, database } = scenario;
+  const key = keyFromText(scenario.search('process-instances').items[0].processInstanceKey);
+  const reasonsAfter = (durationMs: number) => {
+    engine.advance(durationMs);
+    scenario.catchUp();
+    const { subscriptions } = MESSAGE_OVERVIEW.run(database, { ...QUERY, nowMs: engine.now }, FULL_ACCESS);
+    return subscriptions.flatMap(reasonsOf);
+  };
+  engine.advance(1_000);
+  engine.send('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND', key, {});
+  published({ correlationKey: 'A-1', timeToLive }, scenario);
+
+  expect(reasonsAfter(1_000)).toEqual(timeToLive === 0 ? ['EXPIRED_SUSPENDED'] : []);
+  expect(reasonsAfter(60_000)).toEqual(['EXPIRED_SUSPENDED']);
+  engine.send('PROCESS_INSTANCE_SUSPENSION', 'RESUME', key, {});
+  expect(reasonsAfter(1_000)).toEqual(['EXPIRED_SUSPENDED']);
 });

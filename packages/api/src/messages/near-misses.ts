@@ -37,11 +37,14 @@ export interface Subscription {
   readonly businessId?: string;
   readonly openDate: string;
   readonly closeDate: string | null;
+  /** The latest periods in which the instance was suspended, if there are any. One that lasts ends with the present time. */
+  readonly suspensions?: readonly { readonly startDate: string; readonly endDate: string }[];
 }
 
 /** From the most telling to the least. */
 const MISS_REASONS = [
   'DUPLICATE_ID',
+  'EXPIRED_SUSPENDED',
   'EXPIRED_BEFORE',
   'SENT_AFTER',
   'TAKEN',
@@ -122,7 +125,11 @@ function obstacles(message: SentMessage, subscription: Subscription): readonly M
   }
   if (closeDate !== null && closeDate <= publishDate) return ['SENT_AFTER'];
   if (ofProcess.length > 0) return expiryDate < openDate ? [] : ['TAKEN'];
-  return expiryDate <= openDate ? ['EXPIRED_BEFORE'] : [];
+  if (expiryDate <= openDate) return ['EXPIRED_BEFORE'];
+  const wasSuspended = subscription.suspensions?.some(
+    ({ startDate, endDate }) => startDate <= expiryDate && expiryDate <= endDate,
+  );
+  return wasSuspended === true ? ['EXPIRED_SUSPENDED'] : [];
 }
 
 function nameDifferences(sent: string, awaited: string): readonly MissReason[] {
@@ -199,6 +206,8 @@ function sentence(reason: MissReason, message: SentMessage, subscription: Subscr
       return message.expiryDate === message.publishDate
         ? `The message came ${gap(message.publishDate, openDate)} before the instance began to wait, and had no time to live.`
         : `The message expired ${gap(message.expiryDate, openDate)} before the instance began to wait. It needs a longer time to live.`;
+    case 'EXPIRED_SUSPENDED':
+      return 'The message expired while the instance was suspended. Send it again once the instance is resumed.';
     case 'SENT_AFTER':
       return `The message came ${gap(closeDate ?? '', message.publishDate)} after the instance had stopped waiting at ${quoted(subscription.elementId)}.`;
     case 'TAKEN': {

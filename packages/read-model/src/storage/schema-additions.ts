@@ -123,6 +123,12 @@ CREATE TABLE IF NOT EXISTS suspendedInstances (instance INTEGER PRIMARY KEY, sus
 -- The partitions on which a deleted process definition still has running instances.
 CREATE TABLE IF NOT EXISTS drainingDefinitions (definition INTEGER, partition INTEGER, PRIMARY KEY (definition, partition)) WITHOUT ROWID;
 
+-- The past suspensions, which explain expired messages. Those that an older release has projected are missing. Retention removes
+-- the rows whose instances an older release has removed.
+CREATE TABLE IF NOT EXISTS endedSuspensions (
+  instance INTEGER NOT NULL, suspendedMs INTEGER NOT NULL, resumedMs INTEGER NOT NULL, PRIMARY KEY (instance, suspendedMs)
+) WITHOUT ROWID;
+
 -- When an incident was resolved. The time is unknown for those that an older release has projected. Retention removes the rows
 -- whose incidents an older release has removed.
 CREATE TABLE IF NOT EXISTS incidentResolutions (incident INTEGER PRIMARY KEY, resolvedMs INTEGER NOT NULL);

@@ -1,8 +1,10 @@
 /** `grevy suspend` and `grevy resume`: stop one process instance or all that a search finds, and let them go on. */
 import type { ProcessInstance } from '@grevy/api';
+import type { NearMiss } from '@grevy/api/near-misses';
 import { both } from '@grevy/api/search';
 import type { RestClient } from '../../rest/rest-client.js';
 import { printResult } from '../../terminal/output.js';
+import { formatNearMisses, searchMessages } from '../events/messages.js';
 import { type BatchOptions, runBatchOperation } from './batch-operation.js';
 import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
@@ -24,14 +26,21 @@ export async function changeSuspension(
 ): Promise<void> {
   const { verb, done, pathEnd, from } = CHANGES[name];
   const includeCalledInstances = options.withCalled === true;
-  const send = (key: string) =>
-    rest.send('POST', `/process-instances/${key}/${pathEnd}`, { includeCalledInstances });
+  const expired: NearMiss[] = [];
+  const send = async (key: string) => {
+    const misses = name === 'resume' ? await expiredMessagesOf(key, rest) : [];
+    await rest.send('POST', `/process-instances/${key}/${pathEnd}`, { includeCalledInstances });
+    expired.push(...misses);
+  };
+  const reportExpired = () => {
+    if (expired.length > 0) process.stderr.write(`${formatNearMisses(expired)}\n`);
+  };
   const withCalled = includeCalledInstances ? ' with called instances' : '';
   const [key = '', second] = words;
   if (/^\d+$/.test(key) && second === undefined && options.dryRun !== true) {
     await send(key);
     printResult(options, `${done} process instance ${key}${withCalled}`, { processInstanceKey: key });
-    return;
+    return reportExpired();
   }
   await runBatchOperation<ProcessInstance>(
     rest,
@@ -53,7 +62,15 @@ export async function changeSuspension(
         }),
     },
     options,
-  );
+  ).finally(reportExpired);
+}
+
+/** The messages that have expired during the instance's suspension. A server without a history cannot tell, but still resumes. */
+async function expiredMessagesOf(processInstanceKey: string, rest: RestClient): Promise<readonly NearMiss[]> {
+  const overview = await searchMessages(rest, { processInstanceKey }).catch(() => undefined);
+  return (overview?.subscriptions ?? [])
+    .flatMap(({ closeDate, nearMisses }) => (closeDate === null ? nearMisses : []))
+    .filter(({ reasons }) => reasons.includes('EXPIRED_SUSPENDED'));
 }
 
 async function stateOf(key: string, rest: RestClient): Promise<ProcessInstance['state']> {

@@ -40,6 +40,7 @@ export const PROCESS_INSTANCE_RESTORING: Restoring<ProcessInstanceTables> = {
     instanceStarters: HISTORY,
     instanceTerminations: HISTORY,
     suspendedInstances: PRESENT,
+    endedSuspensions: HISTORY,
     processInstances: HISTORY,
     instanceCounts: {
       kind: 'counters',

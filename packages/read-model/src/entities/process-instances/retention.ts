@@ -19,6 +19,11 @@ export const PROCESS_INSTANCE_RETENTION: TableRules<ProcessInstanceTables> = {
   instanceStarters: PART_OF_INSTANCE,
   instanceTerminations: PART_OF_INSTANCE,
   suspendedInstances: PART_OF_INSTANCE,
+  endedSuspensions: {
+    ...PART_OF_INSTANCE,
+    expired: 'NOT EXISTS (SELECT 1 FROM processInstances WHERE key = instance)',
+    retentionMs: 0,
+  },
   processInstances: BY_OWN_KEY,
   instanceCounts: COUNTER,
   hourlyCounts: COUNTER,

@@ -8,6 +8,7 @@ export interface ProcessInstanceTables {
   readonly instanceStarters: InstanceStarterRow;
   readonly instanceTerminations: InstanceTerminationRow;
   readonly suspendedInstances: SuspendedInstanceRow;
+  readonly endedSuspensions: EndedSuspensionRow;
   readonly processInstances: ProcessInstanceRow & UnknownOutcome;
   readonly instanceCounts: InstanceCountRow;
   readonly hourlyCounts: HourlyCountRow;
@@ -90,6 +91,12 @@ export interface SuspendedInstanceRow {
   readonly suspendedMs: number;
   /** A username or a client id; null without authentication. */
   readonly suspendedBy: string | null;
+}
+
+export interface EndedSuspensionRow {
+  readonly instance: number;
+  readonly suspendedMs: number;
+  readonly resumedMs: number;
 }
 
 export interface InstanceCountRow {

@@ -104,8 +104,14 @@ export function applySuspension(
   if (intent !== 'SUSPENDED' && intent !== 'RESUMED') return;
   tables.changes.touch(key, value.processDefinitionKey);
   tables.noted.change('processInstances', key);
-  if (intent === 'RESUMED') return forgetSuspension(tables, key);
-  keepSuspension(tables, key, timestamp, value.actor);
+  if (intent === 'SUSPENDED') return keepSuspension(tables, key, timestamp, value.actor);
+  tables.statements.add(
+    `INSERT OR REPLACE INTO endedSuspensions (instance, suspendedMs, resumedMs)
+     SELECT instance, suspendedMs, ?2 FROM suspendedInstances WHERE instance = ?1`,
+    key,
+    timestamp,
+  );
+  forgetSuspension(tables, key);
 }
 
 /** @param actor empty if nobody has signed in */

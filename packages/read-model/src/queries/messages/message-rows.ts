@@ -7,7 +7,9 @@ import type { MessageSubscriptionRow } from '../../entities/message-subscription
 import { receiversIn } from '../../entities/messages/projection.js';
 import type { MessageRow } from '../../entities/messages/row.js';
 import type { ProcessRow } from '../../entities/process-definitions/row.js';
+import type { EndedSuspensionRow } from '../../entities/process-instances/row.js';
 import { businessIdAtCreation, ofDefinition, PROCESS_ID, TENANT_ID } from '../../entities/shared-fields.js';
+import { MAX_NEAR_MISS_CANDIDATES } from '../../limits.js';
 import { type Condition, dateText, type Source, valueOf } from '../../search/field.js';
 import { matchingCondition } from '../../search/matching.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
@@ -79,7 +81,7 @@ export class MessageRows {
          FROM messageSubscriptions INDEXED BY ${index} WHERE ${sql} ORDER BY ${newestBy} DESC LIMIT ?`,
       )
       .all(...parameters, limit)
-      .map(subscriptionOf);
+      .map((row) => ({ ...subscriptionOf(row), ...this.#suspensionsOf(row) }));
   }
 
   hasState(state: MessageState): Condition {
@@ -87,6 +89,21 @@ export class MessageRows {
     if (state === 'REJECTED') return holds('receivers IS NULL AND rejection IS NOT NULL');
     const sql = `receivers IS NULL AND rejection IS NULL AND expiryMs ${state === 'BUFFERED' ? '>' : '<='} ?`;
     return { sql, parameters: [this.nowMs] };
+  }
+
+  #suspensionsOf({ instance, openedMs }: MessageSubscriptionRow): Pick<Subscription, 'suspensions'> {
+    const suspensions = this.database
+      .prepare<Omit<EndedSuspensionRow, 'instance'>>(
+        `SELECT suspendedMs, ?2 AS resumedMs FROM suspendedInstances WHERE instance = ?1
+         UNION ALL SELECT suspendedMs, resumedMs FROM endedSuspensions WHERE instance = ?1 AND resumedMs >= ?3
+         ORDER BY suspendedMs DESC LIMIT ${MAX_NEAR_MISS_CANDIDATES}`,
+      )
+      .all(instance, this.nowMs, openedMs ?? 0)
+      .map(({ suspendedMs, resumedMs }) => ({
+        startDate: dateText(suspendedMs),
+        endDate: dateText(resumedMs),
+      }));
+    return suspensions.length === 0 ? {} : { suspensions };
   }
 
   #messageOf(row: MessageRow & WithBusinessId): ListedMessage {
