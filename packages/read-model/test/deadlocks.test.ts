@@ -34,6 +34,9 @@ const eventSubProcess = (interrupting: boolean) =>
   `events: subProcess triggeredByEvent=true {\ndue: startEvent timeDuration=PT0.5S interrupting=${interrupting}\n${task('tidy')}\n${flows('due tidy')}\n}`;
 const BY_LINK = `out: intermediateThrowEvent link=back\nback: intermediateCatchEvent link=back\n${task('call')}\n${flows('late call out', 'back merge')}`;
 
+const withdrawal = (...paths: string[]) =>
+  `withdrawn: intermediateCatchEvent onMessage=withdrawn correlationKey="=1"\nstop: endEvent terminate=true\n${flows(...paths)}`;
+
 class Hiring extends Scenario {
   readonly key;
 
@@ -80,6 +83,7 @@ test.each([
   ['a join that blocks a later one', hiring(`all: parallelGateway\n${flows('fork all', 'hire all')}`)],
   ['a join that blocks an inclusive one', hiring(`all: inclusiveGateway\n${flows('fork all', 'hire all')}`)],
   ['a lost branch beside an event sub-process', hiring(eventSubProcess(false))],
+  ['a lost branch beside an optional message', hiring(withdrawal('fork withdrawn stop'))],
   ['a lost branch in a sub-process', inSubProcess()],
   ['a lost branch in each run of a sub-process', inSubProcess('loop.inputCollection="=[1,2]"')],
   [
@@ -107,6 +111,8 @@ test.each([
     'a path to a terminate end event',
     hiring(`${task('call')}\nstop: endEvent terminate=true\n${flows('late call stop')}`),
   ],
+  ['a lost branch that ends the process after a message', hiring(withdrawal('late withdrawn stop'))],
+  ['a message that leads to the join', hiring(withdrawal('fork withdrawn merge', 'hire stop'))],
   ['an interrupting event sub-process', hiring(eventSubProcess(true))],
   [
     'a terminated scope with an end listener',

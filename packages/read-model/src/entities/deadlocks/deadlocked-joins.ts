@@ -18,7 +18,7 @@ export function deadlockedJoins(
   active: readonly GraphNode[],
 ): readonly DeadlockedJoin[] {
   const waiting = new Set(arrived.flatMap(({ next }) => next));
-  const reached = new Set([...arrived, ...active]);
+  const reached = new Set([...arrived, ...active.filter((node) => !isOptionalWait(node, waiting))]);
   // A join that fires may release an inclusive join that was visited before, so the search repeats until it finds nothing new.
   for (let size = 0; size < reached.size;) {
     size = reached.size;
@@ -38,6 +38,15 @@ export function deadlockedJoins(
       unreachableFlows: join.previous.filter((flow) => !reached.has(flow)),
       upstreamDeadlocks: joins.filter((other) => other.join !== join && other.downstream.has(join)).length,
     }));
+}
+
+/**
+ * A branch that every instance opens only to wait for an outside event, and that leads to none of the joins, works like an event
+ * sub-process. Its event may never come, so its end event does not excuse a join.
+ */
+function isOptionalWait(node: GraphNode, joins: ReadonlySet<GraphNode>): boolean {
+  const isForked = node.previous.every((flow) => flow.previous[0]?.gateway === 'parallelGateway');
+  return node.awaitsOutsideEvent && isForked && ![...downstreamOf(node)].some((each) => joins.has(each));
 }
 
 /** An inclusive join waits for ever only for a token that is stuck at another join (spec 30 §2.1). */

@@ -12,6 +12,8 @@ export interface GraphNode {
   readonly gateway: 'parallelGateway' | 'inclusiveGateway' | undefined;
   /** Whether a token here may end its flow scope, and with it the tokens that wait at joins. */
   readonly mayEndScope: boolean;
+  /** Whether a token here waits for a message, a signal or a condition, which may never come. */
+  readonly awaitsOutsideEvent: boolean;
 }
 
 const SCOPES: readonly string[] = ['subProcess', 'adHocSubProcess', 'transaction'];
@@ -29,7 +31,8 @@ function addScope(nodes: Map<string, GraphNode>, { children }: XmlElement): void
   for (const element of children) {
     const [id, type] = [idIn(element), element.localName];
     const gateway = type === 'parallelGateway' || type === 'inclusiveGateway' ? type : undefined;
-    if (id !== '') nodes.set(id, { id, next: [], previous: [], gateway, mayEndScope: mayEndScope(element) });
+    const traits = { mayEndScope: mayEndScope(element), awaitsOutsideEvent: awaitsOutsideEvent(element) };
+    if (id !== '') nodes.set(id, { id, next: [], previous: [], gateway, ...traits });
     if (SCOPES.includes(type)) addScope(nodes, element);
   }
   const connect = (sourceId: string, targetId: string): void => {
@@ -62,13 +65,21 @@ function mayEndScope(element: XmlElement): boolean {
   return interrupts || childOf(element, 'terminateEventDefinition') !== undefined || throwsOutwards(element);
 }
 
+function awaitsOutsideEvent(element: XmlElement): boolean {
+  if (element.localName !== 'intermediateCatchEvent') return element.localName === 'receiveTask';
+  return hasDefinition(element, ['message', 'signal', 'conditional']);
+}
+
 /** An interrupting event around the join may catch these. */
 function throwsOutwards(element: XmlElement): boolean {
   if (SCOPES.includes(element.localName)) return element.children.some(throwsOutwards);
   return (
-    THROW_EVENTS.includes(element.localName) &&
-    ['error', 'escalation', 'signal'].some((kind) => childOf(element, `${kind}EventDefinition`) !== undefined)
+    THROW_EVENTS.includes(element.localName) && hasDefinition(element, ['error', 'escalation', 'signal'])
   );
+}
+
+function hasDefinition(event: XmlElement, kinds: readonly string[]): boolean {
+  return kinds.some((kind) => childOf(event, `${kind}EventDefinition`) !== undefined);
 }
 
 function linkOf(event: XmlElement): string | undefined {
