@@ -55,6 +55,12 @@ export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
     counted: ['incident in a stopped loop', 'incidents in stopped loops'],
     describe: formatError,
   },
+  'fast-loops': {
+    title: 'Fast loops',
+    counted: ['instance in a fast loop', 'instances in fast loops'],
+    describe: () =>
+      'A loop through a worker repeats without a pause. Suspend the instances, and give the loop a timer or a limit.',
+  },
   deadlocks: {
     title: 'Deadlocks',
     counted: ['deadlocked instance', 'deadlocked instances'],

@@ -5,6 +5,7 @@ export const PROBLEM_KINDS = [
   'unserved-jobs',
   'growing-backlogs',
   'stopped-loops',
+  'fast-loops',
   'deadlocks',
   'deadlines',
   'unreachable-tasks',

@@ -405,3 +405,13 @@ export const MAX_INSTANCE_STATES = 10_000;
 
 /** Items in each list of an instance's next step. The result says if there are more. */
 export const MAX_ITEMS_OF_STEP = 1_000;
+
+/** A loop is fast if its last `rounds` took at most `withinMs`, and its current element has begun within `idleMs`. */
+export const FAST_LOOP = {
+  rounds: 200,
+  withinMs: 100_000,
+  idleMs: 10_000,
+  /** These two bound the rows that one check reads. */
+  maxCandidates: 1_000,
+  maxElementsPerRound: 50,
+} as const;

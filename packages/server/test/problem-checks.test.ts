@@ -118,10 +118,10 @@ test.each([
   for (const { unchecked } of kinds) expect(unchecked).toEqual(reason && expect.stringContaining(reason));
 });
 
-test('beside a broker of 1.3, only the newer kind is unchecked', async () => {
-  const kinds = await checkProblems(sourcesWith({ lowerFeatureLevel: 8 }), [
+test('beside a broker of 1.4, only the newer kind is unchecked', async () => {
+  const kinds = await checkProblems(sourcesWith({ lowerFeatureLevel: 9 }), [
     'incidents',
-    'deadlocks',
+    'fast-loops',
     'growing-backlogs',
   ]);
   expect(kinds.map(({ unchecked }) => unchecked?.includes('upgraded'))).toEqual([undefined, true, undefined]);

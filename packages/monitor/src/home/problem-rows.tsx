@@ -39,6 +39,7 @@ const ROWS: Readonly<Record<ProblemKind, FunctionComponent<KindProps>>> = {
   'unserved-jobs': UnservedJobs,
   'growing-backlogs': GrowingBacklog,
   'stopped-loops': Incidents,
+  'fast-loops': Row,
   deadlocks: Row,
   deadlines: Row,
   'unreachable-tasks': UnreachableTasks,

@@ -56,6 +56,13 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         firing: 'A loop that ran without waiting was stopped with an incident.',
         cleared: 'No loop of this process is stopped any more.',
       },
+      'fast-loops': {
+        title: 'Fast loop',
+        counted: 'Instances',
+        firing:
+          'A loop through a worker repeats without a pause. Suspend the instances if that is a mistake.',
+        cleared: 'No instance of this process is in a fast loop any more.',
+      },
       deadlocks: {
         title: 'Deadlock',
         counted: 'Instances',
@@ -169,6 +176,13 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         counted: 'Incidents bisher',
         firing: 'Eine Schleife ohne Wartezustand wurde mit einem Incident angehalten.',
         cleared: 'Keine Schleife dieses Prozesses ist mehr angehalten.',
+      },
+      'fast-loops': {
+        title: 'Schnelle Schleife',
+        counted: 'Instanzen',
+        firing:
+          'Eine Schleife über einen Worker läuft ohne Pause. Setzen Sie die Instanzen aus, falls das ein Fehler ist.',
+        cleared: 'Keine Instanz dieses Prozesses ist mehr in einer schnellen Schleife.',
       },
       deadlocks: {
         title: 'Deadlock',

@@ -30,6 +30,7 @@ import type { BannedInstance } from './problems/banned-instances.js';
 import type { LateJobs, LateJobsQuery } from './problems/late-jobs.js';
 import type { QueueFlow, QueueFlowsQuery } from './problems/queue-flows.js';
 import type { HeldJobs, HeldJobsQuery } from './problems/held-jobs.js';
+import type { FastLoop, FastLoopsQuery } from './problems/fast-loops.js';
 import type { DeadlockedInstances, DeadlocksQuery } from './problems/deadlocked-instances.js';
 import type { FinishedJob, LastFinishedJobsQuery } from './problems/last-finished-jobs.js';
 import type { RetriedJobs } from './problems/retried-jobs.js';
@@ -173,6 +174,7 @@ export interface Queries {
   readonly 'queue-flows': QueryType<QueueFlowsQuery, readonly QueueFlow[]>;
   readonly 'held-jobs': QueryType<HeldJobsQuery, readonly HeldJobs[]>;
   readonly 'last-finished-jobs': QueryType<LastFinishedJobsQuery, readonly FinishedJob[]>;
+  readonly 'fast-loops': QueryType<FastLoopsQuery, readonly FastLoop[]>;
   readonly 'deadlocked-instances': QueryType<DeadlocksQuery, readonly DeadlockedInstances[]>;
   readonly 'retried-jobs': QueryType<ProblemGroupsQuery, readonly RetriedJobs[]>;
   readonly 'job-queues': QueryType<JobQueuesQuery, readonly JobQueue[]>;

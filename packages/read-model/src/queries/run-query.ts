@@ -6,6 +6,7 @@ import { BANNED_INSTANCES } from './problems/banned-instances.js';
 import { LATE_JOBS } from './problems/late-jobs.js';
 import { QUEUE_FLOWS } from './problems/queue-flows.js';
 import { HELD_JOBS } from './problems/held-jobs.js';
+import { FAST_LOOPS } from './problems/fast-loops.js';
 import { DEADLOCKED_INSTANCES } from './problems/deadlocked-instances.js';
 import { LAST_FINISHED_JOBS } from './problems/last-finished-jobs.js';
 import { RETRIED_JOBS } from './problems/retried-jobs.js';
@@ -139,6 +140,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'queue-flows': QUEUE_FLOWS,
   'held-jobs': HELD_JOBS,
   'last-finished-jobs': LAST_FINISHED_JOBS,
+  'fast-loops': FAST_LOOPS,
   'deadlocked-instances': DEADLOCKED_INSTANCES,
   'retried-jobs': RETRIED_JOBS,
   'job-queues': JOB_QUEUES,

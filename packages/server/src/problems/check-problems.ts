@@ -7,6 +7,7 @@ import { BANNED_INSTANCES } from './kinds/banned-instances.js';
 import { DEADLINES } from './kinds/deadlines.js';
 import { DEADLOCKS } from './kinds/deadlocks.js';
 import { FAILING_JOBS } from './kinds/failing-jobs.js';
+import { FAST_LOOPS } from './kinds/fast-loops.js';
 import { GROWING_BACKLOGS } from './kinds/growing-backlogs.js';
 import { INBOUND_CONNECTORS } from './kinds/inbound-connectors.js';
 import { INCIDENTS } from './kinds/incidents.js';
@@ -22,6 +23,7 @@ const CHECKS: Readonly<Record<ProblemKind, ProblemCheck>> = {
   'unserved-jobs': UNSERVED_JOBS,
   'growing-backlogs': GROWING_BACKLOGS,
   'stopped-loops': STOPPED_LOOPS,
+  'fast-loops': FAST_LOOPS,
   deadlocks: DEADLOCKS,
   deadlines: DEADLINES,
   'unreachable-tasks': UNREACHABLE_TASKS,

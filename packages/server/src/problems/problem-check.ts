@@ -39,6 +39,7 @@ export type ProblemQueryName =
   | 'job-queues'
   | 'queue-flows'
   | 'last-finished-jobs'
+  | 'fast-loops'
   | 'deadlocked-instances'
   | 'missed-deadlines'
   | 'addressed-tasks'

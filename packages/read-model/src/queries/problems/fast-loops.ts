@@ -1,0 +1,65 @@
+/**
+ * Finds the instances that repeat an activity quickly, without waiting for a timer, a message or a person. The engine stops only
+ * the loops without a wait state (ADR 266), and a job is one.
+ */
+import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import { SUSPENDED_KEYS } from '../../entities/process-instances/suspension.js';
+import { FAST_LOOP } from '../../limits.js';
+import { ACTIVE } from '../../storage/states.js';
+import { keyTextOf } from '../result-rows.js';
+import {
+  type ProblemGroup,
+  problemGroupsQuery,
+  type ProblemGroupsQuery,
+  PROCESS_COLUMNS,
+} from './problem-group.js';
+
+export interface FastLoopsQuery extends ProblemGroupsQuery {
+  readonly nowMs: number;
+}
+
+/** One instance. */
+export interface FastLoop extends ProblemGroup {
+  readonly elementId: string;
+  readonly elementName: string | null;
+  readonly processInstanceKey: string;
+}
+
+const typesOf = (...types: readonly (typeof BPMN_ELEMENT_TYPES)[number][]) =>
+  types.map((type) => BPMN_ELEMENT_TYPES.indexOf(type)).join();
+
+/** The current element of a fast loop is always among the newest, so no other instance is visited. */
+const CANDIDATES = `SELECT DISTINCT instance, scope, element FROM (
+    SELECT instance, scope, element, type FROM elementInstances INDEXED BY runningElementInstancesByStart
+    WHERE state = ${ACTIVE} AND startedMs > ?1 - ${FAST_LOOP.idleMs} ORDER BY startedMs DESC LIMIT ${FAST_LOOP.maxCandidates}) n
+  WHERE type <> ${typesOf('EVENT_SUB_PROCESS')} AND instance NOT IN ${SUSPENDED_KEYS} AND NOT EXISTS (
+    SELECT 1 FROM elementInstances s WHERE s.key = n.scope AND s.type IN (${typesOf('MULTI_INSTANCE_BODY', 'AD_HOC_SUB_PROCESS')}))`;
+
+/** The key of the element instance with which the candidate `c` began the counted rounds; null if it has had fewer. */
+const FIRST_ROUND = `SELECT key FROM (
+    SELECT key, element FROM elementInstances INDEXED BY elementInstancesByScope WHERE instance = c.instance AND scope IS c.scope
+    ORDER BY key DESC LIMIT ${FAST_LOOP.rounds * FAST_LOOP.maxElementsPerRound})
+  WHERE element = c.element ORDER BY key DESC LIMIT 1 OFFSET ${FAST_LOOP.rounds - 1}`;
+
+/** A link event has the type of a timer, but takes no time. */
+const waitsIn = (scopes: string) => `(SELECT count(*) FROM elementInstances INDEXED BY elementInstancesByScope
+  WHERE instance = f.instance AND ${scopes} AND type IN (${typesOf('INTERMEDIATE_CATCH_EVENT', 'EVENT_BASED_GATEWAY', 'USER_TASK')})
+  AND endedMs > startedMs)`;
+
+const WAITS = `${waitsIn('scope IS f.scope AND key > f.key')} + ${waitsIn('scope >= f.key')}
+  + (SELECT count(*) FROM (SELECT 1 FROM correlations WHERE instance = f.instance LIMIT ${FAST_LOOP.rounds}))`;
+
+export const FAST_LOOPS = problemGroupsQuery<FastLoop, FastLoopsQuery>(
+  (database, { nowMs, limit }, visible) =>
+    database
+      .prepare<Omit<FastLoop, 'processInstanceKey'> & { instance: number }>(
+        `WITH rounds AS MATERIALIZED (SELECT (${FIRST_ROUND}) AS first FROM (${CANDIDATES}) c)
+       SELECT ${PROCESS_COLUMNS}, elementId, e.name AS elementName, 1 AS count, min(f.startedMs) AS oldestMs, f.instance
+       FROM rounds CROSS JOIN elementInstances f ON f.key = first CROSS JOIN elements e ON e.id = f.element
+       CROSS JOIN definitions d ON d.key = e.definition CROSS JOIN processes p ON p.id = d.process
+       WHERE f.startedMs > ?1 - ${FAST_LOOP.withinMs} AND ${WAITS} < ${FAST_LOOP.rounds / 2} AND ${visible.sql}
+       GROUP BY f.instance LIMIT ?`,
+      )
+      .all(nowMs, ...visible.parameters, limit)
+      .map(({ instance, ...loop }) => ({ ...loop, processInstanceKey: keyTextOf(instance) })),
+);

@@ -1,0 +1,19 @@
+/** Instances that loop through a worker without a pause. Such a loop may be wanted, so the engine does not stop it. */
+import { FEATURE_LEVELS } from '@grevy/protocol';
+import type { ProblemCheck } from '../problem-check.js';
+import { searchOfKeys, summed } from '../summed-groups.js';
+
+export const FAST_LOOPS: ProblemCheck = {
+  featureLevel: FEATURE_LEVELS.GREVY_1_5,
+  async find({ ask, nowMs }) {
+    // Each check may meet a loop at another of its elements, so the element does not tell problems apart.
+    return summed(await ask('fast-loops', { nowMs }), () => []).map(({ finding, groups, largest }) => ({
+      ...finding,
+      search: searchOfKeys(groups.map(({ processInstanceKey }) => processInstanceKey)),
+      elementId: largest.elementId,
+      elementName: largest.elementName ?? undefined,
+      // A loop that reads the pages of a result ends by itself.
+      mayBeTransient: true,
+    }));
+  },
+};
