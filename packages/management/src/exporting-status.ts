@@ -30,6 +30,8 @@ export interface ExporterStatus {
   readonly blocked: BlockedExport | undefined;
   /** Records that the target has refused for good since the start; they are in the file of refused records. */
   readonly refusedRecords?: number;
+  /** Refused records that nobody has retried or discarded. This count is stored with the position, so it outlives their files. */
+  readonly unresolvedRecords?: number;
   /** Why this exporter has stopped until the partition is opened again; the others go on. */
   readonly failure?: string | undefined;
   /** The log no longer keeps records for it, because it was too far behind. */

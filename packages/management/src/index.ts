@@ -33,7 +33,7 @@ export * from './metrics/buckets.js';
 export { CreatedSeries } from './metrics/created-series.js';
 export { type Tally, TalliedCounter } from './metrics/tallied-counter.js';
 export { TalliedHistogram } from './metrics/tallied-histogram.js';
-export type { PartitionOperation } from './partition-operation.js';
+export type { PartitionOperation, RefusedRecordsOperation } from './partition-operation.js';
 export type {
   CheckpointStatus,
   FlowControlStatus,

@@ -1,6 +1,12 @@
 /** What operators (and the broker itself) can ask of a partition. Plain data: it is also sent to partition threads. */
 import type { Key } from '@grevy/protocol';
 
+export type RefusedRecordsOperation =
+  /** Exports lines of a file of refused records; those that are refused again go into this broker's file. */
+  | { readonly kind: 'retry-refused-records'; readonly exporterId: string; readonly lines: readonly string[] }
+  /** Resets the count of unresolved records, after the operator has discarded them. */
+  | { readonly kind: 'forget-refused-records'; readonly exporterId: string };
+
 export type PartitionOperation =
   /** Commands are still written to the log, but not processed; survives a restart, as do the pauses of exporting. */
   | { readonly kind: 'pause-processing' }
@@ -9,8 +15,7 @@ export type PartitionOperation =
   /** Goes on exporting, but keeps the stored positions, so that the log stays as it is. */
   | { readonly kind: 'soft-pause-exporting' }
   | { readonly kind: 'resume-exporting' }
-  /** Exports lines of a file of refused records; those that are refused again go into this broker's file. */
-  | { readonly kind: 'retry-refused-records'; readonly exporterId: string; readonly lines: readonly string[] }
+  | RefusedRecordsOperation
   /** Closes the exporters that run on each replica, and forgets their positions. The log keeps all that it has meanwhile. */
   | { readonly kind: 'suspend-replica-exporters' }
   /** Opens those exporters again, also if they have stopped by themselves. */

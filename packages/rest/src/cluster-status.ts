@@ -77,13 +77,13 @@ function partitionOf(
       lag: report && ofLeader ? Math.max(0, ofLeader.position - report.position) : null,
     };
   });
-  const exporters = (ofLeader?.exporters ?? []).map((exporter) => ({
-    ...exporter,
-    // Former leaders keep the records that were refused while they led.
-    refusedRecords: reports
+  const exporters = (ofLeader?.exporters ?? []).map(({ unresolvedRecords = 0, ...exporter }) => {
+    // Former leaders keep the records that were refused while they led. The leader also counts those of a lost disk.
+    const inFiles = reports
       .flatMap(({ refusedRecords }) => refusedRecords)
       .filter((each) => isThis(each) && each.exporterId === exporter.exporterId)
-      .reduce((sum, { records }) => sum + records, 0),
-  }));
+      .reduce((sum, { records }) => sum + records, 0);
+    return { ...exporter, refusedRecords: Math.max(inFiles, unresolvedRecords) };
+  });
   return { partitionId, position: ofLeader?.position ?? null, replicas, exporters };
 }

@@ -32,7 +32,10 @@ export interface ServerState {
   lastCompletedChangeId?(): Promise<number>;
 }
 
-export type ExporterReport = Omit<PartitionExporter, 'refusedRecords'>;
+export interface ExporterReport extends Omit<PartitionExporter, 'refusedRecords'> {
+  /** See `ExporterStatus`. A broker of 1.4 does not send this. */
+  readonly unresolvedRecords?: number | undefined;
+}
 
 export interface ServerProblem {
   readonly reason: ServerProblemReason;

@@ -43,6 +43,7 @@ export async function brokerReport(reporting: ReportingBroker): Promise<BrokerRe
         exporterId: exporter.id,
         state: exporterState(exporter, exporting),
         lag: Math.max(0, confirmedPosition - Math.max(0, exporter.acknowledgedPosition)),
+        unresolvedRecords: exporter.unresolvedRecords,
       }));
       return {
         partitionId: partition.partitionId,

@@ -29,6 +29,7 @@ import {
   type ExporterStatus,
   type ExportingOperation,
   type ExportingStatus,
+  type RefusedRecordsOperation,
 } from '@grevy/management';
 import { PHASE_AFTER, readPauseFile, writePauseFile, type PausablePhase } from './pause-file.js';
 
@@ -192,14 +193,11 @@ export class ExporterDirector {
     return this.#changePhase('EXPORTING');
   }
 
-  /**
-   * Exports lines of a file of refused records. When it resolves, each record is in the target or refused again.
-   * @throws {Error} when the exporter is not exporting, or its target fails
-   */
-  async retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
+  /** See `PartitionExporting.resolveRefused`. */
+  async resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
     if (this.#host === undefined || this.#status.failure !== undefined)
       throw new Error('The exporter has stopped.');
-    await this.#host.retryRefused(exporterId, lines);
+    await this.#host.resolveRefused(operation);
   }
 
   /** The exporters' own metrics, in the format of the metrics library. */

@@ -109,13 +109,20 @@ export class ExporterLoop {
   }
 
   positionToStore(): StoredPosition {
-    const { basePosition: _ofLists, jobsBasePosition: _ofJobs, ...effective } = this.progress.effective;
+    const {
+      basePosition: _ofLists,
+      jobsBasePosition: _ofJobs,
+      unresolvedRecords: _restored,
+      ...effective
+    } = this.progress.effective;
+    const { unresolvedRecords } = this.progress;
     const basePosition = this.#lists?.baseNeededAfter(effective.position);
     const jobsBasePosition = this.#jobs?.baseNeededAfter(effective.position);
     return {
       ...effective,
       ...(basePosition !== undefined && { basePosition }),
       ...(jobsBasePosition !== undefined && { jobsBasePosition }),
+      ...(unresolvedRecords > 0 && { unresolvedRecords }),
     };
   }
 
@@ -133,6 +140,7 @@ export class ExporterLoop {
       basePosition: oldestBaseOf(progress.stored),
       blocked: this.#blocked ?? this.#reported,
       refusedRecords: this.#refusedRecords,
+      unresolvedRecords: progress.unresolvedRecords,
       failure: this.#failure,
       // The log may be compacted only once it is stored that the exporter was disabled.
       isGivenUp: progress.stored.isGivenUp === true,
@@ -186,6 +194,7 @@ export class ExporterLoop {
 
   countRefused(count: number): void {
     this.#refusedRecords += count;
+    this.progress.countUnresolved(count);
   }
 
   /** Stops this exporter until the partition is opened again. */

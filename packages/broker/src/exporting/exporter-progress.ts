@@ -15,6 +15,7 @@ export class ExporterProgress {
   /** Last record that was passed to the exporter. */
   #passedPosition = -1;
   #exportedPosition = -1;
+  #unresolvedRecords = 0;
 
   /** @param onEffective called when `effective` has changed, which is then to be stored */
   constructor(private readonly onEffective: () => void) {}
@@ -38,8 +39,21 @@ export class ExporterProgress {
     return this.#exportedPosition;
   }
 
+  /** See `StoredPosition.unresolvedRecords`. */
+  get unresolvedRecords(): number {
+    return this.#unresolvedRecords;
+  }
+
+  /** A file may have a record twice, so more records may be resolved than were counted. */
+  countUnresolved(change: number): void {
+    this.#unresolvedRecords = Math.max(0, this.#unresolvedRecords + change);
+    // Only a new object is stored again.
+    this.#count({ ...this.#effective });
+  }
+
   /** Resumes from the exporter's stored position. */
   restore(stored: StoredPosition): void {
+    this.#unresolvedRecords = stored.unresolvedRecords ?? 0;
     this.#acknowledged = this.#effective = this.#stored = stored;
     this.#passedPosition = this.#exportedPosition = stored.position;
   }

@@ -56,8 +56,8 @@ class ExportingOfPartition {
       case 'giveUp':
         this.#exporting?.giveUp(message.exporterId);
         break;
-      case 'retryRefused':
-        void this.#retryRefused(message);
+      case 'resolveRefused':
+        void this.#resolveRefused(message);
         break;
       case 'close':
         void this.#close();
@@ -65,13 +65,9 @@ class ExportingOfPartition {
     }
   }
 
-  async #retryRefused({
-    id,
-    exporterId,
-    lines,
-  }: Extract<ToExporting, { kind: 'retryRefused' }>): Promise<void> {
+  async #resolveRefused({ id, operation }: Extract<ToExporting, { kind: 'resolveRefused' }>): Promise<void> {
     try {
-      await this.#exporting?.retryRefused(exporterId, lines);
+      await this.#exporting?.resolveRefused(operation);
       this.send({ kind: 'retried', id, failure: undefined });
     } catch (error) {
       this.send({ kind: 'retried', id, failure: messageOf(error) });

@@ -1,7 +1,7 @@
 /** What partitions and their exporting thread tell each other. */
 import type { ExporterLogLine } from './exporter-logger.js';
 import type { ExportingDirectories, ExportingStart } from './exporting-host.js';
-import type { ExportingStatus } from '@grevy/management';
+import type { ExportingStatus, RefusedRecordsOperation } from '@grevy/management';
 import type { PausablePhase } from './pause-file.js';
 
 /** What the exporting of a partition begins with. */
@@ -14,12 +14,7 @@ export type ToExporting =
   | { readonly kind: 'committed'; readonly position: number }
   | { readonly kind: 'phase'; readonly phase: PausablePhase }
   | { readonly kind: 'giveUp'; readonly exporterId: string }
-  | {
-      readonly kind: 'retryRefused';
-      readonly id: number;
-      readonly exporterId: string;
-      readonly lines: readonly string[];
-    }
+  | { readonly kind: 'resolveRefused'; readonly id: number; readonly operation: RefusedRecordsOperation }
   | { readonly kind: 'close' };
 
 export type FromExporting =

@@ -1,4 +1,5 @@
 /** Where the export loop of a partition runs: beside the partition, or in an exporting thread. */
+import type { RefusedRecordsOperation } from '@grevy/management';
 import { join } from 'node:path';
 import type { Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -20,8 +21,8 @@ export interface ExportingHost {
   setPhase(phase: PausablePhase): void;
   /** Stops an exporter and lets the log go on without it. */
   giveUp(exporterId: string): void;
-  /** See `PartitionExporting.retryRefused`. */
-  retryRefused(exporterId: string, lines: readonly string[]): Promise<void>;
+  /** See `PartitionExporting.resolveRefused`. */
+  resolveRefused(operation: RefusedRecordsOperation): Promise<void>;
   /** What the exporters have counted, as metrics; of a thread it is a little late. */
   metrics(): Promise<readonly object[]>;
   close(): Promise<void>;
@@ -92,7 +93,7 @@ export async function startBesideLog(
     giveUp: (exporterId) => {
       exporting.giveUp(exporterId);
     },
-    retryRefused: (exporterId, lines) => exporting.retryRefused(exporterId, lines),
+    resolveRefused: (operation) => exporting.resolveRefused(operation),
     metrics: () => metrics.snapshot(),
     close: () => exporting.close(),
   };

@@ -8,7 +8,7 @@
  */
 import type { BatchLimits, ExporterLogger, RecordFilter } from '@grevy/exporter-api';
 import { ACCEPT_ALL } from '@grevy/exporter-api';
-import type { ExporterPhase, ExportingStatus } from '@grevy/management';
+import type { ExporterPhase, ExportingStatus, RefusedRecordsOperation } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { sleep } from '@grevy/runtime';
@@ -157,13 +157,16 @@ export class PartitionExporting {
   }
 
   /**
-   * Exports lines of a file of refused records. When it resolves, each record is in the target or refused again.
+   * Retries or forgets refused records. When a retry resolves, each record is in the target or refused again.
    * @throws {Error} when the exporter is not exporting, or its target fails
    */
-  async retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
+  async resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
+    const { exporterId } = operation;
     const loop = this.#loops.find(({ id }) => id === exporterId);
     if (loop === undefined) throw new Error(`The leader of the partition has no exporter '${exporterId}'.`);
-    await loop.retry(lines.map(recordOfRefusedLine));
+    const isRetry = operation.kind === 'retry-refused-records';
+    if (isRetry) await loop.retry(operation.lines.map(recordOfRefusedLine));
+    loop.progress.countUnresolved(isRetry ? -operation.lines.length : -Infinity);
     // The metadata counts these records, and must do so after a crash too.
     await this.#positions.storeNow();
   }

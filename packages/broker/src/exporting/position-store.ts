@@ -21,6 +21,8 @@ export interface StoredPosition {
   readonly jobsBasePosition?: number;
   /** The exporter was disabled because of its lag, so the log may lack the records after its position. */
   readonly isGivenUp?: true;
+  /** The refused records that nobody has retried or discarded. Their files are on one disk only, whereas positions are replicated. */
+  readonly unresolvedRecords?: number;
 }
 
 /** The oldest record up to its position that an exporter still needs. */
@@ -118,6 +120,9 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
       : {}),
     ...('jobsBasePosition' in entry && isPosition(entry.jobsBasePosition)
       ? { jobsBasePosition: entry.jobsBasePosition }
+      : {}),
+    ...('unresolvedRecords' in entry && isPosition(entry.unresolvedRecords)
+      ? { unresolvedRecords: entry.unresolvedRecords }
       : {}),
     ...('isGivenUp' in entry && entry.isGivenUp === true ? { isGivenUp: true } : {}),
   };

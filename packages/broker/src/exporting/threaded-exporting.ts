@@ -1,4 +1,5 @@
 /** The exporters of one partition on an exporting thread, as the partition sees them. */
+import type { RefusedRecordsOperation } from '@grevy/management';
 import type { Timer } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { COMMITTED_NOTICE_DELAY_MS } from '../limits.js';
@@ -55,11 +56,11 @@ export class ThreadedExporting implements ExportingHost {
     this.failRetries('The exporter has stopped.');
   }
 
-  retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
+  resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
     const id = ++this.#lastRetryId;
     return new Promise((resolve, reject) => {
       this.#retries.set(id, (failure) => (failure === undefined ? resolve() : reject(new Error(failure))));
-      this.link.send({ kind: 'retryRefused', id, exporterId, lines });
+      this.link.send({ kind: 'resolveRefused', id, operation });
     });
   }
 

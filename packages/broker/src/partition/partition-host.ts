@@ -129,7 +129,8 @@ export class PartitionHost implements PartitionPort {
       case 'resume-exporting':
         return replica.exporting.operate(operation.kind);
       case 'retry-refused-records':
-        return replica.exporting.retryRefused(operation.exporterId, operation.lines);
+      case 'forget-refused-records':
+        return replica.exporting.resolveRefused(operation);
       case 'suspend-replica-exporters':
       case 'resume-replica-exporters':
         if (replica.setOwnExportersSuspended === undefined) {

@@ -50,7 +50,7 @@ export interface Replica {
   readonly isHeldUp?: boolean;
   readonly exporting: Pick<
     ExporterDirector,
-    'stopsCommands' | 'status' | 'operate' | 'retryRefused' | 'metrics'
+    'stopsCommands' | 'status' | 'operate' | 'resolveRefused' | 'metrics'
   >;
   /** The current ones: a snapshot replaces them. */
   readonly checkpoints: Checkpoints;

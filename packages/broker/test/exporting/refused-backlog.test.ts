@@ -101,6 +101,27 @@ describe('a retry', () => {
     expect([stored?.position, Buffer.from(stored?.metadata ?? []).toString()]).toEqual([3, '[1,2,3][1,2]']);
   });
 
+  test('given refused records, then the stored position counts them until the target has taken them', async () => {
+    const exporting = new SimulatedExporting();
+    let refusedPositions = [1, 2];
+    const exporter = inBatches(() => ({
+      refused: refusedPositions.map((position) => ({ position, reason: 'no' })),
+    }));
+    const unresolved = async () => (await exporting.positions.load()).get('a')?.unresolvedRecords;
+    await exporting.start([{ id: 'a', exporter, refusal: { tries: 1, then: 'file' } }]);
+    await exporting.append(2);
+    await exporting.pass(60_000);
+    expect(await unresolved()).toBe(2);
+
+    refusedPositions = [2];
+    await exporting.retryRefused('a', [lineOf(1), lineOf(2)]);
+    expect(await unresolved()).toBe(1);
+
+    refusedPositions = [];
+    await exporting.retryRefused('a', [lineOf(2), lineOf(2)]);
+    expect(await unresolved()).toBeUndefined();
+  });
+
   test('given a target that is down, then it fails at once, also while other records wait', async () => {
     const exporting = new SimulatedExporting();
     await exporting.start([{ id: 'a', exporter: inBatches(() => Promise.reject(new Error('down'))) }]);

@@ -83,7 +83,7 @@ export class SimulatedExporting {
   }
 
   async retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
-    await this.#exporting?.retryRefused(exporterId, lines);
+    await this.#exporting?.resolveRefused({ kind: 'retry-refused-records', exporterId, lines });
   }
 
   /** Lets so much time pass, with all that is done in it. */

@@ -21,7 +21,7 @@ import {
   type PositionStore,
 } from '@grevy/broker';
 import type { PartitionLog } from '@grevy/log';
-import type { ExportingOperation } from '@grevy/management';
+import type { ExportingOperation, RefusedRecordsOperation } from '@grevy/management';
 import { invariant, InvariantError, type Runtime, type Timer } from '@grevy/protocol';
 import type { BrokerLogger } from '@grevy/broker';
 import {
@@ -192,9 +192,9 @@ export class ReplicaExporting {
   }
 
   /** @throws when this replica does not lead, or the exporter is blocked, paused or stopped */
-  async retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
+  async resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
     if (this.#led === undefined) throw new Error('The leader of the partition is changing; try again.');
-    await this.#led.retryRefused(exporterId, lines);
+    await this.#led.resolveRefused(operation);
   }
 
   async metrics(): Promise<readonly object[]> {

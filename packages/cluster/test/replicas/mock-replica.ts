@@ -50,7 +50,7 @@ export function mockDirectors() {
   replace(ExporterDirector, 'open', async (options) => {
     const group = options.log.confinesErrors ? 'led' : 'own';
     const director = {
-      ...mocks('operate', 'retryRefused', 'onCommandsStopped', 'onStatusChange'),
+      ...mocks('operate', 'resolveRefused', 'onCommandsStopped', 'onStatusChange'),
       options,
       positions: await options.log.positions.load(),
       position: options.committedPosition,

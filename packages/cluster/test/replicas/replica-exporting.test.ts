@@ -57,8 +57,9 @@ it("runs its own exporters in every role, and the leader's only while it leads",
     failure: 'crashed',
   });
   expect([await exporting.metrics(), exporting.sharedPosition]).toEqual([['own', 'led'], 9]);
-  await exporting.retryRefused('led', ['line']);
-  expect(led.retryRefused).toHaveBeenCalledWith('led', ['line']);
+  const retry = { kind: 'retry-refused-records', exporterId: 'led', lines: ['line'] };
+  await exporting.resolveRefused(retry);
+  expect(led.resolveRefused).toHaveBeenCalledWith(retry);
 
   await leads(false);
   expect([await exporting.metrics(), exporting.sharedPosition, exporting.status().exporters]).toEqual([
@@ -66,7 +67,7 @@ it("runs its own exporters in every role, and the leader's only while it leads",
     -1,
     [OWN],
   ]);
-  await expect(exporting.retryRefused('led', [])).rejects.toThrow('leader of the partition is changing');
+  await expect(exporting.resolveRefused(retry)).rejects.toThrow('leader of the partition is changing');
 
   await leads(true);
   const closing = exporting.close();

@@ -12,12 +12,18 @@ import {
   type SendStep,
   sendStep,
   type Steps,
+  type UnresolvedRecords,
 } from './refused-records-steps.js';
+
+type OpenPartition = Pick<
+  Broker['partitions'][number],
+  'partitionId' | 'operate' | 'status' | 'refreshStatus'
+>;
 
 export interface BrokerRefusedRecordsOptions {
   readonly brokerId: number;
   /** Those that are open. */
-  readonly partitions: () => readonly Pick<Broker['partitions'][number], 'partitionId' | 'operate'>[];
+  readonly partitions: () => readonly OpenPartition[];
   /** Of the whole cluster: refused records are still here for a moment after their replica has left. */
   readonly partitionIds: () => readonly number[];
   readonly exporterIds: readonly string[];
@@ -63,6 +69,13 @@ export class BrokerRefusedRecords {
     switch (step.name) {
       case 'list':
         return this.list();
+      case 'count':
+        return this.#unresolved();
+      case 'forget':
+        return this.#partitionOf(step.file).operate({
+          kind: 'forget-refused-records',
+          exporterId: step.file.exporterId,
+        });
       case 'claim':
         return this.#backlogOf(step.file).claim();
       case 'read':
@@ -78,14 +91,29 @@ export class BrokerRefusedRecords {
     }
   }
 
+  async #unresolved(): Promise<readonly UnresolvedRecords[]> {
+    const { brokerId, partitions } = this.options;
+    await Promise.allSettled(partitions().map(async (partition) => partition.refreshStatus?.()));
+    return partitions().flatMap(({ partitionId, status }) =>
+      status.exporting.exporters.flatMap(({ id: exporterId, unresolvedRecords: records = 0 }) =>
+        records === 0 ? [] : { brokerId, partitionId, exporterId, records },
+      ),
+    );
+  }
+
   async #export({ file, claimId, offset }: FilePosition): Promise<Steps['export']['result']> {
-    const { partitions, send } = this.options;
-    const { brokerId, partitionId, exporterId } = file;
-    const partition = partitions().find((each) => each.partitionId === partitionId);
-    if (partition === undefined) throw new Error(`This broker does not have partition ${partitionId}.`);
+    const { send } = this.options;
+    const { brokerId, exporterId } = file;
+    const partition = this.#partitionOf(file);
     const { lines, offset: next } = await sendStep(send, brokerId, { name: 'read', file, claimId, offset });
     if (lines.length > 0) await partition.operate({ kind: 'retry-refused-records', exporterId, lines });
     return { records: lines.length, offset: next };
+  }
+
+  #partitionOf({ partitionId }: FileId): OpenPartition {
+    const partition = this.options.partitions().find((each) => each.partitionId === partitionId);
+    if (partition === undefined) throw new Error(`This broker does not have partition ${partitionId}.`);
+    return partition;
   }
 
   #backlogOf({ partitionId, exporterId }: FileId): RefusedBacklog {

@@ -3,7 +3,7 @@ import type { BrokerRequests } from '@grevy/cluster';
 import type { RefusedRecordsControl, RefusedRecordsFile, RefusedRecordsReport } from '@grevy/management';
 import { messageOf } from '@grevy/protocol/message-of';
 import { callBroker } from '../cluster/call-broker.js';
-import { type FileId, type SendStep, sendStep } from './refused-records-steps.js';
+import { type FileId, type SendStep, sendStep, type UnresolvedRecords } from './refused-records-steps.js';
 
 export interface RefusingBrokers {
   /** Undefined while none is known. */
@@ -24,6 +24,49 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
   constructor(private readonly brokers: RefusingBrokers) {}
 
   async list(exporterId: string | undefined): Promise<RefusedRecordsReport> {
+    // A record is counted only once it is in a file, so the counts are read first.
+    const counts = await this.#unresolved(exporterId);
+    const report = await this.#listFiles(exporterId);
+    return report.problems.length > 0 ? report : { ...report, problems: formatLost(counts, report.files) };
+  }
+
+  async retry(exporterId: string | undefined): Promise<RefusedRecordsReport> {
+    const report = await this.#forEachFile(exporterId, async (file) => {
+      const hasMore = await this.#retryClaimed(file);
+      if (hasMore) await this.#retryClaimed(file);
+    });
+    return report.problems.length > 0
+      ? report
+      : { ...report, problems: (await this.list(exporterId)).problems };
+  }
+
+  async discard(exporterId: string | undefined): Promise<RefusedRecordsReport> {
+    const { send } = this.brokers;
+    const report = await this.#forEachFile(exporterId, (file) =>
+      sendStep(send, file.brokerId, { name: 'discard', file }),
+    );
+    const problems = [...report.problems];
+    for (const file of await this.#unresolved(exporterId)) {
+      await sendStep(send, file.brokerId, { name: 'forget', file }).catch((error: unknown) => {
+        problems.push(formatProblem(file, sentenceOf(error)));
+      });
+    }
+    return { ...report, problems };
+  }
+
+  /** A broker that does not respond is reported by the listing of the files. */
+  async #unresolved(exporterId: string | undefined): Promise<readonly UnresolvedRecords[]> {
+    const counts = await Promise.all(
+      (this.brokers.ids() ?? []).map((brokerId) =>
+        sendStep(this.brokers.send, brokerId, { name: 'count' }).catch(() => undefined),
+      ),
+    );
+    return counts
+      .flatMap((ofBroker) => ofBroker ?? [])
+      .filter((count) => exporterId === undefined || count.exporterId === exporterId);
+  }
+
+  async #listFiles(exporterId: string | undefined): Promise<RefusedRecordsReport> {
     const ids = this.brokers.ids() ?? [];
     const problems = ids.length === 0 ? ['No broker is known yet.'] : [];
     const lists = await Promise.all(
@@ -38,31 +81,18 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
     return { resolved: 0, files, problems };
   }
 
-  retry(exporterId: string | undefined): Promise<RefusedRecordsReport> {
-    return this.#forEachFile(exporterId, async (file) => {
-      const hasMore = await this.#retryClaimed(file);
-      if (hasMore) await this.#retryClaimed(file);
-    });
-  }
-
-  discard(exporterId: string | undefined): Promise<RefusedRecordsReport> {
-    return this.#forEachFile(exporterId, (file) =>
-      sendStep(this.brokers.send, file.brokerId, { name: 'discard', file }),
-    );
-  }
-
   async #forEachFile(
     exporterId: string | undefined,
     work: (file: FileId) => Promise<unknown>,
   ): Promise<RefusedRecordsReport> {
-    const before = await this.list(exporterId);
+    const before = await this.#listFiles(exporterId);
     const problems = [...before.problems];
     for (const file of before.files) {
       await work(file).catch((error: unknown) => {
-        problems.push(`Exporter '${file.exporterId}' of partition ${file.partitionId}: ${sentenceOf(error)}`);
+        problems.push(formatProblem(file, sentenceOf(error)));
       });
     }
-    const after = await this.list(exporterId);
+    const after = await this.#listFiles(exporterId);
     // A broker that has stopped answering still has its records.
     const isComparable = after.problems.length <= before.problems.length;
     return {
@@ -88,6 +118,26 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
     }
     return isRest;
   }
+}
+
+function formatLost(
+  counts: readonly UnresolvedRecords[],
+  files: readonly RefusedRecordsFile[],
+): readonly string[] {
+  return counts.flatMap((count) => {
+    const { partitionId, exporterId, records } = count;
+    const lost =
+      records -
+      recordsIn(files.filter((file) => file.partitionId === partitionId && file.exporterId === exporterId));
+    const cause = 'for example with a replaced disk. `grevy refused discard` accepts the loss.';
+    return lost > 0
+      ? formatProblem(count, `The file of ${lost} rejected record${lost === 1 ? '' : 's'} is gone, ${cause}`)
+      : [];
+  });
+}
+
+function formatProblem({ exporterId, partitionId }: FileId, sentence: string): string {
+  return `Exporter '${exporterId}' of partition ${partitionId}: ${sentence}`;
 }
 
 function recordsIn(files: readonly RefusedRecordsFile[]): number {

@@ -10,9 +10,16 @@ export interface FilePosition {
   readonly offset: number;
 }
 
+/** The leader's count of the refused records that nobody has retried or discarded. */
+export type UnresolvedRecords = Omit<RefusedRecordsFile, 'path'>;
+
 /** What each step is given and returns. They travel between brokers as JSON. */
 export interface Steps {
   list: { given: object; result: readonly RefusedRecordsFile[] };
+  /** The counts of the partitions that the broker leads. A broker of 1.4 does not know this step. */
+  count: { given: object; result: readonly UnresolvedRecords[] | undefined };
+  /** For the leader: resets its count. */
+  forget: { given: { readonly file: FileId }; result: unknown };
   claim: { given: { readonly file: FileId }; result: RefusedClaim };
   read: { given: FilePosition; result: RefusedLines };
   /** For the leader: exports the lines at the position. */
