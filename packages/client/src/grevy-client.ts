@@ -382,6 +382,7 @@ export class GrevyClient implements JobGateway {
     this.#isClosing = true;
     const unfinished = await Promise.all([...this.#workers].map((worker) => worker.close(options)));
     this.#channel.close();
+    this.#rest.close();
     return unfinished.flat();
   }
 

@@ -113,7 +113,8 @@ export class RestClient {
   }
 
   #responseTo(request: RestRequest): Promise<RestResponse> {
-    return this.transport.send(request).catch((error: unknown) => {
+    const isRepeatable = request.method === 'GET' || request.path.endsWith('/search');
+    return this.transport.send({ ...request, isRepeatable }).catch((error: unknown) => {
       throw error instanceof GatewayError ? failureWithoutResponse(this.transport.root, error) : error;
     });
   }

@@ -85,6 +85,10 @@ const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
 type Send = (attempt: Attempt) => Promise<unknown>;
 
 export class RestCaller {
+  #rest: RestTransport | undefined;
+  #attemptsInFlight = 0;
+  #isClosed = false;
+
   constructor(
     private readonly channel: GatewayChannel,
     private readonly settings: ClientSettings,
@@ -97,10 +101,19 @@ export class RestCaller {
     request: RestCalls[N] | (() => RestCalls[N]),
     options: CallOptions | undefined,
   ): Promise<unknown> {
-    const senderOf = (each: RestCalls[N]) => this.#inProcess(name, each) ?? this.#overRest(name, each);
+    const isIdempotent = ROUTES[name].isIdempotent === true;
+    const isRepeatable = options?.isRepeatable ?? isIdempotent;
+    const senderOf = (each: RestCalls[N]) =>
+      this.#inProcess(name, each) ?? this.#overRest(name, each, isRepeatable);
     const send: Send =
       typeof request === 'function' ? (attempt) => senderOf(request())(attempt) : senderOf(request);
-    return this.channel.call(publicName(name), send, ROUTES[name].isIdempotent === true, options);
+    return this.channel.call(publicName(name), send, isIdempotent, options);
+  }
+
+  /** Closes the connections as soon as the calls in flight have their responses. */
+  close(): void {
+    this.#isClosed = true;
+    if (this.#attemptsInFlight === 0) this.#rest?.close();
   }
 
   #inProcess<N extends RestCallName>(name: N, request: RestCalls[N]): Send | undefined {
@@ -112,12 +125,16 @@ export class RestCaller {
     return send && ((attempt) => send(name, request, attempt));
   }
 
-  #overRest<N extends RestCallName>(name: N, call: RestCalls[N]): Send {
-    const rest = new RestTransport(this.settings);
+  #overRest<N extends RestCallName>(name: N, call: RestCalls[N], isRepeatable: boolean): Send {
+    const rest = (this.#rest ??= new RestTransport(this.settings));
     const route = ROUTES[name];
-    const request = route.request(call);
+    const request = { ...route.request(call), isRepeatable };
     return async (attempt) => {
-      const { error, status, body } = await rest.attempt(publicName(name), request, attempt);
+      this.#attemptsInFlight += 1;
+      const { error, status, body } = await rest.attempt(publicName(name), request, attempt).finally(() => {
+        this.#attemptsInFlight -= 1;
+        if (this.#isClosed) this.close();
+      });
       if (error !== undefined) throw error;
       if (route.response === 'bytes') return body;
       if (route.response === undefined || status === 204) return undefined;

@@ -23,6 +23,8 @@ export interface RestRequest {
   readonly timeoutMs?: number | undefined;
   /** Whether a successful response has a `stream` in place of its body. The timeout then ends with the headers. */
   readonly isStreamed?: boolean | undefined;
+  /** Whether the request may arrive twice. It then shares a connection, and is sent again if the server has just closed that one. */
+  readonly isRepeatable?: boolean | undefined;
 }
 
 export interface RestResponse {
@@ -42,10 +44,12 @@ export interface RestResponse {
 export class RestTransport {
   /** As in `http://localhost:8080/v2`. */
   readonly root: string;
-  #pool: ConnectionPool | undefined;
+  /** By the time for which a pool keeps idle connections. No other transport uses them, because each has its own certificates. */
+  readonly #pools = new Map<number, ConnectionPool>();
 
   /**
-   * @param keepAlive reuses connections, until `close`. Without it, `isUnsent` of an error is exact, which decides about retries.
+   * @param keepAlive lets all requests share connections. Without it, a request that cannot be repeated has its own, so that
+   * `isUnsent` of its error is exact, which decides about retries.
    * @param usesProxy follows `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`
    * @throws TypeError if the settings have no valid address of the REST API
    */
@@ -86,11 +90,18 @@ export class RestTransport {
    */
   async attempt(
     call: string,
-    { method, path, body, contentType = 'application/json', isStreamed = false }: RestRequest,
+    {
+      method,
+      path,
+      body,
+      contentType = 'application/json',
+      isStreamed = false,
+      isRepeatable = false,
+    }: RestRequest,
     { headers, timeoutMs = MAX_TIMER_MS, signal }: Attempt,
   ): Promise<RestResponse> {
     const url = new URL(this.root + path);
-    const pool = this.#poolFor(url);
+    const pool = this.#poolFor(url, isRepeatable || this.keepAlive ? REST_IDLE_CONNECTION_MS : 0);
     let isUnsent = true;
     const failure = (code: StatusName, description: string, cause?: unknown): GatewayError =>
       new GatewayError(call, code, description, [], isUnsent, { cause });
@@ -104,6 +115,7 @@ export class RestTransport {
         },
         body,
         pool,
+        isRepeatable,
         signal,
         // A call whose time is used up must not get 0, which means no timeout.
         [isStreamed ? 'silenceTimeoutMs' : 'timeoutMs']: Math.max(timeoutMs, 1),
@@ -132,19 +144,21 @@ export class RestTransport {
     }
   }
 
+  /** Also ends the requests in flight. Idle connections close by themselves, and keep no process alive. */
   close(): void {
-    this.#pool?.close();
+    for (const pool of this.#pools.values()) pool.close();
   }
 
-  #poolFor({ protocol }: URL): ConnectionPool {
-    if (this.#pool !== undefined) return this.#pool;
-    const { keepAlive, usesProxy, settings } = this;
-    const pool = new ConnectionPool({
-      proxies: usesProxy ? undefined : 'none',
-      tls: protocol === 'https:' ? settings.tls && tlsOptions(settings.tls) : undefined,
-      idleMs: keepAlive ? REST_IDLE_CONNECTION_MS : 0,
-    });
-    if (keepAlive) this.#pool = pool;
+  #poolFor({ protocol }: URL, idleMs: number): ConnectionPool {
+    const { usesProxy, settings } = this;
+    const pool =
+      this.#pools.get(idleMs) ??
+      new ConnectionPool({
+        proxies: usesProxy ? undefined : 'none',
+        tls: protocol === 'https:' ? settings.tls && tlsOptions(settings.tls) : undefined,
+        idleMs,
+      });
+    this.#pools.set(idleMs, pool);
     return pool;
   }
 }

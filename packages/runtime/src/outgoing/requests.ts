@@ -5,19 +5,24 @@ import { HttpFailure } from './http-failure.js';
 import type { BufferedRequest, BufferedResponse, OpenResponse, OutgoingRequest } from './messages.js';
 
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
+/** How a request fails on a connection that the server has closed. Writing a large body gives the second code. */
+const CLOSED_CODES: ReadonlySet<string> = new Set(['ECONNRESET', 'EPIPE']);
 /** Any other header may be a credential. */
 const HEADERS_FOR_ANY_ORIGIN = /^(accept(-.+)?|content-type|user-agent)$/i;
 
 /** Resolves with the headers of the response, and follows no redirect. @throws HttpFailure */
 export async function openRequest(url: URL, request: OutgoingRequest): Promise<OpenResponse> {
+  const startedMs = performance.now();
   const exchange = new Exchange(url, request);
   try {
     return await exchange.response;
   } catch (error) {
     const wasIdle =
-      exchange.hasReusedConnection && error instanceof HttpFailure && error.code === 'ECONNRESET';
-    if (wasIdle && request.isRepeatable === true) return openRequest(url, request);
-    throw error;
+      exchange.hasReusedConnection && error instanceof HttpFailure && CLOSED_CODES.has(error.code);
+    if (!wasIdle || request.isRepeatable !== true) throw error;
+    const { timeoutMs = 0 } = request;
+    const restMs = timeoutMs > 0 ? Math.max(Math.round(timeoutMs - (performance.now() - startedMs)), 1) : 0;
+    return openRequest(url, { ...request, timeoutMs: restMs });
   }
 }
 
