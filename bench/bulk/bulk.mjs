@@ -1,5 +1,5 @@
 // Orders with random values, started as fast as a server takes them, beside another team's user tasks. ONLY selects among the cases
-// at the end. INSTANCES and CLUSTER_INSTANCES size the loads, and PHASE_SECONDS the phases with retention and with loops.
+// at the end. INSTANCES and CLUSTER_INSTANCES size the loads, and PHASE_SECONDS the phases with retention, with loops and with jobs.
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { GrevyClient } from '@grevy/client';
 import { DEFAULT_RETENTION_MS } from '../../packages/read-model/dist/limits.js';
 import { connect } from '../../packages/read-model/dist/storage/sqlite.js';
 import { modelToXml } from '../../packages/simulator/dist/model-language.js';
-import { randomOrder } from '../harness/random-values.mjs';
+import { randomFields, randomOrder } from '../harness/random-values.mjs';
 import { print } from '../harness/result.mjs';
 import { selected, sizeOf } from '../harness/settings.mjs';
 import { round } from '../harness/statistics.mjs';
@@ -20,6 +20,7 @@ import { besideNeighbour, NEIGHBOUR_MODEL } from './neighbour.mjs';
 const PHASE_MS = sizeOf('PHASE_SECONDS', 60) * 1_000;
 const IN_FLIGHT = 128;
 const LOOP_CALLERS = 16;
+const VARIABLES_OF_JOB = 70;
 const MODELS = {
   leave: NEIGHBOUR_MODEL,
   order: 'process order\n start: startEvent\n end: endEvent\n f1: start -> end',
@@ -27,6 +28,12 @@ const MODELS = {
     start: startEvent
     add: scriptTask script="=loopCounter * 2" result=twice loop.inputCollection="=for i in 1..2000 return i"
     f1: start -> add`,
+  enrich: `process enrich
+    start: startEvent
+    check: serviceTask type=enrich
+    rate: serviceTask type=enrich
+    f1: start -> check
+    f2: check -> rate`,
 };
 
 async function manage({ managementPorts: [port] }, path, body = {}) {
@@ -142,6 +149,30 @@ async function loops({ client }) {
   return counts;
 }
 
+/** Small starts whose two jobs return wide results, so that the workers write most of the history. */
+async function jobs({ client, server }) {
+  const counts = { accepted: 0, completedJobs: 0 };
+  const handler = async () => {
+    counts.completedJobs += 1;
+    return randomFields(VARIABLES_OF_JOB);
+  };
+  client.openWorker({
+    type: 'enrich',
+    maxJobsActive: IN_FLIGHT,
+    fetchVariables: ['none'],
+    autoComplete: true,
+    handler,
+  });
+  await repeatFor(PHASE_MS, IN_FLIGHT, async () => {
+    await insist(() => client.createProcessInstance({ bpmnProcessId: 'enrich' }));
+    counts.accepted += 1;
+  });
+  const endedAt = performance.now();
+  while (counts.completedJobs < 2 * counts.accepted) await sleep(100);
+  await server.whenHistoryIsWritten();
+  return { ...counts, catchUpSeconds: round((performance.now() - endedAt) / 1_000, 0) };
+}
+
 function slowHistory() {
   const library = fileURLToPath(new URL('../../.cache/bench/slow-history.so', import.meta.url));
   const source = fileURLToPath(new URL('slow-history.c', import.meta.url));
@@ -178,6 +209,7 @@ const CASES = {
       (run) => bulk(run, sizeOf('CLUSTER_INSTANCES', 300_000)),
     ),
   loops: () => onServer(1, {}, (run) => besideNeighbour(run, () => loops(run))),
+  jobs: () => onServer(1, {}, (run) => besideNeighbour(run, () => jobs(run))),
 };
 
 const result = {};

@@ -12,6 +12,9 @@ export const randomNote = () => text(430);
 export const halfAKilobyte = () =>
   JSON.stringify({ customer: randomUUID(), note: randomNote(), amount: randomAmount() });
 
+export const randomFields = (count) =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => [`field${index}`, word()]));
+
 /** Thirteen variables. */
 export const randomOrder = () =>
   JSON.stringify({

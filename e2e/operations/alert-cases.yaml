@@ -34,6 +34,8 @@ tests:
         values: 0+50x60
       - series: grevy_shed_starts_seconds{job="bulk", instance="a", partition="1", reason="history"}
         values: 0+60x60
+      - series: grevy_rejected_starts_seconds{job="bulk", partition="1", bpmnProcessId="order", reason="history"}
+        values: 0x19 30+60x40
       - series: zeebe_log_appender_commit_latency_bucket{job="grevy", instance="a", partition="1", le="0.05"}
         values: 0+10x19 200x40
       - series: zeebe_log_appender_commit_latency_bucket{job="grevy", instance="a", partition="1", le="1"}
@@ -163,6 +165,12 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: grevy, partition: '1' }
             exp_annotations: { summary: Partition 1 rejects 50% of its commands. }
+      - { alertname: GrevyStartsRejected, eval_time: 19m }
+      - alertname: GrevyStartsRejected
+        eval_time: 22m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: bulk, bpmnProcessId: order }
+            exp_annotations: { summary: Back-pressure keeps rejecting starts of process order. }
       - { alertname: GrevySlowCommits, eval_time: 19m }
       - alertname: GrevySlowCommits
         eval_time: 45m

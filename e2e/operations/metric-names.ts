@@ -90,6 +90,7 @@ export const METRICS: readonly string[] = [
   // additions
   'grevy_waiting_commands',
   'grevy_shed_starts_seconds',
+  'grevy_rejected_starts_seconds',
   'grevy_user_task_events_total',
   'grevy_exporter_lag_records',
   'grevy_exporter_blocked',

@@ -52,6 +52,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Partition {{ $labels.partition }} rejects {{ $value | humanizePercentage }} of its commands.'
+      - alert: GrevyStartsRejected
+        expr: max by (namespace, job, bpmnProcessId) (grevy_rejected_starts_seconds) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Back-pressure keeps rejecting starts of process {{ $labels.bpmnProcessId }}.'
       - alert: GrevySlowCommits
         expr: >-
           histogram_quantile(0.9, sum by (namespace, job, instance, le)

@@ -69,18 +69,19 @@ export const BURST = { durationMs: 5_000, starts: 5_000 } as const;
 
 /** When the lag of the read model is congestion (spec 15 §7). */
 export const HISTORY_LAG = {
-  /** The lag at which a bulk load is held. */
+  /** The lag at which a bulk load is held. A read model without progress for so long has stalled. */
   targetMs: 1_000,
   /** Above the target, the partition writes this share of the read model's rate, so that the lag shrinks. */
   admittedShare: 0.5,
-  /** Starts may always write at this rate on all partitions together, which is about 50 starts a second. */
-  ordinaryRecordsPerMs: 1.5,
   /** Heavy processes also wait while this many long loops are unfinished. */
   postponedChains: 8,
-  /** A read model without progress has stalled after the first time. After the second it has stopped, and slows nobody. */
-  stallMs: 2_000,
-  silenceMs: 10_000,
 } as const;
+
+/**
+ * The starts of heavy processes that pass on all partitions together, however far the history lags. A start counts more than
+ * once if it writes more than `records` at once, and once more for every `loopRecords` that a long loop writes afterwards.
+ */
+export const GUARANTEED_STARTS = { perSecond: 30, records: 250, loopRecords: 50 } as const;
 
 /** A process or tenant is heavy if it writes at least this share of the records that the largest one writes. */
 export const HEAVY_SHARE = 0.5;

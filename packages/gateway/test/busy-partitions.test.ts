@@ -121,3 +121,29 @@ test('refusals that take long are not mistaken for capacity', async () => {
   expect(await refusedOf(times(500, create))).toBe(500);
   expect(bus.commands.length).toBeLessThan(700);
 });
+
+describe('the partition learns whether creations are rejected', () => {
+  const saysRejecting = ({ isGatewayRejecting }) => isGatewayRejecting === true;
+
+  test('not while they only wait', async () => {
+    const { bus, create, refusedOf } = givenPartition(100, 400);
+
+    expect(await refusedOf(times(1_000, create))).toBe(0);
+    expect(bus.commands.some(saysRejecting)).toBe(false);
+  });
+
+  test.each([
+    ['too many have come', 10],
+    ['it has taken none', 0],
+  ])('for some seconds after %s', async (_, limit) => {
+    const { runtime, bus, create, refusedOf } = givenPartition(limit, 100);
+    expect(await refusedOf(times(1_000, create))).toBeGreaterThan(0);
+    bus.script = () => created();
+
+    await drive(runtime, create());
+    runtime.advance(10_000);
+    await drive(runtime, create());
+
+    expect(bus.commands.slice(-2).map(saysRejecting)).toEqual([true, false]);
+  });
+});

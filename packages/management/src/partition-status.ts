@@ -35,6 +35,8 @@ export interface ShedStartsStatus {
   readonly reason: 'limit' | 'backlog' | 'history';
   /** For how long its starts have been shed. */
   readonly forMs: number;
+  /** For how long a gateway has been rejecting them instead of only delaying them. */
+  readonly rejectedForMs: number;
 }
 
 export interface PartitionStatus {

@@ -17,6 +17,7 @@ const OPTIONAL = [
   'grevy_postgresql_blocked',
   'grevy_certificate_overdue_timestamp_seconds',
   'grevy_shed_starts_seconds',
+  'grevy_rejected_starts_seconds',
 ];
 const KEYWORDS = ['and', 'or', 'unless', 'bool', 'offset', 'sum', 'avg', 'min', 'max', 'count'];
 const LABEL_LIST = /\b(?:by|on|without|ignoring|group_left|group_right) \(([^)]*)\)/g;

@@ -437,7 +437,7 @@ export class PartitionCore {
         `Cannot accept requests for partition ${this.partitionId}. Broker is out of disk space`,
       );
     }
-    if (!this.#limiter.admits(command, monotonicMs)) {
+    if (!this.#limiter.admits(command, monotonicMs, request.isGatewayRejecting)) {
       const refusal = exhausted('Reached maximum capacity of requests handled');
       return this.#limiter.isRefusalFinal ? { ...refusal, isFinal: true } : refusal;
     }

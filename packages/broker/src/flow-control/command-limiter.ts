@@ -6,7 +6,7 @@
  * for the end of its process instance is not in flight any more.
  */
 import type { DueCommand, EngineState, RequestId } from '@grevy/engine';
-import type { AnyRecord } from '@grevy/protocol';
+import { type AnyRecord, invariant } from '@grevy/protocol';
 import { FLOW_WINDOW_MS, HISTORY_LAG, MAX_START_PAUSE_MS } from '../limits.js';
 import { type Admission, admissionOf } from './command-classes.js';
 import type { ConcurrencyLimit } from './concurrency-limit.js';
@@ -86,14 +86,14 @@ export class CommandLimiter {
   }
 
   /** Whether a client's command may be accepted now. Finishing and repairs each have the whole limit. */
-  admits(command: DueCommand, monotonicMs: number): boolean {
+  admits(command: DueCommand, monotonicMs: number, isGatewayRejecting = false): boolean {
     this.#received += 1;
     const admission = admissionOf(command, this.state);
     if (this.#limit === undefined || admission === 'exempt') return true;
     const { limit } = this.#limit;
     const isAdmitted =
       admission === 'new'
-        ? this.#admitsNewWork(command, limit, monotonicMs)
+        ? this.#admitsNewWork(command, limit, monotonicMs, isGatewayRejecting)
         : this.#counts[admission] < limit;
     if (!isAdmitted) this.#refused += 1;
     return isAdmitted;
@@ -108,7 +108,6 @@ export class CommandLimiter {
     if ((share.inFlight += 1) === 1) this.#startingProcesses += 1;
     if (share.isHeavy) this.#lastHeavyStartMs = monotonicMs;
     share.addWork(1);
-    this.#history.started();
   }
 
   /** Commands have waited for a turn, or for its end, during this time. */
@@ -120,10 +119,12 @@ export class CommandLimiter {
 
   batchWritten(command: AnyRecord, records: readonly AnyRecord[]): void {
     if (this.#limit === undefined) return;
-    this.#shares.of(ownerOfBatch(command, records, this.state)).addWork(records.length);
+    const share = this.#shares.of(ownerOfBatch(command, records, this.state));
+    share.addWork(records.length);
     // A start that runs a loop writes most of its records in the batches of follow-up commands.
-    const isOfStart = command.sourceRecordPosition >= 0 || admissionOf(command, this.state) === 'new';
-    this.#history.written(records.length, isOfStart);
+    const isOfLoop = command.sourceRecordPosition >= 0;
+    const cause = isOfLoop ? 'loop' : admissionOf(command, this.state) === 'new' ? 'start' : 'other';
+    this.#history.written(records.length, share.isHeavy ? cause : 'other');
   }
 
   eventWritten({ valueType, intent, key, value }: AnyRecord, monotonicMs: number): void {
@@ -144,6 +145,8 @@ export class CommandLimiter {
     const inFlight = this.#inFlight.size;
     this.#inFlight.delete(requestId);
     this.#counts[admission] -= 1;
+    const counted = this.#counts.exempt + this.#counts.finishing + this.#counts.repair + this.#counts.new;
+    invariant(counted === this.#inFlight.size, 'Each command in flight must count in exactly one class');
     if (share !== undefined && (share.inFlight -= 1) === 0) this.#startingProcesses -= 1;
     const latencyMs = Math.max(monotonicMs - acceptedMs, 0);
     this.#backlog.commandProcessed(latencyMs);
@@ -156,12 +159,16 @@ export class CommandLimiter {
     this.#inFlight.clear();
   }
 
-  #admitsNewWork(command: DueCommand, limit: number, monotonicMs: number): boolean {
+  #admitsNewWork(command: DueCommand, limit: number, monotonicMs: number, isRejecting: boolean): boolean {
     this.#advance(monotonicMs);
     const owner = ownerOfNewWork(command, this.state);
-    const reason = this.#reasonToShed(this.#shares.of(owner), limit, monotonicMs);
-    if (reason !== undefined) this.shedStarts.add(owner, reason, monotonicMs);
-    return reason === undefined;
+    const share = this.#shares.of(owner);
+    const reason = this.#reasonToShed(share, limit, monotonicMs);
+    if (reason === undefined) return true;
+    const hasUsedItsPart = reason === 'limit' && share.inFlight > 0;
+    invariant(share.isHeavy || hasUsedItsPart, 'A quiet process must keep capacity of its own');
+    this.shedStarts.add(owner, reason, isRejecting, monotonicMs);
+    return false;
   }
 
   #reasonToShed({ isHeavy, inFlight }: Share, limit: number, monotonicMs: number): ShedReason | undefined {
@@ -170,7 +177,7 @@ export class CommandLimiter {
     const used =
       (yieldsToOthers ? this.#inFlight.size : this.#counts.new) + (isHeavy ? this.#countedFollowUps : 0);
     // Beyond the limit, a quiet process still gets an equal part of it, and a heavy one a single place.
-    const ownPlaces = isHeavy ? 1 : limit / this.#startingProcesses;
+    const ownPlaces = isHeavy ? 1 : Math.max(limit / this.#startingProcesses, 1);
     if (used >= limit && inFlight >= ownPlaces) return 'limit';
     const mayPause = isHeavy && monotonicMs - this.#lastHeavyStartMs < MAX_START_PAUSE_MS;
     return mayPause && inFlight >= this.#backlog.room ? 'backlog' : undefined;

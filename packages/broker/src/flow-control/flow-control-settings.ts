@@ -3,7 +3,6 @@
  */
 import { AimdLimit, type AimdSettings } from './aimd-limit.js';
 import type { ConcurrencyLimit } from './concurrency-limit.js';
-import { fixedLimit, type FixedSettings } from './fixed-limit.js';
 import {
   gradient2Limit,
   gradientLimit,
@@ -15,7 +14,7 @@ import { WindowedLimit } from './windowed-limit.js';
 
 export type FlowControlAlgorithm =
   | ({ readonly algorithm: 'aimd' } & AimdSettings)
-  | ({ readonly algorithm: 'fixed' } & FixedSettings)
+  | { readonly algorithm: 'fixed'; readonly limit: number }
   | ({ readonly algorithm: 'vegas' } & VegasSettings)
   | ({ readonly algorithm: 'gradient' } & GradientSettings)
   | ({ readonly algorithm: 'gradient2' } & Gradient2Settings);
@@ -43,7 +42,7 @@ function bareLimit(settings: FlowControlSettings): ConcurrencyLimit {
     case 'aimd':
       return new AimdLimit(settings);
     case 'fixed':
-      return fixedLimit(settings);
+      return { limit: settings.limit, observe: () => undefined };
     case 'vegas':
       return new VegasLimit(settings);
     case 'gradient':

@@ -3,10 +3,10 @@
  *
  * Invariants:
  *  1. A backlog that shrinks starts no congestion, however large it is. Neither does a read model that has stopped.
- *  2. During congestion, the backlog returns to the records that the read model writes in `HISTORY_LAG.targetMs`.
+ *  2. While the read model can be written, congestion lasts until the backlog is at its target. Nothing waits at that target.
  */
-import { MIN_SKIPPED_POSITIONS } from '@grevy/protocol';
-import { BURST, HISTORY_LAG, MAX_START_PAUSE_MS } from '../limits.js';
+import { invariant, MIN_SKIPPED_POSITIONS } from '@grevy/protocol';
+import { BURST, GUARANTEED_STARTS, HISTORY_LAG } from '../limits.js';
 import { LeakyBucket } from './leaky-bucket.js';
 
 export interface HistoryReading {
@@ -17,94 +17,87 @@ export interface HistoryReading {
   readonly partitionCount: number;
 }
 
-type Phase =
-  | { readonly name: 'level' }
-  /** The backlog is above its target. It has been between `lowest` and `peak` since it was last at its lowest. */
-  | { readonly name: 'behind'; readonly sinceMs: number; readonly lowest: number; readonly peak: number }
-  | { readonly name: 'congested'; readonly lastFullMs: number };
-
-const LEVEL: Phase = { name: 'level' };
-
 export class HistoryBacklog {
-  #phase = LEVEL;
-  #lastProgress: { readonly position: number; readonly atMs: number } | undefined;
+  /** While the backlog is above its target: its lowest size, and its peak, the time and the starts since then. */
+  #growth: { readonly lowest: number; peak: number; durationMs: number; starts: number } | undefined;
+  /** When heavy processes last had to wait. Undefined without congestion. */
+  #lastFullMs: number | undefined;
+  #lastProgress: { readonly position: number; readonly backlog: number; readonly atMs: number } | undefined;
   /** A moving average. It keeps its value during a long transaction, so that waiting starts go on moving. */
   #recordsPerMs = 0;
-  /** The starts since the backlog was last at its lowest. */
-  #starts = 0;
-  readonly #allRecords = new LeakyBucket(MAX_START_PAUSE_MS, BURST.durationMs);
-  readonly #recordsOfStarts = new LeakyBucket(MAX_START_PAUSE_MS, BURST.durationMs);
+  readonly #allRecords = new LeakyBucket();
+  readonly #heavyStarts = new LeakyBucket();
 
   get isCongested(): boolean {
-    return this.#phase.name === 'congested';
+    return this.#lastFullMs !== undefined;
   }
 
   /** Whether heavy processes have to wait. Shedding a few starts would not help if timers or workers cause the backlog. */
   get isFull(): boolean {
-    return this.isCongested && this.#allRecords.isExceeded && this.#recordsOfStarts.isExceeded;
+    return this.isCongested && this.#allRecords.isExceeded && this.#heavyStarts.isExceeded;
   }
 
-  started(): void {
-    this.#starts += 1;
-  }
-
-  written(records: number, isOfStart: boolean): void {
+  /** @param cause `start` and `loop` are the batches of heavy processes that back-pressure can delay */
+  written(records: number, cause: 'start' | 'loop' | 'other'): void {
+    if (cause === 'start' && this.#growth !== undefined) this.#growth.starts += 1;
     if (!this.isCongested) return;
     this.#allRecords.add(records);
-    if (isOfStart) this.#recordsOfStarts.add(records);
+    if (cause === 'start') this.#heavyStarts.add(Math.max(records / GUARANTEED_STARTS.records, 1));
+    if (cause === 'loop') this.#heavyStarts.add(records / GUARANTEED_STARTS.loopRecords);
   }
 
   /** Must be called before each use of `isFull`, and often while records are written. */
   observe({ logPosition, historyPosition, partitionCount }: HistoryReading, monotonicMs: number): void {
     if (historyPosition === undefined) {
-      this.#phase = LEVEL;
-      this.#lastProgress = undefined;
+      this.#growth = this.#lastFullMs = this.#lastProgress = undefined;
       return;
     }
-    const backlog = logPosition - historyPosition;
-    const last = (this.#lastProgress ??= { position: historyPosition, atMs: monotonicMs });
+    const [backlog, wasCongested] = [logPosition - historyPosition, this.isCongested];
+    const present = { position: historyPosition, backlog, atMs: monotonicMs };
+    const last = (this.#lastProgress ??= present);
     const [progress, elapsedMs] = [historyPosition - last.position, monotonicMs - last.atMs];
     const hasAdvanced = progress !== 0 && elapsedMs > 0;
-    if (hasAdvanced || backlog <= 0) this.#lastProgress = { position: historyPosition, atMs: monotonicMs };
-    if (elapsedMs >= HISTORY_LAG.silenceMs || progress < 0 || progress > MIN_SKIPPED_POSITIONS) {
-      this.#phase = LEVEL;
+    if (hasAdvanced || backlog <= 0) this.#lastProgress = present;
+    if (progress < 0 || progress > MIN_SKIPPED_POSITIONS) {
+      this.#growth = this.#lastFullMs = undefined;
     } else if (hasAdvanced) {
       const weight = 1 - Math.exp(-elapsedMs / HISTORY_LAG.targetMs);
       this.#recordsPerMs += (progress / elapsedMs - this.#recordsPerMs) * weight;
-      // Any load outruns a stalled read model, so that time does not show a lasting overload.
-      if (this.#phase.name === 'behind' && elapsedMs >= HISTORY_LAG.stallMs)
-        this.#phase = { ...this.#phase, sinceMs: monotonicMs };
-      this.#phase = this.#phaseAfterProgress(backlog, partitionCount, monotonicMs);
+      if (!wasCongested && this.#outgrowsBurst(backlog, elapsedMs, partitionCount))
+        [this.#growth, this.#lastFullMs] = [undefined, monotonicMs];
     }
-    this.#pace(backlog, partitionCount, monotonicMs);
+    const hasGrown = hasAdvanced && backlog > last.backlog;
+    invariant(wasCongested || !this.isCongested || hasGrown, 'Only a growing backlog may start congestion');
+    // The last rate says nothing about a read model that has been silent for longer than the target.
+    const pacedUntilMs = Math.min(monotonicMs, this.#lastProgress.atMs + HISTORY_LAG.targetMs);
+    this.#allRecords.leak(this.#recordsPerMs * HISTORY_LAG.admittedShare, pacedUntilMs);
+    this.#heavyStarts.leak(GUARANTEED_STARTS.perSecond / 1_000 / partitionCount, monotonicMs);
+    const isAtTarget = backlog <= this.#targetRecords;
+    if (isAtTarget) this.#allRecords.clear();
+    invariant(!(isAtTarget && this.isFull), 'Nothing may wait for a history that is at its target');
+    if (this.isFull) this.#lastFullMs = monotonicMs;
+    if (isAtTarget && monotonicMs - (this.#lastFullMs ?? 0) >= BURST.durationMs) this.#lastFullMs = undefined;
   }
 
   get #targetRecords(): number {
     return this.#recordsPerMs * HISTORY_LAG.targetMs;
   }
 
-  #phaseAfterProgress(backlog: number, partitionCount: number, monotonicMs: number): Phase {
-    const phase = this.#phase;
-    if (phase.name === 'congested') return phase;
-    if (backlog <= this.#targetRecords) return LEVEL;
-    if (phase.name === 'level' || backlog <= phase.lowest) {
-      this.#starts = 0;
-      return { name: 'behind', sinceMs: monotonicMs, lowest: backlog, peak: backlog };
+  #outgrowsBurst(backlog: number, elapsedMs: number, partitionCount: number): boolean {
+    const [growth, target] = [this.#growth, this.#targetRecords];
+    if (growth === undefined || backlog <= Math.max(growth.lowest, target)) {
+      const restarted = { lowest: backlog, peak: backlog, durationMs: 0, starts: 0 };
+      this.#growth = backlog > target ? restarted : undefined;
+      return false;
     }
-    if (backlog <= phase.peak) return phase;
+    // Any load outruns a stalled read model, so only the beginning of a stall counts. A slow disk stalls again and again.
+    const countedMs = Math.min(elapsedMs, HISTORY_LAG.targetMs);
+    growth.durationMs += countedMs;
+    growth.starts *= countedMs / elapsedMs;
+    if (backlog <= growth.peak) return false;
+    growth.peak = backlog;
     const exceedsBurst =
-      monotonicMs - phase.sinceMs >= BURST.durationMs || this.#starts > BURST.starts / partitionCount;
-    return exceedsBurst && backlog - phase.lowest > this.#targetRecords
-      ? { name: 'congested', lastFullMs: monotonicMs }
-      : { ...phase, peak: backlog };
-  }
-
-  #pace(backlog: number, partitionCount: number, monotonicMs: number): void {
-    this.#allRecords.leak(this.#recordsPerMs * HISTORY_LAG.admittedShare, monotonicMs);
-    this.#recordsOfStarts.leak(HISTORY_LAG.ordinaryRecordsPerMs / partitionCount, monotonicMs);
-    if (backlog <= this.#targetRecords) this.#allRecords.clear();
-    if (this.#phase.name !== 'congested') return;
-    if (monotonicMs - this.#phase.lastFullMs >= BURST.durationMs) this.#phase = LEVEL;
-    else if (this.isFull) this.#phase = { name: 'congested', lastFullMs: monotonicMs };
+      growth.durationMs >= BURST.durationMs || growth.starts > BURST.starts / partitionCount;
+    return exceedsBurst && backlog - growth.lowest > target;
   }
 }

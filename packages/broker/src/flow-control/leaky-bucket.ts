@@ -1,15 +1,10 @@
-/** A leaky bucket as a meter of a rate. Its sizes are the times in which they leak. */
+/** A leaky bucket as a meter of a rate. It tolerates what leaks in `MAX_START_PAUSE_MS`, and holds at most a burst. */
+import { BURST, MAX_START_PAUSE_MS } from '../limits.js';
 
 export class LeakyBucket {
   #level = 0;
   #tolerance = 0;
   #leakedAtMs = 0;
-
-  /** Whatever exceeds the capacity is forgotten. */
-  constructor(
-    private readonly toleranceMs: number,
-    private readonly capacityMs: number,
-  ) {}
 
   get isExceeded(): boolean {
     return this.#level > this.#tolerance;
@@ -20,9 +15,9 @@ export class LeakyBucket {
   }
 
   leak(amountPerMs: number, monotonicMs: number): void {
-    const level = Math.min(this.#level, amountPerMs * this.capacityMs);
+    const level = Math.min(this.#level, amountPerMs * BURST.durationMs);
     this.#level = Math.max(level - amountPerMs * (monotonicMs - this.#leakedAtMs), 0);
-    this.#tolerance = amountPerMs * this.toleranceMs;
+    this.#tolerance = amountPerMs * MAX_START_PAUSE_MS;
     this.#leakedAtMs = monotonicMs;
   }
 

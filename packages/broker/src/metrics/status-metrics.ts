@@ -60,17 +60,29 @@ export function registerStatusMetrics(
     'Commands that wait to be processed, whoever sent them',
     ({ waitingCommands }) => waitingCommands,
   );
-  new Gauge({
-    name: 'grevy_shed_starts_seconds',
-    help: 'Seconds for which back-pressure has been delaying or rejecting the starts of a process',
-    labelNames: ['partition', 'tenantId', 'bpmnProcessId', 'reason'],
-    registers,
-    collect() {
-      this.reset();
-      for (const { forMs, ...labels } of status().shedStarts ?? [])
-        this.set({ partition, ...labels }, forMs / 1_000);
-    },
-  });
+  const perShedProcess = (name: string, help: string, duration: 'forMs' | 'rejectedForMs'): void => {
+    new Gauge({
+      name,
+      help,
+      labelNames: ['partition', 'tenantId', 'bpmnProcessId', 'reason'],
+      registers,
+      collect() {
+        this.reset();
+        for (const { tenantId, bpmnProcessId, reason, [duration]: ms } of status().shedStarts ?? [])
+          this.set({ partition, tenantId, bpmnProcessId, reason }, ms / 1_000);
+      },
+    });
+  };
+  perShedProcess(
+    'grevy_shed_starts_seconds',
+    'Seconds for which back-pressure has been delaying or rejecting the starts of a process',
+    'forMs',
+  );
+  perShedProcess(
+    'grevy_rejected_starts_seconds',
+    'Seconds for which a gateway has been rejecting the shed starts of a process after they had waited in vain',
+    'rejectedForMs',
+  );
   registerExporterMetrics(registry, partition, status);
 }
 

@@ -1,6 +1,12 @@
 /** The requests of clients at a leader, from their admission to their response. */
 import type { DueCommand, EngineResponse, RequestId } from '@grevy/engine';
-import type { AnyRecord, CommandRequest, Runtime, ValueType } from '@grevy/protocol';
+import {
+  type AnyRecord,
+  type CommandRequest,
+  InvariantError,
+  type Runtime,
+  type ValueType,
+} from '@grevy/protocol';
 import type { CommandFailure, Offer, PartitionCore } from '../core/partition-core.js';
 import { momentOf } from './current-moment.js';
 import { DeploymentCatchUp } from './deployment-catch-up.js';
@@ -119,13 +125,13 @@ export class ClientRequests {
     return offer.requestId;
   }
 
-  /** Back-pressure looks up the process of a start, and may meet a damaged checkpoint. The ended core then refuses the command. */
+  /** Back-pressure may meet a damaged checkpoint or a broken invariant. The ended core then refuses the command. */
   #offerToCore<V extends ValueType>(request: CommandRequest<V>): Offer {
     const monotonicMs = this.runtime.monotonicMs();
     try {
       return this.core.offer(request, monotonicMs);
     } catch (error) {
-      if (!this.leader.isStateDamaged()) throw error;
+      if (!(error instanceof InvariantError) && !this.leader.isStateDamaged()) throw error;
       this.leader.fail(error);
       return this.core.offer(request, monotonicMs);
     }

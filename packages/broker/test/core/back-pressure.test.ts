@@ -40,20 +40,17 @@ const { state } = partitions.cores[0].engine;
 const JOB = partitions.records.find(({ valueType }) => valueType === 'JOB').value;
 const RECORDS_OF_CALLED = partitions.records.filter(({ value }) => value.bpmnProcessId === 'called');
 
-function limiterOf(settings, queuedFollowUps = 0) {
-  const limiter = new CommandLimiter(settings, state, () => ({
-    logPosition: 0,
-    partitionCount: 1,
-    queuedFollowUps,
-  }));
+function limiterOf(settings, load = {}) {
+  const idle = { logPosition: 0, partitionCount: 1, queuedFollowUps: 0 };
+  const limiter = new CommandLimiter(settings, state, () => ({ ...idle, ...load }));
   let [lastId, committedId] = [0, 0];
   return {
     limiter,
     /** Returns how many were accepted. */
-    offer(offered, count, atMs = 0) {
+    offer(offered, count, atMs = 0, isGatewayRejecting = false) {
       const before = lastId;
       for (let left = count; left > 0; left -= 1)
-        if (limiter.admits(offered, atMs)) limiter.accepted((lastId += 1), offered, atMs);
+        if (limiter.admits(offered, atMs, isGatewayRejecting)) limiter.accepted((lastId += 1), offered, atMs);
       return lastId - before;
     },
     commit(atMs) {
@@ -224,11 +221,52 @@ it.each([
   ['a burst of starts passes', 3, 16],
   ['a lasting load has one start in flight', 7, 1],
 ])('while the items of loops queue, %s', (_, seconds, accepted) => {
-  const { limiter, offer } = limiterOf(DEFAULT_FLOW_CONTROL, 2_000);
+  const { limiter, offer } = limiterOf(DEFAULT_FLOW_CONTROL, { queuedFollowUps: 2_000 });
   for (let atMs = 0; atMs < seconds * 1_000; atMs += 100) {
     limiter.queued(atMs, atMs + 100);
     limiter.batchWritten(START, RECORDS_OF_CALLED);
   }
   expect(offer(START, 16, seconds * 1_000)).toBe(accepted);
   expect(offer(QUIET_START, 5, seconds * 1_000)).toBe(5);
+});
+
+describe('twenty seconds in which the history falls behind', () => {
+  /** The history writes 2,000 records a second. Workers write for `p`, and `quiet` starts 20 instances a second. */
+  function run({ startsPerSecond, rejectsFromMs = Infinity }) {
+    const load = { logPosition: 0, historyPosition: 0 };
+    const { limiter, offer, commit } = limiterOf(DEFAULT_FLOW_CONTROL, load);
+    const write = (written, records) => {
+      load.logPosition += records.length;
+      limiter.batchWritten(written, records);
+    };
+    const shed = new Map([START, QUIET_START].map((start) => [start, 0]));
+    const start = (started, ...when) => {
+      if (offer(started, 1, ...when) === 1) write(started, [started]);
+      else shed.set(started, shed.get(started) + 1);
+    };
+    for (let atMs = 0; atMs < 20_000; atMs += 10) {
+      load.historyPosition = atMs * 2;
+      for (let job = 0; job < 5; job += 1) write(COMPLETE, RECORDS_OF_CALLED);
+      if (atMs % (1_000 / startsPerSecond) === 0) start(START, atMs, atMs >= rejectsFromMs);
+      if (atMs % 50 === 0) start(QUIET_START, atMs);
+      commit(atMs);
+    }
+    return { shed: [...shed.values()], reported: limiter.shedStarts.current(20_000) };
+  }
+
+  it('sheds the starts of the heavy process, and none of a quiet one', () => {
+    const { shed, reported } = run({ startsPerSecond: 100 });
+    expect(shed[0]).toBeGreaterThan(900);
+    expect(shed[1]).toBe(0);
+    expect(reported).toMatchObject([{ bpmnProcessId: 'p', reason: 'history', rejectedForMs: 0 }]);
+  });
+
+  it('does not count quiet starts against the guaranteed rate', () => {
+    expect(run({ startsPerSecond: 25 }).shed).toEqual([0, 0]);
+  });
+
+  it('reports for how long a gateway has been rejecting', () => {
+    const { reported } = run({ startsPerSecond: 100, rejectsFromMs: 16_000 });
+    expect(reported[0].rejectedForMs).toBeCloseTo(4_000, -2);
+  });
 });

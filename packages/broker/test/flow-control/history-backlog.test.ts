@@ -1,14 +1,19 @@
 // A lasting bulk load runs at the pace of the history, and nothing else waits for the history (spec 15 §7).
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HistoryBacklog } from '../../src/flow-control/history-backlog.js';
 
 const TICK_MS = 10;
 const PACE = 30_000;
+const MAX_BATCH_RECORDS = 400;
 
 /** The rates are for a second, and functions of the time. A pace of `undefined` is a read model that is known to have stopped. */
 function run({
   starts,
   recordsPerStart = 30,
+  /** Of the first batch; a loop writes the others. */
+  recordsAtOnce = Math.min(recordsPerStart, MAX_BATCH_RECORDS),
+  recordsOfJobs = 0,
   timers = () => 0,
   pace = () => PACE,
   reportMs = 200,
@@ -16,9 +21,10 @@ function run({
 }) {
   const backlog = new HistoryBacklog();
   let [logPosition, written, reported, dueStarts, accepted, shed, longestLateLag] = [0, 0, 0, 0, 0, 0, 0];
-  const write = (records, isOfStart) => {
+  const shedSeconds = new Set();
+  const write = (records, cause) => {
     logPosition += records;
-    backlog.written(records, isOfStart);
+    backlog.written(records, cause);
   };
   for (let atMs = 0; atMs < seconds * 1000; atMs += TICK_MS) {
     const second = atMs / 1000;
@@ -27,20 +33,23 @@ function run({
     if (atMs % reportMs === 0) reported = written;
     const historyPosition = pace(second) === undefined ? undefined : reported;
     const observe = () => backlog.observe({ logPosition, historyPosition, partitionCount: 1 }, atMs);
-    write(inTick(timers), false);
+    write(inTick(timers), 'other');
     observe();
     for (dueStarts += inTick(starts); dueStarts >= 1; dueStarts -= 1) {
-      if (backlog.isFull) shed += 1;
-      else {
+      if (backlog.isFull) {
+        shed += 1;
+        shedSeconds.add(Math.floor(second));
+      } else {
         accepted += 1;
-        backlog.started();
-        write(recordsPerStart, true);
+        write(recordsAtOnce, 'start');
+        write(recordsPerStart - recordsAtOnce, 'loop');
+        write(recordsOfJobs, 'other');
       }
       observe();
     }
     if (second > seconds / 2) longestLateLag = Math.max(longestLateLag, (logPosition - written) / PACE);
   }
-  return { accepted, shed, longestLateLag, shareOfPace: written / (PACE * seconds) };
+  return { accepted, shed, shedSeconds, longestLateLag, shareOfPace: written / (PACE * seconds) };
 }
 
 test.each([
@@ -48,6 +57,11 @@ test.each([
   ['a little more than the pace', { starts: () => 1_080 }],
   ['a few starts with long loops', { starts: () => 5, recordsPerStart: 20_000 }],
   ['rare and very large starts', { starts: () => 0.8, recordsPerStart: 50_000 }],
+  ['small starts whose workers return data', { starts: () => 80, recordsPerStart: 12, recordsOfJobs: 500 }],
+  [
+    'a few starts with thousands of variables',
+    { starts: () => 20, recordsPerStart: 3_000, recordsAtOnce: 3_000 },
+  ],
   ['a history with long transactions', { starts: () => 4_000, reportMs: 600 }],
 ])('a bulk load keeps the history busy and at most three seconds behind, with %s', (_, load) => {
   const { longestLateLag, shareOfPace } = run(load);
@@ -58,6 +72,29 @@ test.each([
 test('the lag that a pause has left shrinks during a bulk load', () => {
   const pace = (second) => (second < 10 ? undefined : PACE);
   expect(run({ starts: () => 2_000, pace }).longestLateLag).toBeLessThan(3);
+});
+
+test.each([
+  ['each transaction takes 12 s', { pace: (second) => (second < 20 ? PACE : 5_000), reportMs: 12_000 }, 75],
+  ['each transaction takes 3 s', { pace: () => 5_000, reportMs: 3_000, starts: () => 400 }, 25],
+  ['it becomes slow', { pace: (second) => (second < 20 ? PACE : second % 14 < 2 ? PACE : 0) }, 20],
+  ['the starts are long loops', { starts: () => 5, recordsPerStart: 20_000, reportMs: 3_000 }, 25],
+])('shedding goes on at a slow disk, if %s', (_, load, fromSecond) => {
+  const { shedSeconds } = run({ starts: () => 2_000, seconds: 200, ...load });
+  expect([...shedSeconds].filter((second) => second >= fromSecond).length).toBeGreaterThan(
+    0.9 * (200 - fromSecond),
+  );
+});
+
+test('the lag stays bounded if the disk stalls for most of the time', () => {
+  const pace = (second) => (second < 20 || second % 14 < 2 ? PACE : 0);
+  expect(run({ starts: () => 2_000, pace, seconds: 600 }).longestLateLag).toBeLessThan(3);
+});
+
+test('a break in a bulk load does not end the shedding while the lag is large', () => {
+  const starts = (second) => (second < 30 || (second >= 40 && second < 42) ? 2_000 : 0);
+  const timers = (second) => (second < 30 ? 3 * PACE : 0);
+  expect(run({ starts, timers }).shedSeconds).toContain(41);
 });
 
 test.each([
@@ -79,6 +116,17 @@ test.each([
     'a history that stalls again and again',
     { starts: () => 200, pace: (second) => (second % 10 > 4 ? 0 : PACE) },
   ],
+  [
+    'a history that hangs while it catches up',
+    {
+      starts: () => 700,
+      pace: (second) => (second < 30 ? undefined : second > 40 && second < 70 ? 0 : PACE),
+    },
+  ],
+  [
+    'the guaranteed starts, with 200 variables, beside a worker that returns after an outage',
+    { starts: () => 30, recordsPerStart: 230, timers: (second) => (second < 40 ? 3 * PACE : 0) },
+  ],
   ['a bulk load while the history cannot be written', { starts: () => 4_000, pace: () => undefined }],
   ['ordinary starts beside a flood of timers', { starts: () => 25, timers: () => 3 * PACE }],
   ['ordinary starts beside a history that crawls', { starts: () => 25, pace: () => 100 }],
@@ -90,4 +138,32 @@ test('a burst after a bulk load is accepted again', () => {
   const withBurst = (size) =>
     run({ starts: (second) => (second < 30 ? 4_000 : second >= 60 && second < 61 ? size : 0) });
   expect(withBurst(5_000).accepted - withBurst(0).accepted).toBe(5_000);
+});
+
+test('no sequence of readings breaks an invariant', () => {
+  const step = fc.record({
+    elapsedMs: fc.constantFrom(-5, 0, 1, 200, 1_000, 12_000),
+    progress: fc.constantFrom(0, 0, 1, 500, 30_000, 30_000, -100, 3e9, undefined),
+    records: fc.constantFrom(0, 1, 40_000, 1e6),
+    cause: fc.constantFrom('start', 'loop', 'other'),
+  });
+  let congestedSteps = 0;
+  fc.assert(
+    fc.property(
+      fc.array(step, { size: 'large' }),
+      fc.integer({ min: 1, max: 24 }),
+      (steps, partitionCount) => {
+        const backlog = new HistoryBacklog();
+        let [atMs, logPosition, position] = [0, 0, 0];
+        for (const { elapsedMs, progress, records, cause } of steps) {
+          backlog.written(records, cause);
+          logPosition += records + (progress === 3e9 ? progress : 0);
+          const historyPosition = progress === undefined ? undefined : (position += progress);
+          backlog.observe({ logPosition, historyPosition, partitionCount }, (atMs += elapsedMs));
+          congestedSteps += Number(backlog.isCongested);
+        }
+      },
+    ),
+  );
+  expect(congestedSteps).toBeGreaterThan(0);
 });

@@ -15,6 +15,7 @@ import {
   type CommandOutcome,
   type CommandRequest,
   type CommandTarget,
+  FEATURE_LEVELS,
   type JobStreamHandle,
   type JobStreamSpec,
   LATEST_FEATURE_LEVEL,
@@ -126,7 +127,12 @@ export class ClusterBus implements Bus, CommandTarget {
       respond(upgradeNotFinished());
       return undefined;
     }
-    return this.#requests.pass(peer.client, { ...request, epoch: epochOf(leader) }, respond);
+    const isGatewayRejecting = level >= FEATURE_LEVELS.GREVY_1_5 && request.isGatewayRejecting;
+    return this.#requests.pass(
+      peer.client,
+      { ...request, epoch: epochOf(leader), isGatewayRejecting },
+      respond,
+    );
   }
 
   forget(requestId: number): void {

@@ -37,6 +37,7 @@ export class BackpressureQueue {
   #isProbeScheduled = false;
   /** When a command last got no turn although the partition was answering. */
   #overflowAtMs = -Infinity;
+  #expiredAtMs = -Infinity;
   /** When the partition last had capacity for one of these. */
   #movedAtMs = -Infinity;
   #probes = 1;
@@ -66,6 +67,11 @@ export class BackpressureQueue {
       if (mayHaveCapacity) return command;
       throw error;
     });
+  }
+
+  /** Whether commands have lately been given up. Their partition cannot tell that from a delay. */
+  get isRejecting(): boolean {
+    return !this.#isBurst || this.runtime.monotonicMs() - this.#expiredAtMs < MAX_BURST_WAIT_MS;
   }
 
   /** The error of a command that would get no turn; undefined if the queue has room. */
@@ -126,6 +132,7 @@ export class BackpressureQueue {
     return new Promise((resolve) => {
       const wake = (mayHaveCapacity: boolean): void => {
         queue.delete(wake);
+        if (!mayHaveCapacity) this.#expiredAtMs = this.runtime.monotonicMs();
         resolve(mayHaveCapacity);
       };
       queue.set(wake, sinceMs);

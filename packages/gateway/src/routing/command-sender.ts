@@ -284,10 +284,18 @@ export class CommandSender {
   ): Promise<CommandOutcome> {
     const authorizedTenants = this.tenants.authorizedFor(caller.access);
     const sender = senderOfCommand(caller.access, valueType, intent);
-    return this.bus.send(
-      { partitionId, valueType, intent, key, value, authorizedTenants, operationReference, sender },
-      timeoutMs,
-    );
+    const sent = {
+      partitionId,
+      valueType,
+      intent,
+      key,
+      value,
+      authorizedTenants,
+      operationReference,
+      sender,
+    };
+    const isRejecting = this.#waiting.isRejecting(partitionId, sent);
+    return this.bus.send(isRejecting ? { ...sent, isGatewayRejecting: true } : sent, timeoutMs);
   }
 
   #ended(partitionId: number, command: Flow, outcome: CommandOutcome, caller: Caller): void {

@@ -72,6 +72,13 @@ export class WaitingCommands {
     return queue;
   }
 
+  isRejecting(partitionId: number, flow: Flow): boolean {
+    if (this.find(partitionId, flow)?.isRejecting === true) return true;
+    return (
+      flow.valueType === 'PROCESS_INSTANCE_CREATION' && this.find(ANY_PARTITION, flow)?.isRejecting === true
+    );
+  }
+
   /** A partition has answered a command, and so may take another one of its flow. */
   answered(partitionId: number, flow: Flow): void {
     this.find(partitionId, flow)?.answered();

@@ -85,9 +85,10 @@ export class BusClient implements CommandTarget {
     this.#commands = this.#outbox.queue<Request>(
       'commands',
       (writer, { id, command }, index) => {
-        const { epoch } = command;
+        const { epoch, isGatewayRejecting } = command;
         this.#leaves(id);
-        writeEntry(writer, id, epoch === undefined ? COMMAND.FOR_ANY_LEADER : COMMAND.FOR_EPOCH);
+        const flags = epoch === undefined ? 0 : COMMAND.FOR_EPOCH;
+        writeEntry(writer, id, isGatewayRejecting === true ? flags | COMMAND.GATEWAY_IS_REJECTING : flags);
         if (epoch !== undefined) writer.writeUnsigned(epoch);
         writeCommand(writer, command, index);
       },

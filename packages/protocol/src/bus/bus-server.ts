@@ -204,9 +204,10 @@ export class BusServer {
 }
 
 function readCommandEntry(reader: BatchReader, flags: number): CommandRequest {
-  const epoch = flags === COMMAND.FOR_EPOCH ? reader.readUnsigned() : undefined;
+  const epoch = (flags & COMMAND.FOR_EPOCH) !== 0 ? reader.readUnsigned() : undefined;
   const command = readCommand(reader);
-  return epoch === undefined ? command : { ...command, epoch };
+  const request = epoch === undefined ? command : { ...command, epoch };
+  return (flags & COMMAND.GATEWAY_IS_REJECTING) === 0 ? request : { ...request, isGatewayRejecting: true };
 }
 
 function writeAnswer(writer: BatchWriter, { id, outcome }: Answer, index: number): void {

@@ -62,6 +62,8 @@ export interface CommandRequest<V extends ValueType = ValueType> {
   readonly operationReference?: bigint | undefined;
   /** Undefined where clients do not sign in. */
   readonly sender?: Sender | undefined;
+  /** Whether the gateway has lately rejected such commands, after they had waited for capacity in vain. No log stores this. */
+  readonly isGatewayRejecting?: boolean | undefined;
   /** Only between partitions, once the cluster has the feature level for it. */
   readonly delivery?: Delivery | undefined;
 }

@@ -98,6 +98,14 @@ const arbitraryCommand = arbitraryRecord.map(
     }) as CommandRequest,
 );
 
+it.each([{}, { epoch: 3 }])('tells the partition that the gateway is rejecting, with %o', (leader) => {
+  const bus = connected();
+  const [command] = fc.sample(arbitraryCommand, { numRuns: 1, seed: 1 });
+  bus.client.submit({ ...command, ...leader, isGatewayRejecting: true }, () => undefined);
+  bus.settle();
+  expect(bus.received[0].command).toEqual({ ...command, ...leader, isGatewayRejecting: true });
+});
+
 const outcomes: readonly CommandOutcome[] = [
   { kind: 'rejected', rejectionType: 'NOT_FOUND', intent: 'COMPLETE', reason: 'no such job: ü' },
   { kind: 'failed', code: 'RESOURCE_EXHAUSTED', message: 'full' },

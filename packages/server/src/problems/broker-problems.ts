@@ -1,6 +1,6 @@
 /** The problems that only a broker itself can see. It sends them with its report. */
 import type { Broker } from '@grevy/broker';
-import type { PartitionStatus } from '@grevy/management';
+import type { PartitionStatus, ShedStartsStatus } from '@grevy/management';
 import { holdReason, type Runtime, type Timer } from '@grevy/protocol';
 import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import type { ServerProblem } from '@grevy/rest';
@@ -11,8 +11,6 @@ import type { HistoryProblems } from './history-problems.js';
 
 const MINUTE_MS = 60_000;
 const SHED_MS = MINUTE_MS;
-/** A bulk that runs at the pace of the history has its starts shed too, but is healthy. */
-const OVERLOADS: readonly string[] = ['limit', 'backlog'];
 /** An exporter that hangs, or never acknowledges, reports no error. */
 const EXPORTER_IDLE_MINUTES = 10;
 /** As in the alert rules of the chart. */
@@ -68,13 +66,7 @@ export class BrokerProblems {
         yield { reason, subject, message: `Processing is paused on ${subject} until it is resumed.` };
       if (status.hold !== undefined)
         yield { reason, subject: 'hold', message: holdReason(status.hold === 'EXPORT') };
-      if (
-        status.shedStarts?.some((shed) => OVERLOADS.includes(shed.reason) && shed.forMs >= SHED_MS) === true
-      ) {
-        const message =
-          'Back-pressure keeps delaying or rejecting new instances, because there is more work than the brokers can do.';
-        yield { reason: 'OVERLOADED', subject: '', message };
-      }
+      yield* (status.shedStarts ?? []).flatMap((shed) => overloadOf(shed) ?? []);
     }
   }
 
@@ -126,6 +118,16 @@ export class BrokerProblems {
       this.#timer = this.#checkLater();
     });
   }
+}
+
+/** A bulk that waits for the history is healthy, as long as its starts are only delayed. */
+function overloadOf({ reason, forMs, rejectedForMs }: ShedStartsStatus): ServerProblem | undefined {
+  if ((reason === 'history' ? rejectedForMs : forMs) < SHED_MS) return undefined;
+  const message =
+    reason === 'history'
+      ? 'Back-pressure keeps rejecting new instances, because they arrive faster than their history can be written. The disk may be too slow.'
+      : 'Back-pressure keeps delaying or rejecting new instances, because there is more work than the brokers can do.';
+  return { reason: 'OVERLOADED', subject: '', message };
 }
 
 /** Ports and brokers that share a certificate share its problem. */

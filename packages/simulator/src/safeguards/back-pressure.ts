@@ -1,6 +1,6 @@
 /** Workloads that back-pressure must not harm: ordinary load on an ordinary disk, and a quiet process beside a flood. */
 import { Violation } from '../explorer/oracle.js';
-import { JOB_TYPE } from './ordinary-worker.js';
+import { JOB_TYPE, type WorkerPlan } from './ordinary-worker.js';
 import type { Safeguard } from './safeguards.js';
 import type { Trial } from './trial.js';
 
@@ -33,6 +33,28 @@ const withSlowHistory = (items: number) => ({
   historyRecordsPerSecond: 4000,
 });
 
+/** An instance writes about 40 records, and one for each variable that its start or one of its two jobs brings. */
+const WITH_JOBS_AND_SLOW_HISTORY = {
+  ...WITH_DEFAULTS,
+  model: `process order
+    start: startEvent
+    check: serviceTask type=${JOB_TYPE}
+    charge: serviceTask type=${JOB_TYPE}
+    f1: start -> check
+    f2: check -> charge`,
+  historyRecordsPerSecond: 10_000,
+};
+
+const wideVariables = (count: number, value: string) =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => [`field${index}`, value]));
+
+const WORKER_WITH_DATA: WorkerPlan = {
+  capacity: 32,
+  handlerMs: 100,
+  timeoutMs: 60_000,
+  result: (jobKey) => wideVariables(70, jobKey),
+};
+
 const MAX_HISTORY_LAG_MS = 5000;
 
 /** Fifteen starts a second. */
@@ -57,11 +79,12 @@ function steadyStarts(
   };
 }
 
-function bulkLoad(items: number, perSecond: number): Safeguard {
+function bulkLoad(setUp: Omit<Safeguard, 'run'>, perSecond: number, ...workers: WorkerPlan[]): Safeguard {
   return {
-    ...withSlowHistory(items),
+    ...setUp,
     async run(trial) {
       const { product } = trial;
+      await trial.openWorkers(...workers);
       trial.flooding.add('order');
       const load = Promise.all([trial.start(40 * perSecond, 1000 / perSecond), quietNeighbour(trial, 40)]);
       await product.sleep(30_000);
@@ -114,8 +137,21 @@ export const BACK_PRESSURE: Readonly<Record<string, Safeguard>> = {
       await trial.start(100, 30);
     },
   },
-  'back-pressure on a bulk load that outruns the history': bulkLoad(2, 200),
-  'back-pressure on long loops that outrun the history': bulkLoad(500, 2),
+  'back-pressure on a bulk load that outruns the history': bulkLoad(withSlowHistory(2), 200),
+  'back-pressure on long loops that outrun the history': bulkLoad(withSlowHistory(500), 2),
+  'back-pressure on small starts whose workers return more data than the history can write': bulkLoad(
+    WITH_JOBS_AND_SLOW_HISTORY,
+    80,
+    WORKER_WITH_DATA,
+  ),
+  'back-pressure on ordinary starts with wide variables, while a worker returns after an outage': {
+    ...WITH_JOBS_AND_SLOW_HISTORY,
+    async run(trial) {
+      await trial.start(1200, 10);
+      await trial.openWorkers(WORKER_WITH_DATA);
+      await Promise.all([trial.start(750, 40, wideVariables(100, 'new')), quietNeighbour(trial, 30)]);
+    },
+  },
   'back-pressure on a burst, and on ordinary load while the history catches up': {
     ...withSlowHistory(2),
     async run(trial) {

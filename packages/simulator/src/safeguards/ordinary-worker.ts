@@ -17,6 +17,8 @@ export interface WorkerPlan {
   readonly timeoutMs: number;
   /** What each handler does first. If it throws, Grevy's worker fails the job. */
   readonly work?: (bpmnProcessId: string) => Promise<void>;
+  /** The variables with which each job is completed. */
+  readonly result?: (jobKey: string) => Variables;
 }
 
 /** The variable `fault` of an instance says what its job does to a worker. */
@@ -29,7 +31,8 @@ export interface HandlerRun {
   state: 'running' | 'finished' | 'killed';
 }
 
-type Handler = (job: ActivatedJob) => Promise<void>;
+type Variables = Readonly<Record<string, string>>;
+type Handler = (job: ActivatedJob) => Promise<Variables | undefined>;
 
 export class OrdinaryWorker {
   readonly runs: HandlerRun[] = [];
@@ -76,7 +79,7 @@ export class OrdinaryWorker {
   async #handle(
     { key, bpmnProcessId, processInstanceKey, variables }: ActivatedJob,
     process: SimulatedProcess,
-  ): Promise<void> {
+  ): Promise<Variables | undefined> {
     await process.sleep(0);
     const run: HandlerRun = {
       jobKey: key,
@@ -91,6 +94,7 @@ export class OrdinaryWorker {
     try {
       await this.plan.work?.(bpmnProcessId);
       await process.sleep(this.plan.handlerMs * (0.8 + 0.4 * process.random()));
+      return this.plan.result?.(key);
     } finally {
       run.state = 'finished';
     }
@@ -134,8 +138,8 @@ class ForeignWorker {
     if (this.#running === this.plan.capacity) return;
     this.#running += 1;
     for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
-      await this.handler(next);
-      await this.gateway.completeJob({ jobKey: next.key }, {}).catch(ignore);
+      const variables = JSON.stringify((await this.handler(next)) ?? {});
+      await this.gateway.completeJob({ jobKey: next.key, variables }, {}).catch(ignore);
     }
     this.#running -= 1;
   }
