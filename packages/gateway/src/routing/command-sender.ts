@@ -284,7 +284,7 @@ export class CommandSender {
   ): Promise<CommandOutcome> {
     const authorizedTenants = this.tenants.authorizedFor(caller.access);
     const sender = senderOfCommand(caller.access, valueType, intent);
-    const sent = {
+    const request = {
       partitionId,
       valueType,
       intent,
@@ -294,8 +294,8 @@ export class CommandSender {
       operationReference,
       sender,
     };
-    const isRejecting = this.#waiting.isRejecting(partitionId, sent);
-    return this.bus.send(isRejecting ? { ...sent, isGatewayRejecting: true } : sent, timeoutMs);
+    const isRejecting = this.#waiting.isRejecting(partitionId, request);
+    return this.bus.send(isRejecting ? { ...request, isGatewayRejecting: true } : request, timeoutMs);
   }
 
   #ended(partitionId: number, command: Flow, outcome: CommandOutcome, caller: Caller): void {
