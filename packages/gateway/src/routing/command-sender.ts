@@ -284,10 +284,18 @@ export class CommandSender {
   ): Promise<CommandOutcome> {
     const authorizedTenants = this.tenants.authorizedFor(caller.access);
     const sender = senderOfCommand(caller.access, valueType, intent);
-    return this.bus.send(
-      { partitionId, valueType, intent, key, value, authorizedTenants, operationReference, sender },
-      timeoutMs,
-    );
+    const request = {
+      partitionId,
+      valueType,
+      intent,
+      key,
+      value,
+      authorizedTenants,
+      operationReference,
+      sender,
+    };
+    const isRejecting = this.#waiting.isRejecting(partitionId, request);
+    return this.bus.send(isRejecting ? { ...request, isGatewayRejecting: true } : request, timeoutMs);
   }
 
   #ended(partitionId: number, command: Flow, outcome: CommandOutcome, caller: Caller): void {
