@@ -102,12 +102,15 @@ export const PAGE_CACHE_KIB = 8_192;
  */
 export const MIN_SQLITE_VERSION = '3.53.0';
 
-/** A file of up to this size gets SQLite's integrity check when it is opened. Larger ones are left to the scrub. */
+/** A file of up to this size gets SQLite's integrity check when it is opened or sent as an image. Larger ones are left to the scrub. */
 export const MAX_CHECKED_FILE_BYTES = 4 * 1024 * 1024;
 
 /** An open image checks the size of the write-ahead log with this period, and waits this long for the write lock. */
 export const IMAGE_CHECK_PERIOD_MS = 100;
 export const IMAGE_LOCK_TIMEOUT_MS = 1_000;
+
+/** An image preserves or checkpoints at most so many pages of the write-ahead log while writers wait for it. */
+export const MAX_LOCKED_PAGES = 2 * MAX_LOG_PAGES;
 
 /** A gap is filled in steps of so many restored bytes or checked rows, between which its thread does other work. */
 export const RESTORING_STEP = { bytes: 2 * 1024 * 1024, rows: 2_000 } as const;

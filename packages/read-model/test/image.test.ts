@@ -3,9 +3,10 @@ import { closeSync, openSync, readdirSync, statSync, writeFileSync } from 'node:
 import { join } from 'node:path';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { ImagePages } from '../src/image/image-pages.js';
 import { PinnedFile } from '../src/image/pinned-file.js';
-import { MAX_LOG_PAGES } from '../src/limits.js';
+import { MAX_LOCKED_PAGES, MAX_LOG_PAGES } from '../src/limits.js';
 import { startReadModel } from '../src/start-read-model.js';
 import { checkIntegrity } from '../src/storage/integrity.js';
 import { openUnsynced } from '../src/storage/open-database.js';
@@ -72,6 +73,7 @@ it('keeps overlapping images while the file is changed, shrunk, checkpointed and
       query.exec(isQuerying ? 'BEGIN; SELECT count(*) FROM notes' : 'COMMIT');
     },
     () => pinned.checkpoint(),
+    () => pinned.preserveChanges(),
   ];
   const expected = Array.from({ length: 10 }, (_, id) => {
     for (let step = 0; step < 12; step++) actions[below(actions.length)]();
@@ -95,6 +97,43 @@ it('restarts the write-ahead log under steady writes, and leaves no file behind'
   expect(sizes.at(-1)).toBeLessThan(1.5 * sizes[0]);
   expect(readdirSync(directory).sort()).toEqual(['live.db', 'live.db-shm', 'live.db-wal']);
   expect(notesIn(take(1))).toEqual(before);
+});
+
+it('preserves the pages of a large deletion while the writers go on', { tags: 'long' }, () => {
+  const { database, write, file, pinned } = pinnedFile();
+  write(MAX_LOCKED_PAGES + 100, 'a'.repeat(3000));
+  database.exec('PRAGMA busy_timeout = 0; PRAGMA wal_checkpoint(TRUNCATE)');
+  const before = notesOf(database);
+  pinned.openImage(1);
+  database.exec('DELETE FROM notes WHERE id > 0');
+  const { preserve } = ImagePages.prototype;
+  let lockedOut = 0;
+  const spy = vi.spyOn(ImagePages.prototype, 'preserve').mockImplementation(function (...args) {
+    try {
+      database.exec('BEGIN IMMEDIATE; ROLLBACK');
+    } catch {
+      lockedOut += 1;
+    }
+    preserve.apply(this, args);
+  });
+  const checkpointedFrames = () => database.prepare('PRAGMA wal_checkpoint(NOOP)').get().checkpointed;
+
+  pinned.checkpoint();
+  pinned.preserveChanges();
+  pinned.checkpoint();
+  expect({ lockedOut, checkpointed: checkpointedFrames() }).toEqual({ lockedOut: 0, checkpointed: 0 });
+  expect(spy.mock.calls.length).toBeGreaterThan(MAX_LOCKED_PAGES);
+  spy.mockRestore();
+
+  pinned.openImage(2);
+  pinned.preserveChanges();
+  pinned.checkpoint();
+  const logBytes = statSync(`${file}-wal`).size;
+  write(100, 'b'.repeat(3000));
+  expect(statSync(`${file}-wal`).size).toBe(logBytes);
+  onTestFinished(() => [1, 2].forEach((id) => pinned.closeImage(id)));
+  const whole = (id: number) => pinned.read(id, 0, 2 * ALL);
+  expect([notesIn(whole(1)), notesIn(whole(2))]).toEqual([before, []]);
 });
 
 it('has no remains of deleted rows', () => {

@@ -6,6 +6,7 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { MIN_SQLITE_VERSION, SCRUBBED_ROWS_PER_STEP } from '../src/limits.js';
 import { startReadModel } from '../src/start-read-model.js';
+import { findDifferingIndex } from '../src/storage/index-digests.js';
 import { scrubQuery, scrubStep } from '../src/storage/integrity.js';
 import { openDatabase, withDatabase } from '../src/storage/open-database.js';
 import { primaryKeyOf } from '../src/storage/primary-key.js';
@@ -100,6 +101,7 @@ describe('the scrub', () => {
     const scrubbed = new Set();
     for (let cursor = { table: '' }; (cursor = scrubStep(database, cursor));) scrubbed.add(cursor.table);
     expect(scrubbed.size).toBe(tablesOf(database).length);
+    expect(findDifferingIndex(database)).toBeUndefined();
   });
 });
 

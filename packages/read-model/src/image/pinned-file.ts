@@ -2,19 +2,26 @@
  * Keeps point-in-time images of a database that is being written, by copy-on-write (ADR 49).
  *
  * A read transaction, the pin, keeps checkpoints from changing the database file, and so makes the write-ahead log grow. To bound
- * that growth, `checkpoint` preserves the pages that the log is about to overwrite, and then moves the pin to the end of the log.
- * All images of a file share one pin, because two pins would block each other's checkpoints.
+ * that growth, `preserveChanges` preserves the pages that the log is about to overwrite, and `checkpoint` then moves the pin to the
+ * end of the log. All images of a file share one pin, because two pins would block each other's checkpoints.
  *
  * Invariants:
  *  1. Each image has preserved every page that the frames before the pin overwrite or truncate.
  *  2. The pin moves only under the write lock, so no frame is appended while the file is not pinned.
+ *  3. The work under the write lock is bounded by `MAX_LOCKED_PAGES`, however large the writers' transactions are.
  */
-import { IMAGE_LOCK_TIMEOUT_MS, MAX_LOG_PAGES } from '../limits.js';
+import { IMAGE_LOCK_TIMEOUT_MS, MAX_LOCKED_PAGES, MAX_LOG_PAGES } from '../limits.js';
+import { checkIfSmall, checkWholeFile } from '../storage/integrity.js';
 import { pragma } from '../storage/pragma.js';
 import { connect, type Database } from '../storage/sqlite.js';
 import { ImagePages } from './image-pages.js';
-import { portableBytes } from './portable-bytes.js';
+import { hasPointerMap, portableBytes } from './portable-bytes.js';
 import { type FrameCounts, pendingFrames } from './write-ahead-log.js';
+
+/** A state of the database: the committed frames of its log, and its size. */
+interface LogEnd extends FrameCounts {
+  readonly pageCount: number;
+}
 
 export class PinnedFile {
   readonly #pin: Database;
@@ -24,6 +31,8 @@ export class PinnedFile {
   readonly #pageBytes: number;
   readonly #images = new Map<number, ImagePages>();
   #isPinned = false;
+  /** The images have preserved the changes up to here. The log cannot restart while the pin holds one of its frames back. */
+  #preserved = { frames: 0, pageCount: 0 };
 
   /** @param descriptor of the same file */
   constructor(
@@ -52,28 +61,43 @@ export class PinnedFile {
 
   /** @returns the length of the image in bytes; undefined while a writer is in the way */
   openImage(id: number): number | undefined {
-    return this.#withWriteLock((before) => {
-      this.#movePin(before);
-      const pageCount = pragma(this.#lock, 'page_count');
+    this.preserveChanges();
+    return this.#closingImagesOnError(() => {
+      const end = this.#movePin();
+      if (end === undefined) return undefined;
+      const { pageCount } = end;
       const image = new ImagePages(this.file, this.descriptor, this.#pageBytes, pageCount);
       this.#images.set(id, image);
-      // A long query may have kept the newest pages out of the database file.
-      const counts = this.#runCheckpoint('NOOP') ?? before;
-      for (const { page, content } of pendingFrames(this.file, this.#pageBytes, counts))
+      // A long query or a large transaction may have kept the newest pages out of the database file.
+      for (const { page, content } of pendingFrames(this.file, this.#pageBytes, end))
         image.preserve(page, content);
       return pageCount * this.#pageBytes;
     });
   }
 
+  /** @throws {Error} for which `isDamage` holds */
   read(id: number, offset: number, maxLength: number): Buffer {
     const image = this.#images.get(id);
     if (image === undefined) throw new Error('The image is closed.');
-    return portableBytes(image, offset, maxLength);
+    const bytes = portableBytes(image, offset, maxLength);
+    const isLast = offset + bytes.length === image.pageCount * this.#pageBytes;
+    if (isLast) (hasPointerMap(image) ? checkIfSmall : checkWholeFile)(this.#pin);
+    return bytes;
   }
 
-  /** Does nothing while a writer is in the way. */
+  /** Does the bulk of the next checkpoint's work while the writers go on. */
+  preserveChanges(): void {
+    this.#closingImagesOnError(() => {
+      this.#runCheckpoint('PASSIVE');
+      // Without the lock, the counts could be those of a log that a writer is restarting.
+      const end = this.hasImages ? this.#withWriteLock((locked) => locked) : undefined;
+      if (end !== undefined && end.log > end.checkpointed) this.#preserve(end);
+    });
+  }
+
+  /** Does nothing while a writer is in the way, or if too much was written since `preserveChanges`. */
   checkpoint(): void {
-    this.#withWriteLock((counts) => this.#movePin(counts));
+    this.#closingImagesOnError(() => this.#movePin());
   }
 
   closeImage(id: number): void {
@@ -87,17 +111,40 @@ export class PinnedFile {
     for (const database of [this.#pin, this.#lock, this.#checkpointer]) database.close();
   }
 
-  #movePin(counts: FrameCounts): void {
-    const pageCount = pragma(this.#lock, 'page_count');
+  /** @returns the state that is pinned now; undefined if that is not known */
+  #movePin(): LogEnd | undefined {
+    return this.#withWriteLock((end) => {
+      if (this.hasImages) {
+        const frames = this.#unpreservedFrames(end);
+        const truncatedPages = Math.max(0, this.#preserved.pageCount - end.pageCount);
+        if (frames.log - frames.checkpointed + truncatedPages > MAX_LOCKED_PAGES) return undefined;
+        this.#preserve(end);
+      }
+      this.#unpin();
+      // A reader that begins after a complete checkpoint ignores the log, so the next writer can restart the log. A longer
+      // checkpoint is left to the next commit or to `preserveChanges`, neither of which holds the write lock meanwhile.
+      if (end.log - end.checkpointed <= MAX_LOCKED_PAGES) this.#runCheckpoint('PASSIVE');
+      this.#pin.exec('BEGIN; SELECT count(*) FROM sqlite_master');
+      this.#isPinned = true;
+      this.#preserved = { frames: 0, pageCount: end.pageCount };
+      return this.#logEnd();
+    });
+  }
+
+  #unpreservedFrames({ log, checkpointed }: FrameCounts): FrameCounts {
+    return { log, checkpointed: Math.max(checkpointed, this.#preserved.frames) };
+  }
+
+  #preserve(end: LogEnd): void {
+    const frames = pendingFrames(this.file, this.#pageBytes, this.#unpreservedFrames(end));
+    // A disk reads faster in the order of the file.
+    const pages = Uint32Array.from(frames, ({ page }) => page).sort();
+    const { pageCount } = this.#preserved;
     for (const image of this.#images.values()) {
-      for (const { page } of pendingFrames(this.file, this.#pageBytes, counts)) image.preserve(page);
-      for (let page = pageCount + 1; page <= image.pageCount; page++) image.preserve(page);
+      for (const page of pages) image.preserve(page);
+      for (let page = end.pageCount + 1; page <= pageCount; page++) image.preserve(page);
     }
-    this.#unpin();
-    // A reader that begins after a complete checkpoint ignores the log, so the next writer can restart the log.
-    this.#runCheckpoint('PASSIVE');
-    this.#pin.exec('BEGIN; SELECT count(*) FROM sqlite_master');
-    this.#isPinned = true;
+    this.#preserved = { frames: end.log, pageCount: Math.min(pageCount, end.pageCount) };
   }
 
   #unpin(): void {
@@ -111,7 +158,13 @@ export class PinnedFile {
     return counts !== undefined && counts.log >= 0 ? counts : undefined;
   }
 
-  #withWriteLock<Result>(work: (counts: FrameCounts) => Result): Result | undefined {
+  /** The caller must hold the write lock. */
+  #logEnd(): LogEnd | undefined {
+    const counts = this.#runCheckpoint('NOOP');
+    return counts && { ...counts, pageCount: pragma(this.#lock, 'page_count') };
+  }
+
+  #withWriteLock<Result>(work: (end: LogEnd) => Result): Result | undefined {
     try {
       this.#lock.exec('BEGIN IMMEDIATE');
     } catch (error) {
@@ -119,14 +172,20 @@ export class PinnedFile {
       throw error;
     }
     try {
-      const counts = this.#runCheckpoint('NOOP');
-      return counts && work(counts);
-    } catch (error) {
-      // The pin may be lost, and an image without it would mix the pages of different times.
-      for (const id of this.#images.keys()) this.closeImage(id);
-      throw error;
+      const end = this.#logEnd();
+      return end && work(end);
     } finally {
       this.#lock.exec('ROLLBACK');
+    }
+  }
+
+  /** The pin may be lost, and an image without it would mix the pages of different times. */
+  #closingImagesOnError<Result>(work: () => Result): Result {
+    try {
+      return work();
+    } catch (error) {
+      for (const id of this.#images.keys()) this.closeImage(id);
+      throw error;
     }
   }
 }

@@ -1,7 +1,7 @@
-/** Makes the pages of an image fit to leave the broker, as a read model of its own without the remains of deleted rows. */
+/** Checks the pages of an image and makes them fit to leave the broker, as a read model of its own without the remains of deleted rows. */
 import { messageOf } from '@grevy/protocol/message-of';
+import { FilePages } from '../storage/file-pages.js';
 import { damage } from '../storage/integrity.js';
-import { UnusedBytes } from '../storage/unused-bytes.js';
 import type { ImagePages } from './image-pages.js';
 
 /** Offsets in the header of a database (https://www.sqlite.org/fileformat.html#the_database_header). */
@@ -16,8 +16,7 @@ export function portableBytes(pages: ImagePages, offset: number, maxLength: numb
     throw new Error(`No page of the image begins at offset ${offset}.`);
   const count = Math.min(Math.floor(maxLength / pageBytes), pageCount - first + 1);
   const bytes = pages.read(first, count);
-  const hasPointerMap = pages.read(1, 1).readUInt32BE(HEADER.largestRootPage) !== 0;
-  if (hasPointerMap) clearUnusedBytes(pages, bytes, first, count);
+  if (hasPointerMap(pages)) clearUnusedBytes(pages, bytes, first, count);
   if (first === 1) {
     // Without a write-ahead log, a reader of the image creates no further files.
     bytes.writeUInt16BE(ROLLBACK_JOURNAL, HEADER.journalVersions);
@@ -27,9 +26,14 @@ export function portableBytes(pages: ImagePages, offset: number, maxLength: numb
   return bytes;
 }
 
+/** A file of version 7 or older has none until it is converted. Its pages cannot be checked one by one. */
+export function hasPointerMap(pages: ImagePages): boolean {
+  return pages.read(1, 1).readUInt32BE(HEADER.largestRootPage) !== 0;
+}
+
 function clearUnusedBytes(pages: ImagePages, bytes: Buffer, first: number, count: number): void {
   const { pageBytes } = pages;
-  const unused = new UnusedBytes(pageBytes, (page) => {
+  const file = new FilePages(pageBytes, (page) => {
     const start = (page - first) * pageBytes;
     return start >= 0 && start < bytes.length
       ? bytes.subarray(start, start + pageBytes)
@@ -37,9 +41,9 @@ function clearUnusedBytes(pages: ImagePages, bytes: Buffer, first: number, count
   });
   try {
     for (let page = first; page < first + count; page++) {
-      for (const { offset, length } of unused.of(page)) {
+      for (const { offset, length } of file.unusedBytes(page)) {
         const start = offset - (first - 1) * pageBytes;
-        if (start >= 0 && start < bytes.length) bytes.fill(0, start, start + length);
+        bytes.fill(0, start, start + length);
       }
     }
   } catch (error) {

@@ -2,8 +2,9 @@
 import type { Runtime } from '@grevy/protocol';
 import { sleep } from '@grevy/runtime';
 import { IMAGE_CHECK_PERIOD_MS } from '../limits.js';
+import { isMarkedDamaged } from '../storage/damage.js';
 import type { RequireSpace } from '../storage/free-space.js';
-import type { ScrubCursor } from '../storage/integrity.js';
+import { damage } from '../storage/integrity.js';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
 import type { ThreadRequest } from '../thread/messages.js';
 import { OccasionalThread } from '../thread/occasional-thread.js';
@@ -12,7 +13,7 @@ import { OccasionalThread } from '../thread/occasional-thread.js';
 export interface ReadModelImage {
   readonly byteLength: number;
   /**
-   * Any piece can be read, also repeatedly. The last piece waits for a scrub, so that damage is never passed on.
+   * Any piece can be read, also repeatedly. Its pages are checked, but only a small file's rows are compared with their indexes.
    * @param offset a multiple of the page size
    * @throws when the file is damaged or closed, or the disk has no space for the pages that have changed
    */
@@ -39,9 +40,6 @@ export class ThreadImage implements ReadModelImage {
   readonly #id = ++imageCount;
   readonly #releaseThread = thread.retain();
   readonly #ended = new AbortController();
-  /** Undefined once the scrub has ended. */
-  #scrubCursor: ScrubCursor | undefined = { table: '' };
-  #scrubbedBytes = 0;
   /** The thread reorders requests, so the image is closed only after these have ended. */
   readonly #requests = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
@@ -57,7 +55,8 @@ export class ThreadImage implements ReadModelImage {
   }
 
   async read(offset: number, maxLength: number): Promise<Buffer> {
-    await this.#scrubUpTo(offset + maxLength < this.byteLength ? offset : Infinity);
+    if (isMarkedDamaged(this.options.file))
+      this.#fail(damage('a scrub, a search or a write has found damage'));
     const bytes = await this.#ask<Uint8Array>({ kind: 'read-image', id: this.#id, offset, maxLength });
     return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   }
@@ -75,20 +74,6 @@ export class ThreadImage implements ReadModelImage {
       .catch(() => undefined);
     await this.#releaseThread();
     this.options.onClosed();
-  }
-
-  /**
-   * The scrub takes longer than the reading, so it advances with the pieces, whose progress then describes the whole work.
-   * It runs on the thread of the checkpoints, because its transactions would otherwise keep the log from restarting.
-   */
-  async #scrubUpTo(bytes: number): Promise<void> {
-    while (this.#scrubCursor !== undefined && this.#scrubbedBytes < bytes) {
-      this.#scrubCursor = await this.#ask<ScrubCursor | undefined>({
-        kind: 'scrub',
-        cursor: this.#scrubCursor,
-      });
-      this.#scrubbedBytes += this.#scrubCursor?.stepBytes ?? 0;
-    }
   }
 
   /** Runs until the image is closed, also while nobody reads the image. */

@@ -17,7 +17,7 @@ export interface Frame {
 }
 
 /**
- * The frames that the database file lacks, newest first. The caller must hold the write lock.
+ * The frames that the database file lacks, newest first. The caller must keep the log from restarting.
  * SQLite has no lock on the log's file, so closing a descriptor of that file is safe.
  */
 export function* pendingFrames(file: string, pageBytes: number, counts: FrameCounts): Generator<Frame> {

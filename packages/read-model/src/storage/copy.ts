@@ -1,6 +1,6 @@
 /** Writes a compact copy of a read model that no broker is writing. A live file is read as an image instead (`image/`). */
 import { forgetIdentity } from './identity.js';
-import { checkIntegrity } from './integrity.js';
+import { checkWholeFile } from './integrity.js';
 import { connect, type Database } from './sqlite.js';
 
 /** @param target must not exist. It becomes a read model of its own: its exporter does not go on with positions of this one. */
@@ -9,7 +9,7 @@ export function copyInto(database: Database, target: string): void {
   // Without a write-ahead log, the copy stays one file.
   const copy = connect(target, false);
   try {
-    checkIntegrity(copy);
+    checkWholeFile(copy);
     forgetIdentity(copy);
   } finally {
     copy.close();

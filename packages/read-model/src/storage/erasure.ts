@@ -8,11 +8,12 @@
  */
 import { fsyncSync, readSync, statSync, writeSync } from 'node:fs';
 import { ERASED_PAGES_PER_STEP, ERASURE_LOCK_TIMEOUT_MS, PAGES_PER_CLEANUP } from '../limits.js';
+import type { ByteRange } from './b-tree-page.js';
+import { FilePages } from './file-pages.js';
 import { isShrinkable } from './free-space.js';
 import { pragma } from './pragma.js';
 import { connect, type Database } from './sqlite.js';
 import { inTransaction } from './transaction.js';
-import { UnusedBytes, type ByteRange } from './unused-bytes.js';
 
 /** The highest page that is left, so 0 at the end. The steps go backwards, because a shrinking file moves pages to the front. */
 export type ErasureCursor = 'start' | number;
@@ -88,12 +89,12 @@ export class FileErasure {
   }
 
   #remainsIn(first: number, last: number): readonly ByteRange[] {
-    const unused = new UnusedBytes(this.#pageBytes, (page) => {
+    const pages = new FilePages(this.#pageBytes, (page) => {
       const bytes = Buffer.allocUnsafe(this.#pageBytes);
       return bytes.subarray(0, readSync(this.descriptor, bytes, 0, bytes.length, (page - 1) * bytes.length));
     });
     const length = Math.min(last, pragma(this.#database, 'page_count')) - first + 1;
-    return Array.from({ length }, (_, index) => unused.of(first + index)).flat();
+    return Array.from({ length }, (_, index) => pages.unusedBytes(first + index)).flat();
   }
 
   /** The passive checkpoint does most of the work without blocking writers. */

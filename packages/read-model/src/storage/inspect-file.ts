@@ -1,12 +1,12 @@
 /** Reads the file of a read model that nobody has open, whichever release has written it. */
-import { checkIntegrity } from './integrity.js';
+import { checkWholeFile } from './integrity.js';
 import type { PartitionRow } from './shared-rows.js';
 import { openForReading } from './open-database.js';
 import type { Database } from './sqlite.js';
 
 /** @throws when SQLite finds a damaged page, or an index that differs from its table */
 export function verifyReadModel(file: string): void {
-  reading(file, checkIntegrity);
+  reading(file, checkWholeFile);
   // SQLite takes an empty file for a sound database.
   lastRecordIn(file, 1);
 }

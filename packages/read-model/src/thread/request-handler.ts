@@ -71,6 +71,7 @@ export class RequestHandler {
       case 'measure-log':
         return this.#pinnedFile.dueBytes;
       case 'checkpoint-log':
+        this.#pinnedFile.preserveChanges();
         return this.#pinnedFile.checkpoint();
       case 'close-image':
         return this.#closeImage(request.id);

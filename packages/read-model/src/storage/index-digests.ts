@@ -1,0 +1,61 @@
+/**
+ * Compares each index with its table by a checksum that does not depend on the order of the entries. That takes one scan of each,
+ * whereas looking each row up in each index reads a file that exceeds the memory many times over.
+ */
+import { primaryKeyOf } from './primary-key.js';
+import type { Database } from './sqlite.js';
+import { type IndexDefinition, indexesOf } from './table-indexes.js';
+
+export interface DigestQueries {
+  readonly table: string;
+  /** Selects the digest that each index should have, under the name of that index. */
+  readonly ofTable: string;
+  readonly ofIndexes: ReadonlyMap<string, string>;
+}
+
+/** @returns the name of an index that does not match its table */
+export function findDifferingIndex(database: Database): string | undefined {
+  for (const { ofTable, ofIndexes } of digestQueries(database)) {
+    const expected = database.prepare<Record<string, number>>(ofTable).get();
+    for (const [name, sql] of ofIndexes)
+      if (database.prepare<{ digest: number }>(sql).get()?.digest !== expected?.[name]) return name;
+  }
+  return undefined;
+}
+
+export function digestQueries(database: Database): readonly DigestQueries[] {
+  database.function('checksum', (entry) => fnv1a(String(entry)));
+  const tables = database
+    .prepare<{ table: string; primaryIndex: string | null }>(
+      `SELECT list.name AS "table", (SELECT name FROM pragma_index_list(list.name) WHERE wr AND origin = 'pk') AS primaryIndex
+       FROM pragma_table_list AS list WHERE schema = 'main' AND type = 'table'`,
+    )
+    .all();
+  return tables.flatMap(({ table, primaryIndex }) => {
+    const indexes = indexesOf(database, table);
+    if (indexes.length === 0) return [];
+    const key = primaryIndex === null ? 'rowid' : primaryKeyOf(database, table).join();
+    const sumOf = ({ terms }: IndexDefinition) =>
+      `sum(CAST(checksum(concat_ws(',', ${terms}, ${key})) AS INTEGER))`;
+    const digests = indexes.map(
+      (index) => `${sumOf(index)} FILTER (WHERE ${index.condition}) % ${2 ** 32} AS ${index.name}`,
+    );
+    // SQLite ignores NOT INDEXED for a table without rowids.
+    const rows = primaryIndex === null ? 'NOT INDEXED' : `INDEXED BY ${primaryIndex}`;
+    const ofIndex = (index: IndexDefinition) =>
+      `SELECT ${sumOf(index)} % ${2 ** 32} AS digest FROM ${table} INDEXED BY ${index.name} WHERE ${index.condition}`;
+    return {
+      table,
+      ofTable: `SELECT ${digests.join()} FROM ${table} ${rows}`,
+      ofIndexes: new Map(indexes.map((index) => [index.name, ofIndex(index)])),
+    };
+  });
+}
+
+/** The result is signed, which keeps the sum of any number of rows within SQLite's integers. */
+function fnv1a(text: string): number {
+  let hash = 0x811c9dc5 | 0;
+  for (let index = 0; index < text.length; index++)
+    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
+  return hash;
+}
