@@ -1,4 +1,5 @@
 /** `@grevy/api`: what the API `/v2` takes and returns. */
+export { adviceOnBound } from './bounds.js';
 export * from './calendar.js';
 export * from './grevy/actor.js';
 export * from './grevy/cluster.js';

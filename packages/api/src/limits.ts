@@ -97,3 +97,6 @@ export const MAX_NAMES_OF_STEP_WAIT = 100;
 
 /** The names in `refresh` of a correction. */
 export const MAX_REFRESHED_COPIES = 200;
+
+/** The time zones whose rules stay loaded for comparing dates. There are about 600 names. */
+export const MAX_KEPT_TIME_ZONES = 1_000;

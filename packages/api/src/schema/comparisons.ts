@@ -1,9 +1,11 @@
 /** What a filter may ask of a field: a plain value, or an object of operators that hold together. */
 import type { JsonText } from '@grevy/protocol';
+import { adviceOnBound } from '../bounds.js';
 import { MAX_PATTERN_LENGTH, MAX_REQUEST_ITEMS } from '../limits.js';
 import type { Comparison } from './query.js';
 import { listOf, propertiesOf } from './composites.js';
-import { choice, content, date, flag, integer, key, text, textOrNumber, textUpTo } from './scalars.js';
+import { jsonOperand, jsonPattern } from './json-operands.js';
+import { choice, date, flag, integer, key, text, textOrNumber, textUpTo } from './scalars.js';
 import type { Components, Place, Schema } from './schema.js';
 
 type Scalar = string | number | boolean;
@@ -113,10 +115,29 @@ function operandShape(operator: Operator, operand: Schema<Scalar>, components: C
     : operand.shape(components);
 }
 
+/** @param revise gives undefined for a comparison that it has rejected */
+function revised(
+  schema: Schema<Comparisons>,
+  revise: (comparison: Comparison, place: Place) => Comparison | undefined,
+): Schema<Comparisons> {
+  return {
+    ...schema,
+    read: (json, place) => {
+      const read = schema.read(json, place);
+      return read && new Comparisons(read.all.flatMap((each) => revise(each, place) ?? []));
+    },
+  };
+}
+
 export const textComparisons = comparisons(text, [...MEMBERSHIP, '$like']);
 /** For the whole value of a variable. */
-export const contentComparisons = comparisons(content, [...MEMBERSHIP, '$like']);
-export const valueComparisons = comparisons(text, [...ORDER, '$notIn', '$like']);
+export const contentComparisons = revised(comparisons(jsonOperand, [...MEMBERSHIP, '$like']), (each) =>
+  each.operator === '$like' ? { ...each, value: jsonPattern(each.value) } : each,
+);
+export const valueComparisons = revised(comparisons(text, [...ORDER, '$notIn', '$like']), (each, place) => {
+  const advice = /^\$[gl]t/.test(each.operator) ? adviceOnBound(String(each.value)) : undefined;
+  return advice === undefined ? each : place.invalid(`The bound at [${place.path}] is unclear. ${advice}`);
+});
 export const entryComparisons = comparisons(textOrNumber, [...ORDER, '$notIn', '$like']);
 export const basicComparisons = comparisons(text, MEMBERSHIP);
 export const keyComparisons = comparisons(key, MEMBERSHIP);

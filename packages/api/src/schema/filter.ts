@@ -16,7 +16,7 @@ import {
   shapeOfFields,
 } from './composites.js';
 import { type Schema, optional } from './schema.js';
-import { flag, text, variablePath } from './scalars.js';
+import { flag, text, timeZone, variablePath } from './scalars.js';
 
 export const EVERYTHING: Filter = { kind: 'all', filters: [] };
 export const NOTHING: Filter = { kind: 'any', filters: [] };
@@ -105,13 +105,23 @@ export const localVariableConditions = conditionsOnVariables({ isLocal: true });
 /** Business values that an instance must all have, as `ValueFilter` describes them. */
 export const valueConditions = condition(
   listOf(
-    object({ path: optional(variablePath), isDeep: optional(flag), value: valueComparisons }, 'refused'),
+    object(
+      {
+        path: optional(variablePath),
+        isDeep: optional(flag),
+        timeZone: optional(timeZone),
+        value: valueComparisons,
+      },
+      'refused',
+    ),
     MAX_FILTER_CONDITIONS,
   ),
   (values) => ({
     kind: 'all',
-    filters: values.flatMap(({ path, isDeep, value }) =>
-      comparisonsOf(value).map((comparison) => ({ kind: 'value', path, isDeep, comparison }) as const),
+    filters: values.flatMap(({ path, isDeep, timeZone: zone, value }) =>
+      comparisonsOf(value)
+        .map((comparison) => (zone === undefined ? comparison : { ...comparison, timeZone: zone }))
+        .map((comparison) => ({ kind: 'value', path, isDeep, comparison }) as const),
     ),
   }),
 );

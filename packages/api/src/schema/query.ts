@@ -43,10 +43,15 @@ export interface ValueFilter {
   readonly path?: string | undefined;
   /** Without a path, whether values within objects and lists count too. */
   readonly isDeep?: boolean | undefined;
-  readonly comparison: Comparison;
+  readonly comparison: ValueComparison;
   /** A regular expression for the names of masked variables. Neither they nor copies of their values match. */
   readonly maskedNames?: string;
 }
+
+export type ValueComparison = Comparison & {
+  /** The time zone of dates and times without an offset. With it, a date also equals the times within it. */
+  readonly timeZone?: string | undefined;
+};
 
 export interface SortField {
   readonly field: string;

@@ -8,6 +8,7 @@ import {
   MAX_VARIABLE_PATH_DOTS,
   MAX_VARIABLE_PATH_LENGTH,
 } from '../limits.js';
+import { isTimeZone } from '../written-time.js';
 import { REQUEST_MAXIMUM, type Schema, type Shape } from './schema.js';
 
 const NUMBER = /^-?\d/;
@@ -66,6 +67,16 @@ export const variablePath: Schema<string> = {
     const path = pathText.read(json, place);
     const dots = (path ?? '').split('.').length - 1;
     return dots > MAX_VARIABLE_PATH_DOTS ? place.exceeds(dots, MAX_VARIABLE_PATH_DOTS, 'dots') : path;
+  },
+};
+
+export const timeZone: Schema<string> = {
+  ...text,
+  read(json, place) {
+    const name = text.read(json, place);
+    return name === undefined || isTimeZone(name)
+      ? name
+      : place.invalid(`The time zone at [${place.path}] is unknown; name one such as Europe/Berlin or UTC`);
   },
 };
 

@@ -92,7 +92,7 @@ export function dateCondition(value: string, term: string): Condition {
   }
   if (time !== undefined) return { [OPERATORS[operator] ?? '$eq']: start.toISOString() };
   const end = new Date(start);
-  end.setDate(end.getDate() + 1);
+  end.setHours(24, 0, 0, 0);
   const [from, to] = [start.toISOString(), end.toISOString()];
   // A day is all of its moments.
   switch (operator) {

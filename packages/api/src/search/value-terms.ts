@@ -1,5 +1,7 @@
 /** The terms that search business values: `var.customer.city=Berlin`, `var.total>100`, and a value on its own. */
-import { canonicalJson } from '@grevy/protocol/canonical-json';
+import { adviceOnBound } from '../bounds.js';
+import { jsonOf } from '../whole-json.js';
+import { isDate, isTimeZone, writtenTimeOf } from '../written-time.js';
 import { OPERATORS, valuesOf } from './conditions.js';
 import { SearchError } from './search-error.js';
 import type { Filter, Operator } from './terms.js';
@@ -18,15 +20,27 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
     /(?:^|\s)(?:AND|OR|NOT|&&|\|\|)\s|\s(?:AND|OR|NOT|&&|\|\|)$/,
     'AND, OR and NOT are not supported: all terms must match, and a comma between values means "or"',
   ],
-  [/^[-!(]\w+[:.=]/, 'Terms cannot be negated or grouped, but a variable can be compared with !='],
+  [/^[-!(][a-zA-Z_]\w*[:.=]/, 'Terms cannot be negated or grouped, but a variable can be compared with !='],
   [/^~|^\/.*[\^$*+[\\].*\/$/, 'Regular expressions are not supported: use * and ? as wildcards'],
   [/^-?[\d.]*\d\.\.-?\d/, 'Ranges are not supported: write two terms, such as var.total>=10 var.total<=20'],
+  [/^-?[1-9]\d{0,2}(?:,\d{3})*,000(?:\.\d+)?$/, 'A comma means "or", so write a number without one'],
   [/^[<>=](?!.*>$)/, 'A comparison needs a variable and one of = != < <= > >=, such as var.total>100'],
+];
+
+/** A value that is misread equals nothing, so `!=` would match everything. Other comparisons search for these as text. */
+const UNSUPPORTED_IN_NEGATION: readonly (readonly [RegExp, string])[] = [
+  [/\s(?:and|or)$|^not\s|\|/i, 'All terms must match, and a comma separates the values that != excludes'],
+  [/^[[{(]/, 'Brackets must be valid JSON, and a comma separates the values that != excludes'],
+  [
+    /^["'\p{Pi}\u201e]/u,
+    'A string needs straight quotes at both ends, and one with a comma needs a term of its own',
+  ],
+  [/^(?:\+\d*\.\d+|-?\.\d+|[\u2212\u2013]\d[\d.]*)$/, 'A number is written like 1200.50 or -0.5'],
 ];
 
 /** `find:` and `anywhere:`. @throws SearchError */
 export function anyValueFilter(value: string, isDeep: boolean): Filter {
-  if (/^(?:AND|OR|NOT|&&|\|\|)$/.test(value)) rejectUnsupported(`${value} `);
+  if (/^(?:AND|OR|NOT|&&|\|\|)$/.test(value)) rejectUnsupported(`${value} `, UNSUPPORTED);
   return { values: [{ ...(isDeep && { isDeep }), value: equality(operandOf(value), value) }] };
 }
 
@@ -42,26 +56,43 @@ export function variableFilter(name: string, operator: Operator | undefined, val
     throw new SearchError(`Names of variables have no wildcards: anywhere:${value} searches all variables`);
   }
   const operand = operandOf(value);
-  const path = name.replaceAll('[]', '');
-  const inPath = (condition: object): Filter => ({ values: [{ path, value: condition }] });
+  const inPath = (condition: object, hasDate: boolean): Filter => ({
+    values: [
+      { path: name.replaceAll('[]', ''), ...(hasDate && { timeZone: localZone() }), value: condition },
+    ],
+  });
   if (operator !== '=' && operator !== '!=') {
-    return inPath({ [OPERATORS[operator] ?? '$eq']: boundOf(operand, value) });
+    const bound = boundOf(operand, value);
+    return inPath({ [OPERATORS[operator] ?? '$eq']: bound }, writtenTimeOf(bound) !== undefined);
   }
-  if (operator === '!=' && operand.kind === 'pattern') {
-    throw new SearchError(`!= cannot be combined with wildcards, but got "${value}"`);
+  const hasDate = operand.kind === 'texts' && operand.texts.some(isDate);
+  const isPath = /\.|\[]/.test(name);
+  if (operator === '!=') {
+    checkNegated(operand, value);
+    // Only `values` looks into lists, but it cannot tell the string "1" from the number.
+    const isExact = operand.kind === 'json' && !isPlainString(operand.json);
+    if (isPath || !isExact) return inPath({ $notIn: textsOf(operand, value) }, hasDate);
   }
   // The published filter compares JSON text, in which a pattern cannot match both numbers and strings.
   const isNumberPattern = operand.kind === 'pattern' && /^(?=.*\d)[\d.*?-]+$/.test(operand.pattern);
-  if (/\.|\[]/.test(name) || isNumberPattern) {
-    return inPath(operator === '=' ? equality(operand, value) : { $notIn: textsOf(operand, value) });
-  }
+  if (isPath || isNumberPattern || hasDate) return inPath(equality(operand, value), hasDate);
   return { variables: [{ name, value: jsonCondition(operand, operator) }] };
+}
+
+/** Dates without an offset are local, as in `started:`. */
+function localZone(): string {
+  const { timeZone = '' }: { readonly timeZone?: string } = new Intl.DateTimeFormat().resolvedOptions();
+  return isTimeZone(timeZone) ? timeZone : 'UTC';
+}
+
+function isPlainString(json: string): boolean {
+  return json.startsWith('"') && !/^[^"[{]/.test(jsonOf(String(JSON.parse(json))) ?? '');
 }
 
 function operandOf(value: string): Operand {
   const json = jsonOf(value);
   if (json !== undefined && /^["[{]/.test(json)) return { kind: 'json', json };
-  rejectUnsupported(value);
+  rejectUnsupported(value, UNSUPPORTED);
   if (!/[*?]/.test(value)) return { kind: 'texts', texts: [...new Set([value, ...valuesOf(value)])] };
   if (value.includes(',')) {
     throw new SearchError(`A pattern cannot be one of several values, but got "${value}"`);
@@ -69,15 +100,19 @@ function operandOf(value: string): Operand {
   return { kind: 'pattern', pattern: value };
 }
 
-function rejectUnsupported(value: string): void {
-  const [, reason] = UNSUPPORTED.find(([syntax]) => syntax.test(value)) ?? [];
-  if (reason === undefined) return;
-  throw new SearchError(`${reason}. To search for the text ${value.trim()}, put it in double quotes.`);
+function checkNegated(operand: Operand, typed: string): void {
+  if (operand.kind === 'pattern') {
+    throw new SearchError(`!= cannot be combined with wildcards, but got "${typed}"`);
+  }
+  if (operand.kind === 'json') return;
+  for (const text of valuesOf(typed).filter((each) => jsonOf(each) === undefined))
+    rejectUnsupported(text, UNSUPPORTED_IN_NEGATION);
 }
 
-function jsonOf(text: string): string | undefined {
-  const json = canonicalJson(text);
-  return json.kind === 'value' && text.slice(json.end).trim() === '' ? json.text : undefined;
+function rejectUnsupported(value: string, syntaxes: typeof UNSUPPORTED): void {
+  const [, reason] = syntaxes.find(([syntax]) => syntax.test(value)) ?? [];
+  if (reason === undefined) return;
+  throw new SearchError(`${reason}. To search for the text ${value.trim()}, put it in double quotes.`);
 }
 
 /** For the filter `values`, whose operands are plain text. */
@@ -86,15 +121,24 @@ function equality(operand: Operand, typed: string): object {
 }
 
 function textsOf(operand: Operand, typed: string): readonly string[] {
-  if (operand.kind === 'texts') return operand.texts;
-  if (operand.kind === 'json' && operand.json.startsWith('"')) return [String(JSON.parse(operand.json))];
+  if (operand.kind === 'texts') return operand.texts.map(unquoted);
+  if (operand.kind === 'json' && operand.json.startsWith('"')) return [unquoted(operand.json)];
   throw new SearchError(`Expected a string, a number or a boolean here, but got ${typed}`);
+}
+
+function unquoted(text: string): string {
+  const json = jsonOf(text);
+  return json?.startsWith('"') === true ? String(JSON.parse(json)) : text;
 }
 
 function boundOf(operand: Operand, typed: string): string {
   const [text = '', other] = textsOf(operand, typed);
-  if (text !== '' && other === undefined) return text;
-  throw new SearchError(`< and > need one value, such as 1200.50 or 2026-12-24, but got "${typed}"`);
+  if (text === '' || other !== undefined) {
+    throw new SearchError(`< and > need one value, such as 1200.50 or 2026-12-24, but got "${typed}"`);
+  }
+  const advice = adviceOnBound(text);
+  if (advice !== undefined) throw new SearchError(advice);
+  return text;
 }
 
 /** For the filter `variables`, whose operands are JSON text. */
@@ -115,5 +159,7 @@ function jsonCondition(operand: Operand, operator: '=' | '!='): string | object 
 
 /** The text as a value of a term: in quotes if it would otherwise be read as syntax. */
 export function literalValue(text: string): string {
-  return /^[\p{L}\p{N}_][\p{L}\p{N}_@+-]*(?:\.[\p{L}\p{N}_@+-]+)*$/u.test(text) ? text : JSON.stringify(text);
+  return /^(?:-(?=\d))?[\p{L}\p{N}_][\p{L}\p{N}_@+-]*(?:\.[\p{L}\p{N}_@+-]+)*$/u.test(text)
+    ? text
+    : JSON.stringify(text);
 }

@@ -4,6 +4,7 @@
  */
 import type { ValueFilter } from '@grevy/api';
 import { like } from '@grevy/api/compared-values';
+import { daysAround, type WrittenTime, writtenTimeOf } from '@grevy/api/written-time';
 import { INDEXED_VALUE_LENGTH, MAX_CHAINED_CONDITIONS } from '../limits.js';
 import { isShownMatch } from '../masking/shown-value.js';
 import { type Comparison, QueryError } from '../query.js';
@@ -14,7 +15,7 @@ import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
 import { mayContain, patternCondition } from './pattern.js';
 import { ALWAYS, isAmong, join, NEVER } from './sql-conditions.js';
-import { type ValueMatch, withExactNumber } from './value-match.js';
+import { equalDates, type ValueMatch, withExactNumber } from './value-match.js';
 import { NUMBER, storedText } from './value-spellings.js';
 import {
   beginsWith,
@@ -52,10 +53,13 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
   return variablesOfPath(path).flatMap(({ name, fields }) => {
     const id = idOfName(database, name);
     if (id === undefined) return [];
-    return named({ sql: `name = ${id}`, parameters: [] }, fields, [
-      ...(fields.length === 0 ? scalars(comparison) : []),
-      ...['[', '{'].map((bracket) => inStructure(bracket, fields, comparison)),
-    ]);
+    const isNamed = { sql: `name = ${id}`, parameters: [] };
+    const own = fields.length === 0 ? scalars(comparison) : [];
+    const within = ['[', '{'].map((bracket) => inStructure(bracket, fields, comparison));
+    // Nearly all rows differ from a value, and masking each would hide nothing that the filter `variables` does not tell.
+    if (/^\$n/.test(comparison.operator) && comparison.timeZone === undefined)
+      return [...own.map((value) => join([isNamed, value], 'AND')), ...named(isNamed, fields, within)];
+    return named(isNamed, fields, [...own, ...within]);
   });
 }
 
@@ -103,13 +107,18 @@ function equalTexts(comparison: Comparison): readonly string[] | undefined {
 }
 
 function scalars(comparison: Comparison): readonly Condition[] {
+  const isMet = hasValue(SEARCHED_VALUE, { fields: [], comparison });
   const texts = equalTexts(comparison);
   if (texts !== undefined) {
     const bare = texts.filter((text) => NUMBER.test(text) || LITERALS.includes(text));
     const value = [...texts.map((text) => JSON.stringify(text)), ...bare];
-    return [valueCondition({ operator: '$in', value })];
+    const dates = equalDates(comparison);
+    const within = dates.length === 0 ? [] : dateRanges(dates, '=');
+    return [
+      valueCondition({ operator: '$in', value }),
+      ...within.map((range) => join([range, isMet], 'AND')),
+    ];
   }
-  const isMet = hasValue(SEARCHED_VALUE, { fields: [], comparison });
   switch (comparison.operator) {
     case '$like': {
       const [prefix = ''] = /^[^*?\\"\p{Cc}\u{10000}-\u{10ffff}]*/u.exec(comparison.value) ?? [];
@@ -135,6 +144,8 @@ function scalars(comparison: Comparison): readonly Condition[] {
 
 /** An index alone rules out the values on the wrong side of the bound. */
 function ordered(operator: string, bound: string, isMet: Condition): readonly Condition[] {
+  const date = writtenTimeOf(bound);
+  if (date !== undefined) return dateRanges([date], operator).map((range) => join([range, isMet], 'AND'));
   if (!NUMBER.test(bound)) {
     const [prefix = ''] = /^[\w:.-]*/.exec(bound) ?? [];
     const begin = `"${prefix.slice(0, INDEXED_VALUE_LENGTH - 1)}`;
@@ -150,6 +161,19 @@ function ordered(operator: string, bound: string, isMet: Condition): readonly Co
     join([{ sql: IS_NUMERIC, parameters: [], isNumericRange: true }, compared(NUMERIC_VALUE)], 'AND'),
     join([inStrings, compared(`CAST(substr(${INDEXED_VALUE}, 2) AS NUMERIC)`), isMet], 'AND'),
   ];
+}
+
+/** The strings that may be times at, before or after these dates, for each separator that a date may have. */
+function dateRanges(dates: readonly WrittenTime[], operator: string): readonly Condition[] {
+  const days = dates.flatMap(daysAround).sort();
+  // Whole years also have the months, and the IDs that only begin like a date.
+  const year = (day = '') => day.slice(0, 4);
+  if (operator.startsWith('>')) return [between(`"${year(days[0])}`, `"${AFTER_NUMBERS}`)];
+  if (operator.startsWith('<')) return [between('"0', `"${year(days.at(-1))}\u{10ffff}`)];
+  return ['-', '.', '/'].map((separator) => {
+    const [first, last] = [days[0], days.at(-1)].map((day = '') => day.replaceAll('-', separator));
+    return between(`"${first ?? ''}`, `"${last ?? ''}\u{10ffff}`);
+  });
 }
 
 function between(first: string, after: string): Condition {
@@ -181,6 +205,7 @@ function mentions(json: string, comparison: Comparison): Condition {
   // Very large and very small numbers are stored with an exponent.
   if (
     texts === undefined ||
+    equalDates(comparison).length > 0 ||
     texts.length > MAX_CHAINED_CONDITIONS ||
     texts.some((text) => /^-?(?:\d{8}|0\.00)/.test(text) && NUMBER.test(text) && /\.|0$/.test(text))
   ) {

@@ -1,6 +1,7 @@
 /** Whether the JSON text of a variable has a business value, as `ValueFilter` defines it. SQLite calls this for each candidate. */
+import type { ValueFilter } from '@grevy/api';
+import { isDate, positionIn, type WrittenTime, writtenTimeOf } from '@grevy/api/written-time';
 import { MAX_KEPT_VALUE_MATCHES } from '../limits.js';
-import type { Comparison } from '../query.js';
 import { checkInterruption } from '../storage/interruption.js';
 import type { Database } from '../storage/sqlite.js';
 import { interruptibleLike } from './pattern.js';
@@ -9,9 +10,10 @@ import { exactNumber, NUMBER } from './value-spellings.js';
 export interface ValueMatch {
   /** The fields that lead to the value, through any item of a list; null for a value at any depth. */
   readonly fields: readonly string[] | null;
-  readonly comparison: Comparison;
+  readonly comparison: ValueFilter['comparison'];
 }
 
+type Comparison = ValueMatch['comparison'];
 type Test = (json: string) => boolean;
 
 /** Makes `hasValue(json, match)` known to the queries of a connection. */
@@ -31,66 +33,112 @@ export function addValueMatching(database: Database): void {
 }
 
 function testOf({ fields, comparison }: ValueMatch): Test {
+  const { operator, value: operand } = comparison;
   const isMet = scalarTest(comparison);
-  const asksForPresence =
-    comparison.operator === '$exists' || (comparison.operator === '$like' && comparison.value === '*');
-  // Booleans and null have no order. As text, null would come after every date.
-  const isOrdered = /^\$[gl]te?$/.test(comparison.operator);
-  const isCompared = (value: unknown) => !isOrdered || typeof value === 'string' || typeof value === 'number';
+  const asksForPresence = operator === '$exists' || (operator === '$like' && operand === '*');
+  const isNegation = operator === '$neq' || operator === '$notIn';
   return (json) => {
+    // A negation needs the field, or an empty list on the way. Otherwise a misspelled field would match everything.
+    let isPresent = false;
     // A stack instead of recursion: values may be nested deeply.
     const open: (readonly [value: unknown, depth: number])[] = [[parsed(json), 0]];
     for (let next = open.pop(); next !== undefined; next = open.pop()) {
       const [value, depth] = next;
       const field = fields?.[depth];
       if (field === undefined && asksForPresence) return true;
+      isPresent ||= field === undefined || (Array.isArray(value) && value.length === 0);
       if (Array.isArray(value)) for (const item of value) open.push([item, depth]);
       else if (typeof value !== 'object' || value === null) {
         checkInterruption();
-        if (field === undefined && isCompared(value) && isMet(String(value))) return true;
+        if (field === undefined && isMet(value)) return !isNegation;
       } else if (fields === null) for (const item of Object.values(value)) open.push([item, depth]);
       else if (field !== undefined && Object.hasOwn(value, field)) {
         open.push([Reflect.get(value, field), depth + 1]);
       }
     }
-    return false;
+    return isNegation && isPresent;
   };
 }
 
-/** Integers that a double cannot hold become strings, so that they keep their digits. */
+/** A double may not hold a number of this many digits. */
+const LONG_NUMBER = /[\d.]{16}/;
+
+/** Long numbers become strings, so that they keep their digits. */
 function parsed(json: string): unknown {
-  if (!/\d{16}/.test(json)) return JSON.parse(json);
+  if (!LONG_NUMBER.test(json)) return JSON.parse(json);
   return JSON.parse(
     json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) =>
-      /^-?\d{16,}$/.test(token) ? `"${token}"` : token,
+      token.startsWith('"') || !LONG_NUMBER.test(token) || !LONG_NUMBER.test(exactNumber(token))
+        ? token
+        : `"${exactNumber(token)}"`,
     ),
   );
 }
 
-function scalarTest(comparison: Comparison): (text: string) => boolean {
+/** For a negation, this is the test that no value may pass. */
+function scalarTest(comparison: Comparison): (value: unknown) => boolean {
   switch (comparison.operator) {
     case '$exists':
       return () => true;
-    case '$like':
-      return interruptibleLike(comparison.value);
+    case '$like': {
+      const isLike = interruptibleLike(comparison.value);
+      return (value) => isLike(String(value));
+    }
     case '$eq':
     case '$in':
     case '$neq':
-    case '$notIn': {
-      const texts = new Set([comparison.value].flat().map(String).flatMap(withExactNumber));
-      const isWanted = comparison.operator === '$eq' || comparison.operator === '$in';
-      return (text) => texts.has(text) === isWanted;
-    }
+    case '$notIn':
+      return equalityTest(comparison);
     default: {
-      const bound = String(comparison.value);
       const signs = { $gt: [1], $gte: [0, 1], $lt: [-1], $lte: [-1, 0] }[comparison.operator];
-      const isNumber = NUMBER.test(bound);
-      // Numbers are compared with numbers, also those in strings, and other texts with texts.
-      return (text) =>
-        NUMBER.test(text) === isNumber &&
-        signs.includes(isNumber ? signOf(numberOf(text), numberOf(bound)) : signOf(text, bound));
+      const signAt = orderOf(String(comparison.value), comparison.timeZone);
+      // Booleans and null have no order. As text, null would come after most words.
+      return (value) =>
+        (typeof value === 'string' || typeof value === 'number') && signs.includes(signAt(String(value)));
     }
   }
+}
+
+function equalityTest(comparison: Comparison): (value: unknown) => boolean {
+  const texts = new Set([comparison.value].flat().map(String));
+  const numbers = new Set([...texts].flatMap(withExactNumber));
+  const positions = equalDates(comparison).map((date) => positionIn(date, comparison.timeZone));
+  return (value) => {
+    if (typeof value === 'number') return numbers.has(exactNumber(String(value)));
+    const text = String(value);
+    if ((LONG_NUMBER.test(text) ? numbers : texts).has(text)) return true;
+    const time = positions.length === 0 ? undefined : writtenTimeOf(text);
+    return time !== undefined && time.unit !== 'month' && positions.some((position) => position(time) === 0);
+  };
+}
+
+/** The operands that equal every time within them. */
+export function equalDates({ value, timeZone }: Comparison): readonly WrittenTime[] {
+  if (timeZone === undefined) return [];
+  return [value]
+    .flat()
+    .map(String)
+    .filter(isDate)
+    .flatMap((text) => writtenTimeOf(text) ?? []);
+}
+
+/**
+ * Numbers are compared with numbers, also those in strings, dates with dates, and other texts with texts.
+ * The function gives -1, 0 or 1 for a text below, at or above the bound, and NaN for one of another kind.
+ */
+function orderOf(bound: string, timeZone: string | undefined): (text: string) => number {
+  if (NUMBER.test(bound))
+    return (text) => (NUMBER.test(text) ? signOf(numberOf(text), numberOf(bound)) : NaN);
+  const period = writtenTimeOf(bound);
+  if (period === undefined) return (text) => (NUMBER.test(text) || isDate(text) ? NaN : signOf(text, bound));
+  const position = positionIn(period, timeZone);
+  return (text) => {
+    const time = writtenTimeOf(text);
+    if (time !== undefined) return position(time);
+    // IDs such as `2026-12-24-001` begin like the bound, and their alphabetical order is that of time.
+    const isAlike = /^\d{4}\D\d\d/.test(text) && text[4] === bound[4] && !NUMBER.test(text);
+    return isAlike ? signOf(text.slice(0, bound.length), bound) : NaN;
+  };
 }
 
 /** `12.50` also stands for the number 12.5, but `007` is no number. */

@@ -1,4 +1,5 @@
 /** Draws filters from the schema of a search. Most operands come from the items, so that a filter matches some of them. */
+import { adviceOnBound } from '@grevy/api';
 import type { Json } from '../../product.js';
 import { type JsonSchema, propertyOf, resolved } from '../../request-schema.js';
 import { isList, type Item, itemIn, itemsIn, textIn } from './item.js';
@@ -56,7 +57,10 @@ export class FilterDrawing {
   #variable(schema: JsonSchema, sample: Item): Item {
     const { name = 'unknown', value = '1' } = this.#pick(itemsIn(sample['knownVariables'])) ?? {};
     const spelled = () => (/^-?\d+$/.test(textIn(value)) && this.#chance(0.2) ? `${textIn(value)}.0` : value);
-    return { name, value: this.#condition(propertyOf(schema, 'value'), spelled) };
+    const unquoted = () => textIn(value).replace(/^"([a-z][\w-]*)"$/i, '$1');
+    const operands = propertyOf(schema, 'value');
+    if (this.#chance(0.2)) return { name, value: this.#condition(operands, unquoted, /^(?!\$like)/) };
+    return { name, value: this.#condition(operands, spelled) };
   }
 
   #metadata({ additionalProperties }: JsonSchema, sample: Item): Item {
@@ -71,8 +75,9 @@ export class FilterDrawing {
   #businessValue(schema: JsonSchema, sample: Item): Item {
     const [path, text] = this.#pick(itemsIn(sample['knownVariables']).flatMap(pathsOf)) ?? ['unknown', '1'];
     const value = propertyOf(schema, 'value');
-    // The API rejects `$exists: false` here, and without a path all but three operators.
-    if (this.#chance(0.7)) return { path, value: this.#condition(value, () => text, /^(?!\$exists)/) };
+    // The API rejects `$exists: false` here, a bound such as `true`, and without a path all but three operators.
+    const operators = adviceOnBound(text) === undefined ? /^(?!\$exists)/ : /^(?!\$exists|\$[gl]t)/;
+    if (this.#chance(0.7)) return { path, value: this.#condition(value, () => text, operators) };
     const label = this.#pick([...valuesOf(sample, 'tags'), ...valuesOf(sample, 'businessId'), text, text]);
     return { isDeep: this.#chance(0.5), value: this.#condition(value, () => label, /^\$(eq|in|like)$/) };
   }

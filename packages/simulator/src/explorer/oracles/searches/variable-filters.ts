@@ -7,6 +7,7 @@ import { fieldOf } from './filter.js';
 import { isItem, isList, type Item, itemsIn, listIn, textIn } from './item.js';
 
 const NUMBER = /^-?\d+(\.\d+)?([eE][+-]?\d+)?$/;
+const DATE = /^\d{4}-\d\d-\d\d(T[\d:.]+Z)?$/;
 
 /** Both are JSON texts, whose spelling does not matter. */
 export function isSameJson(value: Json, operand: Json): boolean {
@@ -29,9 +30,17 @@ export function hasVariables(field: string): Condition {
       return operatorsOrExistence(condition).every(([operator, each]) =>
         operator === '$exists'
           ? named.length > 0 === each
-          : named.some(({ value = null }) => meets(value, { [operator]: each }, isSameJson)),
+          : named.some(({ value = null }) =>
+              meets(value, { [operator]: asJson(operator, each) }, isSameJson),
+            ),
       );
     });
+}
+
+/** An operand that is no JSON means the string that it spells. */
+function asJson(operator: string, operand: Json): Json {
+  if (isList(operand)) return operand.map((each) => asJson(operator, each));
+  return operator !== '$like' && parsed(operand) === undefined ? JSON.stringify(operand) : operand;
 }
 
 /** The filter `values` of process instances, whose operands are plain text. */
@@ -48,9 +57,24 @@ export const hasValues: Condition = (instance, operand) =>
       if (listIn(processIds).some((id) => meets(id, { [operator]: each })))
         return meets(fieldOf(instance, 'processDefinitionId'), { [operator]: each });
       if (operator === '$exists' || (operator === '$like' && each === '*')) return values.length > 0;
+      if (operator === '$neq' || operator === '$notIn')
+        return variables.some((variable) => lacksValue(variable, textIn(path), each));
       return values.flatMap(scalarsOfList).some((value) => meetsAsText(value, operator, each));
     });
   });
+
+/** The variable has the path, or an empty list on the way, and no item there has the value. */
+function lacksValue(variable: Item, path: string, operand: Json): boolean {
+  const found = valuesOfPath(variable, path);
+  const steps = path.split('.');
+  const onTheWay = steps.flatMap((_, index) => valuesOfPath(variable, steps.slice(0, index).join('.')));
+  const hasEmptyList = (value: Json): boolean =>
+    isList(value) && (value.length === 0 || value.some(hasEmptyList));
+  return (
+    (found.length > 0 || onTheWay.some(hasEmptyList)) &&
+    !found.flatMap(scalarsOfList).some((value) => meetsAsText(value, '$in', operand))
+  );
+}
 
 function operatorsOrExistence(condition: Json | undefined): ReturnType<typeof operatorsOf> {
   const operators = operatorsOf(condition);
@@ -98,10 +122,11 @@ function meetsAsText(value: Json, operator: string, operand: Json): boolean {
     text === textIn(each) || (typeof value === 'number' && isSameJson(text, each));
   if (operator === '$like') return isLike(text, textIn(operand));
   if (operator === '$eq' || operator === '$in') return [operand].flat().some(isEqual);
-  if (operator === '$neq' || operator === '$notIn') return ![operand].flat().some(isEqual);
   if (typeof value === 'boolean' || value === null) return false;
   const bound = textIn(operand);
   if (NUMBER.test(bound)) return NUMBER.test(text) && hasSign(operator, Number(text) - Number(bound));
+  if (DATE.test(bound) && DATE.test(text)) return hasSign(operator, Date.parse(text) - Date.parse(bound));
+  if (DATE.test(bound) || DATE.test(text)) return false;
   return !NUMBER.test(text) && hasSign(operator, Number(text > bound) - Number(text < bound));
 }
 

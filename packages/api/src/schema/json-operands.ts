@@ -1,0 +1,43 @@
+/**
+ * The values of variables are compared as JSON text. An operand that is no JSON means the string that it spells: as it stands, it
+ * would equal nothing, and `$neq` would match everything.
+ */
+import { jsonString } from '@grevy/protocol';
+import { jsonOf } from '../whole-json.js';
+import { like } from './compared-values.js';
+import { content } from './scalars.js';
+import type { Schema } from './schema.js';
+
+export const jsonOperand: Schema<string> = {
+  ...content,
+  read(json, place) {
+    const text = content.read(json, place);
+    if (text === undefined || jsonOf(text) !== undefined) return text;
+    if (!place.selectsTargets || !/^\s*["'[{\p{Pi}\u201e]/u.test(text)) return jsonString(text);
+    return place.invalid(
+      `The operand at [${place.path}] begins like JSON, but is malformed; write a string in double quotes, as in "\\"paid\\""`,
+    );
+  },
+};
+
+/** A pattern that no JSON text can match is meant for the content of a string. */
+export function jsonPattern(pattern: string): string {
+  if (mayMatchJson(pattern)) return pattern;
+  const escaped = pattern.replace(/\\(["\\])|["\p{Cc}]/gu, (match, character: string | undefined) =>
+    jsonString(character ?? match)
+      .slice(1, -1)
+      .replaceAll('\\', '\\\\'),
+  );
+  return `"${escaped}"`;
+}
+
+function mayMatchJson(pattern: string): boolean {
+  const hasDelimiters = /^(?:[*?]|\\?["[{])/.test(pattern) && /(?:["\]}]|(?<!\\)[*?])$/.test(pattern);
+  const mayBeNumber = /[*?]/.test(pattern) && /^(?!E)[\d.E*?-]+$/.test(pattern) && !/[\d.]-/.test(pattern);
+  return (
+    hasDelimiters ||
+    mayBeNumber ||
+    jsonOf(pattern) !== undefined ||
+    ['true', 'false', 'null'].some(like(pattern))
+  );
+}
