@@ -103,6 +103,54 @@ describe.each([1, 3])('on %i partitions', (partitionCount) => {
 
     expect(scene.active('file')).toHaveLength(2);
   });
+
+  describe('after the first of two instalments', () => {
+    const instalments = (id: string) => `process ${id}
+      start: startEvent
+      first: intermediateCatchEvent onMessage=payment correlationKey="=key"
+      work: serviceTask type=work
+      second: intermediateCatchEvent onMessage=payment correlationKey="=key"
+      paid: serviceTask type=paid
+      f1: start -> first
+      f2: first -> work
+      f3: work -> second
+      f4: second -> paid`;
+
+    function paidOnce(correlationKey = 'k') {
+      const scene = new MigrationScene(partitionCount);
+      scene.deploy(...['loan', 'credit', 'debt'].map(instalments));
+      const key = scene.create('loan', { key: correlationKey });
+      scene.publish('payment', correlationKey, BUFFERED);
+      return { scene, key };
+    }
+
+    it.each([
+      ['k', ['credit']],
+      ['l', ['credit', 'debt']],
+      ['m', ['credit', 'loan', 'debt']],
+    ])('the buffered payment for %s does not count again in %j', (correlationKey, targets) => {
+      const { scene, key } = paidOnce(correlationKey);
+
+      for (const target of targets) scene.migrate(key, target);
+      scene.completeJob('work');
+      expect(scene.active('paid')).toEqual([]);
+
+      scene.publish('payment', correlationKey, BUFFERED);
+      expect(scene.active('paid')).toHaveLength(1);
+    });
+
+    it('a later payment counts, although the old process has received it too', () => {
+      const { scene, key } = paidOnce();
+      scene.migrate(key, 'credit');
+      scene.cluster.advance(1);
+      scene.create('loan', { key: 'k' });
+      scene.publish('payment', 'k', BUFFERED);
+
+      scene.completeJob('work');
+
+      expect(scene.active('paid')).toHaveLength(1);
+    });
+  });
 });
 
 it('an instance with a start lock stays in its process until the upgrade is finished', () => {

@@ -221,7 +221,7 @@ export type * from './values/process-event.js';
 export type * from './values/process-instance-batch.js';
 export type * from './values/process-instance-creation.js';
 export type * from './values/process-instance-migration.js';
-export { CHANGED_EVENT_PROPERTIES } from './values/process-instance-migration.js';
+export { CHANGED_EVENT_PROPERTIES, formerProcess } from './values/process-instance-migration.js';
 export type * from './values/process-instance-modification.js';
 export type * from './values/process-instance-result.js';
 export type * from './values/process-instance.js';

@@ -30,7 +30,7 @@ export interface PendingSubscription {
  */
 export function* pendingSubscriptions(state: EngineState): Generator<PendingSubscription, void, undefined> {
   for (const { key, state: subscriptionState, value } of state.processMessageSubscriptions.pending()) {
-    yield pending(key, subscriptionState === 'CLOSING' ? closeCommand(value) : openCommand(value));
+    yield pending(key, subscriptionState === 'CLOSING' ? closeCommand(value) : openCommand(value, state));
   }
   for (const { key, value } of state.messageSubscriptions.correlating()) {
     yield pending(key, correlateCommand(value, state));

@@ -105,6 +105,7 @@ import {
   messageStartEventSubscriptionDeleted,
 } from './message-start-event-subscription.js';
 import {
+  messageReceiptsInherited,
   messageReceiptsMigrated,
   messageSubscriptionCorrelated,
   messageSubscriptionCorrelating,
@@ -118,6 +119,7 @@ import { triggered, triggering } from './process-event.js';
 import { processInstanceCreated } from './process-instance-creation.js';
 import {
   executionListenerReset,
+  processLeft,
   referencesMigrated,
   startLockMigrated,
 } from './process-instance-migration.js';
@@ -313,6 +315,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     START_LOCK_MIGRATED: [startLockMigrated],
     EXECUTION_LISTENER_RESET: [executionListenerReset],
     TASK_LISTENER_RESET: [taskListenerReset],
+    PROCESS_LEFT: [processLeft],
   },
   PROCESS_INSTANCE_MODIFICATION: { MODIFIED: [processInstanceModified] },
   RUNTIME_INSTRUCTION: { INTERRUPTED: [instanceInterrupted] },
@@ -351,6 +354,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     DELETED: [messageSubscriptionDeleted],
     MIGRATED: [messageSubscriptionMigrated],
     RECEIPTS_MIGRATED: [messageReceiptsMigrated],
+    RECEIPTS_INHERITED: [messageReceiptsInherited],
   },
   PROCESS_MESSAGE_SUBSCRIPTION: {
     CREATING: [processMessageSubscriptionCreating],

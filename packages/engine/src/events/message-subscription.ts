@@ -40,6 +40,10 @@ export const messageReceiptsMigrated: Applier<'MESSAGE_SUBSCRIPTION'> = (state, 
   state.messages.copyMarks(value, bpmnProcessId, value.bpmnProcessId);
 };
 
+export const messageReceiptsInherited: Applier<'MESSAGE_SUBSCRIPTION'> = ({ messages }, _key, value) => {
+  for (const key of messages.receivedInFormerProcesses(value)) messages.mark(key, value.bpmnProcessId);
+};
+
 function end(
   { messageSubscriptions }: EngineState,
   key: Key,

@@ -52,3 +52,7 @@ export const executionListenerReset: Applier<'PROCESS_INSTANCE_MIGRATION'> = (st
   const instance = state.instanceOf(key);
   state.elementInstances.put(key, { ...instance, startedListeners: instance.startedListeners - 1 });
 };
+
+export const processLeft: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key, { formerProcesses }) => {
+  state.elementInstances.put(key, { ...state.instanceOf(key), formerProcesses });
+};

@@ -26,6 +26,7 @@ type Value = ValueOf<'PROCESS_INSTANCE'>;
 /** Nearly all instances have none, and share these lists: many instances may wait in memory. */
 const NO_FLOWS: ElementInstance['takenSequenceFlows'] = Object.freeze([]);
 const NO_ELEMENTS: ElementInstance['approachedElementIds'] = Object.freeze([]);
+const NEVER_MIGRATED: readonly never[] = [];
 const NO_SCOPES: ElementInstance['awaitedScopes'] = Object.freeze([]);
 
 export const elementActivating: Applier<'PROCESS_INSTANCE'> = (state, key, logged, timestampMs) => {
@@ -181,6 +182,7 @@ function newInstance(
     startedListeners: 0,
     completionConditionFulfilled: false,
     conditionalTriggers: 0,
+    formerProcesses: NEVER_MIGRATED,
   };
 }
 

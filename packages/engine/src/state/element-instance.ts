@@ -1,6 +1,6 @@
 /** A living element instance; the process instance itself is one (spec 10 §2, spec 11 §11.1). */
-import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
-import { object, type Infer } from '@grevy/protocol/schema';
+import { formerProcess, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
+import { object, STORED_ONLY_SINCE_1_5, type Infer } from '@grevy/protocol/schema';
 import { eventScope } from './event-scope.js';
 
 /** COMPLETED and TERMINATED are no states: those events remove the instance. */
@@ -54,6 +54,8 @@ export const elementInstance = object((field) => ({
   completionConditionFulfilled: field.boolean(false),
   /** Of a process instance: how often its conditional events have been triggered. */
   conditionalTriggers: field.long(0),
+  /** Of a process instance that was migrated to another process id. */
+  formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
 }));
 export type ElementInstance = Infer<typeof elementInstance>;
 
@@ -84,6 +86,7 @@ export function copyOf(instance: ElementInstance): ChangedInstance {
     startedListeners: instance.startedListeners,
     completionConditionFulfilled: instance.completionConditionFulfilled,
     conditionalTriggers: instance.conditionalTriggers,
+    formerProcesses: instance.formerProcesses,
   };
 }
 

@@ -8,6 +8,7 @@ import {
   addressText,
   addressTextWithId,
   bufferedMessage,
+  publishedMsOf,
   type BufferedMessage,
   type MessageAddress,
 } from './buffered-message.js';
@@ -164,6 +165,16 @@ export class Messages {
   /** The messages of an address that one process has got count as got by another process too. */
   copyMarks(address: MessageAddress, fromProcessId: string, toProcessId: string): void {
     for (const key of this.markedFor(address, fromProcessId)) this.mark(key, toProcessId);
+  }
+
+  /** The messages that a migrated instance may have received under another process id, and that its present process has not. */
+  receivedInFormerProcesses(subscription: ValueOf<'MESSAGE_SUBSCRIPTION'>): readonly Key[] {
+    return subscription.formerProcesses.flatMap(({ processId, leftMs }) =>
+      this.markedFor(subscription, processId).filter((key) => {
+        const { value, correlatedProcessIds } = this.table.getOrThrow(key);
+        return publishedMsOf(value) <= leftMs && !correlatedProcessIds.includes(subscription.bpmnProcessId);
+      }),
+    );
   }
 
   /** The process has rejected the message, so it may get it again. */

@@ -5,7 +5,13 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_10, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
+import {
+  SINCE_8_10,
+  STORED_ONLY_SINCE_1_5,
+  STORED_ONLY_SINCE_8_10,
+  STORED_ONLY_SINCE_HARDENING,
+} from '../schema/since.js';
+import { formerProcess } from './process-instance-migration.js';
 
 export const messageSubscription = object((field) => ({
   processInstanceKey: field.key(),
@@ -26,6 +32,8 @@ export const messageSubscription = object((field) => ({
   fingerprint: field.identifier('', STORED_ONLY_SINCE_8_10),
   /** The fingerprint for which a connector has made `variables`. */
   offeredTo: field.identifier('', STORED_ONLY_SINCE_8_10),
+  /** Those of the process instance when the subscription was opened. */
+  formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
 }));
 export type MessageSubscriptionValue = Infer<typeof messageSubscription>;
 
@@ -44,6 +52,8 @@ export const messageSubscriptionIntents = {
   MIGRATED: event(10),
   /** Our own: the buffered messages that the subscription's process has received count as received by this one (ADR 135). */
   RECEIPTS_MIGRATED: event(100, STORED_ONLY_SINCE_HARDENING),
+  /** Our own: the same for the messages that the former processes had received when the instance left them. */
+  RECEIPTS_INHERITED: event(101, STORED_ONLY_SINCE_1_5),
   /** Our own: as REJECT, from a suspended instance, which will subscribe again (ADR 221). */
   DECLINE: banningCommand(110, STORED_ONLY_SINCE_8_10),
 } as const;

@@ -7,6 +7,7 @@ import {
   SINCE_8_9,
   STORED_ONLY_SINCE_1_1,
   STORED_ONLY_SINCE_1_4,
+  STORED_ONLY_SINCE_1_5,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
@@ -45,6 +46,13 @@ export const changedJob = object((field) => ({
 }));
 export type ChangedJobValue = Infer<typeof changedJob>;
 
+/** A process that an instance has left for one with another id, and whose buffered messages it may have received. */
+export const formerProcess = object((field) => ({
+  processId: field.identifier(''),
+  leftMs: field.long(0),
+}));
+export type FormerProcess = Infer<typeof formerProcess>;
+
 export const processInstanceMigration = object((field) => ({
   processInstanceKey: field.key(),
   targetProcessDefinitionKey: field.key(NO_KEY),
@@ -63,6 +71,8 @@ export const processInstanceMigration = object((field) => ({
   changedJobs: field.listOf(changedJob, STORED_ONLY_SINCE_1_1),
   /** Our own: user tasks of the new definition whose open tasks get the form that a new task would get. */
   replacedFormIds: field.identifiers(STORED_ONLY_SINCE_1_4),
+  /** Of PROCESS_LEFT. */
+  formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
 }));
 export type ProcessInstanceMigrationValue = Infer<typeof processInstanceMigration>;
 export type MigrationReport = Pick<ProcessInstanceMigrationValue, 'changedEvents' | 'changedJobs'>;
@@ -80,4 +90,6 @@ export const processInstanceMigrationIntents = {
   /** Our own: the listener whose job was canceled no longer counts as started, because its job is created anew. */
   EXECUTION_LISTENER_RESET: event(104, STORED_ONLY_SINCE_1_1),
   TASK_LISTENER_RESET: event(105, STORED_ONLY_SINCE_1_1),
+  /** Our own: the process instance has moved to a process with another id (ADR 135). */
+  PROCESS_LEFT: event(106, STORED_ONLY_SINCE_1_5),
 } as const;

@@ -44,8 +44,9 @@ export function send(processing: Processing, command: AnyProtocolCommand): void 
 
 // From the process instance to the messages
 
-export function openCommand(subscription: ProcessSide): AnyProtocolCommand {
-  return toMessages(subscription, 'CREATE', sharedFields(subscription));
+export function openCommand(subscription: ProcessSide, state: EngineState): AnyProtocolCommand {
+  const { formerProcesses } = state.elementInstances.get(subscription.processInstanceKey) ?? MESSAGE_SIDE;
+  return toMessages(subscription, 'CREATE', { ...sharedFields(subscription), formerProcesses });
 }
 
 /** The subscription has another process, or another event, than the messages know. */

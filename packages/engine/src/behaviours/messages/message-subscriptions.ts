@@ -75,7 +75,10 @@ export function openMessageSubscriptions(context: ElementContext, awaited: reado
   const lastByName = new Map(subscriptions.map((each) => [each.messageName, each]));
   for (const subscription of subscriptions) {
     context.processing.newEvent('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATING', subscription);
-    send(context.processing, openCommand(lastByName.get(subscription.messageName) ?? subscription));
+    send(
+      context.processing,
+      openCommand(lastByName.get(subscription.messageName) ?? subscription, context.processing.state),
+    );
   }
 }
 

@@ -14,6 +14,7 @@ import { migrateUserTask } from './user-task-plan.js';
 const STEPS = {
   element: ({ processing }, { context }) =>
     processing.event('PROCESS_INSTANCE', 'ELEMENT_MIGRATED', context.key, context.value),
+  formerProcess: noteFormerProcess,
   references: migrateReferences,
   completions: (migration, { context }) => migrateCompletions(migration, context),
   userTask: (_, { context, userTask }) => userTask && migrateUserTask(context, userTask),
@@ -33,6 +34,24 @@ export type MigrationStep = keyof typeof STEPS;
 
 export function migrateElement(migration: Migration, plan: ElementPlan, skipped?: MigrationStep): void {
   for (const [name, step] of Object.entries(STEPS)) if (name !== skipped) step(migration, plan);
+}
+
+/** A process gets each buffered message once, so later subscriptions have to name the ids under which the instance has run. */
+function noteFormerProcess(
+  { processing, source, target }: Migration,
+  { instance, context }: ElementPlan,
+): void {
+  if (
+    context.element !== target ||
+    source.id === target.id ||
+    !processing.state.featureLevel.has('GREVY_1_5')
+  )
+    return;
+  const earlier = instance.formerProcesses.filter(({ processId }) => processId !== source.id);
+  processing.event('PROCESS_INSTANCE_MIGRATION', 'PROCESS_LEFT', context.key, {
+    ...eventValue(context),
+    formerProcesses: [...earlier, { processId: source.id, leftMs: processing.now }],
+  });
 }
 
 function migrateReferences({ processing }: Migration, { context, references }: ElementPlan): void {

@@ -25,7 +25,7 @@ export const MIGRATION_RULES = {
   'input-collections': 'inputCollection',
   'process-message-subscriptions': 'subscriptions',
   'message-subscriptions': 'subscriptions',
-  // A buffered message knows the processes that have received it. The step of the start lock moves those marks too.
+  // A buffered message knows the processes that have received it. The start lock and later subscriptions move those marks too.
   messages: 'subscriptions',
   timers: 'subscriptions',
   'signal-subscriptions': 'subscriptions',

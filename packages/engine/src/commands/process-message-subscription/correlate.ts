@@ -146,5 +146,5 @@ function subscribeAgain(
   const reopened = { ...value, fingerprint, messageKey: NO_KEY, variables: EMPTY_DOCUMENT };
   processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATING', key, reopened);
   send(processing, declineCommand(command));
-  send(processing, openCommand(reopened));
+  send(processing, openCommand(reopened, processing.state));
 }

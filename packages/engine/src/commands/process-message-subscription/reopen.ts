@@ -18,6 +18,6 @@ export const reopenSubscription: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> 
     }
     const value = { ...subscription.value, messageKey: NO_KEY, variables: EMPTY_DOCUMENT };
     processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATING', key, value);
-    send(processing, openCommand(value));
+    send(processing, openCommand(value, processing.state));
   },
 };

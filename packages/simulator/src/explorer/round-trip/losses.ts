@@ -36,6 +36,9 @@ export function forgetLosses(reader: Reader, source: EngineState, twin: EngineSt
       ? row
       : { ...row, calledChildInstanceKey: NO_KEY },
   );
+  // A bundle has no record of earlier migrations.
+  take(source.elementInstances, twin.elementInstances, (row) => ({ ...row, formerProcesses: [] }));
+  changeSubscriptions(source, { formerProcesses: [] });
   if (reader !== 'export') forgetUnexported(source, twin);
   // The reader reports the lost kind of a cluster variable if its value names a secret.
   if (reader === 'records')
