@@ -222,6 +222,28 @@ describe('grevy check', () => {
     ]);
   });
 
+  it.each([
+    ['HttpJson.v2', 99, 1],
+    ['HttpJson.v3', 1, 1],
+    ['HttpJson.v2', 13, 0],
+    ['HttpJson.v1', 99, 0],
+    ['GitLab.v1', 99, 0],
+  ])('warns of the template %s in version %d if it is newer than Grevy knows', async (id, version, count) => {
+    const task = element(
+      'serviceTask',
+      'pay',
+      '<zeebe:taskDefinition type="io.camunda:http-json:1"/>',
+    ).replace(
+      'id="pay"',
+      `$& zeebe:modelerTemplate="io.camunda.connectors.${id}" zeebe:modelerTemplateVersion="${version}"`,
+    );
+
+    const found = await findings({ 'a.bpmn': bpmn('order', [element('startEvent', 'start'), task]) });
+
+    const newer = found.filter(({ message }) => message.includes('is newer than Grevy knows'));
+    expect(newer.map(({ severity }) => severity)).toEqual(Array(count).fill('warning'));
+  });
+
   it('passes a connector that Grevy has with --strict, and no other', async () => {
     const exitCodeWith = async (type) => {
       const task = element('serviceTask', 'call', `<zeebe:taskDefinition type="${type}"/>`);

@@ -326,6 +326,31 @@ describe.each([true, false])('with a contract: %s', (hasContract) => {
   });
 });
 
+const OWN_OUTPUT = `t: task ${LOOP} loop.outputCollection=lines loop.outputElement="=1"; s > t`;
+const inputs = (mappings) => `t: serviceTask type=price ${mappings}; s > t`;
+const afterError = (flows) =>
+  `${CALL}; b: boundaryEvent attachedTo=k error=E; ${script('total', 'y')}; s > k; ${flows}; ${CHILD}; ${writing('v')}; c > v`;
+
+it.each([
+  [OWN_OUTPUT, '8.3', /^warning overwritten-input: .*'lines'/],
+  [OWN_OUTPUT, '8.5'],
+  [
+    inputs('in.sum.net="=1" in.rate="=2" in.sum.tax="=rate"'),
+    '8.3',
+    /^warning input-order: .*'sum.tax' reads 'rate'/,
+  ],
+  [inputs('in.sum.net="=1" in.sum.gross="=sum.net * 2"'), '8.9', /^warning input-order: .*reads 'sum.net'/],
+  [inputs('in.sum.tax="=rate" in.rate="=2"'), '8.3', /^note input-order/],
+  [inputs('in.rate="=2" in.sum.net="=1" in.sum.tax="=rate"'), '8.3'],
+  [inputs('in.sum.net="=1" in.rate="=rate" in.sum.tax="=rate"'), '8.3'],
+  [inputs('in.order.state="=1" in.order.id="=order.id"'), '8.3'],
+  [inputs('in.sum.rate="=1" in.rate="=2" in.sum.tax="=rate"'), '8.3'],
+  [afterError('b > x'), '8.3', /^note unknown-variable: .*'total'.*returns no variables/],
+  [afterError('b > x; k > x'), '8.3'],
+])('finds a null without a contract: %s in %s', async (text, platform, ...findings) => {
+  expect(await reportOf(text, false, platform)).toEqual(findings.map((each) => expect.stringMatching(each)));
+});
+
 it.each([
   ['t: serviceTask type=price in.sum.net="=amount" in.sum.gross="=sum.net * 2"; s > t', /^error .*'sum'/],
   ['t: serviceTask type=price in.sum.net="=1" in.rate="=2" in.sum.tax="=rate"; s > t', /^error .*'rate'/],

@@ -15,6 +15,7 @@ import type { CheckedFile, Finding } from './finding.js';
 import { lackingInputFindings } from './lacking-inputs.js';
 import { readModels, type LocalFile, type ReadModel } from './read-models.js';
 import { ReferenceTargets } from './reference-targets.js';
+import { newerTemplateFindings } from './template-versions.js';
 
 const MODELER_NAMESPACE = 'http://camunda.org/schema/modeler/1.0';
 /** What Camunda Modeler writes as `modeler:executionPlatform` for Camunda 7. */
@@ -86,7 +87,8 @@ function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Fin
   for (const warning of warningsOf(model.name, document)) {
     if (warning.kind !== 'failing-constant' || !rejectedIds.has(warning.elementId)) yield warning;
   }
-  for (const need of externalNeeds(document)) yield* [findingOf(need), ...lackingInputFindings(need)];
+  for (const need of externalNeeds(document))
+    yield* [findingOf(need), ...lackingInputFindings(need), ...newerTemplateFindings(need)];
 
   const references = model.resource?.kind === 'bpmn' ? model.resource.processes.flatMap(referencesOf) : [];
   // The engine does not read the form of a start event, so no deployment is rejected for it.

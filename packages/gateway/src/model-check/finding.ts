@@ -41,6 +41,8 @@ const SEVERITIES = {
   'decision-table': 'warning',
   'unread-decision': 'warning',
   'stale-copy': 'warning',
+  'overwritten-input': 'warning',
+  'input-order': 'warning',
   'copied-collection': 'note',
   incomplete: 'warning',
   'breaking-change': 'warning',

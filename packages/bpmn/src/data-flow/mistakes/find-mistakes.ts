@@ -12,14 +12,17 @@ import { decisionTableMistakes } from './decision-tables.js';
 import { forgottenFlows } from './forgotten-flows.js';
 import { formPropertyMistakes } from './form-properties.js';
 import { impossibleComparisons } from './impossible-comparisons.js';
+import { inputOrderMistakes } from './input-order.js';
 import { invisibleLocals } from './invisible-locals.js';
 import { missingEqualsSigns } from './missing-equals-signs.js';
 import { misspeltVariables } from './misspelt-variables.js';
 import type { Mistake } from './mistake.js';
+import { overwrittenInputs } from './overwritten-inputs.js';
 import { staleCopies } from './stale-copies.js';
 import { staticPaths } from './static-paths.js';
 import { uncaughtEvents } from './uncaught-events.js';
 import { unreadDecisions } from './unread-decisions.js';
+import { unreturnedVariables } from './unreturned-variables.js';
 import { wrongTypes } from './wrong-types.js';
 
 /** A contract replaces these suspicions by proofs. */
@@ -28,6 +31,7 @@ const GUESSES: readonly Mistake['kind'][] = [
   'unused-variable',
   'impossible-comparison',
   'wrong-type',
+  'input-order',
 ];
 /** A contract is checked along the paths, so nothing is checked behind a missing flow. */
 const BROKEN_PATHS: readonly Mistake['kind'][] = ['unreachable', 'missing-flow'];
@@ -67,6 +71,9 @@ function* mistakesOfModels(flow: DataFlow): Generator<Mistake> {
     invisibleLocals,
     staleCopies,
     copiedCollections,
+    overwrittenInputs,
+    inputOrderMistakes,
+    unreturnedVariables,
   ]) {
     for (const mistake of find(flow)) {
       // Without all writes and reads, correct variables would look misspelt.

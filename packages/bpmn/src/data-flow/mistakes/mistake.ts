@@ -12,6 +12,8 @@ export interface Mistake {
     | 'decision-table'
     | 'unread-decision'
     | 'stale-copy'
+    | 'overwritten-input'
+    | 'input-order'
     | 'copied-collection'
     | 'incomplete'
     | 'uncaught-event'

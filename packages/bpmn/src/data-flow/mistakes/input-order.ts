@@ -1,0 +1,61 @@
+/**
+ * Finds input mappings that read a target which has no value yet. All mappings to `body.…` are one entry of a FEEL context, in the
+ * place of the first of them, so the order of evaluation may differ from that of the lines (spec 10 §5.3.1).
+ */
+import type { DataFlow, PlacedRead } from '../data-flow.js';
+import type { Assignment } from '../element-data.js';
+import type { Mistake } from './mistake.js';
+
+export function* inputOrderMistakes({ reads, models }: DataFlow): Generator<Mistake> {
+  for (const placed of reads) {
+    if (placed.text?.xml.localName !== 'input') continue;
+    if (!models.budget.spend((placed.by?.assignments.length ?? 0) / 8)) return;
+    const mistake = mistakeOf(placed);
+    if (mistake !== undefined) yield mistake;
+  }
+}
+
+function mistakeOf({ read, by, text, place }: PlacedRead): Mistake | undefined {
+  // An outer variable of that name may be meant.
+  if (read.kind !== 'variable' || read.found !== undefined || read.isGuarded || read.mayBeField)
+    return undefined;
+  const inputs = by?.assignments.filter(({ kind }) => kind === 'input') ?? [];
+  const reader = inputs.find(({ source }) => source === text);
+  if (reader === undefined) return undefined;
+  // The fields of a nested target see those before them.
+  const before = inputs.slice(0, inputs.indexOf(reader));
+  if (before.some(({ variable, path }) => variable === reader.variable && path.includes(read.name)))
+    return undefined;
+  const entryOf = (name: string) => inputs.findIndex(({ variable }) => variable === name);
+  if (entryOf(read.name) < entryOf(reader.variable)) return undefined;
+  const meant = inputs.find(
+    (each) => each !== reader && each.variable === read.name && isMeant(each, reader),
+  );
+  if (meant === undefined) return undefined;
+  const isWrittenBefore = inputs.indexOf(meant) < inputs.indexOf(reader);
+  if (!isWrittenBefore && reader.path.length === 0) return undefined;
+  const remedy =
+    meant.variable === reader.variable
+      ? `Map the value to a variable of its own, above the first mapping to '${reader.variable}'.`
+      : `Move that mapping above the first one to '${reader.variable}'.`;
+  return {
+    kind: 'input-order',
+    place,
+    message: `The input '${targetOf(reader)}' reads '${targetOf(meant)}' before that input has a value, and gets null: all mappings to '${reader.variable}' are evaluated together, in the place of the first. ${remedy}`,
+    isCertain: isWrittenBefore,
+  };
+}
+
+/** A mapping that reads its own variable shows that there is an outer one, such as `order.id` from `order.id`. */
+function isMeant(mapping: Assignment, reader: Assignment): boolean {
+  return mentions(reader, targetOf(mapping)) && !mentions(mapping, mapping.variable);
+}
+
+function mentions({ source }: Assignment, path: string): boolean {
+  const paths = source.feel?.match(/[\p{L}\p{N}_.]+/gu) ?? [];
+  return paths.some((each) => `${each}.`.startsWith(`${path}.`) || path.startsWith(`${each}.`));
+}
+
+function targetOf({ variable, path }: Assignment): string {
+  return [variable, ...path].join('.');
+}

@@ -1,0 +1,16 @@
+/** Finds loops that read their items from the variable that they have just filled with nulls for their results (spec 11 §11.8). */
+import type { DataFlow } from '../data-flow.js';
+import type { Mistake } from './mistake.js';
+
+export function* overwrittenInputs({ models }: DataFlow): Generator<Mistake> {
+  for (const { element, file, xml } of models.elements) {
+    if (!('flowScope' in element && 'loop' in element.flowScope)) continue;
+    const { inputCollection, output, readsInputOnce } = element.flowScope.loop;
+    if (readsInputOnce || output === undefined || inputCollection.kind !== 'feel') continue;
+    if (!inputCollection.compiled.freeNames.includes(output.collection)) continue;
+    const message =
+      `The loop reads its items from '${output.collection}', which is also its output collection. That collection starts as a list of nulls, ` +
+      'and a model for Camunda 8.4 or older reads the input again for each item, so the items are null. Give the output collection another name.';
+    yield { kind: 'overwritten-input', place: { file, xml }, message, isCertain: true };
+  }
+}
