@@ -128,6 +128,11 @@ it.each([
   ['A=$(echo run)`echo run`', '$(echo run)`echo run`'],
   ["A=${B}@$HOST/${C:-${HOST}}\nB='$&$HOST'", '$&$HOST@db/db'],
   ['A=${A:-1}${B}\nB=${A}', '1'],
+  [
+    'A=${HOST:3000}/${PORT:3000}/${USER:my-name+1}/${URL:http://${HOST:x}:1}/${B:}',
+    'db/3000/my-name+1/http://db:1/',
+  ],
+  ['A=${HOST:?set the host - now}${HOST?}${B:=b}${HOST:+c}\\${B:1}', 'dbdbbc${B:1}'],
   ['A="grüße\nzwei"', 'grüße\nzwei'],
 ])('reads %j in every encoding', (text, value) => {
   const ofWindows = `\uFEFF${text}\n`.replaceAll('\n', '\r\n');
@@ -149,6 +154,19 @@ it('prefers .env.local, also in references, and names doubtful values', () => {
     environment: { DB_URL: 'mine/' },
     notices: [expect.stringContaining('# in DB_PASSWORD'), 'DB_URL refers to ${DB_NAME}, which is not set.'],
   });
+});
+
+it.each([
+  ['${B:?set it}', '', 'A refers to ${B}, which is not set.'],
+  ...['${B/x/y}', '${#B}', '${ B }', '${}', '${B', '${B:-x'].map((text) => [
+    text,
+    text,
+    expect.stringMatching(/^A has a reference that is not supported.*\$\{NAME:-default\}/),
+  ]),
+])('warns of %s', (text, value, notice) => {
+  save('.env', `A="${text}"`);
+  const files = new EnvFiles();
+  expect([files.addedTo({}).A, ...files.notices]).toEqual([value, notice]);
 });
 
 it('generates the passwords of initial users once, and keeps them out of Git', () => {

@@ -15,6 +15,10 @@ const LITERAL_DOLLAR = '\0';
 const SINGLE_QUOTED = /^[ \t]*(?:export[ \t]+)?[\w.-]+[ \t]*[=:][ \t]*'[^']*'/gm;
 const CUT_BY_COMMENT = /^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*=(?:[ \t]*[^\s'"`#][^\s#]*)?#/gm;
 const DOLLAR = /\\\$|\$(?:\{([\w.]+)(\})?|([A-Za-z_]\w*))?/g;
+/** dotenv-expand knows only `-` and `+` behind a name, and makes every other reference empty. */
+const SETTINGS_DEFAULT = /(?<!\\)(\$\{[\w.]+):(?![-+?])=?/g;
+const REQUIRED = /(?<!\\)\$\{([\w.]+):?\?[^{}]*\}/g;
+const UNKNOWN_REFERENCE = /(?<!\\)\$(?=\{(?![\w.]+(?:\}|:?[-+][^]*\})))/g;
 
 export class EnvFiles {
   /** Name the values that may not be what their author meant. They never repeat a value. */
@@ -52,17 +56,32 @@ export class EnvFiles {
 
   #expand(name: string, template: string, valueOf: (name: string) => string | undefined): string {
     const processEnv: Record<string, string> = {};
-    const escaped = template.replace(DOLLAR, (text, braced?: string, closing?: string, bare?: string) => {
-      const reference = braced ?? bare;
-      if (reference === undefined) return LITERAL_DOLLAR;
-      const value = valueOf(reference);
-      if (value !== undefined) processEnv[reference] = asLiteral(value);
-      else if (bare !== undefined) return asLiteral(text);
-      else if (closing !== undefined) this.notices.add(`${name} refers to ${text}, which is not set.`);
-      return bare === undefined ? text : `\${${bare}}`;
-    });
+    const escaped = this.#inKnownSyntax(name, template).replace(
+      DOLLAR,
+      (text, braced?: string, closing?: string, bare?: string) => {
+        const reference = braced ?? bare;
+        if (reference === undefined) return LITERAL_DOLLAR;
+        const value = valueOf(reference);
+        if (value !== undefined) processEnv[reference] = asLiteral(value);
+        else if (bare !== undefined) return asLiteral(text);
+        else if (closing !== undefined) this.notices.add(`${name} refers to ${text}, which is not set.`);
+        return bare === undefined ? text : `\${${bare}}`;
+      },
+    );
     const { parsed } = expand({ parsed: { [name]: escaped }, processEnv });
     return (parsed?.[name] ?? '').replaceAll(LITERAL_DOLLAR, '$');
+  }
+
+  #inKnownSyntax(name: string, template: string): string {
+    return template
+      .replace(REQUIRED, '${$1}')
+      .replace(SETTINGS_DEFAULT, '$1:-')
+      .replace(UNKNOWN_REFERENCE, () => {
+        this.notices.add(
+          `${name} has a reference that is not supported, and stays as text. Write \${NAME} or \${NAME:-default}, or \\$ for a dollar sign.`,
+        );
+        return LITERAL_DOLLAR;
+      });
   }
 }
 
