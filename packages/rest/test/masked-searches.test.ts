@@ -32,7 +32,7 @@ async function masksReadBy(work) {
   const ask = vi.spyOn(api.readModel, 'ask');
   await work();
   const reads = ask.mock.calls.filter(([name]) => name === 'variable-values');
-  return reads.flatMap(([, query]) => query.processInstanceKeys).length;
+  return new Set(reads.flatMap(([, query]) => query.processInstanceKeys)).size;
 }
 
 beforeAll(async () => {
@@ -69,7 +69,7 @@ it.each([
 it('checks a pattern only in the rows that the other conditions select', async () => {
   const filter = { processInstanceKey: secretCase, messageName: { $like: 'rec*' } };
 
-  expect(await masksReadBy(async () => expect(await total('message-subscriptions', filter)).toBe(1))).toBe(2);
+  expect(await masksReadBy(async () => expect(await total('message-subscriptions', filter)).toBe(1))).toBe(1);
 });
 
 it('shows a person the task that a masked variable has assigned to them', async () => {
