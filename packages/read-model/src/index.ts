@@ -33,7 +33,11 @@ export type { JobGroup } from './queries/problems/job-group.js';
 export type { RetriedJob, RetriedJobs } from './queries/problems/retried-jobs.js';
 export type { JobQueue } from './queries/problems/job-queues.js';
 export type { MissedDeadline } from './queries/problems/missed-deadlines.js';
-export type { DocumentReference, ReleasedReferencesQuery } from './queries/erasure/document-references.js';
+export {
+  checksumOf,
+  type DocumentReference,
+  type ReleasedReferencesQuery,
+} from './queries/erasure/document-references.js';
 export { existingInstances, inPages } from './selection/in-pages.js';
 export { selectCases } from './selection/select-cases.js';
 export { selectMessages } from './selection/select-messages.js';

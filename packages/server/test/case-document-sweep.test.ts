@@ -30,13 +30,14 @@ const start = async (processDefinitionId, scans) =>
   (await post('/process-instances', { processDefinitionId, variables: { total: 1, scans } }))
     .processInstanceKey;
 
-async function survivors(documents, deletesWithHistory) {
+function sweepOf(deletesWithHistory) {
   const logEnds = async () => ({ partitionCount: 2, partitions: await backend.state.partitions(true) });
   const history = { readModel: server.readModel, isResponsible: () => true, logEnds };
-  await new CaseDocumentSweep(stores, history, SYSTEM_RUNTIME, deletesWithHistory).run(
-    true,
-    new AbortController().signal,
-  );
+  return new CaseDocumentSweep(stores, history, SYSTEM_RUNTIME, deletesWithHistory);
+}
+
+async function survivors(documents, deletesWithHistory) {
+  await sweepOf(deletesWithHistory).run(true, new AbortController().signal);
   return Promise.all(documents.map(async (each) => (await download(server, each)).ok));
 }
 
@@ -73,6 +74,28 @@ it('deletes a document with the history of its last case only with the setting',
 
   expect(await survivors([own], false)).toEqual([true]);
   expect(await survivors([own, shared, unused, expiring], true)).toEqual([false, true, true, true]);
+});
+
+it('reads no released reference again while none is added', async () => {
+  const ask = vi.spyOn(server.readModel, 'ask');
+  onTestFinished(() => ask.mockRestore());
+  const sweep = sweepOf(true);
+  async function rowsRead() {
+    ask.mockClear();
+    await sweep.run(false, new AbortController().signal);
+    const pages = ask.mock.results.filter((_, index) => ask.mock.calls[index][0] === 'released-references');
+    return (await Promise.all(pages.map(({ value }) => value))).flat().length;
+  }
+  await post(`/grevy/process-instances/${await start('note', await uploaded(server, 'f'))}/erasure`);
+  expect(await rowsRead()).toBeGreaterThan(0);
+
+  expect(await rowsRead()).toBe(0);
+
+  const scan = await uploaded(server, 'g');
+  await start('check', scan);
+  await expect
+    .poll(async () => (await rowsRead(), (await download(server, scan)).ok), { timeout: 30_000 })
+    .toBe(false);
 });
 
 it('deletes a document that was uploaded for a removed instance after a day', async () => {

@@ -5,6 +5,7 @@
 import { FULL_ACCESS, type Runtime } from '@grevy/protocol';
 import {
   catchUp,
+  checksumOf,
   type DocumentReference,
   existingInstances,
   type LogEnds,
@@ -30,6 +31,9 @@ export class CaseDocumentSweep {
    * each sweep reads them until the machine's clock has caught up.
    */
   #dueTimes = new Map<string, number>();
+  /** Of those references, by partition. While they stay the same, the frequent sweeps of a controlled clock read them once a period. */
+  #checksums = new Map<number, number>();
+  #nextReadMs = 0;
 
   constructor(
     private readonly stores: DocumentStores,
@@ -44,9 +48,17 @@ export class CaseDocumentSweep {
     const startedMs = SYSTEM_RUNTIME.now();
     const documents = new CaseDocuments(this.stores, readModel, this.clock.now());
     const isOnlyErased = !this.deletesWithHistory;
+    const { partitions } = await this.#catchUp();
+    if (
+      !isFullSweep &&
+      SYSTEM_RUNTIME.monotonicMs() < this.#nextReadMs &&
+      !(await this.#hasChanged(partitions))
+    )
+      return;
     const nextSinceMs = startedMs - CASE_SWEEP_OVERLAP_MS;
     const dueTimes = new Map<string, number>();
-    for (const { partitionId } of (await this.#catchUp()).partitions) {
+    const checksums = new Map<number, number>();
+    for (const { partitionId } of partitions) {
       let after: ReleasedReferencesQuery['after'] | undefined = { releasedMs: this.#releasedSinceMs };
       while (after !== undefined && !stopped.aborted) {
         const page: readonly DocumentReference[] = await readModel.ask(
@@ -54,13 +66,18 @@ export class CaseDocumentSweep {
           { partitionId, after, isOnlyErased },
           FULL_ACCESS,
         );
-        for (const [reference, dueMs] of await this.#examine(documents, page))
-          if ((reference.releasedMs ?? 0) >= nextSinceMs) dueTimes.set(idOf(reference), dueMs);
+        for (const [reference, dueMs] of await this.#examine(documents, page)) {
+          if ((reference.releasedMs ?? 0) < nextSinceMs) continue;
+          dueTimes.set(idOf(reference), dueMs);
+          checksums.set(partitionId, (checksums.get(partitionId) ?? 0) + checksumOf(reference));
+        }
         after = page.at(-1);
       }
     }
     this.#releasedSinceMs = nextSinceMs;
     this.#dueTimes = dueTimes;
+    this.#checksums = checksums;
+    this.#nextReadMs = SYSTEM_RUNTIME.monotonicMs() + DOCUMENT_SWEEP_PERIOD_MS;
     if (isOnlyErased || !isFullSweep) return;
     // No variable needs to refer to a document that was uploaded for an instance.
     const owners = [...(await documents.uploads()).keys()];
@@ -70,6 +87,20 @@ export class CaseDocumentSweep {
       documents,
       missing.map((key) => uploadsFor(key, startedMs - MISSING_INSTANCE_GRACE_MS)),
     );
+  }
+
+  async #hasChanged(partitions: LogEnds['partitions']): Promise<boolean> {
+    const query = { after: { releasedMs: this.#releasedSinceMs }, isOnlyErased: !this.deletesWithHistory };
+    for (const { partitionId } of partitions) {
+      const knownChecksum = this.#checksums.get(partitionId) ?? 0;
+      const page = await this.history.readModel.ask(
+        'released-references',
+        { ...query, partitionId, knownChecksum },
+        FULL_ACCESS,
+      );
+      if (page.length > 0) return true;
+    }
+    return false;
   }
 
   /** Deletes the documents of the references that are due. @returns when each reference is due next, by the monotonic clock */

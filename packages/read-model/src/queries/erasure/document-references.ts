@@ -20,6 +20,8 @@ export interface ReleasedReferencesQuery {
   /** The last reference of the previous page, or the time at which the first page begins. */
   readonly after: Partial<DocumentReference> & Pick<DocumentReference, 'releasedMs'>;
   readonly isOnlyErased: boolean;
+  /** The result is empty if the `checksumOf` all these references adds up to this number. A broker of 1.4 ignores it. */
+  readonly knownChecksum?: number;
 }
 
 export interface HeldDocumentsQuery {
@@ -38,23 +40,41 @@ export const REFERENCES_OF_HOLDERS = internalQuery((database, { keys }: KeysQuer
     .all(JSON.stringify(keys));
 });
 
-export const RELEASED_REFERENCES: QueryDefinition<ReleasedReferencesQuery, readonly DocumentReference[]> = {
-  ...internalQuery((database, { partitionId, after, isOnlyErased }: ReleasedReferencesQuery) =>
-    database
-      .prepare<DocumentReference>(
-        `${REFERENCES} INDEXED BY releasedDocuments WHERE ${IS_READ} AND releasedMs IS NOT NULL
-           AND (releasedMs, holder, document, proof) > (?, ?, ?, ?) AND ${partitionOf('holder')} = ? AND isErased >= ?
-         ORDER BY releasedMs, holder, document, proof LIMIT ${SELECTED_ITEMS_PER_PAGE}`,
+/** A prime that keeps the sum of millions of checksums exact. */
+const MODULUS = 1_000_003;
+
+const CHECKSUM = `1 + holder % ${MODULUS} + releasedMs % ${MODULUS} + isErased`;
+
+export function checksumOf({ holder, releasedMs, isErased }: DocumentReference): number {
+  return 1 + (holder % MODULUS) + ((releasedMs ?? 0) % MODULUS) + isErased;
+}
+
+const RELEASED = `INDEXED BY releasedDocuments WHERE ${IS_READ} AND releasedMs IS NOT NULL
+  AND (releasedMs, holder, document, proof) > (?, ?, ?, ?) AND ${partitionOf('holder')} = ? AND isErased >= ?`;
+
+function releasedReferences(
+  database: Database,
+  { partitionId, after, isOnlyErased, knownChecksum }: ReleasedReferencesQuery,
+): readonly DocumentReference[] {
+  const { releasedMs, holder = 0, document = '', proof = '' } = after;
+  const parameters = [releasedMs, holder, document, proof, partitionId, Number(isOnlyErased)];
+  if (knownChecksum !== undefined) {
+    const row = database
+      .prepare<{ checksum: number }>(
+        `SELECT total(${CHECKSUM}) AS checksum FROM documentReferences ${RELEASED}`,
       )
-      .all(
-        after.releasedMs,
-        after.holder ?? 0,
-        after.document ?? '',
-        after.proof ?? '',
-        partitionId,
-        Number(isOnlyErased),
-      ),
-  ),
+      .get(...parameters);
+    if (row?.checksum === knownChecksum) return [];
+  }
+  return database
+    .prepare<DocumentReference>(
+      `${REFERENCES} ${RELEASED} ORDER BY releasedMs, holder, document, proof LIMIT ${SELECTED_ITEMS_PER_PAGE}`,
+    )
+    .all(...parameters);
+}
+
+export const RELEASED_REFERENCES: QueryDefinition<ReleasedReferencesQuery, readonly DocumentReference[]> = {
+  ...internalQuery(releasedReferences),
   merge: (query, shards) => shards.askPartition(query.partitionId, query),
 };
 
