@@ -2,6 +2,7 @@
 // with GROWTH times as many open cases. Both servers get the same data, and are measured after a restart.
 import { cpSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { cpuMsOf } from '../harness/process-usage.mjs';
 import { print } from '../harness/result.mjs';
 import { selected, sizeOf } from '../harness/settings.mjs';
 import { round } from '../harness/statistics.mjs';
@@ -22,14 +23,16 @@ const services = await startServices();
 const data = temporaryDirectory();
 const start = (options) => startInstallation({ data, services, isBare: false, ...options });
 
+/** Short-lived child processes, such as the check of a checkpoint, count too. */
 async function cpuMsDuring({ server }, work) {
-  const before = server.cpuMs;
+  const total = () => server.pids.reduce((sum, pid) => sum + cpuMsOf(pid, { withEndedChildren: true }), 0);
+  const before = total();
   await work();
-  return server.cpuMs - before;
+  return total() - before;
 }
 
 /** The costliest rounds are left out, because they have started a thread, compiled code or met a checkpoint. */
-async function cpuMsOf(installation, { isOnce, perform }, samples) {
+async function meanCpuMs(installation, { isOnce, perform }, samples) {
   const [counted, skipped] = isOnce ? [1, 0] : [ROUNDS, Math.floor(ROUNDS / 2)];
   const times = [];
   while (times.length < counted + skipped)
@@ -42,7 +45,7 @@ async function measure(installation, samples) {
   const figures = {};
   await installation.server.whenQuiet();
   for (const [name, operation] of operations) {
-    figures[name] = await cpuMsOf(installation, operation, samples).catch(({ message }) => {
+    figures[name] = await meanCpuMs(installation, operation, samples).catch(({ message }) => {
       process.exitCode = 1;
       return { failure: message };
     });
@@ -50,6 +53,7 @@ async function measure(installation, samples) {
   }
   await installation.server.whenQuiet();
   const idleCpuMs = await cpuMsDuring(installation, () => sleep(IDLE_SECONDS * 1_000));
+  console.error(`${IDLE_SECONDS} s of doing nothing: ${idleCpuMs}`);
   return { ...figures, 'A second of doing nothing': round(idleCpuMs / IDLE_SECONDS, 0) };
 }
 

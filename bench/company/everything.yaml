@@ -22,7 +22,7 @@ camunda:
         connectors: { users: [connectors] }
 zeebe:
   broker:
-    data.backup.schedule: P1D
+    data.backup.schedule: 0 30 2 * * *
     data.backup.retention.window: 7d
     exporters:
       records:

@@ -114,6 +114,7 @@ export const BENCHMARKS = {
   company: {
     file: 'company/company.mjs',
     quick: { CASES: 20, GROWTH: 1, ROUNDS: 1, IDLE_SECONDS: 1 },
+    isSlow: true,
   },
   'last-release': {
     file: 'side-by-side/last-release.mjs',
