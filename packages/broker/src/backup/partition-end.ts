@@ -1,7 +1,9 @@
 /** Rebuilds the state of a partition as a start does, to prove that this works and to learn where its keys end. */
 import { DEFAULT_LIMITS, NO_JOB_STREAMS } from '@grevy/engine';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { Checkpoints } from '@grevy/store';
 import { Replay, type ReplayedBatch } from '../core/replay.js';
+import { Checkpointing } from '../partition/checkpointing.js';
 import { newPartitionEngine } from '../partition/partition-engine.js';
 import { loadCheckpoint } from '../partition/recovery.js';
 
@@ -23,18 +25,39 @@ const UNUSED_SETTINGS = {
   random: () => 0,
 };
 
-/** @throws when a record is missing, or cannot be read or applied */
+/** The batches come from a log that is durable already, and that nobody compacts meanwhile. */
+const FINISHED_LOG = { whenConfirmed: () => Promise.resolve(), onCommitted: () => Promise.resolve() };
+
+/**
+ * Writes a checkpoint whenever the state outgrows its memory budget, so that a log of any length can be replayed.
+ * @param requireSpace rejects unless the disk of the checkpoints can take so many more bytes
+ * @throws when a record is missing, or cannot be read or applied
+ */
 export async function replayToEnd(
   partitionId: number,
   checkpoints: Checkpoints,
   batches: AsyncIterable<ReplayedBatch>,
+  requireSpace?: (bytes: number, purpose: string) => Promise<void>,
 ): Promise<PartitionEnd> {
   const { engine } = newPartitionEngine({ checkpoints, environment: { ...UNUSED_SETTINGS, partitionId } });
   const replay = new Replay(engine, loadCheckpoint(engine.state, checkpoints));
+  const checkpointing = new Checkpointing(engine.state, checkpoints, SYSTEM_RUNTIME, FINISHED_LOG);
+  const { tables } = engine.state;
+  let limitBytes = tables.budgetBytes;
   for await (const batch of batches) {
     if (batch.firstPosition > replay.position + 1)
       throw new Error(`The log of partition ${partitionId} lacks position ${replay.position + 1}.`);
     replay.apply(batch);
+    const isDue = tables.hotBytes > limitBytes || checkpoints.wantsCheckpoint === true;
+    // The log may begin before the checkpoint.
+    if (!isDue || replay.position === checkpoints.position) continue;
+    await requireSpace?.(tables.hotBytes, `the state of partition ${partitionId}`);
+    await checkpointing.take({
+      position: replay.position,
+      lastProcessedPosition: replay.lastProcessedPosition,
+    });
+    // A part of the state cannot be evicted.
+    limitBytes = Math.max(tables.budgetBytes, tables.hotBytes + tables.budgetBytes / 2);
   }
   return { partitionId, position: replay.position, keyCounter: engine.state.keys.counter };
 }

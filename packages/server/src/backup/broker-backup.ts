@@ -40,7 +40,7 @@ import type { BackupSpace } from './backup-space.js';
 import { archiveOf, DOCUMENTS_ARCHIVE } from './documents-archive.js';
 import { equalParts } from './equal-parts.js';
 import { abortWrites, type Manifest, readManifests, writeManifest } from './manifest.js';
-import { openVerifiedCheckpoint, requireEndOfLog } from './verify-partition.js';
+import { requireEndOfLog, verifyCheckpoint } from './verify-partition.js';
 
 type Partition = Broker['partitions'][number];
 
@@ -295,7 +295,7 @@ export class BrokerBackup {
     // Without records, the checkpoint has everything.
     firstPosition ??= lastPosition + 1;
     requireEndOfLog(manifest, lastPosition);
-    await (await openVerifiedCheckpoint({ ...manifest, snapshotFiles, firstPosition }, directory)).close();
+    await verifyCheckpoint({ ...manifest, snapshotFiles, firstPosition }, directory);
     const history = part.progress && { missingHistory: missingInBackup(part.progress, firstPosition) };
     await this.#note(part, {
       state: 'COMPLETED',

@@ -67,7 +67,7 @@ export async function verifyBackup(options: VerifyOptions): Promise<VerifiedBack
   };
   for (const manifest of manifests) {
     const { path, remove } = await createTemporaryDirectory({ prefix: 'grevy-verify-' });
-    await restoreForTrial(meter, manifest, path).finally(closedFilesReleased).finally(remove);
+    await restoreForTrial(meter, manifest, path, reservedBytes).finally(closedFilesReleased).finally(remove);
     await copyDocuments(meter, manifest, { create }, (text) => damage.push(text));
   }
   if (damage.length > 0) throw new Error(damage.join('\n'));
@@ -81,10 +81,15 @@ export async function verifyBackup(options: VerifyOptions): Promise<VerifiedBack
   };
 }
 
-async function restoreForTrial(meter: RestoreMeter, manifest: Manifest, directory: string): Promise<void> {
+async function restoreForTrial(
+  meter: RestoreMeter,
+  manifest: Manifest,
+  directory: string,
+  reservedBytes: number | undefined,
+): Promise<void> {
   const { backupId, partitionId, firstPosition = 1 } = manifest;
   const state = join(directory, 'state');
-  await verifyPartition(meter, manifest, state);
+  await verifyPartition(meter, manifest, state, reservedBytes);
   const log = await SegmentLog.open({ directory: join(directory, 'log'), partitionId, firstPosition });
   await importRecords(log, sourceOf(meter, manifest, state), log.end).finally(() => log.close());
   if (manifest.readModel === undefined) return;

@@ -5,18 +5,21 @@ import { pipeline } from 'node:stream/promises';
 import { type BackupStore, decodeLog, neededPosition, type PartitionEnd, replayToEnd } from '@grevy/broker';
 import { createDirectory, syncDirectory } from '@grevy/log';
 import { messageOf } from '@grevy/protocol/message-of';
-import { type Checkpoints, CheckpointStore, MemoryCheckpoints, verifyCopy } from '@grevy/store';
+import { CheckpointStore, MemoryCheckpoints, verifyCopy } from '@grevy/store';
+import { spaceCheck } from '../read-model/start-read-model.js';
 import { readObject } from './backup-objects.js';
 import type { Manifest } from './manifest.js';
 
 /**
- * Downloads the checkpoint into a directory, and applies the log to it in memory.
+ * Downloads the checkpoint into a directory, and applies the log to it. A long log leaves a newer checkpoint there.
+ * @param reservedBytes have to stay free on the disk of the directory
  * @throws when either is damaged or incomplete
  */
 export async function verifyPartition(
   store: Pick<BackupStore, 'read'>,
   manifest: Manifest,
   directory: string,
+  reservedBytes?: number,
 ): Promise<PartitionEnd> {
   const { backupId, partitionId, snapshotFiles } = manifest;
   try {
@@ -25,10 +28,14 @@ export async function verifyPartition(
       const target = createWriteStream(join(directory, file), { flush: true });
       await pipeline(readObject(store, manifest, `snapshot/${file}`), target);
     }
-    await syncDirectory(directory);
-    const checkpoints = await openVerifiedCheckpoint(manifest, directory);
+    await verifyCheckpoint(manifest, directory);
+    const checkpoints = CheckpointStore.open(directory);
     const batches = decodeLog(readObject(store, manifest, 'log'));
-    const end = await replayToEnd(partitionId, checkpoints, batches).finally(() => checkpoints.close());
+    const requireSpace = spaceCheck(directory, reservedBytes);
+    const end = await replayToEnd(partitionId, checkpoints, batches, requireSpace).finally(() =>
+      checkpoints.close(),
+    );
+    await syncDirectory(directory);
     requireEndOfLog(manifest, end.position);
     return end;
   } catch (error) {
@@ -40,15 +47,16 @@ export async function verifyPartition(
 }
 
 /** @throws when an entity is damaged, or the log of the backup does not go back to the checkpoint */
-export async function openVerifiedCheckpoint(
+export async function verifyCheckpoint(
   { snapshotFiles, firstPosition = 1 }: Manifest,
   directory: string,
-): Promise<Checkpoints> {
+): Promise<void> {
   if (snapshotFiles.length > 0) await verifyCopy(directory);
   const checkpoints = snapshotFiles.length > 0 ? CheckpointStore.open(directory) : new MemoryCheckpoints();
-  if (firstPosition <= neededPosition(checkpoints)) return checkpoints;
+  const needed = neededPosition(checkpoints);
   await checkpoints.close();
-  throw new Error(`The log begins at position ${firstPosition}, and does not go back to the checkpoint.`);
+  if (firstPosition > needed)
+    throw new Error(`The log begins at position ${firstPosition}, and does not go back to the checkpoint.`);
 }
 
 export function requireEndOfLog({ checkpointPosition = 0 }: Manifest, position: number): void {
