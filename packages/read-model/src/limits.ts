@@ -115,6 +115,9 @@ export const MAX_LOCKED_PAGES = 2 * MAX_LOG_PAGES;
 /** A gap is filled in steps of so many restored bytes or checked rows, between which its thread does other work. */
 export const RESTORING_STEP = { bytes: 2 * 1024 * 1024, rows: 2_000 } as const;
 
+/** Each such step needs this much free space, for the write-ahead log and the pages that it moves into the file. */
+export const RESTORING_STEP_SPACE_BYTES = 32 * 1024 * 1024;
+
 /** Rows that a scrub reads in one transaction. */
 export const SCRUBBED_ROWS_PER_STEP = 500;
 

@@ -106,7 +106,7 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
   const readModel = new RemoteReadModel(file, queryThreads.open(file), runtime, retention);
   for (const progress of prepared.progress) readModel.reach(progress);
   const wholeFile = new WholeFileReads(file);
-  const gaps = gapsOf(file, runtime);
+  const gaps = gapsOf(file, runtime, options.requireSpace);
   return {
     readModel,
     file,

@@ -1,9 +1,10 @@
 // A replica fills a gap in its history only if no other replica supplies one, and never has its whole state in memory.
-import { startReadModel } from '@grevy/read-model';
+import { gapsOf, openDatabase, startReadModel } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { CheckpointStore } from '@grevy/store';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
+import { statSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { GAP_STATE_BUDGET_BYTES } from '../src/limits.js';
 import { fillReplicaReadModel } from '../src/read-model/fill-gap.js';
@@ -85,4 +86,51 @@ it.each([true, false])('builds no history if another replica supplies one (%s)',
   await expect.poll(() => replica.progress.position).toBe(past.firstPosition - 1);
   expect(past.records).toHaveBeenCalledTimes(isSupplied ? 0 : 1);
   expect(exporting.exporters).toHaveLength(1);
+});
+
+async function emptyHistory() {
+  const dataDirectory = directoryWith();
+  const directory = readModelDirectory(dataDirectory, 1);
+  const started = await startReadModel({ directory, runtime: SYSTEM_RUNTIME });
+  onTestFinished(() => started.close());
+  return { dataDirectory, started };
+}
+
+it('begins to fill no gap for which the disk has no space', async () => {
+  const { past } = await pastWith(2);
+  const { dataDirectory, started } = await emptyHistory();
+  const error = vi.fn();
+  const fill = fillReplicaReadModel({ dataDirectory, reservedBytes: 2 ** 52 }, { ...logger, error });
+
+  expect(await fill(past, false)).toBe(false);
+
+  expect(error.mock.calls[0][1]).toContain('not enough disk space for filling the gap');
+  const database = openDatabase(started.file);
+  onTestFinished(() => database.close());
+  expect(database.prepare('SELECT * FROM processInstances').all()).toEqual([]);
+});
+
+it('stops filling a gap when the space runs out, and finishes later', async () => {
+  const { past } = await pastWith(30, 'x'.repeat(200_000));
+  const { started } = await emptyHistory();
+  const { position, usedBytes: stateBytes } = past.checkpoints;
+  const fill = (requireSpace) =>
+    withEngineState(past, (state) =>
+      gapsOf(started.file, SYSTEM_RUNTIME, requireSpace).restore(1, {
+        records: [],
+        running: runningState(state, position),
+        stateBytes,
+      }),
+    );
+  const requireSpace = vi.fn(async () => {
+    if (statSync(`${started.file}-wal`).size > 2_000_000) throw new Error('7 bytes are missing');
+  });
+
+  await expect(fill(requireSpace)).rejects.toThrow('7 bytes are missing');
+  const [[atFirst], [forStep]] = requireSpace.mock.calls;
+  expect(atFirst - forStep).toBeGreaterThan(stateBytes / 2);
+  expect(await started.lacks(1, past.firstPosition)).toBe(true);
+
+  await fill(undefined);
+  expect(await started.lacks(1, past.firstPosition)).toBe(false);
 });

@@ -27,6 +27,8 @@ import { awaitedChannel, writtenChannel, type Announced, type Awaited, type Writ
 /** Plain data: it goes to the exporting thread. */
 export interface ReadModelExporterArguments extends CleanupSettings {
   readonly file: string;
+  /** Why a gap in the file could not be filled. The exporter then writes and acknowledges nothing, so the log is kept. */
+  readonly gapFailure?: string;
 }
 
 function isArguments(args: object): args is ReadModelExporterArguments {
@@ -50,6 +52,8 @@ export default class ReadModelExporter implements Exporter {
   open(controller: ExporterController): void {
     if (this.#arguments === undefined || this.#logger === undefined)
       throw new Error('Expected configure first');
+    const { gapFailure } = this.#arguments;
+    if (gapFailure !== undefined) return controller.reportBlocked?.(gapFailure);
     this.#open = new OpenReadModel(this.#arguments, this.#partitionId, controller, this.#logger);
   }
 

@@ -1,11 +1,13 @@
 /** Finds and fills the gaps of a read model's file, on any thread. */
+import { statSync } from 'node:fs';
 import type { Runtime } from '@grevy/protocol';
 import { Housekeeping } from '@grevy/runtime';
 import { writtenChannel, type Written } from '../exporter/written.js';
-import { MAX_UNWRITTEN_ROWS } from '../limits.js';
+import { MAX_UNWRITTEN_ROWS, RESTORING_STEP_SPACE_BYTES } from '../limits.js';
 import { ANY_CHANGE, type Progress } from '../progress.js';
 import { Projection } from '../projection/projection.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
+import type { RequireSpace } from '../storage/free-space.js';
 import { acceptGaps } from '../storage/history-gaps.js';
 import { openDatabase } from '../storage/open-database.js';
 import { restore, type Past } from './restore.js';
@@ -16,7 +18,7 @@ export interface Gaps {
   lacks(partitionId: number, firstPosition: number): Promise<boolean>;
   /** Publishes the progress as if the gap were recorded, so that it can be compared with other replicas. The file is unchanged. */
   announce(partitionId: number, firstPosition: number): Promise<void>;
-  /** Fills the gap, before the partition's exporter opens. */
+  /** Fills the gap, before the partition's exporter opens. If the disk has no space, it throws, and can be repeated. */
   restore(partitionId: number, past: Past): Promise<void>;
   /** Projects records as the exporter would, which must not be open. They have to continue what the file has. */
   catchUp(partitionId: number, records: Past['records']): Promise<void>;
@@ -25,7 +27,7 @@ export interface Gaps {
 }
 
 /** @param file one that `startReadModel` has opened */
-export function gapsOf(file: string, runtime: Runtime): Gaps {
+export function gapsOf(file: string, runtime: Runtime, requireSpace?: RequireSpace): Gaps {
   return {
     lacks: (partitionId, firstPosition) =>
       withProjection(file, partitionId, (projection) => projection.lacks(firstPosition)),
@@ -38,9 +40,16 @@ export function gapsOf(file: string, runtime: Runtime): Gaps {
       }),
     restore: (partitionId, past) =>
       withProjection(file, partitionId, async (projection) => {
+        const purpose = `filling the gap in the history of partition ${partitionId}`;
+        // The rows are about as large as the state, and the file may have some already. The steps catch a wrong estimate.
+        const growthBytes = Math.max(0, (past.stateBytes ?? 0) - statSync(file).size);
+        await requireSpace?.(growthBytes + RESTORING_STEP_SPACE_BYTES, purpose);
         // Whoever answers from the file must know of the gap before any of it is filled.
         publish(file, { ...projection.progress, completeSinceMs: runtime.now() });
-        await restore(projection, past, runtime.now(), () => Housekeeping.of(runtime).yieldToCommands());
+        await restore(projection, past, runtime.now(), async () => {
+          await requireSpace?.(RESTORING_STEP_SPACE_BYTES, purpose);
+          await Housekeeping.of(runtime).yieldToCommands();
+        });
         publish(file, projection.progress);
       }),
     catchUp: (partitionId, records) =>

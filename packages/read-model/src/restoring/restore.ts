@@ -10,6 +10,8 @@ export interface Past {
   /** The records that the log still has, up to the position of `running`. */
   readonly records: AsyncIterable<readonly AnyRecord[]>;
   readonly running: RunningState;
+  /** The size of that state in its checkpoint. */
+  readonly stateBytes?: number | undefined;
 }
 
 export async function restore(

@@ -37,6 +37,7 @@ async function fillGap(readModel: Gaps, past: KnownPast, logger: BrokerLogger): 
     readModel.restore(partitionId, {
       records: past.records(position),
       running: runningState(state, position),
+      stateBytes: past.checkpoints.usedBytes,
     }),
   );
   await whileWaiting(restoring, SYSTEM_RUNTIME, (seconds) =>
@@ -57,7 +58,8 @@ export function fillReplicaReadModel(
   return async (past, defersGap) => {
     const { partitionId, firstPosition } = past;
     const file = join(readModelDirectory(dataDirectory, partitionId), READ_MODEL_FILE);
-    const gaps = gapsOf(file, SYSTEM_RUNTIME);
+    const requireSpace = spaceCheck(dataDirectory, reservedBytes);
+    const gaps = gapsOf(file, SYSTEM_RUNTIME, requireSpace);
     try {
       if (await gaps.lacks(partitionId, firstPosition)) {
         logger.warn(
@@ -67,7 +69,7 @@ export function fillReplicaReadModel(
         if (defersGap) await gaps.announce(partitionId, firstPosition);
         if (defersGap || !(await fillGap(gaps, past, logger))) return false;
       }
-      await salvage(file, logger, spaceCheck(dataDirectory, reservedBytes), {
+      await salvage(file, logger, requireSpace, {
         partitionIds: [partitionId],
         catchUp: (positions) => catchUp(gaps, past, positions.get(partitionId) ?? 0),
       });
@@ -83,7 +85,10 @@ export function fillReplicaReadModel(
   };
 }
 
-/** None of the partitions may be open. One whose log does not go back to its checkpoint is refused when it opens. */
+/**
+ * None of the partitions may be open. One whose log does not go back to its checkpoint is refused when it opens.
+ * @throws {InsufficientSpaceError}
+ */
 export async function fillGapsFromLocalLogs(
   readModel: StartedReadModel,
   partitions: LocalPartitions,

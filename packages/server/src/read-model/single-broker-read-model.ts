@@ -2,7 +2,7 @@
  * The read model of a broker whose logs are on its own disk. One file has all partitions, unless the broker was restored from
  * the backup of a cluster: then each partition keeps the file that it had there, and their results are merged.
  */
-import type { PartitionDirectories, PartitionPort } from '@grevy/broker';
+import { InsufficientSpaceError, type PartitionDirectories, type PartitionPort } from '@grevy/broker';
 import {
   type Change,
   MergedReadModel,
@@ -29,19 +29,16 @@ type Files = ReadonlyMap<number | undefined, StartedReadModel>;
 export async function startSingleBrokerReadModel(context: ReadModelContext): Promise<ServerReadModel> {
   const isOneFile = !hasFileForEachPartition(context);
   const files = new Map<number | undefined, StartedReadModel>();
+  const gapFailures = new Map<StartedReadModel, string>();
   const partitions: PartitionPort[] = [];
   const listeners = new Set<(change: Change) => void>();
   const incidents = new IncidentLog(context.logger, () => SYSTEM_RUNTIME.now(), context.maskedVariables);
   const startFile = async (ofFile: ReadModelContext['partitions'], partitionId?: number): Promise<void> => {
     const started = await startReadModelFile(context, partitionId);
-    await fillGapsFromLocalLogs(started, onDisk(ofFile), context.logger, context.requireSpace).catch(
-      async (error: unknown) => {
-        await started.close();
-        throw error;
-      },
-    );
+    const gapFailure = await fillGaps(started, onDisk(ofFile), context);
+    if (gapFailure !== undefined) gapFailures.set(started, gapFailure);
     started.onIncidents((notification) => incidents.report(notification, started.readModel));
-    started.watchWriting(() => writeFailure(partitions, started.exporter.id));
+    started.watchWriting(() => gapFailure ?? writeFailure(partitions, started.exporter.id));
     if (!isOneFile) started.readModel.onChange((change) => listeners.forEach((listener) => listener(change)));
     files.set(partitionId, started);
   };
@@ -61,7 +58,10 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
       for (const missing of missingOf(partitionId)) {
         context.logger.warn({ ...missing }, `${formatMissingHistory(missing)} ${MISSING_HISTORY_ADVICE}`);
       }
-      return [fileOf(files, partitionId).exporter];
+      const file = fileOf(files, partitionId);
+      const { exporter } = file;
+      const gapFailure = gapFailures.get(file);
+      return [gapFailure === undefined ? exporter : { ...exporter, args: { ...exporter.args, gapFailure } }];
     },
     afterOpen(partition) {
       partitions.push(partition);
@@ -86,6 +86,26 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
       await Promise.all(all().map((each) => each.close()));
     },
   };
+}
+
+/** A lack of space does not stop the start, because the engine does not need the history. @returns why a gap remains */
+async function fillGaps(
+  started: StartedReadModel,
+  partitions: LocalPartitions,
+  { logger, requireSpace }: ReadModelContext,
+): Promise<string | undefined> {
+  try {
+    await fillGapsFromLocalLogs(started, partitions, logger, requireSpace);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof InsufficientSpaceError)) {
+      await started.close();
+      throw error;
+    }
+    const failure = `${error.message} Searches are unavailable until you free the space and restart the server.`;
+    logger.error({ file: started.file }, failure);
+    return failure;
+  }
 }
 
 export function hasFileForEachPartition({ dataDirectory, partitions }: ReadModelContext): boolean {
