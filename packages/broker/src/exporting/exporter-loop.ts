@@ -8,7 +8,7 @@
 import type { ExportedRecord, ExporterLogger, RecordFilter, RecordView } from '@grevy/exporter-api';
 import { LogError } from '@grevy/log';
 import type { BlockedExport, ExporterStatus } from '@grevy/management';
-import type { AnyRecord, Runtime } from '@grevy/protocol';
+import type { AnyRecord, Runtime, RecordFormat } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { sleep } from '@grevy/runtime';
 import { RECORDS_PER_EXPORTING_TURN, SPARSE_SHARE } from '../limits.js';
@@ -52,6 +52,8 @@ export interface ExporterLoopOptions {
   readonly mustOpenAtStart: boolean;
   readonly progress: ExporterProgress;
   readonly view: RecordView;
+  /** Is stored with the position, so that a later start can keep it. */
+  readonly storedFormat?: RecordFormat | undefined;
   readonly filter: RecordFilter;
   readonly logger: ExporterLogger;
   readonly wakeUp: WakeUp;
@@ -103,19 +105,29 @@ export class ExporterLoop {
 
   /** Resumes from the exporter's stored position. */
   restore(stored: StoredPosition): void {
-    this.progress.restore(stored);
+    const { storedFormat: recordFormat } = this.#options;
+    // A changed entry is stored at once, before the first record leaves in the new format.
+    const isSame = recordFormat === undefined || recordFormat === stored.recordFormat;
+    this.progress.restore(isSame ? stored : { ...stored, recordFormat });
     this.#lists?.restore(stored);
     this.#jobs?.restore(stored);
   }
 
   positionToStore(): StoredPosition {
-    const { basePosition: _ofLists, jobsBasePosition: _ofJobs, ...effective } = this.progress.effective;
+    const {
+      basePosition: _ofLists,
+      jobsBasePosition: _ofJobs,
+      recordFormat: _former,
+      ...effective
+    } = this.progress.effective;
+    const { storedFormat: recordFormat } = this.#options;
     const basePosition = this.#lists?.baseNeededAfter(effective.position);
     const jobsBasePosition = this.#jobs?.baseNeededAfter(effective.position);
     return {
       ...effective,
       ...(basePosition !== undefined && { basePosition }),
       ...(jobsBasePosition !== undefined && { jobsBasePosition }),
+      ...(recordFormat !== undefined && { recordFormat }),
     };
   }
 

@@ -12,6 +12,8 @@ export interface ExporterSpec {
   readonly args?: ConfigurationShape;
   /** The version of the records that it gets; `8.3` by default. */
   readonly recordFormat?: RecordFormat;
+  /** Whether `recordFormat` is only for a new exporter, while one that has run before keeps its format. */
+  readonly isFormatImplied?: boolean;
   /** Whether `JOB COMPLETED` keeps its variables in the record format 8.10. */
   readonly hasJobVariables?: boolean;
   readonly refusal?: RefusalPolicy;

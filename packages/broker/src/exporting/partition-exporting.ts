@@ -9,7 +9,7 @@
 import type { BatchLimits, ExporterLogger, RecordFilter } from '@grevy/exporter-api';
 import { ACCEPT_ALL } from '@grevy/exporter-api';
 import type { ExporterPhase, ExportingStatus } from '@grevy/management';
-import type { Runtime } from '@grevy/protocol';
+import type { RecordFormat, Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { sleep } from '@grevy/runtime';
 import { BatchDelivery, DEFAULT_BATCH_LIMITS } from './batch-delivery.js';
@@ -47,6 +47,7 @@ export interface PartitionExportingOptions {
       | 'id'
       | 'args'
       | 'recordFormat'
+      | 'isFormatImplied'
       | 'hasJobVariables'
       | 'refusal'
       | 'refusedRecordsDirectory'
@@ -202,8 +203,10 @@ export class PartitionExporting {
   }
 
   async #open(): Promise<void> {
-    const { committedPosition, timing, exporters } = this.#options;
-    for (const { spec, exporter } of exporters) this.#loops.push(await this.#configured(spec, exporter));
+    const { committedPosition, timing, exporters, positions } = this.#options;
+    const stored = exporters.some(({ spec }) => spec.isFormatImplied) ? await positions.load() : undefined;
+    for (const { spec, exporter } of exporters)
+      this.#loops.push(await this.#configured(spec, exporter, stored?.get(spec.id)?.recordFormat));
     await this.#positions.restore(committedPosition);
     const filters = this.#loops.map(({ filter }) => filter);
     const selection = new RecordSelection(filters, this.#context.skippedPositions);
@@ -218,13 +221,18 @@ export class PartitionExporting {
   async #configured(
     spec: PartitionExportingOptions['exporters'][number]['spec'],
     loaded: LoadedExporter,
+    formerFormat: RecordFormat | undefined,
   ): Promise<ExporterLoop> {
     const { partitionId, observer, timing, runtime, metrics, refusedRecords } = this.#options;
     const { id, refusal = DEFAULT_REFUSAL_POLICY } = spec;
     const logger = exporterLogger(id, observer.log);
     let filter: RecordFilter = ACCEPT_ALL;
     let limits: BatchLimits = DEFAULT_BATCH_LIMITS;
-    const view = await configureExporter(loaded, spec, {
+    const kept =
+      spec.isFormatImplied === true && formerFormat !== undefined
+        ? { ...spec, recordFormat: formerFormat }
+        : spec;
+    const view = await configureExporter(loaded, kept, {
       partitionId,
       logger,
       metrics,
@@ -237,6 +245,11 @@ export class PartitionExporting {
         limits = { ...limits, ...given };
       },
     });
+    if (kept.recordFormat !== spec.recordFormat && kept.recordFormat === view.recordFormat) {
+      logger.info(
+        `The exporter '${id}' keeps its record format ${view.recordFormat}. Set its recordFormat or grevy.exporting.recordFormat to change it.`,
+      );
+    }
     const stop = new AbortController();
     const wakeUp = new WakeUp();
     this.#wakeUps.push(wakeUp);
@@ -288,6 +301,7 @@ export class PartitionExporting {
       mustOpenAtStart: loaded.kind === 'record',
       progress,
       view,
+      storedFormat: spec.recordFormat === undefined || view.readsWholeLog ? undefined : view.recordFormat,
       filter: view.narrow(filter),
       logger,
       wakeUp,

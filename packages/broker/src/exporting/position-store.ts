@@ -6,6 +6,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import { systemErrorCode } from '@grevy/log';
+import { parseRecordFormat, type RecordFormat } from '@grevy/protocol';
 import { writeFileAtomically } from '../data-directory/atomic-file.js';
 import { failsChecksum, withChecksum } from '../data-directory/json-checksum.js';
 
@@ -21,6 +22,8 @@ export interface StoredPosition {
   readonly jobsBasePosition?: number;
   /** The exporter was disabled because of its lag, so the log may lack the records after its position. */
   readonly isGivenUp?: true;
+  /** The format in which the exporter has got its records. Releases before 1.5 neither store nor keep it. */
+  readonly recordFormat?: RecordFormat;
 }
 
 /** The oldest record up to its position that an exporter still needs. */
@@ -109,6 +112,7 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
   const delivered: unknown = 'deliveredPosition' in entry ? entry.deliveredPosition : undefined;
   if (!isPosition(position) || (delivered !== undefined && !isPosition(delivered))) throw unreadable(path);
   if (metadata !== undefined && typeof metadata !== 'string') throw unreadable(path);
+  const recordFormat = 'recordFormat' in entry ? parseRecordFormat(entry.recordFormat) : undefined;
   return {
     position,
     metadata: metadata === undefined ? undefined : Buffer.from(metadata, 'base64'),
@@ -120,6 +124,7 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
       ? { jobsBasePosition: entry.jobsBasePosition }
       : {}),
     ...('isGivenUp' in entry && entry.isGivenUp === true ? { isGivenUp: true } : {}),
+    ...(recordFormat === undefined ? {} : { recordFormat }),
   };
 }
 

@@ -47,7 +47,19 @@ export function exporterSpecs(configuration: Configuration): readonly ExporterSp
     ? [exporterSpec('DebugLogExporter', { className: DEBUG_LOG_EXPORTER })]
     : [];
   const { exporters: policies } = sectionsOf(configuration);
-  return [...configured, ...debug].map((spec) => ({ ...policies, ...spec }));
+  const isImplied = isRecordFormatImplied(configuration);
+  return [...configured, ...debug].map((spec) => ({
+    ...policies,
+    ...spec,
+    ...(isImplied && spec.recordFormat === undefined && { isFormatImplied: true }),
+  }));
+}
+
+/** Whether nobody has chosen the default record format, so that it follows from settings about other things (ADR 11). */
+export function isRecordFormatImplied(configuration: Configuration): boolean {
+  return [SETTINGS['grevy.exporting.recordFormat'], SETTINGS['grevy.compatibility']].every(
+    (setting) => (configuration.given(setting)?.origin.kind ?? 'derived') === 'derived',
+  );
 }
 
 /** Names the exporters that are left out. */
