@@ -1,5 +1,6 @@
 /** One entity by its key. */
 import type { WholeRowOf } from '@grevy/api';
+import { formatPolicyDuration } from '@grevy/api/job-policy-words';
 import type { EntityKind } from '@grevy/read-model';
 import type { Call } from './call.js';
 import { notFound, type Problem } from './problem.js';
@@ -12,13 +13,27 @@ export async function entity<Kind extends EntityKind>(
 ): Promise<WholeRowOf<Kind>> {
   const readModel = await call.readModel();
   const row = await readModel.find(kind, key, call.access);
-  if (row === undefined) throw noSuch(kind, key);
+  if (row === undefined) throw noSuch(kind, key, kind === 'process-instances' ? expiryNote(call) : '');
   return row;
 }
 
-export function noSuch(kind: string, key: string): Problem {
+/** An instance that has expired must not look as if it had never existed. */
+function expiryNote({ services }: Call): string {
+  const { retention } = services.server;
+  const note = '. An ended instance leaves the history after its retention';
+  // A standalone gateway does not know the settings of the brokers.
+  if (retention === undefined) return `${note} (grevy.readModel.retention)`;
+  const { afterEndMs, ofProcess } = retention;
+  const settings = [
+    ...(afterEndMs === null ? [] : [`grevy.readModel.retention is ${formatPolicyDuration(afterEndMs)}`]),
+    ...(Object.keys(ofProcess).length === 0 ? [] : ['see grevy.readModel.retentionOfProcess']),
+  ];
+  return settings.length === 0 ? '' : `${note} (${settings.join('; ')})`;
+}
+
+export function noSuch(kind: string, key: string, note = ''): Problem {
   const words = kind.replace(/-/g, ' ').replace(/ies$/, 'y').replace(/s$/, '');
   return notFound(
-    `Expected to find ${/^(?!us)[aeiou]/.test(words) ? 'an' : 'a'} ${words} with key '${key}', but there is none`,
+    `Expected to find ${/^(?!us)[aeiou]/.test(words) ? 'an' : 'a'} ${words} with key '${key}', but there is none${note}`,
   );
 }

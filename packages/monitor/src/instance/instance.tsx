@@ -66,7 +66,7 @@ export function InstancePage({ instanceKey, query }: { instanceKey: string; quer
         </div>
         <p class="nothing">
           {rejection.status === 404
-            ? 'There is no instance with this key. It may have been deleted.'
+            ? 'There is no instance with this key. It may have been deleted, or its retention may have passed.'
             : rejection.message}
         </p>
       </main>

@@ -1,5 +1,5 @@
 /** What an empty list says, and what to try next. */
-import { lineOf, type Term, widerSearch } from '@grevy/api/search';
+import { expiryHint, lineOf, type Term, widerSearch } from '@grevy/api/search';
 import { setQuery } from '../address.js';
 import { EVERYTHING } from './filter.js';
 
@@ -7,7 +7,7 @@ import { EVERYTHING } from './filter.js';
 export function NoInstances({ text, terms }: { text: string | undefined; terms: readonly Term[] }) {
   if (text === EVERYTHING) return <p class="nothing">There are no instances yet.</p>;
   if (text === undefined) return <p class="nothing">There are no active instances.</p>;
-  const wider = widerSearch(terms);
+  const [wider, expiry] = [widerSearch(terms), expiryHint(terms)];
   return (
     <div class="nothing">
       <p>
@@ -16,6 +16,7 @@ export function NoInstances({ text, terms }: { text: string | undefined; terms: 
           Remove the filter
         </button>
       </p>
+      {expiry !== undefined && <p>{expiry}</p>}
       {wider !== undefined && (
         <p>
           A value must match exactly, including upper and lower case; * is a wildcard.{' '}

@@ -2,6 +2,7 @@
 import type { CaseSearch, ListedInstance, ProcessInstance, SearchPage } from '@grevy/api';
 import {
   asCaseSearch,
+  expiryHint,
   INSTANCE_TERMS,
   instanceOrderOf,
   type InstanceSearch,
@@ -70,6 +71,8 @@ export async function instances(
   // Suggestions go to stderr, so that a script never takes a similar case for the value that it has asked for.
   const terms = words.flatMap((word) => termsOf(word, INSTANCE_TERMS));
   const [byCase, wider] = [asCaseSearch(terms), widerSearch(terms)];
+  const expiry = expiryHint(terms);
+  if (expiry !== undefined) note(expiry);
   if (byCase !== undefined) {
     // An older server rejects the request, which changes nothing about the result above.
     const cases = await searchCases(instanceSearchOf([lineOf(byCase)])).catch(() => undefined);
