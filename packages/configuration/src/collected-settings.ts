@@ -1,5 +1,5 @@
 /** Sorts what the sources say into the settings of the table and the rest, and decides which value wins. */
-import { Configuration, type GivenTree, type GivenValue } from './configuration.js';
+import { Configuration, type GivenLeaf, type GivenTree, type GivenValue } from './configuration.js';
 import { locate } from './known-paths.js';
 import { MASK, SECRET_NAME } from './report/effective-settings.js';
 import type { IgnoredSetting } from './report/notices.js';
@@ -8,7 +8,7 @@ import { OF_STANDALONE_GATEWAY } from './settings/unified-names.js';
 import { nameOf, originText, type GivenSetting, type Origin } from './sources/given-setting.js';
 import { flatName } from './sources/spelling.js';
 import { isOn, ValueFailure } from './values/raw-value.js';
-import { leavesOf, withLeaf } from './values/setting-tree.js';
+import { leavesOf, relaxed, withLeaf } from './values/setting-tree.js';
 
 const STANDALONE_GATEWAY = SETTINGS['zeebe.standalone.gateway'];
 
@@ -66,13 +66,17 @@ export class CollectedSettings {
   }
 
   #addLeaf(setting: AnySetting, below: readonly string[], raw: GivenSetting['raw'], origin: Origin): void {
-    const { content, origins } = this.#trees.get(setting) ?? {
-      content: {},
-      origins: new Map<string, Origin>(),
-    };
+    const { content = {}, origins = [], written = [] } = this.#trees.get(setting) ?? {};
+    const name = below.join('.');
+    // The name of a variable has no spelling of its own, so the variable overrides the value of each spelling.
+    const isOverridden = (leaf: GivenLeaf) =>
+      leaf.name === name || (origin.kind === 'environment' && relaxed(leaf.name) === relaxed(name));
     this.#trees.set(setting, {
       content: withLeaf(content, below, raw),
-      origins: new Map([...origins, [below.join('.').toLowerCase(), origin]]),
+      origins: new Map([...origins, [name.toLowerCase(), origin]]),
+      written: written.some(isOverridden)
+        ? written.map((leaf) => (isOverridden(leaf) ? { name: leaf.name, raw, origin } : leaf))
+        : [...written, { name, raw, origin }],
     });
   }
 

@@ -16,7 +16,10 @@ export interface GivenTree {
   readonly content: SettingTree;
   /** Where each leaf comes from, by its names joined with dots and in lower case. */
   readonly origins: ReadonlyMap<string, Origin>;
+  readonly written: readonly GivenLeaf[];
 }
+
+export type GivenLeaf = GivenValue & { readonly name: string };
 
 export class Configuration {
   constructor(
@@ -40,8 +43,16 @@ export class Configuration {
     return this.values.get(setting);
   }
 
+  /**
+   * The leaves as they were spelled, without those that a later source overrides. Unlike `givenLeaves`, it keeps both of two names
+   * in a file that differ in case or dashes, or of which one begins with the other and a dot.
+   */
+  writtenLeaves(setting: TreeSetting): readonly GivenLeaf[] {
+    return this.trees.get(setting)?.written ?? [];
+  }
+
   /** The leaves below a prefix with their origins. */
-  givenLeaves(setting: TreeSetting): readonly (GivenValue & { readonly name: string })[] {
+  givenLeaves(setting: TreeSetting): readonly GivenLeaf[] {
     const tree = this.trees.get(setting);
     if (tree === undefined) return [];
     return leavesOf(tree.content).flatMap(([name, raw]) => {

@@ -9,6 +9,7 @@ export {
   type ReadConfiguration,
 } from './read-configuration.js';
 export { configurationSchema } from './report/configuration-schema.js';
+export { doubtfulPeriods } from './report/doubtful-periods.js';
 export { effectiveSettings, type EffectiveSetting } from './report/effective-settings.js';
 export { sectionsOf, type Sections } from './sections.js';
 export { SETTINGS } from './settings/settings.js';

@@ -31,6 +31,7 @@ export type ServerProblemReason =
   | 'HISTORY_UNAVAILABLE'
   | 'HISTORY_INCOMPLETE'
   | 'BACKUP_OVERDUE'
+  | 'RETENTION_UNCLEAR'
   | 'CERTIFICATE_EXPIRING';
 
 export type ProblemReason = BacklogReason | ServerProblemReason;

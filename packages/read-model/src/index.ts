@@ -38,7 +38,7 @@ export { existingInstances, inPages } from './selection/in-pages.js';
 export { selectCases } from './selection/select-cases.js';
 export { selectMessages } from './selection/select-messages.js';
 export { catchUp, type LogEnds, resourceHistoryOf } from './selection/resource-history.js';
-export { countItems, selectItems } from './selection/select-items.js';
+export { countItems, pagesOf, selectItems } from './selection/select-items.js';
 export { ITEM_PERMISSIONS, permissionToFilter } from './selection/selecting-access.js';
 export {
   type BatchOperationCheck,

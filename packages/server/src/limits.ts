@@ -237,3 +237,6 @@ export const MAX_STEP_REREADS = 30;
 /** The pause between two checks of all awaited instances, in ms: while notifications are incomplete, and otherwise. */
 export const MIN_INSTANCE_CHECK_PAUSE_MS = 1_000;
 export const MAX_INSTANCE_CHECK_PAUSE_MS = 5_000;
+
+/** How long a broker's report waits for the IDs of the processes, before it names the retention problems of the last check. */
+export const RETENTION_CHECK_WAIT_MS = 200;

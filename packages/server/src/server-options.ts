@@ -44,6 +44,8 @@ export interface ServerOptions {
   readonly recordsFile: string | undefined;
   /** The record format of that file; `8.3` by default. */
   readonly recordsFileFormat?: RecordFormat;
+  /** Whether a file that was written in another format keeps that one. */
+  readonly isRecordsFileFormatImplied?: boolean;
   readonly exporters?: readonly ExporterSpec[];
   readonly broker?: ConfiguredBroker;
   /** The other brokers; undefined when there are none. It needs a data directory. */
@@ -53,6 +55,8 @@ export interface ServerOptions {
   readonly rest?: RestServerSettings | undefined;
   /** Remembers what happens, for `Server.readModel`; undefined for none. */
   readonly readModel?: ReadModelSettings | undefined;
+  /** Sentences for the list of problems, each beginning with a setting that deletes later than it says. */
+  readonly retentionWarnings?: readonly string[];
   /** Exports the history to PostgreSQL; undefined for no export. It needs a read model. */
   readonly postgresql?: PostgresqlOptions | undefined;
   /** The stores of `/v2/documents`; by default the built-in one alone. */

@@ -3,6 +3,7 @@ import type { Configuration } from '../configuration.js';
 import { isTreeSetting, SETTING_ENTRIES } from '../settings/settings.js';
 import { originText } from '../sources/given-setting.js';
 import type { RawValue } from '../values/raw-value.js';
+import { doubtfulPeriods } from './doubtful-periods.js';
 
 export interface EffectiveSetting {
   readonly path: string;
@@ -23,6 +24,19 @@ const USER_INFO = /\/\/[^/\s]*@/g;
 const INNER_SECRET = /(password|secret|token|key)\w*\s*=/i;
 
 export function effectiveSettings(configuration: Configuration): readonly EffectiveSetting[] {
+  const doubtful = new Set(doubtfulPeriods(configuration).map(({ path }) => path));
+  return givenSettings(configuration).map((setting) =>
+    doubtful.has(setting.path)
+      ? {
+          ...setting,
+          value: 'unlimited',
+          origin: `${setting.origin}, where the unit of ${setting.value} is unclear`,
+        }
+      : setting,
+  );
+}
+
+function givenSettings(configuration: Configuration): readonly EffectiveSetting[] {
   return SETTING_ENTRIES.flatMap(([path, setting]): readonly EffectiveSetting[] => {
     const hasEffect = setting.effect.kind === 'applied';
     if (isTreeSetting(setting)) {

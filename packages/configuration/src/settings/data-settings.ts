@@ -10,7 +10,7 @@ import {
   dataSize,
   decimal,
   duration,
-  durationOrUnlimited,
+  retention,
   integer,
   optionalText,
   text,
@@ -132,9 +132,11 @@ export const DATA_SETTINGS = {
     documentation:
       'When backups are taken: an interval such as `PT6H`, a cron expression with six fields such as `0 30 2 * * *`, or `none`.',
   }),
-  'zeebe.broker.data.backup.retention.window': durationOrUnlimited({
+  'zeebe.broker.data.backup.retention.window': retention({
     topic: 'backups',
     default: 'unlimited',
+    min: 1_000,
+    minError: 'expected at least one second, such as P7D or 12h',
     documentation: 'Scheduled backups that are older than this are deleted, except the newest complete one.',
   }),
   'zeebe.broker.data.backup.retention.cleanupSchedule': text({

@@ -1,7 +1,7 @@
 /** The stored users, groups, roles, tenants, mapping rules and authorizations (spec 32 §1). */
 import { DEFAULT_PEOPLE_RETENTION_MS } from '@grevy/gateway/default-settings';
 import { tree } from '../values/setting-tree.js';
-import { duration, optionalInteger, optionalText, toggle } from '../values/setting-types.js';
+import { optionalInteger, optionalText, retention, toggle } from '../values/setting-types.js';
 
 export const IDENTITY_SETTINGS = {
   'camunda.security.initialization': tree({
@@ -32,12 +32,12 @@ export const IDENTITY_SETTINGS = {
     documentation:
       "The minimum length of every new password, including those of initial users. By default, the pages and a change of one's own password demand 8 characters, and all other ways take any length.",
   }),
-  'grevy.security.people.retention': duration({
+  'grevy.security.people.retention': retention({
     topic: 'oidc',
     default: DEFAULT_PEOPLE_RETENTION_MS,
     min: 1_000,
     documentation:
-      'How long the directory of people keeps the name, address and groups of somebody who no longer signs in.',
+      'How long the directory of people keeps the name, address and groups of somebody who no longer signs in, or `unlimited`.',
   }),
   'grevy.security.people.trustUnverifiedEmail': toggle({
     topic: 'oidc',

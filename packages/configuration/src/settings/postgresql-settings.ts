@@ -1,6 +1,6 @@
 /** The export of the history to PostgreSQL, which its URL switches on. */
 import { DEFAULT_MAX_OUTAGE_MS, DEFAULT_SCHEMA } from '@grevy/exporter-postgresql/default-settings';
-import { durationOrUnlimited, list, optionalText, text } from '../values/setting-types.js';
+import { retention, list, optionalText, text } from '../values/setting-types.js';
 
 export const POSTGRESQL_SETTINGS = {
   'grevy.postgresql.url': optionalText({
@@ -19,12 +19,12 @@ export const POSTGRESQL_SETTINGS = {
     default: DEFAULT_SCHEMA,
     documentation: 'The schema of the tables. Each installation needs its own.',
   }),
-  'grevy.postgresql.retention': durationOrUnlimited({
+  'grevy.postgresql.retention': retention({
     topic: 'history',
     default: 'unlimited',
     documentation: 'How long a process instance stays in PostgreSQL after it ends, or `unlimited`.',
   }),
-  'grevy.postgresql.maxOutage': durationOrUnlimited({
+  'grevy.postgresql.maxOutage': retention({
     topic: 'history',
     default: DEFAULT_MAX_OUTAGE_MS,
     documentation:

@@ -55,7 +55,7 @@ export const PROCESSING_SETTINGS = {
     field: 'exporters.recordFormat',
     default: '8.3',
     documentation:
-      'Version of the records for `grevy.records.file` and for each exporter that has no `recordFormat` of its own. Defaults to `grevy.compatibility`.',
+      'Version of the records for `grevy.records.file` and for each exporter that has no `recordFormat` of its own. Defaults to `grevy.compatibility`. If neither is set, an existing exporter keeps its format.',
   }),
   'camunda.processing.engine.job.include-variables-in-job-completed-event': toggle({
     topic: 'exporters',

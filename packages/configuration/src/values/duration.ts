@@ -4,6 +4,7 @@
  */
 import { ValueFailure } from './raw-value.js';
 
+const DAY_MS = 86_400_000;
 const UNIT_MS: Readonly<Record<string, number>> = {
   '': 1,
   ns: 1e-6,
@@ -12,7 +13,7 @@ const UNIT_MS: Readonly<Record<string, number>> = {
   s: 1_000,
   m: 60_000,
   h: 3_600_000,
-  d: 86_400_000,
+  d: DAY_MS,
 };
 const SIMPLE = /^([+-]?\d+)\s*([a-z]{0,2})$/i;
 const ISO = /^([+-]?)P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i;
@@ -29,13 +30,25 @@ export function parseDurationMs(text: string): number {
   if (iso !== null && /\d/.test(text)) {
     const [, sign, days = '0', hours = '0', minutes = '0', seconds = '0'] = iso;
     const ms =
-      Number(days) * 86_400_000 +
-      Number(hours) * 3_600_000 +
-      Number(minutes) * 60_000 +
-      Number(seconds) * 1_000;
+      Number(days) * DAY_MS + Number(hours) * 3_600_000 + Number(minutes) * 60_000 + Number(seconds) * 1_000;
     return sign === '-' ? -ms : ms;
   }
   throw new ValueFailure(`expected a duration such as 200ms, 15s, 5m, 1h or PT1M30S, but got "${text}"`);
+}
+
+/**
+ * What to write instead of a period that is probably meant to be far longer; undefined for any other text. A bare number counts
+ * milliseconds, and `M` means minutes.
+ */
+export function adviceOnPeriod(text: string): string | undefined {
+  const [, digits, unit] = SIMPLE.exec(text) ?? [];
+  const amount = Number(digits);
+  if (!(amount > 0)) return undefined;
+  if (unit === 'M')
+    return `${text} would mean minutes. Write ${amount * 31}d for ${amount} months, or ${amount}m for minutes.`;
+  return unit === '' && amount < DAY_MS
+    ? `${text} has no unit, and would mean milliseconds. Write ${amount}d for days, or add h, m, s or ms.`
+    : undefined;
 }
 
 /** In the largest unit that divides the duration, such as `2h`. */

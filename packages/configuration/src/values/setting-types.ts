@@ -1,7 +1,7 @@
 /** The types that settings can have, each as a function that makes an entry of the table. */
 import { isoDuration } from '@grevy/protocol/iso-duration';
 import { formatDataSize, parseDataSizeBytes } from './data-size.js';
-import { formatDuration, parseDurationMs } from './duration.js';
+import { adviceOnPeriod, formatDuration, parseDurationMs } from './duration.js';
 import { parseLowestKey } from './lowest-key.js';
 import { oneText, ValueFailure, type RawValue } from './raw-value.js';
 import { APPLIED, type JsonSchema, type Listing, type Setting } from './setting.js';
@@ -119,7 +119,7 @@ export function decimal<Field extends string = never>(
   );
 }
 
-/** Milliseconds, as are the limits and a default that is a number. */
+/** Milliseconds, as are the limits and a default that is a number. A period after which data is deleted is a `retention`. */
 export function duration<Field extends string = never>(
   entry: Entry<Field> & Bounds & { readonly default: string | number },
 ): Setting<number, Field> {
@@ -130,29 +130,27 @@ export function duration<Field extends string = never>(
   );
 }
 
-/** Milliseconds; undefined for `unlimited`. */
-export function durationOrUnlimited<Field extends string = never>(
-  entry: Entry<Field> & { readonly default: string | number },
+/**
+ * A period after which data is deleted, in milliseconds. It is undefined for `unlimited`, and also where the unit is in doubt,
+ * which `doubtfulPeriods` reports.
+ */
+export function retention<Field extends string = never>(
+  entry: Entry<Field> & Bounds & { readonly default: string | number },
 ): Setting<number | undefined, Field> {
   const schema = { type: ['string', 'integer'] };
   const defaultText = textOf(entry.default, formatDuration);
-  return setting(
-    entry,
-    'duration or unlimited',
-    parseDurationOrUnlimited(defaultText),
-    defaultText,
-    schema,
-    parseDurationOrUnlimited,
-  );
-}
-
-/** @throws ValueFailure */
-export function parseDurationOrUnlimited(raw: RawValue): number | undefined {
-  const given = oneText(raw, 'a duration');
-  if (given.toLowerCase() === 'unlimited') return undefined;
-  const durationMs = parseDurationMs(given);
-  if (durationMs < 0) throw new ValueFailure(`expected a duration from now on, but got "${given}"`);
-  return durationMs;
+  const parse = (raw: RawValue) => {
+    const given = oneText(raw, 'a duration');
+    if (given.toLowerCase() === 'unlimited') return undefined;
+    const durationMs = parseDurationMs(given);
+    if (durationMs < 0) throw new ValueFailure(`expected a duration from now on, but got "${given}"`);
+    bounded(durationMs, entry, isoDuration);
+    return adviceOnPeriod(given) === undefined ? durationMs : undefined;
+  };
+  return {
+    ...setting(entry, 'duration or unlimited', parse(defaultText), defaultText, schema, parse),
+    deletes: true,
+  };
 }
 
 /** Bytes, as are the limits and a default that is a number. */

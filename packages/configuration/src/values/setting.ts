@@ -37,6 +37,8 @@ export interface Setting<T, Field extends string = string> {
   /** Environment variable or flag that means this setting besides the names made from its path. */
   readonly alias: string | undefined;
   readonly schema: JsonSchema;
+  /** Whether the value is a period after which data is deleted. */
+  readonly deletes?: true;
   /** @throws ValueFailure when the text is no value of the type or out of bounds */
   parse(raw: RawValue): T;
 }

@@ -172,7 +172,9 @@ export class People {
   /** An older token that is still in use must not undo a later sign-in. */
   #supersedes(person: PersonValue, stored: PersonValue): boolean {
     const laterMs = person.signedInAt - stored.signedInAt;
-    if (laterMs >= this.#retentionMs * PERSON_RENEWAL_SHARE) return true;
+    // Under an unlimited retention, the date of the last sign-in must still be fit for a shorter one.
+    const periodMs = Math.min(this.#retentionMs, DEFAULT_PEOPLE_RETENTION_MS);
+    if (laterMs >= periodMs * PERSON_RENEWAL_SHARE) return true;
     return laterMs >= 0 && !isDeepStrictEqual({ ...person, signedInAt: 0 }, { ...stored, signedInAt: 0 });
   }
 

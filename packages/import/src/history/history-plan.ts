@@ -3,6 +3,7 @@
  * beforehand how much there is, and how much retention would remove at once.
  */
 import type { HistoryRetention } from '@grevy/api';
+import { retentionByProcess } from '@grevy/api/process-retention';
 import {
   HISTORY_ENTRIES,
   isDefinitionEntry,
@@ -49,6 +50,7 @@ export class HistoryPlan {
   };
   /** The entry of a definition, if the source has its file. A reader fills this before it adds what uses the definition. */
   readonly definitions = new Map<Key, HistoryEntry>();
+  #retentionOf: ReturnType<typeof retentionByProcess> | undefined;
   readonly #options: PlanOptions;
   readonly #spill = new SortedSpill();
   readonly #partitionIds = new Set<number>();
@@ -107,10 +109,12 @@ export class HistoryPlan {
 
   #hasExpired(processId: string, endedMs: number): boolean {
     const { retention, nowMs } = this.#options;
-    const { afterEndMs = null } =
-      retention?.processes.find(({ processDefinitionId }) => processDefinitionId === processId) ??
-      retention ??
-      {};
+    this.#retentionOf ??= retentionByProcess(
+      retention?.afterEndMs ?? null,
+      retention?.processes.map(({ processDefinitionId, afterEndMs }) => [processDefinitionId, afterEndMs]) ??
+        [],
+    );
+    const afterEndMs = this.#retentionOf(processId);
     return afterEndMs !== null && endedMs < nowMs - afterEndMs;
   }
 }

@@ -123,6 +123,7 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       EXPORTING_PAUSED: 'Exporting paused',
       RECORDS_REFUSED: 'Records rejected',
       BACKUP_OVERDUE: 'Backup overdue',
+      RETENTION_UNCLEAR: 'Retention unclear',
       CERTIFICATE_EXPIRING: 'Certificate expiring',
     },
     labels: {
@@ -238,6 +239,7 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       EXPORTING_PAUSED: 'Export pausiert',
       RECORDS_REFUSED: 'Records abgelehnt',
       BACKUP_OVERDUE: 'Backup überfällig',
+      RETENTION_UNCLEAR: 'Aufbewahrungsfrist unklar',
       CERTIFICATE_EXPIRING: 'Zertifikat läuft ab',
     },
     labels: {

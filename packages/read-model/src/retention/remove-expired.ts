@@ -1,4 +1,5 @@
 /** Removes the history whose retention has passed. The steps are short, so that records can be written between them. */
+import { retentionByProcess } from '@grevy/api/process-retention';
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { CHANGED_KINDS } from '../change-feed/changed-keys.js';
 import { retentionHold, type RetentionHold } from '../change-feed/retention-hold.js';
@@ -14,7 +15,7 @@ import { removeInstance } from './remove-instances.js';
 /** How long history is kept after its end, in milliseconds. Null means for ever. */
 export interface Retention {
   readonly afterEndMs: number | null;
-  /** The retention of the processes that differ from the default, by process id. */
+  /** The retention of the processes that differ from the default, by process id. An id in another spelling only lengthens it. */
   readonly ofProcess: Readonly<Record<string, number | null>>;
   /** The audit log is kept this long, or as long as the history if that is longer. Default: 30 days. */
   readonly auditMs?: number | null;
@@ -75,14 +76,13 @@ function removeExpiredInstances(
      WHERE process = ? AND lastMs < ? AND instance BETWEEN ? AND ? LIMIT ?`,
   );
   const keys = [makeKey(partitionId, 0), makeKey(partitionId, MAX_KEY_COUNTER)];
-  const retentionByProcess = new Map(Object.entries(ofProcess));
+  const retentionOf = retentionByProcess(afterEndMs, Object.entries(ofProcess));
   let removed = 0;
   let audited = 0;
   for (const { id, processId } of tables.statements
     .prepared<Pick<ProcessRow, 'id' | 'processId'>>('SELECT id, processId FROM processes')
     .all()) {
-    const own = retentionByProcess.get(processId);
-    const retentionMs = own === undefined ? afterEndMs : own;
+    const retentionMs = retentionOf(processId);
     if (retentionMs === null) continue;
     const endedBeforeMs = Math.min(nowMs - retentionMs, hold.fromMs);
     for (const { key } of select.all(id, endedBeforeMs, ...keys, hold.position, maxInstances - removed)) {

@@ -1,4 +1,5 @@
 /** Removes the old history of process instances that are still running, if a setting asks for that (ADR 125). */
+import { retentionByProcess } from '@grevy/api/process-retention';
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { retentionHold } from '../change-feed/retention-hold.js';
 import { inheritReferences, releaseTrimmedReferences } from '../entities/document-references/trimming.js';
@@ -64,8 +65,9 @@ export class InstanceTrimming {
       const beforeMs = Math.min(nowMs - retentionMs, heldFromMs);
       return beforeMs - (beforeMs % Math.max(Math.floor(retentionMs / TRIMS_PER_RETENTION), 1));
     };
+    const historyOf = retentionByProcess(afterEndMs, Object.entries(ofProcess));
     const retentionOf = (processId: string) => {
-      const historyMs = Object.hasOwn(ofProcess, processId) ? (ofProcess[processId] ?? null) : afterEndMs;
+      const historyMs = historyOf(processId);
       return historyMs === null ? null : Math.max(whileRunningMs, historyMs);
     };
     const isExpired = ({ processId, endedMs }: CalledInstance) => endedMs < limitOf(retentionOf(processId));

@@ -1,7 +1,7 @@
 /** The backend of a server: a broker, alone or in a cluster, with its documents, backups and refused records. */
 import { type Broker, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
 import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
-import { DEFAULT_RECORD_FORMAT, type RecordFormat } from '@grevy/protocol';
+import { DEFAULT_RECORD_FORMAT } from '@grevy/protocol';
 import { DEFAULT_RETENTION, type LogEnds } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { ConnectorReports } from '@grevy/rest/connector-reports';
@@ -39,6 +39,7 @@ import { BrokerProblems } from '../problems/broker-problems.js';
 import { DiskProblems } from '../problems/disk/disk-problems.js';
 import { DiskUsage } from '../problems/disk/disk-usage.js';
 import { HistoryProblems } from '../problems/history-problems.js';
+import { RetentionProblems } from '../problems/retention-problems.js';
 import { fillReplicaReadModel } from '../read-model/fill-gap.js';
 import { historyOfCluster, historyOfSingleBroker } from '../read-model/history-of-brokers.js';
 import { startReplicaReadModels } from '../read-model/replica-read-models.js';
@@ -139,6 +140,7 @@ export class BrokerBackend implements ServedBackend {
       const erased = { broker, history, dataDirectory, startedMs, cluster: this.#cluster };
       this.#erasure = await startErasure({ ...erased, reservedBytes: this.#neededDiskBytes }, this.options);
     }
+    this.#problems?.checkRetention();
     const state = restServerState(
       this.#reporting(broker),
       this.#cluster?.requests,
@@ -240,6 +242,13 @@ export class BrokerBackend implements ServedBackend {
     const disk = this.#diskProblems(broker, nodeId);
     registerDiskForecastMetric(broker.metrics.registry, disk);
     this.#problems = new BrokerProblems({
+      retention: new RetentionProblems({
+        warnings: this.options.retentionWarnings ?? [],
+        retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
+        readModel: this.#history?.readModel,
+        runtime: SYSTEM_RUNTIME,
+        logger,
+      }),
       broker,
       nodeId,
       backups: this.#backups?.scheduler,
@@ -382,11 +391,11 @@ export class BrokerBackend implements ServedBackend {
   }
 
   #exporters(): readonly ExporterSpec[] {
-    const { exporters = [], recordsFile, recordsFileFormat } = this.options;
+    const { exporters = [], recordsFile } = this.options;
     return this.#refusedRecords.register([
       ...exporters,
       ...(this.#notifications?.exporters ?? []),
-      ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile, recordsFileFormat)]),
+      ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile, this.options)]),
     ]);
   }
 
@@ -429,11 +438,15 @@ export class BrokerBackend implements ServedBackend {
 }
 
 /** `grevy replay` reads the file, and completes jobs with the variables of `JOB COMPLETED`. */
-function recordsExporter(file: string, recordFormat: RecordFormat = DEFAULT_RECORD_FORMAT): ExporterSpec {
+function recordsExporter(
+  file: string,
+  options: Pick<ServerOptions, 'recordsFileFormat' | 'isRecordsFileFormatImplied'>,
+): ExporterSpec {
   return {
     id: 'records',
     module: builtInExporter('jsonl'),
-    recordFormat,
+    recordFormat: options.recordsFileFormat ?? DEFAULT_RECORD_FORMAT,
+    isFormatImplied: options.isRecordsFileFormatImplied === true,
     hasJobVariables: true,
     args: { path: file },
   };

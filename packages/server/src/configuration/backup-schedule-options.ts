@@ -17,9 +17,6 @@ export function backupTiming(configuration: Configuration): BackupTiming {
   const schedule = scheduleOf(SCHEDULE, configuration.value(SETTINGS[SCHEDULE]));
   const cleanupSchedule = scheduleOf(CLEANUP_SCHEDULE, configuration.value(SETTINGS[CLEANUP_SCHEDULE]));
   const windowMs = configuration.value(SETTINGS[WINDOW]);
-  if (windowMs !== undefined && windowMs < MIN_DURATION_MS) {
-    throw new ConfigurationError([`${WINDOW}: expected at least one second, such as P7D or 12h.`]);
-  }
   const includesManual = configuration.value(SETTINGS['zeebe.broker.data.backup.retention.includeManual']);
   return {
     ...(schedule && { schedule }),

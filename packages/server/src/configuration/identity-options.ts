@@ -37,7 +37,8 @@ export function identityDataSettings(
     idPattern: idPatternOf(configuration),
     allowsRemoteSetup: configuration.value(SETTINGS['grevy.security.allowRemoteSetup']),
     minPasswordLength: configuration.value(SETTINGS['grevy.security.minPasswordLength']),
-    peopleRetentionMs: configuration.value(SETTINGS['grevy.security.people.retention']),
+    peopleRetentionMs:
+      configuration.value(SETTINGS['grevy.security.people.retention']) ?? Number.MAX_SAFE_INTEGER,
     trustsUnverifiedEmail: configuration.value(SETTINGS['grevy.security.people.trustUnverifiedEmail']),
   };
   const problems = problemsOfInitialData(settings);

@@ -24,7 +24,7 @@ import {
 import type { ServerSources } from './configuration-file.js';
 import { chooseDataDirectory } from './data-directory.js';
 import { documentOptions, sharedDirectoryNotices } from './document-options.js';
-import { exporterNotices, exporterSpecs } from './exporter-specs.js';
+import { exporterNotices, exporterSpecs, isRecordFormatImplied } from './exporter-specs.js';
 import { authenticationNotices, gatewayOptions } from './gateway-options.js';
 import { signInNotices } from './sign-in-options.js';
 import { unknownGroupNotices } from './unknown-groups.js';
@@ -35,7 +35,7 @@ import { logSettings } from './log-options.js';
 import { notificationOptions } from './notification-options.js';
 import { postgresqlOptions } from './postgresql-options.js';
 import { restOptions } from './rest-options.js';
-import { readModelOptions } from './read-model-options.js';
+import { readModelOptions, retentionWarnings } from './read-model-options.js';
 import { withTracing } from './tracing-options.js';
 
 export interface LoadedConfiguration {
@@ -76,6 +76,7 @@ export function loadConfiguration(sources: ServerSources): LoadedConfiguration {
       ...unknownLeafNotices(configuration),
       ...configuredGlobalListeners(configuration).notices,
       ...jobDurationNotices(configuration),
+      ...retentionWarnings(configuration),
       ...(isAlone ? [] : sharedDirectoryNotices(documentOptions(configuration))),
       ...zoneNotices(sources.environment?.['TZ']),
     ],
@@ -144,12 +145,14 @@ function serverOptions(
     brokerVersion: REPORTED_VERSIONS[configuration.value(SETTINGS['grevy.compatibility'])],
     partitionCount: configuration.value(SETTINGS['zeebe.broker.cluster.partitionsCount']),
     recordsFileFormat: configuration.value(SETTINGS['grevy.exporting.recordFormat']),
+    isRecordsFileFormatImplied: isRecordFormatImplied(configuration),
     exporters: exporterSpecs(configuration),
     broker: brokerOptions(configuration),
     cluster: clusterOptions(configuration),
     gateway: gatewayOptions(configuration),
     rest: restOptions(configuration, isContainer),
     readModel: readModelOptions(configuration),
+    retentionWarnings: retentionWarnings(configuration),
     postgresql: postgresqlOptions(configuration),
     documents: documentOptions(configuration),
     backups: backupOptions(configuration),

@@ -8,6 +8,7 @@ import type { BackupScheduler } from '../backup/backup-scheduler.js';
 import type { ServedCertificates } from '../served-certificates.js';
 import type { DiskProblems } from './disk/disk-problems.js';
 import type { HistoryProblems } from './history-problems.js';
+import type { RetentionProblems } from './retention-problems.js';
 
 const MINUTE_MS = 60_000;
 const SHED_MS = MINUTE_MS;
@@ -25,6 +26,7 @@ interface BrokerProblemsOptions {
   readonly certificates: Pick<ServedCertificates, 'list'>;
   readonly history: HistoryProblems | undefined;
   readonly disk: DiskProblems | undefined;
+  readonly retention: RetentionProblems | undefined;
   readonly runtime: Runtime;
 }
 
@@ -38,15 +40,21 @@ export class BrokerProblems {
   }
 
   async list(): Promise<readonly ServerProblem[]> {
-    const { nodeId, certificates, history, disk, runtime } = this.options;
+    const { nodeId, certificates, history, disk, retention, runtime } = this.options;
     return [
       ...this.#processingProblems(),
       ...(history?.list() ?? []),
       ...this.#exporterProblems(),
       ...(disk?.list() ?? []),
       ...this.#backupProblems(),
+      ...((await retention?.list()) ?? []),
       ...(await certificateProblems(certificates, `broker ${nodeId}`, runtime.now())),
     ];
+  }
+
+  /** Logs the entries of the retention that have newly missed their process. */
+  checkRetention(): void {
+    void this.options.retention?.check();
   }
 
   close(): void {
@@ -120,6 +128,7 @@ export class BrokerProblems {
     return this.options.runtime.after(MINUTE_MS, () => {
       this.options.history?.check();
       void this.options.disk?.check();
+      this.checkRetention();
       this.#idleMinutes = new Map(
         this.#exportersBehind().map(({ place }) => [place, (this.#idleMinutes.get(place) ?? 0) + 1]),
       );

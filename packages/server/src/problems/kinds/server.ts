@@ -8,6 +8,7 @@ const TRANSIENT: readonly ServerProblemReason[] = [
   'EXPORTING_PAUSED',
   'OVERLOADED',
   'HISTORY_UNAVAILABLE',
+  'RETENTION_UNCLEAR',
 ];
 
 export const SERVER: ProblemCheck = {

@@ -1,0 +1,85 @@
+/** The settings of retention that do not do what they seem to say. */
+import { looseProcessId, retentionByProcess } from '@grevy/api/process-retention';
+import type { BrokerLogger } from '@grevy/broker';
+import { FULL_ACCESS, type Runtime } from '@grevy/protocol';
+import { pagesOf, type ReadModel, type Retention } from '@grevy/read-model';
+import type { ServerProblem } from '@grevy/rest';
+import { sleep } from '@grevy/runtime';
+import { RETENTION_CHECK_WAIT_MS } from '../limits.js';
+
+interface RetentionProblemsOptions {
+  /** What reading the configuration has found, and has logged. */
+  readonly warnings: readonly string[];
+  readonly retention: Retention;
+  readonly readModel: ReadModel | undefined;
+  readonly runtime: Runtime;
+  readonly logger: Pick<BrokerLogger, 'warn'>;
+}
+
+const SETTING = 'grevy.readModel.retentionOfProcess';
+
+export class RetentionProblems {
+  /** Undefined until the processes have been read. */
+  #mismatches: readonly string[] | undefined;
+  #checking: Promise<void> | undefined;
+
+  constructor(private readonly options: RetentionProblemsOptions) {}
+
+  /** A deployment may have ended a mismatch, but a broker's report must not wait long for a query. */
+  async list(): Promise<readonly ServerProblem[]> {
+    if (this.#mismatches?.length !== 0) {
+      const checked = new AbortController();
+      await Promise.race([
+        this.check(),
+        sleep(this.options.runtime, RETENTION_CHECK_WAIT_MS, checked.signal),
+      ]);
+      checked.abort();
+    }
+    return [...this.options.warnings, ...(this.#mismatches ?? [])].map((message) => ({
+      reason: 'RETENTION_UNCLEAR',
+      subject: message.split(' ', 1).join(),
+      message,
+    }));
+  }
+
+  /** Never rejects. A history that cannot be read is a problem of its own, and the last findings stay. */
+  check(): Promise<void> {
+    return (this.#checking ??= this.#compare()
+      .catch(() => undefined)
+      .finally(() => (this.#checking = undefined)));
+  }
+
+  async #compare(): Promise<void> {
+    const { retention, readModel, logger } = this.options;
+    const hasEntries = readModel !== undefined && Object.keys(retention.ofProcess).length > 0;
+    const found = hasEntries ? mismatchesOf(retention, await processIdsOf(readModel)) : [];
+    for (const message of found) if (this.#mismatches?.includes(message) !== true) logger.warn({}, message);
+    this.#mismatches = found;
+  }
+}
+
+async function processIdsOf(readModel: ReadModel): Promise<ReadonlySet<string>> {
+  const ids = new Set<string>();
+  const comparison = { operator: '$eq', value: true } as const;
+  const latest = { kind: 'field', field: 'isLatestVersion', comparison } as const;
+  for await (const rows of pagesOf(readModel, 'process-definitions', latest, FULL_ACCESS))
+    for (const { processDefinitionId } of rows) ids.add(processDefinitionId);
+  return ids;
+}
+
+function mismatchesOf({ afterEndMs, ofProcess }: Retention, processIds: ReadonlySet<string>): string[] {
+  const entries = Object.entries(ofProcess);
+  const retentionOf = retentionByProcess(afterEndMs, entries);
+  const byLooseId = new Map([...processIds].map((id) => [looseProcessId(id), id]));
+  return entries.flatMap(([name, retentionMs]) => {
+    if (processIds.has(name)) return [];
+    const near = byLooseId.get(looseProcessId(name));
+    if (near === undefined)
+      return `${SETTING}.${name} matches no deployed process. Correct the ID, or remove the entry.`;
+    const effect =
+      retentionOf(near) === retentionMs
+        ? 'It applies only as long as it shortens nothing'
+        : 'It is not applied, because it would delete history sooner';
+    return `${SETTING}.${name} differs in spelling from the process ${near}. ${effect}. Write ${SETTING}.${near} in the settings file instead.`;
+  });
+}
