@@ -118,8 +118,10 @@ export class ExporterLoop {
       basePosition: _ofLists,
       jobsBasePosition: _ofJobs,
       recordFormat: _former,
+      unresolvedRecords: _restored,
       ...effective
     } = this.progress.effective;
+    const { unresolvedRecords } = this.progress;
     const { storedFormat: recordFormat } = this.#options;
     const basePosition = this.#lists?.baseNeededAfter(effective.position);
     const jobsBasePosition = this.#jobs?.baseNeededAfter(effective.position);
@@ -127,6 +129,7 @@ export class ExporterLoop {
       ...effective,
       ...(basePosition !== undefined && { basePosition }),
       ...(jobsBasePosition !== undefined && { jobsBasePosition }),
+      ...(unresolvedRecords > 0 && { unresolvedRecords }),
       ...(recordFormat !== undefined && { recordFormat }),
     };
   }
@@ -145,6 +148,7 @@ export class ExporterLoop {
       basePosition: oldestBaseOf(progress.stored),
       blocked: this.#blocked ?? this.#reported,
       refusedRecords: this.#refusedRecords,
+      unresolvedRecords: progress.unresolvedRecords,
       failure: this.#failure,
       // The log may be compacted only once it is stored that the exporter was disabled.
       isGivenUp: progress.stored.isGivenUp === true,
@@ -198,6 +202,7 @@ export class ExporterLoop {
 
   countRefused(count: number): void {
     this.#refusedRecords += count;
+    this.progress.countUnresolved(count);
   }
 
   /** Stops this exporter until the partition is opened again. */

@@ -22,6 +22,8 @@ export interface StoredPosition {
   readonly jobsBasePosition?: number;
   /** The exporter was disabled because of its lag, so the log may lack the records after its position. */
   readonly isGivenUp?: true;
+  /** The refused records that nobody has retried or discarded. Their files are on one disk only, whereas positions are replicated. */
+  readonly unresolvedRecords?: number;
   /** The format in which the exporter has got its records. Releases before 1.5 neither store nor keep it. */
   readonly recordFormat?: RecordFormat;
 }
@@ -122,6 +124,9 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
       : {}),
     ...('jobsBasePosition' in entry && isPosition(entry.jobsBasePosition)
       ? { jobsBasePosition: entry.jobsBasePosition }
+      : {}),
+    ...('unresolvedRecords' in entry && isPosition(entry.unresolvedRecords)
+      ? { unresolvedRecords: entry.unresolvedRecords }
       : {}),
     ...('isGivenUp' in entry && entry.isGivenUp === true ? { isGivenUp: true } : {}),
     ...(recordFormat === undefined ? {} : { recordFormat }),
