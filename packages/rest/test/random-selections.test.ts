@@ -175,6 +175,7 @@ it.each([
   ['v', '["vip","new"]', '!=["vip"]', true],
   ['v', '{"a":1}', '!=null', true],
   ['v', '1', '!="1"', true],
+  ['v', '"C:\\\\in"', '=C:\\*', true],
   ['v.a', '{"a":"open"}', '!="paid","open"', false],
   ['v.a', '{"a":{"b":1}}', '!=null', true],
   ['v.typo', '[{"a":1}]', '!=1', false],

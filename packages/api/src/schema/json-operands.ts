@@ -32,7 +32,7 @@ export function jsonPattern(pattern: string): string {
 }
 
 function mayMatchJson(pattern: string): boolean {
-  const hasDelimiters = /^(?:[*?]|\\?["[{])/.test(pattern) && /(?:["\]}]|(?<!\\)[*?])$/.test(pattern);
+  const hasDelimiters = /^(?:[*?]|\\?["[{])/.test(pattern) && /["\]}*?]$/.test(pattern);
   const mayBeNumber = /[*?]/.test(pattern) && /^(?!E)[\d.E*?-]+$/.test(pattern) && !/[\d.]-/.test(pattern);
   return (
     hasDelimiters ||
