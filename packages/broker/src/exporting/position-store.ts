@@ -6,6 +6,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import { systemErrorCode } from '@grevy/log';
+import { parseRecordFormat, type RecordFormat } from '@grevy/protocol';
 import { writeFileAtomically } from '../data-directory/atomic-file.js';
 import { failsChecksum, withChecksum } from '../data-directory/json-checksum.js';
 
@@ -23,6 +24,8 @@ export interface StoredPosition {
   readonly isGivenUp?: true;
   /** The refused records that nobody has retried or discarded. Their files are on one disk only, whereas positions are replicated. */
   readonly unresolvedRecords?: number;
+  /** The format in which the exporter has got its records. Releases before 1.5 neither store nor keep it. */
+  readonly recordFormat?: RecordFormat;
 }
 
 /** The oldest record up to its position that an exporter still needs. */
@@ -111,6 +114,7 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
   const delivered: unknown = 'deliveredPosition' in entry ? entry.deliveredPosition : undefined;
   if (!isPosition(position) || (delivered !== undefined && !isPosition(delivered))) throw unreadable(path);
   if (metadata !== undefined && typeof metadata !== 'string') throw unreadable(path);
+  const recordFormat = 'recordFormat' in entry ? parseRecordFormat(entry.recordFormat) : undefined;
   return {
     position,
     metadata: metadata === undefined ? undefined : Buffer.from(metadata, 'base64'),
@@ -125,6 +129,7 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
       ? { unresolvedRecords: entry.unresolvedRecords }
       : {}),
     ...('isGivenUp' in entry && entry.isGivenUp === true ? { isGivenUp: true } : {}),
+    ...(recordFormat === undefined ? {} : { recordFormat }),
   };
 }
 
