@@ -81,3 +81,47 @@ it.each([
     expect(skipped.of({ variables: ['x'], tokens })).toEqual([]);
   },
 );
+
+/** `x` comes from the start event, and is read in the main flow and in three event sub-processes. */
+const WITH_EVENT_SUB_PROCESSES = (interrupts: boolean) => `process p
+  s: startEvent out.x="=1"
+  wait: serviceTask type=t
+  read: serviceTask type=t in.y="=x"
+  join: parallelGateway
+  f1: s -> wait
+  f2: wait -> join
+  direct: s -> join
+  f3: join -> read
+  withdrawal: subProcess triggeredByEvent=true {
+    withdrawn: startEvent signal=withdrawn interrupting=${interrupts}
+    first: serviceTask type=t in.y="=x"
+    second: serviceTask type=t
+    f4: withdrawn -> first
+    f5: first -> second
+  }
+  reminder: subProcess triggeredByEvent=true {
+    due: startEvent signal=due interrupting=false
+    remind: serviceTask type=t in.y="=x"
+    f6: due -> remind
+  }`;
+
+it.each([
+  [true, 'withdrawal second', false],
+  [true, 'withdrawal second direct', false],
+  [true, 'withdrawal withdrawn', true],
+  [true, 'withdrawal second wait', true],
+  [true, 'wait', true],
+  [false, 'withdrawal second', true],
+])(
+  'if the event sub-process interrupts (%s), tokens at "%s" miss the variable: %s',
+  (interrupts, places, isMissing) => {
+    const bytes = new TextEncoder().encode(modelToXml(WITH_EVENT_SUB_PROCESSES(interrupts)));
+    const { processes } = readDeployedBpmn({ name: 'p', bytes });
+    const models = readModelData([{ file: 'p', kind: 'bpmn', xml: parseXml(bytes).document, processes }]);
+    const tokens = places.split(' ').map((elementId) => ({ elementId, locals: [] }));
+
+    expect(new SkippedWrites(processes[0], models).of({ variables: [], tokens })).toHaveLength(
+      isMissing ? 1 : 0,
+    );
+  },
+);

@@ -1,5 +1,5 @@
 /** What an instance has passed, what it can still reach, and which variables it will have there. */
-import type { ProcessElement } from '../../model/elements.js';
+import type { EventSubProcess, ExecutableProcess, ProcessElement } from '../../model/elements.js';
 import type { Point } from '../control-flow.js';
 import type { ElementData } from '../element-data.js';
 import type { Exchange } from '../exchanges.js';
@@ -15,6 +15,7 @@ export class Outlook {
   readonly #passed: ReadonlySet<Point>;
   /** The last point that each token has passed. */
   readonly #positions: readonly { readonly last: Point; readonly locals: Token['locals'] }[];
+  readonly #interrupted: ReadonlySet<ProcessElement>;
 
   /** @param hasNewLinks the forms and called processes are newer than those of the tasks and calls that are open */
   constructor(
@@ -23,6 +24,7 @@ export class Outlook {
     private readonly hasNewLinks = false,
   ) {
     const { flow, process } = version;
+    this.#interrupted = interruptedScopes(process, state.tokens);
     this.#positions = [
       ...state.tokens.flatMap((token) =>
         this.#lastPointOf(token).map((last) => ({ last, locals: token.locals })),
@@ -31,7 +33,10 @@ export class Outlook {
     ];
     const current = this.#positions.map(({ last }) => last);
     this.#passed = closureOf(current, earlierPoints);
-    this.ahead = closureOf(current.flatMap(pendingPoints), (point) => this.#laterPoints(point));
+    this.ahead = closureOf(
+      current.flatMap((point) => this.#pendingPoints(point)),
+      (point) => this.#laterPoints(point),
+    );
   }
 
   /** Whether the instance waits for a job, a message or a signal, or may do so later. */
@@ -94,7 +99,9 @@ export class Outlook {
       ({ last, locals }) =>
         !locals.some(isVisible) &&
         ((input !== undefined && last === point) ||
-          closureOf(unwritten(pendingPoints(last)), (each) => unwritten(this.#laterPoints(each))).has(point)),
+          closureOf(unwritten(this.#pendingPoints(last)), (each) => unwritten(this.#laterPoints(each))).has(
+            point,
+          )),
     );
   }
 
@@ -138,7 +145,12 @@ export class Outlook {
   #lastPointOf({ elementId, isMultiInstanceBody, isRepeated }: Token): readonly Point[] {
     const { process, flow } = this.version;
     const element = process.elementsById.get(elementId);
-    if (element === undefined) return [];
+    // A token that waits at a join stays there when its scope is interrupted.
+    if (
+      element === undefined ||
+      (element.elementType === 'SEQUENCE_FLOW' && this.#interrupted.has(element.flowScope))
+    )
+      return [];
     const isAtEntry = isMultiInstanceBody || element.elementType === 'SEQUENCE_FLOW';
     const point = flow
       .controlFlowOf(process)
@@ -177,12 +189,39 @@ export class Outlook {
       ...(stage === 'active' ? this.version.calledPoint(element, 'entry') : []),
     ];
   }
+
+  /**
+   * An active sub-process has passed its start event, and the tokens inside it say what is still to come there.
+   * No event sub-process starts in a scope that one of them has interrupted.
+   */
+  #pendingPoints({ successors }: Point): readonly Point[] {
+    return successors.filter(
+      ({ element, stage }) =>
+        stage !== 'entry' ||
+        (element.elementType === 'EVENT_SUB_PROCESS'
+          ? !this.#interrupted.has(element.flowScope)
+          : element.elementType !== 'START_EVENT'),
+    );
+  }
 }
 
-/** An active sub-process has passed its start event, and the tokens inside it say what is still to come there. */
-function pendingPoints({ successors }: Point): readonly Point[] {
-  return successors.filter(
-    ({ element, stage }) => element.elementType !== 'START_EVENT' || stage !== 'entry',
+/** A token beside the event sub-process belongs to another instance of the scope, or has been moved there, and so goes on. */
+function interruptedScopes(
+  process: ExecutableProcess,
+  tokens: readonly Token[],
+): ReadonlySet<ProcessElement> {
+  const active = tokens.flatMap(({ elementId }) => process.elementsById.get(elementId) ?? []);
+  const isAlone = (element: EventSubProcess) =>
+    active.every(
+      (other) =>
+        other === element || other.flowScope !== element.flowScope || other.elementType === 'SEQUENCE_FLOW',
+    );
+  return new Set(
+    active.flatMap((element) =>
+      element.elementType === 'EVENT_SUB_PROCESS' && element.startEvent.interrupting && isAlone(element)
+        ? element.flowScope
+        : [],
+    ),
   );
 }
 
