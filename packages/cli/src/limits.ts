@@ -142,3 +142,6 @@ export const CASES_PER_ERASURE = 100;
 
 /** After this time, a deployment starts no further request for its warnings about running instances. */
 export const RELEASE_WARNINGS_TIMEOUT_MS = 10_000;
+
+/** So many instances are asked at once whether they have a variable. */
+export const INSTANCES_PER_VARIABLE_SEARCH = 500;

@@ -116,7 +116,7 @@ describe('grevy migrate', () => {
   const MIGRATION = 'POST /grevy/process-instances/1/migration';
   const DRY_RUN = 'POST /grevy/process-instances/migration-dry-run';
   const PLAN = { targetProcessDefinitionKey: '13', mappingInstructions: [] };
-  const CHECKED = { checked: 1, migratable: 1, rejections: [] };
+  const CHECKED = { checked: 1, migratable: 1, rejections: [], partlyComparedInstances: 0 };
   const GROUP = { count: 1, processInstanceKeys: ['1'] };
   const change = (elementId: string, property?: string) => ({
     ...GROUP,
@@ -160,6 +160,7 @@ describe('grevy migrate', () => {
       { $neq: '13' },
     ],
     ['--resubscribe a,b --resubscribe c', { resubscribeElementIds: ['a', 'b', 'c'] }, undefined],
+    ['--update-task a,b', { updateTaskElementIds: ['a', 'b'] }, undefined],
     ['--recreate-job a --recreate-job b', { recreateJobElementIds: ['a', 'b'] }, undefined],
   ])(
     'sends %s, also for instances of the target if that changes them',
@@ -197,9 +198,10 @@ describe('grevy migrate', () => {
     const changedEvents = [change('paid', 'CORRELATION_KEY')];
     const routes = { [DRY_RUN]: { ...CHECKED, changedEvents }, [MIGRATION]: { changedEvents } };
     const warning = [
-      'Some events go on waiting',
+      'Some elements have started',
       "1, such as 1: 'paid' keeps",
-      'To use a new correlation key',
+      'grevy move KEY paid paid',
+      'repeats all of its work',
     ].map(containing);
     const result = await migrate('process:order', routes);
     expect(questions[0].split('\n')).toEqual([
@@ -214,7 +216,37 @@ describe('grevy migrate', () => {
       changed: 1,
       failed: [],
       changedEvents,
+      keptProperties: [{ ...changedEvents[0], name: '', remedy: 'RESTART', remedyElementId: 'paid' }],
     });
+  });
+
+  const LACKING = { [DRY_RUN]: { ...CHECKED, missingVariables: [{ ...GROUP, name: 'fee' }] } };
+
+  it.each([
+    ['1', LACKING, 1],
+    ['1', {}, 0],
+    ['1 --yes', LACKING, 0],
+  ])('asks on a terminal for "%s" only about conflicts', async (words, routes, count) => {
+    const questions = onTerminal();
+    await migrate(words, routes);
+    expect(questions).toEqual(Array(count).fill(containing("'fee' is missing")));
+  });
+
+  it.each([
+    ["'fee' is missing", LACKING],
+    ['were not checked', { [DRY_RUN]: rejected(503, 'Busy') }],
+    ['were not compared', { [DRY_RUN]: { checked: 1, migratable: 1, rejections: [] } }],
+  ])('migrates and prints "%s", or refuses with --strict', async (text, routes) => {
+    for (const words of ['1', 'process:order --yes']) {
+      const [plain, strict] = [await migrate(words, routes), await migrate(`${words} --strict`, routes)];
+      expect([plain.exitCode, plain.stdout]).toEqual([0, containing(text)]);
+      expect([strict.exitCode === 0, bodiesOf(strict, MIGRATION)]).toEqual([false, []]);
+    }
+  });
+
+  it('fails with --strict if the migration keeps more than its dry run', async () => {
+    expect((await migrate('1 --strict')).exitCode).toBe(0);
+    expect((await migrate('1 --strict', { [MIGRATION]: { changedJobs: [change('pay')] } })).exitCode).toBe(1);
   });
 
   it('adds up the parts of a dry run', async () => {
@@ -242,16 +274,11 @@ describe('grevy migrate', () => {
       [
         'This would migrate 998 of 1,000 process instances to version 3 of order.',
         ...['2 process instances would not move:', '2, such as 1: Unmapped'],
-        ...[
-          'Some events',
-          "'late' keeps",
-          "'paid' keeps",
-          '--resubscribe late',
-          'starts again',
-          'new correlation',
-        ],
+        ...['Some events', "'late' keeps", '--resubscribe late', 'starts again'],
         ...['Some jobs', "'pay' keeps", '--recreate-job pay', 'The old job is canceled'],
+        ...['Some elements', "'paid' keeps", 'grevy move', 'repeats all'],
         ...['lack variables', "'fee' is missing", 'read as null', '6 process instances were not checked'],
+        'were not compared in 998 process instances',
       ].map(containing),
     );
   });

@@ -289,3 +289,100 @@ it('serves the embedded form of the target', async () => {
   const [{ userTaskKey }] = (await post('/user-tasks/search', { filter: { processInstanceKey } })).items;
   expect(await get(`/user-tasks/${userTaskKey}/form`)).toMatchObject({ formId: 'two', version: 2 });
 });
+
+const grevy = (...words: string[]) =>
+  run('grevy', words, { env: { ZEEBE_REST_ADDRESS: `http://${server.restAddress}` } });
+
+/** Starts an instance for each of the variables, and deploys the target. */
+async function between(source: string, target: string, ...variables: object[]): Promise<string[]> {
+  const [, processDefinitionId] = /process (\S+)/.exec(source);
+  await deployed(server, modelToXml(source));
+  const keys = [];
+  for (const each of variables)
+    keys.push(
+      (await post('/process-instances', { processDefinitionId, variables: each })).processInstanceKey,
+    );
+  await deployed(server, modelToXml(target));
+  return keys;
+}
+
+it('names the headers and inputs that a job keeps, with a command that works although the process ID has changed', async () => {
+  const paying = (id: string, result: string) => `process ${id}
+    start: startEvent
+    pay: serviceTask type=payout header.resultVariable=${result} in.body.iban="=${result}"
+    f: start -> pay`;
+  await between(paying('wage', 'old'), paying('salary', 'new'), { old: 'DE1', new: 'DE2' });
+
+  const { stdout } = await migrate('wage', '--to', 'salary', '--yes');
+
+  expect(stdout).toContain("'pay' keeps the header 'resultVariable' as 'old'; the target has 'new'.");
+  expect(stdout).toContain("'pay' keeps the input 'body' as '={iban:old}'; the target has '={iban:new}'.");
+  const [, command, option] = /run "grevy (.*)" with (.*)/.exec(stdout);
+  expect((await grevy(...`${command} ${option} --yes --strict`.split(' '))).exitCode).toBe(0);
+  expect(
+    (await post('/jobs/activation', { type: 'payout', timeout: 60_000, maxJobsToActivate: 5 })).jobs,
+  ).toMatchObject([{ customHeaders: { resultVariable: 'new' }, variables: { body: { iban: 'DE2' } } }]);
+});
+
+it.each([
+  ['native', 'native=true', '--update-task'],
+  ['legacy', '', '--recreate-job'],
+])('names the people that a %s task keeps, and offers it to the new ones', async (id, attribute, option) => {
+  const approving = (group: string) =>
+    `process ${id}\n start: startEvent\n approve: userTask ${attribute} candidateGroups=${group}\n f: start -> approve`;
+  const [processInstanceKey] = await between(approving('sales'), approving('finance'), {});
+
+  for (const flag of ['--dry-run', '--yes']) {
+    const { stdout } = await migrate(id, flag);
+    expect(stdout).toMatch(/'approve' keeps the candidate groups .*sales.*; the target has .*finance/);
+    expect(stdout).toContain(`run the command with ${option} approve`);
+  }
+  await migrate(id, '--yes', option, 'approve');
+
+  expect(
+    (await post('/user-tasks/search', { filter: { processInstanceKey, state: 'CREATED' } })).items,
+  ).toMatchObject([{ candidateGroups: ['finance'] }]);
+});
+
+it('refuses a missing variable with --strict, and names the command that sets it', async () => {
+  const claim = (first: string, input: string) => `process claim
+    start: startEvent
+    ${first}
+    wait: serviceTask type=wait
+    pay: serviceTask type=pay ${input}
+    f1: start -> first
+    f2: first -> wait
+    f3: wait -> pay
+    withdrawal: subProcess triggeredByEvent=true {
+      withdrawn: startEvent onMessage=withdrawn correlationKey="=id"
+      undo: serviceTask type=undo
+      f4: withdrawn -> undo
+    }`;
+  const keys = await between(
+    claim('first: task', ''),
+    claim('first: scriptTask script="=true" result=isChecked', 'in.ok="=isChecked"'),
+    { id: 'lacks' },
+    { id: 'has', isChecked: true },
+    { id: 'withdrawn' },
+  );
+  await post('/messages/correlation', { name: 'withdrawn', correlationKey: 'withdrawn' });
+
+  const refused = await migrate('claim', '--yes', '--strict');
+
+  expect(refused).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringContaining(`1, such as ${keys[0]}: 'isChecked' is missing`),
+  });
+  expect(await versionsOf('claim')).toEqual([1, 1, 1]);
+  const [, command, json] = /run: grevy (.*) '(.*)'/.exec(refused.stdout);
+  expect((await grevy(...command.split(' '), json.replace('VALUE', 'false'), '--yes')).stdout).toBe(
+    "Updated 2 process instances with 'isChecked'.\n",
+  );
+  const { items } = await post('/variables/search', { filter: { name: 'isChecked' } });
+  expect(keys.map((key) => items.find(({ scopeKey }) => scopeKey === key).value)).toEqual([
+    'false',
+    'true',
+    'false',
+  ]);
+  expect(await migrate('claim', '--yes', '--strict')).toMatchObject({ exitCode: 0 });
+});

@@ -341,3 +341,6 @@ export const MAX_VISITED_CORRECTION_SCOPES = 20_000;
 
 /** A correction refreshes such steps only up to this share of a batch, so that they never make it too large. */
 export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;
+
+/** A migration reports so many kept properties, and so many characters of each text, so that its response fits into a batch. */
+export const KEPT_PROPERTY_REPORT = { properties: 500, characters: 160 } as const;

@@ -46,7 +46,7 @@ it.each([
   expect(types()).toEqual([]);
 });
 
-it('keeps the local variables, closes the incident, and takes retries and headers from the target', () => {
+it('keeps the local variables, closes the incident, and takes retries, headers and inputs from the target', () => {
   const { scene, partition, migrate } = sceneOf(
     'serviceTask type=old in.x="=1"',
     'serviceTask type=new in.x="=2" retries=7 header.a=b',
@@ -72,7 +72,7 @@ it('keeps the local variables, closes the incident, and takes retries and header
   ]);
   expect(
     ['x', 'progress'].map((name) => partition.state.localVariable(elementInstanceKey, name).value),
-  ).toEqual(['1', '5']);
+  ).toEqual(['2', '5']);
   expect(partition.state.incidents.size).toBe(0);
   expect(partition.send('JOB', 'COMPLETE', oldKey, {}).reason).toMatch(/no such job/);
 });

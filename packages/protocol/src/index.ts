@@ -221,7 +221,13 @@ export type * from './values/process-event.js';
 export type * from './values/process-instance-batch.js';
 export type * from './values/process-instance-creation.js';
 export type * from './values/process-instance-migration.js';
-export { CHANGED_EVENT_PROPERTIES, formerProcess } from './values/process-instance-migration.js';
+export {
+  CHANGED_EVENT_PROPERTIES,
+  formerProcess,
+  KEPT_PROPERTIES,
+  keptDeclaration,
+  MIGRATION_REMEDIES,
+} from './values/process-instance-migration.js';
 export type * from './values/process-instance-modification.js';
 export type * from './values/process-instance-result.js';
 export type * from './values/process-instance.js';
@@ -238,6 +244,7 @@ export {
   epochMsOfTaskDate,
   givenAttributes,
   GROUP_ASSIGNMENT_ACTION,
+  MIGRATION_ACTION,
   RESOLVE_GROUP_NAMES_ACTION,
   USER_TASK_ATTRIBUTES,
   USER_TASK_PRIORITY,

@@ -1,5 +1,5 @@
 /** A migration in which the engine maps the elements with equal ids, and its dry run. */
-import { CHANGED_EVENT_PROPERTIES } from '@grevy/protocol';
+import { CHANGED_EVENT_PROPERTIES, KEPT_PROPERTIES, MIGRATION_REMEDIES } from '@grevy/protocol';
 import { processInstanceResource } from '../resources/process-instances.js';
 import { listOf, object } from '../schema/composites.js';
 import { targets } from '../schema/filter.js';
@@ -17,10 +17,12 @@ const planFields = {
   ),
   /** Catch events of the target that are to wait for what the target says, although they are mapped. */
   resubscribeElementIds: optional(listOf(text), []),
-  /** Elements of the target whose jobs are created anew if their type has changed. */
+  /** Elements of the target whose jobs are created anew if anything about them differs. */
   recreateJobElementIds: optional(listOf(text)),
   /** User tasks of the target whose open tasks get the target's form. */
   replaceFormElementIds: optional(listOf(text), []),
+  /** Native user tasks of the target whose open tasks get the properties that the target has changed. */
+  updateTaskElementIds: optional(listOf(text), []),
 };
 
 export const automaticMigration = object(planFields);
@@ -52,6 +54,21 @@ const changedEvent = object({
 /** The instances in which a job keeps another type than the target gives it. */
 const changedJob = object({ elementId: text, kept: text, target: text, ...instanceFields });
 
+/** The instances in which an element or an event keeps something that the target declares otherwise. */
+const keptProperty = object({
+  /** In the target. */
+  elementId: text,
+  property: choice(...KEPT_PROPERTIES),
+  /** Of a header, an input or another property of which an element has several. */
+  name: text,
+  /** Empty if the model lacks the property, and `…` if the text is withheld. */
+  kept: text,
+  target: text,
+  remedy: choice(...MIGRATION_REMEDIES),
+  remedyElementId: text,
+  ...instanceFields,
+});
+
 /** The instances that lack a variable which the target reads ahead of them, but writes only in steps that they have passed. */
 const missingVariable = object({
   name: text,
@@ -74,11 +91,18 @@ const keptModel = object({
   ...instanceFields,
 });
 
-const reportFields = { changedEvents: listOf(changedEvent), changedJobs: listOf(changedJob) };
+const reportFields = {
+  keptProperties: listOf(keptProperty),
+  /** During a rolling upgrade, only events and job types are compared. */
+  partlyComparedInstances: integer,
+  /** These two lists are the part of `keptProperties` that earlier releases have reported. */
+  changedEvents: listOf(changedEvent),
+  changedJobs: listOf(changedJob),
+};
 
 export const migrationResult = object(reportFields);
 
-/** The changed events and jobs are those of a dry run of the first instances. */
+/** The kept properties are those of a dry run of the first instances. */
 export const batchMigrationResult = object({
   ...batchOperationCreatedFields,
   ...reportFields,
@@ -101,6 +125,7 @@ export const migrationDryRun = object({
 export type MigrationRejection = Result<typeof migrationRejection>;
 export type ChangedEvent = Result<typeof changedEvent>;
 export type ChangedJob = Result<typeof changedJob>;
+export type KeptProperty = Result<typeof keptProperty>;
 export type MigrationResult = Result<typeof migrationResult>;
 export type MigrationDryRun = Result<typeof migrationDryRun>;
 export type MissingVariable = Result<typeof missingVariable>;
@@ -123,9 +148,38 @@ export function groupedByChange(results: readonly Partial<MigrationResult>[]): M
   const jobs = results.flatMap(({ changedJobs = [] }) => changedJobs);
   const likenessOf = ({ elementId, kept, target }: ChangedJob) => JSON.stringify([elementId, kept, target]);
   return {
+    keptProperties: grouped(results.flatMap(keptPropertiesOf), (each) =>
+      [each.property, each.name, each.remedy, each.remedyElementId, likenessOf(each)].join(),
+    ),
+    partlyComparedInstances: results.reduce((sum, each) => sum + (each.partlyComparedInstances ?? 0), 0),
     changedEvents: grouped(events, (event) => event.property + likenessOf(event)),
     changedJobs: grouped(jobs, likenessOf),
   };
+}
+
+/** A server of 1.4 reports only events and job types, and does not name the element that a new correlation key has to restart. */
+function keptPropertiesOf({
+  keptProperties,
+  changedEvents = [],
+  changedJobs = [],
+}: Partial<MigrationResult>): readonly KeptProperty[] {
+  const named = (change: ChangedJob) => ({ ...change, name: '', remedyElementId: change.elementId });
+  return (
+    keptProperties ?? [
+      ...changedEvents.map(({ property, ...event }): KeptProperty => {
+        return {
+          ...named(event),
+          property,
+          remedy: property === 'CORRELATION_KEY' ? 'RESTART' : 'RESUBSCRIBE',
+        };
+      }),
+      ...changedJobs.map((job): KeptProperty => ({
+        ...named(job),
+        property: 'JOB_TYPE',
+        remedy: 'RECREATE_JOB',
+      })),
+    ]
+  );
 }
 
 /** One entry for each variable and each kept model, the most frequent first. */

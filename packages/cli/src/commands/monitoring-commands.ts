@@ -15,6 +15,7 @@ import type { MessagesOptions } from './events/messages.js';
 import type { MigrateOptions } from './instances/migrate.js';
 import type { ResolveOptions, RetryOptions } from './incidents/resolve.js';
 import type { EraseOptions } from './history/erase.js';
+import type { SetVariablesOptions } from './instances/set-variables.js';
 import type { SuspensionOptions } from './instances/suspend.js';
 import type { CompleteTaskOptions, TasksOptions } from './instances/tasks.js';
 import type { WaitOptions } from './instances/wait.js';
@@ -157,7 +158,7 @@ export function addMonitoringCommands(program: Command): void {
     )
     .option(
       '--recreate-job <id>',
-      'if the target gives the job of this element another type, cancel the job and create it anew; repeat it for several',
+      'if anything about the job of this element differs, cancel it and create it anew with the changed inputs; repeat it for several',
       (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
     )
     .option(
@@ -166,12 +167,18 @@ export function addMonitoringCommands(program: Command): void {
       (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
     )
     .option(
+      '--update-task <id>',
+      'give the open tasks of this user task the people, dates, headers and inputs that the target has changed; repeat it for several',
+      (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
+    )
+    .option('--strict', 'migrate nothing, and fail, if the dry run finds a rejection or a conflict')
+    .option(
       '--contract <file>',
-      'the contract that a dry run checks variables with (default: that of ./models or of this folder)',
+      'the contract that variables are checked with (default: that of ./models or of this folder)',
     )
     .option(
       '--dry-run',
-      'only say how many instances would move, why the others would not, and which events, job types, forms and called processes have changed',
+      'only say how many instances would move, why the others would not, what they would keep of the old version, and which variables they lack',
     )
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
@@ -193,6 +200,7 @@ export function addMonitoringCommands(program: Command): void {
     retry,
     move,
     migrate,
+    setVariablesCommand(program),
     ...jobCommands(program, onRest),
     ...suspensionCommands(program),
     eraseCommand(program),
@@ -202,6 +210,23 @@ export function addMonitoringCommands(program: Command): void {
     // `resolve` has a command of zbctl below it: what stands behind that is its own.
     command.enablePositionalOptions();
   }
+}
+
+function setVariablesCommand(program: Command): Command {
+  return program
+    .command('set-variables')
+    .summary('Set variables of many process instances')
+    .description('Set variables of a process instance, or of all running ones that a search finds')
+    .argument('<key...>', 'key of an instance, id of a process, or search terms as for "grevy instances"')
+    .requiredOption('--variables <json>', 'a JSON object, @FILE, or -')
+    .option('--if-missing', 'set each variable only in the instances that lack it')
+    .option('--dry-run', 'only show what would be done')
+    .option('--yes', 'do not ask for confirmation')
+    .option('--json', 'print JSON')
+    .action(async (words: readonly string[], options: SetVariablesOptions, self: Command) => {
+      const command = await import('./instances/set-variables.js');
+      await onRest(self, (rest) => command.setVariables(words, rest, options));
+    });
 }
 
 function waitCommand(program: Command): Command {

@@ -49,9 +49,9 @@ export async function withContractVariables(
   ]);
 }
 
-/** Only reads, so it costs much less than the server's dry run. Undefined for a server of 1.3. */
-export async function checkVariables(
-  contract: Contract | undefined,
+/** Undefined for a server of 1.3. */
+async function checkVariables(
+  contract: Contract,
   rows: readonly ProcessInstance[],
   plan: Plan,
   server: RunningServer,

@@ -119,6 +119,8 @@ import { triggered, triggering } from './process-event.js';
 import { processInstanceCreated } from './process-instance-creation.js';
 import {
   executionListenerReset,
+  declarationsKept,
+  inputsDropped,
   processLeft,
   referencesMigrated,
   startLockMigrated,
@@ -316,6 +318,8 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     EXECUTION_LISTENER_RESET: [executionListenerReset],
     TASK_LISTENER_RESET: [taskListenerReset],
     PROCESS_LEFT: [processLeft],
+    DECLARATIONS_KEPT: [declarationsKept],
+    INPUTS_DROPPED: [inputsDropped],
   },
   PROCESS_INSTANCE_MODIFICATION: { MODIFIED: [processInstanceModified] },
   RUNTIME_INSTRUCTION: { INTERRUPTED: [instanceInterrupted] },

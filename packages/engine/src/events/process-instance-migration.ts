@@ -56,3 +56,12 @@ export const executionListenerReset: Applier<'PROCESS_INSTANCE_MIGRATION'> = (st
 export const processLeft: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key, { formerProcesses }) => {
   state.elementInstances.put(key, { ...state.instanceOf(key), formerProcesses });
 };
+
+export const declarationsKept: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key, { keptDeclarations }) => {
+  state.elementInstances.put(key, { ...state.instanceOf(key), keptDeclarations });
+};
+
+export const inputsDropped: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key, { droppedInputs }) => {
+  for (const variable of state.localVariables(key))
+    if (droppedInputs.includes(variable.name)) state.variables.delete(variable.key);
+};

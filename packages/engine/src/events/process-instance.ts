@@ -183,6 +183,7 @@ function newInstance(
     completionConditionFulfilled: false,
     conditionalTriggers: 0,
     formerProcesses: NEVER_MIGRATED,
+    keptDeclarations: NEVER_MIGRATED,
   };
 }
 

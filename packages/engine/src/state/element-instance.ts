@@ -1,5 +1,5 @@
 /** A living element instance; the process instance itself is one (spec 10 §2, spec 11 §11.1). */
-import { formerProcess, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
+import { formerProcess, keptDeclaration, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { object, STORED_ONLY_SINCE_1_5, type Infer } from '@grevy/protocol/schema';
 import { eventScope } from './event-scope.js';
 
@@ -56,6 +56,8 @@ export const elementInstance = object((field) => ({
   conditionalTriggers: field.long(0),
   /** Of a process instance that was migrated to another process id. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
+  /** What the instance was activated with, where a migration has given it an element that declares something else. */
+  keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
 }));
 export type ElementInstance = Infer<typeof elementInstance>;
 
@@ -87,6 +89,7 @@ export function copyOf(instance: ElementInstance): ChangedInstance {
     completionConditionFulfilled: instance.completionConditionFulfilled,
     conditionalTriggers: instance.conditionalTriggers,
     formerProcesses: instance.formerProcesses,
+    keptDeclarations: instance.keptDeclarations,
   };
 }
 

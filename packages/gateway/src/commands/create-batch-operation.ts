@@ -32,6 +32,7 @@ export type BatchOperationPlan = Pick<
   | 'resubscribedIds'
   | 'recreatedJobIds'
   | 'replacedFormIds'
+  | 'updatedTaskIds'
   | 'moveInstructions'
   | 'includesCalledInstances'
   | 'skipsListeners'

@@ -16,14 +16,19 @@ export interface MigrateProcessInstance extends Referenced {
   readonly mapsEqualIds?: boolean;
   /** Catch events of the target that are to wait for what the target says, although they are mapped. */
   readonly resubscribedIds?: readonly string[];
-  /** Elements of the target whose jobs are created anew if their type has changed. */
+  /** Elements of the target whose jobs are created anew if anything about them differs. */
   readonly recreatedJobIds?: readonly string[];
   /** User tasks of the target whose open tasks get the target's form. */
   readonly replacedFormIds?: readonly string[];
+  /** Native user tasks of the target whose open tasks get the properties that the target has changed. */
+  readonly updatedTaskIds?: readonly string[];
 }
 
-/** Where the engine maps equal ids, the result has the events and jobs that keep what the old model said (ADR 135). */
+/** Where the engine maps equal ids, the result has the properties that are kept from the old model (ADR 135). */
 type MigrationCommand = UnaryCommand<MigrateProcessInstance, MigrationReport>;
+
+/** The newest first. Until every broker is upgraded, an instance is migrated without the reports that some cannot read. */
+const REPORTS = ['reportsKeptProperties', 'reportsChangedJobs', 'reportsChangedEvents'] as const;
 
 export const migrateProcessInstance: MigrationCommand = migrationCommand('MIGRATE');
 
@@ -37,44 +42,40 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
       const keys = new PlaceholderKeys();
       const targetProcessDefinitionKey = keys.keyOf(request.targetProcessDefinitionKey);
       const { mappingInstructions, mapsEqualIds = false, resubscribedIds = [], operationReference } = request;
-      const send = (reportsChangedEvents: boolean, reportsChangedJobs: boolean) =>
-        commands.sendByKey(
-          {
-            valueType: 'PROCESS_INSTANCE_MIGRATION',
-            intent,
-            keyOfRecord: 'entity',
-            operationReference,
-            valueFor: (processInstanceKey) =>
-              VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
-                processInstanceKey: intent === 'CHECK' ? NO_KEY : processInstanceKey,
-                targetProcessDefinitionKey,
-                mappingInstructions,
-                mapsEqualIds,
-                resubscribedIds,
-                reportsChangedEvents,
-                recreatedJobIds: request.recreatedJobIds ?? [],
-                reportsChangedJobs,
-                replacedFormIds: request.replacedFormIds ?? [],
+      const send = (reports: readonly (typeof REPORTS)[number][]): Promise<{ value: MigrationReport }> =>
+        commands
+          .sendByKey(
+            {
+              valueType: 'PROCESS_INSTANCE_MIGRATION',
+              intent,
+              keyOfRecord: 'entity',
+              operationReference,
+              valueFor: (processInstanceKey) =>
+                VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
+                  processInstanceKey: intent === 'CHECK' ? NO_KEY : processInstanceKey,
+                  targetProcessDefinitionKey,
+                  mappingInstructions,
+                  mapsEqualIds,
+                  resubscribedIds,
+                  recreatedJobIds: request.recreatedJobIds ?? [],
+                  replacedFormIds: request.replacedFormIds ?? [],
+                  updatedTaskIds: request.updatedTaskIds ?? [],
+                  ...Object.fromEntries(reports.map((name) => [name, true])),
+                }),
+              unknownKey: (key) => ({
+                rejectionType: 'NOT_FOUND',
+                reason: `Expected to migrate process instance but no process instance found with key '${key}'`,
               }),
-            unknownKey: (key) => ({
-              rejectionType: 'NOT_FOUND',
-              reason: `Expected to migrate process instance but no process instance found with key '${key}'`,
-            }),
-          },
-          request.processInstanceKey,
-          caller,
-        );
-      // Until every broker is upgraded, the instance is migrated without the reports that some cannot read.
-      const sendWithoutJobs = (reportsChangedEvents: boolean) => (error: unknown) => {
-        if (mapsEqualIds && error instanceof UpgradeNotFinishedError)
-          return send(reportsChangedEvents, false);
-        throw error;
-      };
+            },
+            request.processInstanceKey,
+            caller,
+          )
+          .catch((error: unknown) => {
+            if (reports.length > 0 && error instanceof UpgradeNotFinishedError) return send(reports.slice(1));
+            throw error;
+          });
       try {
-        const { value } = await send(mapsEqualIds, mapsEqualIds)
-          .catch(sendWithoutJobs(true))
-          .catch(sendWithoutJobs(false));
-        return value;
+        return (await send(mapsEqualIds ? REPORTS : [])).value;
       } catch (error) {
         throw keys.named(error);
       }

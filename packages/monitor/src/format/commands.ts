@@ -1,19 +1,15 @@
 /** The same actions as commands of `grevy`, to be pasted into a shell. */
 import { type ExportContent, exportFileName, type ExportFormat } from '@grevy/api/history-exports';
 import { lineOf, type Term } from '@grevy/api/search';
-
-/** In single quotes, in which a shell changes nothing. */
-export function quoted(text: string): string {
-  return /^[\w.,:@%+=/-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
-}
+import { shellWord } from '@grevy/api/shell-word';
 
 export function commandLine(...words: readonly string[]): string {
-  return ['grevy', ...words.map(quoted)].join(' ');
+  return ['grevy', ...words.map(shellWord)].join(' ');
 }
 
 /** The commands of `zbctl` take their tenant from the environment. */
 export function commandInTenant(tenantId: string | undefined, ...words: readonly string[]): string {
-  const variable = tenantId === undefined ? '' : `ZEEBE_DEFAULT_TENANT_ID=${quoted(tenantId)} `;
+  const variable = tenantId === undefined ? '' : `ZEEBE_DEFAULT_TENANT_ID=${shellWord(tenantId)} `;
   return variable + commandLine(...words);
 }
 
@@ -22,7 +18,7 @@ export function searchCommand(verb: string, terms: readonly Term[]): string {
   return commandLine(verb, ...wordsOf(terms));
 }
 
-function wordsOf(terms: readonly Term[]): readonly string[] {
+export function wordsOf(terms: readonly Term[]): readonly string[] {
   return terms.filter(({ name, value }) => name !== 'state' || value !== 'any').map((term) => lineOf([term]));
 }
 

@@ -1,17 +1,25 @@
 /** What the engine says of a migration before it is done. */
 import type { MigrationDryRun } from '@grevy/api';
 import {
+  commandToSet,
   formatMissingVariable,
+  formatPartlyCompared,
   formatUncheckedVariables,
   MISSING_VARIABLE_ADVICE,
-} from '@grevy/api/changed-event-words';
+} from '@grevy/api/migration-words';
 import { toInstance } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { Key } from '../parts/key.js';
 import type { QueryState } from '../server/use-query.js';
 
-export function DryRun({ dryRun: { value, rejection } }: { dryRun: QueryState<MigrationDryRun> }) {
+interface DryRunProps {
+  readonly dryRun: QueryState<MigrationDryRun>;
+  /** The words with which the command line selects the instances. */
+  readonly selection: string;
+}
+
+export function DryRun({ dryRun: { value, rejection }, selection }: DryRunProps) {
   if (rejection !== undefined) {
     return (
       <p class="red" role="alert">
@@ -21,7 +29,8 @@ export function DryRun({ dryRun: { value, rejection } }: { dryRun: QueryState<Mi
   }
   if (value === undefined) return <p role="status">Checking the instances…</p>;
   const { checked, migratable, rejections, isIncomplete } = value;
-  const { missingVariables, instancesWithUncheckedVariables: unchecked } = value;
+  const { missingVariables, instancesWithUncheckedVariables: unchecked, partlyComparedInstances } = value;
+  const command = commandToSet(missingVariables, selection);
   return (
     <>
       <p role="status">
@@ -42,7 +51,7 @@ export function DryRun({ dryRun: { value, rejection } }: { dryRun: QueryState<Mi
         </div>
       ))}
       {missingVariables.length > 0 && (
-        <div class="error-box changed-event" role="group" aria-label="Missing variables">
+        <div class="error-box finding" role="group" aria-label="Missing variables">
           {missingVariables.map(({ processInstanceKeys: [example = ''], ...variable }) => (
             <p key={variable.name}>
               In {counted(variable.count, 'instance')}, {formatMissingVariable(variable)} For example:{' '}
@@ -52,9 +61,17 @@ export function DryRun({ dryRun: { value, rejection } }: { dryRun: QueryState<Mi
             </p>
           ))}
           <p class="soft">{MISSING_VARIABLE_ADVICE}</p>
+          {command !== undefined && (
+            <p class="soft">
+              To set one value in all of them, run <code>{command}</code>
+            </p>
+          )}
         </div>
       )}
       {unchecked > 0 && <p class="soft">{formatUncheckedVariables(counted(unchecked, 'instance'))}</p>}
+      {partlyComparedInstances > 0 && (
+        <p class="soft">{formatPartlyCompared(counted(partlyComparedInstances, 'instance'))}</p>
+      )}
     </>
   );
 }

@@ -1,11 +1,12 @@
 /** Migrates one instance or many, and shows before which of them the engine would move. */
 import type { MigrationDryRun, MigrationResult, ProcessDefinition } from '@grevy/api';
-import { formatChangedEvent, formatChangedJob } from '@grevy/api/changed-event-words';
+import { formatKeptProperty, listedProperties, REMEDY_OPTIONS } from '@grevy/api/migration-words';
+import { shellWord } from '@grevy/api/shell-word';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { modelOf } from '../diagram/model.js';
 import { ActionFoot } from '../dialogs/action-foot.js';
-import { callText, quoted, searchCommand } from '../format/commands.js';
+import { callText, wordsOf } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import type { Selection } from '../instances/selection.js';
@@ -17,11 +18,10 @@ import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { ChangedEvents } from './changed-events.js';
-import { ChangedJobs } from './changed-jobs.js';
 import { DefinitionChoice, definitionName, definitionsOf, type ProcessScope } from './definitions.js';
 import { DryRun } from './dry-run.js';
-import { KeptModels } from './kept-models.js';
+import { isOwnForm, KeptModels } from './kept-models.js';
+import { type Choice, KeptProperties } from './kept-properties.js';
 import { type Mapping, MappingTable, SideBySide } from './mapping-editor.js';
 import { mappableIn, type Proposal, proposeMapping } from './proposal.js';
 import { tenantTerms } from '../instances/filter.js';
@@ -38,7 +38,7 @@ interface MigrateProps {
 
 const NO_PROPOSALS: ReadonlyMap<string, Proposal> = new Map();
 const NO_CHOICES: Mapping = new Map();
-const NO_IDS: readonly string[] = [];
+const NO_REMEDIES: readonly Choice[] = [];
 
 export function Migrate({ scope, processInstanceKey, selection, count = 0 }: MigrateProps) {
   const ownId = scope.processDefinitionId;
@@ -48,9 +48,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   const pair = source && target && `${sourceKey} ${targetKey}`;
   const { models, proposals, mapping, onMap } = useMapping(pair, sourceKey, targetKey);
   const [selectedId, setSelectedId] = useState<string>();
-  const [resubscribedIds, setResubscribedIds] = useChosenIds(pair);
-  const [recreatedIds, setRecreatedIds] = useChosenIds(pair);
-  const [replacedIds, setReplacedIds] = useChosenIds(pair);
+  const [remedies, setRemedies] = useChosenRemedies(pair);
 
   const isSingle = processInstanceKey !== undefined;
   const needs = (isSingle ? NEEDS.migrateInstance : NEEDS.batchMigrate)(ownId, target?.processDefinitionId);
@@ -68,9 +66,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
       sourceElementId,
       targetElementId,
     })),
-    ...(resubscribedIds.length > 0 && { resubscribeElementIds: resubscribedIds }),
-    ...(recreatedIds.length > 0 && { recreateJobElementIds: recreatedIds }),
-    ...(replacedIds.length > 0 && { replaceFormElementIds: replacedIds }),
+    ...fieldsOf(remedies),
   };
   const dryRun = useQuery(
     models && jsonOf({ filter, ...plan }),
@@ -85,23 +81,18 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
     migratable = 0,
     checked = 0,
     isIncomplete = true,
-    changedEvents = [],
-    changedJobs = [],
+    keptProperties = [],
     keptModels = [],
   } = dryRun.value ?? {};
   const some = migratable > 0 && migratable < checked ? `${numberText(migratable)} of ` : '';
   const what = isIncomplete || migratable === 0 ? 'instances' : some + counted(checked, 'instance');
   const migrateOne = async () => {
-    const result = await post<MigrationResult | ''>(path, body);
-    const kept = result === '' ? [] : result.changedEvents.map(formatChangedEvent);
-    return {
-      text: [
-        `Migrated to version ${String(target?.version)}.`,
-        ...kept,
-        ...changedJobs.map(formatChangedJob),
-      ].join(' '),
-    };
+    // Only a request with this field is told of all kept properties.
+    const result = await post<MigrationResult | ''>(path, { recreateJobElementIds: [], ...body });
+    const kept = result === '' ? [] : result.keptProperties.map(formatKeptProperty);
+    return { text: [`Migrated to version ${String(target?.version)}.`, ...kept].join(' ') };
   };
+  const words = source === undefined ? '' : selectionWords(source, processInstanceKey, selection, tenantId);
   const editor = models && { ...models, mapping, tokens, selectedId, onSelect: setSelectedId, onMap };
   return (
     <Dialog
@@ -135,34 +126,24 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
             <MappingTable {...editor} proposals={proposals} />
             <section aria-label="Dry run" class="dry-run">
               <h3>Dry run</h3>
-              <DryRun dryRun={dryRun} />
+              <DryRun dryRun={dryRun} selection={words} />
               {!isIncomplete && checked < count && (
                 <p class="soft">
                   Skips {numberText(count - checked)} of the {numberText(count)} selected. Only running
                   instances of version {source.version} are migrated.
                 </p>
               )}
-              <KeptModels models={keptModels} replacedIds={replacedIds} onChange={setReplacedIds} />
-              <ChangedEvents
-                events={changedEvents}
-                resubscribedIds={resubscribedIds}
-                onChange={setResubscribedIds}
+              <KeptModels models={keptModels} />
+              <KeptProperties
+                properties={listedProperties({ keptProperties, keptModels })}
+                offered={keptModels
+                  .filter(isOwnForm)
+                  .map(({ elementId }) => ({ remedy: 'REPLACE_FORM', elementId }))}
+                chosen={remedies}
+                onChange={setRemedies}
               />
-              <ChangedJobs jobs={changedJobs} recreatedIds={recreatedIds} onChange={setRecreatedIds} />
               <SameAs
-                command={commandOf(
-                  source,
-                  target,
-                  instructions,
-                  {
-                    '--resubscribe': resubscribedIds,
-                    '--recreate-job': recreatedIds,
-                    '--replace-form': replacedIds,
-                  },
-                  processInstanceKey,
-                  selection,
-                  tenantId,
-                )}
+                command={`grevy migrate ${words} ${optionsOf(source, target, instructions, remedies)}`}
                 call={callText('POST', path, jsonOf(body, 2))}
               />
             </section>
@@ -173,13 +154,19 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   );
 }
 
-/** The elements that the person has ticked for this pair of versions. */
-function useChosenIds(pair: string | undefined) {
-  const [chosen, setChosen] = useState({ pair, ids: NO_IDS });
+/** The remedies that the person has ticked for this pair of versions. */
+function useChosenRemedies(pair: string | undefined) {
+  const [chosen, setChosen] = useState({ pair, remedies: NO_REMEDIES });
   return [
-    chosen.pair === pair ? chosen.ids : NO_IDS,
-    (ids: readonly string[]) => setChosen({ pair, ids }),
+    chosen.pair === pair ? chosen.remedies : NO_REMEDIES,
+    (remedies: readonly Choice[]) => setChosen({ pair, remedies }),
   ] as const;
+}
+
+function fieldsOf(remedies: readonly Choice[]): Readonly<Record<string, readonly string[]>> {
+  const fields: Record<string, string[]> = {};
+  for (const { remedy, elementId } of remedies) (fields[REMEDY_OPTIONS[remedy].field] ??= []).push(elementId);
+  return fields;
 }
 
 interface VersionChoice {
@@ -254,11 +241,8 @@ function useMapping(pair: string | undefined, sourceKey = '', targetKey = '') {
   return { models, proposals, mapping, onMap };
 }
 
-function commandOf(
+function selectionWords(
   source: ProcessDefinition,
-  target: ProcessDefinition,
-  instructions: readonly (readonly [string, string])[],
-  idsByOption: Readonly<Record<string, readonly string[]>>,
   processInstanceKey: string | undefined,
   selection: Selection | undefined,
   tenantId: string | undefined,
@@ -273,12 +257,21 @@ function commandOf(
             : selection.terms.filter(({ name }) => name !== 'process' && name !== 'version')),
         ]
       : [{ name: 'key', value: processInstanceKey }];
+  return wordsOf(terms).map(shellWord).join(' ');
+}
+
+function optionsOf(
+  source: ProcessDefinition,
+  target: ProcessDefinition,
+  instructions: readonly (readonly [string, string])[],
+  remedies: readonly Choice[],
+): string {
   const process =
     target.processDefinitionId === source.processDefinitionId ? '' : `${target.processDefinitionId}:`;
   const options = [
     ...['--to', `${process}${target.version}`],
     ...instructions.flatMap(([sourceId, targetId]) => ['--map', `${sourceId}=${targetId}`]),
-    ...Object.entries(idsByOption).flatMap(([option, ids]) => ids.flatMap((id) => [option, id])),
+    ...remedies.flatMap(({ remedy, elementId }) => [REMEDY_OPTIONS[remedy].flag, elementId]),
   ];
-  return [searchCommand('migrate', terms), ...options.map(quoted)].join(' ');
+  return options.map(shellWord).join(' ');
 }

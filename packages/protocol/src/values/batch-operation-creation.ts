@@ -6,6 +6,7 @@ import { object } from '../schema/object.js';
 import {
   STORED_ONLY_SINCE_1_1,
   STORED_ONLY_SINCE_1_4,
+  STORED_ONLY_SINCE_1_5,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
@@ -64,6 +65,7 @@ export const batchOperationCreation = object((field) => ({
   /** Of a migration. */
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
   replacedFormIds: field.identifiers(STORED_ONLY_SINCE_1_4),
+  updatedTaskIds: field.identifiers(STORED_ONLY_SINCE_1_5),
 }));
 export type BatchOperationCreationValue = Infer<typeof batchOperationCreation>;
 

@@ -46,6 +46,71 @@ export const changedJob = object((field) => ({
 }));
 export type ChangedJobValue = Infer<typeof changedJob>;
 
+/** What an active element may keep of its old definition. The order is stored: append only. */
+export const KEPT_PROPERTIES = [
+  ...CHANGED_EVENT_PROPERTIES,
+  'JOB_TYPE',
+  'RETRIES',
+  'JOB_PRIORITY',
+  'HEADER',
+  'LINKED_RESOURCE',
+  'INPUT',
+  'OUTPUT',
+  'ASSIGNEE',
+  'CANDIDATE_GROUPS',
+  'CANDIDATE_USERS',
+  'DUE_DATE',
+  'FOLLOW_UP_DATE',
+  'TASK_PRIORITY',
+  'FORM',
+  'LISTENERS',
+  'IMPLEMENTATION',
+  'RESULT',
+  'CALLED_PROCESS',
+  'BUSINESS_ID',
+  'PARENT_VARIABLES',
+  'INPUT_COLLECTION',
+  'INPUT_ELEMENT',
+  'ACTIVE_ELEMENTS',
+] as const;
+export type KeptPropertyName = (typeof KEPT_PROPERTIES)[number];
+
+/** The first four are options of a migration. RESTART moves the token of an element to that element. Append only. */
+export const MIGRATION_REMEDIES = [
+  'RESUBSCRIBE',
+  'RECREATE_JOB',
+  'UPDATE_TASK',
+  'REPLACE_FORM',
+  'RESTART',
+  'NONE',
+] as const;
+export type MigrationRemedy = (typeof MIGRATION_REMEDIES)[number];
+
+/** An active element or its event keeps something that the new definition declares otherwise (ADR 135). */
+export const keptProperty = object((field) => ({
+  /** In the new definition. */
+  elementId: field.identifier(''),
+  property: field.enumeration(KEPT_PROPERTIES),
+  /** Of a header, an input or another property of which an element has several. */
+  name: field.string(''),
+  /** Both as a model has them, so never the value of a variable. Empty if the model lacks the property. */
+  kept: field.string(''),
+  target: field.string(''),
+  remedy: field.enumeration(MIGRATION_REMEDIES),
+  /** The element to which the remedy is applied. It differs from `elementId` if an event needs a restart of its activity. */
+  remedyElementId: field.identifier(''),
+}));
+export type KeptPropertyValue = Infer<typeof keptProperty>;
+
+/** What an earlier definition has declared for an element instance, or for its job or subscription with the key `ownerKey`. */
+export const keptDeclaration = object((field) => ({
+  ownerKey: field.key(),
+  property: field.enumeration(KEPT_PROPERTIES),
+  name: field.string(''),
+  text: field.string(''),
+}));
+export type KeptDeclaration = Infer<typeof keptDeclaration>;
+
 /** A process that an instance has left for one with another id, and whose buffered messages it may have received. */
 export const formerProcess = object((field) => ({
   processId: field.identifier(''),
@@ -65,7 +130,7 @@ export const processInstanceMigration = object((field) => ({
   reportsChangedEvents: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
   /** Of MIGRATED and CHECKED. */
   changedEvents: field.listOf(changedEvent, STORED_ONLY_SINCE_HARDENING),
-  /** Our own: elements of the new definition whose jobs are created anew if their type has changed. */
+  /** Our own: elements of the new definition whose jobs are created anew if anything about them differs. */
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
   reportsChangedJobs: field.boolean(false, STORED_ONLY_SINCE_1_1),
   changedJobs: field.listOf(changedJob, STORED_ONLY_SINCE_1_1),
@@ -73,9 +138,21 @@ export const processInstanceMigration = object((field) => ({
   replacedFormIds: field.identifiers(STORED_ONLY_SINCE_1_4),
   /** Of PROCESS_LEFT. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
+  /** Our own: native user tasks of the new definition whose open tasks get the properties that it has changed. */
+  updatedTaskIds: field.identifiers(STORED_ONLY_SINCE_1_5),
+  reportsKeptProperties: field.boolean(false, STORED_ONLY_SINCE_1_5),
+  /** Of MIGRATED and CHECKED. It includes the changed events and jobs, which older gateways ask for. */
+  keptProperties: field.listOf(keptProperty, STORED_ONLY_SINCE_1_5),
+  /** Of DECLARATIONS_KEPT. */
+  keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
+  /** Of INPUTS_DROPPED. */
+  droppedInputs: field.identifiers(STORED_ONLY_SINCE_1_5),
 }));
 export type ProcessInstanceMigrationValue = Infer<typeof processInstanceMigration>;
-export type MigrationReport = Pick<ProcessInstanceMigrationValue, 'changedEvents' | 'changedJobs'>;
+export type MigrationReport = Pick<
+  ProcessInstanceMigrationValue,
+  'changedEvents' | 'changedJobs' | 'keptProperties' | 'reportsKeptProperties'
+>;
 
 export const processInstanceMigrationIntents = {
   MIGRATE: banningCommand(0),
@@ -92,4 +169,8 @@ export const processInstanceMigrationIntents = {
   TASK_LISTENER_RESET: event(105, STORED_ONLY_SINCE_1_1),
   /** Our own: the process instance has moved to a process with another id (ADR 135). */
   PROCESS_LEFT: event(106, STORED_ONLY_SINCE_1_5),
+  /** Our own: all that the element instance keeps of earlier definitions, so that a later migration can still replace it. */
+  DECLARATIONS_KEPT: event(107, STORED_ONLY_SINCE_1_5),
+  /** Our own: the element instance loses the local variables of input mappings that the new definition lacks. */
+  INPUTS_DROPPED: event(108, STORED_ONLY_SINCE_1_5),
 } as const;

@@ -12,6 +12,9 @@ export const USER_TASK_PRIORITY = { min: 0, default: 50, max: 100 } as const;
 /** The reserved action of an UPDATE that also removes the assignee, so that `assigning` listeners run too (ADR 205). */
 export const GROUP_ASSIGNMENT_ACTION = 'grevy:group-assignment';
 
+/** The action with which a migration gives an open task the people and dates of the new definition (ADR 135). */
+export const MIGRATION_ACTION = 'grevy:migration';
+
 /** The action of the USER_TASK UPDATED with which an upgraded partition replaces the names of groups by their IDs (ADR 137). */
 export const RESOLVE_GROUP_NAMES_ACTION = 'resolveGroupNames';
 

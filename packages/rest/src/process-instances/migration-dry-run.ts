@@ -8,12 +8,19 @@ import {
   type MigrationResult,
   type Read,
 } from '@grevy/api';
+import { WITHHELD_TEXT } from '@grevy/api/migration-words';
 import { givenKey, RejectionError } from '@grevy/gateway';
 import {
   checkMigration,
   type MigrateProcessInstance,
 } from '@grevy/gateway/commands/migrate-process-instance';
-import { keyToText, type MigrationReport } from '@grevy/protocol';
+import {
+  CHANGED_EVENT_PROPERTIES,
+  isPermitted,
+  type KeptPropertyValue,
+  keyToText,
+  type MigrationReport,
+} from '@grevy/protocol';
 import { selectItems } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import {
@@ -26,7 +33,7 @@ import { checkVariables } from './missing-variables.js';
 
 type Request = Read<typeof automaticBatchMigration>;
 
-/** Of one instance: a rejection, or any number of changed events and jobs. */
+/** Of one instance: a rejection, or any number of kept properties. */
 type Outcome = Pick<MigrationDryRun, 'rejections'> & Partial<MigrationResult>;
 
 export async function dryRunMigration(request: Request, call: Call): Promise<MigrationDryRun> {
@@ -45,7 +52,7 @@ export async function dryRunMigration(request: Request, call: Call): Promise<Mig
   };
 }
 
-/** The changed events and jobs of the first instances of a batch. */
+/** The kept properties of the first instances of a batch. */
 export async function sampleChanges(request: Request, call: Call): Promise<MigrationResult> {
   const selected = await selectedKeys(request, SAMPLED_INSTANCES_OF_MIGRATION, call);
   return groupedByChange(await checkAll(selected.slice(0, SAMPLED_INSTANCES_OF_MIGRATION), request, call));
@@ -63,12 +70,29 @@ export function migrationRequestOf(
     resubscribedIds: plan.resubscribeElementIds,
     recreatedJobIds: plan.recreateJobElementIds ?? [],
     replacedFormIds: plan.replaceFormElementIds,
+    updatedTaskIds: plan.updateTaskElementIds,
   };
 }
 
-export function migrationResultOf(key: string, report: MigrationReport): MigrationResult {
+export function migrationResultOf(key: string, report: MigrationReport, { access }: Call): MigrationResult {
   const counted = <Change>(change: Change) => ({ ...change, count: 1, processInstanceKeys: [key] });
-  return { changedEvents: report.changedEvents.map(counted), changedJobs: report.changedJobs.map(counted) };
+  const readsModels = isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION');
+  const keptProperties = report.keptProperties.map((each) =>
+    counted(readsModels ? each : withoutTexts(each)),
+  );
+  return groupedByChange([
+    {
+      changedEvents: report.changedEvents.map(counted),
+      changedJobs: report.changedJobs.map(counted),
+      ...(report.reportsKeptProperties ? { keptProperties } : { partlyComparedInstances: 1 }),
+    },
+  ]);
+}
+
+/** A migration needs no permission to read the models. Without that, it shows only what instances and workers wait for. */
+function withoutTexts(kept: KeptPropertyValue): KeptPropertyValue {
+  if (['JOB_TYPE', ...CHANGED_EVENT_PROPERTIES].includes(kept.property)) return kept;
+  return { ...kept, kept: kept.kept && WITHHELD_TEXT, target: kept.target && WITHHELD_TEXT };
 }
 
 /** More than the limit if the filter matches more. */
@@ -97,7 +121,7 @@ async function checkAll(keys: readonly string[], request: Request, call: Call): 
 async function check(key: string, request: Request, call: Call): Promise<Outcome> {
   try {
     const changes = await call.send(checkMigration, migrationRequestOf(key, request));
-    return { rejections: [], ...migrationResultOf(key, changes) };
+    return { rejections: [], ...migrationResultOf(key, changes, call) };
   } catch (error) {
     if (!(error instanceof RejectionError)) throw error;
     const rejection = { reason: withoutInstance(error.reason, key), count: 1, processInstanceKeys: [key] };

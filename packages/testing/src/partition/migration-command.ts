@@ -13,10 +13,12 @@ export interface MigrationOptions {
   readonly mapping?: Readonly<Record<string, ElementId | null>>;
   /** Catch events of the target that are to wait for its message, signal, timer or condition instead of the old one. */
   readonly resubscribe?: readonly ElementId[];
-  /** Elements of the target whose jobs are created anew if their type has changed. */
+  /** Elements of the target whose jobs are created anew if anything about them differs. */
   readonly recreateJobs?: readonly ElementId[];
   /** User tasks of the target whose open tasks get the target's form. */
   readonly replaceForms?: readonly ElementId[];
+  /** Native user tasks of the target whose open tasks get the people, dates, headers and inputs that it has changed. */
+  readonly updateTasks?: readonly ElementId[];
 }
 
 /** @throws Error if the instance has ended, or there is no such version */
@@ -30,6 +32,7 @@ export function migrationCommand(
     resubscribe = [],
     recreateJobs = [],
     replaceForms = [],
+    updateTasks = [],
   }: MigrationOptions,
 ): LogCommand<'PROCESS_INSTANCE_MIGRATION'> {
   const key = keyFromText(instanceKey) ?? NO_KEY;
@@ -57,6 +60,7 @@ export function migrationCommand(
     resubscribedIds: resubscribe,
     recreatedJobIds: recreateJobs,
     replacedFormIds: replaceForms,
+    updatedTaskIds: updateTasks,
   };
   return { valueType: 'PROCESS_INSTANCE_MIGRATION', intent: 'MIGRATE', key, value };
 }

@@ -92,10 +92,11 @@ export function commandLine(command: Draft, context: LineContext): string {
         (each) => [each.sourceElementId, each.targetElementId || null] as const,
       );
       const mapping = pairs.length === 0 ? undefined : Object.fromEntries(pairs);
-      const [resubscribe, recreateJobs, replaceForms] = [
+      const [resubscribe, recreateJobs, replaceForms, updateTasks] = [
         command.value.resubscribedIds,
         command.value.recreatedJobIds,
         command.value.replacedFormIds,
+        command.value.updatedTaskIds,
       ].map((ids) => (ids.length === 0 ? undefined : [...ids]));
       return call('engine.migrate', new Code(instanceOf(key)), {
         processId,
@@ -103,6 +104,7 @@ export function commandLine(command: Draft, context: LineContext): string {
         resubscribe,
         recreateJobs,
         replaceForms,
+        updateTasks,
       });
     }
     case 'PROCESS_INSTANCE_SUSPENSION':

@@ -307,6 +307,7 @@ export class TestWriter implements ReplayEngine {
       resubscribedIds: value.resubscribedIds,
       recreatedJobIds: value.recreatedJobIds,
       replacedFormIds: value.replacedFormIds,
+      updatedTaskIds: value.updatedTaskIds,
     });
   }
 

@@ -31,6 +31,8 @@ export interface Change<Row> {
   /** Of the search, below `/v2`. */
   readonly path: string;
   readonly filter: Filter;
+  /** Those rows of the search that need the change. The others are not mentioned. */
+  readonly concerned?: (found: readonly Row[]) => Promise<readonly Row[]>;
   /** For a change that does not apply to all rows of the search. The command names those that are left out, and fails. */
   readonly narrow?: ((found: readonly Row[]) => Narrowed<Row>) | undefined;
   /** By which the rows are ordered and named. */
@@ -76,7 +78,8 @@ export async function runBatchOperation<Row extends object>(
 ): Promise<void> {
   const { verb, done, noun, columns } = change;
   const isForPeople = options.json !== true;
-  const found = await selected(rest, change);
+  const matching = await selected(rest, change);
+  const found = (await change.concerned?.(matching)) ?? matching;
   const { rows, leftOut } = change.narrow?.(found) ?? { rows: found, leftOut: [] };
   const notes = reasons(leftOut, noun, 'would be left out');
   const destination = change.destination === undefined ? '' : ` ${change.destination}`;

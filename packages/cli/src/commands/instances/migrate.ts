@@ -3,7 +3,6 @@ import {
   groupedByChange,
   groupedByReason,
   groupedByVariable,
-  type KeptModel,
   type MigrationDryRun,
   type MigrationRejection,
   type MigrationResult,
@@ -12,10 +11,14 @@ import {
   type SearchPage,
 } from '@grevy/api';
 import { both, type Filter, RUNNING_INSTANCES } from '@grevy/api/search';
+import { shellWord } from '@grevy/api/shell-word';
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../../limits.js';
 import { runningServerAt } from '../../release/rest-server.js';
-import type { RestClient } from '../../rest/rest-client.js';
+import { RestFailure, type RestClient } from '../../rest/rest-client.js';
+import { confirmOnTerminal } from '../../terminal/confirm.js';
+import { counted } from '../../terminal/counted.js';
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { printResult } from '../../terminal/output.js';
@@ -24,12 +27,13 @@ import { runBatchOperation, type BatchOptions } from './batch-operation.js';
 import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
 import {
-  formatChanges,
   formatDryRun,
-  formatKeptModels,
-  formatWarnings,
+  formatFindings,
+  hasConflicts,
   NOUN,
   type DryRun,
+  type Findings,
+  type Selection,
 } from './migration-report.js';
 
 export interface MigrateOptions extends BatchOptions {
@@ -43,7 +47,10 @@ export interface MigrateOptions extends BatchOptions {
   readonly recreateJob?: readonly string[];
   /** Ids of user tasks in the target, also with commas between them. */
   readonly replaceForm?: readonly string[];
+  readonly updateTask?: readonly string[];
   readonly contract?: string;
+  /** Migrates nothing unless the dry run is free of rejections and conflicts. */
+  readonly strict?: boolean;
 }
 
 interface Plan {
@@ -55,13 +62,14 @@ interface Plan {
   readonly resubscribeElementIds?: readonly string[];
   readonly recreateJobElementIds?: readonly string[];
   readonly replaceFormElementIds?: readonly string[];
+  readonly updateTaskElementIds?: readonly string[];
 }
 
 const SEARCH = '/process-instances/search';
 
 /**
- * Instances that run the target version already are left alone, so the command can be repeated. With `--resubscribe`,
- * `--recreate-job` or `--replace-form` they are included, because an earlier migration may have kept their subscriptions, jobs and forms.
+ * Instances that run the target version already are left alone, so the command can be repeated. With the option of a remedy
+ * they are included, because an earlier migration may have kept their subscriptions, jobs, tasks and forms.
  */
 export async function migrate(
   words: readonly string[],
@@ -70,75 +78,134 @@ export async function migrate(
 ): Promise<void> {
   const mappingInstructions = (options.map ?? []).flatMap((each) => each.split(',')).map(instructionOf);
   const running = both(await selectInstances(words, rest), RUNNING_INSTANCES);
-  const target = await targetOf(await sourceOf(running, rest), options.to, rest);
-  const resubscribeElementIds = idsOf(options.resubscribe);
-  const recreateJobElementIds = idsOf(options.recreateJob);
-  const replaceFormElementIds = idsOf(options.replaceForm);
+  const source = await sourceOf(running, rest);
+  const target = await targetOf(source, options.to, rest);
+  const remedies = remediesOf(options);
   const plan: Plan = {
     targetProcessDefinitionKey: target.processDefinitionKey,
     mappingInstructions,
-    // An older server does not know these fields.
-    ...(resubscribeElementIds !== undefined && { resubscribeElementIds }),
-    ...(recreateJobElementIds !== undefined && { recreateJobElementIds }),
-    ...(replaceFormElementIds !== undefined && { replaceFormElementIds }),
+    ...remedies,
   };
   const outdated = both(running, { processDefinitionKey: { $neq: target.processDefinitionKey } });
-  const results: MigrationResult[] = [];
-  let keptModels: readonly KeptModel[] = [];
-  const check = async (rows: readonly ProcessInstance[]): Promise<DryRun> => {
-    const result = await dryRun(rows, plan, rest, new ProgressLine(options.json !== true));
-    const { withContractVariables } = await import('../../release/migration-contract.js');
-    return {
-      ...result,
-      ...(await withContractVariables(result, options.contract, rows, plan, runningServerAt(rest))),
-    };
-  };
   const destination = `to version ${target.version} of ${target.processDefinitionId}`;
+  const isCertain = words.length === 1 && words.every(isInt64);
+  const before: Selection = { words: words.map(shellWord).join(' '), command: 'the command' };
+  const isRepeatable =
+    mappingInstructions.length === 0 &&
+    source.processDefinitionId === target.processDefinitionId &&
+    !words.some((word) => /version|definition/i.test(word));
+  const after = isRepeatable ? before : migratedSelection(isCertain ? words : undefined, target);
+
+  let checked: DryRun | undefined;
+  const results: (MigrationResult | undefined)[] = [];
+  let findings: Findings | undefined;
+  const check = async (rows: readonly ProcessInstance[]): Promise<DryRun> => {
+    checked ??= await dryRunWithContract(rows, plan, rest, options);
+    if (options.dryRun === true || (options.strict === true && !isClean(checked)))
+      printResult(options, formatDryRun(checked, destination, before), { ...plan, ...checked });
+    if (options.strict === true && !isClean(checked))
+      throw new CommandFailure(
+        'Nothing was migrated, because --strict accepts no rejection and no conflict.',
+      );
+    return checked;
+  };
   await runBatchOperation<ProcessInstance>(
     rest,
     {
       path: SEARCH,
-      filter:
-        (resubscribeElementIds ?? recreateJobElementIds ?? replaceFormElementIds) === undefined
-          ? outdated
-          : running,
+      filter: Object.keys(remedies).length === 0 ? outdated : running,
       keyField: 'processInstanceKey',
       columns: INSTANCE_COLUMNS,
       verb: 'Migrate',
       done: 'Migrated',
       noun: NOUN,
       destination,
-      isCertain: words.length === 1 && words.every(isInt64),
-      apply: async ({ processInstanceKey }) => {
-        const result = await migrateInstance(processInstanceKey, plan, rest);
-        if (result !== undefined) results.push(result);
-      },
-      warnings: async (rows) => formatWarnings(await check(rows)),
+      isCertain,
+      preview: async (rows) => void (await check(rows)),
+      warnings: async (rows) => formatFindings(await check(rows), before),
       prepare: async (rows) => {
-        // With --yes or a key, nobody has seen a dry run. A migration needs no permission to read the models.
-        const { checkVariables } = await import('../../release/migration-contract.js');
-        const found = await checkVariables(undefined, rows, plan, runningServerAt(rest)).catch(
-          () => undefined,
-        );
-        keptModels = found?.keptModels.filter(({ misfits }) => misfits.length > 0) ?? [];
+        // A failed check must not stop a script that has not asked for one. Its instances are reported as unchecked.
+        const found = await check(rows).catch((error: unknown) => {
+          if (options.strict === true || !(error instanceof RestFailure)) throw error;
+        });
+        if (!isCertain || found === undefined || !hasConflicts(found)) return;
+        const question = `Migrate ${counted(rows.length, NOUN)} ${destination}`;
+        await confirmOnTerminal([...formatFindings(found, before), question].join('\n'), options);
       },
+      apply: async ({ processInstanceKey }) =>
+        results.push(await migrateInstance(processInstanceKey, plan, rest)),
       report: () => {
-        const grouped = { ...groupedByChange(results), keptModels };
-        return {
-          lines: [...formatKeptModels(keptModels), ...formatChanges(grouped)],
-          fields: Object.fromEntries(Object.entries(grouped).filter(([, changes]) => changes.length > 0)),
-        };
-      },
-      preview: async (rows) => {
-        const result = await check(rows);
-        printResult(options, formatDryRun(result, destination), { ...plan, ...result });
+        findings = findingsOf(results, checked);
+        const found = Object.entries(findings).filter(
+          ([, each]) => (Array.isArray(each) ? each.length : each) !== 0,
+        );
+        return { lines: formatFindings(findings, after), fields: Object.fromEntries(found) };
       },
     },
     options,
   );
+  if (options.strict === true && findings !== undefined && hasConflicts(findings))
+    throw new CommandFailure(
+      'Some instances have moved on since the check, and were migrated with the conflicts above.',
+    );
 }
 
-/** The server reports changed jobs only to a request that has `recreateJobElementIds`, which an older server rejects. */
+/** Only those that are asked for, because an older server does not know all fields. */
+function remediesOf({ resubscribe, recreateJob, replaceForm, updateTask }: MigrateOptions): Partial<Plan> {
+  const idsOf = (flags: readonly string[]) => flags.flatMap((each) => each.split(',')).map((id) => id.trim());
+  return {
+    ...(resubscribe && { resubscribeElementIds: idsOf(resubscribe) }),
+    ...(recreateJob && { recreateJobElementIds: idsOf(recreateJob) }),
+    ...(replaceForm && { replaceFormElementIds: idsOf(replaceForm) }),
+    ...(updateTask && { updateTaskElementIds: idsOf(updateTask) }),
+  };
+}
+
+/** The instance with this key, or else all that run the target. */
+function migratedSelection(key: readonly string[] | undefined, target: ProcessDefinition): Selection {
+  const { processDefinitionId, version, tenantId } = target;
+  const tenant = tenantId === DEFAULT_TENANT_ID ? [] : [`tenant:${tenantId}`];
+  const words = (key ?? [`process:${processDefinitionId}`, `version:${version}`, ...tenant])
+    .map(shellWord)
+    .join(' ');
+  return { words, command: `"grevy migrate ${words} --to ${version}"` };
+}
+
+function isClean(dryRun: DryRun): boolean {
+  return dryRun.rejections.length === 0 && !hasConflicts(dryRun);
+}
+
+/**
+ * The engine reports what it has really kept. The variables and models are those of the dry run.
+ * @param results one for each migrated instance
+ */
+function findingsOf(
+  results: readonly (MigrationResult | undefined)[],
+  checked: DryRun | undefined,
+): Findings {
+  const unchecked = Math.max(0, results.length - (checked?.migratable ?? 0));
+  return {
+    ...groupedByChange(results.flatMap((each) => each ?? [])),
+    partlyComparedInstances: checked?.partlyComparedInstances ?? 0,
+    ...groupedByVariable([checked ?? {}, { instancesWithUncheckedVariables: unchecked }]),
+  };
+}
+
+async function dryRunWithContract(
+  rows: readonly ProcessInstance[],
+  plan: Plan,
+  rest: RestClient,
+  options: MigrateOptions,
+): Promise<DryRun> {
+  const result = await dryRun(rows, plan, rest, new ProgressLine(options.json !== true));
+  const { withContractVariables } = await import('../../release/migration-contract.js');
+  return {
+    ...result,
+    ...(await withContractVariables(result, options.contract, rows, plan, runningServerAt(rest))),
+  };
+}
+
+/** The server reports all kept properties only to a request that has `recreateJobElementIds`, which an older server rejects. */
 async function migrateInstance(
   key: string,
   plan: Plan,
@@ -151,10 +218,6 @@ async function migrateInstance(
     if (!messageOf(error).includes('recreateJobElementIds')) throw error;
     return rest.send('POST', path, plan);
   }
-}
-
-function idsOf(flags: readonly string[] | undefined): readonly string[] | undefined {
-  return flags?.flatMap((each) => each.split(',')).map((id) => id.trim());
 }
 
 function instructionOf(mapping: string): Plan['mappingInstructions'][number] {
@@ -219,7 +282,7 @@ async function dryRun(
   progress: ProgressLine,
 ): Promise<DryRun> {
   const rejections: MigrationRejection[] = [];
-  const results: MigrationDryRun[] = [];
+  const results: Partial<MigrationDryRun>[] = [];
   let checked = 0;
   let migratable = 0;
   try {
@@ -228,15 +291,14 @@ async function dryRun(
         .slice(first, first + DRY_RUN_INSTANCES_PER_REQUEST)
         .map((row) => row.processInstanceKey);
       const request = { ...plan, filter: { processInstanceKey: { $in: keys } } };
-      const part = await rest.send<MigrationDryRun>(
-        'POST',
-        '/grevy/process-instances/migration-dry-run',
-        request,
-      );
+      const part = await rest.send<
+        Omit<MigrationDryRun, 'partlyComparedInstances'> & Partial<MigrationResult>
+      >('POST', '/grevy/process-instances/migration-dry-run', request);
       checked += part.checked;
       migratable += part.migratable;
       rejections.push(...part.rejections);
-      results.push(part);
+      // A server of 1.4 compares only events and job types.
+      results.push({ partlyComparedInstances: part.migratable, ...part });
       progress.show(`${checked} of ${rows.length} checked`);
     }
   } finally {

@@ -1,8 +1,7 @@
-/** The text of a migration's dry run and of its warnings. */
+/** The text of a migration's dry run and of its findings. */
 import type {
-  ChangedEvent,
-  ChangedJob,
   KeptModel,
+  KeptProperty,
   MigrationDryRun,
   MigrationRejection,
   MigrationResult,
@@ -10,46 +9,99 @@ import type {
   MissingVariable,
 } from '@grevy/api';
 import {
-  CORRELATION_KEY_ADVICE,
-  formatChangedEvent,
-  formatChangedJob,
+  commandToSet,
   formatKeptModel,
+  formatKeptProperty,
   formatMissingVariable,
+  formatPartlyCompared,
   formatUncheckedVariables,
+  isOption,
   keptModelAdvice,
+  listedProperties,
   MISSING_VARIABLE_ADVICE,
-  RECREATED_JOB_WARNING,
-  resubscribableIds,
-} from '@grevy/api/changed-event-words';
+  type Remedy,
+  REMEDY_OPTIONS,
+  REMEDY_WARNINGS,
+} from '@grevy/api/migration-words';
+import { MIGRATION_REMEDIES } from '@grevy/protocol';
 import { counted } from '../../terminal/counted.js';
 
 export const NOUN = 'process instance';
 
 export type DryRun = Omit<MigrationDryRun, 'isIncomplete'>;
+export type Findings = MigrationResult & MigrationVariables;
 
-export function formatDryRun(
-  { checked, migratable, rejections, ...changes }: DryRun,
-  destination: string,
-): string {
+/** How advice names the instances, which the words of the command may no longer select after the migration. */
+export interface Selection {
+  /** Quoted for a shell. */
+  readonly words: string;
+  /** The command that takes the option of a remedy, as in `run the command with …`. */
+  readonly command: string;
+}
+
+const REMEDY_WORDS: Readonly<Record<Remedy, { readonly heading: string; readonly purpose: string }>> = {
+  RESUBSCRIBE: {
+    heading: 'Some events go on waiting for what the old version says:',
+    purpose: 'To wait for what the target says',
+  },
+  RECREATE_JOB: {
+    heading: 'Some jobs keep what the old version says:',
+    purpose: 'To create them anew as the target says',
+  },
+  UPDATE_TASK: {
+    heading: 'Some open tasks keep what the old version says:',
+    purpose: 'To give them what the target says',
+  },
+  REPLACE_FORM: {
+    heading: 'Some open tasks keep their old form:',
+    purpose: 'To give them the form of the target',
+  },
+  RESTART: {
+    heading: 'Some elements have started as the old version says:',
+    purpose: 'To start them again after the migration',
+  },
+  NONE: { heading: 'Some elements keep what no migration can change:', purpose: '' },
+};
+
+export function formatDryRun(dryRun: DryRun, destination: string, selection: Selection): string {
+  const { checked, migratable, rejections } = dryRun;
   return [
     `This would migrate ${migratable.toLocaleString('en')} of ${counted(checked, NOUN)} ${destination}.`,
     ...(rejections.length === 0 ? [] : [`${counted(checked - migratable, NOUN)} would not move:`]),
     ...rejections.map((rejection) => groupLine(rejection, rejection.reason)),
-    ...formatWarnings(changes),
+    ...formatFindings(dryRun, selection),
   ].join('\n');
 }
 
-export function formatWarnings(result: MigrationResult & MigrationVariables): readonly string[] {
-  const unchecked = result.instancesWithUncheckedVariables;
+/** What was not checked counts too. A kept version of a form or a called process counts only if it does not fit. */
+export function hasConflicts(findings: Findings): boolean {
+  const { keptProperties, keptModels, missingVariables } = findings;
+  return (
+    keptProperties.length + missingVariables.length > 0 ||
+    findings.partlyComparedInstances + findings.instancesWithUncheckedVariables > 0 ||
+    keptModels.some(({ misfits }) => misfits.length > 0)
+  );
+}
+
+export function formatFindings(findings: Findings, selection: Selection): readonly string[] {
+  const { instancesWithUncheckedVariables: unchecked, partlyComparedInstances: partlyCompared } = findings;
+  const properties = listedProperties(findings);
   return [
-    ...formatKeptModels(result.keptModels),
-    ...formatChanges(result),
-    ...formatMissingVariables(result.missingVariables),
+    ...formatKeptModels(findings.keptModels),
+    ...MIGRATION_REMEDIES.flatMap((remedy) =>
+      formatKeptProperties(
+        remedy,
+        properties.filter((each) => each.remedy === remedy),
+        selection,
+      ),
+    ),
+    ...formatMissingVariables(findings.missingVariables, selection),
     ...(unchecked === 0 ? [] : [formatUncheckedVariables(counted(unchecked, NOUN))]),
+    ...(partlyCompared === 0 ? [] : [formatPartlyCompared(counted(partlyCompared, NOUN))]),
   ];
 }
 
-export function formatKeptModels(models: readonly KeptModel[]): readonly string[] {
+function formatKeptModels(models: readonly KeptModel[]): readonly string[] {
   if (models.length === 0) return [];
   const misfitting = models.filter(({ misfits }) => misfits.length > 0);
   const advised = models.filter((model) => model.kind === 'form' || misfitting.includes(model));
@@ -62,45 +114,39 @@ export function formatKeptModels(models: readonly KeptModel[]): readonly string[
   ];
 }
 
-function formatMissingVariables(variables: readonly MissingVariable[]): readonly string[] {
+function formatKeptProperties(
+  remedy: Remedy,
+  properties: readonly KeptProperty[],
+  { command }: Selection,
+): readonly string[] {
+  if (properties.length === 0) return [];
+  const { heading, purpose } = REMEDY_WORDS[remedy];
+  const ids = [...new Set(properties.map(({ remedyElementId }) => remedyElementId))];
+  const lines = [heading, ...properties.map((each) => groupLine(each, formatKeptProperty(each)))];
+  if (isOption(remedy))
+    lines.push(`${purpose}, run ${command} with ${REMEDY_OPTIONS[remedy].flag} ${ids.join(',')}`);
+  if (remedy === 'RESTART')
+    lines.push(
+      `${purpose}, run ${ids.map((id) => `"grevy move KEY ${id} ${id}"`).join(' and ')} for each instance.`,
+    );
+  if (remedy !== 'RESUBSCRIBE' || properties.some(({ property }) => property === 'TIMER'))
+    lines.push(REMEDY_WARNINGS[remedy]);
+  return lines;
+}
+
+function formatMissingVariables(
+  variables: readonly MissingVariable[],
+  { words }: Selection,
+): readonly string[] {
   if (variables.length === 0) return [];
+  const command = commandToSet(variables, words);
   return [
     'Some instances lack variables that the target needs:',
     ...variables.map((variable) => groupLine(variable, formatMissingVariable(variable))),
-    MISSING_VARIABLE_ADVICE,
+    command === undefined
+      ? MISSING_VARIABLE_ADVICE
+      : `${MISSING_VARIABLE_ADVICE} To set one value in all of them, run: ${command}`,
   ];
-}
-
-export function formatChanges({ changedEvents, changedJobs }: MigrationResult): readonly string[] {
-  return [...formatChangedEvents(changedEvents), ...formatChangedJobs(changedJobs)];
-}
-
-function formatChangedJobs(jobs: readonly ChangedJob[]): readonly string[] {
-  if (jobs.length === 0) return [];
-  const ids = [...new Set(jobs.map(({ elementId }) => elementId))];
-  return [
-    'Some jobs still need a worker for their old type:',
-    ...jobs.map((job) => groupLine(job, formatChangedJob(job))),
-    `To create them anew with the type of the target, run the command with --recreate-job ${ids.join(',')}`,
-    RECREATED_JOB_WARNING,
-  ];
-}
-
-function formatChangedEvents(events: readonly ChangedEvent[]): readonly string[] {
-  if (events.length === 0) return [];
-  const ids = resubscribableIds(events);
-  const lines = [
-    'Some events go on waiting for what the old version says:',
-    ...events.map((event) => groupLine(event, formatChangedEvent(event))),
-  ];
-  if (ids.length > 0)
-    lines.push(`To wait for what the target says, run the command with --resubscribe ${ids.join(',')}`);
-  if (events.some(({ property }) => property === 'TIMER'))
-    lines.push(
-      'A resubscribed timer starts again in every selected instance, also in those that run the target already.',
-    );
-  if (events.some(({ elementId }) => !ids.includes(elementId))) lines.push(CORRELATION_KEY_ADVICE);
-  return lines;
 }
 
 function groupLine({ count, processInstanceKeys }: Omit<MigrationRejection, 'reason'>, text: string): string {

@@ -47,7 +47,7 @@ export function evaluateJob(
   if (isFailure(priority)) return priority;
   let entries: DocumentEntry[] = definition.headers.map((header) => [header.key, jsonString(header.value)]);
   if (definition.userTask !== undefined) {
-    const reserved = evaluateUserTaskHeaders(context, definition.userTask);
+    const reserved = evaluateUserTaskHeaders({ ...context, variables }, definition.userTask);
     if (isFailure(reserved)) return reserved;
     entries.push(...reserved);
   }

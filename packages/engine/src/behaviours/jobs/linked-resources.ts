@@ -5,6 +5,8 @@ import type { ElementContext } from '../../elements/element.js';
 import { isFailure, type Failure } from '../../failure.js';
 import { resolveBinding } from '../activities/bindings.js';
 
+export const LINKED_RESOURCES_HEADER = 'linkedResources';
+
 export function linkedResourcesHeader(
   context: ElementContext,
   links: readonly LinkedResource[],
@@ -15,5 +17,5 @@ export function linkedResourcesHeader(
     if (isFailure(key)) return key;
     resolved.push({ resourceKey: keyToText(key), resourceType, linkName });
   }
-  return ['linkedResources', jsonString(JSON.stringify(resolved))];
+  return [LINKED_RESOURCES_HEADER, jsonString(JSON.stringify(resolved))];
 }

@@ -26,7 +26,7 @@ import { isFailure, Failure } from '../../failure.js';
 import type { ElementContext } from '../../elements/element.js';
 import { variableOf } from '../../state/variable-scopes.js';
 import { camundaOfScope } from '../variables/camunda-variable.js';
-import { evaluationContextOf } from '../variables/expressions.js';
+import type { EvaluationContext } from '../variables/expressions.js';
 import { randomHex } from '../random-hex.js';
 import { resultText } from '../variables/result-text.js';
 
@@ -37,14 +37,16 @@ const SEARCHED_CHARACTERS_PER_STEP = 32;
 export class MappingWithSecrets {
   readonly #context: ElementContext;
   readonly #mapping: VariableMapping;
+  readonly #variables: EvaluationContext;
   /** Both evaluations get the same random numbers, so that a string with `uuid()` in it is the same. */
   readonly #randomNumbers: number[] = [];
   /** The secrets that the mappings name, and those of the cluster variables that the first evaluation has read. */
   readonly #names = new Set<string>();
 
-  constructor(context: ElementContext, mapping: VariableMapping) {
+  constructor(context: ElementContext, mapping: VariableMapping, variables: EvaluationContext) {
     this.#context = context;
     this.#mapping = mapping;
+    this.#variables = variables;
   }
 
   /** Each secret is the text of its reference. */
@@ -95,7 +97,7 @@ export class MappingWithSecrets {
   #evaluateWith(textOf: (name: string) => string): Evaluation {
     const { state } = this.#context.processing;
     const scopeKey = this.#context.key;
-    const { lookup, runtime } = evaluationContextOf(this.#context.processing, scopeKey);
+    const { lookup, runtime } = this.#variables;
     const { secretNames } = this.#mapping;
     const named =
       secretNames.length === 0 ? undefined : contextOf(secretNames.map((name) => [name, textOf(name)]));

@@ -6,6 +6,7 @@ import {
   EMPTY_DOCUMENT,
   GROUP_ASSIGNMENT_ACTION,
   keyToText,
+  MIGRATION_ACTION,
   NO_KEY,
   VALUE_TYPES,
   type EventIntentOf,
@@ -33,6 +34,9 @@ const REQUESTED_CHANGES = {
   UPDATING: { name: 'Update', command: 'UPDATE', denied: 'UPDATE_DENIED' },
   COMPLETING: { name: 'Completion', command: 'COMPLETE', denied: 'COMPLETION_DENIED' },
 } as const;
+
+/** The actions of the updates that may change the assignee. */
+const ASSIGNING_UPDATES = [GROUP_ASSIGNMENT_ACTION, MIGRATION_ACTION];
 
 export function canBeDenied(state: UserTask['state']): state is keyof typeof REQUESTED_CHANGES {
   return state in REQUESTED_CHANGES;
@@ -169,8 +173,8 @@ const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task
   UPDATING(context, task) {
     const { processing, value: owner } = context;
     const { value, variableDocumentKey } = task.change;
-    // The update of a group assignment goes on as ASSIGNING. The stored task stays as it was, so a listener of either kind denies all of it.
-    if (value.action === GROUP_ASSIGNMENT_ACTION && value.assignee !== task.value.assignee)
+    // An update with an assignee goes on as ASSIGNING. The stored task stays as it was, so a listener of either kind denies all of it.
+    if (ASSIGNING_UPDATES.includes(value.action) && value.assignee !== task.value.assignee)
       return void beginChange(context, 'ASSIGNING', value, actorOf(task));
     if (!setsVariables(task)) return writeAndRespond(processing, 'UPDATED', value);
     const document = variableDocumentOf(task);

@@ -23,7 +23,16 @@ import type { ElementContext } from '../../elements/element.js';
 import { Failure, isFailure } from '../../failure.js';
 import { resolveBinding } from '../activities/bindings.js';
 import { resolveGroupNames } from './candidate-groups.js';
-import { evaluateString, evaluateTo, withWarnings, type Evaluated } from '../variables/expressions.js';
+import {
+  evaluateString,
+  evaluateTo,
+  withWarnings,
+  type Evaluated,
+  type EvaluationContext,
+} from '../variables/expressions.js';
+
+/** With `variables`, the expressions read these instead of the variables of the element instance. */
+type TaskContext = ElementContext & { readonly variables?: EvaluationContext | undefined };
 
 export type FormReference = Pick<UserTaskValue, 'formKey' | 'externalFormReference'>;
 
@@ -31,11 +40,11 @@ export type UserTaskProperties = UserTaskAttributes & FormReference & Pick<UserT
 
 /** The reserved headers of a job-based task, in the order of spec 10 §4.1; empty results leave their header out. */
 export function evaluateUserTaskHeaders(
-  context: ElementContext,
+  context: TaskContext,
   definition: UserTaskDefinition,
 ): readonly DocumentEntry[] | Failure {
   const assignee = definition.assignee
-    ? evaluateString(context.processing, definition.assignee, context.key)
+    ? evaluateString(context.processing, definition.assignee, context.key, context.variables)
     : '';
   if (isFailure(assignee)) return assignee;
   const task = evaluateCandidatesAndDates(context, definition);
@@ -62,7 +71,7 @@ export function formKeyHeaderOf({ formKey, externalFormReference }: FormReferenc
 }
 
 export function evaluateNativeUserTask(
-  context: ElementContext,
+  context: TaskContext,
   definition: NativeUserTaskDefinition,
 ): UserTaskProperties | Failure {
   const assignment = evaluateAssigneeAndPriority(context, definition);
@@ -79,28 +88,26 @@ export function evaluateNativeUserTask(
 
 /** Of a native task, whose assignee may be null. */
 export function evaluateAssigneeAndPriority(
-  context: ElementContext,
+  context: TaskContext,
   definition: NativeUserTaskDefinition,
 ): Pick<UserTaskAttributes, 'assignee' | 'priority'> | Failure {
-  const { processing, key } = context;
+  const { processing, key, variables } = context;
   const assignee =
-    definition.assignee && evaluateTo(processing, definition.assignee, key, ['STRING', 'NULL']);
+    definition.assignee && evaluateTo(processing, definition.assignee, key, ['STRING', 'NULL'], variables);
   if (isFailure(assignee)) return assignee;
   const priority = evaluatePriority(context, definition.priority);
   if (isFailure(priority)) return priority;
   return { assignee: typeof assignee?.value === 'string' ? assignee.value : '', priority };
 }
 
-export function evaluateForm(
-  context: ElementContext,
-  form: UserTaskForm | undefined,
-): FormReference | Failure {
+export function evaluateForm(context: TaskContext, form: UserTaskForm | undefined): FormReference | Failure {
   if (form === undefined) return { formKey: NO_KEY, externalFormReference: '' };
   if (form.kind === 'formKey') return { formKey: NO_KEY, externalFormReference: form.formKey };
   const name = evaluateString(
     context.processing,
     form.kind === 'formId' ? form.formId : form.reference,
     context.key,
+    context.variables,
   );
   if (isFailure(name)) return name;
   if (form.kind === 'externalReference') return { formKey: NO_KEY, externalFormReference: name };
@@ -109,7 +116,7 @@ export function evaluateForm(
 }
 
 function evaluateCandidatesAndDates(
-  context: ElementContext,
+  context: TaskContext,
   definition: UserTaskDefinition,
 ): Omit<UserTaskAttributes, 'assignee' | 'priority'> | Failure {
   const groups = definition.candidateGroups ? evaluateNames(context, definition.candidateGroups) : [];
@@ -127,11 +134,11 @@ function evaluateCandidatesAndDates(
 }
 
 function evaluatePriority(
-  { processing, key }: ElementContext,
+  { processing, key, variables }: TaskContext,
   expression: Expression | undefined,
 ): number | Failure {
   if (expression === undefined) return USER_TASK_PRIORITY.default;
-  const evaluated = evaluateTo(processing, expression, key, ['NUMBER']);
+  const evaluated = evaluateTo(processing, expression, key, ['NUMBER'], variables);
   if (isFailure(evaluated)) return evaluated;
   const text = String(evaluated.value);
   const priority = Number(text);
@@ -141,14 +148,14 @@ function evaluatePriority(
   return new Failure('EXTRACT_VALUE_ERROR', message, key);
 }
 
-function evaluateNames(context: ElementContext, expression: Expression): readonly string[] | Failure {
-  const evaluated = evaluateTo(context.processing, expression, context.key, ['ARRAY']);
+function evaluateNames(context: TaskContext, expression: Expression): readonly string[] | Failure {
+  const evaluated = evaluateTo(context.processing, expression, context.key, ['ARRAY'], context.variables);
   if (isFailure(evaluated)) return evaluated;
   const items: readonly FeelValue[] = isList(evaluated.value) ? [...evaluated.value] : [];
   return items.every((item) => typeof item === 'string') ? items : notOnlyStrings(context, evaluated);
 }
 
-function notOnlyStrings(context: ElementContext, evaluated: Evaluated): Failure {
+function notOnlyStrings(context: TaskContext, evaluated: Evaluated): Failure {
   const message =
     `Expected result of the expression '${evaluated.text}' to be 'ARRAY' containing 'STRING' items, ` +
     `but was 'ARRAY' containing at least one non-'STRING' item.`;
@@ -156,8 +163,14 @@ function notOnlyStrings(context: ElementContext, evaluated: Evaluated): Failure 
 }
 
 /** A date-time with its offset; one without counts in the system's time zone. */
-function evaluateDate(context: ElementContext, expression: Expression): string | Failure {
-  const evaluated = evaluateTo(context.processing, expression, context.key, ['NULL', 'DATE_TIME', 'STRING']);
+function evaluateDate(context: TaskContext, expression: Expression): string | Failure {
+  const evaluated = evaluateTo(
+    context.processing,
+    expression,
+    context.key,
+    ['NULL', 'DATE_TIME', 'STRING'],
+    context.variables,
+  );
   if (isFailure(evaluated)) return evaluated;
   const { value } = evaluated;
   if (value === null || value === '') return '';

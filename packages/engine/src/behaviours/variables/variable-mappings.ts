@@ -6,11 +6,12 @@ import {
   type ErrorType,
   type JsonDocument,
   type Key,
+  type SecretPlace,
 } from '@grevy/protocol';
 import type { FlowNode, VariableMapping } from '@grevy/bpmn';
 import type { ElementContext } from '../../elements/element.js';
 import { Failure, isFailure } from '../../failure.js';
-import { evaluateFeel, withWarnings } from './expressions.js';
+import { evaluateFeel, type EvaluationContext, evaluationContextOf, withWarnings } from './expressions.js';
 import { withoutOutputCollections } from '../activities/loop-output.js';
 import { resultText } from './result-text.js';
 import { localDocument } from '../../state/variable-scopes.js';
@@ -22,19 +23,34 @@ export function applyInputMappings(context: ElementContext<FlowNode>): Failure |
   const mappings = context.element.inputMappings;
   if (mappings === undefined) return undefined;
   const { processing, key, value } = context;
+  const inputs = evaluateInputMappings(context, mappings, evaluationContextOf(processing, key));
+  if (isFailure(inputs)) return inputs;
+  mergeLocal(processing, key, value, inputs.document, inputs.places);
+  return undefined;
+}
+
+export interface EvaluatedInputs {
+  readonly document: JsonDocument;
+  /** Undefined if the mappings have read no secret. */
+  readonly places: readonly SecretPlace[] | undefined;
+}
+
+export function evaluateInputMappings(
+  context: ElementContext,
+  mappings: VariableMapping,
+  variables: EvaluationContext,
+): EvaluatedInputs | Failure {
   const withSecrets = mappings.compiled.freeNames.includes(CAMUNDA_VARIABLE)
-    ? new MappingWithSecrets(context, mappings)
+    ? new MappingWithSecrets(context, mappings, variables)
     : undefined;
   const document = documentOf(
     context,
     mappings,
-    withSecrets?.evaluate() ?? evaluateFeel(processing, mappings.compiled, key),
+    withSecrets?.evaluate() ?? mappings.compiled.evaluate(variables.lookup, variables.runtime),
   );
   if (isFailure(document)) return document;
   const places = withSecrets?.placesIn(document);
-  if (isFailure(places)) return places;
-  mergeLocal(processing, key, value, document, places);
-  return undefined;
+  return isFailure(places) ? places : { document, places };
 }
 
 /**

@@ -89,6 +89,7 @@ function migration(
     resubscribedIds,
     recreatedJobIds,
     replacedFormIds,
+    updatedTaskIds,
   }: BatchOperationCreationValue,
 ): ItemCommand {
   const value = VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
@@ -99,6 +100,7 @@ function migration(
     resubscribedIds,
     recreatedJobIds,
     replacedFormIds,
+    updatedTaskIds,
   });
   return {
     command: { valueType: 'PROCESS_INSTANCE_MIGRATION', intent: 'MIGRATE', key, value },

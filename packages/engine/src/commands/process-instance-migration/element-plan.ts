@@ -1,14 +1,19 @@
 /** The plan for one element instance: all that is checked and evaluated before the first record is written. */
 import type { JsonDocument, MappingInstruction, ValueOf } from '@grevy/protocol';
+import type { EvaluatedJob } from '../../behaviours/jobs/job-creation.js';
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import type { TakenSequenceFlow } from '../../state/element-instance.js';
 import type { MessageStartLock } from '../../state/message-start-event-subscriptions.js';
 import { mapCatchEvents } from './catch-event-mapping.js';
 import { planCompensations, type CompensationChange } from './compensation-plan.js';
+import { isRemedied, type Difference } from './differences.js';
+import { elementDifferences } from './element-differences.js';
 import { planJobHeaders } from './form-plan.js';
 import { planInputCollection } from './input-collection-plan.js';
-import { planJob, type JobPlan } from './job-plan.js';
+import { planInputs, type InputPlan } from './input-plan.js';
+import { listenerDifferences } from './job-differences.js';
+import { planJob } from './job-plan.js';
 import {
   definitionFields,
   isViolation,
@@ -19,6 +24,7 @@ import {
 import { planReferences } from './reference-plan.js';
 import { planStartLock } from './start-lock-plan.js';
 import { planSubscriptions, type SubscriptionPlan } from './subscription-plan.js';
+import { planTaskUpdate } from './task-update-plan.js';
 import { planTokens } from './token-plan.js';
 import { planUserTask, type UserTaskPlan } from './user-task-plan.js';
 
@@ -33,7 +39,10 @@ export interface ElementPlan extends MappedInstance {
   readonly startLock: MessageStartLock | undefined;
   readonly userTask: UserTaskPlan | undefined;
   readonly jobHeaders: { readonly customHeaders: JsonDocument } | undefined;
-  readonly job: JobPlan;
+  readonly inputs: InputPlan;
+  readonly newJob: EvaluatedJob | undefined;
+  /** The differences for which the client has asked no remedy. */
+  readonly kept: readonly Difference[];
 }
 
 export function planElement(migration: Migration, mapped: MappedInstance): ElementPlan | Violation {
@@ -52,12 +61,8 @@ export function planElement(migration: Migration, mapped: MappedInstance): Eleme
   const context = contextInTarget(migration, mapped);
   const subscriptions = planSubscriptions(migration, mapped, context, catchEvents);
   if (isViolation(subscriptions)) return subscriptions;
-  const userTask = planUserTask(migration, mapped, context);
-  if (isViolation(userTask)) return userTask;
-  const jobHeaders = planJobHeaders(migration, mapped, context);
-  if (isViolation(jobHeaders)) return jobHeaders;
-  const job = planJob(migration, mapped, context);
-  if (isViolation(job)) return job;
+  const work = planWork(migration, mapped, context);
+  if (isViolation(work)) return work;
   return {
     ...mapped,
     context,
@@ -67,9 +72,38 @@ export function planElement(migration: Migration, mapped: MappedInstance): Eleme
     tokens,
     compensations,
     startLock,
+    ...work,
+    kept: [...subscriptions.differences, ...work.kept],
+  };
+}
+
+/** The job or the task of an element instance, with its inputs. */
+function planWork(
+  migration: Migration,
+  mapped: MappedInstance,
+  context: ElementContext,
+): Pick<ElementPlan, 'userTask' | 'jobHeaders' | 'inputs' | 'newJob' | 'kept'> | Violation {
+  const differences = [
+    ...elementDifferences(migration, mapped, context),
+    ...listenerDifferences(migration, mapped, context),
+  ];
+  const remedied = differences.filter((each) => isRemedied(migration, each));
+  const inputs = planInputs(mapped, context, remedied);
+  if (isViolation(inputs)) return inputs;
+  const task = planUserTask(migration, mapped, context);
+  if (isViolation(task)) return task;
+  const userTask = task && planTaskUpdate(task, context, { remedied, inputs });
+  if (isViolation(userTask)) return userTask;
+  const jobHeaders = planJobHeaders(migration, mapped, context);
+  if (isViolation(jobHeaders)) return jobHeaders;
+  const newJob = planJob(migration, mapped, context, { remedied, inputs });
+  if (isViolation(newJob)) return newJob;
+  return {
     userTask,
     jobHeaders,
-    job,
+    inputs,
+    newJob,
+    kept: differences.filter((each) => !isRemedied(migration, each)),
   };
 }
 

@@ -2,11 +2,15 @@
 import { type Key, NO_JSON, NO_SECRET_PLACES } from '@grevy/protocol';
 import { compareStoredText } from '../../state/storage-order.js';
 import type { Variable } from '../../state/variable.js';
+import { noteKeptDeclarations } from './differences.js';
 import type { ElementPlan } from './element-plan.js';
+import { migrateInputs } from './input-plan.js';
+import { recreateJob } from './job-plan.js';
 import { definitionFields, eventValue, type Migration } from './migration.js';
 import { migrateStartLock } from './start-lock-plan.js';
 import { migrateSubscriptions } from './subscription-plan.js';
 import { migrateCompletions } from './task-completions.js';
+import { updateTask } from './task-update-plan.js';
 import { migrateTokens } from './token-plan.js';
 import { migrateUserTask } from './user-task-plan.js';
 
@@ -16,6 +20,7 @@ const STEPS = {
     processing.event('PROCESS_INSTANCE', 'ELEMENT_MIGRATED', context.key, context.value),
   formerProcess: noteFormerProcess,
   references: migrateReferences,
+  declarations: (_, { context, kept }) => noteKeptDeclarations(context, kept),
   completions: (migration, { context }) => migrateCompletions(migration, context),
   userTask: (_, { context, userTask }) => userTask && migrateUserTask(context, userTask),
   job: migrateJob,
@@ -34,6 +39,13 @@ export type MigrationStep = keyof typeof STEPS;
 
 export function migrateElement(migration: Migration, plan: ElementPlan, skipped?: MigrationStep): void {
   for (const [name, step] of Object.entries(STEPS)) if (name !== skipped) step(migration, plan);
+}
+
+/** A new job may be pushed to a worker at once, so this comes last, and the inputs come before the job. */
+export function applyRemedies({ context, inputs, newJob, userTask }: ElementPlan): void {
+  migrateInputs(context, inputs);
+  recreateJob(context, newJob);
+  updateTask(context, userTask);
 }
 
 /** A process gets each buffered message once, so later subscriptions have to name the ids under which the instance has run. */

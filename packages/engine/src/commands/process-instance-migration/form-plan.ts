@@ -52,3 +52,11 @@ export function planJobHeaders(
     ),
   };
 }
+
+/** The headers of a job's successor, with the form of that job. */
+export function withFormOf(jobHeaders: JsonDocument, successorHeaders: JsonDocument): JsonDocument {
+  const form = documentEntries(jobHeaders).find(([name]) => name === FORM_HEADER);
+  return form === undefined
+    ? successorHeaders
+    : documentFromEntries([...documentEntries(successorHeaders), form]);
+}

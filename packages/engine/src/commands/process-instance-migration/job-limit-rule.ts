@@ -6,10 +6,10 @@ import { jobPolicyName } from '@grevy/protocol';
 import type { ElementPlan } from './element-plan.js';
 import type { Violation } from './migration.js';
 
-export function bypassedJobLimit({ instance, context, job: plan }: ElementPlan): Violation | undefined {
+export function bypassedJobLimit({ instance, context, newJob }: ElementPlan): Violation | undefined {
   const { jobs, jobPolicies } = context.processing.state;
   const job = jobPolicies.isInUse ? jobs.get(instance.jobKey) : undefined;
-  if (job?.state !== 'ACTIVATED' || plan.replacement !== undefined) return undefined;
+  if (job?.state !== 'ACTIVATED' || newJob !== undefined) return undefined;
   const { bpmnProcessId, elementId } = context.value;
   const occupied = jobPolicies.governing(job.value).map(({ limitKey }) => limitKey);
   const policy = jobPolicies

@@ -6,9 +6,8 @@ import type { Processing } from '../../kernel/processing.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 import { isPartFull } from '../process-instance-repair/repair.js';
 import { planElement } from './element-plan.js';
-import { migrateElement, migrateVariable } from './element-records.js';
+import { applyRemedies, migrateElement, migrateVariable } from './element-records.js';
 import { mapInstance } from './element-rules.js';
-import { recreateJob } from './job-plan.js';
 import { migrationOf } from './migration-plan.js';
 import { isViolation, type Migration } from './migration.js';
 import { migrateModelVariables } from './model-variables.js';
@@ -72,6 +71,6 @@ function migrateInstance(migration: Migration, instance: ElementInstance): void 
   if (isViolation(plan)) throw new Error(plan);
   migrateElement(migration, plan, 'variables');
   migrateModelVariables(plan.context, plan);
-  recreateJob(plan.context, plan.job);
+  applyRemedies(plan);
   if (scope === undefined) startByBufferedMessageWithId(processing, instance.value);
 }

@@ -13,8 +13,7 @@ import { guarded } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 import { countTokens } from '../../state/taken-sequence-flows.js';
 import { canRepairInParts, startRepair } from '../process-instance-repair/repair.js';
-import { migrateElement } from './element-records.js';
-import { recreateJob } from './job-plan.js';
+import { applyRemedies, migrateElement } from './element-records.js';
 import {
   findMigrationSubject,
   type MigrationPlan,
@@ -22,6 +21,7 @@ import {
   planMigration,
   toMigrate,
 } from './migration-plan.js';
+import { withReport } from './migration-report.js';
 import { migrateModelVariables } from './model-variables.js';
 
 type MigrationValue = ValueOf<'PROCESS_INSTANCE_MIGRATION'>;
@@ -61,8 +61,7 @@ export function migrateOrReject(
   for (const element of plan.elements) migrateElement(plan.migration, element);
   // A variable may trigger a conditional event of any element, so all must have been migrated.
   for (const element of plan.elements) migrateModelVariables(element.context, element);
-  // A new job may be pushed to a worker at once, with the variables that its element has by then.
-  for (const { context, job } of plan.elements) recreateJob(context, job);
+  for (const element of plan.elements) applyRemedies(element);
   // In the target process, a join may have nothing left to wait for.
   for (const { instance, tokens } of plan.elements)
     if (tokens.length > 0) fireInclusiveJoins(processing, instance.key);
@@ -73,19 +72,6 @@ export function migrateOrReject(
   processing.event('PROCESS_INSTANCE_MIGRATION', 'MIGRATED', key, migrated);
   processing.respond('PROCESS_INSTANCE_MIGRATION', 'MIGRATED', key, migrated);
   return migrated;
-}
-
-function withReport(value: MigrationValue, { elements }: MigrationPlan): MigrationValue {
-  const events = value.reportsChangedEvents
-    ? elements.flatMap((each) => each.subscriptions.changedEvents)
-    : [];
-  const jobs = value.reportsChangedJobs ? elements.flatMap((each) => each.job.change ?? []) : [];
-  return { ...value, changedEvents: distinct(events), changedJobs: distinct(jobs) };
-}
-
-/** Each change once, however many instances of its element are active. */
-function distinct<Change>(changes: readonly Change[]): readonly Change[] {
-  return [...new Map(changes.map((change) => [JSON.stringify(change), change])).values()];
 }
 
 /** Returns the value of MIGRATED if the migration can be applied in parts, and rejects the command if not. */

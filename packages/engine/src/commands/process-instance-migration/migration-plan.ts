@@ -14,6 +14,7 @@ import {
   unknownCatchEvent,
   unknownElements,
   unknownJobElement,
+  unknownNativeTask,
   unknownUserTask,
 } from './migration-rules.js';
 import { partThatNeedsUpgrade } from './upgrade-rules.js';
@@ -76,6 +77,7 @@ export function planMigration(
     unknownCatchEvent(migration) ??
     unknownJobElement(migration) ??
     unknownUserTask(migration) ??
+    unknownNativeTask(migration) ??
     planInstance(migration, instance)
   );
 }
@@ -101,6 +103,7 @@ export function migrationOf(
     resubscribedIds: new Set(resubscribedIds),
     recreatedJobIds: new Set(value.recreatedJobIds),
     replacedFormIds: new Set(value.replacedFormIds),
+    updatedTaskIds: new Set(value.updatedTaskIds),
     isUpgraded: state.featureLevel.has('ENGINE_OF_8_9'),
   };
 }

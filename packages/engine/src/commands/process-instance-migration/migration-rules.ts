@@ -68,18 +68,33 @@ export function unknownUserTask({
   target,
   replacedFormIds,
 }: Migration): Rejection | undefined {
-  const unknown = [...replacedFormIds].find((id) => {
-    const element = target.elementsById.get(id);
-    return (
-      (element && 'innerActivity' in element ? element.innerActivity : element)?.elementType !== 'USER_TASK'
-    );
-  });
+  const unknown = [...replacedFormIds].find((id) => activityById(target, id)?.elementType !== 'USER_TASK');
   if (unknown === undefined) return undefined;
   return new Rejection(
     'INVALID_ARGUMENT',
     `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the form of '${unknown}' ` +
       `cannot be replaced. The target process definition has no user task with this id.`,
   );
+}
+
+export function unknownNativeTask({
+  processInstanceKey,
+  target,
+  updatedTaskIds,
+}: Migration): Rejection | undefined {
+  const unknown = [...updatedTaskIds].find((id) => !('task' in (activityById(target, id) ?? {})));
+  if (unknown === undefined) return undefined;
+  return new Rejection(
+    'INVALID_ARGUMENT',
+    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the task '${unknown}' cannot be updated. ` +
+      `The target process definition has no native user task with this id. For a job-based task, create its job anew.`,
+  );
+}
+
+/** Of a multi-instance activity, the inner one. */
+function activityById({ elementsById }: ExecutableProcess, id: string) {
+  const element = elementsById.get(id);
+  return element && 'innerActivity' in element ? element.innerActivity : element;
 }
 
 function unknownElement(

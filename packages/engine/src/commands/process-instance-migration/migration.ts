@@ -1,6 +1,6 @@
 /** A migration of a process instance while its command is processed: which element takes the place of which. */
 import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
-import { VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
+import { VALUE_TYPES, type Key, type MigrationRemedy, type ValueOf } from '@grevy/protocol';
 import type { ElementContext, ExecutableElement } from '../../elements/element.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { ElementInstance } from '../../state/element-instance.js';
@@ -17,13 +17,23 @@ export interface Migration {
   readonly mapsEqualIds: boolean;
   /** Catch events of the target whose subscriptions are opened anew if they wait for something else (spec 30 §8.6). */
   readonly resubscribedIds: ReadonlySet<string>;
-  /** Elements of the target whose jobs are created anew if their type has changed (spec 30 §8.7). */
+  /** Elements of the target whose jobs are created anew if anything about them differs (spec 30 §8.7). */
   readonly recreatedJobIds: ReadonlySet<string>;
   /** User tasks of the target whose open tasks get the target's form (spec 30 §8.8). */
   readonly replacedFormIds: ReadonlySet<string>;
+  /** Native user tasks of the target whose open tasks get what the target has changed (spec 30 §8.8). */
+  readonly updatedTaskIds: ReadonlySet<string>;
   /** False while some broker can only replay the migrations of spec 11 §11.21 (upgrade-rules.ts). */
   readonly isUpgraded: boolean;
 }
+
+const UNREACHABLE_TYPES: readonly ExecutableElement['elementType'][] = [
+  'PROCESS',
+  'START_EVENT',
+  'BOUNDARY_EVENT',
+  'EVENT_SUB_PROCESS',
+  'AD_HOC_SUB_PROCESS_INNER_INSTANCE',
+];
 
 /** What follows `Expected to migrate process instance '…' but`. */
 export type Violation = string;
@@ -83,4 +93,11 @@ export function eventValue({ value }: ElementContext): ValueOf<'PROCESS_INSTANCE
 /** Whether tokens can still move in the scope. */
 export function isOpenScope({ state, interruptingElementId }: ElementInstance): boolean {
   return state === 'ELEMENT_ACTIVATED' && interruptingElementId === '';
+}
+
+/** The remedy that starts an element again, if a token can be moved to that element. */
+export function restartOf({ processing, element, key }: ElementContext): MigrationRemedy {
+  const isHandler = processing.state.compensationSubscriptions.ofHandler(key) !== undefined;
+  const isBehindGateway = 'isBehindEventBasedGateway' in element && element.isBehindEventBasedGateway;
+  return isHandler || isBehindGateway || UNREACHABLE_TYPES.includes(element.elementType) ? 'NONE' : 'RESTART';
 }

@@ -3,7 +3,6 @@
  * events that they are mapped to, the others are closed, and events that nothing is mapped to are subscribed to.
  */
 import type { CatchEvent } from '@grevy/bpmn';
-import type { ChangedEventValue } from '@grevy/protocol';
 import {
   catchEventsOf,
   evaluateAwaited,
@@ -15,7 +14,8 @@ import { isFailure } from '../../failure.js';
 import { isActive, type ElementInstance } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { CatchEventMapping } from './catch-event-mapping.js';
-import type { EventChange } from './changed-events.js';
+import type { Difference } from './differences.js';
+import { eventDifferences } from './event-differences.js';
 import { isViolation, type MappedInstance, type Migration, type Violation } from './migration.js';
 import { subscriptionsOf, type Subscription } from './subscriptions.js';
 
@@ -24,7 +24,7 @@ export interface SubscriptionPlan {
   readonly closed: readonly Subscription[];
   readonly kept: readonly KeptSubscription[];
   /** What the kept subscriptions wait for, although the target says otherwise. */
-  readonly changedEvents: readonly ChangedEventValue[];
+  readonly differences: readonly Difference[];
 }
 
 interface KeptSubscription {
@@ -45,17 +45,18 @@ export function planSubscriptions(
   const mapping = new Map(catchEvents);
   const kept: KeptSubscription[] = [];
   const closed: Subscription[] = [];
-  const changedEvents: ChangedEventValue[] = [];
+  const differences: Difference[] = [];
   for (const subscription of subscriptionsOf(context)) {
     const event = mapping.get(subscription.eventId);
-    const changes = event === undefined ? undefined : changesIfKept(migration, mapped, subscription, event);
+    const changes =
+      event === undefined ? undefined : changesIfKept(migration, mapped, context, subscription, event);
     if (isViolation(changes)) return changes;
     if (event === undefined || changes === undefined) {
       closed.push(subscription);
       mapping.delete(subscription.eventId);
     } else {
       kept.push({ subscription, event });
-      changedEvents.push(...changes.map((change) => ({ elementId: event.id, ...change })));
+      differences.push(...changes);
     }
   }
 
@@ -75,7 +76,7 @@ export function planSubscriptions(
   }
 
   const pending = kept.find(({ subscription }) => state.pendingDistributions.has(subscription.key));
-  if (pending === undefined) return failure ?? { opened, closed, kept, changedEvents };
+  if (pending === undefined) return failure ?? { opened, closed, kept, differences };
   return (
     `active element with id '${elementId}' has a pending message subscription migration distribution ` +
     `for event with id '${pending.subscription.eventId}'.`
@@ -97,18 +98,19 @@ export function migrateSubscriptions(
 function changesIfKept(
   migration: Migration,
   { instance, source }: MappedInstance,
+  context: ElementContext,
   subscription: Subscription,
   target: CatchEvent,
-): readonly EventChange[] | Violation | undefined {
+): readonly Difference[] | Violation | undefined {
   const event = catchEventsOf(source).find(({ id }) => id === subscription.eventId);
   // Earlier releases let an event change its type. An element that has stopped waiting would open no new subscription.
   if (event?.eventType !== target.eventType || !waitsForEvents(migration, instance)) return [];
-  const changes = subscription.changes({ source: event, target });
+  const changes = eventDifferences(instance, context, subscription, { source: event, target });
   if (!migration.resubscribedIds.has(target.id)) return changes;
-  // An earlier migration may have kept the timer, and the models would not show that.
+  // The migration of an earlier release may have kept the timer, and nothing would show that.
   if (subscription.kind === 'timer') return undefined;
   if (changes.length === 0) return changes;
-  if (changes.some(({ property }) => property !== 'CORRELATION_KEY')) return undefined;
+  if (changes.some(({ remedy }) => remedy === 'RESUBSCRIBE')) return undefined;
   return (
     `the catch event with id '${target.id}' cannot be resubscribed, because only its correlation key has changed, and an ` +
     `element has one subscription for each message name. Please migrate without resubscribing it, and then start the ` +

@@ -8,22 +8,17 @@ import {
 } from '../../behaviours/messages/message-subscriptions.js';
 import { cancelTimer } from '../../behaviours/events/timers.js';
 import type { ElementContext } from '../../elements/element.js';
-import {
-  conditionChanges,
-  messageChanges,
-  signalChanges,
-  timerChanges,
-  type EventChange,
-  type MappedEvent,
-} from './changed-events.js';
+import { conditionText } from './declared-properties.js';
 
 export interface Subscription {
   readonly kind: Awaited['kind'];
   readonly key: Key;
   /** Of the source process. */
   readonly eventId: string;
-  /** How the target event differs from what the subscription waits for. */
-  changes(events: MappedEvent): readonly EventChange[];
+  /** What the subscription waits for, as far as it knows that itself. A timer has only its due date. */
+  readonly name?: string;
+  readonly correlationKey?: string;
+  readonly condition?: string;
   close(): void;
   /** What it waits for stays: due date and repetitions, name, correlation key and condition. */
   keepFor(event: CatchEvent): void;
@@ -47,7 +42,8 @@ function messageSubscriptionsOf(context: ElementContext): readonly Subscription[
       kind: 'message',
       key: subscription.key,
       eventId: subscription.value.elementId,
-      changes: (events) => messageChanges(context, subscription.value, events),
+      name: subscription.value.messageName,
+      correlationKey: subscription.value.correlationKey,
       close: () => closeMessageSubscription(processing, subscription),
       keepFor: (event) => migrateMessageSubscription(context, subscription, event),
     }));
@@ -62,7 +58,6 @@ function timersOf({
     kind: 'timer',
     key: timer.key,
     eventId: timer.value.targetElementId,
-    changes: timerChanges,
     close: () => cancelTimer(processing, timer),
     keepFor: ({ id: targetElementId }) =>
       processing.event('TIMER', 'MIGRATED', timer.key, {
@@ -80,7 +75,7 @@ function signalSubscriptionsOf(context: ElementContext): readonly Subscription[]
     kind: 'signal',
     key,
     eventId: value.catchEventId,
-    changes: (events) => signalChanges(context, value, events),
+    name: value.signalName,
     close: () => processing.event('SIGNAL_SUBSCRIPTION', 'DELETED', key, value),
     keepFor: ({ id: catchEventId }) =>
       processing.event('SIGNAL_SUBSCRIPTION', 'MIGRATED', key, {
@@ -99,7 +94,7 @@ function conditionalSubscriptionsOf(context: ElementContext): readonly Subscript
     kind: 'condition',
     key,
     eventId: value.catchEventId,
-    changes: (events) => conditionChanges(value, events),
+    condition: conditionText(value.condition, value.variableEvents),
     close: () => processing.event('CONDITIONAL_SUBSCRIPTION', 'DELETED', key, value),
     keepFor: (event) =>
       processing.event('CONDITIONAL_SUBSCRIPTION', 'MIGRATED', key, {

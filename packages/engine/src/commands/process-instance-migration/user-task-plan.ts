@@ -1,6 +1,6 @@
 /** What a migration does to the user task of an element instance (spec 31 §9). */
 import type { NativeUserTask } from '@grevy/bpmn';
-import type { UserTaskValue } from '@grevy/protocol';
+import type { UserTaskAttributes, UserTaskValue } from '@grevy/protocol';
 import { cancelJobOf } from '../../behaviours/jobs/jobs.js';
 import { userTaskValue } from '../../behaviours/user-tasks/user-task-lifecycle.js';
 import {
@@ -18,6 +18,11 @@ export interface UserTaskPlan {
   readonly task: UserTaskValue;
   /** Whether a native task takes the place of a job. */
   readonly replacesJob: boolean;
+  /** The change that begins when the task has been migrated. */
+  readonly update?: {
+    readonly attributes: UserTaskAttributes;
+    readonly changedAttributes: readonly string[];
+  };
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Checks a release against the instances that are running (ADR 304). */
 import type { BoundModel, InstanceGroup, OpenLink, RunningVersion } from '@grevy/api';
-import { formatKeptModel, keptModelAdvice } from '@grevy/api/changed-event-words';
+import { formatKeptModel, keptModelAdvice } from '@grevy/api/migration-words';
 import { BreakingChanges, readModelData, Release, type BreakingChange } from '@grevy/bpmn/data-flow';
 import { messageOf } from '@grevy/protocol/message-of';
 import { placeOf } from '../../model-warnings/model-place.js';

@@ -15,6 +15,8 @@ import type { OpenFiles } from './running-server.js';
 export interface TargetPlan {
   readonly mappingInstructions: Parameters<typeof withMappedIds>[1];
   readonly replaceFormElementIds?: readonly string[];
+  readonly recreateJobElementIds?: readonly string[] | undefined;
+  readonly updateTaskElementIds?: readonly string[];
 }
 
 export interface MigratedInstances {
@@ -54,7 +56,18 @@ export class MigrationTarget {
 
   check(instance: InstanceState, openLinks: readonly OpenLink[]): MigratedData {
     const { mappingInstructions, replaceFormElementIds: replacedFormIds = [] } = this.plan;
-    const state = { ...withMappedIds(instance, mappingInstructions), replacedFormIds };
+    const reevaluatedIds = [
+      ...(this.plan.recreateJobElementIds ?? []),
+      ...(this.plan.updateTaskElementIds ?? []),
+    ];
+    const mapped = withMappedIds(instance, mappingInstructions);
+    // A new job and an updated task read their inputs again.
+    const tokens = mapped.tokens.map((token) =>
+      reevaluatedIds.includes(token.elementId) && !token.isMultiInstanceBody
+        ? { ...token, isRepeated: true }
+        : token,
+    );
+    const state = { ...mapped, tokens, replacedFormIds };
     const links = openLinks.flatMap((link) => {
       if (link.calledProcessId !== null) return link;
       const elementId =

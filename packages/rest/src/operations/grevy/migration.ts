@@ -26,7 +26,7 @@ export const MIGRATION_OPERATIONS = [
     method: 'POST',
     path: '/grevy/process-instances/{processInstanceKey}/migration',
     summary:
-      'Migrate a running process instance, and map the elements with equal ids; 204 unless an event, or with recreateJobElementIds a job, keeps what the target has changed',
+      'Migrate a running process instance, and map the elements with equal ids; 204 unless an event, or with recreateJobElementIds any element, keeps what the target has changed',
     writes: true,
     permission: migrateProcessInstance.permission,
     body: jsonBody(automaticMigration),
@@ -36,11 +36,11 @@ export const MIGRATION_OPERATIONS = [
         migrateProcessInstance,
         migrationRequestOf(path.processInstanceKey, body),
       );
-      // A client that does not know of changed jobs may rely on the 204.
-      const hasJobs = body.recreateJobElementIds !== undefined && changes.changedJobs.length > 0;
-      return hasJobs || changes.changedEvents.length > 0
-        ? migrationResultOf(path.processInstanceKey, changes)
-        : undefined;
+      const result = migrationResultOf(path.processInstanceKey, changes, call);
+      // A client that knows only of changed events may rely on the 204.
+      const reported =
+        body.recreateJobElementIds === undefined ? result.changedEvents : result.keptProperties;
+      return reported.length > 0 ? result : undefined;
     },
   }),
   operation({
@@ -58,9 +58,10 @@ export const MIGRATION_OPERATIONS = [
         resubscribedIds: body.resubscribeElementIds,
         recreatedJobIds: body.recreateJobElementIds ?? [],
         replacedFormIds: body.replaceFormElementIds,
+        updatedTaskIds: body.updateTaskElementIds,
       };
-      const { changedEvents, changedJobs } = await sampleChanges(body, call);
-      return { ...(await startBatchOperation(call, plan, body)), changedEvents, changedJobs };
+      const changes = await sampleChanges(body, call);
+      return { ...(await startBatchOperation(call, plan, body)), ...changes };
     },
   }),
   operation({

@@ -37,7 +37,11 @@ export function forgetLosses(reader: Reader, source: EngineState, twin: EngineSt
       : { ...row, calledChildInstanceKey: NO_KEY },
   );
   // A bundle has no record of earlier migrations.
-  take(source.elementInstances, twin.elementInstances, (row) => ({ ...row, formerProcesses: [] }));
+  take(source.elementInstances, twin.elementInstances, (row) => ({
+    ...row,
+    formerProcesses: [],
+    keptDeclarations: [],
+  }));
   changeSubscriptions(source, { formerProcesses: [] });
   if (reader !== 'export') forgetUnexported(source, twin);
   // The reader reports the lost kind of a cluster variable if its value names a secret.

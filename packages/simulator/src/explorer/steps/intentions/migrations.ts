@@ -1,5 +1,5 @@
 /** Migrations to another version or another process, with plans that the engine often accepts. */
-import type { ExecutableProcess } from '@grevy/bpmn';
+import type { ExecutableProcess, ProcessElement } from '@grevy/bpmn';
 import type { Fields, Intention } from '../intention.js';
 import type { ElementInstance, Situation } from '../situation.js';
 import { drawFilter } from './instances.js';
@@ -25,14 +25,17 @@ function migrate(situation: Situation): Fields | undefined {
     targetProcessDefinitionKey: situation.placeholder('processDefinition', target.processDefinitionKey),
     mappingInstructions: drawMappings(situation, instance, situation.modelOf(target)),
   };
+  const { elements } = situation.modelOf(target);
+  const someIds = (isWanted: (element: ProcessElement) => boolean) =>
+    elements.flatMap((element) => (isWanted(element) && dice.chance(0.5) ? element.id : []));
   return {
     processInstanceKey: situation.placeholderOfInstance(instance),
     filter: drawFilter(situation, instance),
     ...plan,
     migrationPlan: plan,
-    replaceFormElementIds: situation
-      .modelOf(target)
-      .elements.flatMap(({ id, elementType }) => (elementType === 'USER_TASK' && dice.chance(0.5) ? id : [])),
+    replaceFormElementIds: someIds(({ elementType }) => elementType === 'USER_TASK'),
+    recreateJobElementIds: someIds((element) => 'job' in element),
+    updateTaskElementIds: someIds((element) => 'task' in element),
   };
 }
 

@@ -1,0 +1,147 @@
+/** What a migration says about kept properties, kept models and missing variables, for the monitor and the command line. */
+import type { KeptModel, KeptProperty, MigrationDryRun, MissingVariable } from './grevy/migration.js';
+
+const PROPERTY_NAMES: Readonly<Record<KeptProperty['property'], string>> = {
+  MESSAGE_NAME: 'message',
+  CORRELATION_KEY: 'correlation key',
+  SIGNAL_NAME: 'signal',
+  TIMER: 'timer',
+  CONDITION: 'condition',
+  JOB_TYPE: 'job type',
+  RETRIES: 'retries',
+  JOB_PRIORITY: 'job priority',
+  HEADER: 'header',
+  LINKED_RESOURCE: 'linked resource',
+  INPUT: 'input',
+  OUTPUT: 'output',
+  ASSIGNEE: 'assignee',
+  CANDIDATE_GROUPS: 'candidate groups',
+  CANDIDATE_USERS: 'candidate users',
+  DUE_DATE: 'due date',
+  FOLLOW_UP_DATE: 'follow-up date',
+  TASK_PRIORITY: 'priority',
+  FORM: 'form',
+  LISTENERS: 'listeners',
+  IMPLEMENTATION: 'implementation',
+  RESULT: 'result',
+  CALLED_PROCESS: 'called process',
+  BUSINESS_ID: 'business ID',
+  PARENT_VARIABLES: 'setting to pass on all variables',
+  INPUT_COLLECTION: 'input collection',
+  INPUT_ELEMENT: 'input element',
+  ACTIVE_ELEMENTS: 'active elements',
+};
+
+/** Stands for a text that the caller may not read, or that may have a password in it. */
+export const WITHHELD_TEXT = '…';
+
+export function formatKeptProperty({ elementId, property, name, kept, target }: KeptProperty): string {
+  const noun = PROPERTY_NAMES[property];
+  const subject = name === '' ? noun : property === 'LISTENERS' ? `${name} ${noun}` : `${noun} '${name}'`;
+  const wanted =
+    target === '' ? 'none' : target === WITHHELD_TEXT ? (kept === '' ? 'one' : 'another') : `'${target}'`;
+  if (kept === '') return `'${elementId}' has no ${subject}; the target has ${wanted}.`;
+  const value = kept === WITHHELD_TEXT ? '' : `${subject.endsWith("'") ? ' as' : ''} '${kept}'`;
+  return `'${elementId}' keeps the ${subject}${value}; the target has ${wanted}.`;
+}
+
+export type Remedy = KeptProperty['remedy'];
+
+/** The remedies that a migration applies itself, each with its field of a request and its option of the command line. */
+export const REMEDY_OPTIONS = {
+  RESUBSCRIBE: { field: 'resubscribeElementIds', flag: '--resubscribe' },
+  RECREATE_JOB: { field: 'recreateJobElementIds', flag: '--recreate-job' },
+  UPDATE_TASK: { field: 'updateTaskElementIds', flag: '--update-task' },
+  REPLACE_FORM: { field: 'replaceFormElementIds', flag: '--replace-form' },
+} as const satisfies Partial<Record<Remedy, { field: string; flag: string }>>;
+
+export type RemedyOption = keyof typeof REMEDY_OPTIONS;
+
+export function isOption(remedy: Remedy): remedy is RemedyOption {
+  return remedy in REMEDY_OPTIONS;
+}
+
+/** What a person should know before choosing a remedy. */
+export const REMEDY_WARNINGS = {
+  RESUBSCRIBE:
+    'A resubscribed timer starts again in every selected instance, also in those that run the target already.',
+  RECREATE_JOB:
+    'The old job is canceled, even if a worker is working on it or a person has claimed it. Changed input mappings are evaluated again.',
+  UPDATE_TASK:
+    'Only what the target has changed is replaced, so a claimed task stays with its assignee unless the target names another.',
+  REPLACE_FORM: 'The tasks keep their keys, assignees and variables.',
+  RESTART: 'The element repeats all of its work, also the finished items of a loop.',
+  NONE: 'If the difference matters, set the variables that it affects, or leave these instances on their version.',
+} as const satisfies Readonly<Record<Remedy, string>>;
+
+/** Without the forms and called processes about which the kept models say more. */
+export function listedProperties({
+  keptProperties,
+  keptModels,
+}: Pick<MigrationDryRun, 'keptProperties' | 'keptModels'>): readonly KeptProperty[] {
+  const hasModel = (id: string) =>
+    keptModels.some(({ calledProcessId, elementId }) => calledProcessId === null && elementId === id);
+  return keptProperties.filter(
+    ({ property, elementId }) => !(['FORM', 'CALLED_PROCESS'].includes(property) && hasModel(elementId)),
+  );
+}
+
+/** @param instances their number with its noun */
+export function formatPartlyCompared(instances: string): string {
+  return `Headers, inputs and tasks were not compared in ${instances}, because the server is older or its upgrade has not finished.`;
+}
+
+type KeptPlace = Pick<KeptModel, 'calledProcessId' | 'elementId' | 'kind' | 'id'>;
+
+export function formatKeptModel({
+  calledProcessId,
+  elementId,
+  kind,
+  id,
+  misfits,
+}: KeptPlace & Pick<KeptModel, 'misfits'>): string {
+  const element = `'${elementId}'${calledProcessId === null ? '' : ` in the called process '${calledProcessId}'`}`;
+  const kept =
+    kind === 'form'
+      ? `The open task ${element} keeps its version of the form '${id}'.`
+      : `The instance that ${element} has called keeps its version of '${id}'.`;
+  return [kept, ...(misfits.length > 0 ? misfits : ['No conflict was found in its variables.'])].join(' ');
+}
+
+export function keptModelAdvice({ calledProcessId, elementId, kind, id }: KeptPlace): string {
+  if (kind === 'process')
+    return `Migrate the called instances too, and begin with "grevy migrate ${id} --dry-run". If one has its result already, leave it and its caller on their versions.`;
+  return `To give the open tasks the new form, migrate ${calledProcessId === null ? '' : `${calledProcessId} `}with --replace-form ${elementId}`;
+}
+
+export const MISSING_VARIABLE_ADVICE =
+  'A missing variable is read as null. Set it, unless it is optional or a worker still provides it.';
+
+/**
+ * The command that sets the missing variables. Undefined if only fields are missing, which need a value for the whole object.
+ * @param selection the words that select the instances, quoted for a shell
+ */
+export function commandToSet(variables: readonly MissingVariable[], selection: string): string | undefined {
+  const entries = variables.flatMap(({ name }) =>
+    /^[^.']+$/.test(name) ? `${JSON.stringify(name)}: VALUE` : [],
+  );
+  return entries.length === 0
+    ? undefined
+    : `grevy set-variables ${selection} --if-missing --variables '{${entries.join(', ')}}'`;
+}
+
+export function formatMissingVariable({
+  name,
+  writtenBy,
+  readBy,
+}: Omit<MissingVariable, 'processInstanceKeys'>): string {
+  if (readBy === '')
+    return `'${name}' is missing. The calling process may read it, but the target writes it at '${writtenBy}', which is already passed.`;
+  if (writtenBy === '') return `'${name}' is missing. The target needs it at '${readBy}'.`;
+  return `'${name}' is missing. The target reads it at '${readBy}', but writes it at '${writtenBy}', which is already passed.`;
+}
+
+/** @param instances their number with its noun */
+export function formatUncheckedVariables(instances: string): string {
+  return `The variables of ${instances} were not checked. Either you may not read the instances or the target, or the models or the contract could not be analysed.`;
+}

@@ -1,0 +1,91 @@
+/** Compares what an element instance, its job or a subscription was created with to what the target declares (spec 30 §8.6). */
+import {
+  CHANGED_EVENT_PROPERTIES,
+  type Key,
+  type KeptDeclaration,
+  type KeptPropertyName,
+  type KeptPropertyValue,
+  type MigrationRemedy,
+} from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import type { ElementInstance } from '../../state/element-instance.js';
+import type { Declaration } from './declared-properties.js';
+import { eventValue, type Migration } from './migration.js';
+
+export interface Difference extends KeptPropertyValue {
+  /** The element instance, the job or the subscription that has the property. */
+  readonly ownerKey: Key;
+}
+
+export interface Comparison {
+  readonly ownerKey: Key;
+  /** In the target. */
+  readonly elementId: string;
+  readonly source: readonly Declaration[];
+  readonly target: readonly Declaration[];
+  /** The properties that the state itself shows, which also reveals what the migrations of earlier releases have kept. */
+  readonly stored?: Partial<Record<KeptPropertyName, readonly Declaration[] | undefined>>;
+  /** Undefined if the difference does not matter, because the target's declaration applies or gives the same value. */
+  readonly remedyOf: (declaration: Declaration) => MigrationRemedy | undefined;
+}
+
+export function compare(
+  { keptDeclarations }: ElementInstance,
+  comparison: Comparison,
+): readonly Difference[] {
+  const { ownerKey, elementId, source, target, stored = {}, remedyOf } = comparison;
+  const noted = keptDeclarations.filter((each) => each.ownerKey === ownerKey);
+  const kept = byIdentity([
+    ...[...source, ...noted].filter(({ property }) => stored[property] === undefined),
+    ...Object.values(stored).flatMap((each) => each ?? []),
+  ]);
+  const wanted = byIdentity(target);
+  return [...new Map([...kept, ...wanted])].flatMap(([identity, declaration]) => {
+    const texts = { kept: kept.get(identity)?.text ?? '', target: wanted.get(identity)?.text ?? '' };
+    const remedy = texts.kept === texts.target ? undefined : remedyOf(declaration);
+    if (remedy === undefined) return [];
+    const { property, name } = declaration;
+    return { ownerKey, elementId, property, name, ...texts, remedy, remedyElementId: elementId };
+  });
+}
+
+function byIdentity(declarations: readonly Declaration[]): ReadonlyMap<string, Declaration> {
+  return new Map(declarations.map((each) => [`${each.property} ${each.name}`, each]));
+}
+
+export function isOfSubscription(
+  property: KeptPropertyName,
+): property is (typeof CHANGED_EVENT_PROPERTIES)[number] {
+  return CHANGED_EVENT_PROPERTIES.some((each) => each === property);
+}
+
+/** Whether the client has asked for the remedy of a difference. */
+export function isRemedied(migration: Migration, { remedy, elementId }: Difference): boolean {
+  const requestedIds: Readonly<Record<MigrationRemedy, ReadonlySet<string> | undefined>> = {
+    RESUBSCRIBE: migration.resubscribedIds,
+    RECREATE_JOB: migration.recreatedJobIds,
+    UPDATE_TASK: migration.updatedTaskIds,
+    REPLACE_FORM: migration.replacedFormIds,
+    RESTART: undefined,
+    NONE: undefined,
+  };
+  return requestedIds[remedy]?.has(elementId) === true;
+}
+
+/**
+ * After the migration no model shows the differences any more, and the source may be deleted. So the element instance notes
+ * those that have a remedy. A job or a task has its headers itself.
+ */
+export function noteKeptDeclarations(context: ElementContext, kept: readonly Difference[]): void {
+  const { processing, key } = context;
+  if (!processing.state.featureLevel.has('GREVY_1_5')) return;
+  const keptDeclarations = kept
+    .filter(({ remedy, property }) => remedy !== 'NONE' && property !== 'HEADER')
+    .map(({ ownerKey, property, name, kept: text }): KeptDeclaration => ({ ownerKey, property, name, text }));
+  if (JSON.stringify(keptDeclarations) === JSON.stringify(processing.state.instanceOf(key).keptDeclarations))
+    return;
+  processing.event('PROCESS_INSTANCE_MIGRATION', 'DECLARATIONS_KEPT', key, {
+    ...eventValue(context),
+    keptDeclarations,
+  });
+}

@@ -1,0 +1,160 @@
+/** Which differences of two mapped elements matter at the stage that an element instance has reached, and their remedies (spec 30 §8.6). */
+import { EMBEDDED_FORM_PREFIX } from '@grevy/bpmn';
+import type { JobValue, KeptPropertyName, MigrationRemedy } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { jobBasedUserTask } from '../user-task/requested-changes.js';
+import { declaredByElement, one, type Declaration } from './declared-properties.js';
+import { compare, type Comparison, type Difference } from './differences.js';
+import { declaredHeaders, givesType, inheritedPriority, ownJobOf, storedOfJob } from './job-differences.js';
+import { restartOf, type MappedInstance, type Migration } from './migration.js';
+import { hasTargetAttribute } from './task-update-plan.js';
+
+/** The part of an element instance that holds a property once it has been evaluated. */
+const HOLDERS = {
+  INPUT: 'variables',
+  INPUT_ELEMENT: 'variables',
+  JOB_TYPE: 'work',
+  HEADER: 'work',
+  LINKED_RESOURCE: 'work',
+  RETRIES: 'scheduling',
+  JOB_PRIORITY: 'scheduling',
+  ASSIGNEE: 'scheduling',
+  CANDIDATE_GROUPS: 'scheduling',
+  CANDIDATE_USERS: 'scheduling',
+  DUE_DATE: 'scheduling',
+  FOLLOW_UP_DATE: 'scheduling',
+  TASK_PRIORITY: 'scheduling',
+  FORM: 'form',
+  LISTENERS: 'activation',
+  IMPLEMENTATION: 'activation',
+  CALLED_PROCESS: 'activation',
+  BUSINESS_ID: 'activation',
+  PARENT_VARIABLES: 'activation',
+  INPUT_COLLECTION: 'activation',
+  ACTIVE_ELEMENTS: 'activation',
+  RESULT: 'result',
+  OUTPUT: 'outputs',
+  // Each subscription is compared by itself (event-differences.ts).
+  MESSAGE_NAME: 'subscription',
+  CORRELATION_KEY: 'subscription',
+  SIGNAL_NAME: 'subscription',
+  TIMER: 'subscription',
+  CONDITION: 'subscription',
+} as const satisfies Readonly<Record<KeptPropertyName, string>>;
+
+/** A holder that is missing has not been created yet, or is of no more use. */
+type Remedies = Partial<Record<(typeof HOLDERS)[KeptPropertyName], MigrationRemedy | undefined>>;
+
+/** @param context the element instance as it is going to be */
+export function elementDifferences(
+  migration: Migration,
+  mapped: MappedInstance,
+  context: ElementContext,
+): readonly Difference[] {
+  const { instance, source, target } = mapped;
+  const job = migration.processing.state.jobs.get(instance.jobKey)?.value;
+  const remedies = remediesAtStage(mapped, context, job);
+  const isOwnJob = job?.jobKind === 'BPMN_ELEMENT' || job?.jobKind === 'AD_HOC_SUB_PROCESS';
+  const differences = compare(instance, {
+    ownerKey: instance.key,
+    elementId: target.id,
+    source: [...inheritedPriority(migration.source, ownJobOf(source)), ...declaredByElement(source)],
+    target: [...inheritedPriority(migration.target, ownJobOf(target)), ...declaredByElement(target)],
+    stored: { ...(isOwnJob && storedOfJob(job, ownJobOf(source))), ...storedOfElement(mapped, context) },
+    remedyOf: (declaration) =>
+      isWithoutEffect(mapped, context, declaration) ? undefined : remedies[HOLDERS[declaration.property]],
+  });
+  // An input that was never evaluated, because its activation has failed, leaves nothing behind.
+  if (instance.state !== 'ELEMENT_ACTIVATING' || job !== undefined) return differences;
+  return differences.filter(
+    ({ property, name, target: text }) =>
+      property === 'INPUT' &&
+      text === '' &&
+      context.processing.state.localVariable(instance.key, name) !== undefined,
+  );
+}
+
+function remediesAtStage(
+  mapped: MappedInstance,
+  context: ElementContext,
+  job: JobValue | undefined,
+): Remedies {
+  const restart = restartOf(context);
+  switch (mapped.instance.state) {
+    case 'ELEMENT_ACTIVATING':
+      // Without the job of a start listener, the element has an incident whose resolution repeats the activation.
+      return { variables: job === undefined ? restart : 'RECREATE_JOB' };
+    case 'ELEMENT_ACTIVATED':
+      return { variables: restart, activation: restart, ...remediesOfWork(mapped, context, job) };
+    case 'ELEMENT_COMPLETING':
+      // The work is done, and only a script or a decision can be repeated without harm. End listeners follow the outputs.
+      return { variables: 'NONE', work: 'NONE', activation: 'NONE', result: restart, outputs: job && 'NONE' };
+    case 'ELEMENT_TERMINATING':
+      return {};
+  }
+}
+
+function remediesOfWork(
+  { instance, source, target }: MappedInstance,
+  { processing }: ElementContext,
+  job: JobValue | undefined,
+): Remedies {
+  if ('task' in target) {
+    const task =
+      processing.state.userTasks.ofElement(instance.key)?.value ??
+      jobBasedUserTask(processing, instance.jobKey);
+    if (task === undefined) return {};
+    return { variables: 'UPDATE_TASK', work: 'UPDATE_TASK', scheduling: 'UPDATE_TASK', form: 'REPLACE_FORM' };
+  }
+  if (ownJobOf(source) === undefined || ownJobOf(target) === undefined) return {};
+  // An ad-hoc sub-process has no job while its elements run. Its next job is that of the target.
+  if (job === undefined) return { variables: 'RECREATE_JOB' };
+  return {
+    variables: 'RECREATE_JOB',
+    work: 'RECREATE_JOB',
+    scheduling: 'RECREATE_JOB',
+    form: 'REPLACE_FORM',
+  };
+}
+
+function storedOfElement(
+  { instance, source }: MappedInstance,
+  { processing: { state } }: ElementContext,
+): Comparison['stored'] {
+  const task = state.userTasks.ofElement(instance.key)?.value;
+  const called = state.elementInstances.get(instance.calledChildInstanceKey)?.value;
+  const isConstant = 'processId' in source && source.processId.kind === 'static';
+  return {
+    ...(task && { HEADER: declaredHeaders(task.customHeaders) }),
+    ...(called && isConstant && { CALLED_PROCESS: one('CALLED_PROCESS', called.bpmnProcessId) }),
+  };
+}
+
+/** What a job-based task gives up, or gets from the target, when it becomes a native one (spec 31 §9). */
+const SETTLED_BY_CONVERSION: readonly KeptPropertyName[] = [
+  'IMPLEMENTATION',
+  'JOB_TYPE',
+  'RETRIES',
+  'JOB_PRIORITY',
+  'ASSIGNEE',
+  'TASK_PRIORITY',
+];
+
+function isWithoutEffect(
+  { instance, target }: MappedInstance,
+  context: ElementContext,
+  { property, name }: Declaration,
+): boolean {
+  const { processing } = context;
+  const native = processing.state.userTasks.ofElement(instance.key)?.value;
+  if ('task' in target && native === undefined && SETTLED_BY_CONVERSION.includes(property)) return true;
+  // Listeners that are still running are compared up to the present one (job-differences.ts).
+  if (property === 'LISTENERS' && name === 'creating')
+    return processing.state.userTasks.ofElement(instance.key)?.state === 'CREATING';
+  const task = native ?? jobBasedUserTask(processing, instance.jobKey);
+  if (property === 'FORM')
+    return native === undefined && task?.externalFormReference.startsWith(EMBEDDED_FORM_PREFIX) === true;
+  if (property === 'JOB_TYPE')
+    return givesType(context, ownJobOf(target), processing.state.jobs.get(instance.jobKey)?.value);
+  return task !== undefined && hasTargetAttribute(context, task, property);
+}

@@ -1,0 +1,141 @@
+/** Compares a job with its definition in the target, and the listeners that have run before it (spec 30 §8.7). */
+import { RESERVED_HEADER_PREFIX, type ExecutableProcess, type JobDefinition } from '@grevy/bpmn';
+import { documentEntries, type JobValue, type JsonDocument, type TaskListenerEvent } from '@grevy/protocol';
+import { LINKED_RESOURCES_HEADER } from '../../behaviours/jobs/linked-resources.js';
+import { evaluateString } from '../../behaviours/variables/expressions.js';
+import type { ElementContext, ExecutableElement } from '../../elements/element.js';
+import { declaredByJob, listeners, one, textOf, type Declaration } from './declared-properties.js';
+import { compare, type Comparison, type Difference } from './differences.js';
+import { restartOf, type MappedInstance, type Migration } from './migration.js';
+
+export function ownJobOf(element: ExecutableElement): JobDefinition | undefined {
+  const owner = 'event' in element ? element.event : element;
+  return 'job' in owner ? owner.job : undefined;
+}
+
+/** A job without a priority of its own has that of its process. */
+export function inheritedPriority(
+  { jobPriority }: ExecutableProcess,
+  job: JobDefinition | undefined,
+): readonly Declaration[] {
+  return job === undefined ? [] : one('JOB_PRIORITY', textOf(jobPriority));
+}
+
+/** A type that an expression gives is compared as that expression, whatever its variables are by now. */
+export function storedOfJob(
+  job: JobValue,
+  source: JobDefinition | undefined,
+): NonNullable<Comparison['stored']> {
+  const hasLinks = source === undefined || !source.headers.some(({ key }) => key === LINKED_RESOURCES_HEADER);
+  return {
+    JOB_TYPE: source?.type.kind === 'feel' ? undefined : one('JOB_TYPE', job.type),
+    HEADER: declaredHeaders(job.customHeaders).filter(
+      ({ name }) => !hasLinks || name !== LINKED_RESOURCES_HEADER,
+    ),
+  };
+}
+
+/** Without those that the engine has added. */
+export function declaredHeaders(headers: JsonDocument): readonly Declaration[] {
+  return documentEntries(headers)
+    .filter(([name]) => !name.startsWith(RESERVED_HEADER_PREFIX))
+    .flatMap(([name, json]) => one('HEADER', String(JSON.parse(json)), name));
+}
+
+export function givesType(
+  { processing, key }: ElementContext,
+  definition: JobDefinition | undefined,
+  job: JobValue | undefined,
+): boolean {
+  return definition !== undefined && evaluateString(processing, definition.type, key) === job?.type;
+}
+
+/**
+ * The definition that takes the place of a job's: the element's own, or a listener. Undefined if the target has none.
+ * @param context the element instance as it is going to be
+ */
+export function targetDefinitionOf(
+  job: JobValue,
+  mapped: MappedInstance,
+  context: ElementContext,
+): JobDefinition | undefined {
+  const running = runningListener(job, mapped, context);
+  if (running === undefined) return ownJobOf(mapped.target);
+  const { sources, targets, position } = running;
+  const target = targets[position];
+  if (sources[position] === undefined || givesType(context, target, job)) return sources[position] && target;
+  // A listener that has only moved in its list is still the same, and one that has run must not run again.
+  const moved = targets.find((each) => givesType(context, each, job));
+  const hasRun = sources.slice(0, position).some(({ type }) => textOf(type) === textOf(target?.type));
+  return moved ?? (hasRun ? undefined : target);
+}
+
+/** The element's own job is compared with the element (element-differences.ts). */
+export function listenerDifferences(
+  migration: Migration,
+  mapped: MappedInstance,
+  context: ElementContext,
+): readonly Difference[] {
+  const { instance } = mapped;
+  const job = migration.processing.state.jobs.get(instance.jobKey)?.value;
+  const running = job && runningListener(job, mapped, context);
+  if (job === undefined || running === undefined) return [];
+  const { event, sources, targets, position } = running;
+  const [source, target] = [sources[position], targetDefinitionOf(job, mapped, context)];
+  // The target's list goes on behind the running listener, so the listeners up to there are skipped or repeated if they differ.
+  const count = Math.max(0, target !== undefined && target === targets[position] ? position : position + 1);
+  const declared = (
+    process: ExecutableProcess,
+    list: readonly JobDefinition[],
+    own: JobDefinition | undefined,
+  ) => [
+    ...listeners(event, list.slice(0, count)),
+    ...(source && target && own ? [...inheritedPriority(process, own), ...declaredByJob(own)] : []),
+  ];
+  const isTaskListener = job.jobKind === 'TASK_LISTENER';
+  return compare(instance, {
+    ownerKey: instance.jobKey,
+    elementId: mapped.target.id,
+    source: declared(migration.source, sources, source),
+    target: declared(migration.target, targets, target),
+    stored: storedOfJob(job, source),
+    remedyOf({ property }) {
+      if (property === 'LISTENERS') return event === 'start' ? restartOf(context) : 'NONE';
+      if (target === undefined || (property === 'JOB_TYPE' && givesType(context, target, job)))
+        return undefined;
+      // The headers of a task listener describe the change that waits for it.
+      return isTaskListener && property === 'HEADER' ? undefined : 'RECREATE_JOB';
+    },
+  });
+}
+
+interface RunningListener {
+  readonly event: 'start' | 'end' | 'cancel' | TaskListenerEvent;
+  readonly sources: readonly JobDefinition[];
+  readonly targets: readonly JobDefinition[];
+  /** That of a global listener lies outside the lists. */
+  readonly position: number;
+}
+
+function runningListener(
+  { jobKind, jobListenerEventType: type }: JobValue,
+  { instance, source, target }: MappedInstance,
+  { processing: { state } }: ElementContext,
+): RunningListener | undefined {
+  if (jobKind === 'EXECUTION_LISTENER') {
+    const event = type === 'END' ? 'end' : type === 'CANCEL' ? 'cancel' : 'start';
+    const position = instance.startedListeners - 1;
+    return { event, sources: source.listeners[event], targets: target.listeners[event], position };
+  }
+  const change = state.userTasks.ofElement(instance.key)?.change;
+  if (jobKind !== 'TASK_LISTENER' || change === undefined) return undefined;
+  const event = type.toLowerCase() as TaskListenerEvent;
+  const listIn = (element: ExecutableElement) => ('task' in element ? element.task.listeners[event] : []);
+  const earlierGlobals = change.globalListeners.filter((each) => !each.afterNonGlobal).length;
+  return {
+    event,
+    sources: listIn(source),
+    targets: listIn(target),
+    position: change.startedListeners - 1 - earlierGlobals,
+  };
+}

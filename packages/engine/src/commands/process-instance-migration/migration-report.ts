@@ -1,0 +1,74 @@
+/** What the response to a migration says about the properties that are kept (spec 30 §8.6). */
+import type { KeptPropertyValue, ProcessInstanceMigrationValue } from '@grevy/protocol';
+import { KEPT_PROPERTY_REPORT } from '../../limits.js';
+import { isOfSubscription } from './differences.js';
+import type { MigrationPlan } from './migration-plan.js';
+
+/** A model may have a password in a header or an input, and reports end up in the logs of pipelines. */
+const CREDENTIAL = /passw|secret|token|credential|auth|api.?key|access.?key|private.?key|:\/\/[^/\s]*@/i;
+const OMITTED = '…';
+const CHARACTERS_BEFORE_DIFFERENCE = 30;
+
+/** Each entry appears once, however many instances of its element are active. */
+export function withReport(
+  value: ProcessInstanceMigrationValue,
+  { elements }: MigrationPlan,
+): ProcessInstanceMigrationValue {
+  const all = elements.flatMap(({ kept }) => kept);
+  const events = all.flatMap(({ elementId, property, kept, target }) =>
+    isOfSubscription(property) ? { elementId, property, kept, target } : [],
+  );
+  const jobs = all.flatMap(({ elementId, property, kept, target, remedy }) =>
+    property === 'JOB_TYPE' && remedy === 'RECREATE_JOB' ? { elementId, kept, target } : [],
+  );
+  return {
+    ...value,
+    changedEvents: value.reportsChangedEvents ? distinct(events) : [],
+    changedJobs: value.reportsChangedJobs ? distinct(jobs) : [],
+    keptProperties: value.reportsKeptProperties
+      ? distinct(all.map(reported)).slice(0, KEPT_PROPERTY_REPORT.properties)
+      : [],
+  };
+}
+
+function distinct<Entry>(entries: readonly Entry[]): readonly Entry[] {
+  return [...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values()];
+}
+
+/** Long texts are cut to the part in which they begin to differ. */
+function reported({
+  elementId,
+  property,
+  name,
+  kept,
+  target,
+  remedy,
+  remedyElementId,
+}: KeptPropertyValue): KeptPropertyValue {
+  const { characters } = KEPT_PROPERTY_REPORT;
+  const isConfidential =
+    (property === 'HEADER' || property === 'INPUT') && CREDENTIAL.test(`${name} ${kept} ${target}`);
+  let common = 0;
+  while (common < kept.length && kept[common] === target[common]) common += 1;
+  const start =
+    Math.max(kept.length, target.length) > characters
+      ? Math.max(0, common - CHARACTERS_BEFORE_DIFFERENCE)
+      : 0;
+  const shown = (text: string) => (isConfidential && text !== '' ? OMITTED : excerpt(text, start));
+  return {
+    elementId,
+    property,
+    name: excerpt(name, 0),
+    kept: shown(kept),
+    target: shown(target),
+    remedy,
+    remedyElementId,
+  };
+}
+
+function excerpt(text: string, start: number): string {
+  const end = start + KEPT_PROPERTY_REPORT.characters;
+  // A cut must leave no half of a surrogate pair.
+  const part = text.slice(start, end).replace(/^[\uDC00-\uDFFF]|[\uD800-\uDBFF]$/g, '');
+  return `${start > 0 ? OMITTED : ''}${part}${end < text.length ? OMITTED : ''}`;
+}

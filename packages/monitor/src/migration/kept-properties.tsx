@@ -1,0 +1,82 @@
+/** What elements and events would keep of the old version, each with its remedy, which the dialog offers where a migration can apply it. */
+import type { KeptProperty } from '@grevy/api';
+import {
+  formatKeptProperty,
+  isOption,
+  type Remedy,
+  REMEDY_WARNINGS,
+  type RemedyOption,
+} from '@grevy/api/migration-words';
+import { counted } from '../format/numbers.js';
+
+/** A remedy for one element of the target. */
+export interface Choice {
+  readonly remedy: RemedyOption;
+  readonly elementId: string;
+}
+
+interface KeptPropertiesProps {
+  /** Of the dry run, which no longer lists the properties whose remedy is chosen. */
+  readonly properties: readonly KeptProperty[];
+  /** The remedies that are offered even without a kept property. */
+  readonly offered: readonly Choice[];
+  readonly chosen: readonly Choice[];
+  readonly onChange: (chosen: readonly Choice[]) => void;
+}
+
+const OFFERS: Readonly<Record<RemedyOption, string>> = {
+  RESUBSCRIBE: 'Use the target’s definition of',
+  RECREATE_JOB: 'Create the job anew for',
+  UPDATE_TASK: 'Update the open tasks of',
+  REPLACE_FORM: 'Replace the form of',
+};
+
+export function KeptProperties({ properties, offered, chosen, onChange }: KeptPropertiesProps) {
+  const all = [
+    ...properties.map(({ remedy, remedyElementId: elementId }) => ({ remedy, elementId })),
+    ...offered,
+    ...chosen,
+  ];
+  const groups = [...new Map(all.map((each) => [nameOf(each), each]))].sort(([one], [other]) =>
+    one.localeCompare(other),
+  );
+  return (
+    <>
+      {groups.map(([name, { remedy, elementId }]) => {
+        const others = chosen.filter((each) => nameOf(each) !== name);
+        return (
+          <div key={name} class="error-box finding" role="group" aria-label={`Kept in ${elementId}`}>
+            {properties
+              .filter((each) => each.remedy === remedy && each.remedyElementId === elementId)
+              .map((each) => (
+                <p key={formatKeptProperty(each)}>
+                  In {counted(each.count, 'instance')}, {formatKeptProperty(each)}
+                </p>
+              ))}
+            {isOption(remedy) && (
+              <label class="check">
+                <input
+                  type="checkbox"
+                  checked={others.length < chosen.length}
+                  onChange={({ currentTarget }) =>
+                    onChange(currentTarget.checked ? [...others, { remedy, elementId }] : others)
+                  }
+                />
+                {OFFERS[remedy]} '{elementId}'
+              </label>
+            )}
+            <p class="soft">
+              {remedy === 'RESTART' &&
+                `After the migration, move the token of '${elementId}' to that same element. `}
+              {REMEDY_WARNINGS[remedy]}
+            </p>
+          </div>
+        );
+      })}
+    </>
+  );
+}
+
+function nameOf({ remedy, elementId }: { readonly remedy: Remedy; readonly elementId: string }): string {
+  return `${elementId} ${remedy}`;
+}
