@@ -21,6 +21,9 @@ export const MASKED_PREFIX_LENGTH = 16;
 /** Process instances whose variables one query keeps in memory for masking. */
 export const MAX_KEPT_INSTANCE_MASKS = 100;
 
+/** Rows in which a search by an exact text checks whether that text is hidden. Each check reads all variables of an instance. */
+export const MAX_CHECKED_EXACT_MATCHES = 50;
+
 /** Milliseconds after which a change is written although no query has needed it. */
 export const MAX_WRITE_DELAY_MS = 1_000;
 
@@ -102,12 +105,15 @@ export const PAGE_CACHE_KIB = 8_192;
  */
 export const MIN_SQLITE_VERSION = '3.53.0';
 
-/** A file of up to this size gets SQLite's integrity check when it is opened. Larger ones are left to the scrub. */
+/** A file of up to this size gets SQLite's integrity check when it is opened or sent as an image. Larger ones are left to the scrub. */
 export const MAX_CHECKED_FILE_BYTES = 4 * 1024 * 1024;
 
 /** An open image checks the size of the write-ahead log with this period, and waits this long for the write lock. */
 export const IMAGE_CHECK_PERIOD_MS = 100;
 export const IMAGE_LOCK_TIMEOUT_MS = 1_000;
+
+/** An image preserves or checkpoints at most so many pages of the write-ahead log while writers wait for it. */
+export const MAX_LOCKED_PAGES = 2 * MAX_LOG_PAGES;
 
 /** A gap is filled in steps of so many restored bytes or checked rows, between which its thread does other work. */
 export const RESTORING_STEP = { bytes: 2 * 1024 * 1024, rows: 2_000 } as const;
@@ -405,3 +411,13 @@ export const MAX_INSTANCE_STATES = 10_000;
 
 /** Items in each list of an instance's next step. The result says if there are more. */
 export const MAX_ITEMS_OF_STEP = 1_000;
+
+/** A loop is fast if its last `rounds` took at most `withinMs`, and its current element has begun within `idleMs`. */
+export const FAST_LOOP = {
+  rounds: 200,
+  withinMs: 100_000,
+  idleMs: 10_000,
+  /** These two bound the rows that one check reads. */
+  maxCandidates: 1_000,
+  maxElementsPerRound: 50,
+} as const;
