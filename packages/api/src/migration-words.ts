@@ -121,7 +121,10 @@ export const MISSING_VARIABLE_ADVICE =
  * The command that sets the missing variables. Undefined if only fields are missing, which need a value for the whole object.
  * @param selection the words that select the instances, quoted for a shell
  */
-export function commandToSet(variables: readonly MissingVariable[], selection: string): string | undefined {
+export function commandToSet(
+  variables: readonly Pick<MissingVariable, 'name'>[],
+  selection: string,
+): string | undefined {
   const entries = variables.flatMap(({ name }) =>
     /^[^.']+$/.test(name) ? `${JSON.stringify(name)}: VALUE` : [],
   );

@@ -386,3 +386,20 @@ it('refuses a missing variable with --strict, and names the command that sets it
   ]);
   expect(await migrate('claim', '--yes', '--strict')).toMatchObject({ exitCode: 0 });
 });
+
+it('names a variable that only the inputs of a new job would miss', async () => {
+  const billing = (first: string, input: string) => `process bill
+    start: startEvent
+    first: ${first}
+    charge: serviceTask type=bill in.amount="=${input}"
+    f1: start -> first
+    f2: first -> charge`;
+  await between(billing('task', 'net'), billing('scriptTask script="=net * 2" result=gross', 'gross'), {
+    net: 1,
+  });
+
+  expect(await migrate('bill', '--recreate-job', 'charge', '--strict', '--yes')).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringContaining("'gross' is missing. The target reads it at 'charge'"),
+  });
+});

@@ -289,6 +289,13 @@ describe('with instances at several places', () => {
     ]);
   });
 
+  it('names the command that sets a missing input', async () => {
+    const { stdout, stderr } = await grevy('deploy', '--dry-run', releaseWith(NEEDED).folder);
+    expect(stdout + stderr).toContain(
+      `grevy set-variables process:refund version:1 --if-missing --variables '{"currency": VALUE}'`,
+    );
+  });
+
   it('passes if the contract accepts the finding', async () => {
     const accept = [{ kind: 'breaking-change', name: 'partly', reason: 'We migrate them.' }];
     expect(await dryRun(releaseWith(RENAMED, { accept }))).toMatchObject({

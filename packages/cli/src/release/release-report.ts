@@ -1,5 +1,7 @@
 /** What a release breaks for running instances and does to start timers, for `grevy deploy` and `grevy dev`. */
 import type { RunningVersion } from '@grevy/api';
+import { commandToSet } from '@grevy/api/migration-words';
+import { shellWord } from '@grevy/api/shell-word';
 import { withAcceptance } from '@grevy/gateway/model-check/contract/acceptances';
 import { readContract } from '@grevy/gateway/model-check/contract/read-contract';
 import { readModels, type LocalFile } from '@grevy/gateway/model-check/read-models';
@@ -53,7 +55,7 @@ export function failsDryRun({ kind, accepted }: Finding): boolean {
   return accepted === undefined && kind !== 'start-timer';
 }
 
-/** One line for each finding that is not accepted, and the further steps that a migration would need. */
+/** One line for each finding that is not accepted, and notes on their remedies. */
 export function formatReleaseFindings(
   findings: readonly Finding[],
   severity: 'warning' | 'error',
@@ -74,7 +76,14 @@ export function formatReleaseFindings(
       severity: failsDryRun(finding) ? severity : 'warning',
     }),
   );
-  return [...lines, ...new Set(notes)].map((line) => formatText(line));
+  return [...lines, ...new Set([...notes, ...open.flatMap(noteToSet)])].map((line) => formatText(line));
+}
+
+function noteToSet(finding: Finding): readonly string[] {
+  if (!('version' in finding) || finding.missingVariable === undefined) return [];
+  const { processDefinitionId: id, version, missingVariable: name } = finding;
+  const command = commandToSet([{ name }], `${shellWord(`process:${id}`)} version:${version}`);
+  return command === undefined ? [] : [`${id}: note: To set one value in all of them, run: ${command}`];
 }
 
 function subjectOf(finding: Finding): string {

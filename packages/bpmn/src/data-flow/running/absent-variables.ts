@@ -101,6 +101,7 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
     kind: 'breaking-change',
     by,
     message: `${needs}, which the instances lack. Make it optional, or set it in the instances first.`,
+    missingVariable: name,
     hits: (after, before) => lacks(need, after, before) && !isUnknown(after),
   };
   // A new process may well read the results of its own workers.

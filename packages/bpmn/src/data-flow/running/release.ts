@@ -54,6 +54,8 @@ export interface BreakingChange {
   readonly message: string;
   /** The open form or called instance that causes the change. Its remedy is not a part of the message. */
   readonly link?: KeptLink;
+  /** The variable that the instances need, if setting it is a remedy. */
+  readonly missingVariable?: string;
 }
 
 /** A change that breaks some instances, depending on where they are. */

@@ -18,6 +18,7 @@ export interface ReleaseFinding extends Finding, Pick<RunningVersion, 'processDe
   readonly processInstanceKey?: string;
   /** The further steps that a migration of these instances needs, because of their open tasks and called instances. */
   readonly migrationAdvice?: readonly string[];
+  readonly missingVariable?: string;
 }
 
 interface Checking {
@@ -87,7 +88,7 @@ async function checkVersion(running: RunningVersion, checking: Checking): Promis
         return [`${change.by.element.id} ${message}`, { ...change, message }];
       }),
     );
-    for (const [key, { kind, by, message }] of distinct) {
+    for (const [key, { kind, by, message, missingVariable }] of distinct) {
       const { elementId, label } = placeOf(by.xml);
       const {
         count = 0,
@@ -104,6 +105,7 @@ async function checkVersion(running: RunningVersion, checking: Checking): Promis
         count: count + group.count,
         processInstanceKey,
         migrationAdvice: [...new Set([...migrationAdvice, ...advice])],
+        ...(missingVariable !== undefined && { missingVariable }),
       });
     }
   }

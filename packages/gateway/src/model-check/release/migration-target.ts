@@ -56,18 +56,7 @@ export class MigrationTarget {
 
   check(instance: InstanceState, openLinks: readonly OpenLink[]): MigratedData {
     const { mappingInstructions, replaceFormElementIds: replacedFormIds = [] } = this.plan;
-    const reevaluatedIds = [
-      ...(this.plan.recreateJobElementIds ?? []),
-      ...(this.plan.updateTaskElementIds ?? []),
-    ];
-    const mapped = withMappedIds(instance, mappingInstructions);
-    // A new job and an updated task read their inputs again.
-    const tokens = mapped.tokens.map((token) =>
-      reevaluatedIds.includes(token.elementId) && !token.isMultiInstanceBody
-        ? { ...token, isRepeated: true }
-        : token,
-    );
-    const state = { ...mapped, tokens, replacedFormIds };
+    const state = { ...withMappedIds(instance, mappingInstructions), replacedFormIds };
     const links = openLinks.flatMap((link) => {
       if (link.calledProcessId !== null) return link;
       const elementId =
@@ -83,7 +72,17 @@ export class MigrationTarget {
         ? []
         : { calledProcessId, elementId, kind, id, misfits };
     });
-    return { missingVariables: this.#skipped.of(state), keptModels };
+    return { missingVariables: this.#skipped.of(this.#beforeInputs(state)), keptModels };
+  }
+
+  /** A job that is created anew and a task that is updated read their inputs again. */
+  #beforeInputs(state: InstanceState): InstanceState {
+    const { recreateJobElementIds = [], updateTaskElementIds = [] } = this.plan;
+    const ids = new Set([...recreateJobElementIds, ...updateTaskElementIds]);
+    const tokens = state.tokens.map((token) =>
+      ids.has(token.elementId) && !token.isMultiInstanceBody ? { ...token, isRepeated: true } : token,
+    );
+    return { ...state, tokens };
   }
 }
 
