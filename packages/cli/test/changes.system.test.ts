@@ -29,7 +29,11 @@ describe('grevy retry', () => {
       '--retries',
       '2',
     );
-    expect(retried).toEqual({ exitCode: 0, stdout: 'Resolved 1 incident.\n', stderr: '' });
+    expect(retried).toEqual({
+      exitCode: 0,
+      stdout: 'Resolved 1 incident.\nCreated iban in order.\n',
+      stderr: '',
+    });
     const { stdout } = await scene.grevy('jobs', `instance:${key}`, '--json');
     expect(JSON.parse(stdout)).toMatchObject({ items: [{ state: 'CREATED', retries: 2 }] });
     expect((await scene.grevy('instance', key)).stdout).toContain('iban      12345678901234567890');

@@ -62,7 +62,9 @@ it('corrects all items of a loop', async () => {
     'loop.inputCollection="=[1,2,3]" loop.inputElement=n in.target="=folder + string(n)"',
     { folder: 'old' },
   );
-  expect((await grevy(`retry ${key} --variables {"folder":"new"}`)).stdout).toBe('Resolved 3 incidents.\n');
+  expect((await grevy(`retry ${key} --variables {"folder":"new"}`)).stdout).toBe(
+    'Resolved 3 incidents.\nReplaced folder in upload.\nRefreshed target in 3 instances of step.\n',
+  );
   expect((await failJobs('upload')).map(({ target }) => target)).toEqual(['new1', 'new2', 'new3']);
 });
 
@@ -95,6 +97,29 @@ it('keeps masked values, and refreshes a copy on request', async () => {
   );
 });
 
+it('rejects a field in place of its variable, and names the lost fields without a masked value', async () => {
+  const customer = { name: 'Ann', iban: { DE44: 'own' }, limits: { DE020304: 5 }, old: { iban: 'DE020304' } };
+  const key = await failed('transfer', 'in.body.iban="=customer.iban"', { customer });
+  expect(await grevy(`retry ${key} --variables {"iban":"NEW"}`)).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringContaining("Give the whole value of 'customer'"),
+  });
+  const [{ incidentKey }] = (await post('/incidents/search', { filter: { processInstanceKey: key } })).items;
+  expect(
+    await post(`/grevy/incidents/${incidentKey}/correction`, { variables: { iban: 'NEW' } }),
+  ).toMatchObject({
+    status: 409,
+    detail: expect.stringContaining("'iban' would be a new variable"),
+    reason: { kind: 'FIELD_OF_INPUT', name: 'iban', variable: 'customer' },
+  });
+  expect((await grevy(`retry ${key} --variables {"customer":{"iban":"NEW","limits":{}}}`)).stdout).toBe(
+    'Resolved 1 incident.\n' +
+      'Replaced customer in transfer. It has lost the fields name, iban.(hidden), limits.(hidden), old.\n' +
+      'Refreshed body in step.\n',
+  );
+  expect(await failJobs('transfer')).toMatchObject([{ body: { iban: 'NEW' } }]);
+});
+
 it.each([
   'create payout',
   'create instance payout',
@@ -108,11 +133,11 @@ it('fails if the incident returns at once', async () => {
   const key = await failed('limit', 'in.checked="=assert(amount, amount > 5)"', {});
   expect(await grevy(`resolve ${key} --variables {"amount":"7"}`)).toMatchObject({
     exitCode: 1,
-    stdout: 'Resolved 0 incidents.\n',
+    stdout: 'Resolved 0 incidents.\nCreated amount in limit.\n',
     stderr: expect.stringMatching(/'step' was retried and failed again, with the new incident \d+/),
   });
   expect(await grevy(`resolve ${key} --variables {"amount":7}`)).toMatchObject({
     exitCode: 0,
-    stdout: 'Resolved 1 incident.\n',
+    stdout: 'Resolved 1 incident.\nReplaced amount in limit.\n',
   });
 });

@@ -152,7 +152,7 @@ describe('grevy resolve', () => {
     [rejected(404), 'POST /process-instances/7/incidents/search', {}],
   ])('sets variables and retries first, for the key of %j', async (entity, search, filter) => {
     const changes = [
-      ['POST /grevy/incidents/2/correction', { variables: { a: 1 } }],
+      ['POST /grevy/incidents/2/correction', { variables: { a: 1 }, reportChanges: true }],
       ['PATCH /jobs/3', { changeset: { retries: 1 } }],
       ['POST /incidents/2/resolution'],
     ];
@@ -198,6 +198,19 @@ describe('grevy resolve', () => {
       undefined,
     ]);
     expect(stderr).toContain('corrected 1 of 2, and none was retried');
+  });
+
+  it('does without the report of changes at a gateway of 1.4', async () => {
+    const { requests, lines } = await grevy('resolve process:order --yes --variables {"a":1}', {
+      'POST /incidents/search': pageOf([INCIDENT]),
+      'POST /grevy/incidents/2/correction': inTurn(
+        rejected(400, 'Request property [reportChanges] is unknown'),
+        {},
+      ),
+      'PATCH /jobs/3': {},
+      'POST /incidents/2/resolution': {},
+    });
+    expect([requests[2][1], lines]).toEqual([{ variables: { a: 1 } }, ['Resolved 1 incident.']]);
   });
 
   it('reports no success while the read model still shows the incident', async () => {

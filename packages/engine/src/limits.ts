@@ -341,3 +341,7 @@ export const MAX_VISITED_CORRECTION_SCOPES = 20_000;
 
 /** A correction refreshes such steps only up to this share of a batch, so that they never make it too large. */
 export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;
+
+/** The response to a correction names so many changed variables, and for each so many fields that it has lost. */
+export const MAX_REPORTED_CHANGES = 1_000;
+export const MAX_REPORTED_LOST_FIELDS = 50;

@@ -1,6 +1,7 @@
 // A correction reaches the step that is retried, or changes nothing and names what is in the way (spec 13 §9.7).
+import { fromJson } from '@grevy/feel';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { visibleVariables } from '../src/state/variable-scopes.js';
 
 const IBAN = 'in.iban="=payee.iban"';
@@ -18,8 +19,8 @@ const called = (attributes: string, inner = task()) =>
   `begin: startEvent\n call: callActivity calls=child ${attributes}\n g: begin -> call\nprocess child\n${inner}`;
 
 class Scene extends InstanceScene {
-  constructor(body: string, variables: object = OLD, platform = '8.3.0') {
-    super([`process p platform=${platform}\n${body}`], { environment: { random: Math.random } });
+  constructor(body: string, variables: object = OLD, platform = '8.3.0', options = {}) {
+    super([`process p platform=${platform}\n${body}`], { environment: { random: Math.random }, ...options });
     this.start('p', variables);
   }
 
@@ -59,6 +60,10 @@ class Scene extends InstanceScene {
     const { reason } = this.correct(variables, fields);
     expect(this.records.slice(from).filter(({ recordType }) => recordType === 'EVENT')).toEqual([]);
     return reason;
+  }
+
+  reasonOf(variables: object, fields = {}) {
+    return JSON.parse(this.refusalOf(variables, { ...fields, reportsOutcome: true }));
   }
 
   get inputs() {
@@ -159,13 +164,77 @@ describe('a failed job', () => {
   });
 });
 
+describe('a new name', () => {
+  const BODY = 'in.body.iban="=payee.iban"';
+
+  it.each([
+    ['the source of a mapping', task(BODY), 'payee'],
+    ['a source with another target', task('in.to="=upper case(payees[1].iban)"'), 'payees'],
+    ['a target', task('in.body.iban="=string(amount)"'), 'body'],
+    ['an object that is passed whole', task('in.body="={to: payee}"'), 'body'],
+    ['a loop item', task('loop.inputCollection="=payees" loop.inputElement=row'), 'row'],
+    ['an input of a sub-process', inSubProcess('in.to="=payee.iban"', task('in.n="=to"')), 'payee'],
+    ['an input of a caller', called('in.to="=payee.iban"', task('in.n="=to"')), 'payee'],
+    ['a failed mapping', task('in.to="=assert(payee, amount > 1)"'), 'payee'],
+  ])('is rejected if it is a field of %s', (_name, body, variable) => {
+    const scene = new Scene(body).fail();
+    for (const fields of [{}, { scopeId: 'pay' }])
+      expect(scene.reasonOf({ iban: 'new' }, fields)).toMatchObject({ kind: 'FIELD_OF_INPUT', variable });
+  });
+
+  it('needs a scope if it is a field of any variable of a job without mappings', () => {
+    const scene = new Scene(task()).fail();
+    expect(scene.reasonOf({ iban: 'new' })).toMatchObject({ kind: 'FIELD_OF_INPUT', scopeId: 'p' });
+    expect(scene.retry({ iban: 'new' }, { scopeId: 'p' }).inputs).toMatchObject([{ iban: 'new' }]);
+  });
+
+  it.each([
+    ['a mapping misses it', task(`${BODY} in.other="=iban"`)],
+    ['only another variable has the field', task('in.n="=amount"')],
+    ['it is only part of a string', task(`in.n='="payee.iban" + payee.name'`)],
+    ['another expression misses it', inSubProcess(BODY, task().replace('type=pay', 'type="=iban"'))],
+  ])('is accepted if %s', (_name, body) => {
+    expect(new Scene(body).fail().retry({ iban: 'new' }).inputs).toMatchObject([{ iban: 'new' }]);
+  });
+});
+
+it('reports the changed variables, and the fields that they have lost', () => {
+  const order = {
+    id: 1,
+    payee: { name: 'Ann', iban: 'old' },
+    lines: [
+      { n: 1, vat: 1 },
+      { n: 2, vat: 2 },
+    ],
+  };
+  const scene = new Scene(task(`${LOOP} in.to="=order.payee.iban"`), { ...OLD, order }).fail();
+  const correction = { order: { payee: NEW.payee, lines: [{ n: 1 }, { n: 2 }] }, amount: 1, note: '' };
+  const changes = () => scene.correct(correction, { reportsOutcome: true }).record.value.changes;
+  expect(changes()).toMatchObject([
+    {
+      kind: 'REPLACED',
+      name: 'order',
+      elementId: 'p',
+      lostFields: [['id'], ['payee', 'name'], ['lines', 'vat']].map((path) => ({ path })),
+    },
+    { kind: 'CREATED', name: 'note' },
+    { kind: 'REFRESHED', name: 'to', elementId: 'pay', count: 2 },
+  ]);
+  expect(changes()).toEqual([]);
+  expect(scene.correct({ amount: 3 }).record.value.changes).toEqual([]);
+  expect(scene.written('UPDATED').flatMap((value) => value.changes ?? [])).toEqual([]);
+});
+
 describe('namesakes', () => {
   it.each([
     ['1', 1],
     ['amount * 100', 500],
   ])('need a scope if a mapping computes one as %s', (source, afterOuterCorrection) => {
     const failed = () => new Scene(task(`in.outer="=amount" in.amount="=${source}"`)).fail();
-    expect(failed().refusalOf({ amount: 5 })).toContain('--variable-scope p or --variable-scope pay');
+    expect(failed().reasonOf({ amount: 5 })).toMatchObject({
+      kind: 'AMBIGUOUS_NAME',
+      scopes: [{ elementId: 'p' }, { elementId: 'pay' }],
+    });
     expect(failed().refusalOf({ amount: 5 }, { scopeId: 'start' })).toContain('does not contain');
     expect(failed().retry({ amount: 5 }, { scopeId: 'pay' }).inputs).toMatchObject([{ outer: 1, amount: 5 }]);
     expect(failed().retry({ amount: 5 }, { scopeId: 'p' }).inputs).toMatchObject([
@@ -215,6 +284,45 @@ describe('several incidents', () => {
     expect(scene.refusalOf(NEW, others(scene))).toContain('banned');
   });
 
+  const LINES = 'loop.inputCollection="=order.lines" loop.inputElement=line';
+  const orderOf = (currency, length) => ({
+    order: { currency, lines: Array.from({ length }, (_, id) => ({ id, text: 'x'.repeat(100) })) },
+  });
+
+  it.each([
+    ['8.3.0', task(`${LINES} in.currency="=order.currency"`)],
+    [
+      '8.9.0',
+      inSubProcess(LINES, task('in.currency="=order.currency" in.id="=order.lines[loopCounter].id"')),
+    ],
+  ])('parse their order as often as a single one (%s)', (platform, body) => {
+    const countParses = (length) => {
+      const scene = new Scene(body, orderOf('EUR', length), platform).fail();
+      const parse = vi.spyOn(Object.getPrototypeOf(fromJson('{}').reader), 'root');
+      expect(scene.correct(orderOf('USD', length), others(scene)).reason).toBeUndefined();
+      const count = parse.mock.contexts.filter(({ text }) => text.includes('"lines"')).length;
+      parse.mockRestore();
+      expect(scene.inputs.filter(({ currency }) => currency === 'USD')).toHaveLength(length);
+      return count;
+    };
+    expect(countParses(30)).toBe(countParses(1));
+  });
+
+  it('are rejected for a spent budget, and not for outdated copies', () => {
+    const sum = 'in.total="=sum(for i in 1..amount return 1)"';
+    const scene = new Scene(task(`${LOOP} ${sum}`), OLD, '8.9.0', {
+      limits: { expressionTimeoutMs: 1 },
+    }).fail();
+    expect(scene.reasonOf({ amount: 1e6 }, others(scene))).toEqual({ kind: 'BUDGET_SPENT' });
+  });
+
+  it('change nothing if the budget does not suffice for the later items of their loop', () => {
+    const loop = 'loop.inputCollection="=[sum(for i in 1..amount return 1), 2]" loop.sequential=true';
+    const scene = new Scene(task(loop), OLD, '8.9.0', { limits: { expressionTimeoutMs: 1 } }).fail();
+    expect(scene.reasonOf({ amount: 1e6 })).toEqual({ kind: 'BUDGET_SPENT' });
+    expect(scene.inputs).toMatchObject([{ amount: 1 }]);
+  });
+
   it('can be thousands', { tags: 'long' }, () => {
     const list = (prefix) => payees(...Array.from({ length: 2_000 }, (_, index) => prefix + index));
     const scene = new Scene(task(`${LOOP} ${IBAN}`), list('old'), '8.9.0').fail();
@@ -231,7 +339,10 @@ it('asks about a copy whose source was set earlier, and computes it again on req
   const [{ processInstanceKey: scopeKey }] = scene.rows('jobs');
   scene.send('VARIABLE_DOCUMENT', 'UPDATE', -1, { scopeKey, variables: JSON.stringify(NEW) });
   for (const variables of [{}, NEW, { payee: { iban: 'new', country: 'DE' } }])
-    expect(scene.refusalOf(variables)).toContain('again with --refresh iban (');
+    expect(scene.reasonOf(variables).copies).toContainEqual(
+      expect.objectContaining({ name: 'iban', isRefreshable: true }),
+    );
+  expect(scene.records.at(-1).rejectionReason).toMatch(/^Nothing was changed[^-]*ask to refresh 'iban'$/);
   expect(scene.refusalOf({}, { refresh: ['amount'] })).toContain("'amount' cannot be refreshed");
   expect(scene.retry({}, { refresh: ['iban'] }).inputs).toMatchObject([{ iban: 'new', page: 3 }]);
 });

@@ -25,3 +25,6 @@ export const MAX_CHECKED_FORM_CHARACTERS = 200_000;
 
 /** What updating an open form after an entry may cost. An update evaluates every rule several times, and the check only once. */
 export const FORM_UPDATE_STEPS = 20 * FORM_CHECK_STEPS.total;
+
+/** A changed row with masked values is recognized by the fields that it has kept, if at most so many rows share the rarest one. */
+export const MAX_COMPARED_ROWS = 1_000;

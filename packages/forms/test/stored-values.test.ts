@@ -22,7 +22,41 @@ it.each([
   ['swapped and edited', [row('Bob', 'DE'), row('Ann', 'DE')]],
   ['shifted', [row('Bob', 'XX'), row('Eve', 'XX', 'E')]],
   ['inserted', [row('Eve', 'XX', 'E'), row('Ann', 'XX'), row('Bob', 'XX')]],
+  ['both corrected and sorted', [row('Rob', 'XX'), row('Anne', 'XX')]],
+  ['replaced and corrected', [row('Eve', 'XX', 'E'), row('Anne', 'XX')]],
   ['renamed', [{ account: '(hidden)' }, row('Bob', 'XX')]],
 ])('rejects rows that were %s', (_name, edited) => {
   expect(withStoredValues(JSON.stringify(edited), ROWS)).toHaveProperty('problem');
+});
+
+const ibansOf = (edited, stored) => {
+  const kept = withStoredValues(JSON.stringify(edited), JSON.stringify(stored));
+  return (
+    kept.problem ??
+    JSON.parse(kept)
+      .map(({ iban }) => iban)
+      .join('')
+  );
+};
+
+it('recognizes a changed row by the fields that it has kept, or because all others are known', () => {
+  expect(ibansOf([row('Anne', 'XX'), row('Bob', 'XX')], JSON.parse(ROWS))).toBe('AB');
+  expect(ibansOf([row('Anne', 'DE'), row('Rob', 'FR')], [row('Ann', 'DE', 'A'), row('Bob', 'FR', 'B')])).toBe(
+    'AB',
+  );
+  const grid = ['Ann', 'Bob'].flatMap((name) => ['DE', 'FR'].map((country) => row(name, country)));
+  const stored = grid.map((each, index) => ({ ...each, iban: 'ABCD'[index] }));
+  expect(
+    ibansOf(
+      grid.map((each, amount) => ({ ...each, amount })),
+      stored,
+    ),
+  ).toBe('ABCD');
+});
+
+it('does not guess which of two rows that look the same was changed', () => {
+  const twins = [row('Ann', 'XX', 'A'), row('Ann', 'XX', 'B')];
+  expect(ibansOf([row('Ann', 'XX'), row('Zoe', 'XX')], twins)).toBe('UNRECOGNIZED_ROW');
+  expect(ibansOf([row('Ann', 'DE'), row('Ann', 'DE')], twins)).toBe('AB');
+  expect(ibansOf([row('Ann', 'XX'), row('Zoe', 'XX', 'Z')], twins)).toBe('AZ');
 });

@@ -1,6 +1,7 @@
 /** Errors as RFC 9457 has them. Clients decide by status and title whether they try again. */
 import { type ValidationError, validationErrorsText } from '@grevy/api';
 import { GrpcError, PermanentError, StatusCode, TooManyAttemptsError } from '@grevy/gateway';
+import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import { messageOf } from '@grevy/protocol/message-of';
 import { QueryError, QueryLimitError, ReadModelUnavailableError } from '@grevy/read-model';
 import { MalformedFormError } from '@grevy/runtime/multipart';
@@ -14,6 +15,8 @@ export class Problem extends Error {
     readonly title: string,
     detail: string,
     readonly headers: Readonly<Record<string, string>> = {},
+    /** The cause in a form that programs can read. */
+    readonly reason?: CorrectionReason,
   ) {
     super(detail);
   }

@@ -1,6 +1,7 @@
 /** The API `/v2` of a server, which knows what has happened (docs/reference/rest.md). */
 import { inPlainWords } from '@grevy/api/plain-words';
 import { GatewayError, type RestRequest, type RestResponse, type RestTransport } from '@grevy/client';
+import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import { isTransient, longPoll, type PollTimes } from '@grevy/runtime/long-poll';
 import { SYSTEM_RUNTIME } from '@grevy/runtime/system-runtime';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
@@ -25,6 +26,8 @@ export class RestFailure extends CommandFailure {
     message: string,
     readonly status: number,
     override readonly code: string,
+    /** Only the rejection of a correction has one. */
+    readonly reason?: CorrectionReason,
   ) {
     super(message);
   }
@@ -133,12 +136,12 @@ export function failureWithoutResponse(
 }
 
 export function failureOfResponse(root: string, status: number, answer: unknown): CommandFailure {
-  const { title, detail } = problemOf(answer);
+  const { title, detail, reason } = problemOf(answer);
   if (title === undefined || detail === undefined) {
     return new CommandFailure(`The server at ${root} is not a Grevy server.\n${ADDRESS_ADVICE}`);
   }
   const advice = status === 401 ? `\n${credentialsAdvice(detail)}` : '';
-  return new RestFailure(`${inPlainWords(detail)} (${title})${advice}`, status, title);
+  return new RestFailure(`${inPlainWords(detail)} (${title})${advice}`, status, title, reason);
 }
 
 const ADDRESS_ADVICE =
@@ -153,8 +156,14 @@ function parsed(text: string): unknown {
 }
 
 /** RFC 9457. */
-function problemOf(answer: unknown): { readonly title?: string; readonly detail?: string } {
+function problemOf(answer: unknown): {
+  readonly title?: string;
+  readonly detail?: string;
+  readonly reason?: CorrectionReason | undefined;
+} {
   if (typeof answer !== 'object' || answer === null) return {};
-  const { title, detail } = answer as Readonly<Record<string, unknown>>;
-  return typeof title === 'string' && typeof detail === 'string' ? { title, detail } : {};
+  const { title, detail, reason } = answer as Readonly<Record<string, unknown>>;
+  return typeof title === 'string' && typeof detail === 'string'
+    ? { title, detail, reason: reason as CorrectionReason | undefined }
+    : {};
 }

@@ -11,12 +11,13 @@ import {
 } from '@grevy/feel';
 import { type JsonText, secretReferenceOf } from '@grevy/protocol';
 import { camundaOfScope } from '../behaviours/variables/camunda-variable.js';
-import { evaluationContextOf, variablesOf } from '../behaviours/variables/expressions.js';
+import { evaluationContextOf } from '../behaviours/variables/expressions.js';
 import { resultText } from '../behaviours/variables/result-text.js';
 import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { isFailure } from '../failure.js';
 import { variableOf } from '../state/variable-scopes.js';
+import { parsedVariablesOf } from './parsed-variables.js';
 
 export interface Copy {
   readonly name: string;
@@ -119,7 +120,7 @@ function displacedItems(
   collection: FeelExpression,
   corrected: readonly FeelValue[],
 ): ReadonlySet<JsonText | undefined> {
-  const stored = valueOf(scope, collection, variablesOf(scope.processing, scope.value.flowScopeKey));
+  const stored = valueOf(scope, collection, parsedVariablesOf(scope.processing, scope.value.flowScopeKey));
   const texts = stored !== undefined && isList(stored) ? stored.map((item) => textOf(scope, item)) : [];
   return new Set(texts.filter((text, index) => text !== textOf(scope, corrected[index])));
 }

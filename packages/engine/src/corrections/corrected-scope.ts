@@ -1,11 +1,11 @@
 /** Decides what a correction means for the local variables of one scope (spec 13 §9.7). Nothing is written here. */
-import { type FeelValue, fromJson, type Lookup } from '@grevy/feel';
+import type { FeelValue, Lookup } from '@grevy/feel';
 import { documentFromEntries, JSON_NULL, type JsonText, stringAt } from '@grevy/protocol';
-import { variablesOf } from '../behaviours/variables/expressions.js';
 import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
 import type { ElementContext } from '../elements/element.js';
 import { type Copy, inputCopiesOf, readsOuter, textOf } from './copies.js';
 import type { FailedStep } from './failed-step.js';
+import { parsed, parsedVariablesOf } from './parsed-variables.js';
 import type { ScopeTargets } from './targets.js';
 
 /** A variable that the correction names, or a copy of one. */
@@ -39,14 +39,16 @@ export interface ScopeRules extends ScopeTargets {
 }
 
 export function viewOf({ processing, key }: ElementContext, corrected: CorrectedVariables): ScopeView {
-  const before = variablesOf(processing, key);
+  const before = parsedVariablesOf(processing, key);
   return { corrected, before, after: withCorrections(corrected, before) };
 }
 
 export function withCorrections(corrected: CorrectedVariables, variables: Lookup): Lookup {
   return (name) => {
-    const value = corrected.get(name)?.value;
-    return value === undefined ? variables(name) : fromJson(value);
+    const variable = corrected.get(name);
+    return variable?.value === undefined
+      ? variables(name)
+      : parsed(variable.scope.processing, variable.value);
   };
 }
 
@@ -64,13 +66,13 @@ export function correctScope(
   // Later mappings read the FEEL values of earlier ones, in which a date is not yet a string.
   const earlier = new Map<string, { readonly before: FeelValue; readonly after: FeelValue }>();
   const outer: Lookup = (name) =>
-    (name === LOOP_COUNTER ? variablesOf(scope.processing, scope.key) : around.before)(name);
+    (name === LOOP_COUNTER ? parsedVariablesOf(scope.processing, scope.key) : around.before)(name);
   const inside: Omit<ScopeView, 'corrected'> = {
     before: (name) => (earlier.has(name) ? earlier.get(name)?.before : outer(name)),
     after: (name) => (earlier.has(name) ? earlier.get(name)?.after : withCorrections(corrected, outer)(name)),
   };
   const typed = (text: JsonText | undefined, computed: FeelValue = null): FeelValue =>
-    text === undefined || text === textOf(scope, computed) ? computed : fromJson(text);
+    text === undefined || text === textOf(scope, computed) ? computed : parsed(scope.processing, text);
 
   for (const copy of copies) {
     const { name } = copy;

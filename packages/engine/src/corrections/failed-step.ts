@@ -7,6 +7,7 @@ import {
   type Key,
   keyToText,
 } from '@grevy/protocol';
+import type { CorrectionScope } from '@grevy/protocol/correction-reason';
 import type { ElementContext } from '../elements/element.js';
 import { ELEMENTS } from '../elements/registry.js';
 import { contextOf } from '../elements/transitions.js';
@@ -69,6 +70,6 @@ export function* failedStepsIn(processing: Processing, scopeKeys: readonly Key[]
   }
 }
 
-export function formatScope({ element, key }: ElementContext): string {
-  return `'${element.id}' (key ${keyToText(key)})`;
+export function scopeOf({ element, key }: ElementContext): CorrectionScope {
+  return { elementId: element.id, scopeKey: keyToText(key) };
 }

@@ -1,10 +1,10 @@
 /** The variables of one name in the scopes around a failed step, and whether they are copies of each other (spec 13 §9.7). */
-import { fromJson } from '@grevy/feel';
 import { JSON_NULL, type JsonText } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { type Copy, inputCopiesOf, readsOuter, textOf } from './copies.js';
 import type { FailedStep } from './failed-step.js';
+import { parsed } from './parsed-variables.js';
 
 export interface Namesake {
   readonly scope: ElementContext;
@@ -49,8 +49,8 @@ export function areCopies(outer: Namesake, inner: Namesake, name: string, given:
   if (copy === undefined) return inner.isResult === true && isSharedResult(outer, inner, name);
   const hasItem = inputCopiesOf(scope).some((each) => each.isLoopItem && each.name === name);
   if (hasItem || !copy.sources.includes(name) || copy.sources.length > 1) return false;
-  const copied = (text: JsonText) => textOf(scope, fromJson(text));
-  const mapped = copy.compute(() => fromJson(given));
+  const copied = (text: JsonText) => textOf(scope, parsed(scope.processing, text));
+  const mapped = copy.compute(() => parsed(scope.processing, given));
   if (textOf(scope, mapped) !== copied(given)) return false;
   // Once the two have diverged, one value for both would overwrite a change.
   const { value = JSON_NULL } = outer;

@@ -1,12 +1,13 @@
 /** Plans all writes of a correction before the first one, so that a rejection changes nothing (spec 13 §9.7, ADR 312). */
 import type { MultiInstanceBody } from '@grevy/bpmn';
-import { EMPTY_DOCUMENT, type IncidentValue, type JsonText, type Key, type ValueOf } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, type IncidentValue, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import type { Processing } from '../kernel/processing.js';
-import { Rejection } from '../kernel/rejection.js';
 import { MAX_UNSELECTED_CORRECTION_SHARE } from '../limits.js';
+import type { Write } from './changes.js';
 import { type FailedStep, failedStepOf, failedStepsIn } from './failed-step.js';
 import { type CorrectedScope, Propagation } from './propagation.js';
+import { CorrectionRejection } from './rejection.js';
 import { Targets } from './targets.js';
 
 /** An estimate of the two records that write a variable, without its value. */
@@ -14,7 +15,7 @@ const BYTES_PER_WRITE = 300;
 
 export class CorrectionPlan {
   /** By the key of the scope. A scope comes before the scopes inside it. */
-  readonly writes = new Map<Key, Map<string, JsonText>>();
+  readonly writes = new Map<Key, Map<string, Write>>();
   /** The loops whose input collection reads a corrected variable. */
   readonly loops = new Map<Key, ElementContext<MultiInstanceBody>>();
   readonly changedScopes = new Set<Key>();
@@ -26,7 +27,7 @@ export class CorrectionPlan {
       [...corrected].flatMap(([name, { scope, value, previous, isGiven }]) => {
         const isNew = scope.key === key && this.writes.get(key)?.has(name) !== true;
         return isNew && value !== undefined && (isGiven || value !== previous)
-          ? { key, name, value, previous }
+          ? { scope, name, value, previous, isGiven }
           : [];
       }),
     );
@@ -36,8 +37,14 @@ export class CorrectionPlan {
     );
     if (bytes > maxBytes) return false;
     this.#estimatedBytes = bytes;
-    for (const { key, name, value, previous } of writes) {
-      this.writes.set(key, (this.writes.get(key) ?? new Map<string, JsonText>()).set(name, value));
+    for (const write of writes) {
+      const {
+        scope: { key },
+        name,
+        value,
+        previous,
+      } = write;
+      this.writes.set(key, (this.writes.get(key) ?? new Map<string, Write>()).set(name, write));
       if (value !== previous) this.changedScopes.add(key);
     }
     for (const { scope, corrected } of path) {
@@ -55,19 +62,19 @@ export function planCorrection(
   processing: Processing,
   incidents: readonly IncidentValue[],
   correction: ValueOf<'VARIABLE_DOCUMENT'>,
-): CorrectionPlan | Rejection {
+): CorrectionPlan | CorrectionRejection {
+  const { expressionBudget } = processing;
   const steps: FailedStep[] = [];
   for (const incident of incidents) {
     const step = failedStepOf(processing, incident);
     if (step === undefined)
-      return new Rejection(
-        'INVALID_STATE',
-        `Expected to correct the variables of '${incident.elementId}', but the element or its definition is gone`,
-      );
+      return new CorrectionRejection({ kind: 'MISSING_STEP', stepId: incident.elementId });
     steps.push(step);
   }
   const targets = Targets.find(steps, correction);
-  if (targets instanceof Rejection) return targets;
+  // Without a budget every evaluation fails, which would look like an ambiguous name or a stale copy.
+  if (expressionBudget.isSpent) return new CorrectionRejection({ kind: 'BUDGET_SPENT' });
+  if (targets instanceof CorrectionRejection) return targets;
 
   const { variables, localVariables, refresh } = correction;
   const isEmpty = variables === EMPTY_DOCUMENT && localVariables.length + refresh.length === 0;
@@ -75,14 +82,11 @@ export function planCorrection(
   const plan = new CorrectionPlan();
   for (const step of steps) {
     const path = propagation.follow(step, true);
-    if (typeof path === 'string')
-      return new Rejection(
-        'INVALID_STATE',
-        `Nothing was changed. The correction would not reach '${step.context.element.id}', because ${path}`,
-      );
+    if (processing.expressionBudget.isSpent) return new CorrectionRejection({ kind: 'BUDGET_SPENT' });
+    if ('kind' in path) return new CorrectionRejection(path);
     plan.add(path);
   }
-  processing.expressionBudget.withShare(2, () => addUnselectedSteps(processing, steps, propagation, plan));
+  expressionBudget.withShare(2, () => addUnselectedSteps(processing, steps, propagation, plan));
   return plan;
 }
 
@@ -98,6 +102,7 @@ function addUnselectedSteps(
   for (const step of failedStepsIn(processing, [...plan.changedScopes])) {
     if (selectedKeys.has(step.context.key)) continue;
     const path = propagation.follow(step, false);
-    if (typeof path !== 'string' && !plan.add(path, maxBytes)) return;
+    if (processing.expressionBudget.isSpent) return;
+    if (!('kind' in path) && !plan.add(path, maxBytes)) return;
   }
 }

@@ -1,5 +1,6 @@
 /** Follows a correction from the outermost calling process down to a failed step (spec 13 §9.7). */
 import { documentFromEntries, type JsonDocument, type Key } from '@grevy/protocol';
+import type { CorrectionObstacle } from '@grevy/protocol/correction-reason';
 import type { ElementContext } from '../elements/element.js';
 import {
   type Corrected,
@@ -36,7 +37,7 @@ export class Propagation {
    * @param isSelected false for a step that only follows the values that change
    * @returns the step's own scopes, or the obstacle that keeps the correction from the step
    */
-  follow(step: FailedStep, isSelected: boolean): readonly CorrectedScope[] | string {
+  follow(step: FailedStep, isSelected: boolean): readonly CorrectedScope[] | CorrectionObstacle {
     const path: CorrectedScope[] = [];
     let outer: ScopeView | undefined;
     const enter = (scope: ElementContext): ScopeView => {

@@ -9,11 +9,12 @@ import {
   type ValueOf,
 } from '@grevy/protocol';
 import { keepMaskedValues } from '../behaviours/variables/masked-values.js';
-import { Rejection } from '../kernel/rejection.js';
 import { variableOf } from '../state/variable-scopes.js';
 import { inputCopiesOf } from './copies.js';
-import { type FailedStep, formatScope } from './failed-step.js';
+import { type FailedStep, scopeOf } from './failed-step.js';
 import { areCopies, type Namesake, namesakesIn } from './namesakes.js';
+import { CorrectionRejection } from './rejection.js';
+import { StrayVariable } from './stray-variables.js';
 
 type Correction = ValueOf<'VARIABLE_DOCUMENT'>;
 
@@ -30,13 +31,14 @@ export class Targets {
   readonly #localVariables = new Map<Key, Map<string, JsonText>>();
   /** For each name that was given without a scope, its variable at the first step. */
   readonly #firstByName = new Map<string, Namesake>();
+  readonly #newNames = new Map<string, StrayVariable>();
 
   private constructor(private readonly correction: Correction) {
     this.#variables = new Map(documentEntries(correction.variables));
     for (const { scopeKey, variables } of correction.localVariables) this.#addLocal(scopeKey, variables);
   }
 
-  static find(steps: readonly FailedStep[], correction: Correction): Targets | Rejection {
+  static find(steps: readonly FailedStep[], correction: Correction): Targets | CorrectionRejection {
     const targets = new Targets(correction);
     for (const step of steps) {
       const rejection = targets.#checkScope(step) ?? targets.#placeValues(step);
@@ -59,7 +61,7 @@ export class Targets {
   }
 
   /** A step outside the chosen scopes would be retried without any of the values. */
-  #checkScope({ scopes, context }: FailedStep): Rejection | undefined {
+  #checkScope({ scopes, context }: FailedStep): CorrectionRejection | undefined {
     const { scopeId, variables, localVariables } = this.correction;
     const isInside =
       scopeId === ''
@@ -68,13 +70,14 @@ export class Targets {
           scopes.some(({ key }) => this.#localVariables.has(key))
         : scopes.some(({ element }) => element.id === scopeId);
     if (isInside) return undefined;
-    return invalid(
-      `The chosen scope does not contain the incident of ${formatScope(context)}. ` +
-        `Leave that incident out, or choose one of its scopes: ${scopes.map(formatScope).join(', ')}`,
-    );
+    return new CorrectionRejection({
+      kind: 'INCIDENT_OUTSIDE_SCOPE',
+      step: scopeOf(context),
+      scopes: scopes.map(scopeOf),
+    });
   }
 
-  #placeValues(step: FailedStep): Rejection | undefined {
+  #placeValues(step: FailedStep): CorrectionRejection | undefined {
     const { scopes } = step;
     const { scopeId } = this.correction;
     const start = scopeId === '' ? 0 : scopes.findLastIndex(({ element }) => element.id === scopeId);
@@ -91,11 +94,24 @@ export class Targets {
         const end = levels.findIndex((level, at) => at > index && level.given.has(name));
         const namesakes = namesakesIn(scope, scopes.slice(index + 1, end < 0 ? undefined : end), name, step);
         const hasScope = scopeId !== '' || this.#localVariables.get(scope.key)?.has(name) === true;
-        const rejection = this.#placeValue(name, text, namesakes, hasScope && namesakes[0].scope === scope);
+        const rejection =
+          this.#checkNewName(name, step, hasScope) ??
+          this.#placeValue(name, text, namesakes, hasScope && namesakes[0].scope === scope);
         if (rejection !== undefined) return rejection;
       }
     }
     return undefined;
+  }
+
+  #checkNewName(name: string, step: FailedStep, hasScope: boolean): CorrectionRejection | undefined {
+    const { processing, key } = step.context;
+    const isCopy = step.scopes.some((scope) => inputCopiesOf(scope).some((copy) => copy.name === name));
+    if (isCopy || step.result.has(name) || variableOf(processing.state, key, name) !== undefined)
+      return undefined;
+    const variable = this.#newNames.get(name) ?? new StrayVariable(name);
+    this.#newNames.set(name, variable);
+    const reason = variable.reasonAt(step, hasScope);
+    return reason && new CorrectionRejection(reason);
   }
 
   /** @param isChosen whether the sender has named the scope of the outermost namesake */
@@ -104,16 +120,16 @@ export class Targets {
     text: JsonText,
     namesakes: readonly [Namesake, ...Namesake[]],
     isChosen: boolean,
-  ): Rejection | undefined {
+  ): CorrectionRejection | undefined {
     const [target, ...inner] = namesakes;
     const { values } = this.of(target.scope.key);
     const value = values.get(name) ?? this.#valueFor(target, name, text);
-    if (value instanceof Rejection) return value;
+    if (value instanceof CorrectionRejection) return value;
     values.set(name, value);
     let outer = target;
     for (const namesake of inner) {
       if (!areCopies(outer, namesake, name, value))
-        return isChosen ? undefined : ambiguous(name, namesakes, 'Choose one');
+        return isChosen ? undefined : ambiguous(name, namesakes, { isAcrossIncidents: false });
       this.of(namesake.scope.key).values.set(name, value);
       outer = namesake;
     }
@@ -121,20 +137,14 @@ export class Targets {
     const first = this.#firstByName.get(name) ?? target;
     this.#firstByName.set(name, first);
     if (first.value === target.value && first.copy?.expression === target.copy?.expression) return undefined;
-    return ambiguous(
-      name,
-      [first, target],
-      'Select one incident by its key, or give all instances of an element the same value',
-    );
+    return ambiguous(name, [first, target], { isAcrossIncidents: true });
   }
 
-  #valueFor({ scope, value }: Namesake, name: string, text: JsonText): JsonText | Rejection {
+  #valueFor({ scope, value }: Namesake, name: string, text: JsonText): JsonText | CorrectionRejection {
     const stored = value ?? variableOf(scope.processing.state, scope.key, name);
     const [, variable] = /^([^.[]+)[.[]/.exec(name) ?? [];
     if (stored === undefined && variable !== undefined)
-      return invalid(
-        `No variable has the name '${name}'. To correct a field, give the whole value of '${variable}'`,
-      );
+      return new CorrectionRejection({ kind: 'PATH_AS_NAME', name, variable });
     return this.correction.keepsMaskedValues ? keepMaskedValues(name, text, stored) : text;
   }
 
@@ -151,34 +161,24 @@ export class Targets {
     }
   }
 
-  #checkAllUsed(steps: readonly FailedStep[]): Rejection | undefined {
+  #checkAllUsed(steps: readonly FailedStep[]): CorrectionRejection | undefined {
     const keys = new Set(steps.flatMap(({ scopes }) => scopes.map(({ key }) => key)));
     const foreign = [...this.#localVariables.keys()].find((key) => !keys.has(key));
     if (foreign !== undefined)
-      return invalid(
-        `The scope with key '${keyToText(foreign)}' is not an element with a selected incident, and contains none`,
-      );
+      return new CorrectionRejection({ kind: 'SCOPE_WITHOUT_INCIDENT', scopeKey: keyToText(foreign) });
     const copies = new Set([...keys].flatMap((key) => [...this.of(key).refreshed]));
     const unknown = this.correction.refresh.find((name) => !copies.has(name));
-    if (unknown === undefined) return undefined;
-    return invalid(
-      `'${unknown}' cannot be refreshed, because no input mapping or loop around the incidents computes it`,
-    );
+    return unknown === undefined
+      ? undefined
+      : new CorrectionRejection({ kind: 'UNKNOWN_COPY', name: unknown });
   }
 }
 
-function invalid(reason: string): Rejection {
-  return new Rejection('INVALID_ARGUMENT', `Nothing was changed. ${reason}`);
-}
-
-function ambiguous(name: string, namesakes: readonly Namesake[], advice: string): Rejection {
-  const places = namesakes.map(({ scope }) => `in ${formatScope(scope)}`).join(' and ');
-  const flags = [...new Set(namesakes.map(({ scope }) => `--variable-scope ${scope.element.id}`))].join(
-    ' or ',
-  );
-  return new Rejection(
-    'INVALID_STATE',
-    `Nothing was changed. The name '${name}' is ambiguous, because the variables ${places} are not copies of each other. ` +
-      `${advice} with ${flags} ("scopeId" in the API)`,
-  );
+function ambiguous(
+  name: string,
+  namesakes: readonly Namesake[],
+  { isAcrossIncidents }: { readonly isAcrossIncidents: boolean },
+): CorrectionRejection {
+  const scopes = namesakes.map(({ scope }) => scopeOf(scope));
+  return new CorrectionRejection({ kind: 'AMBIGUOUS_NAME', name, scopes, isAcrossIncidents });
 }

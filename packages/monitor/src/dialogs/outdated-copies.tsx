@@ -1,23 +1,16 @@
 /** Asks the operator about each local variable that the engine cannot refresh safely (spec 13 §9.7). */
+import type { OutdatedCopy as RejectedCopy } from '@grevy/protocol/correction-reason';
 import { useEffect, useRef } from 'preact/hooks';
 import { Rejection } from '../server/request.js';
 
-export interface OutdatedCopy {
-  readonly name: string;
-  readonly scopeKey: string;
-  readonly isRefreshable: boolean;
+export interface OutdatedCopy extends RejectedCopy {
   /** Undefined until the operator has chosen. Either default could lose data. */
   readonly choice?: 'refresh' | 'keep';
 }
 
 /** The copies that the rejection of a correction names; none for another error. */
 export function outdatedCopiesIn(error: unknown): readonly OutdatedCopy[] {
-  const [, text = ''] = error instanceof Rejection ? error.message.split('cannot be refreshed safely: ') : [];
-  return [...text.matchAll(/'([^']+)' of '[^']+' \(key (\d+)\)/g)].map(([, name = '', scopeKey = '']) => ({
-    name,
-    scopeKey,
-    isRefreshable: text.includes(`--refresh ${name} `),
-  }));
+  return error instanceof Rejection && error.reason?.kind === 'OUTDATED_COPIES' ? error.reason.copies : [];
 }
 
 interface OutdatedCopiesProps {

@@ -1,4 +1,5 @@
 /** Why an action was not done, in words that say what to do. */
+import { formatCorrectionReason } from '@grevy/protocol/correction-words';
 import { messageOf } from '@grevy/protocol/message-of';
 import { inPlainWords } from '@grevy/api/plain-words';
 import { Rejection } from '../server/request.js';
@@ -8,6 +9,7 @@ import { alreadyDoneText } from './already-done.js';
 
 export function formatRejection(error: unknown): string {
   if (!(error instanceof Rejection)) return messageOf(error);
+  if (error.reason !== undefined) return formatCorrectionReason(error.reason);
   if (error.status === 503 && error.message.startsWith('The server is on hold')) return error.message;
   if (error.status === 503 || error.status === 429) return 'The server is busy. Try again in a moment.';
   if (error.status === 403) return `You are not allowed to do this. ${error.message}`;

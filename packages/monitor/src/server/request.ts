@@ -1,6 +1,7 @@
 /** Requests to the API `/v2` of the server that this page comes from. */
 
 import type { BatchedResponse } from '@grevy/api';
+import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import { PAGE_HEADERS } from '../address.js';
 import { BASE_PATH } from '../base-path.js';
 import { noteSignInOf } from '../sign-in/signed-in.js';
@@ -13,6 +14,8 @@ export class Rejection extends Error {
   constructor(
     readonly status: number,
     message: string,
+    /** Only the rejection of a correction has one. */
+    readonly reason?: CorrectionReason,
   ) {
     super(message);
   }
@@ -91,7 +94,7 @@ export async function download(
   }).catch(failing('The server does not respond.'));
   noteSignInOf(response);
   if (!response.ok)
-    throw new Rejection(response.status, detailOf(await response.text()) ?? response.statusText);
+    throw new Rejection(response.status, problemOf(await response.text()).detail ?? response.statusText);
   let bytes = 0;
   const counting = new TransformStream<Uint8Array, Uint8Array>({
     transform(chunk, controller) {
@@ -142,7 +145,10 @@ async function answered(
   if (!isQuery) lastCommandMs = performance.now();
   const text = await response.text();
   noteSignInOf(response);
-  if (!response.ok) throw new Rejection(response.status, detailOf(text) ?? response.statusText);
+  if (!response.ok) {
+    const { detail = response.statusText, reason } = problemOf(text);
+    throw new Rejection(response.status, detail, reason);
+  }
   const isJson = response.headers.get('content-type')?.startsWith('application/json') === true;
   return isJson && text !== '' ? (JSON.parse(text) as unknown) : text;
 }
@@ -156,11 +162,15 @@ function lastEvent(): { readonly 'grevy-event'?: string } {
   return event === undefined || performance.now() - lastCommandMs < FOLLOW_MS ? {} : { 'grevy-event': event };
 }
 
-function detailOf(text: string): string | undefined {
+interface ProblemDetail {
+  readonly detail?: string;
+  readonly reason?: CorrectionReason;
+}
+
+function problemOf(text: string): ProblemDetail {
   try {
-    const { detail } = JSON.parse(text) as { readonly detail?: string };
-    return detail;
+    return (JSON.parse(text) as ProblemDetail | null) ?? {};
   } catch {
-    return undefined;
+    return {};
   }
 }

@@ -4,12 +4,33 @@ import { EMPTY_DOCUMENT } from '../json-text.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9, STORED_ONLY_SINCE_1_3, STORED_ONLY_SINCE_1_4 } from '../schema/since.js';
+import {
+  SINCE_8_9,
+  STORED_ONLY_SINCE_1_3,
+  STORED_ONLY_SINCE_1_4,
+  STORED_ONLY_SINCE_1_5,
+} from '../schema/since.js';
 
 const scopeVariables = object((field) => ({
   scopeKey: field.key(),
   variables: field.document(EMPTY_DOCUMENT),
 }));
+
+const lostField = object((field) => ({ path: field.identifiers() }));
+
+/** A variable that a correction has changed in `count` instances of one element. */
+const variableChange = object((field) => ({
+  kind: field.enumeration(['CREATED', 'REPLACED', 'REFRESHED'] as const, 'CREATED'),
+  name: field.identifier(),
+  elementId: field.identifier(),
+  bpmnProcessId: field.identifier(),
+  /** Of the first of these instances. */
+  processInstanceKey: field.key(),
+  count: field.int(1),
+  lostFields: field.listOf(lostField),
+  hasMoreLostFields: field.boolean(false),
+}));
+export type VariableChange = Infer<typeof variableChange>;
 
 export const variableDocument = object(
   (field) => ({
@@ -27,6 +48,10 @@ export const variableDocument = object(
     refresh: field.identifiers(STORED_ONLY_SINCE_1_4),
     /** Only in commands: whether the placeholder of a masked value stands for the stored value. */
     keepsMaskedValues: field.boolean(false, STORED_ONLY_SINCE_1_4),
+    /** Only in CORRECT: whether the sender can read `changes` and typed reasons, which a gateway of 1.4 cannot. */
+    reportsOutcome: field.boolean(false, STORED_ONLY_SINCE_1_5),
+    /** Only in the response to such a command. */
+    changes: field.listOf(variableChange, STORED_ONLY_SINCE_1_5),
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );

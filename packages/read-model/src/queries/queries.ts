@@ -83,6 +83,7 @@ import type { NextStepQuery, NextStepResult } from './next-step.js';
 import type { FoundRequest, RequestsQuery } from './requests.js';
 import type { SequenceFlowsQuery } from './sequence-flows.js';
 import type { StartForm, StartFormQuery } from './start-form.js';
+import type { ShownFieldsQuery } from './shown-fields.js';
 import type { StartTimersQuery } from './start-timers.js';
 import type { SubscriptionStatistics, SubscriptionStatisticsQuery } from './subscription-statistics.js';
 import type { TaskWorkloadQuery, WorkloadCounts } from './task-workload.js';
@@ -144,6 +145,7 @@ export interface Queries {
   readonly 'slowest-instances': QueryType<SlowestInstancesQuery, SlowestInstances>;
   readonly 'start-form': QueryType<StartFormQuery, StartForm>;
   readonly 'feed-installation': QueryType<object, string | undefined>;
+  readonly 'shown-fields': QueryType<ShownFieldsQuery, readonly string[]>;
   readonly 'start-timers': QueryType<StartTimersQuery, readonly StartTimer[]>;
   readonly 'subscription-statistics': QueryType<
     SubscriptionStatisticsQuery,

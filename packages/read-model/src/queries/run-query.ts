@@ -55,6 +55,7 @@ import type { QueryDefinition } from './query-definition.js';
 import { REQUESTS } from './requests.js';
 import { SEQUENCE_FLOWS } from './sequence-flows.js';
 import { START_FORM } from './start-form.js';
+import { SHOWN_FIELDS } from './shown-fields.js';
 import { START_TIMERS } from './start-timers.js';
 import { SUBSCRIPTION_STATISTICS } from './subscription-statistics.js';
 import { USAGE } from './usage.js';
@@ -115,6 +116,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'slowest-instances': SLOWEST_INSTANCES_OF_PROCESS,
   'start-form': START_FORM,
   'feed-installation': FEED_INSTALLATION,
+  'shown-fields': SHOWN_FIELDS,
   'start-timers': START_TIMERS,
   'subscription-statistics': SUBSCRIPTION_STATISTICS,
   usage: USAGE,

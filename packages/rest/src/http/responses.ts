@@ -68,8 +68,8 @@ export function sendProblem(response: ServerResponse, problem: Problem, path: st
     response.destroy();
     return;
   }
-  const { status, title, message: detail, headers } = problem;
-  const text = JSON.stringify({ type: 'about:blank', title, status, detail, instance: path });
+  const { status, title, message: detail, headers, reason } = problem;
+  const text = JSON.stringify({ type: 'about:blank', title, status, detail, instance: path, reason });
   response.writeHead(status, {
     ...headers,
     'content-type': 'application/problem+json',

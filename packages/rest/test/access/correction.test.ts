@@ -32,8 +32,8 @@ async function failed(processDefinitionId: string) {
   await post(`/jobs/${jobKey}/failure`, { retries: 0 });
   await expect.poll(() => search('incidents', { jobKey })).toHaveLength(1);
   const [{ incidentKey }] = await search('incidents', { jobKey });
-  return (headers) =>
-    post(`/grevy/incidents/${incidentKey}/correction`, { variables: { payee: { iban: 'new' } } }, headers);
+  return (headers, body = { variables: { payee: { iban: 'new' } } }) =>
+    post(`/grevy/incidents/${incidentKey}/correction`, body, headers);
 }
 
 it('needs the permission on the process, and audits the variable and its copy', async () => {
@@ -56,4 +56,14 @@ it('evaluates nothing in a calling process that the sender may not change', asyn
     body: { detail: expect.stringContaining("'name' of 'payout'") },
   });
   expect((await correct(ADMIN)).status).toBe(204);
+});
+
+it('names the lost fields only to a caller who may read them', async () => {
+  const lostFor = async (headers) => {
+    const correct = await failed('payout');
+    const { body } = await correct(headers, { variables: { payee: {} }, reportChanges: true });
+    return body.changes[0];
+  };
+  expect(await lostFor(OPERATOR)).toMatchObject({ lostFields: [], hasMoreLostFields: true });
+  expect(await lostFor(ADMIN)).toMatchObject({ lostFields: ['iban'], hasMoreLostFields: false });
 });

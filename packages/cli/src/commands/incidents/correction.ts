@@ -1,12 +1,14 @@
 /** `--variables`, `--variable-scope` and `--refresh`: one correction for the selected incidents of each call hierarchy (ADR 312). */
-import type { Incident } from '@grevy/api';
+import type { CorrectedVariable, CorrectionResult, Incident } from '@grevy/api';
 import { MAX_CORRECTED_INCIDENTS } from '@grevy/protocol';
+import { formatCorrectionReason, type OptionSyntax } from '@grevy/protocol/correction-words';
 import { groupBy } from '@grevy/protocol/group-by';
 import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
 import { type RestClient, RestFailure } from '../../rest/rest-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import { jsonObjectArgument } from '../../terminal/json-argument.js';
 import { isInt64 } from '../../terminal/key-argument.js';
+import { formatChange, summedChanges } from './corrected-variables.js';
 
 export interface CorrectionOptions {
   /** JSON, `@FILE` or `-`. */
@@ -21,7 +23,16 @@ interface Group {
   sent?: Promise<void> | undefined;
 }
 
+const FLAG_SYNTAX: OptionSyntax = {
+  refresh: (names) => names.map((name) => `--refresh ${name}`).join(' '),
+  scope: (elementId) => `--variable-scope ${elementId}`,
+};
+
 export class Correction {
+  /** One list for each response that has reported them. */
+  readonly #changes: (readonly CorrectedVariable[])[] = [];
+  /** A gateway of 1.4 rejects the request for a report. */
+  #asksForChanges = true;
   /** By the key of each incident. */
   #groups: ReadonlyMap<string, Group> | undefined;
 
@@ -61,14 +72,31 @@ export class Correction {
     await group.sent;
   }
 
+  /** Empty if no correction was accepted, or if the server does not report changes. */
+  report(): { readonly lines: readonly string[]; readonly fields: object } {
+    if (this.#changes.length === 0) return { lines: [], fields: {} };
+    const changes = summedChanges(this.#changes.flat());
+    const lines =
+      changes.length === 0 ? ['The variables had these values already.'] : changes.map(formatChange);
+    return { lines, fields: { variables: changes } };
+  }
+
   async #send(incidentKeys: readonly string[]): Promise<void> {
     const [first = '', ...others] = incidentKeys;
     const path = `/grevy/incidents/${first}/correction`;
     const more = others.length === 0 ? '' : `,"otherIncidentKeys":${JSON.stringify(others)}`;
+    const report = this.#asksForChanges ? ',"reportChanges":true' : '';
     try {
-      await this.rest.sendText('POST', path, `{${this.members}${more}}`);
+      const body = `{${this.members}${more}${report}}`;
+      const result = await this.rest.sendText<Partial<CorrectionResult> | undefined>('POST', path, body);
+      if (result?.changes !== undefined) this.#changes.push(result.changes);
     } catch (error) {
-      if (!(error instanceof RestFailure) || !isFromOlderServer(error, path)) throw error;
+      if (!(error instanceof RestFailure)) throw error;
+      if (report !== '' && error.status === 400 && error.message.includes('[reportChanges] is unknown')) {
+        this.#asksForChanges = false;
+        return this.#send(incidentKeys);
+      }
+      if (!isFromOlderServer(error, path)) throw withFlags(error);
       if (others.length === 0) throw new RestFailure(UPGRADE_ADVICE, error.status, error.code);
       await this.#sendOneByOne(incidentKeys);
     }
@@ -93,6 +121,18 @@ export class Correction {
 const UPGRADE_ADVICE =
   'This correction needs Grevy 1.4 on every broker and gateway. Until the upgrade has finished, set the real values of the ' +
   'variables and their local copies with "grevy set variables --local", and run this command without a correction.';
+
+/** The server's own words are right for the reasons that name no option, including those that only a newer server knows. */
+function withFlags(failure: RestFailure): RestFailure {
+  const { reason, status, code } = failure;
+  if (
+    reason?.kind !== 'OUTDATED_COPIES' &&
+    reason?.kind !== 'AMBIGUOUS_NAME' &&
+    reason?.kind !== 'FIELD_OF_INPUT'
+  )
+    return failure;
+  return new RestFailure(`${formatCorrectionReason(reason, FLAG_SYNTAX)} (${code})`, status, code, reason);
+}
 
 function isFromOlderServer({ status, message }: RestFailure, path: string): boolean {
   if (status === 400) return /\[(?:otherIncidentKeys|scopeId|refresh)\] is unknown/.test(message);

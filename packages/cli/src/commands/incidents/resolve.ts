@@ -65,6 +65,7 @@ async function again(
       ...(endedBackoffs > 0 && {
         report: () => ({ lines: [formatEndedBackoffs(endedBackoffs)], fields: { endedBackoffs } }),
       }),
+      ...(correction !== undefined && { report: () => correction.report() }),
       verify: (resolved) => returnedIncidents(resolved, rest),
       apply: async (incident, selected) => {
         const { incidentKey, errorType, jobKey } = incident;

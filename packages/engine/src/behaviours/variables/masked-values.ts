@@ -1,19 +1,16 @@
 /** Replaces the placeholders of masked values in a variable that an operator sets (spec 13 §9.7). */
-import { PLACEHOLDER, withStoredValues } from '@grevy/forms';
+import { withStoredValues } from '@grevy/forms';
 import type { JsonText } from '@grevy/protocol';
 import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
-import { Rejection } from '../../kernel/rejection.js';
+import { CorrectionRejection } from '../../corrections/rejection.js';
 
 export function keepMaskedValues(
   name: string,
   given: JsonText,
   stored: JsonText | undefined,
-): JsonText | Rejection {
+): JsonText | CorrectionRejection {
   const kept = hasPlaceholder(given) ? withStoredValues(given, stored) : given;
   // Canonical values are written again in their canonical form.
   if (typeof kept === 'string') return kept as JsonText;
-  return new Rejection(
-    'INVALID_ARGUMENT',
-    `Nothing was changed. "${PLACEHOLDER}" in '${name}' cannot keep a masked value, because ${kept.problem}. Enter the real value`,
-  );
+  return new CorrectionRejection({ kind: 'UNRESOLVED_PLACEHOLDER', name, problem: kept.problem });
 }

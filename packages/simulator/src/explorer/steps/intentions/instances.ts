@@ -170,6 +170,7 @@ function correct(situation: Situation): Fields | undefined {
     scopeId: dice.anyOf(['', elementId, bpmnProcessId]) ?? '',
     localVariables: [],
     refresh: [],
+    reportChanges: true,
   };
 }
 

@@ -1,0 +1,25 @@
+/**
+ * Parses each variable once for a whole correction. All failed items of a loop share the budget of one command, which
+ * `variablesOf` would charge for the whole order at each of its lines, even if its cache has saved the work.
+ */
+import { type FeelValue, fromJson, type Lookup } from '@grevy/feel';
+import type { JsonText, Key } from '@grevy/protocol';
+import { variablesOf } from '../behaviours/variables/expressions.js';
+import type { Processing } from '../kernel/processing.js';
+import { variableOf } from '../state/variable-scopes.js';
+
+const PARSED = new WeakMap<Processing, Map<JsonText, FeelValue>>();
+
+export function parsed(processing: Processing, text: JsonText): FeelValue {
+  const values = PARSED.get(processing) ?? new Map<JsonText, FeelValue>();
+  const value = values.get(text) ?? fromJson(text);
+  PARSED.set(processing, values.set(text, value));
+  return value;
+}
+
+export function parsedVariablesOf(processing: Processing, scopeKey: Key): Lookup {
+  return (name) => {
+    const text = variableOf(processing.state, scopeKey, name);
+    return text === undefined ? variablesOf(processing, scopeKey)(name) : parsed(processing, text);
+  };
+}

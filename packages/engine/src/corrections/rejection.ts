@@ -1,0 +1,32 @@
+/** The rejection of a correction, whose reason is typed (spec 13 §9.7). */
+import type { RejectionType } from '@grevy/protocol';
+import type { CorrectionReason } from '@grevy/protocol/correction-reason';
+import { formatCorrectionReason } from '@grevy/protocol/correction-words';
+import { Rejection } from '../kernel/rejection.js';
+
+const TYPES: Readonly<Record<CorrectionReason['kind'], RejectionType>> = {
+  OUTDATED_COPIES: 'INVALID_STATE',
+  RECOMPUTED_COPY: 'INVALID_STATE',
+  KEPT_LOOP_ITEM: 'INVALID_STATE',
+  RESTORED_RESULT: 'INVALID_STATE',
+  APPLIED_OUTPUT: 'INVALID_STATE',
+  KEPT_JOB_TYPE: 'INVALID_STATE',
+  SUBMITTED_VARIABLE: 'INVALID_STATE',
+  AMBIGUOUS_NAME: 'INVALID_STATE',
+  FIELD_OF_INPUT: 'INVALID_STATE',
+  MISSING_STEP: 'INVALID_STATE',
+  BUDGET_SPENT: 'INVALID_STATE',
+  PATH_AS_NAME: 'INVALID_ARGUMENT',
+  UNRESOLVED_PLACEHOLDER: 'INVALID_ARGUMENT',
+  INCIDENT_OUTSIDE_SCOPE: 'INVALID_ARGUMENT',
+  SCOPE_WITHOUT_INCIDENT: 'INVALID_ARGUMENT',
+  UNKNOWN_COPY: 'INVALID_ARGUMENT',
+  SEVERAL_HIERARCHIES: 'INVALID_ARGUMENT',
+  TOO_LARGE: 'INVALID_ARGUMENT',
+};
+
+export class CorrectionRejection extends Rejection {
+  constructor(readonly cause: CorrectionReason) {
+    super(TYPES[cause.kind], formatCorrectionReason(cause));
+  }
+}

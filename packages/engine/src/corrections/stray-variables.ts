@@ -1,0 +1,85 @@
+/** Finds a new variable that was meant as a field of a step's inputs, so that the retry would use the old value (spec 13 §9.7). */
+import { jsonString, type JsonText } from '@grevy/protocol';
+import type { CorrectionReason } from '@grevy/protocol/correction-reason';
+import type { ElementContext } from '../elements/element.js';
+import { isFlowNode } from '../elements/transitions.js';
+import { variableOf } from '../state/variable-scopes.js';
+import { type Copy, inputCopiesOf, readsOuter } from './copies.js';
+import { localValue } from './corrected-scope.js';
+import type { FailedStep } from './failed-step.js';
+
+type Holder = Pick<Extract<CorrectionReason, { kind: 'FIELD_OF_INPUT' }>, 'variable' | 'sources' | 'scopeId'>;
+
+const STRING_LITERAL = /"(?:[^"\\]|\\.)*"/gs;
+/** A name with the fields and indexes that follow it, such as `order.lines[1].price`. */
+const PATH = /([\p{L}_][\p{L}\p{N}_]*)((?:(?:\[[^[\]]*\])?\s*\.\s*`?[\p{L}\p{N}_]+`?)*)/gu;
+
+/** For one name that no scope around the steps has as a variable. */
+export class StrayVariable {
+  /** The items of a loop share the large variables around it, which are searched once. */
+  readonly #searched = new Map<JsonText, boolean>();
+
+  constructor(private readonly name: string) {}
+
+  /** @param hasScope whether the sender has said where the variable belongs */
+  reasonAt(step: FailedStep, hasScope: boolean): CorrectionReason | undefined {
+    const { name } = this;
+    if (step.scopes.some((scope) => readsOuter(scope, name))) return undefined;
+    const holder = this.#inCopies(step) ?? (hasScope ? undefined : this.#inVariablesOfJob(step));
+    return holder && { kind: 'FIELD_OF_INPUT', stepId: step.context.element.id, name, ...holder };
+  }
+
+  /** Any other expression that has failed may well miss the variable, and fails again if it does not. */
+  #inCopies({ incident, context, scopes, callers, repeatsActivation }: FailedStep): Holder | undefined {
+    const hasFailedInput = repeatsActivation && incident.errorType === 'IO_MAPPING_ERROR';
+    if (incident.jobKey < 0 && !hasFailedInput) return undefined;
+    const permittedIds = context.processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
+    const permittedCallers = callers.filter(
+      ({ value }) => permittedIds?.includes(value.bpmnProcessId) ?? true,
+    );
+    for (const scope of [...permittedCallers, ...scopes].reverse()) {
+      for (const copy of inputCopiesOf(scope)) {
+        const holder = this.#inCopy(scope, copy);
+        if (holder !== undefined) return holder;
+      }
+    }
+    return undefined;
+  }
+
+  #inCopy(scope: ElementContext, { name, expression, sources, isLoopItem }: Copy): Holder | undefined {
+    const paths = isLoopItem ? [] : [...expression.replace(STRING_LITERAL, '""').matchAll(PATH)];
+    const [, source] =
+      paths.find(
+        ([, first = '', fields = '']) =>
+          sources.includes(first) && fields.split(/[\s.`[\]]+/).includes(this.name),
+      ) ?? [];
+    if (source !== undefined) return { variable: source, sources: [] };
+    const value = localValue(scope, name);
+    if (value !== undefined) return this.#isFieldIn(value) ? { variable: name, sources } : undefined;
+    // A failed activation has stored no copy.
+    const variable = sources.find((each) =>
+      this.#isFieldIn(variableOf(scope.processing.state, scope.key, each)),
+    );
+    return variable === undefined ? undefined : { variable, sources: [] };
+  }
+
+  /** Without input mappings, the worker may read any variable. */
+  #inVariablesOfJob({ incident, context, scopes }: FailedStep): Holder | undefined {
+    if (incident.jobKey < 0 || (isFlowNode(context) && context.element.inputMappings !== undefined))
+      return undefined;
+    for (const { key } of scopes.toReversed()) {
+      for (const { name, value } of context.processing.state.localVariables(key))
+        if (this.#isFieldIn(value)) return { variable: name, sources: [], scopeId: incident.bpmnProcessId };
+    }
+    return undefined;
+  }
+
+  /** Variables are canonical JSON, which has no blanks, and escapes the quotes within strings. */
+  #isFieldIn(json: JsonText | undefined): boolean {
+    if (json === undefined) return false;
+    const field = `${jsonString(this.name)}:`;
+    const isField = this.#searched.get(json) ?? (json.includes(`{${field}`) || json.includes(`,${field}`));
+    this.#searched.set(json, isField);
+    return isField;
+  }
+}

@@ -1,0 +1,86 @@
+/**
+ * Decides whether the rows of an edited list are still in their places (spec 13 §9.7). A row that has moved would get the masked
+ * values of another one, and only its visible fields can tell.
+ */
+import { FeelContext, type FeelValue, isList } from '@grevy/feel';
+import { pointerTo, writeValue } from './form-json.js';
+import { childOf, namesOf, type Value } from './form-values.js';
+import { MAX_COMPARED_ROWS } from './limits.js';
+
+export type RowProblem = 'MOVED_ROWS' | 'UNRECOGNIZED_ROW';
+
+/** The scalars of a row, each after its JSON Pointer. */
+type Fields = ReadonlySet<string>;
+
+/** The fields of one position in the list, without those that a placeholder keeps. */
+interface Row {
+  readonly index: number;
+  readonly stored: Fields;
+  readonly edited: Fields;
+}
+
+/** @param maskedRows the indexes of the edited rows that have a placeholder */
+export function problemOfRows(
+  before: readonly FeelValue[],
+  after: readonly FeelValue[],
+  maskedRows: ReadonlySet<number>,
+  isPlaceholder: (index: number, pointer: string) => boolean,
+): RowProblem | undefined {
+  if (after.length < before.length) return 'MOVED_ROWS';
+  const rows = before.map((value, index): Row => {
+    const visible = (row: Value) => new Set(fieldsOf(row, (pointer) => isPlaceholder(index, pointer)));
+    return { index, stored: visible(value), edited: visible(after[index]) };
+  });
+  const isMasked = ({ index }: Row) => maskedRows.has(index);
+  const lost = new Set(rows.flatMap(({ stored, edited }) => onlyIn(stored, edited)));
+  const hasMoved = ({ stored, edited }: Row) => onlyIn(edited, stored).some((field) => lost.has(field));
+  if (rows.filter(isMasked).some(hasMoved)) return 'MOVED_ROWS';
+
+  const isIdentified = identifierOf(before);
+  const unknown = new Set(
+    rows.filter((row) => textOf(row.stored) !== textOf(row.edited) && !isIdentified(row)),
+  );
+  if (![...unknown].some(isMasked)) return undefined;
+  // One row is known because all others are, unless one of them looks as it did. Rows that look the same may be swapped freely.
+  const others = new Set(rows.flatMap((row) => (unknown.has(row) ? [] : textOf(row.stored))));
+  const looks = new Set([...unknown].map(({ edited }) => textOf(edited)));
+  const isCertain = looks.size === 1 && [...unknown].every(({ stored }) => !others.has(textOf(stored)));
+  return isCertain ? undefined : 'UNRECOGNIZED_ROW';
+}
+
+/** Whether no other stored row has all the fields that a row has kept. */
+function identifierOf(before: readonly FeelValue[]): (row: Row) => boolean {
+  const all = before.map((value): Fields => new Set(fieldsOf(value, () => false)));
+  const owners = new Map<string, number[]>();
+  for (const [index, fields] of all.entries()) {
+    for (const field of fields) {
+      const indexes = owners.get(field) ?? [];
+      indexes.push(index);
+      owners.set(field, indexes);
+    }
+  }
+  return ({ index, stored, edited }) => {
+    const kept = [...stored].filter((field) => edited.has(field));
+    const [rarest] = kept
+      .map((field) => owners.get(field) ?? [])
+      .sort((one, other) => one.length - other.length);
+    if (rarest === undefined || rarest.length > MAX_COMPARED_ROWS) return false;
+    return rarest.every((other) => other === index || kept.some((field) => all[other]?.has(field) !== true));
+  };
+}
+
+function fieldsOf(value: Value, isSkipped: (pointer: string) => boolean, pointer = ''): readonly string[] {
+  if (value === undefined || isSkipped(pointer)) return [];
+  if (!isList(value) && !(value instanceof FeelContext)) return [`${pointer} ${writeValue(value)}`];
+  return namesOf(value).flatMap((name) =>
+    fieldsOf(childOf(value, name), isSkipped, pointerTo(name, pointer)),
+  );
+}
+
+function onlyIn(fields: Fields, others: Fields): readonly string[] {
+  return [...fields].filter((field) => !others.has(field));
+}
+
+function textOf(fields: Fields): string {
+  return JSON.stringify([...fields].sort());
+}

@@ -1,0 +1,68 @@
+/** Why a correction was rejected (spec 13 §9.7). A reason names variables but no values, which may be masked. */
+
+export interface CorrectionScope {
+  readonly elementId: string;
+  readonly scopeKey: string;
+}
+
+export interface OutdatedCopy extends CorrectionScope {
+  readonly name: string;
+  /** Whether the sender can have the copy computed again. */
+  readonly isRefreshable: boolean;
+}
+
+/** Why a placeholder cannot stand for a stored value. */
+export type PlaceholderProblem = 'NO_STORED_VALUE' | 'MOVED_ROWS' | 'UNRECOGNIZED_ROW' | 'TOO_LARGE';
+
+/** These keep the correction from the step with the ID `stepId`. */
+export type CorrectionObstacle = { readonly stepId: string } & (
+  | { readonly kind: 'OUTDATED_COPIES'; readonly copies: readonly OutdatedCopy[] }
+  | { readonly kind: 'RECOMPUTED_COPY'; readonly name: string; readonly sources: readonly string[] }
+  | {
+      readonly kind:
+        'KEPT_LOOP_ITEM' | 'RESTORED_RESULT' | 'APPLIED_OUTPUT' | 'KEPT_JOB_TYPE' | 'SUBMITTED_VARIABLE';
+      readonly name: string;
+    }
+);
+
+export type CorrectionReason =
+  | CorrectionObstacle
+  | {
+      readonly kind: 'AMBIGUOUS_NAME';
+      readonly name: string;
+      readonly scopes: readonly CorrectionScope[];
+      /** Whether the variables belong to different incidents, and not to the scopes around one. */
+      readonly isAcrossIncidents: boolean;
+    }
+  | {
+      readonly kind: 'FIELD_OF_INPUT';
+      readonly stepId: string;
+      readonly name: string;
+      /** The variable that has the field. */
+      readonly variable: string;
+      /** The variables from which a mapping or a loop computes `variable`. */
+      readonly sources: readonly string[];
+      /** The process in which the sender may still create the variable, because no mapping shows what the worker reads. */
+      readonly scopeId?: string | undefined;
+    }
+  | { readonly kind: 'PATH_AS_NAME'; readonly name: string; readonly variable: string }
+  | { readonly kind: 'UNRESOLVED_PLACEHOLDER'; readonly name: string; readonly problem: PlaceholderProblem }
+  | {
+      readonly kind: 'INCIDENT_OUTSIDE_SCOPE';
+      readonly step: CorrectionScope;
+      readonly scopes: readonly CorrectionScope[];
+    }
+  | { readonly kind: 'SCOPE_WITHOUT_INCIDENT'; readonly scopeKey: string }
+  | { readonly kind: 'UNKNOWN_COPY'; readonly name: string }
+  | { readonly kind: 'MISSING_STEP'; readonly stepId: string }
+  | { readonly kind: 'SEVERAL_HIERARCHIES' | 'BUDGET_SPENT' | 'TOO_LARGE' };
+
+/** The response to a command with `reportsOutcome` has the reason as JSON in place of its text. */
+export function encodeCorrectionReason(reason: CorrectionReason): string {
+  return JSON.stringify(reason);
+}
+
+/** Undefined for the text of a rejection that other commands share, such as a missing permission. */
+export function decodeCorrectionReason(text: string): CorrectionReason | undefined {
+  return text.startsWith('{') ? (JSON.parse(text) as CorrectionReason) : undefined;
+}

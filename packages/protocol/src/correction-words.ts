@@ -1,0 +1,113 @@
+/** Puts the reason of a rejected correction into words. Each client adds the syntax of its own options, and the log has none. */
+import type {
+  CorrectionObstacle,
+  CorrectionReason,
+  CorrectionScope,
+  PlaceholderProblem,
+} from './correction-reason.js';
+
+export interface OptionSyntax {
+  refresh(names: readonly string[]): string;
+  scope(elementId: string): string;
+}
+
+const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
+  NO_STORED_VALUE: 'no value is stored in its place. Enter the real value',
+  MOVED_ROWS: 'the items of its list may have been removed or reordered. Enter the real value',
+  UNRECOGNIZED_ROW:
+    'a changed item of its list cannot be told from the others. Change one item at a time and keep their order, or enter the real values',
+  TOO_LARGE: 'the variable is too large. Enter the real value',
+};
+
+export function formatCorrectionReason(reason: CorrectionReason, syntax?: OptionSyntax): string {
+  return `Nothing was changed. ${explain(reason, syntax)}`;
+}
+
+function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): string {
+  switch (reason.kind) {
+    case 'AMBIGUOUS_NAME': {
+      const { name, scopes, isAcrossIncidents } = reason;
+      const places = scopes.map((scope) => `in ${formatScope(scope)}`).join(' and ');
+      const advice = isAcrossIncidents
+        ? 'Select one incident by its key, or give all instances of an element the same value'
+        : 'Choose one';
+      const options = syntax && [...new Set(scopes.map(({ elementId }) => syntax.scope(elementId)))];
+      const how = options === undefined ? 'by naming its scope' : `with ${options.join(' or ')}`;
+      return `The name '${name}' is ambiguous, because the variables ${places} are not copies of each other. ${advice} ${how}`;
+    }
+    case 'FIELD_OF_INPUT': {
+      const { stepId, name, variable, sources, scopeId } = reason;
+      const origin = sources.length === 0 ? '' : `, or of its source ${quoted(sources)}`;
+      const creation =
+        scopeId === undefined
+          ? 'set it before the retry'
+          : `name its scope${syntax === undefined ? '' : ` with ${syntax.scope(scopeId)}`}`;
+      return (
+        `'${name}' would be a new variable, but '${stepId}' gets it as a field of '${variable}', which would keep its old value. ` +
+        `Give the whole value of '${variable}'${origin}. If you do need a new variable, ${creation}`
+      );
+    }
+    case 'PATH_AS_NAME':
+      return `No variable has the name '${reason.name}'. To correct a field, give the whole value of '${reason.variable}'`;
+    case 'UNRESOLVED_PLACEHOLDER':
+      return `"(hidden)" in '${reason.name}' cannot keep a masked value, because ${PLACEHOLDER_PROBLEMS[reason.problem]}`;
+    case 'INCIDENT_OUTSIDE_SCOPE':
+      return (
+        `The chosen scope does not contain the incident of ${formatScope(reason.step)}. ` +
+        `Leave that incident out, or choose one of its scopes: ${reason.scopes.map(formatScope).join(', ')}`
+      );
+    case 'SCOPE_WITHOUT_INCIDENT':
+      return `The scope with key '${reason.scopeKey}' is not an element with a selected incident, and contains none`;
+    case 'UNKNOWN_COPY':
+      return `'${reason.name}' cannot be refreshed, because no input mapping or loop around the incidents computes it`;
+    case 'MISSING_STEP':
+      return `The element '${reason.stepId}' or its definition is gone`;
+    case 'SEVERAL_HIERARCHIES':
+      return 'The incidents of a correction must belong to one process instance and the instances that it has called';
+    case 'BUDGET_SPENT':
+      return (
+        'Computing the copies exceeds the budget of expressions. ' +
+        'Correct fewer incidents at a time, or raise camunda.expression.timeout'
+      );
+    case 'TOO_LARGE':
+      return 'The corrected variables and their copies exceed the maximum message size. Correct fewer incidents at a time';
+    default:
+      return `The correction would not reach '${reason.stepId}', because ${explainObstacle(reason, syntax)}`;
+  }
+}
+
+function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | undefined): string {
+  switch (obstacle.kind) {
+    case 'OUTDATED_COPIES': {
+      const copies = obstacle.copies.map((copy) => `'${copy.name}' of ${formatScope(copy)}`);
+      const names = obstacle.copies.flatMap(({ name, isRefreshable }) => (isRefreshable ? name : []));
+      const refresh = syntax
+        ? `compute them again with ${syntax.refresh(names)}`
+        : `ask to refresh ${quoted(names)}`;
+      return (
+        `these local variables may be outdated, and cannot be refreshed safely: ${copies.join(', ')}. ` +
+        `Add their values to the correction, or ${names.length > 0 ? refresh : 'set them in their scopes and retry without one'}`
+      );
+    }
+    case 'RECOMPUTED_COPY':
+      return `the retry would compute '${obstacle.name}' again. Correct its source instead: ${quoted(obstacle.sources) || 'the model'}`;
+    case 'KEPT_LOOP_ITEM':
+      return `the loop would keep its item '${obstacle.name}'. Correct the collection without adding, removing or reordering items`;
+    case 'RESTORED_RESULT':
+      return `the retry would compute '${obstacle.name}' again from the stored result. Restart the element with a modification`;
+    case 'APPLIED_OUTPUT':
+      return `an output mapping has already computed '${obstacle.name}' from a corrected variable. Add its value to the correction`;
+    case 'KEPT_JOB_TYPE':
+      return `its job keeps the type that was computed from '${obstacle.name}'. Set the variable, and restart the element with a modification`;
+    case 'SUBMITTED_VARIABLE':
+      return `its listener reads '${obstacle.name}' as it was submitted with the task. Let the listener deny that change, or restart the task with a modification`;
+  }
+}
+
+function formatScope({ elementId, scopeKey }: CorrectionScope): string {
+  return `'${elementId}' (key ${scopeKey})`;
+}
+
+function quoted(names: readonly string[]): string {
+  return names.map((name) => `'${name}'`).join(', ');
+}
