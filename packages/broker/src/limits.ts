@@ -157,13 +157,13 @@ export const MAX_RETRANSMISSION_TIMEOUT_MS = 4000;
 /** Longest time that the response to a deployment waits for the other partitions. It includes at least one retransmission. */
 export const DISTRIBUTION_TIMEOUT_MS = MAX_RETRANSMISSION_TIMEOUT_MS + 1_000;
 
-/** After a check for missed deployments, a partition takes messages for this long. */
+/** After a check for missed deployments, a partition takes starts, decisions and messages for this long. */
 export const CATCH_UP_LEASE_MS = DISTRIBUTION_TIMEOUT_MS - 1_000;
 
-/** A message starts the next check for missed deployments if the last one is this old. */
+/** Such a request starts the next check for missed deployments if the last one is this old. */
 export const CATCH_UP_RENEWAL_MS = 1_000;
 
-/** Period of the probes of that check, and the longest time that messages wait for a response from partition 1. */
+/** Period of the probes of that check, and the longest time that requests wait for a response from partition 1. */
 export const CATCH_UP_PROBE_MS = 100;
 export const CATCH_UP_SILENCE_MS = 2_000;
 

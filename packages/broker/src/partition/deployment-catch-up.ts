@@ -1,6 +1,6 @@
 /**
- * Holds back messages and signals until this partition has the deployments of partition 1. Without the deployment, the
- * partition would accept a start message and start nothing (ADR 120).
+ * Holds back the requests that use the latest definitions until this partition has the deployments of partition 1. Otherwise it
+ * would start or evaluate an old version, or accept a start message and start nothing (ADR 120).
  *
  * A partition cannot see that it was cut off, so it probes partition 1 for commands that it lacks. A successful check
  * gives a lease, because partition 1 waits longer than that lease before it confirms a deployment without this partition.
@@ -20,7 +20,9 @@ import {
 
 const DEPLOYMENT_PARTITION_ID = 1;
 
-const START_TRIGGERS: ReadonlySet<ValueType> = new Set([
+const USES_DEFINITIONS: ReadonlySet<ValueType> = new Set([
+  'PROCESS_INSTANCE_CREATION',
+  'DECISION_EVALUATION',
   'MESSAGE',
   'MESSAGE_CORRELATION',
   'SIGNAL',
@@ -29,7 +31,7 @@ const START_TRIGGERS: ReadonlySet<ValueType> = new Set([
 
 export interface CatchUpEvents {
   send(probe: CommandRequest): void;
-  /** The partition takes messages although it may lack a deployment. */
+  /** The partition takes these requests although it may lack a deployment. */
   timedOut(): void;
 }
 
@@ -61,7 +63,7 @@ export class DeploymentCatchUp {
 
   /** Whether a request has to be held. Requests renew the lease early, so a steady flow of them never waits. */
   mustWait(valueType: ValueType): boolean {
-    if (this.core.partitionId === DEPLOYMENT_PARTITION_ID || !START_TRIGGERS.has(valueType)) return false;
+    if (this.core.partitionId === DEPLOYMENT_PARTITION_ID || !USES_DEFINITIONS.has(valueType)) return false;
     // The core rejects the request in both cases.
     if (this.#isStopped || !this.core.hasDiskSpace) return false;
     const ageMs = this.runtime.monotonicMs() - this.#checkedAtMs;

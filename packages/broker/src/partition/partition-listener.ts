@@ -40,7 +40,7 @@ export interface PartitionListener {
   distributionTimedOut?(receiverId: number): void;
   /** The partition stops, and responds to its committed changes without waiting for the other partitions. */
   distributionInterrupted?(): void;
-  /** The partition takes messages although it could not catch up with partition 1. */
+  /** The partition takes starts, decisions and messages although it could not catch up with partition 1. */
   catchUpTimedOut?(): void;
   /** Is called for each refused command. The list is empty unless the shedding of starts lasts. */
   startsShed?(processes: readonly ShedStartsStatus[]): void;

@@ -111,7 +111,7 @@ export function partitionOptions(
       catchUpTimedOut: () =>
         logger.warn(
           { partitionId },
-          `Partition ${partitionId} could not catch up with partition 1 in time. If it has missed a deployment, messages and signals use its previous definitions meanwhile.`,
+          `Partition ${partitionId} could not catch up with partition 1 in time. If it has missed a deployment, starts, decisions, messages and signals use its previous definitions meanwhile.`,
         ),
       startsShed(processes) {
         if (processes.length === 0 || !sheddingLines.admits(runtime.monotonicMs())) return;

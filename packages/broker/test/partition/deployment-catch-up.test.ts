@@ -1,4 +1,4 @@
-// A partition holds messages back until it has the deployments of partition 1, but only for a limited time.
+// A partition holds starts, decisions and messages back until it has the deployments of partition 1, but only for a limited time.
 import { NO_KEY } from '@grevy/protocol';
 import { settled } from '@grevy/test-support/broker/manual-clock';
 import { HeldLog, PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
@@ -79,6 +79,32 @@ it.each([
   expect(second.jobTypes).toEqual(['ship']);
 });
 
+it('starts the version that was deployed during an outage, and evaluates its decision', async () => {
+  const dmn = (
+    result,
+  ) => `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="d" name="d" namespace="n">
+    <decision id="fee" name="fee"><literalExpression><text>${result}</text></literalExpression></decision></definitions>`;
+  for (const version of [1, 2]) {
+    const resources = [
+      {
+        resourceName: 'shipping.bpmn',
+        resource: Buffer.from(modelToXml(`process shipping\n s${version}: startEvent`)),
+      },
+      { resourceName: 'fee.dmn', resource: Buffer.from(dmn(version)) },
+    ];
+    void first.send('DEPLOYMENT', 'CREATE', NO_KEY, { resources });
+    await pass(DISTRIBUTION_TIMEOUT_MS, version === 1 ? undefined : nothing);
+  }
+
+  const [creation, decision] = await Promise.all([
+    second.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, { bpmnProcessId: 'shipping' }),
+    second.send('DECISION_EVALUATION', 'EVALUATE', NO_KEY, { decisionId: 'fee' }),
+    exchange(),
+  ]);
+
+  expect([creation.record.value.version, decision.record.value.decisionVersion]).toEqual([2, 2]);
+});
+
 it('catches up with a partition 1 that retransmits only after its timeout, as 1.1 does', async () => {
   await deployDuringOutage();
 
@@ -93,7 +119,7 @@ it('catches up with a partition 1 that retransmits only after its timeout, as 1.
 
 it('delays neither other commands nor a steady flow of messages, and writes nothing for a check', async () => {
   const request = publish();
-  expect(await stateOf(second.create())).toBe('rejected');
+  expect(await stateOf(second.send('JOB', 'COMPLETE', 1, {}))).toBe('rejected');
   await exchange();
   expect(await stateOf(request)).toBe('accepted');
 
