@@ -75,6 +75,12 @@ export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
     counted: ['instance with an engine error', 'instances with an engine error'],
     describe: () => 'An error of the engine has stopped these instances. Cancel them and start new ones.',
   },
+  'stopped-schedules': {
+    title: 'Stopped schedules',
+    counted: ['stopped schedule', 'stopped schedules'],
+    describe: () =>
+      'The cycle could not be evaluated, so nothing is started. Correct its cluster variable, or resume the schedule to see the error.',
+  },
   'inbound-connectors': {
     title: 'Inbound connectors',
     counted: ['connector that is down', 'connectors that are down'],
@@ -89,7 +95,7 @@ export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
 
 /** The problems of these kinds have no start time, count or instances. */
 export function isOutage(kind: ProblemKind): boolean {
-  return kind === 'server' || kind === 'inbound-connectors';
+  return kind === 'server' || kind === 'inbound-connectors' || kind === 'stopped-schedules';
 }
 
 export const HISTORY_EXPORTER = 'read-model';

@@ -3,7 +3,7 @@ import { NO_KEY } from '@grevy/protocol';
 import { replayedState } from '@grevy/test-support/engine/replay';
 import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 import { modelToXml } from '@grevy/test-support/models/model-language';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 
 const DAY_MS = 86_400_000;
 const PAST = 'timeDate=2020-01-01T00:00:00Z';
@@ -35,7 +35,8 @@ function sceneOf(timer: string) {
     cluster.partitions
       .flatMap(({ records }) => records)
       .filter(({ valueType, intent }) => valueType === 'TIMER' && intent === 'TRIGGERED').length;
-  return { cluster, send, release, runs };
+  const dueDates = () => Array.from(first.state.timers.table.entries(), ([, { value }]) => value.dueDate);
+  return { cluster, send, release, runs, dueDates };
 }
 
 it.each([
@@ -86,4 +87,100 @@ it('schedules a parked timer with its remaining repetitions', () => {
   release();
   for (let day = 0; day < 3; day += 1) cluster.advance(DAY_MS);
   expect(runs()).toBe(2);
+});
+
+it.each([
+  [PAST, 0],
+  ['timeDate=2040-01-01T00:00:00Z', 1],
+  ['timeCycle=R/P7D', 1],
+])('after the deletion of a changed version, %s has %i waiting runs', (timer, expected) => {
+  const { send, release, runs, dueDates } = sceneOf(timer);
+  release();
+  const resourceKey = release('\n other: startEvent');
+  const before = runs();
+  send('RESOURCE_DELETION', 'DELETE', { resourceKey });
+  expect([runs() - before, dueDates().length]).toEqual([0, expected]);
+});
+
+describe('a start timer that reads a cluster variable', () => {
+  const [EARLY, LATE] = ['2040-01-01T00:00:00Z', '2041-01-01T00:00:00Z'];
+  function sceneWith(timer: string, initial: string) {
+    const scene = sceneOf(timer);
+    const set = (value, intent = 'UPDATE', name = 'WHEN') =>
+      scene.send('CLUSTER_VARIABLE', intent, { name, value: JSON.stringify(value) });
+    set(initial, 'CREATE');
+    scene.release();
+    return { ...scene, set };
+  }
+  const DATE = 'timeDate="=camunda.vars.env.WHEN"';
+  const CYCLE = 'timeCycle="=camunda.vars.env.WHEN"';
+
+  it.each([
+    [DATE, EARLY, LATE],
+    [CYCLE, `R/${EARLY}/P1D`, `R/${LATE}/P1D`],
+  ])('follows a moved date, also through a release: %s', (timer, before, after) => {
+    const { set, release, dueDates } = sceneWith(timer, before);
+    set(after);
+    expect(dueDates()).toEqual([Date.parse(LATE)]);
+    release();
+    expect(dueDates()).toEqual([Date.parse(LATE)]);
+  });
+
+  it('follows a changed cron expression', () => {
+    const { set, dueDates } = sceneWith(CYCLE, '0 0 0 1 1 *');
+    const [january] = dueDates();
+    set('0 0 0 2 1 *');
+    expect(dueDates()).toEqual([january + DAY_MS]);
+  });
+
+  it('runs again only for a new date in the future', () => {
+    const { set, release, runs, dueDates } = sceneWith(DATE, '2020-01-01T00:00:00Z');
+    set('2021-01-01T00:00:00Z');
+    release();
+    expect([runs(), dueDates()]).toEqual([1, []]);
+    set(LATE);
+    expect(dueDates()).toEqual([Date.parse(LATE)]);
+  });
+
+  it.each([
+    [`timeDate='=now() + duration(camunda.vars.env.WHEN)'`, 'P3D', 'P3D'],
+    [CYCLE, 'R/P3D', 'R/P4D'],
+    [DATE, EARLY, 'no date'],
+  ])('keeps its waiting run otherwise: %s', (timer, before, after) => {
+    const { cluster, set, dueDates } = sceneWith(timer, before);
+    const waiting = dueDates();
+    cluster.advance(DAY_MS);
+    set(1, 'CREATE', 'OTHER');
+    set(after);
+    expect(dueDates()).toEqual(waiting);
+  });
+
+  it('goes on once its cycle is corrected, although its incident was canceled', () => {
+    const { cluster, send, set, runs } = sceneWith(CYCLE, 'R/P1D');
+    set('R/P');
+    cluster.advance(DAY_MS);
+    const first = cluster.partition(1);
+    const [[, { value }]] = first.state.incidents.entries();
+    first.send('PROCESS_INSTANCE', 'CANCEL', value.processInstanceKey, {});
+    expect(first.send('SCHEDULE', 'RESUME', NO_KEY, { bpmnProcessId: 'p' }).reason).toContain(
+      'cannot be evaluated',
+    );
+    send('SCHEDULE', 'PAUSE', { bpmnProcessId: 'p' });
+    set('R/P1D');
+    cluster.advance(DAY_MS);
+    expect(runs()).toBe(1);
+    send('SCHEDULE', 'RESUME', { bpmnProcessId: 'p' });
+    cluster.advance(DAY_MS);
+    expect(runs()).toBe(2);
+  });
+
+  it('goes on when it is resumed, if an earlier release has left it parked', () => {
+    const { cluster, send, runs } = sceneWith(CYCLE, 'R/P1D');
+    const first = cluster.partition(1);
+    const [[key, { value }]] = first.state.timers.table.entries();
+    first.send('TIMER', 'RESCHEDULE', key, { ...value, dueDate: Date.UTC(3000, 0) });
+    send('SCHEDULE', 'RESUME', { bpmnProcessId: 'p' });
+    cluster.advance(DAY_MS);
+    expect(runs()).toBe(1);
+  });
 });

@@ -9,6 +9,7 @@ export const PROBLEM_KINDS = [
   'deadlines',
   'unreachable-tasks',
   'banned-instances',
+  'stopped-schedules',
   'inbound-connectors',
   'server',
 ] as const;

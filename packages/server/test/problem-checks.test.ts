@@ -140,6 +140,26 @@ test('instances that an error of the engine has stopped are listed with a search
   expect(filterOf([findings[0].search], INSTANCE_TERMS).processInstanceKey.$in).toHaveLength(2);
 });
 
+test('a schedule is listed from the failure of its cycle until that is corrected', async () => {
+  const scenario = new Scenario();
+  const setCycle = (intent, cycle) =>
+    scenario.engine.send('CLUSTER_VARIABLE', intent, -1, { name: 'CYCLE', value: JSON.stringify(cycle) });
+  const ask = async (name, query) => runQuery(scenario.database, name, query, FULL_ACCESS);
+  const listed = async () => {
+    scenario.catchUp();
+    const [{ findings, unchecked }] = await checkProblems(sourcesWith({ ask }), ['stopped-schedules']);
+    return unchecked ?? findings;
+  };
+  setCycle('CREATE', 'R/PT1H');
+  scenario.deploy('process report\n  nightly: startEvent timeCycle="=camunda.vars.env.CYCLE"');
+  setCycle('UPDATE', 'hourly');
+  expect(await listed()).toEqual([]);
+  scenario.engine.advance(3_600_000);
+  expect(await listed()).toMatchObject([{ processDefinitionId: 'report', elementId: 'nightly' }]);
+  setCycle('UPDATE', 'R/PT1H');
+  expect(await listed()).toEqual([]);
+});
+
 test('the jobs of a suspended instance wait for no worker, except the listeners of its cancellation', async () => {
   const scenario = new Scenario();
   scenario.deploy(`process order

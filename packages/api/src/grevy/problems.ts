@@ -12,9 +12,9 @@ const common = object({
   tenantId: text,
   processDefinitionId: text,
   processDefinitionName: nullable(text),
-  /** Of incidents, jobs, tasks or instances; 1 for a connector or the server. */
+  /** Of incidents, jobs, tasks or instances; 1 for a schedule, a connector or the server. */
   count: int64,
-  /** When the oldest of them was created, or failed first. For a connector or the server, the time of the check. */
+  /** When the oldest of them was created, or failed first. For a schedule, a connector or the server, the time of the check. */
   sinceDate: date,
   /** The search that lists the affected instances of the process. */
   search: text,

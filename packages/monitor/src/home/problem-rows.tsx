@@ -43,6 +43,7 @@ const ROWS: Readonly<Record<ProblemKind, FunctionComponent<KindProps>>> = {
   deadlines: Row,
   'unreachable-tasks': UnreachableTasks,
   'banned-instances': ({ problem }) => <Row problem={problem} sign="incident" />,
+  'stopped-schedules': ({ problem }) => <Row problem={problem} sign="incident" />,
   'inbound-connectors': ({ problem }) => <Row problem={problem} sign="incident" to={toConnectors()} />,
   server: ({ problem }) => <Row problem={problem} sign="incident" to={toCluster()} />,
 };

@@ -80,6 +80,12 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         firing: 'An error of the engine has stopped instances.',
         cleared: 'No instance of this process is stopped by an engine error any more.',
       },
+      'stopped-schedules': {
+        title: 'Schedule stopped',
+        counted: 'Schedules',
+        firing: 'The cycle of a timer start event could not be evaluated, so it starts no instances.',
+        cleared: 'This schedule is no longer stopped.',
+      },
       'inbound-connectors': {
         title: 'Connector down',
         counted: 'Connectors',
@@ -194,6 +200,13 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         counted: 'Instanzen',
         firing: 'Ein Fehler der Engine hat Instanzen angehalten.',
         cleared: 'Keine Instanz dieses Prozesses ist mehr durch einen Fehler der Engine angehalten.',
+      },
+      'stopped-schedules': {
+        title: 'Zeitplan angehalten',
+        counted: 'Zeitpläne',
+        firing:
+          'Der Zyklus eines Timer-Startereignisses ließ sich nicht auswerten. Es startet keine Instanzen.',
+        cleared: 'Dieser Zeitplan ist nicht mehr angehalten.',
       },
       'inbound-connectors': {
         title: 'Connector ausgefallen',

@@ -10,6 +10,9 @@ import { timer } from './timer.js';
 /** Only this partition runs start timers. */
 export const SCHEDULE_PARTITION_ID = 1;
 
+/** The due date of a timer whose cycle could not be evaluated again (ADR 129). It is the start of the year 3000. */
+export const PARKED_MS = 32_503_680_000_000;
+
 const scheduleEntry = object((field) => ({
   tenantId: field.identifier(),
   bpmnProcessId: field.identifier(),

@@ -83,6 +83,7 @@ import type { NextStepQuery, NextStepResult } from './next-step.js';
 import type { FoundRequest, RequestsQuery } from './requests.js';
 import type { SequenceFlowsQuery } from './sequence-flows.js';
 import type { StartForm, StartFormQuery } from './start-form.js';
+import type { StoppedSchedule } from './problems/stopped-schedules.js';
 import type { ShownFieldsQuery } from './shown-fields.js';
 import type { StartTimersQuery } from './start-timers.js';
 import type { SubscriptionStatistics, SubscriptionStatisticsQuery } from './subscription-statistics.js';
@@ -170,6 +171,7 @@ export interface Queries {
   readonly 'held-documents': QueryType<HeldDocumentsQuery, readonly number[]>;
   readonly 'incident-causes': QueryType<ProblemGroupsQuery, readonly IncidentCause[]>;
   readonly 'addressed-tasks': QueryType<ProblemGroupsQuery, readonly AddressedTasks[]>;
+  readonly 'stopped-schedules': QueryType<ProblemGroupsQuery, readonly StoppedSchedule[]>;
   readonly 'banned-instances': QueryType<ProblemGroupsQuery, readonly BannedInstance[]>;
   readonly 'late-jobs': QueryType<LateJobsQuery, readonly LateJobs[]>;
   readonly 'queue-flows': QueryType<QueueFlowsQuery, readonly QueueFlow[]>;

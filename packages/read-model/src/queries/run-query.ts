@@ -55,6 +55,7 @@ import type { QueryDefinition } from './query-definition.js';
 import { REQUESTS } from './requests.js';
 import { SEQUENCE_FLOWS } from './sequence-flows.js';
 import { START_FORM } from './start-form.js';
+import { STOPPED_SCHEDULES } from './problems/stopped-schedules.js';
 import { SHOWN_FIELDS } from './shown-fields.js';
 import { START_TIMERS } from './start-timers.js';
 import { SUBSCRIPTION_STATISTICS } from './subscription-statistics.js';
@@ -136,6 +137,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'held-documents': HELD_DOCUMENTS,
   'incident-causes': INCIDENT_CAUSES,
   'addressed-tasks': ADDRESSED_TASKS,
+  'stopped-schedules': STOPPED_SCHEDULES,
   'banned-instances': BANNED_INSTANCES,
   'late-jobs': LATE_JOBS,
   'queue-flows': QUEUE_FLOWS,

@@ -12,6 +12,7 @@ import { INBOUND_CONNECTORS } from './kinds/inbound-connectors.js';
 import { INCIDENTS } from './kinds/incidents.js';
 import { SERVER } from './kinds/server.js';
 import { STOPPED_LOOPS } from './kinds/stopped-loops.js';
+import { STOPPED_SCHEDULES } from './kinds/stopped-schedules.js';
 import { UNREACHABLE_TASKS } from './kinds/unreachable-tasks.js';
 import { UNSERVED_JOBS } from './kinds/unserved-jobs.js';
 import type { CheckContext, Finding, ProblemCheck, ProblemSources } from './problem-check.js';
@@ -26,6 +27,7 @@ const CHECKS: Readonly<Record<ProblemKind, ProblemCheck>> = {
   deadlines: DEADLINES,
   'unreachable-tasks': UNREACHABLE_TASKS,
   'banned-instances': BANNED_INSTANCES,
+  'stopped-schedules': STOPPED_SCHEDULES,
   'inbound-connectors': INBOUND_CONNECTORS,
   server: SERVER,
 };

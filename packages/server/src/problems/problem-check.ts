@@ -42,6 +42,7 @@ export type ProblemQueryName =
   | 'deadlocked-instances'
   | 'missed-deadlines'
   | 'addressed-tasks'
+  | 'stopped-schedules'
   | 'banned-instances';
 
 export interface CheckContext extends Omit<ProblemSources, 'readModel' | 'clock'> {

@@ -6,7 +6,7 @@ import type { Processing } from '../../kernel/processing.js';
 import type { EngineState } from '../../state/engine-state.js';
 import { isSameChecksum } from '../../state/process-definition.js';
 import type { Timer } from '../../state/timers.js';
-import { PARKED_MS } from './timer-cycles.js';
+import { isParked } from './timer-cycles.js';
 import { cancelTimer, createStartTimer, evaluateFirstOccurrence } from './timers.js';
 
 /** A start timer of a deployment cannot be created although its model was accepted (spec 12 §12.10). */
@@ -47,6 +47,19 @@ export function planStartTimers(
   });
 }
 
+/** A version that becomes the latest again has had its time, so a single date that has passed does not run, or not again. */
+export function withoutPastDates(
+  processing: Processing,
+  { processDefinitionKey }: ProcessValue,
+  timers: readonly PlannedTimer[],
+): readonly PlannedTimer[] {
+  return timers.filter(({ definition, kept }) => {
+    if (kept !== undefined || definition.kind !== 'date') return true;
+    const first = evaluateFirstOccurrence(processing, definition, processDefinitionKey);
+    return isFailure(first) || first.dueDateMs > processing.now;
+  });
+}
+
 /** @throws StartTimerError when a timer cannot be evaluated; the whole step has to be taken back */
 export function createStartTimers(
   processing: Processing,
@@ -73,7 +86,7 @@ function occurrenceOf(
   scopeKey: Key,
 ): TimerOccurrence {
   // A parked timer is scheduled now, because resolving its incident would look for it in the predecessor.
-  if (kept !== undefined && kept.dueDate !== PARKED_MS)
+  if (kept !== undefined && !isParked(kept))
     return { dueDateMs: kept.dueDate, repetitions: kept.repetitions };
   const first = evaluateFirstOccurrence(processing, definition, scopeKey);
   if (!isFailure(first)) return { ...first, repetitions: (kept ?? first).repetitions };

@@ -1,23 +1,39 @@
 /**
  * Repeats a timer that has fired (spec 12 §12.10). If its cycle cannot be evaluated again, the next occurrence is parked, and the
- * event that the timer has just triggered gets an incident. Resolving that incident schedules the occurrence (ADR 129).
+ * event that the timer has just triggered gets an incident. Resolving that incident schedules the occurrence. For a start
+ * timer, so does correcting its cluster variable or resuming its schedule (ADR 129).
  */
 import {
   dueDateAfterPause,
+  firstOccurrence,
   nextOccurrence,
   type BoundaryEvent,
   type StartEvent,
+  type Timer as EvaluatedTimer,
   type TimerDefinition,
 } from '@grevy/bpmn';
-import { NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
+import { NO_KEY, PARKED_MS, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import { flowScopeOf } from '../../elements/transitions.js';
 import { Failure, isFailure } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
 import { evaluateTimer, moveTimer, timerDefinitionOf, writeTimerCreated } from './timers.js';
 
-/** The due date of a parked timer, which is the start of the year 3000. */
-export const PARKED_MS = 32_503_680_000_000;
+export function isParked({ dueDate }: ValueOf<'TIMER'>): boolean {
+  return dueDate === PARKED_MS;
+}
+
+/** One interval from now, unless the cycle begins later. */
+export function dueDateAfterParking(
+  { now, feelRuntime: { zone } }: Processing,
+  timer: EvaluatedTimer,
+): number {
+  const beginsLater = timer.kind === 'interval' && (timer.interval.start?.epochMs ?? now) > now;
+  const next = beginsLater
+    ? firstOccurrence(timer, now, zone)
+    : nextOccurrence(timer, { dueDateMs: now, repetitions: -1 }, now, zone);
+  return next.dueDateMs;
+}
 
 /** A timer that has fired is created anew if it repeats. `scopeKey`: its element instance or process definition. */
 export function repeatTimer(
@@ -37,21 +53,26 @@ export function repeatTimer(
     return;
   }
   // An operator may fire a parked timer, whose cycle then continues from now.
-  const [dueDateMs, afterMs] =
-    fired.dueDate === PARKED_MS ? [processing.now, processing.now] : [fired.dueDate, firedAtMs];
+  const [dueDateMs, afterMs] = isParked(fired)
+    ? [processing.now, processing.now]
+    : [fired.dueDate, firedAtMs];
   const last = { dueDateMs, repetitions: fired.repetitions };
   const next = nextOccurrence(timer, last, afterMs, processing.feelRuntime.zone);
   writeTimerCreated(processing, { ...fired, dueDate: next.dueDateMs, repetitions: next.repetitions });
 }
 
-/** When a paused start timer is due without the runs that it has missed. Undefined if it has missed its only run. */
+/** When a paused or parked start timer is due without the runs that it has missed. Undefined if it has missed its only run. */
 export function dueDateWithoutMissedRuns(
   processing: Processing,
   paused: ValueOf<'TIMER'>,
 ): number | Failure | undefined {
   const { state, now, feelRuntime } = processing;
-  if (paused.dueDate > now) return paused.dueDate;
   const definition = timerDefinitionOf(state, paused);
+  if (isParked(paused) && definition.kind === 'cycle') {
+    const timer = evaluateTimer(processing, definition, paused.processDefinitionKey);
+    return isFailure(timer) ? timer : dueDateAfterParking(processing, timer);
+  }
+  if (paused.dueDate > now) return paused.dueDate;
   if (definition.kind !== 'cycle' || paused.repetitions === 0) return undefined;
   const timer = evaluateTimer(processing, definition, paused.processDefinitionKey);
   return isFailure(timer) ? timer : dueDateAfterPause(timer, paused.dueDate, now, feelRuntime.zone);
@@ -80,9 +101,7 @@ export function scheduleParkedTimers(
         `Expected to reschedule repeating timer for element with id '${element.id}', but an error occurred: ${timer.message}`,
       );
     }
-    const { now, feelRuntime } = processing;
-    const next = nextOccurrence(timer, { dueDateMs: now, repetitions: -1 }, now, feelRuntime.zone);
-    moveTimer(processing, parked, next.dueDateMs);
+    moveTimer(processing, parked, dueDateAfterParking(processing, timer));
   }
   return undefined;
 }

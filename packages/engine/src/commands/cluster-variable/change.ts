@@ -3,6 +3,7 @@
  * which distributes them, so every partition sees changes and deployments in the same order.
  */
 import { type CommandIntentOf, EMPTY_DOCUMENT, type RecordOf, type ValueOf } from '@grevy/protocol';
+import { withStartTimers } from '../../behaviours/events/variable-start-timers.js';
 import {
   acknowledgeDistribution,
   distribute,
@@ -35,7 +36,9 @@ export function changeClusterVariable(change: Change): CommandHandler<'CLUSTER_V
       }
       if (!isAccepted(processing, change, command)) return;
       const changed = change === 'UPDATE' ? withStoredParts(processing, value) : value;
-      const key = processing.newEvent('CLUSTER_VARIABLE', event, changed);
+      const key = withStartTimers(processing, changed, () =>
+        processing.newEvent('CLUSTER_VARIABLE', event, changed),
+      );
       processing.respond('CLUSTER_VARIABLE', event, key, changed);
       distribute(processing, key, {
         valueType: 'CLUSTER_VARIABLE',

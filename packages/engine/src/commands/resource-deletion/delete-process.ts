@@ -11,6 +11,7 @@ import {
   cancelStartTimers,
   createStartTimers,
   planStartTimers,
+  withoutPastDates,
 } from '../../behaviours/events/start-timers.js';
 import type { Processing } from '../../kernel/processing.js';
 import { reportDraining } from '../process-draining/report.js';
@@ -42,7 +43,7 @@ export function deleteProcess(
   if (wasLatest) {
     closeStartEventSubscriptions(processing, [processDefinitionKey]);
     if (previous !== undefined) {
-      createStartTimers(processing, previous, timers);
+      createStartTimers(processing, previous, withoutPastDates(processing, previous, timers));
       openStartEventSubscriptions(processing, previous);
     } else if (state.pausedSchedules.of(definition).length > 0) {
       processing.newEvent(

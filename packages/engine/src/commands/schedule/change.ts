@@ -1,6 +1,6 @@
 /** SCHEDULE PAUSE and RESUME (spec 12 §12.11.6). The gateway has checked the permission, because the command names its process. */
 import type { ScheduleValue } from '@grevy/protocol';
-import { dueDateWithoutMissedRuns } from '../../behaviours/events/timer-cycles.js';
+import { dueDateWithoutMissedRuns, isParked } from '../../behaviours/events/timer-cycles.js';
 import { cancelTimer, moveTimer } from '../../behaviours/events/timers.js';
 import { isFailure } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -31,7 +31,7 @@ export const resumeSchedule: CommandHandler<'SCHEDULE'> = {
     const staysPaused = (id: string) => value.elementId !== ALL_START_TIMERS && value.elementId !== id;
     const dueDates = new Map<Timer, number | undefined>();
     for (const timer of timers) {
-      if (!timer.isSuspended || staysPaused(timer.value.targetElementId)) continue;
+      if (!(timer.isSuspended || isParked(timer.value)) || staysPaused(timer.value.targetElementId)) continue;
       const dueDate = dueDateWithoutMissedRuns(processing, timer.value);
       if (isFailure(dueDate)) {
         const cause = `the cycle of '${timer.value.targetElementId}' cannot be evaluated: ${dueDate.message}`;

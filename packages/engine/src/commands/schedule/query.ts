@@ -1,9 +1,8 @@
 /** SCHEDULE QUERY: the next runs of start timers. Only the partition has their time zone and the cluster variables that a cycle may read. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { formatInZone, formatZone, nextOccurrence, zoneOfTimer, type Timer as Cycle } from '@grevy/bpmn';
-import { NO_KEY, type Key, type ScheduleEntry, type ScheduleValue } from '@grevy/protocol';
+import { NO_KEY, PARKED_MS, type Key, type ScheduleEntry, type ScheduleValue } from '@grevy/protocol';
 import type { Evaluator } from '../../behaviours/variables/expressions.js';
-import { PARKED_MS } from '../../behaviours/events/timer-cycles.js';
 import { evaluateTimer, timerDefinitionOf } from '../../behaviours/events/timers.js';
 import { isFailure } from '../../failure.js';
 import { ExpressionBudget } from '../../kernel/expression-budget.js';

@@ -1,6 +1,6 @@
 /** TIMER FIRE and RESCHEDULE: an operator triggers a waiting timer at once, or gives it another due date (ADR 221). */
 import { keyToText, NO_KEY, type Key, type RecordOf } from '@grevy/protocol';
-import { dueDateWithoutMissedRuns } from '../../behaviours/events/timer-cycles.js';
+import { dueDateWithoutMissedRuns, isParked } from '../../behaviours/events/timer-cycles.js';
 import { moveTimer } from '../../behaviours/events/timers.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
@@ -28,9 +28,10 @@ export const fireTimer = guarded<'TIMER', MatchingTimers>({
     const timer = onlyTimer(processing, matching);
     if (timer === undefined) return;
     // Counting on from a run that a pause has skipped would shift the cycle.
-    const upcoming = isPausedStartTimer(timer)
-      ? dueDateWithoutMissedRuns(processing, timer.value)
-      : undefined;
+    const upcoming =
+      isPausedStartTimer(timer) && !isParked(timer.value)
+        ? dueDateWithoutMissedRuns(processing, timer.value)
+        : undefined;
     const value = typeof upcoming === 'number' ? { ...timer.value, dueDate: upcoming } : timer.value;
     const triggered = trigger(processing, { ...timer, value }, Math.max(processing.now, value.dueDate));
     if (triggered !== undefined) processing.respond('TIMER', 'TRIGGERED', timer.key, triggered);

@@ -1,5 +1,5 @@
 /** The oracle of the list of problems: after a quiet time it counts what cannot go on and nothing else, so a healthy run lists nothing. */
-import { type JobValue, keyToText, USER_TASK_JOB_TYPE } from '@grevy/protocol';
+import { type JobValue, keyToText, NO_KEY, PARKED_MS, USER_TASK_JOB_TYPE } from '@grevy/protocol';
 import { rowsOf } from '../engine-rows.js';
 import { type Oracle, Violation } from '../oracle.js';
 import { ADMINISTRATOR, type Json, type Product } from '../product.js';
@@ -54,6 +54,7 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
       check(['incidents', 'stopped-loops'], rowsOf(product, (state) => state.incidents).length);
       check(['failing-jobs'], 0, countFailedJobs(product));
       check(['unreachable-tasks'], countUnreachableTasks(product));
+      check(['stopped-schedules'], countParkedStartTimers(product));
       check(['banned-instances', 'inbound-connectors', 'server'], 0);
     },
   };
@@ -67,6 +68,12 @@ function waitingJobs(product: Product) {
   return rowsOf(product, (state) => state.jobs).filter(
     ({ state, value }) => state === 'ACTIVATABLE' && value.type !== USER_TASK_JOB_TYPE,
   );
+}
+
+function countParkedStartTimers(product: Product): number {
+  return rowsOf(product, (state) => state.timers.table).filter(
+    ({ value }) => value.elementInstanceKey === NO_KEY && value.dueDate === PARKED_MS,
+  ).length;
 }
 
 function countFailedJobs({ records }: Product): number {

@@ -1,9 +1,7 @@
 /** While the latest version of a process has the same file, no deployment or deletion changes its start timers (spec 12 §12.11.2). */
+import { PARKED_MS } from '@grevy/protocol';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
-
-/** A timer whose cycle could not be evaluated waits until this date, and a new version schedules it. */
-const PARKED_MS = Date.UTC(3000, 0);
 
 export function startTimersOracle(product: Product): Oracle {
   let before = schedulesOf(product);

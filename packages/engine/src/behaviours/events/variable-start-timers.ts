@@ -1,0 +1,117 @@
+/**
+ * Lets the start timers that read cluster variables follow a change of one (spec 12 §12.11.2). Only the change itself shows
+ * whether a date was moved: a later release could not tell that from a timer that an operator has fired or rescheduled.
+ */
+import {
+  firstOccurrence,
+  readsClusterVariables,
+  type Timer as EvaluatedTimer,
+  type TimerDefinition,
+} from '@grevy/bpmn';
+import { decodeUtf8, type ProcessValue, SCHEDULE_PARTITION_ID, type ValueOf } from '@grevy/protocol';
+import { isFailure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import type { EngineState } from '../../state/engine-state.js';
+import { dueDateAfterParking, isParked } from './timer-cycles.js';
+import { createStartTimer, evaluateTimer, moveTimer } from './timers.js';
+
+interface DependentStart {
+  readonly process: ProcessValue;
+  readonly elementId: string;
+  readonly definition: TimerDefinition;
+}
+
+/** @param change writes the event that changes the variable */
+export function withStartTimers<Result>(
+  processing: Processing,
+  variable: ValueOf<'CLUSTER_VARIABLE'>,
+  change: () => Result,
+): Result {
+  const starts = dependentStarts(processing.state, variable);
+  const evaluate = ({ process, definition }: DependentStart) => {
+    const timer = processing.expressionBudget.withShare(2 * starts.length, () =>
+      evaluateTimer(processing, definition, process.processDefinitionKey),
+    );
+    return isFailure(timer) ? undefined : timer;
+  };
+  const before = starts.map(evaluate);
+  const result = change();
+  for (const [index, start] of starts.entries()) {
+    const after = evaluate(start);
+    if (after !== undefined) follow(processing, start, before[index], after);
+  }
+  return result;
+}
+
+function dependentStarts(
+  state: EngineState,
+  { scope, tenantId }: ValueOf<'CLUSTER_VARIABLE'>,
+): readonly DependentStart[] {
+  if (state.partitionId !== SCHEDULE_PARTITION_ID) return [];
+  const keys = Array.from(state.processVersions.entries(), ([, { latestKey }]) => latestKey);
+  return keys
+    .sort((one, other) => one - other)
+    .flatMap((key) => {
+      const process = state.processDefinitions.get(key)?.value;
+      if (process === undefined || (scope === 'TENANT' && process.tenantId !== tenantId)) return [];
+      if (!mayHaveStartTimers(state, process)) return [];
+      return state
+        .processModel(key)
+        .startEvents.flatMap(({ id, event }) =>
+          event.type === 'TIMER' && readsClusterVariables(event.timer.expression)
+            ? { process, elementId: id, definition: event.timer }
+            : [],
+        );
+    });
+}
+
+/** Spares parsing the models of all processes after a restart. A date that has had its run leaves no timer. */
+function mayHaveStartTimers(
+  state: EngineState,
+  { processDefinitionKey: key, resource }: ProcessValue,
+): boolean {
+  return (
+    state.processModels.has(key) ||
+    state.timers.ofOwner(key).next().done !== true ||
+    decodeUtf8(resource)?.includes('timeDate') !== false
+  );
+}
+
+function follow(
+  processing: Processing,
+  { process, elementId, definition }: DependentStart,
+  before: EvaluatedTimer | undefined,
+  after: EvaluatedTimer,
+): void {
+  const { state, now } = processing;
+  const waiting = [...state.timers.ofOwner(process.processDefinitionKey)].find(
+    ({ value }) => value.targetElementId === elementId,
+  );
+  if (waiting !== undefined && isParked(waiting.value) && definition.kind === 'cycle') {
+    moveTimer(processing, waiting, dueDateAfterParking(processing, after));
+    return;
+  }
+  const dueDateMs = fixedRunOf(processing, definition, after);
+  if (dueDateMs === undefined || dueDateMs === (before && fixedRunOf(processing, definition, before))) return;
+  if (waiting === undefined) {
+    if (definition.kind === 'date' && dueDateMs > now)
+      createStartTimer(processing, process, elementId, { dueDateMs, repetitions: 1 });
+  } else if (
+    waiting.value.dueDate !== dueDateMs &&
+    (definition.kind === 'date' || waiting.value.dueDate > now)
+  ) {
+    // A cycle that is overdue has its run first, and is evaluated again then.
+    moveTimer(processing, waiting, dueDateMs);
+  }
+}
+
+/** The next run, if the value names its time. An interval that counts from its last run keeps the run that is waiting. */
+function fixedRunOf(
+  { now, feelRuntime }: Processing,
+  { kind }: TimerDefinition,
+  timer: EvaluatedTimer,
+): number | undefined {
+  if (timer.kind === 'interval' && (timer.interval.start?.epochMs ?? now) <= now) return undefined;
+  const { dueDateMs } = firstOccurrence(timer, now, feelRuntime.zone);
+  return kind === 'date' || dueDateMs > now ? dueDateMs : undefined;
+}
