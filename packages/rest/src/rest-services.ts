@@ -32,7 +32,10 @@ export interface ServerState {
   lastCompletedChangeId?(): Promise<number>;
 }
 
-export type ExporterReport = Omit<PartitionExporter, 'refusedRecords'>;
+export interface ExporterReport extends Omit<PartitionExporter, 'refusedRecords'> {
+  /** See `ExporterStatus`. A broker of 1.4 does not send this. */
+  readonly unresolvedRecords?: number | undefined;
+}
 
 export interface ServerProblem {
   readonly reason: ServerProblemReason;
@@ -49,8 +52,8 @@ export interface BrokerReport {
   readonly change?: string | undefined;
   /** The problems that only the broker itself can see. */
   readonly problems: readonly ServerProblem[];
-  /** Its running transfers of history and backups. A broker of 1.3 does not send this. */
-  readonly transfers?: readonly TransferProgress[];
+  /** Its running transfers of history and backups. */
+  readonly transfers: readonly TransferProgress[];
   /** Those of all brokers, from their heartbeats. A starting broker cannot report until it has its state. */
   readonly snapshotTransfers?: readonly { readonly nodeId: number; readonly transfer: TransferProgress }[];
   readonly replicas: readonly {

@@ -41,7 +41,8 @@ function link({ pieces = 3, pieceMs = 0, isLost = (_piece: number) => false, res
       requests: { member, ask },
       partitionId: 1,
       transfers,
-      requireSpace: spaceCheck(directory, reservedBytes),
+      requireSpace: (bytes, subject) =>
+        spaceCheck(directory, bytes === 0 ? 0 : reservedBytes)(bytes, subject),
       runtime: { ...withoutTimers, after: (delayMs, then) => ((nowMs += delayMs), then()) },
     }).fetch({ nodeId: 1, byteLength }, file, stopped);
   const hasArrived = () => readFileSync(file).equals(content);
@@ -84,7 +85,7 @@ test.each([false, true])(
 
 test.each([
   ['before an image is opened', {}, 0],
-  ['at the first piece of a broker of 1.3', { byteLength: 0 }, 1],
+  ['at the first piece if the file has grown since the offer', { byteLength: 0 }, 1],
 ])('a broker without space declines %s', async (_, offer, images) => {
   const { fetch, openImage, files } = link({ reservedBytes: 2 ** 52 });
   await expect(fetch(offer)).rejects.toThrow(
