@@ -50,5 +50,10 @@ function addressVariables({ gatewayAddress, hasGatewayTls, restUrl }: ServerAddr
     ZEEBE_CLIENT_BROKER_GATEWAYADDRESS: address,
     ZEEBE_CLIENT_BROKER_GRPCADDRESS: grpcUrl,
     ZEEBE_CLIENT_BROKER_RESTADDRESS: restUrl,
+    // With a cluster ID in their settings, the starters of 8.5 ignore the addresses unless they get this mode.
+    ZEEBE_CLIENT_CONNECTIONMODE: 'ADDRESS',
+    ZEEBE_CLIENT_SECURITY_PLAINTEXT: String(!hasGatewayTls),
+    // Later starters of 8.8 would take that mode for their own, and fail to start. No value but the empty one suits all starters.
+    CAMUNDA_CLIENT_MODE: '',
   };
 }
