@@ -18,7 +18,7 @@ export const AREAS = {
     'packages/log',
     'packages/store',
     ...inPackage('broker', 'backup', 'data-directory', 'disk', 'partition'),
-    ...inPackage('server', 'backup', 'documents'),
+    ...inPackage('server', 'backup', 'copy', 'documents'),
   ],
   engine: ['packages/bpmn', 'packages/engine', 'packages/xml', ...inPackage('broker', 'threads')],
   exporters: [

@@ -32,6 +32,7 @@ livenessProbe:
   failureThreshold: 15
 restore:
   backupId: ''
+  copy: false
 upgradeCheck:
   enabled: true
   timeoutSeconds: 240

@@ -64,6 +64,8 @@ livenessProbe:
 restore:
   # The backup that a new release restores into its empty volumes. Clear the value afterwards.
   backupId: ''
+  # For a drill: the restored cluster changes nothing outside its volumes.
+  copy: false
 
 # Before an upgrade or a rollback changes anything, a Job tries the image and the settings, and compares the values with the cluster.
 upgradeCheck:

@@ -44,7 +44,7 @@ spec:
         {{- if .Values.restore.backupId }}
         - name: restore
           {{- include "grevy.brokerContainer" . | nindent 10 }}
-          command: [/usr/local/zeebe/bin/restore, "--backupId={{ int64 .Values.restore.backupId }}"]
+          command: [/usr/local/zeebe/bin/restore, "--backupId={{ int64 .Values.restore.backupId }}"{{ if .Values.restore.copy }}, --copy{{ end }}]
           resources: {{ toJson .Values.resources }}
         {{- end }}
       containers:

@@ -19,6 +19,7 @@ const ACTIONS: Readonly<Partial<Record<AuditedKind, string>>> = {
   'Job error': 'Throw error from job',
   'Job failure': 'Fail job',
   Message: 'Send message',
+  'Restored copy': 'Release restored copy',
   'Sign-in': 'Sign in',
   Signal: 'Broadcast signal',
   Timer: 'Change timer',

@@ -3,7 +3,7 @@ import type { DueCommand } from '@grevy/engine';
 import { ProgressMonitor, type PartitionOperation } from '@grevy/management';
 import type { Bus, Channel, ClusterTopology, CommandRequest, CommandTarget, Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import type { ConfigurationSource, ConfigurationStore } from '@grevy/scaling';
+import { type ConfigurationSource, type ConfigurationStore, isCopy } from '@grevy/scaling';
 import { AdjustableClock } from './adjustable-clock.js';
 import type { BrokerLogger } from './broker-logger.js';
 import { DataDirectory } from './data-directory/data-directory.js';
@@ -71,6 +71,8 @@ export class Broker {
   readonly #bus: LocalBus;
   #directory: DataDirectory | undefined;
   #configuration: ConfigurationSource | undefined;
+  /** A release takes effect at the next start. */
+  #isCopy = false;
   #configurationStore: ConfigurationStore | undefined;
   #unsubscribe: (() => void) | undefined;
   #hosted: HostedPartitions | undefined;
@@ -202,6 +204,7 @@ export class Broker {
     const configuration = (this.#configuration =
       cluster?.configuration ??
       (this.#configurationStore = await openOwnConfiguration(this.#directory, this.options)));
+    this.#isCopy = isCopy(configuration.current);
     this.#unsubscribe = configuration.onChange(() => this.#bus.topologyChanged());
     this.#hosted = this.#hostedPartitions(configuration);
     await this.#hosted.start(startCompanion, () =>
@@ -325,6 +328,11 @@ export class Broker {
 
   #topology(): ClusterTopology | undefined {
     const { version, advertisedHost: host, advertisedPort: port } = this.options;
-    return localTopology(this.configuration.current, { nodeId: 0, host, port, version }, this.partitions);
+    const topology = localTopology(
+      this.configuration.current,
+      { nodeId: 0, host, port, version },
+      this.partitions,
+    );
+    return topology && this.#isCopy ? { ...topology, isCopy: true } : topology;
   }
 }

@@ -27,6 +27,7 @@ import type { DeployOptions } from './commands/deployments/deploy.js';
 import { addMonitoringCommands, onRest } from './commands/monitoring-commands.js';
 import { addServerCommands } from './commands/server/server-commands.js';
 import { addJobPolicyCommands } from './commands/jobs/job-policy-commands.js';
+import { addCopyCommands } from './commands/backups/copy-commands.js';
 import { addDocumentCommands } from './commands/documents/document-commands.js';
 import { addScheduleCommands } from './commands/events/schedule-commands.js';
 import { addTimerCommands } from './commands/events/timer-commands.js';
@@ -82,6 +83,7 @@ function buildProgram(isJson: boolean, commandName: string | undefined): Command
   addTimerCommands(program);
   addScheduleCommands(program);
   addDocumentCommands(program);
+  addCopyCommands(program);
   addIdentityCommands(program.commandsGroup('Users and permissions:'));
   addImportCommands(program.commandsGroup('Moving to Grevy:'));
   addLanguageCommands(program.commandsGroup('Expressions and decisions:'));

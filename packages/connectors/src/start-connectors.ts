@@ -15,6 +15,7 @@ import {
 } from './inbound/built-in-inbound-connectors.js';
 import type { InboundOptions, ListenerStatus } from './inbound/inbound-options.js';
 import { InboundRuntime } from './inbound/inbound-runtime.js';
+import { copyCheck } from './inbound/restored-copy.js';
 import { STOP_TIMEOUT_MS } from './limits.js';
 import { type Log, rateLimited } from './log.js';
 import type { ManagementServer } from './management-server.js';
@@ -83,6 +84,7 @@ export async function startConnectors(options: ConnectorsOptions = {}): Promise<
     ignoresOtherTypes: options.types !== undefined,
     tenantIds: options.tenantIds,
     onListening,
+    isCopy: copyCheck(services),
   });
   const stop = async (timeoutMs = STOP_TIMEOUT_MS): Promise<void> => {
     stopping.abort();

@@ -4,6 +4,7 @@
  */
 import { type Access, PHYSICAL_TENANT_HEADER, unknownPhysicalTenant, warningTrailers } from '@grevy/protocol';
 import { GREVY_VERSION, GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
+import { COPY_TRAILER } from '@grevy/protocol/restored-copy';
 import { messageOf } from '@grevy/protocol/message-of';
 import { estimatedBytes } from '@grevy/runtime/memory';
 import type { AuditedChange } from './audit/audited-change.js';
@@ -99,7 +100,13 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
         const maxBytes = call.isProxied === true ? MAX_PROXIED_TRAILER_BYTES : MAX_WARNING_TRAILER_BYTES;
         call.addTrailers(warningTrailers(warnings, maxBytes));
       }
-      if (rpc.name === 'Topology') call.addTrailers({ [GREVY_VERSION_TRAILER]: GREVY_VERSION });
+      if (rpc.name === 'Topology') {
+        const isCopy = services.bus.topology()?.isCopy === true;
+        call.addTrailers({
+          [GREVY_VERSION_TRAILER]: GREVY_VERSION,
+          ...(isCopy && { [COPY_TRAILER]: 'true' }),
+        });
+      }
       calls.answered(begunMs);
       return response;
     } catch (error) {

@@ -1,8 +1,8 @@
 /** Starts the page. */
-import { render } from 'preact';
 import { followLinks } from './address.js';
 import { App } from './app.js';
 import { followKeys } from './frame/keyboard.js';
+import { renderPage } from './frame/render-page.js';
 import { listenForChanges } from './server/changes.js';
 import { startTheme } from './theme.js';
 
@@ -10,5 +10,4 @@ startTheme();
 followLinks();
 followKeys();
 listenForChanges();
-const place = document.getElementById('app');
-if (place !== null) render(<App />, place);
+renderPage(<App />);

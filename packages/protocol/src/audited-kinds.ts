@@ -24,6 +24,7 @@ export const AUDITED_KINDS = [
   'Message',
   'Password',
   'Ready role',
+  'Restored copy',
   'Schedule',
   'Secret',
   'Sign-in',

@@ -16,7 +16,12 @@ export type { ReadSecret } from './sign-in/session-secret.js';
 export { CaseDocuments, uploadsFor } from './documents/case-documents.js';
 export * from './documents/document-entry.js';
 export { DocumentStore } from './documents/document-store.js';
-export { distinctStores, type DocumentLimits, type DocumentStores } from './documents/document-stores.js';
+export {
+  distinctStores,
+  type DocumentLimits,
+  type DocumentStores,
+  writableStores,
+} from './documents/document-stores.js';
 export {
   removeAbandonedUploads,
   removeAllDocuments,

@@ -46,6 +46,7 @@ export function problemOf(error: unknown): Problem {
   if (error instanceof QueryError) return invalidArgument(error.message);
   if (error instanceof ReadModelUnavailableError) return unavailable(error.message);
   if (error instanceof StorageError) {
+    if (error.reason === 'read-only') return new Problem(409, 'INVALID_STATE', error.message);
     return new Problem(503, error.reason === 'full' ? 'RESOURCE_EXHAUSTED' : 'UNAVAILABLE', error.message);
   }
   if (error instanceof TooManyAttemptsError) {

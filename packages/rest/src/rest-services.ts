@@ -28,6 +28,8 @@ export interface ServerState {
   /** That of this broker's read model; a standalone gateway has none. */
   readonly retention?: Retention | undefined;
   readonly connectors: ConnectorReportStore;
+  /** Removes the mark of a restored copy, if there is one. */
+  releaseCopy?(): Promise<void>;
   /** The id of the last purge or change of the cluster; absent, or -1, if there was none. */
   lastCompletedChangeId?(): Promise<number>;
 }

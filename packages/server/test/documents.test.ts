@@ -131,7 +131,12 @@ it('removes at the start what a crash has left of an upload', async () => {
   const name = `abc-${Date.now() - 10}-def-0`;
   await own.create('chunks', name, Buffer.from('half'));
   writeFileSync(join(root, 'unfinished', `${Date.now() - 10}-abc`), 'ha');
-  const documents = new ServerDocuments({ builtIn: { own }, clock: SYSTEM_RUNTIME, logger: console });
+  const documents = new ServerDocuments({
+    isCopy: () => false,
+    builtIn: { own },
+    clock: SYSTEM_RUNTIME,
+    logger: console,
+  });
   const files = () => ['chunks', 'unfinished'].flatMap((folder) => readdirSync(join(root, folder)));
   await expect.poll(files, { timeout: 20_000 }).toEqual([]);
   documents.close();

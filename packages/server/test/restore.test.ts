@@ -92,6 +92,24 @@ it.each([
   await expect(restoreBackup(optionsWith(backupFiles(), data))).rejects.toThrow(reason);
 });
 
+it('marks a copy in a format that older releases refuse, and leaves the store as it is', async () => {
+  const options = { ...optionsWith(backupFiles()), isCopy: true };
+  const stored = () => readdirSync(options.backups.directory, { recursive: true });
+  const before = stored();
+
+  expect([await restoreBackup(options), await restoreBackup(options)]).toEqual([true, false]);
+
+  const file = JSON.parse(readFileSync(join(options.dataDirectory, 'cluster-configuration.json'), 'utf8'));
+  expect(file).toMatchObject({ format: 2, configuration: { restore: { isCopy: true } } });
+  expect(stored()).toEqual(before);
+});
+
+it('does not pass a replacement off as a copy', async () => {
+  const options = optionsWith(backupFiles());
+  await restoreBackup(options);
+  await expect(restoreBackup({ ...options, isCopy: true })).rejects.toThrow('as a replacement');
+});
+
 it('a repeated restore discards the first attempt, and no server starts if it fails too', async () => {
   const options = optionsWith(backupFiles({ firstPosition: 2 }), {
     ...interrupted(7),

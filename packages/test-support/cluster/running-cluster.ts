@@ -59,10 +59,14 @@ export class RunningCluster {
   }
 
   /** The same with the data of a backup, which all of them restore at once. */
-  static async restore(options: ClusterOptions, backupId: number): Promise<RunningCluster> {
+  static async restore(
+    options: ClusterOptions,
+    backupId: number,
+    ...flags: string[]
+  ): Promise<RunningCluster> {
     const cluster = await RunningCluster.prepare(options);
     const restoring = cluster.ports.map((_, nodeId) =>
-      cluster.run(nodeId, ['restore', '--backup-id', String(backupId)]),
+      cluster.run(nodeId, ['restore', '--backup-id', String(backupId), ...flags]),
     );
     for (const { exitCode, stderr } of await Promise.all(restoring)) {
       if (exitCode !== 0) throw new Error(`grevy restore ended with ${exitCode}: ${stderr}`);

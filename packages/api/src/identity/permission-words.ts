@@ -111,7 +111,7 @@ const WORDS: { readonly [Type in ResourceType]: ResourceWords<PermissionOn<Type>
       READ: 'view the state',
       READ_USAGE_METRIC: 'view usage metrics',
       READ_JOB_METRIC: 'view job metrics',
-      UPDATE: 'set the clock',
+      UPDATE: 'set the clock, and release a restored copy',
     },
   },
   USER: { ...named('user', 'Username'), permissions: MANAGEMENT },

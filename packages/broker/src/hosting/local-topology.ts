@@ -10,7 +10,7 @@ export function localTopology(
   open: readonly PartitionPort[],
 ): ClusterTopology | undefined {
   if (open.length === 0) return undefined;
-  const { routing } = configuration;
+  const { routing, restore } = configuration;
   const partitions = open.map(({ partitionId, status: { health } }) => ({
     partitionId,
     leader: health !== 'DEAD',
@@ -19,6 +19,7 @@ export function localTopology(
   return {
     ...currentDimensions(configuration),
     ...(configuration.partitions.length > routing.messagePartitionCount && { routing }),
+    ...(restore && { restoreId: restore.id }),
     brokers: [{ ...broker, partitions }],
   };
 }

@@ -2,6 +2,7 @@
 import type { LookupFunction } from 'node:net';
 import { ClientConnection } from '@grevy/http2';
 import { GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
+import { COPY_TRAILER } from '@grevy/protocol/restored-copy';
 import { warningsOfTrailers } from '@grevy/protocol/model-warnings';
 import { WHOLE_DESCRIPTION_FIELD } from '@grevy/protocol/whole-description';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
@@ -168,5 +169,6 @@ function withWholeDescription(error: Error, message: Buffer | undefined, trailer
 function withTrailers<Response extends object>(response: Response, trailers: ResponseHeaders): Response {
   const value = trailers[GREVY_VERSION_TRAILER];
   if (value !== undefined) Object.defineProperty(response, 'grevyVersion', { value });
+  if (trailers[COPY_TRAILER] !== undefined) Object.assign(response, { isCopy: true });
   return Object.assign(response, warningsOfTrailers(trailers));
 }

@@ -154,8 +154,8 @@ export class ClusterView {
 }
 
 /**
- * A gateway may outlive its cluster. If all brokers announce the initial configuration again, the cluster has been restored
- * from a backup, and the known change is forgotten.
+ * A gateway may outlive its cluster. If all brokers announce another restore, or the initial configuration again, the cluster has
+ * been restored from a backup, and the known change is forgotten.
  */
 function newestChange(
   known: AnnouncedCluster | undefined,
@@ -164,7 +164,10 @@ function newestChange(
   const [first] = heartbeats;
   const isUnchanged = (nodeId: number) =>
     heartbeats.some((each) => each.nodeId === nodeId && each.layout === undefined);
-  const isRestored = first !== undefined && brokerIdsOf(first).every(isUnchanged);
+  const isOfOtherRestore = ({ layout }: NodeHeartbeat) =>
+    layout?.restoreId !== undefined && layout.restoreId !== known?.layout?.restoreId;
+  const isRestored =
+    first !== undefined && (heartbeats.every(isOfOtherRestore) || brokerIdsOf(first).every(isUnchanged));
   return heartbeats.reduce<AnnouncedCluster | undefined>(
     (newest, heartbeat) =>
       versionOf(heartbeat) > (newest === undefined ? 1 : versionOf(newest)) ? heartbeat : newest,
@@ -221,7 +224,13 @@ function topologyOf(
         ...(partition.change && { change: partition.change }),
       })),
   }));
-  return { ...shape, ...(layout && { brokerIds: layout.brokerIds, routing: layout.routing }), brokers };
+  return {
+    ...shape,
+    ...(layout && { brokerIds: layout.brokerIds, routing: layout.routing }),
+    ...(layout?.restoreId !== undefined && { restoreId: layout.restoreId }),
+    ...(heartbeats.some(({ isCopy }) => isCopy) && { isCopy: true }),
+    brokers,
+  };
 }
 
 function healthOf({ role, isUnhealthy = false }: PartitionHeartbeat): 'HEALTHY' | 'UNHEALTHY' | 'DEAD' {

@@ -13,6 +13,7 @@ export interface ClusterLayout {
   readonly version: number;
   readonly brokerIds: readonly number[];
   readonly routing: Routing;
+  readonly restoreId?: string | undefined;
 }
 
 export interface AnnouncedCluster {
@@ -23,10 +24,11 @@ export interface AnnouncedCluster {
 }
 
 export function announcedCluster(configuration: ClusterConfiguration): AnnouncedCluster {
-  const { version, brokers, routing } = configuration;
+  const { version, brokers, routing, restore } = configuration;
   const shape = currentDimensions(configuration);
   if (!hasChanged(configuration)) return { shape };
-  return { shape, layout: { version, brokerIds: brokers.map(({ id }) => id), routing } };
+  const brokerIds = brokers.map(({ id }) => id);
+  return { shape, layout: { version, brokerIds, routing, ...(restore && { restoreId: restore.id }) } };
 }
 
 export function versionOf({ layout }: AnnouncedCluster): number {

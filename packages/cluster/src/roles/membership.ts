@@ -1,7 +1,7 @@
 /** Tells the other brokers how this one is, and hears how they are. */
 import { LATEST_FEATURE_LEVEL, NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
 import { afterAligned } from '@grevy/runtime';
-import type { ConfigurationSource } from '@grevy/scaling';
+import { type ConfigurationSource, isCopy } from '@grevy/scaling';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { announcedCluster, type AnnouncedCluster } from '../configuration/cluster-layout.js';
 import { HEARTBEAT_MS, IDLE_HEARTBEAT_MS, MIN_ELECTION_TIMEOUT_FOR_IDLE_MS } from '../limits.js';
@@ -60,6 +60,8 @@ export class Membership {
   readonly #processes: ProcessFailureDetector;
   readonly #featureLevel: ClusterFeatureLevel;
   readonly #stopFollowing: (() => void) | undefined;
+  /** A release takes effect at the next start. */
+  readonly #isCopy: boolean;
   #cluster: AnnouncedCluster;
   #timer: Timer | undefined;
   /** Whether that timer runs for the longer period. */
@@ -82,6 +84,7 @@ export class Membership {
     const mayIdle = hasAlerts && electionTimeoutMs >= MIN_ELECTION_TIMEOUT_FOR_IDLE_MS;
     this.#rate = mayIdle ? new HeartbeatRate() : undefined;
     this.#cluster = configuration === undefined ? { shape, layout } : announcedCluster(configuration.current);
+    this.#isCopy = isCopy(configuration?.current);
     this.#featureLevel = new ClusterFeatureLevel(options.nodeId, this.#cluster);
     this.#stopFollowing = configuration?.onChange(() => {
       this.#cluster = announcedCluster(configuration.current);
@@ -234,6 +237,7 @@ export class Membership {
       wallMs: runtime.now(),
       featureLevel: LATEST_FEATURE_LEVEL,
       configurationVersion: appliedVersion?.() ?? configuration?.current.version,
+      ...(this.#isCopy && { isCopy: true }),
       ...(this.#rate?.isIdle === true && { isIdle: true }),
       fitness: knownFitness ?? this.#options.fitness?.(),
       disk: this.#options.disk?.(),

@@ -57,6 +57,8 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   readonly nodeId: number;
   /** Tells the starts of a broker apart. */
   readonly member: string;
+  /** Whether the broker was started as part of a restored copy. */
+  readonly isCopy?: true;
   readonly version: string;
   /** Address that clients are shown. */
   readonly host: string;

@@ -63,6 +63,19 @@ test('a gateway forgets the configuration of a cluster once all brokers of a res
   expect(view.topology).toEqual({ ...FOUNDED.shape, lowerFeatureLevel: 1, brokers: expect.any(Array) });
 });
 
+test('a gateway that outlives its cluster follows a restored copy, until its last broker was released', () => {
+  const { view, hear } = listening();
+  const restored = { ...FOUNDED, layout: { version: 2, brokerIds: [0, 1], routing, restoreId: 'r' } };
+  hear(1, CHANGED);
+
+  for (const nodeId of [1, 0]) hear(nodeId, { ...restored, member: `copy${nodeId}`, isCopy: true });
+  hear(0, restored);
+  expect(view.topology).toMatchObject({ brokerIds: [0, 1], restoreId: 'r', isCopy: true });
+
+  hear(1, restored);
+  expect(view.topology.isCopy).toBeUndefined();
+});
+
 test('the topology shows a replica as joining until its broker says that it has joined', () => {
   const { view, hear } = listening();
   const replica = { partitionId: 1, role: 'follower', epoch: 1, entry: 0 };

@@ -9,6 +9,7 @@ import {
 } from '@grevy/client';
 import { lackingInputsOf } from '@grevy/api/lacking-connector-inputs';
 import { messageOf } from '@grevy/protocol/message-of';
+import { CONNECTOR_WORKER } from '@grevy/protocol/restored-copy';
 import { BUILT_IN_CONNECTORS, type LazyConnector } from '../built-in-connectors.js';
 import type { Connector } from '../connector.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
@@ -59,7 +60,7 @@ export function openConnectorWorker(
   );
   const worker: JobWorker = client.openWorker({
     type: entry.type,
-    name: 'grevy-connectors',
+    name: CONNECTOR_WORKER,
     // An empty list would fetch every variable.
     fetchVariables: variables.length > 0 ? variables : ['-'],
     maxJobsActive: slots.maxJobsActive,

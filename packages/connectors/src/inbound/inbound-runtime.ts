@@ -21,6 +21,8 @@ export interface InboundSetup extends InboundOptions {
   /** All by default. */
   readonly tenantIds: readonly string[] | undefined;
   readonly onListening: (endpoint: Endpoint) => void;
+  /** See `restored-copy.ts`. */
+  readonly isCopy?: () => Promise<boolean>;
 }
 
 export class InboundRuntime {
@@ -117,7 +119,8 @@ export class InboundRuntime {
   }
 
   async #serve(active: readonly InboundElement[]): Promise<void> {
-    const elements = active.filter((element) => this.#isServed(element));
+    const served = active.filter((element) => this.#isServed(element));
+    const elements = served.length > 0 && (await this.setup.isCopy?.()) === true ? [] : served;
     await this.#loadConnectorsOf(elements);
     if (!this.#services.stopped.aborted) await this.#update(elements);
   }

@@ -6,6 +6,7 @@ import type { GatewayCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import type { JobRestriction, PollClient } from '../jobs/poll.js';
 import { serveUntilAccessChanges } from '../jobs/revocable-poll.js';
+import { refuseConnectorsOfCopy } from '../restored-copy.js';
 import type { GatewaySettings } from '../settings.js';
 import type { TenantSelection } from '../tenants.js';
 
@@ -31,8 +32,9 @@ export interface ActivateJobs extends TenantSelection {
 /** The result is to be called when the client goes away. */
 export const activateJobs: GatewayCommand<ActivateJobs, () => void> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: (request, caller, { longPolling, tenants, settings, runtime }) =>
-    serveUntilAccessChanges(longPolling, caller, {
+  execute: (request, caller, { bus, longPolling, tenants, settings, runtime }) => {
+    refuseConnectorsOfCopy(request.worker, bus);
+    return serveUntilAccessChanges(longPolling, caller, {
       request: {
         jobType: request.jobType,
         worker: request.worker,
@@ -49,7 +51,8 @@ export const activateJobs: GatewayCommand<ActivateJobs, () => void> = {
         waitMs: Math.min(waitMs(request.requestTimeoutMs, settings), tokenTimeLeftMs(caller, runtime)),
       },
       client: request.client,
-    }),
+    });
+  },
 };
 
 /** Undefined for a caller who may get the jobs of all processes. */

@@ -4,13 +4,15 @@ import { activateJobs, jobRestrictionOf } from '../commands/activate-jobs.js';
 import { streamTimeoutInvalid, streamTypeBlank } from '../errors.js';
 import { durationMs, int64Text } from '../grpc/int64.js';
 import type { ActivatedJob } from '../grpc/messages.js';
+import { refuseConnectorsOfCopy } from '../restored-copy.js';
 import type { Deliveries, ServerStreamingRpc } from './server-streaming-rpc.js';
 import { tenantSelectionOf } from './tenant-selection.js';
 
 export const streamActivatedJobsRpc: ServerStreamingRpc<'StreamActivatedJobs', Deliveries<ActivatedJob>> = {
   name: 'StreamActivatedJobs',
   permission: activateJobs.permission,
-  handle: (request, responses, caller, { jobStreams, tenants, runtime }) => {
+  handle: (request, responses, caller, { bus, jobStreams, tenants, runtime }) => {
+    refuseConnectorsOfCopy(request.worker, bus);
     const tenantIds = tenants.listOfRequest('StreamActivatedJobs', tenantSelectionOf(request), caller.access);
     if (request.type.trim() === '') throw streamTypeBlank();
     const timeoutMs = durationMs(request.timeout);

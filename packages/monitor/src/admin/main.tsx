@@ -1,10 +1,9 @@
 /** Starts the admin page. */
-import { render } from 'preact';
 import { followLinks } from '../address.js';
+import { renderPage } from '../frame/render-page.js';
 import { startTheme } from '../theme.js';
 import { App } from './app.js';
 
 startTheme();
 followLinks();
-const place = document.getElementById('app');
-if (place !== null) render(<App />, place);
+renderPage(<App />);

@@ -1,7 +1,7 @@
 /** Starts the page to which `/` leads where permissions are checked. It has people sign in, and opens the first page that they may use. */
-import { render } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { useAddress } from '../address.js';
+import { renderPage } from '../frame/render-page.js';
 import { startLanguage } from '../tasklist/language.js';
 import { texts } from '../texts/texts.js';
 import { startTheme } from '../theme.js';
@@ -30,5 +30,4 @@ function Welcome() {
 
 startTheme();
 startLanguage();
-const place = document.getElementById('app');
-if (place !== null) render(<Welcome />, place);
+renderPage(<Welcome />);

@@ -1,6 +1,6 @@
 /** Starts the task list. */
-import { render } from 'preact';
 import { followLinks } from '../address.js';
+import { renderPage } from '../frame/render-page.js';
 import { listenForChanges } from '../server/changes.js';
 import { startTheme } from '../theme.js';
 import { App } from './app.js';
@@ -14,5 +14,4 @@ followLinks();
 followKeys();
 listenForChanges();
 removeOldDrafts();
-const place = document.getElementById('app');
-if (place !== null) render(<App />, place);
+renderPage(<App />);

@@ -27,6 +27,7 @@ export const ENGLISH = {
   help: 'Keyboard shortcuts',
   keys: 'Keyboard shortcuts',
   licences: 'Licenses',
+  restoredCopy: { title: 'This is a restored copy.', effect: 'What you do here does not reach production.' },
   signIn: {
     title: 'Sign in',
     why: 'Sign in to continue.',

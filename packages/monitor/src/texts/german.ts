@@ -28,6 +28,10 @@ export const GERMAN: Texts = {
   help: 'Tastenkürzel',
   keys: 'Tastenkürzel',
   licences: 'Lizenzen',
+  restoredCopy: {
+    title: 'Dies ist eine wiederhergestellte Kopie.',
+    effect: 'Was Sie hier tun, erreicht das Produktivsystem nicht.',
+  },
   signIn: {
     title: 'Anmelden',
     why: 'Melden Sie sich an, um fortzufahren.',

@@ -45,6 +45,10 @@ export interface ClusterTopology {
   readonly routing?: Routing | undefined;
   /** The highest feature level that all brokers are known to read, while that is not the latest one. */
   readonly lowerFeatureLevel?: number | undefined;
+  /** Identifies the restore with which the installation began, if it did. */
+  readonly restoreId?: string | undefined;
+  /** Whether a broker runs as a restored copy. After a release, that lasts until each has been restarted. */
+  readonly isCopy?: true | undefined;
   readonly brokers: readonly BrokerTopology[];
 }
 

@@ -449,6 +449,8 @@ export interface TopologyResponse {
   readonly clusterId?: string;
   /** The gateway's release of Grevy, from 1.1 on and over gRPC. It comes from a trailer, and is not enumerable. */
   readonly grevyVersion?: string | undefined;
+  /** Only a restored copy of Grevy has it, from 1.5 on and over gRPC. */
+  readonly isCopy?: true;
 }
 
 export interface BrokerInfo {

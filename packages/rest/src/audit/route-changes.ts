@@ -32,6 +32,7 @@ const COLLECTIONS: Readonly<Record<string, Collection>> = {
   'cluster-variables': { entityType: 'VARIABLE', kind: 'Cluster variable', idNames: ['name'] },
   conditionals: { entityType: 'PROCESS_INSTANCE', kind: 'Conditional start' },
   connectors: { entityType: 'RESOURCE', kind: 'Connector report' },
+  copy: { entityType: 'RESOURCE', kind: 'Restored copy' },
   'decision-definitions': {
     entityType: 'DECISION',
     idNames: ['decisionDefinitionId', 'decisionDefinitionKey'],
@@ -77,6 +78,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   'jobs/retry-now': { operationType: 'UPDATE', kind: 'Job retry' },
   'secrets/resolve': { operationType: 'EVALUATE' },
   'conditionals/evaluation': { operationType: 'CREATE' },
+  'copy/release': { operationType: 'RESUME' },
   'import/history': { operationType: 'UPDATE' },
   'import/release': { operationType: 'COMPLETE' },
   'import/abort': { operationType: 'CANCEL' },

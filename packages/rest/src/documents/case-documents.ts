@@ -11,7 +11,7 @@ import {
 } from '@grevy/read-model';
 import { type DocumentEntry, instanceOf, instanceOfName, partsOfName, readEntry } from './document-entry.js';
 import type { DocumentStore } from './document-store.js';
-import { distinctStores, type DocumentStores } from './document-stores.js';
+import { type DocumentStores, writableStores } from './document-stores.js';
 import { asDamaged } from './document-sweep.js';
 
 export interface StoredDocument {
@@ -47,7 +47,7 @@ export class CaseDocuments {
   async uploads(): Promise<ReadonlyMap<number, readonly string[]>> {
     if (this.#uploads !== undefined) return this.#uploads;
     const uploads = new Map<number, string[]>();
-    for (const { storage } of distinctStores(this.stores)) {
+    for (const { storage } of writableStores(this.stores)) {
       for (const name of await storage.list('expiries')) {
         const marker = instanceOfName(name);
         if (marker !== undefined) append(uploads, marker.instance, partsOfName(name).key);
@@ -66,7 +66,7 @@ export class CaseDocuments {
     }
     const own = [];
     let otherCount = 0;
-    for (const store of distinctStores(this.stores)) {
+    for (const store of writableStores(this.stores)) {
       for (const [key, naming] of byKey) {
         const entry = await readEntry(store.storage, key).catch(asDamaged);
         if (entry === undefined) continue;

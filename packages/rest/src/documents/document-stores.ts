@@ -28,3 +28,13 @@ export function storeOf({ stores, defaultStoreId }: DocumentStores, storeId?: st
 export function distinctStores({ stores }: DocumentStores): readonly DocumentStore[] {
   return stores.filter((store) => stores.find(({ storage }) => storage === store.storage) === store);
 }
+
+export function writableStores(stores: DocumentStores): readonly DocumentStore[] {
+  return distinctStores(stores).filter(({ storage }) => storage.isReadOnly !== true);
+}
+
+/** A restored copy whose default store is shared keeps new documents in its own. @throws as `storeOf` */
+export function storeOfUpload(stores: DocumentStores, storeId?: string): DocumentStore {
+  const store = storeOf(stores, storeId);
+  return store.storage.isReadOnly === true && !storeId ? (writableStores(stores)[0] ?? store) : store;
+}

@@ -8,12 +8,12 @@ import {
   readEntry,
 } from './document-entry.js';
 import type { DocumentStore } from './document-store.js';
-import type { DocumentStores } from './document-stores.js';
+import { type DocumentStores, writableStores } from './document-stores.js';
 import { OBJECT_FOLDERS } from './object-storage.js';
 
 /** For a purge. Entries go first, so that nobody finds a document without its content. */
-export async function removeAllDocuments({ stores }: DocumentStores): Promise<void> {
-  for (const storage of new Set(stores.map((store) => store.storage))) {
+export async function removeAllDocuments(stores: DocumentStores): Promise<void> {
+  for (const { storage } of writableStores(stores)) {
     for (const folder of OBJECT_FOLDERS) {
       for (const name of await storage.list(folder)) await storage.remove(folder, name);
     }

@@ -8,6 +8,8 @@ export const OBJECT_NAME = /^[0-9a-f-]{1,100}$/;
 
 /** Every method may throw `StorageError`. */
 export interface ObjectStorage {
+  /** A restored copy shares it with its original, so sweeps, erasures and purges leave it out. */
+  readonly isReadOnly?: boolean;
   /** The object is durable when this resolves. @returns false if the name is taken, and then nothing has changed */
   create(folder: ObjectFolder, name: string, bytes: Uint8Array): Promise<boolean>;
   /** Undefined if there is no such object. */
@@ -26,7 +28,7 @@ export class StorageError extends Error {
   override readonly name = 'StorageError';
 
   constructor(
-    readonly reason: 'full' | 'unavailable',
+    readonly reason: 'full' | 'unavailable' | 'read-only',
     message: string,
     options?: ErrorOptions,
   ) {

@@ -78,20 +78,32 @@ export class Pages {
     private readonly files: ReadonlyMap<string, PageFile>,
     private readonly policy: string,
     private readonly firstPage: string,
+    private readonly isCopy: () => boolean,
   ) {}
 
   /**
    * @param checksAccess whether a person may be denied a page
+   * @param isCopy whether the server is a restored copy, which a page shows even before anybody has signed in
    * @throws Error when the directory cannot be read
    */
-  static async read(directory: string, formOrigins: readonly string[], checksAccess = false): Promise<Pages> {
+  static async read(
+    directory: string,
+    formOrigins: readonly string[],
+    checksAccess = false,
+    isCopy = () => false,
+  ): Promise<Pages> {
     const names = (await readdir(directory)).filter((name) => extname(name) in CONTENT_TYPES);
     const files = names.map(async (name): Promise<[string, PageFile]> => {
       const plain = await readFile(join(directory, name));
       return [name, new PageFile(CONTENT_TYPES[extname(name)] ?? '', plain)];
     });
     const firstPage = checksAccess ? `/${WELCOME_PAGE}` : PAGES_ROOT;
-    return new Pages(new Map(await Promise.all(files)), contentSecurityPolicy(formOrigins), firstPage);
+    return new Pages(
+      new Map(await Promise.all(files)),
+      contentSecurityPolicy(formOrigins),
+      firstPage,
+      isCopy,
+    );
   }
 
   /** Whether it has answered; false for addresses of no page and no file. */
@@ -125,17 +137,22 @@ export class Pages {
     const file = this.files.get(isFile ? pathname.slice(FILES.length) : startPage);
     if (file === undefined)
       response.writeHead(404, { 'content-type': 'text/plain' }).end('There is no such file.\n');
-    else void send(request, response, isFile ? file : withRelativeLinks(file, pathname), isFile, this.policy);
+    else void send(request, response, isFile ? file : this.#startPage(file, pathname), isFile, this.policy);
+  }
+
+  #startPage({ contentType, plain }: PageFile, pathname: string): PageFile {
+    const html = withRelativeLinks(plain.toString(), pathname);
+    return new PageFile(
+      contentType,
+      Buffer.from(this.isCopy() ? html.replace('<html', '$& data-copy') : html),
+    );
   }
 }
 
 /** A page then finds its files, and from their address the API, under any prefix that a proxy strips. */
-function withRelativeLinks({ contentType, plain }: PageFile, pathname: string): PageFile {
+function withRelativeLinks(html: string, pathname: string): string {
   const root = `.${'/..'.repeat(pathname.split('/').length - 2)}`;
-  return new PageFile(
-    contentType,
-    Buffer.from(plain.toString().replace(/ (?:href|src)="(?=\/)/g, `$&${root}`)),
-  );
+  return html.replace(/ (?:href|src)="(?=\/)/g, `$&${root}`);
 }
 
 async function send(

@@ -144,8 +144,11 @@ export class RestServer {
   ): Promise<RestServer> {
     const { pagesDirectory, formOrigins = [] } = settings;
     const checksAccess = checksPermissions(services.gateway.settings.authentication);
+    const isCopy = () => services.gateway.bus.topology()?.isCopy === true;
     const pages =
-      pagesDirectory === undefined ? undefined : await Pages.read(pagesDirectory, formOrigins, checksAccess);
+      pagesDirectory === undefined
+        ? undefined
+        : await Pages.read(pagesDirectory, formOrigins, checksAccess, isCopy);
     const serverAddress = settings.serverAddress ?? settings.browserSignIn?.serverAddress;
     return new RestServer(services, { ...settings, serverAddress }, operations, pages);
   }

@@ -21,7 +21,7 @@ import { isSameSecret, linkTo } from '../documents/document-links.js';
 import { type Quota, quotaOf } from '../documents/document-quota.js';
 import { fileOf, referenceOf } from '../documents/document-responses.js';
 import type { DocumentStore } from '../documents/document-store.js';
-import { storeOf } from '../documents/document-stores.js';
+import { storeOf, storeOfUpload } from '../documents/document-stores.js';
 import { linkMakerOf } from '../documents/link-maker.js';
 import { optionalJsonBody } from '../http/request-body.js';
 import { MAX_DOCUMENT_ID_LENGTH, MAX_DOCUMENT_LINK_MS } from '../limits.js';
@@ -52,7 +52,7 @@ export const DOCUMENT_OPERATIONS = [
     handle: ({ query, body }, call) => {
       checkTaskListFields(UPLOAD, query, call);
       const { documents } = call.services;
-      const store = storeOf(documents, query.storeId);
+      const store = storeOfUpload(documents, query.storeId);
       const form = new DocumentForm(SINGLE_FORM, store, documents, chosenId(query.documentId));
       return form.receive(body, async ([file]) => {
         const metadata = metadataOf(file);
@@ -76,7 +76,7 @@ export const DOCUMENT_OPERATIONS = [
     body: formBody(BATCH_FORM),
     response: { status: 201, schema: documentCreationBatchResponse },
     handle: ({ query, body }, { services: { documents }, access }) => {
-      const store = storeOf(documents, query.storeId);
+      const store = storeOfUpload(documents, query.storeId);
       return new DocumentForm(BATCH_FORM, store, documents).receive(body, (files) =>
         createAll(store, files, quotaOf(access, documents.quotas), access),
       );

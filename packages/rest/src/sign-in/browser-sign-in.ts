@@ -8,7 +8,7 @@ import type { RestServices } from '../rest-services.js';
 import { type BrowserSignInSettings, IssuerSessions } from './issuer-sessions.js';
 import { PasswordSessions } from './password-sessions.js';
 import { sessionIdOf } from './seal.js';
-import type { ReadSecret, SessionSecretSettings } from './session-secret.js';
+import { type ReadSecret, type SessionSecretSettings, secretSinceRestore } from './session-secret.js';
 import {
   type BrowserRequest,
   sealedSessionOf,
@@ -38,7 +38,7 @@ export class BrowserSignIn {
     const { browserSignIn, sessionSecret } = settings;
     const { passwordSignIn, signOuts } = gateway;
     const secretOr = (given: string | undefined): ReadSecret =>
-      given === undefined ? installationSecret : () => given;
+      secretSinceRestore(given === undefined ? installationSecret : () => given, gateway.bus);
     if (passwordSignIn !== undefined) {
       return new BrowserSignIn(
         new PasswordSessions(passwordSignIn, gateway.audit, secretOr(sessionSecret), runtime),

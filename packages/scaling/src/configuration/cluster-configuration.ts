@@ -18,6 +18,15 @@ export interface ClusterConfiguration {
   readonly routing: Routing;
   readonly lastChange?: CompletedChange | undefined;
   readonly pendingChange?: PendingChange | undefined;
+  /** Undefined unless the installation began with a restore. No backup has it. */
+  readonly restore?: Restore | undefined;
+}
+
+export interface Restore {
+  /** Random. Sessions are sealed with it, so none from before the restore goes on (ADR 73). */
+  readonly id: string;
+  /** A copy changes nothing outside its data directories, until it is released (ADR 76). */
+  readonly isCopy: boolean;
 }
 
 export interface BrokerConfiguration {

@@ -12,6 +12,10 @@ export function hasChanged({ version }: ClusterConfiguration): boolean {
   return version > 1;
 }
 
+export function isCopy(configuration: ClusterConfiguration | undefined): boolean {
+  return configuration?.restore?.isCopy === true;
+}
+
 export function brokerOf(
   { brokers }: ClusterConfiguration,
   brokerId: number,

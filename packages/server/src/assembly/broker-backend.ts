@@ -16,6 +16,9 @@ import { replicaProgram } from '../cluster/replica-program.js';
 import { WorkerSurvey } from '../cluster/worker-survey.js';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
 import { sharesLogs } from '../configuration/cluster-options.js';
+import { BACKUPS_OF_COPY } from '../copy/backups-of-copy.js';
+import { optionsOfCopy, startsAsCopy } from '../copy/options-of-copy.js';
+import { releaseCopy } from '../copy/release-copy.js';
 import { brokerStorage } from '../documents/broker-storage.js';
 import type { CaseHistory } from '../documents/case-document-sweep.js';
 import { scrubbedDocuments } from '../documents/scrubbed-documents.js';
@@ -67,7 +70,7 @@ export class BrokerBackend implements ServedBackend {
   readonly managed: ServedBackend['managed'] = {
     broker: () => this.#broker,
     cluster: () => this.#cluster && operatedCluster(this.#cluster.requests),
-    backups: () => this.#backups,
+    backups: () => (this.#isCopy ? BACKUPS_OF_COPY : this.#backups),
     readModelFailure: () => this.#history?.failure(),
     postgresqlProblems: () => this.#engine.postgresql?.problems(),
     history: () =>
@@ -93,9 +96,10 @@ export class BrokerBackend implements ServedBackend {
   #scrubber: Scrubber | undefined;
   #erasure: ErasureSchedule | undefined;
   #sharedSecret: SharedSecret | undefined;
+  #isCopy = false;
 
   constructor(
-    private readonly options: ServerOptions,
+    private options: ServerOptions,
     private readonly steps: StepTimes,
   ) {
     this.#engine = new EngineBackend(options, steps);
@@ -148,7 +152,11 @@ export class BrokerBackend implements ServedBackend {
     return {
       bus,
       readModel: history?.readModel,
-      state: { ...state, retention: this.options.readModel?.retention ?? DEFAULT_RETENTION },
+      state: {
+        ...state,
+        retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
+        releaseCopy: () => this.#releaseCopy(broker),
+      },
       documents: documents.stores,
       installationSecret: () => this.#sharedSecret?.current() ?? secret.read(),
       scaling: new ScalingClient({ bus, requests: this.#cluster?.requests, own: this.#scaling }),
@@ -195,7 +203,7 @@ export class BrokerBackend implements ServedBackend {
   get #documentDirectories(): readonly string[] {
     const { dataDirectory, documents } = this.options;
     const configured = Object.values(documents?.stores ?? {}).flatMap((store) =>
-      store.kind === 'directory' ? [store.directory] : [],
+      store.kind === 'directory' && !this.#isCopy ? [store.directory] : [],
     );
     const isOnDisk = dataDirectory !== undefined && this.#cluster?.documents === undefined;
     return isOnDisk ? [documentsDirectory(dataDirectory), ...configured] : configured;
@@ -206,8 +214,10 @@ export class BrokerBackend implements ServedBackend {
     const { host: advertisedHost, port: advertisedPort, version } = this.#identity;
     // Joining a cluster already works on the data.
     await refuseUnfinishedRestore(dataDirectory);
-    this.#notifications = await this.#openNotifications();
     const cluster = (this.#cluster = await this.#joinCluster());
+    this.#isCopy = await startsAsCopy(dataDirectory, cluster?.configuration);
+    if (this.#isCopy) this.options = optionsOfCopy(this.options);
+    this.#notifications = await this.#openNotifications();
     if (cluster?.natsReport !== undefined && this.options.cluster?.settings.tls !== undefined)
       this.#certificates.addClusterPort(
         cluster.natsReport,
@@ -234,6 +244,7 @@ export class BrokerBackend implements ServedBackend {
       clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
       logger,
       history: this.#caseHistory(broker),
+      isCopy: () => this.#isCopy,
     }));
     this.#backups = await this.#startBackups(broker, documents.builtIn);
     const nodeId = cluster?.requests.nodeId ?? 0;
@@ -261,6 +272,8 @@ export class BrokerBackend implements ServedBackend {
         connectors: this.#connectors,
         documents: storage,
         sessionSecret: () => secret.read(),
+        isCopy: this.#isCopy,
+        releaseCopy: () => this.#releaseCopy(broker),
         backups: () => this.#backups,
         readModel: this.#history,
         partitions: (isFresh: boolean) => ledPartitions(broker, isFresh),
@@ -273,6 +286,10 @@ export class BrokerBackend implements ServedBackend {
       logger.info({}, 'Waiting for the read models to be checked, and completed from other replicas'),
     );
     return { broker, documents, secret };
+  }
+
+  #releaseCopy(broker: Broker): Promise<void> {
+    return releaseCopy(this.#cluster?.configurationStore ?? broker.configurationStore);
   }
 
   #diskProblems(broker: Broker, nodeId: number): DiskProblems | undefined {

@@ -1,8 +1,10 @@
 /** A broker with its read model. It is the whole backend of an embedded engine, and the core of a server's. */
 import { Broker, type BrokerOptions } from '@grevy/broker';
+import { COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import { refuseUnfinishedRestore } from '../backup/restore-progress.js';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
 import { checkedExportSettings } from '../configuration/postgresql-options.js';
+import { optionsOfCopy, startsAsCopy } from '../copy/options-of-copy.js';
 import type { EmbeddedOptions } from '../embedded-options.js';
 import { StepTimes } from '../metrics/step-times.js';
 import type { ServerExport } from '../postgresql/server-export.js';
@@ -43,9 +45,13 @@ export class EngineBackend implements Backend<RunningEngine> {
     ofServer: Partial<BrokerOptions> = {},
     startReadModel: (context: ReadModelContext) => Promise<ServerReadModel> = startSingleBrokerReadModel,
   ): Promise<RunningEngine> {
-    const { dataDirectory, partitionCount, exporters = [], readModel, logger } = this.options;
+    const { dataDirectory, partitionCount, readModel, logger } = this.options;
     await refuseUnfinishedRestore(dataDirectory);
-    const postgresql = (this.#postgresql = await this.#openExport());
+    const isCopy = await startsAsCopy(dataDirectory, ofServer.cluster?.configuration);
+    if (isCopy) logger.warn({}, COPY_NOTICE);
+    const options = isCopy ? optionsOfCopy(this.options) : this.options;
+    const { exporters = [] } = options;
+    const postgresql = (this.#postgresql = await this.#openExport(options));
     const broker = (this.#broker = await Broker.start({
       dataDirectory,
       partitionCount,
@@ -81,8 +87,7 @@ export class EngineBackend implements Backend<RunningEngine> {
     if (history !== undefined) await this.steps.closing('read-model', () => history.close());
   }
 
-  async #openExport(): Promise<ServerExport | undefined> {
-    const { postgresql, readModel, logger } = this.options;
+  async #openExport({ postgresql, readModel, logger }: EngineOptions): Promise<ServerExport | undefined> {
     if (postgresql === undefined) return undefined;
     const settings = checkedExportSettings(postgresql, readModel !== undefined);
     const { ServerExport } = await import('../postgresql/server-export.js');

@@ -1,6 +1,7 @@
 /** The backend of a standalone gateway: the brokers of a cluster, which run elsewhere. */
 import { joinAsGateway, type GatewayMembership } from '@grevy/cluster/gateway';
 import type { ManagedBroker } from '@grevy/management';
+import type { ClusterTopology } from '@grevy/protocol';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { AggregatorRegistry, Registry } from 'prom-client';
 import { backupsOfBrokers } from '../backup/backups-of-brokers.js';
@@ -11,6 +12,7 @@ import { connectorReportsOfBrokers } from '../cluster/connector-reports-of-broke
 import { operatedCluster } from '../cluster/operated-cluster.js';
 import { WorkerSurvey } from '../cluster/worker-survey.js';
 import type { StandaloneGatewaySettings } from '../configuration/cluster-options.js';
+import { releaseCopyOfCluster } from '../copy/release-copy.js';
 import { ServerDocuments } from '../documents/server-documents.js';
 import { brokersOfCluster, CoordinatedRefusedRecords } from '../exporters/coordinated-refused-records.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
@@ -40,6 +42,7 @@ export class RemoteBackend implements ServedBackend {
   #gateway: RunningGateways | undefined;
   #documents: ServerDocuments | undefined;
   #sharedSecret: SharedSecret | undefined;
+  #lastTopology: ClusterTopology | undefined;
 
   constructor(
     private readonly options: ServerOptions,
@@ -63,6 +66,10 @@ export class RemoteBackend implements ServedBackend {
       builtIn: { cluster: requests },
       clock: SYSTEM_RUNTIME,
       logger,
+      isCopy: () => {
+        const topology = (this.#lastTopology = bus.topology() ?? this.#lastTopology);
+        return topology && topology.isCopy === true;
+      },
     });
     const secret = (this.#sharedSecret = new SharedSecret({
       requests,
@@ -80,6 +87,7 @@ export class RemoteBackend implements ServedBackend {
         gatewayProblems: () => certificateProblems(certificates, 'this gateway', SYSTEM_RUNTIME.now()),
         backups: () => listBackups(backupsOfBrokers(requests)),
         connectors: connectorReportsOfBrokers(requests, SYSTEM_RUNTIME),
+        releaseCopy: () => releaseCopyOfCluster(requests),
       },
       documents: this.#documents.stores,
       installationSecret: () => secret.current(),

@@ -14,6 +14,8 @@ export interface SkipOptions {
   readonly backups: BackupSettings | undefined;
   /** Of `grevy.data.keysAbove`, which may have been set after the last record that is left. */
   readonly lowestKeyCounter?: number | undefined;
+  /** A copy only reads the store, which belongs to the original. */
+  readonly isCopy?: boolean | undefined;
   /** Is told what is being done. */
   readonly report: (text: string) => void;
 }
@@ -21,7 +23,7 @@ export interface SkipOptions {
 /** A store that is read-only or down does not prevent a recovery. @throws as `floorOfSkip` */
 export async function planSkip(
   end: PartitionEnd,
-  { backups, lowestKeyCounter = 0, report }: SkipOptions,
+  { backups, lowestKeyCounter = 0, isCopy = false, report }: SkipOptions,
 ): Promise<Skip> {
   const { partitionId } = end;
   const store = backups && openBackupStore(backups);
@@ -42,6 +44,6 @@ export async function planSkip(
     .reduce((one, other) => Math.max(one, other), Math.max(end.position, end.keyCounter, lowestKeyCounter));
   const timestamp = SYSTEM_RUNTIME.now();
   const floor = floorOfSkip(highest, timestamp);
-  await store?.write(prefix + String(floor), Readable.from([])).catch(warn);
+  if (!isCopy) await store?.write(prefix + String(floor), Readable.from([])).catch(warn);
   return { ...end, floor, timestamp, brokerVersion: COMPATIBLE_VERSION };
 }

@@ -15,11 +15,11 @@ import { copyDocuments, sourceOf } from './backup-contents.js';
 import { appendSkip, importIntoStreams } from './import-partition.js';
 import type { Manifest } from './manifest.js';
 import { planSkip } from './plan-skip.js';
+import { newRestore, restoreConfigurationOfCluster } from './restore-configuration.js';
 import { objectBytes, RestoreMeter } from './restore-meter.js';
 import type { RestoreOptions } from './restore-options.js';
-import { type RestoreProgress, writeProgress } from './restore-progress.js';
+import { progressOf, type RestoreProgress, writeProgress } from './restore-progress.js';
 import { historyOfAllPartitions, restoreReadModel } from './restore-read-model.js';
-import { restoreRoutingOfCluster } from './restore-routing.js';
 import { verifyPartition } from './verify-partition.js';
 
 /** Holds the checkpoints on their way into the streams. */
@@ -42,7 +42,8 @@ export async function restoreCluster(
   store: BackupStore,
   manifests: readonly Manifest[],
 ): Promise<void> {
-  const { backupId, dataDirectory, report } = options;
+  const { dataDirectory, report } = options;
+  const progress = progressOf(options, manifests.length);
   const settings = { ...configured.settings, partitionsCount: manifests.length };
   const partitionIds = partitionsOf(settings.nodeId, settings);
   const own = manifests.filter(({ partitionId }) => partitionIds.includes(partitionId));
@@ -57,18 +58,18 @@ export async function restoreCluster(
   }
   // This directory shows that the data is still there, also with an external NATS.
   await createDirectory(join(dataDirectory, 'nats'));
-  await withAllBrokers(`restore-${backupId}`, settings, options, async (cluster, barrier) => {
+  await withAllBrokers(commandOf(progress), settings, options, async (cluster, barrier) => {
     await Promise.all(own.map((manifest) => noteOf(cluster, manifest)));
     await barrier.reach(STEPS.checked);
     try {
       await Promise.all(
         [...ends].map(([manifest, end]) => restoreStreams(cluster, options, meter, manifest, end)),
       );
-      const routing = manifests[0]?.routing;
-      if (routing !== undefined) await restoreRoutingOfCluster(cluster.configuration, routing, report);
+      const carried = { routing: manifests[0]?.routing, restore: newRestore(options.isCopy) };
+      await restoreConfigurationOfCluster(cluster.configuration, carried, report);
       await rm(join(dataDirectory, SCRATCH), { recursive: true, force: true });
       await barrier.reach(STEPS.copied);
-      await writeProgress(dataDirectory, { backupId, partitionCount: manifests.length, phase: 'copied' });
+      await writeProgress(dataDirectory, { ...progress, phase: 'copied' });
     } catch (error) {
       throw new InterruptedRestore(`The restore was interrupted, so run it again: ${messageOf(error)}`, {
         cause: error,
@@ -111,7 +112,7 @@ export async function confirmRestore(
 ): Promise<void> {
   const settings = { ...configured.settings, partitionsCount: progress.partitionCount };
   const directory = await lockBrokerDirectory(options.dataDirectory, settings.partitionsCount);
-  await withAllBrokers(`restore-${progress.backupId}`, settings, options, (_, barrier) =>
+  await withAllBrokers(commandOf(progress), settings, options, (_, barrier) =>
     barrier.reach(STEPS.done, RESTORE_CONFIRMATION_TIMEOUT_MS),
   ).finally(() => directory.close());
 }
@@ -157,6 +158,11 @@ async function noteOf(
     `The cluster already has other records in partition ${partitionId}. Restore into empty data directories on all brokers, ` +
       'and with an external NATS under a new cluster name.',
   );
+}
+
+/** Brokers that disagree about `--copy` wait for each other, and restore nothing. */
+function commandOf({ backupId, isCopy }: Omit<RestoreProgress, 'phase'>): string {
+  return `restore-${backupId}${isCopy ? '-copy' : ''}`;
 }
 
 function scratchOf({ dataDirectory }: RestoreOptions, { partitionId }: Manifest): string {

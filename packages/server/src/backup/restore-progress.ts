@@ -9,12 +9,21 @@ export const PROGRESS_FILE = 'restore.json';
 export interface RestoreProgress {
   readonly backupId: number;
   readonly partitionCount: number;
+  /** How the command was given. The mark itself is in the cluster configuration. */
+  readonly isCopy?: true;
   /**
    * - `copying`: the data is incomplete, and no server starts on it.
    * - `copied`: all brokers have their data, but some may not know that yet.
    * - `done`: nobody waits for this broker.
    */
   readonly phase: 'copying' | 'copied' | 'done';
+}
+
+export function progressOf(
+  { backupId, isCopy }: { readonly backupId: number; readonly isCopy?: boolean | undefined },
+  partitionCount: number,
+): Omit<RestoreProgress, 'phase'> {
+  return { backupId, partitionCount, ...(isCopy === true && { isCopy }) };
 }
 
 /** Undefined when no restore has begun. @throws when the file cannot be read */
@@ -40,6 +49,6 @@ export async function refuseUnfinishedRestore(dataDirectory: string | undefined)
   const progress = dataDirectory === undefined ? undefined : await readProgress(dataDirectory);
   if (progress?.phase !== 'copying') return;
   throw new Error(
-    `The restore into ${dataDirectory} has not finished. Run "grevy restore --backup-id ${progress.backupId}" again.`,
+    `The restore into ${dataDirectory} has not finished. Run "grevy restore --backup-id ${progress.backupId}${progress.isCopy ? ' --copy' : ''}" again.`,
   );
 }

@@ -15,11 +15,11 @@ import { openBackupStore } from './open-backup-store.js';
 import type { Manifest } from './manifest.js';
 import { planSkip } from './plan-skip.js';
 import { confirmRestore, InterruptedRestore, restoreCluster, SCRATCH } from './restore-cluster.js';
+import { newRestore, restoreConfigurationOfBroker } from './restore-configuration.js';
 import { objectBytes, RestoreMeter } from './restore-meter.js';
 import type { RestoreOptions } from './restore-options.js';
-import { PROGRESS_FILE, readProgress, writeProgress } from './restore-progress.js';
+import { PROGRESS_FILE, progressOf, readProgress, writeProgress } from './restore-progress.js';
 import { moveReadModelAside, restoreReadModel } from './restore-read-model.js';
-import { restoreRoutingOfBroker } from './restore-routing.js';
 import { verifyPartition } from './verify-partition.js';
 
 /** Each attempt writes these anew. */
@@ -37,6 +37,11 @@ export async function restoreBackup(options: RestoreOptions): Promise<boolean> {
   const hasPartitions = (await readdir(join(dataDirectory, 'partitions')).catch(() => [])).length > 0;
   const hasData = hasPartitions || (sharesLogs(cluster) && existsSync(join(dataDirectory, 'nats')));
   if (hasData && progress?.backupId === backupId && progress.phase !== 'copying') {
+    if (options.isCopy === true && progress.isCopy !== true) {
+      throw new Error(
+        `Backup ${backupId} was restored in ${dataDirectory} as a replacement, so a server there acts as production. Restore a copy into an empty data directory.`,
+      );
+    }
     if (progress.phase === 'copied' && !hasPartitions && sharesLogs(cluster))
       await confirmRestore(options, cluster, progress);
     return false;
@@ -92,16 +97,16 @@ async function fillDirectory(
   store: BackupStore,
   manifests: readonly Manifest[],
 ): Promise<void> {
-  const { backupId, dataDirectory, cluster, report } = options;
+  const { dataDirectory, cluster, report } = options;
   const remove = async (names: readonly string[]) => {
     for (const name of names) await rm(join(dataDirectory, name), { recursive: true, force: true });
   };
   // Another process may have finished a restore before this one got the lock.
   const isResumed = await refuseOtherData(options);
-  // The backup lacks the sign-outs after it, so no session from before the restore may go on.
+  // The ID of the restore ends all sessions, but an older release to which the directory is rolled back ignores that ID.
   await rm(secretFileOf(dataDirectory), { force: true });
   const aside = isResumed ? undefined : await moveReadModelAside(dataDirectory);
-  const progress = { backupId, partitionCount: manifests.length };
+  const progress = progressOf(options, manifests.length);
   try {
     await writeProgress(dataDirectory, { ...progress, phase: 'copying' });
     await remove(RESTORED_FILES);
@@ -135,8 +140,8 @@ async function restoreBroker(
     `backup ${options.backupId}`,
   );
   const meter = RestoreMeter.ofLocalRestore(store, bytes, options.onProgress);
-  const routing = manifests[0]?.routing;
-  if (routing !== undefined) await restoreRoutingOfBroker(dataDirectory, clusterId, routing);
+  const carried = { routing: manifests[0]?.routing, restore: newRestore(options.isCopy) };
+  await restoreConfigurationOfBroker(dataDirectory, clusterId, manifests.length, carried);
   await restoreReadModel(meter, manifests, dataDirectory, undefined);
   for (const manifest of manifests) {
     const { partitionId, brokerId, firstPosition = 1 } = manifest;

@@ -3,7 +3,7 @@
  * same time, as they restore a backup: so none runs meanwhile, no copy of the log is away, and none keeps a state that has
  * what is lost.
  */
-import { partitionOf } from '@grevy/scaling';
+import { isCopy, partitionOf } from '@grevy/scaling';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { partitionRoot } from '@grevy/broker';
@@ -76,10 +76,11 @@ async function accept(options: AcceptLossOptions, cluster: Cluster, barrier: Bro
     // The other replicas need their majority to find the same error.
     await barrier.reach(STEPS.checked);
   }
+  const skipOptions = { ...options, isCopy: isCopy(current) };
   const logs = await Promise.all(own.map((id) => cluster.log(id, 'existing')));
   try {
     for (const log of logs.filter((each) => Math.min(...holdersOf(each.partitionId)) === nodeId))
-      await appendSkip(log, nodeId, await planSkip(await replayStreams(cluster, log, scratch), options));
+      await appendSkip(log, nodeId, await planSkip(await replayStreams(cluster, log, scratch), skipOptions));
     await barrier.reach(STEPS.skipped);
     for (const log of logs) await moveLostAside(log, options);
   } finally {

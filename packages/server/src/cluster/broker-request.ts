@@ -54,6 +54,8 @@ export type BrokerRequest =
   | { readonly kind: 'documents'; readonly request: StorageRequest }
   /** The secret of the installation as the broker has it: see `session-secret/shared-secret.ts`. */
   | { readonly kind: 'session-secret' }
+  /** For any broker: see `copy/release-copy.ts`. */
+  | { readonly kind: 'release-copy' }
   /** How the partitions are that the broker leads. */
   | { readonly kind: 'partitions'; readonly isFresh?: boolean }
   /** How the broker and all its replicas are: see `broker-report.ts`. */

@@ -12,6 +12,7 @@ import {
 } from './broker-request.js';
 import { answerOfBackups } from '../backup/backups-of-brokers.js';
 import type { ServerBackups } from '../backup/backups-of-server.js';
+import { BACKUPS_OF_COPY } from '../copy/backups-of-copy.js';
 import { answerStorageRequest } from '../documents/storage-requests.js';
 import type { BrokerRefusedRecords } from '../exporters/broker-refused-records.js';
 import { missingHistoryHere, type OwnHistory } from '../read-model/history-of-brokers.js';
@@ -29,6 +30,8 @@ export interface RequestedBroker {
   readonly refusedRecords: Pick<BrokerRefusedRecords, 'carryOut'>;
   readonly scaling: Pick<BrokerScaling, 'respond'>;
   sessionSecret(): string;
+  readonly isCopy: boolean;
+  releaseCopy(): Promise<void>;
   /** Those that it leads. */
   partitions(isFresh: boolean): Promise<readonly PartitionState[]>;
   report(): Promise<BrokerReport>;
@@ -66,6 +69,9 @@ async function answerTo(request: BrokerRequest, broker: RequestedBroker): Promis
         return { kind: 'answer', answer: await answerStorageRequest(broker.documents, request.request) };
       case 'session-secret':
         return { kind: 'answer', answer: broker.sessionSecret() };
+      case 'release-copy':
+        await broker.releaseCopy();
+        return { kind: 'answer', answer: null };
       case 'partitions':
         return { kind: 'answer', answer: await broker.partitions(request.isFresh === true) };
       case 'report':
@@ -76,7 +82,10 @@ async function answerTo(request: BrokerRequest, broker: RequestedBroker): Promis
       case 'connector-reports':
         return { kind: 'answer', answer: await broker.connectors.list() };
       case 'backups':
-        return { kind: 'answer', answer: await answerOfBackups(broker.backups(), request) };
+        return {
+          kind: 'answer',
+          answer: await answerOfBackups(broker.isCopy ? BACKUPS_OF_COPY : broker.backups(), request),
+        };
       case 'backup-step': {
         const backups = broker.backups();
         if (backups === undefined) return { kind: 'unavailable', message: 'has no backup store' };

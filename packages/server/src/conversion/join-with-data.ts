@@ -16,7 +16,7 @@ import {
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { restoreRoutingOfCluster } from '../backup/restore-routing.js';
+import { restoreConfigurationOfCluster } from '../backup/restore-configuration.js';
 import { CONVERSION_ATTEMPTS } from '../limits.js';
 import type { ConversionOptions } from './conversion-options.js';
 import { requireConversionSpace } from './conversion-space.js';
@@ -63,9 +63,8 @@ async function convert(cluster: Cluster, data: SingleBrokerData, options: Conver
     );
     await data.directory.noteConverted();
   }
-  // It comes first, since the others would open their partitions with the routing of the settings.
-  if (data.routing !== undefined)
-    await restoreRoutingOfCluster(cluster.configuration, data.routing, report, stopped);
+  // It comes first, since the others would open their partitions with the routing of the settings, and a copy as production.
+  await restoreConfigurationOfCluster(cluster.configuration, data.carried, report, stopped);
   await cluster.bootstrap();
   await data.removeReadModel();
   await fetchImportedHistory(cluster, options);

@@ -1,11 +1,11 @@
 /** The files of a single broker that is started as one of a cluster: whether they can move, and their removal afterwards. */
 import { ConfigurationFile, DataDirectory, partitionIdsIn, partitionRoot } from '@grevy/broker';
 import { ClusterError, BOOTSTRAP_NODE_ID } from '@grevy/cluster';
-import type { Routing } from '@grevy/protocol';
 import { isAddingPartitions, replicaOf, type ClusterConfiguration } from '@grevy/scaling';
 import { existsSync, readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join, resolve, sep } from 'node:path';
+import type { CarriedConfiguration } from '../backup/restore-configuration.js';
 import { documentsDirectory } from '../documents/file-storage.js';
 import { readModelDirectory } from '../read-model/start-read-model.js';
 import type { ConversionOptions } from './conversion-options.js';
@@ -17,8 +17,7 @@ export class SingleBrokerData {
   private constructor(
     /** It is locked; whoever has opened this closes it. */
     readonly directory: DataDirectory,
-    /** Undefined unless partitions have been added. */
-    readonly routing: Routing | undefined,
+    readonly carried: CarriedConfiguration,
     private readonly options: ConversionOptions,
   ) {}
 
@@ -42,7 +41,7 @@ export class SingleBrokerData {
     const directory = await DataDirectory.open(dataDirectory, firstCount);
     return new SingleBrokerData(
       directory,
-      firstCount < partitionCount ? stored?.routing : undefined,
+      { routing: firstCount < partitionCount ? stored?.routing : undefined, restore: stored?.restore },
       options,
     );
   }

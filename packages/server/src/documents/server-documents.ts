@@ -4,12 +4,12 @@ import { SETTINGS } from '@grevy/configuration';
 import type { Logger } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import {
-  distinctStores,
   DocumentStore,
   type DocumentStores,
   type ObjectStorage,
   removeAbandonedUploads,
   removeExpiredDocuments,
+  writableStores,
 } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import {
@@ -23,6 +23,7 @@ import { ClusterStorage } from './cluster-storage.js';
 import { BUILT_IN_STORES, type DocumentSettings, type DocumentStoreSettings } from './document-settings.js';
 import { FileStorage, type LogDisk } from './file-storage.js';
 import { S3Storage } from './s3-storage.js';
+import { type IsCopy, SharedStorage } from './shared-storage.js';
 
 const DEFAULT_SETTINGS: DocumentSettings = {
   stores: BUILT_IN_STORES,
@@ -45,6 +46,7 @@ export interface ServerDocumentsOptions {
   readonly logger: Logger;
   /** Only a broker with a read model has this. */
   readonly history?: CaseHistory | undefined;
+  readonly isCopy: IsCopy;
 }
 
 export class ServerDocuments {
@@ -84,9 +86,9 @@ export class ServerDocuments {
       case 'built-in':
         return this.builtIn;
       case 'directory':
-        return new FileStorage(store.directory, this.options.logDisk);
+        return new SharedStorage(new FileStorage(store.directory, this.options.logDisk), this.options.isCopy);
       case 's3':
-        return new S3Storage(store.s3, SYSTEM_RUNTIME);
+        return new SharedStorage(new S3Storage(store.s3, SYSTEM_RUNTIME), this.options.isCopy);
     }
   }
 
@@ -98,7 +100,7 @@ export class ServerDocuments {
     const { signal } = this.#stopped;
     const isFullSweep = SYSTEM_RUNTIME.monotonicMs() >= this.#nextFullSweepMs;
     if (isFullSweep) this.#nextFullSweepMs = SYSTEM_RUNTIME.monotonicMs() + ABANDONED_UPLOAD_MS;
-    for (const store of distinctStores(this.stores)) {
+    for (const store of writableStores(this.stores)) {
       try {
         await removeExpiredDocuments(store, signal);
         if (isFullSweep) await removeAbandonedUploads(store, this.#abandonedBeforeMs(store), signal);

@@ -1,17 +1,30 @@
 /** `grevy restore`: a backup becomes a data directory. */
 import { restoreBackup, type RestoreOptions } from '@grevy/server';
+import { confirmOnTerminal } from '../../terminal/confirm.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import { ProgressBar } from '../../terminal/progress-bar.js';
 import { failCommand, settingsOfServer, type StoppedServerOptions } from '../server/stopped-server.js';
 
 export interface RestoreCommandOptions extends StoppedServerOptions {
   readonly backupId: string;
+  readonly copy?: boolean;
+  readonly yes?: boolean;
 }
 
+const REPLACEMENT_QUESTION =
+  'The restored server will act as production: it runs connectors, notifies people, exports, and deletes backups and shared documents.\n' +
+  'For a drill or a test, use --copy. Is the original stopped for good';
+
 /** @throws CommandFailure when the backup is not whole, or the data directory is not empty */
-export async function restore({ backupId, ...server }: RestoreCommandOptions): Promise<void> {
+export async function restore({
+  backupId,
+  copy: isCopy = false,
+  yes = false,
+  ...server
+}: RestoreCommandOptions): Promise<void> {
   const id = backupIdOf(backupId);
   const { dataDirectory, backups, partitionCount = 1, cluster, gateway, broker } = restoreSettings(server);
+  if (!isCopy) await confirmOnTerminal(REPLACEMENT_QUESTION, { yes });
   const bar = new ProgressBar(`Restoring backup ${id}`, true, process.stdout);
   const report = (text: string): void => bar.interrupted(() => console.log(text));
   const clusterId = gateway?.settings?.clusterId;
@@ -22,6 +35,7 @@ export async function restore({ backupId, ...server }: RestoreCommandOptions): P
     partitionCount,
     clusterId,
     cluster,
+    isCopy,
     lowestKeyCounter: broker?.partitions?.engine?.lowestKeyCounter,
     report,
     onProgress: bar.update,
@@ -29,7 +43,7 @@ export async function restore({ backupId, ...server }: RestoreCommandOptions): P
   const isNew = await bar.during(restoreBackup(options)).catch(failCommand);
   report(
     isNew
-      ? `Backup ${backupId} is restored in ${dataDirectory}.`
+      ? `Backup ${backupId} is restored in ${dataDirectory}${isCopy ? ' as a copy' : ''}.`
       : `Backup ${backupId} was already restored in ${dataDirectory}, so nothing was changed. To go back to it once more, restore into an empty data directory.`,
   );
 }

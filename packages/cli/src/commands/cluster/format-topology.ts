@@ -1,5 +1,6 @@
 /** The state of a cluster as `status` shows it (spec 02 §1.3). */
 import type { BrokerInfo, Partition, TopologyResponse } from '@grevy/client';
+import { COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import { formatProgress, type TransferProgress } from '@grevy/protocol/transfer-progress';
 
 export type BrokerTransfer = TransferProgress & { readonly nodeId: number };
@@ -19,7 +20,8 @@ export function formatStatus(topology: TopologyResponse, gatewayAddress: string)
     clusterSize === 1 ? gatewayAddress : wildcard,
   );
   if (grevyVersion === undefined) return lines;
-  return `${lines}\nGrevy ${grevyVersion} at ${gatewayAddress}, which clients see as Camunda ${gatewayVersion}`;
+  const release = `Grevy ${grevyVersion} at ${gatewayAddress}, which clients see as Camunda ${gatewayVersion}`;
+  return [lines, release, ...(topology.isCopy ? [COPY_NOTICE] : [])].join('\n');
 }
 
 export function formatTransfers(transfers: readonly BrokerTransfer[]): readonly string[] {

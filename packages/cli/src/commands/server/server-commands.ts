@@ -108,6 +108,8 @@ export function addServerCommands(program: Command): void {
       'Put a backup into an empty data directory. The brokers of a cluster restore at the same time, each with its own settings.',
     )
     .requiredOption('--backup-id <number>', 'the backup, as "grevy backup list" shows it')
+    .option('--copy', 'for a drill or a test: the server will change nothing outside its own data')
+    .option('--yes', 'do not ask on a terminal whether it replaces the original')
     .option(...DATA)
     .option(...CONFIG)
     .action(async (options: RestoreCommandOptions) => {

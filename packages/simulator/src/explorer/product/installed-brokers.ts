@@ -149,6 +149,8 @@ export class InstalledBrokers {
       refusedRecords: { carryOut: notSimulated },
       scaling: { respond: notSimulated },
       sessionSecret: () => SESSION_SECRET,
+      isCopy: false,
+      releaseCopy: notSimulated,
       partitions: (isFresh) => ledPartitions(broker, isFresh),
       report: () => brokerReport(reporting),
     });

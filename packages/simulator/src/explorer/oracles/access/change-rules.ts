@@ -68,6 +68,7 @@ export const WITHOUT_COMMAND: Rules = {
     'POST /grevy/documents/search',
     'POST /grevy/documents/deletion',
   ),
+  'POST /grevy/copy/release': needs('SYSTEM', 'UPDATE'),
   'POST /grevy/connectors/reports': anywhere('PROCESS_DEFINITION', UPDATE),
   // Each reference is permitted or denied by itself, which `secrets.ts` judges.
   'POST /secrets/resolve': everybody,

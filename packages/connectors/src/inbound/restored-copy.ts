@@ -1,0 +1,19 @@
+/** No listener runs for a restored copy: it would take mail, Kafka offsets and webhooks away from the original (ADR 76). */
+import { GatewayError } from '@grevy/client';
+import { COPY_NOTICE } from '@grevy/protocol/restored-copy';
+import type { ConnectorServices } from '../services.js';
+
+/** The result is called in each round of the discovery, and throws `GatewayError` while the gateway cannot tell. */
+export function copyCheck({
+  client,
+  log,
+}: Pick<ConnectorServices, 'client' | 'log'>): () => Promise<boolean> {
+  let wasCopy = false;
+  return async () => {
+    const { brokers, isCopy = false } = await client.topology();
+    if (brokers.length === 0) throw new GatewayError('Topology', 'UNAVAILABLE', 'No broker is reachable.');
+    if (isCopy && !wasCopy) log.warn(`Inbound connectors do not listen. ${COPY_NOTICE}`);
+    wasCopy = isCopy;
+    return isCopy;
+  };
+}

@@ -1,0 +1,71 @@
+/**
+ * What each part of a server does in a restored copy, which changes nothing outside its data directories (ADR 76). A part gets its
+ * targets from an option, so the compiler asks for a row for each new option.
+ */
+import { ConfigurationFile } from '@grevy/broker';
+import { type ConfigurationSource, isCopy } from '@grevy/scaling';
+import type { EmbeddedOptions } from '../embedded-options.js';
+import type { ServerOptions } from '../server-options.js';
+
+/**
+ * - `kept`: the part only responds to callers, reads, or writes the installation's own data.
+ * - `off`: the server starts without the option.
+ * - `guarded`: the part also runs in gateways, which learn of a copy from the topology, so it checks each effect itself.
+ */
+type InCopy = 'kept' | 'off' | 'guarded';
+
+const IN_COPY: Readonly<Record<keyof ServerOptions | keyof EmbeddedOptions, InCopy>> = {
+  /** They include traces, and the webhooks of alarms. */
+  exporters: 'off',
+  recordsFile: 'off',
+  postgresql: 'off',
+  /** They include alerts. */
+  notifications: 'off',
+  /** Also their schedule and retention. Even a listing marks the running backups of the same node ID as failed. */
+  backups: 'off',
+  /** See `documents/shared-storage.ts`. */
+  documents: 'guarded',
+  /** It gives connectors no jobs, and its topology stops their listeners: see `gateway/src/restored-copy.ts`. */
+  gateway: 'guarded',
+  /** Its only calls are those of a sign-in, for sessions that began in the copy. */
+  rest: 'kept',
+  /** The brokers of the copy are its own. A restore refuses streams that have other records. */
+  cluster: 'kept',
+  broker: 'kept',
+  readModel: 'kept',
+  dataDirectory: 'kept',
+  erasureDeadlineMs: 'kept',
+  partitionCount: 'kept',
+  recordsFileFormat: 'kept',
+  host: 'kept',
+  port: 'kept',
+  advertisedHost: 'kept',
+  advertisedPort: 'kept',
+  brokerVersion: 'kept',
+  managementHost: 'kept',
+  managementPort: 'kept',
+  managementBasePath: 'kept',
+  managementToken: 'kept',
+  managementHostNames: 'kept',
+  isEndpointEnabled: 'kept',
+  environment: 'kept',
+  logger: 'kept',
+  gatewayLogger: 'kept',
+  managementLogger: 'kept',
+  loggers: 'kept',
+  stopped: 'kept',
+};
+
+export function optionsOfCopy<Options extends EmbeddedOptions>(options: Options): Options {
+  const off = Object.entries(IN_COPY).filter(([, rule]) => rule === 'off');
+  return { ...options, ...Object.fromEntries(off.map(([name]) => [name, undefined])) };
+}
+
+/** @param joined the configuration of a cluster, which a new or emptied broker has learnt from the others by now */
+export async function startsAsCopy(
+  dataDirectory: string | undefined,
+  joined: ConfigurationSource | undefined,
+): Promise<boolean> {
+  if (joined !== undefined) return isCopy(joined.current);
+  return dataDirectory !== undefined && isCopy(await ConfigurationFile.stored(dataDirectory));
+}

@@ -1,0 +1,23 @@
+/** Removes the mark of a restored copy. Each broker acts as production from its next start on (ADR 76). */
+import type { BrokerRequests } from '@grevy/cluster';
+import { ReadModelUnavailableError } from '@grevy/read-model';
+import type { ConfigurationStore } from '@grevy/scaling';
+import { callBroker } from '../cluster/call-broker.js';
+
+/** A repeated release changes nothing. @throws when the store cannot be reached */
+export async function releaseCopy(store: ConfigurationStore | undefined): Promise<void> {
+  if (store === undefined) throw new Error('This broker cannot store the cluster configuration.');
+  for (;;) {
+    const current = await store.read();
+    if (current.restore?.isCopy !== true) return;
+    const restore = { ...current.restore, isCopy: false };
+    if (await store.write({ ...current, version: current.version + 1, restore })) return;
+  }
+}
+
+/** For a standalone gateway. Any broker can write the configuration. */
+export async function releaseCopyOfCluster(requests: BrokerRequests): Promise<void> {
+  const nodeId = requests.partitions?.flatMap(({ nodeIds }) => nodeIds)[0];
+  if (nodeId === undefined) throw new ReadModelUnavailableError('No broker is reachable.');
+  await callBroker(requests, nodeId, { kind: 'release-copy' });
+}
