@@ -60,13 +60,8 @@ const grevy = (...args: string[]) =>
     },
   });
 
-beforeAll(async () => {
-  for (const directory of [join(store, 'acme'), join(kept, 'backups')])
-    mkdirSync(directory, { recursive: true });
-  writeFileSync(join(store, 'TOKEN'), `${MARK}-default\n`);
-  writeFileSync(join(store, 'tls.key'), MARK);
-  writeFileSync(join(store, 'acme', 'TOKEN'), `${MARK}-acme`);
-  server = await startServer(['--data', join(kept, 'data'), '--records', join(kept, 'records.ndjson')], {
+const startKeptServer = () =>
+  startServer(['--data', join(kept, 'data'), '--records', join(kept, 'records.ndjson')], {
     CAMUNDA_SECRETS_STORES_FILE_DEFAULT_PATH: store,
     CAMUNDA_SECURITY_AUTHENTICATION_METHOD: 'basic',
     CAMUNDA_SECURITY_AUTHENTICATION_UNPROTECTEDAPI: 'false',
@@ -81,6 +76,14 @@ beforeAll(async () => {
     MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true',
     GREVY_COMPATIBILITY: '8.10',
   });
+
+beforeAll(async () => {
+  for (const directory of [join(store, 'acme'), join(kept, 'backups')])
+    mkdirSync(directory, { recursive: true });
+  writeFileSync(join(store, 'TOKEN'), `${MARK}-default\n`);
+  writeFileSync(join(store, 'tls.key'), MARK);
+  writeFileSync(join(store, 'acme', 'TOKEN'), `${MARK}-acme`);
+  server = await startKeptServer();
   await vi.waitUntil(
     async () => (await request('POST', '/tenants', { tenantId: 'acme', name: 'Acme' })).status === 201,
     EVENTUALLY,
@@ -237,6 +240,32 @@ it.each([
   ['CAMUNDA_SECRETS_STORES_FILE_DEFAULT_PATH', join(root, 'missing'), 'is not a directory'],
 ])('does not start with %s', async (name, value, message) => {
   await expect(startServer(['--ephemeral'], { [name]: value })).rejects.toThrow(message);
+});
+
+it('masks the reports on jobs that it has delivered before a restart', async () => {
+  const take = async () => (await start('restarted', 'acme'), (await poll('restarted'))[0]);
+  const [completed, failed, thrown, cancelled] = [await take(), await take(), await take(), await take()];
+  await post(`/process-instances/${cancelled.processInstanceKey}/cancellation`);
+  await server.stop();
+  server = await startKeptServer();
+  const { variables } = completed;
+  const errorMessage = `401 for https://erp/?auth=${encodeURIComponent(variables.auth.header)}`;
+  const report = async ({ jobKey }, path: string, body: object) =>
+    (await request('POST', `/jobs/${jobKey}/${path}`, body)).status;
+
+  expect([
+    await report(completed, 'completion', { variables: { echo: variables.auth } }),
+    await report(failed, 'failure', { retries: 0, errorMessage, variables }),
+    await report(thrown, 'error', { errorCode: 'DENIED', errorMessage, variables }),
+    await report(cancelled, 'completion', { variables }),
+  ]).toEqual([204, 204, 204, 404]);
+  expect(await incidentsOf(failed.processInstanceKey)).toMatchObject([
+    { errorMessage: `401 for https://erp/?auth=Bearer%20${REFERENCE}` },
+  ]);
+  const filter = { processInstanceKey: completed.processInstanceKey, name: 'echo' };
+  expect((await post('/variables/search', { filter })).items).toMatchObject([
+    { value: `{"header":"Bearer ${REFERENCE}"}` },
+  ]);
 });
 
 it('has kept no value in its data, its exported records, a backup, its metrics or its output', async () => {

@@ -15,7 +15,7 @@ import type { People } from './people/people.js';
 import type { Reader } from './reader/reader.js';
 import type { CommandSender } from './routing/command-sender.js';
 import type { Partitions } from './routing/partitions.js';
-import type { JobSecrets } from './secrets/job-secrets.js';
+import type { ReportMasks } from './secrets/report-masks.js';
 import type { SecretStore } from './secrets/secret-store.js';
 import type { GatewaySettings } from './settings.js';
 import type { Tenants } from './tenants.js';
@@ -29,7 +29,7 @@ export interface CommandServices {
   readonly longPolling: LongPolling;
   readonly jobStreams: ClientJobStreams;
   readonly secrets: SecretStore;
-  readonly jobSecrets: JobSecrets;
+  readonly reportMasks: ReportMasks;
   readonly resourceHistory: ResourceHistory;
   readonly reader: Reader;
   readonly tenants: Tenants;

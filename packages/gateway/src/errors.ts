@@ -126,6 +126,14 @@ export function noReadModel(): GrpcError {
   return new PermanentError(message, permissionDenied(message));
 }
 
+/** It names no secret, because the partition has not checked the caller's permission yet. */
+export function secretOfJobUnreadable(): GrpcError {
+  return new GrpcError(
+    StatusCode.UNAVAILABLE,
+    'This gateway cannot read a secret of the job, so it cannot keep the value out of the report. Provide the same secrets on every gateway.',
+  );
+}
+
 export function noTopologyForCreate(): GrpcError {
   return new GrpcError(
     StatusCode.UNAVAILABLE,

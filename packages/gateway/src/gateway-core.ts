@@ -24,6 +24,7 @@ import { CommandSender } from './routing/command-sender.js';
 import { Partitions } from './routing/partitions.js';
 import { JobSecrets } from './secrets/job-secrets.js';
 import { LocalSecrets } from './secrets/local-secrets.js';
+import { ReportMasks } from './secrets/report-masks.js';
 import type { SecretSource } from './secrets/secret-source.js';
 import { SecretStore } from './secrets/secret-store.js';
 import { DEFAULT_SETTINGS } from './default-settings.js';
@@ -154,7 +155,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     longPolling,
     jobStreams,
     secrets,
-    jobSecrets,
+    reportMasks: new ReportMasks(jobSecrets, secrets, commands, tenants),
     ...(options.authenticate === undefined
       ? authenticationOf(settings, identity, logger, runtime, passwords)
       : { authenticate: options.authenticate }),

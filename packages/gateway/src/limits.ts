@@ -396,8 +396,17 @@ export const MAX_SECRET_READ_MS = 30_000;
 /** How often one round of a poll asks a partition again because jobs could not be given their secrets. */
 export const MAX_REPEATS_FOR_SECRETS = 10;
 
-/** Jobs whose secrets a gateway remembers, in order to mask them in the reports of their workers. */
+/** Jobs whose secrets a gateway remembers, in order to mask them in the reports of their workers. It asks the partition about others. */
 export const MAX_JOBS_WITH_SECRETS = 100_000;
+
+/** Jobs of which a gateway with a secret store remembers that they have no secrets. It asks the partition about older ones. */
+export const MAX_JOBS_WITHOUT_SECRETS = 200_000;
+
+/** While a partition's leader is older than 1.5, the secrets of a tenant with this length are masked in the reports on unknown jobs. */
+export const MIN_MASKED_TENANT_SECRET_LENGTH = 12;
+
+/** How long those secrets are used before they are listed again, in ms. */
+export const SECRET_LISTING_TTL_MS = 1000;
 
 /** A shorter value is not masked in a worker's report, because it would occur by chance. */
 export const MIN_MASKED_SECRET_LENGTH = 4;

@@ -24,7 +24,7 @@ const request = {
   waitMs: 600_000,
 };
 
-const NO_SECRETS = { inject: <Job>(job: Job) => Promise.resolve(job) };
+const NO_SECRETS = { activated: () => undefined, inject: <Job>(job: Job) => Promise.resolve(job) };
 
 describe('open polls', () => {
   test(

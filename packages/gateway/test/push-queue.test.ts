@@ -41,7 +41,12 @@ function given(timeoutMs = 60_000) {
   const runtime = new VirtualRuntime();
   const bus = new ScriptedBus();
   const feeds = { add: () => () => undefined, reported: () => undefined };
-  const streams = new ClientJobStreams(bus, runtime, { inject: async (job) => job }, feeds);
+  const streams = new ClientJobStreams(
+    bus,
+    runtime,
+    { activated: () => undefined, inject: async (job) => job },
+    feeds,
+  );
   const join = () => {
     const client = newClient();
     streams.serve({ jobType: 'work', worker: 'w', timeoutMs, fetchVariables: [], tenantIds: [] }, client);

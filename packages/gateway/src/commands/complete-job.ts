@@ -1,5 +1,6 @@
 /** A worker has done a job. */
 import {
+  EMPTY_DOCUMENT,
   type GivenListenerResult,
   isPermitted,
   type JobResultValue,
@@ -39,35 +40,37 @@ const UPDATE = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
 
 export const completeJob: UnaryCommand<CompleteJob> = {
   permission: perResource(UPDATE),
-  execute: (request, caller, { commands, jobStreams, jobSecrets }) => {
+  execute: (request, caller, { commands, jobStreams, reportMasks }) => {
     jobStreams.reported(request.jobKey);
-    const mask = jobSecrets.maskOf(request.jobKey);
-    const variables = mask.variables(parseVariables(request.variables));
-    const result = mask.result(parseResult(request.result));
+    const variables = parseVariables(request.variables);
+    const result = parseResult(request.result);
     if (request.businessId === '') throw invalidArgument('Expected the business id not to be empty.');
-    const businessId = mask.string(request.businessId ?? '');
+    const { businessId = '' } = request;
+    const hasText = variables !== EMPTY_DOCUMENT || result !== NO_JOB_RESULT || businessId !== '';
     const send = (sender: Caller) =>
-      sendReport(request, (lease) =>
-        commands.sendByKey(
-          {
-            valueType: 'JOB',
-            intent: 'COMPLETE',
-            keyOfRecord: 'entity',
-            valueFor: () =>
-              VALUE_TYPES.JOB.value.create({
-                type: request.jobType ?? '',
-                variables,
-                ...lease,
-                result,
-                businessId,
+      reportMasks.withMask(request, hasText, sender, (mask) =>
+        sendReport(request, (lease) =>
+          commands.sendByKey(
+            {
+              valueType: 'JOB',
+              intent: 'COMPLETE',
+              keyOfRecord: 'entity',
+              valueFor: () =>
+                VALUE_TYPES.JOB.value.create({
+                  type: request.jobType ?? '',
+                  variables: mask.variables(variables),
+                  ...lease,
+                  result: mask.result(result),
+                  businessId: mask.string(businessId),
+                }),
+              unknownKey: (key) => ({
+                rejectionType: 'NOT_FOUND',
+                reason: `Expected to complete job with key '${key}', but no such job was found`,
               }),
-            unknownKey: (key) => ({
-              rejectionType: 'NOT_FOUND',
-              reason: `Expected to complete job with key '${key}', but no such job was found`,
-            }),
-          },
-          request.jobKey,
-          sender,
+            },
+            request.jobKey,
+            sender,
+          ),
         ),
       );
     const { access } = caller;

@@ -1,5 +1,5 @@
 /** A worker could not do a job. Without retries left it becomes an incident. */
-import { perResource, VALUE_TYPES } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import type { GivenKey } from '../given-key.js';
@@ -16,28 +16,35 @@ export interface FailJob extends JobReport {
 
 export const failJob: UnaryCommand<FailJob> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: (request, caller, { commands, jobStreams, jobSecrets }) => {
+  execute: (request, caller, { commands, jobStreams, reportMasks }) => {
     jobStreams.reported(request.jobKey);
-    const mask = jobSecrets.maskOf(request.jobKey);
-    const variables = mask.variables(parseVariables(request.variables));
-    const errorMessage = mask.message(request.errorMessage);
-    const { retries } = request;
+    const variables = parseVariables(request.variables);
+    const { retries, errorMessage } = request;
     const retryBackoff = saturatedDurationMs(request.retryBackoffMs);
-    return sendReport(request, (lease) =>
-      commands.sendByKey(
-        {
-          valueType: 'JOB',
-          intent: 'FAIL',
-          keyOfRecord: 'entity',
-          valueFor: () =>
-            VALUE_TYPES.JOB.value.create({ retries, retryBackoff, errorMessage, variables, ...lease }),
-          unknownKey: (key) => ({
-            rejectionType: 'NOT_FOUND',
-            reason: `Expected to fail job with key '${key}', but no such job was found`,
-          }),
-        },
-        request.jobKey,
-        caller,
+    const hasText = variables !== EMPTY_DOCUMENT || errorMessage !== '';
+    return reportMasks.withMask(request, hasText, caller, (mask) =>
+      sendReport(request, (lease) =>
+        commands.sendByKey(
+          {
+            valueType: 'JOB',
+            intent: 'FAIL',
+            keyOfRecord: 'entity',
+            valueFor: () =>
+              VALUE_TYPES.JOB.value.create({
+                retries,
+                retryBackoff,
+                errorMessage: mask.message(errorMessage),
+                variables: mask.variables(variables),
+                ...lease,
+              }),
+            unknownKey: (key) => ({
+              rejectionType: 'NOT_FOUND',
+              reason: `Expected to fail job with key '${key}', but no such job was found`,
+            }),
+          },
+          request.jobKey,
+          caller,
+        ),
       ),
     );
   },

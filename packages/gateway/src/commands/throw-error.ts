@@ -14,26 +14,31 @@ export interface ThrowError extends JobReport {
 
 export const throwError: UnaryCommand<ThrowError> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: (request, caller, { commands, jobStreams, jobSecrets }) => {
+  execute: (request, caller, { commands, jobStreams, reportMasks }) => {
     jobStreams.reported(request.jobKey);
-    const mask = jobSecrets.maskOf(request.jobKey);
-    const variables = mask.variables(parseVariables(request.variables));
-    const errorCode = mask.string(request.errorCode);
-    const errorMessage = mask.message(request.errorMessage);
-    return sendReport(request, (lease) =>
-      commands.sendByKey(
-        {
-          valueType: 'JOB',
-          intent: 'THROW_ERROR',
-          keyOfRecord: 'entity',
-          valueFor: () => VALUE_TYPES.JOB.value.create({ errorCode, errorMessage, variables, ...lease }),
-          unknownKey: (key) => ({
-            rejectionType: 'NOT_FOUND',
-            reason: `Expected to throw an error for job with key '${key}', but no such job was found`,
-          }),
-        },
-        request.jobKey,
-        caller,
+    const variables = parseVariables(request.variables);
+    return reportMasks.withMask(request, true, caller, (mask) =>
+      sendReport(request, (lease) =>
+        commands.sendByKey(
+          {
+            valueType: 'JOB',
+            intent: 'THROW_ERROR',
+            keyOfRecord: 'entity',
+            valueFor: () =>
+              VALUE_TYPES.JOB.value.create({
+                errorCode: mask.string(request.errorCode),
+                errorMessage: mask.message(request.errorMessage),
+                variables: mask.variables(variables),
+                ...lease,
+              }),
+            unknownKey: (key) => ({
+              rejectionType: 'NOT_FOUND',
+              reason: `Expected to throw an error for job with key '${key}', but no such job was found`,
+            }),
+          },
+          request.jobKey,
+          caller,
+        ),
       ),
     );
   },

@@ -62,7 +62,7 @@ export class ActivationRounds {
     private readonly bus: Bus,
     private readonly locator: JobLocator,
     private readonly undelivered: UndeliveredJobs,
-    private readonly secrets: Pick<JobSecrets, 'inject'>,
+    private readonly secrets: Pick<JobSecrets, 'activated' | 'inject'>,
     private readonly settings: GatewaySettings,
     private readonly logger: Logger,
   ) {
@@ -127,6 +127,7 @@ export class ActivationRounds {
       const mayHaveMore = batch.truncated || batch.isLastAttempt || batch.jobs.length >= round.remaining;
       locations.activated(partitionId, { hasJobs: batch.jobs.length > 0, mayHaveMore, skipsLastAttempts });
       let jobs = this.#jobsOf(batch);
+      for (const job of jobs) this.secrets.activated(job);
       if (jobs.some(needsSecrets)) jobs = await this.#withSecrets(jobs);
       round.remaining -= jobs.length;
       const [first] = jobs;

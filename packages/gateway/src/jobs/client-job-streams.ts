@@ -48,7 +48,7 @@ export class ClientJobStreams {
   constructor(
     private readonly bus: Bus,
     private readonly runtime: Runtime,
-    private readonly secrets: Pick<JobSecrets, 'inject'>,
+    private readonly secrets: Pick<JobSecrets, 'activated' | 'inject'>,
     private readonly feeds: Pick<StreamFeeds, 'add' | 'reported'>,
     private readonly observer?: GatewayObserver,
     private readonly addTraceContext = traceContextAdder(undefined),
@@ -137,6 +137,7 @@ export class ClientJobStreams {
   }
 
   #prepareAndPush(queue: PushQueue, pushed: PushedJob, { timeoutMs }: JobStreamSpec): Promise<boolean> {
+    this.secrets.activated(pushed);
     if (!needsSecrets(pushed)) return this.#push(queue, pushed, timeoutMs);
     // A job that has been given back for its secrets must not be yielded too.
     return this.secrets.inject(pushed).then((job) => job === undefined || this.#push(queue, job, timeoutMs));

@@ -51,7 +51,7 @@ export class LongPolling {
     bus: Bus,
     private readonly partitions: Partitions,
     undelivered: UndeliveredJobs,
-    secrets: Pick<JobSecrets, 'inject'>,
+    secrets: Pick<JobSecrets, 'activated' | 'inject'>,
     settings: GatewaySettings,
     private readonly logger: Logger,
     private readonly runtime: Runtime,

@@ -10,6 +10,7 @@ import {
   type InjectedSecret,
   type JobValue,
   jsonString,
+  type Key,
   NO_SECRET_PLACES,
   type PushedJob,
   replaceStrings,
@@ -19,11 +20,11 @@ import {
   stringAt,
 } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
-import type { GivenKey } from '../given-key.js';
 import { fitIntoMessage } from '../jobs/response-size.js';
 import type { UndeliveredJobs } from '../jobs/undelivered-jobs.js';
-import { MAX_JOBS_WITH_SECRETS, SECRET_BACKOFF_MS } from '../limits.js';
+import { MAX_JOBS_WITH_SECRETS, MAX_JOBS_WITHOUT_SECRETS, SECRET_BACKOFF_MS } from '../limits.js';
 import { NO_MASK, ReportMask } from './report-mask.js';
+import type { NamedValue } from './secret-source.js';
 import type { SecretStore } from './secret-store.js';
 
 /** By the name of the secret. */
@@ -34,7 +35,9 @@ export function needsSecrets({ job }: PushedJob): boolean {
 }
 
 export class JobSecrets {
-  readonly #given = new BoundedMap<GivenKey, Values>(MAX_JOBS_WITH_SECRETS);
+  readonly #given = new BoundedMap<Key, readonly NamedValue[]>(MAX_JOBS_WITH_SECRETS);
+  /** Two generations, because dropping the older one at once costs a job less than a `BoundedMap` does. */
+  #withoutSecrets = { newer: new Set<Key>(), older: new Set<Key>() };
   readonly #store: SecretStore;
   readonly #undelivered: UndeliveredJobs;
   readonly #maxMessageBytes: number;
@@ -43,6 +46,14 @@ export class JobSecrets {
     this.#store = store;
     this.#undelivered = undelivered;
     this.#maxMessageBytes = maxMessageBytes;
+  }
+
+  /** Takes note of an activated job, so that the report on one without secrets needs no query. */
+  activated(job: PushedJob): void {
+    if (!this.#store.isInUse || needsSecrets(job)) return;
+    const { newer } = this.#withoutSecrets;
+    if (newer.add(job.key).size >= MAX_JOBS_WITHOUT_SECRETS / 2)
+      this.#withoutSecrets = { newer: new Set(), older: newer };
   }
 
   /** The job with the values; undefined if it has been given back. Never rejects. */
@@ -59,14 +70,18 @@ export class JobSecrets {
       const message = `With the values of ${references}, the job is larger than the message size of ${this.#maxMessageBytes} bytes.`;
       return this.#raiseIncident(activated, message);
     }
-    this.#given.set(key, values);
+    // The worker of an earlier activation may still report, with the values of then.
+    const earlier = this.#given.get(key)?.filter(([name, value]) => values.get(name) !== value) ?? [];
+    this.#given.set(key, [...values, ...earlier]);
     return injected;
   }
 
-  /** Masks the values that this gateway has given to the job, in case its worker repeats them. */
-  maskOf(jobKey: GivenKey): ReportMask {
+  /** Masks the values that this gateway has given to the job. Undefined if it does not remember the job. */
+  maskOf(jobKey: Key): ReportMask | undefined {
     const values = this.#given.get(jobKey);
-    return values === undefined ? NO_MASK : new ReportMask(values);
+    if (values !== undefined) return new ReportMask(values);
+    const { newer, older } = this.#withoutSecrets;
+    return newer.has(jobKey) || older.has(jobKey) ? NO_MASK : undefined;
   }
 
   async #valuesOf(activated: PushedJob): Promise<Values | undefined> {

@@ -24,6 +24,10 @@ export class LocalSecrets implements SecretSource {
     this.#environment = readsEnvironment === true ? process.env : undefined;
   }
 
+  get isEmpty(): boolean {
+    return this.#directory === undefined && this.#environment === undefined;
+  }
+
   async read(name: string, tenantId: string): Promise<SecretOutcome> {
     const value = this.#environment && secretInEnvironment(this.#environment, name, tenantId);
     if (value !== undefined) return { kind: 'value', value };

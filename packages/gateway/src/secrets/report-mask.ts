@@ -1,49 +1,59 @@
 /**
  * Puts the references back where a worker repeats the values of its job's secrets, as one does that returns its variables or
- * quotes a request in an error (ADR 225). A value in another form, such as base64, is not found.
+ * quotes a request in an error (ADR 225).
  */
 import { type JobResultValue, type JsonDocument, NO_JOB_RESULT, secretReferenceOf } from '@grevy/protocol';
 import { MIN_MASKED_SECRET_LENGTH, MIN_MASKED_SECRET_PART_LENGTH } from '../limits.js';
 import { parseVariables } from '../variables.js';
+import type { NamedValue } from './secret-source.js';
+import { spellingsOf, splitAt } from './spellings.js';
 
 /** A string of canonical JSON text, be it a key or a value. */
 const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
 
+const BASIC_CREDENTIALS = /\bBasic [\w+/=-]+/gi;
+
 interface Spelling {
-  readonly value: string;
+  readonly text: string;
   readonly reference: string;
+  /** Whether the value is long enough not to be part of other data by chance. */
+  readonly isLong: boolean;
 }
+
+export type Mask = Pick<ReportMask, 'message' | 'string' | 'variables' | 'result'>;
 
 export class ReportMask {
   /** The longest goes first, because it may contain another. */
   readonly #spellings: readonly Spelling[];
   readonly #longSpellings: readonly Spelling[];
+  readonly #shortSpellings: readonly Spelling[];
 
-  /** @param values by the name of the secret */
-  constructor(values: ReadonlyMap<string, string>) {
+  constructor(values: Iterable<NamedValue>) {
     this.#spellings = [...values]
       .filter(([, value]) => value.length >= MIN_MASKED_SECRET_LENGTH)
-      // An error message often quotes the variables as JSON.
       .flatMap(([name, value]) =>
-        [...new Set([value, JSON.stringify(value).slice(1, -1)])].map((spelled) => ({
-          value: spelled,
+        spellingsOf(value).map((text) => ({
+          text,
           reference: secretReferenceOf(name),
+          isLong: value.length >= MIN_MASKED_SECRET_PART_LENGTH,
         })),
       )
-      .sort((one, other) => other.value.length - one.value.length);
-    this.#longSpellings = this.#spellings.filter(
-      ({ value }) => value.length >= MIN_MASKED_SECRET_PART_LENGTH,
-    );
+      .sort((one, other) => other.text.length - one.text.length);
+    this.#longSpellings = this.#spellings.filter(({ isLong }) => isLong);
+    this.#shortSpellings = this.#spellings.filter(({ isLong }) => !isLong);
   }
 
   message(text: string): string {
     return masked(text, this.#spellings);
   }
 
-  /** For data, where a short value that is part of a string is taken for chance. */
+  /** For data, where a short value that is part of a string is taken for chance, except in Basic credentials. */
   string(text: string): string {
-    return (
-      this.#spellings.find(({ value }) => value === text)?.reference ?? masked(text, this.#longSpellings)
+    if (this.#spellings.length === 0) return text;
+    const whole = this.#spellings.find((spelling) => spelling.text === text);
+    if (whole !== undefined) return whole.reference;
+    return masked(text, this.#longSpellings, (piece) =>
+      piece.replace(BASIC_CREDENTIALS, (credentials) => masked(credentials, this.#shortSpellings)),
     );
   }
 
@@ -68,12 +78,19 @@ export class ReportMask {
 }
 
 /** A reference that has been put in is not searched again, since it may contain a shorter value. */
-function masked(text: string, [first, ...others]: readonly Spelling[]): string {
-  if (first === undefined) return text;
-  return text
-    .split(first.value)
-    .map((piece) => masked(piece, others))
-    .join(first.reference);
+function masked(
+  text: string,
+  spellings: readonly Spelling[],
+  maskRest = (piece: string) => piece,
+  index = 0,
+): string {
+  for (let at = index; ; at += 1) {
+    const spelling = spellings[at];
+    if (spelling === undefined) return maskRest(text);
+    const pieces = splitAt(text, spelling.text);
+    if (pieces.length > 1)
+      return pieces.map((piece) => masked(piece, spellings, maskRest, at + 1)).join(spelling.reference);
+  }
 }
 
-export const NO_MASK = new ReportMask(new Map());
+export const NO_MASK = new ReportMask([]);

@@ -16,7 +16,11 @@ export type SecretOutcome =
   | { readonly kind: 'value'; readonly value: string }
   | { readonly kind: 'NOT_FOUND' | 'UNREADABLE' | 'ACCESS_DENIED'; readonly reason: string };
 
+export type NamedValue = readonly [name: string, value: string];
+
 export interface SecretSource {
+  /** True if no place for secrets is configured. */
+  readonly isEmpty?: boolean;
   /** Never rejects. */
   read(name: string, tenantId: string): Promise<SecretOutcome>;
   /** It may include names that no reference can have. @throws Error if they cannot be listed */

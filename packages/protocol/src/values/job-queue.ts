@@ -3,7 +3,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_1_2, STORED_ONLY_SINCE_1_3 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_2, STORED_ONLY_SINCE_1_3, STORED_ONLY_SINCE_1_5 } from '../schema/since.js';
 
 /** The parts of a poll that decide which jobs it can get. */
 const queriedPoll = object((field) => ({
@@ -34,6 +34,12 @@ export const jobQueue = object((field) => ({
   /** In QUERY: the polls of a gateway. In QUERIED: the indexes of those for which an activation is worth sending. */
   polls: field.listOf(queriedPoll, STORED_ONLY_SINCE_1_3),
   pollsToSend: field.ints(STORED_ONLY_SINCE_1_3),
+  /** In QUERY: a job on which a worker reports to a gateway that does not know the job's secrets (ADR 225). */
+  reportedJobKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_5),
+  /** In QUERIED: whether that job is gone, whether a worker has ever had it, and its secrets, which are those of `tenantId`. */
+  hasJobEnded: field.boolean(false, STORED_ONLY_SINCE_1_5),
+  wasJobActivated: field.boolean(false, STORED_ONLY_SINCE_1_5),
+  secretNames: field.identifiers(STORED_ONLY_SINCE_1_5),
 }));
 export type JobQueueValue = Infer<typeof jobQueue>;
 

@@ -1,12 +1,14 @@
 /**
  * JOB_QUEUE QUERY: which of the jobs that a gateway has handed out are still activated, and which of its polls would get a job.
- * The leader responds without a record (ADR 28).
+ * It also names the secrets of a job (ADR 225). The leader responds without a record (ADR 28).
  */
-import type { JobQueueValue, QueriedPoll } from '@grevy/protocol';
+import { type JobQueueValue, NO_KEY, type QueriedPoll } from '@grevy/protocol';
+import { secretPlacesOfJob } from '../../behaviours/jobs/jobs.js';
 import { admissionOf, pollQueues, tenantsOf } from '../../job-policies/polled-queues.js';
 import type { EngineState } from '../../state/engine-state.js';
 
 export function queryJobs(state: EngineState, query: JobQueueValue, nowMs: number): JobQueueValue {
+  if (query.reportedJobKey !== NO_KEY) return querySecrets(state, query);
   const jobKeys = query.jobKeys.filter((key) => {
     const job = state.jobs.get(key);
     // The job of a banned instance never times out.
@@ -16,6 +18,21 @@ export function queryJobs(state: EngineState, query: JobQueueValue, nowMs: numbe
     needsActivation(state, poll, nowMs) ? index : [],
   );
   return { ...query, jobKeys, polls: [], pollsToSend };
+}
+
+function querySecrets(state: EngineState, query: JobQueueValue): JobQueueValue {
+  const job = state.jobs.get(query.reportedJobKey)?.value;
+  // JOB COMPLETE also takes the key of a native user task, which has no secrets.
+  if (job === undefined) return { ...query, hasJobEnded: !state.userTasks.native.has(query.reportedJobKey) };
+  const names = secretPlacesOfJob(state, job, []).flatMap(({ references }) =>
+    references.map(({ name }) => name),
+  );
+  return {
+    ...query,
+    tenantId: job.tenantId,
+    wasJobActivated: job.deadline >= 0,
+    secretNames: [...new Set(names)],
+  };
 }
 
 function needsActivation(state: EngineState, poll: QueriedPoll, nowMs: number): boolean {
