@@ -82,7 +82,11 @@ export type MappingRuleResult = Read<typeof mappingRuleResource.searchResult>;
 export type AuthorizationResult = Read<typeof authorizationResource.searchResult>;
 
 const PROFILE = { name: optional(text), email: optional(text) };
-export const createUserRequest = named('UserRequest', object({ username: text, password: text, ...PROFILE }));
+/** `isSamePerson` is Grevy's own: with it, the new user gets the tasks and requests of a deleted user with that name. */
+export const createUserRequest = named(
+  'UserRequest',
+  object({ username: text, password: text, ...PROFILE, isSamePerson: optional(flag) }),
+);
 export const updateUserRequest = named('UserUpdateRequest', object({ password: optional(text), ...PROFILE }));
 
 const CONTAINER = { name: text, description: optional(text) };

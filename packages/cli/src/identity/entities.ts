@@ -22,6 +22,7 @@ import { hasProvider, listPeople, type PeopleOptions } from './people.js';
 
 export interface SaveOptions extends OutputOptions {
   readonly firstAdmin?: boolean;
+  readonly samePerson?: boolean;
   /** Whether to read a new one. */
   readonly password?: boolean;
 }
@@ -66,6 +67,7 @@ export async function create(
       [id.name]: identity.id,
       ...fieldsOf(identity, values),
       ...(identity.type === 'USER' && { password: await readPassword() }),
+      ...(options.samePerson === true && { isSamePerson: true }),
     },
   );
   printResult(options, `Created the ${formatIdentity(identity)}.`, created);

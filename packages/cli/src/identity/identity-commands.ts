@@ -137,6 +137,7 @@ function addEntityCommands(parent: Command, type: StoredType): void {
     update.addOption(option());
   }
   if (type === 'USER') {
+    create.option('--same-person', 'give the user the tasks and requests of a deleted user with that name');
     list.option('--search <words>', 'only those with these words in the name or the username');
     list.option('--left', 'only those who have left');
     addDepartureCommands(parent);

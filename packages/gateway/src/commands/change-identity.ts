@@ -20,6 +20,7 @@ import {
   NO_KEY,
   perResource,
   recordOfEntity,
+  type UsernameUse,
   VALUE_TYPES,
 } from '@grevy/protocol';
 import { authorize } from '../authorize.js';
@@ -49,16 +50,19 @@ type Change<Entity, Id extends keyof Entity> = { readonly intent: IdentityChange
 type Intent = RecordCommand<IdentityValueType>['intent'];
 
 /** An update keeps the password, the name and the email that it leaves blank. */
-export const changeUser: UnaryCommand<Change<InitialUser, 'username'>, Omit<User, 'passwordHash'>> = {
+export const changeUser: UnaryCommand<
+  Change<InitialUser & { readonly usernameUse: UsernameUse }, 'username'>,
+  Omit<User, 'passwordHash'>
+> = {
   permission: perResource('USER.CREATE', 'USER.UPDATE', 'USER.DELETE'),
-  execute: async ({ intent, password = '', ...user }, caller, services) => {
+  execute: async ({ intent, password = '', usernameUse, ...user }, caller, services) => {
     authorize(caller.access, `USER.${intent}`, user.username);
     requireStoredUsers(services.settings.authentication);
     const hasPassword = intent === 'CREATE' || password.trim() !== '';
     const minLength = services.settings.identityData?.minPasswordLength;
     const violations = hasPassword ? violationsOfPassword(password, minLength) : [];
     check(intent, userEntity(user, ''), caller, services, violations);
-    const entity = userEntity(user, hasPassword ? await services.passwords.hash(password) : '');
+    const entity = userEntity(user, hasPassword ? await services.passwords.hash(password) : '', usernameUse);
     const stored = await send(intent, entity, caller, services);
     const { name, email } = 'username' in stored ? stored : { name: '', email: '' };
     return { username: user.username, name, email };

@@ -9,7 +9,7 @@ import {
   type Container,
   isDefaultContainer,
 } from '@grevy/identity';
-import { type ContainerType, type IdentityEntity, idOfEntity } from '@grevy/protocol';
+import { type ContainerType, type IdentityEntity, idOfEntity, type UsernameUse } from '@grevy/protocol';
 import type { IdentityDataSettings, InitialIdentityData, InitialUser } from './identity-settings.js';
 import {
   authorizationValueOf,
@@ -104,8 +104,9 @@ export function labelOf(entity: IdentityEntity): string {
 export function userEntity(
   { username, name = '', email = '' }: Omit<InitialUser, 'password'>,
   passwordHash: string,
+  usernameUse: UsernameUse = 'NONE',
 ): IdentityEntity {
-  return { type: 'USER', value: { username, name, email, passwordHash } };
+  return { type: 'USER', value: { username, name, email, passwordHash, usernameUse } };
 }
 
 function entitiesBesidesUsers(data: InitialIdentityData): readonly IdentityEntity[] {

@@ -24,6 +24,7 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
   const [values, setValues] = useState<IdentityItem>(item ?? {});
   const [password, setPassword] = useState('');
   const [repeated, setRepeated] = useState('');
+  const [isSamePerson, setSamePerson] = useState(false);
   const isNew = item === undefined;
   const isUser = type === 'USER';
   const identity = { type, id: idOf(type, values).trim() };
@@ -39,7 +40,11 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
   const save = async () => {
     const body = { ...fieldsOf(identity, values), ...(isUser && { password }) };
     if (isNew) {
-      await change('POST', `/${plural}`, { ...body, [idField.name]: identity.id });
+      await change('POST', `/${plural}`, {
+        ...body,
+        [idField.name]: identity.id,
+        ...(isSamePerson && { isSamePerson }),
+      });
       go(toIdentity(identity));
     } else await change('PUT', pathOf(identity), body);
     return { text: `${isNew ? 'Created' : 'Updated'} the ${formatIdentity(identity)}.` };
@@ -83,6 +88,16 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
             onChange={setRepeated}
           />
         </>
+      )}
+      {isUser && isNew && (
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={isSamePerson}
+            onChange={({ currentTarget }) => setSamePerson(currentTarget.checked)}
+          />
+          The same person as a deleted user, who gets their tasks and requests back
+        </label>
       )}
     </Dialog>
   );

@@ -3,7 +3,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer, Words } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_5, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
 
 export type ContainerType = 'GROUP' | 'ROLE' | 'TENANT';
 
@@ -30,8 +30,11 @@ export const user = object((field) => ({
   name: field.string(''),
   email: field.string(''),
   passwordHash: field.string('', STORED_ONLY_SINCE_8_9),
+  /** Only in CREATE: what the history has under this username, which the new user would get (ADR 205). */
+  usernameUse: field.enumeration(['NONE', 'TASKS', 'REQUESTS'], 'NONE', STORED_ONLY_SINCE_1_5),
 }));
 export type UserValue = Infer<typeof user>;
+export type UsernameUse = UserValue['usernameUse'];
 
 export const userIntents = {
   ...identityIntents,

@@ -13,7 +13,7 @@ import type { Processing } from '../../kernel/processing.js';
 import { distributeGroupNames } from '../group-names/change.js';
 import { changedGroup } from '../group-names/named-groups.js';
 import type { CommandHandler } from '../handler.js';
-import { trackDeletions } from './deleted-entries.js';
+import { inheritanceOf, trackDeletion } from './deleted-entries.js';
 import { violationOf } from './rules.js';
 
 const EVENTS = { CREATE: 'CREATED', UPDATE: 'UPDATED', DELETE: 'DELETED' } as const;
@@ -23,11 +23,13 @@ function changeIdentity<V extends IdentityValueType>(change: IdentityChange): Co
     process(processing, { value }) {
       const isExternal = 'isExternal' in value && value.isExternal;
       const entity = entityOfValue(value);
-      const violation = violationOf(processing.state.identities, change, entity, isExternal);
+      const violation =
+        violationOf(processing.state.identities, change, entity, isExternal) ??
+        inheritanceOf(processing.state, entity);
       if (violation !== undefined)
         return processing.rejectAndRespond(violation.rejectionType, violation.reason);
       const [valueType, intent, key, changed] = writeChange(processing, change, entity);
-      if (change === 'DELETE') trackDeletions(processing);
+      if (change === 'DELETE') trackDeletion(processing, entity);
       const group = changedGroup(processing.state, change, entity, key);
       if (group !== undefined) distributeGroupNames(processing, key, 'CHANGE', [group]);
       processing.respond(valueType, intent, key, changed);
@@ -94,7 +96,8 @@ function entityOfEvent(
   if (change === 'DELETE') return stored ?? entity;
   if (type === 'AUTHORIZATION' && change === 'CREATE')
     return { type, value: { ...value, authorizationKey: key } };
-  if (type !== 'USER' || stored?.type !== 'USER') return entity;
+  if (type !== 'USER') return entity;
+  if (stored?.type !== 'USER') return { type, value: { ...value, usernameUse: 'NONE' } };
   const given = (name: keyof typeof value) => (value[name] === '' ? stored.value[name] : value[name]);
   return {
     type,

@@ -1,8 +1,9 @@
-/** Whether an entry of the initial data that is missing is new, or has been deleted and has to stay so (ADR 145). */
+/** Whether a missing entry is new or has been deleted, which matters to the initial data (ADR 145) and to usernames (ADR 205). */
 import { NO_KEY, qualifiedId, VALUE_TYPES, type IdentityEntity } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import type { EngineState } from '../../state/engine-state.js';
 import { initialIdOf, TRACKING_ID } from '../../state/initial-entries.js';
+import { formatChange, type Violation } from './rules.js';
 
 /** Whether an older version has deleted something. It has not recorded what, so any missing entry may be among it. */
 export function hasUntrackedDeletions({ identities, initialEntries, purges }: EngineState): boolean {
@@ -15,6 +16,29 @@ export function hasUntrackedDeletions({ identities, initialEntries, purges }: En
 /** Keeps a deletion by this version from being taken for one by an older version. */
 export function trackDeletions(processing: Processing): void {
   rememberEntries(processing, []);
+}
+
+/** Also remembers the name of a user, under which tasks and requests stay. */
+export function trackDeletion(processing: Processing, entity: IdentityEntity): void {
+  rememberEntries(processing, entity.type === 'USER' ? [initialIdOf(entity)] : []);
+}
+
+/**
+ * Rejects a new user who would get the work of a deleted one. Tasks may be assigned before their user is created, whereas requests
+ * prove that the name has had an owner, even if an older version has not remembered the deletion.
+ */
+export function inheritanceOf(
+  { initialEntries }: EngineState,
+  entity: IdentityEntity,
+): Violation | undefined {
+  const use = entity.type === 'USER' ? entity.value.usernameUse : 'NONE';
+  if (use === 'NONE' || (use === 'TASKS' && !initialEntries.has(initialIdOf(entity)))) return undefined;
+  return {
+    rejectionType: 'ALREADY_EXISTS',
+    reason:
+      `Expected to ${formatChange('CREATE', entity)}, but a former user had that name, whose tasks and requests the new one would get. ` +
+      'Choose another username, or confirm that it is the same person (isSamePerson)',
+  };
 }
 
 export function rememberEntries(processing: Processing, ids: readonly string[]): void {

@@ -3,6 +3,7 @@ import { createUserRequest, updateUserRequest, userResource } from '@grevy/api';
 import { changeUser, createInitialAdmin } from '@grevy/gateway/commands/change-identity';
 import { jsonBody } from '../../http/request-body.js';
 import { userResult } from '../../identity/identity-kinds.js';
+import { useOfUsername } from '../../identity/username-use.js';
 import { type Operation, operation } from '../../operation.js';
 import { created, NO_CONTENT, ok } from '../../response.js';
 import { readingOperations } from './reading.js';
@@ -19,7 +20,8 @@ export const USER_OPERATIONS: readonly Operation[] = [
     body: jsonBody(createUserRequest),
     response: created(userResource.getResult),
     handle: async ({ body }, call) => {
-      await call.send(changeUser, { ...body, intent: 'CREATE' });
+      const usernameUse = body.isSamePerson === true ? 'NONE' : await useOfUsername(body.username, call);
+      await call.send(changeUser, { ...body, usernameUse, intent: 'CREATE' });
       return userResult(body);
     },
   }),

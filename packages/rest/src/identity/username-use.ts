@@ -1,0 +1,31 @@
+/** Finds out what a new user would get because of the username alone (ADR 205). The engine decides whether that is another person's. */
+import type { Filter } from '@grevy/api';
+import { FULL_ACCESS, type UsernameUse } from '@grevy/protocol';
+import type { ReadModel } from '@grevy/read-model';
+import type { Call } from '../call.js';
+
+export async function useOfUsername(username: string, call: Call): Promise<UsernameUse> {
+  const { readModel, gateway } = call.services;
+  if (readModel === undefined) return 'NONE';
+  const { users } = await gateway.identity.refresh();
+  if (users.some((user) => user.username === username)) return 'NONE';
+  try {
+    await call.catchUp();
+    const query = { startedBy: username, processInstanceKeys: undefined, after: undefined, limit: 1 };
+    if ((await readModel.ask('requests', query, FULL_ACCESS)).length > 0) return 'REQUESTS';
+    return (await hasTasks(username, readModel)) ? 'TASKS' : 'NONE';
+  } catch {
+    // While a partition is down, only the name of a deleted user has to be refused.
+    return 'TASKS';
+  }
+}
+
+async function hasTasks(username: string, readModel: ReadModel): Promise<boolean> {
+  for (const field of ['assignee', 'candidateUser']) {
+    const filter: Filter = { kind: 'field', field, comparison: { operator: '$eq', value: username } };
+    const page = { kind: 'offset', from: 0, limit: 1 } as const;
+    const { items } = await readModel.search('user-tasks', { filter, sort: [], page }, FULL_ACCESS);
+    if (items.length > 0) return true;
+  }
+  return false;
+}
