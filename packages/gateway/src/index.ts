@@ -19,7 +19,12 @@ export { warningsOfOidc } from './auth/oidc-warnings.js';
 export { WrongClaimError } from './auth/rejected-tokens.js';
 export { onAccessEnd } from './auth/open-calls.js';
 export { holdingsOf, holdingsOfCaller, resolveCaller } from './auth/resolve-caller.js';
-export { isMarkedUnverified, isSameAddress, trustedValuesInClaim } from './auth/unverified-email.js';
+export {
+  claimsForRights,
+  isMarkedUnverified,
+  isSameAddress,
+  trustedValuesInClaim,
+} from './auth/unverified-email.js';
 export { leastRoleFor, type RequiredAccess } from './auth/role-permissions.js';
 export { refusalOfRole, type Role, roleOf, type RoleSettings } from './auth/roles.js';
 export { authorize } from './authorize.js';

@@ -45,6 +45,12 @@ export const IDENTITY_SETTINGS = {
     documentation:
       'Whether notifications go to the claim `email` even without `email_verified: true`, and a username claim other than `email` may repeat an unverified address. Set it only if people cannot change their own addresses.',
   }),
+  'grevy.security.people.ignoreEmailVerified': toggle({
+    topic: 'oidc',
+    default: false,
+    documentation:
+      'Whether an address with `email_verified: false` counts as verified: for signing in, for mapping rules and for notifications. authentik sends that for everybody. Set it only if people cannot change their own addresses.',
+  }),
   'grevy.security.allowRemoteSetup': toggle({
     topic: 'access',
     default: false,

@@ -37,7 +37,7 @@ export function authenticationOf(
   const method =
     settings.mode === 'basic'
       ? new BasicAuthentication(callers, logger, runtime, passwords)
-      : new OidcAuthentication(settings.oidc, callers, logger, runtime, identityData?.trustsUnverifiedEmail);
+      : new OidcAuthentication(settings.oidc, callers, logger, runtime, identityData);
   const required: Authenticate = (authorization, peer) => method.authenticate(authorization, peer);
   return {
     authenticate: isProtected ? required : optional(required, runtime),

@@ -3,7 +3,7 @@
  *
  * Invariant: a caller is resolved once for each version of the data.
  */
-import type { IdentityData, User } from '@grevy/identity';
+import type { IdentityData, MappingRule, User } from '@grevy/identity';
 import { ALL_PERMISSIONS, type Runtime, unlimitedPermissions } from '@grevy/protocol';
 import type { AccessLifetime, Identified } from '../caller.js';
 import type { GrpcError } from '../grpc/status.js';
@@ -62,6 +62,11 @@ export class KnownCallers {
   /** @throws GrpcError (UNAVAILABLE) while the gateway has no identity data */
   hasUsers(): boolean {
     return this.#current().users.size > 0;
+  }
+
+  /** @throws GrpcError (UNAVAILABLE) while the gateway has no identity data */
+  mappingRules(): readonly MappingRule[] {
+    return this.#current().data.mappingRules;
   }
 
   /** @throws GrpcError (UNAVAILABLE) while the gateway has no identity data */

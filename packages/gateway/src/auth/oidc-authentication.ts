@@ -3,7 +3,9 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Runtime, Sender } from '@grevy/protocol';
 import type { Identified } from '../caller.js';
 import { bearerTokenMissing } from '../errors.js';
+import type { IdentityDataSettings } from '../identity/identity-settings.js';
 import type { Logger } from '../logger.js';
+import { AddressWarnings, WAY_IN_FOR_UNVERIFIED } from './address-warnings.js';
 import type { OidcSettings } from './authentication-settings.js';
 import { lastNameOf, valuesInClaim } from './claim-path.js';
 import { bearerTokenOf, isMarkedAsPerson, textInClaim, textsInClaim } from './claims.js';
@@ -12,7 +14,7 @@ import { IssuerKeys } from './issuer-keys.js';
 import type { KnownCallers, Proven } from './known-callers.js';
 import { RejectedTokens, WrongClaimError } from './rejected-tokens.js';
 import { TokenVerifier } from './token-verifier.js';
-import { trustedValuesInClaim } from './unverified-email.js';
+import { claimsForRights, trustedValuesInClaim } from './unverified-email.js';
 import { lifetimeOf, type VerifiedToken } from './verified-tokens.js';
 
 /** The part of the method that a sign-in with a browser uses. Whoever signs in is a user, even if the token names its client too. */
@@ -28,6 +30,7 @@ export interface TokenSignIn {
 export class OidcAuthentication implements TokenSignIn {
   readonly #verifiers: Readonly<Record<'access' | 'id', TokenVerifier>>;
   readonly #rejected: RejectedTokens;
+  readonly #addressWarnings: AddressWarnings;
   /** A verified token is the same object for as long as it is remembered. */
   readonly #proven = { user: new WeakMap<object, Proven>(), client: new WeakMap<object, Proven>() };
   /** The added claims belong to a session. The same token in a header must not get them. */
@@ -41,7 +44,7 @@ export class OidcAuthentication implements TokenSignIn {
     private readonly callers: KnownCallers,
     logger: Logger,
     runtime: Runtime,
-    private readonly trustsUnverifiedEmail = false,
+    private readonly identityData: IdentityDataSettings = {},
   ) {
     const {
       issuerUri,
@@ -56,6 +59,9 @@ export class OidcAuthentication implements TokenSignIn {
       (jwksUrl) => new IssuerKeys({ issuerBackendUrl: issuerUri, issuer, jwksUrl }, logger, runtime),
     );
     this.#rejected = new RejectedTokens(logger, runtime);
+    const areAddressesManaged =
+      identityData.trustsUnverifiedEmail === true || identityData.ignoresEmailVerified === true;
+    this.#addressWarnings = new AddressWarnings(logger, areAddressesManaged);
     this.#verifiers = {
       access: new TokenVerifier({ keySets, audiences, clockSkewMs }, logger, runtime),
       id: new TokenVerifier({ keySets, audiences: [clientId], clockSkewMs }, logger, runtime),
@@ -95,9 +101,14 @@ export class OidcAuthentication implements TokenSignIn {
       const claim = claimOf[kind];
       const name = claim === undefined ? undefined : textInClaim(token.claims, claim);
       if (claim === undefined || name === undefined) continue;
-      const proven = this.#proven[kind].get(token) ?? this.#provenBy(token, { kind, name }, claim);
+      const known = this.#proven[kind].get(token);
+      const proven = known ?? this.#provenBy(token, { kind, name }, claim);
       this.#proven[kind].set(token, proven);
-      return this.callers.whenAvailable(() => this.callers.identify(proven));
+      return this.callers.whenAvailable(() => {
+        if (known === undefined)
+          this.#addressWarnings.check(proven.claims ?? {}, claim, this.callers.mappingRules());
+        return this.callers.identify(proven);
+      });
     }
     const values = valuesInClaim(token.claims, claimOf.user);
     this.#rejected.report(
@@ -108,14 +119,17 @@ export class OidcAuthentication implements TokenSignIn {
 
   /** A company's directory may assign addresses as usernames without ever verifying them. */
   #isNameTrusted(claims: object, nameClaim: string): boolean {
-    if (this.trustsUnverifiedEmail && !lastNameOf(nameClaim).endsWith('email')) return true;
+    if (this.identityData.trustsUnverifiedEmail === true && !lastNameOf(nameClaim).endsWith('email'))
+      return true;
     return trustedValuesInClaim(claims, nameClaim).length > 0;
   }
 
   #provenBy(token: VerifiedToken, sender: Sender, nameClaim: string): Proven {
-    const { claims } = token;
+    const claims = claimsForRights(token.claims, this.identityData);
     if (!this.#isNameTrusted(claims, nameClaim)) {
-      this.#rejected.report(new WrongClaimError(nameClaim, 'a verified e-mail address', sender.name));
+      this.#rejected.report(
+        new WrongClaimError(nameClaim, 'a verified e-mail address', sender.name, WAY_IN_FOR_UNVERIFIED),
+      );
       throw usernameUnverified(nameClaim);
     }
     const { groupsClaim } = this.settings;

@@ -11,9 +11,12 @@ export class WrongClaimError extends Error {
     readonly claim: string,
     expected: string,
     actual: unknown,
+    advice?: string,
   ) {
     const shown = actual === undefined ? 'missing' : JSON.stringify(actual).slice(0, MAX_LOGGED_CLAIM_LENGTH);
-    super(`Expected '${claim}' to be ${expected}, but it is ${shown}`);
+    super(
+      `Expected '${claim}' to be ${expected}, but it is ${shown}${advice === undefined ? '' : `. ${advice}`}`,
+    );
   }
 }
 

@@ -73,7 +73,8 @@ export class PeopleDirectory {
     const user = this.#users.get(username);
     // With passwords only stored users can sign in, so a variable cannot make the server write to a stranger.
     if (user === undefined && this.isComplete) return [];
-    const { email = '', emailStatus = 'UNKNOWN' } = this.remembered.get(username) ?? {};
+    const person = this.remembered.get(username);
+    const { email = '', emailStatus = 'UNKNOWN' } = person === undefined ? {} : this.#asConfigured(person);
     const isTrusted =
       emailStatus === 'VERIFIED' || this.settings.identityData?.trustsUnverifiedEmail === true;
     const isDisputed = emailStatus === 'UNVERIFIED' && isSameAddress(email, username);
@@ -138,6 +139,13 @@ export class PeopleDirectory {
     return [...this.#memberships.reach([holder], 'containers', type)];
   }
 
+  /** An entry keeps what the provider has said, so that the setting can be taken back. */
+  #asConfigured(person: PersonValue): PersonValue {
+    return this.settings.identityData?.ignoresEmailVerified === true
+      ? { ...person, emailStatus: 'VERIFIED' }
+      : person;
+  }
+
   #present(usernames: readonly string[]): ReadonlySet<string> {
     return new Set(usernames.filter((username) => !this.hasLeft(username)));
   }
@@ -165,7 +173,9 @@ export class PeopleDirectory {
       }
       for (const id of authentication.mode === 'identity' || this.hasLeft(username) ? tenantIds : [])
         this.#memberships.add(['TENANT', id], user);
-      for (const id of trustedClaimsOf(person).flatMap((claim) => ruleIds.get(textOfClaim(claim)) ?? []))
+      for (const id of trustedClaimsOf(this.#asConfigured(person)).flatMap(
+        (claim) => ruleIds.get(textOfClaim(claim)) ?? [],
+      ))
         this.#memberships.add(['MAPPING_RULE', id], user);
     }
   }

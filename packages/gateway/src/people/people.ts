@@ -149,14 +149,20 @@ export class People {
   async #writePending(): Promise<void> {
     const {
       identity,
-      settings: { authentication },
+      settings: { authentication, identityData },
       runtime,
     } = this.options;
     const { mappingRules } = await identity.current();
     const written = new Map<string, PersonValue>();
     for (const [id, signIn] of [...this.#pending]) {
       const stored = written.get(signIn.username) ?? this.#copy.entries?.get(signIn.username);
-      const person = personOf(signIn, { stored, authentication, mappingRules, nowMs: runtime.now() });
+      const person = personOf(signIn, {
+        stored,
+        authentication,
+        identityData,
+        mappingRules,
+        nowMs: runtime.now(),
+      });
       const hasLeft = stored !== undefined && stored.leftAt > 0;
       // Tokens and sessions can outlive an account, so only a new sign-in shows that somebody is back.
       const hasReturned = hasLeft && (signIn.startedAtMs ?? 0) > stored.leftAt;

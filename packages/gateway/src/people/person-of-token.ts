@@ -5,7 +5,8 @@ import { areGroupsClaimed, type AuthenticationSettings } from '../auth/authentic
 import { hasClaim, valuesInClaim } from '../auth/claim-path.js';
 import { isServiceAccount, textInClaim, usernameInClaims } from '../auth/claims.js';
 import { matchesRule } from '../auth/resolve-caller.js';
-import { meansVerified } from '../auth/unverified-email.js';
+import { claimsForRights, meansVerified } from '../auth/unverified-email.js';
+import type { IdentityDataSettings } from '../identity/identity-settings.js';
 import { MAX_PERSON_TEXT_LENGTH } from '../limits.js';
 
 export interface ProviderSignIn {
@@ -26,6 +27,7 @@ export interface ProviderSignIn {
 interface Context {
   readonly stored: PersonValue | undefined;
   readonly authentication: AuthenticationSettings;
+  readonly identityData: IdentityDataSettings | undefined;
   readonly mappingRules: readonly MappingRule[];
   readonly nowMs: number;
 }
@@ -39,7 +41,7 @@ export function isOfPerson({ claims, idClaims }: ProviderSignIn): boolean {
 
 export function personOf(
   signIn: ProviderSignIn,
-  { stored, authentication, mappingRules, nowMs }: Context,
+  { stored, authentication, identityData, mappingRules, nowMs }: Context,
 ): PersonValue {
   const { username, claims, idClaims } = signIn;
   const profile = { ...claims, ...idClaims };
@@ -48,6 +50,7 @@ export function personOf(
   const keptClaims = kept?.mappedClaims.filter(({ claimName }) => !hasClaim(claims, claimName)) ?? [];
   const isKept = ({ claimName, claimValue }: MappingRule) =>
     keptClaims.some((each) => each.claimName === claimName && each.claimValue === claimValue);
+  const compared = claimsForRights(claims, identityData);
   const [issuedAtS] = valuesInClaim(claims, 'iat');
   return {
     username,
@@ -57,7 +60,7 @@ export function personOf(
     groupIds: areGroupsClaimed(authentication) ? [...new Set(signIn.groupIds ?? kept?.groupIds)].sort() : [],
     tenantIds: authentication.mode === 'identity' ? [...signIn.tenantIds].sort() : [],
     mappedClaims: mappingRules
-      .filter((rule) => matchesRule(rule, claims) || isKept(rule))
+      .filter((rule) => matchesRule(rule, compared) || isKept(rule))
       .map(({ claimName, claimValue }) => ({ claimName, claimValue })),
     leftAt: 0,
   };

@@ -3,6 +3,7 @@
  * endpoint (spec 32 §2.2). The result travels in the cookie, so it has only the claims that this server reads.
  */
 import {
+  claimsForRights,
   claimsOf,
   type GatewayServices,
   hasClaim,
@@ -65,8 +66,9 @@ export class ClaimSources {
     proof: 'access' | 'id',
     previous?: { readonly tokens: Tokens; readonly supplement?: Supplement | undefined },
   ): Promise<Supplement> {
-    const access = claimsOf(issued.access);
-    const id = claimsOf(issued.id ?? previous?.tokens.id ?? issued.access);
+    const { identityData } = this.gateway.settings;
+    const access = claimsForRights(claimsOf(issued.access), identityData);
+    const id = claimsForRights(claimsOf(issued.id ?? previous?.tokens.id ?? issued.access), identityData);
     const [own, other] = proof === 'access' ? [access, id] : [id, access];
     const isSame = haveSameSubject(access, id);
     const earlier = previous?.supplement?.claims ?? [];
@@ -82,7 +84,8 @@ export class ClaimSources {
     const hasAll = [...deciding, 'name', 'email', 'email_verified'].every(
       (path) => hasClaim(own, path) || hasClaim(token, path),
     );
-    const userInfo = hasAll ? {} : await this.readUserInfo(issued.access, textInClaim(id, 'sub') ?? '');
+    const read = hasAll ? {} : await this.readUserInfo(issued.access, textInClaim(id, 'sub') ?? '');
+    const userInfo = read && claimsForRights(read, identityData);
 
     const sources = { token: isFresh ? token : undefined, userInfo };
     const claims = missing.flatMap((path) => this.#find(path, sources, earlier) ?? []);

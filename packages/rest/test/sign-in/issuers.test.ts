@@ -485,6 +485,23 @@ describe('an e-mail address', () => {
       expect(await new Browser(api).signIn()).toBe(isAccepted ? '/tasklist' : '/tasklist?sign-in=refused');
     },
   );
+
+  it.each(['email', 'preferred_username'])(
+    'that is unverified in %s signs in and matches a rule with ignoreEmailVerified',
+    async (claim) => {
+      const claims = { ...unverified, [claim]: email };
+      const issuer = await startIssuer({ userInfo: claims });
+      const browser = await signedIn({
+        ...withRule(issuer, claim),
+        [`${OIDC}_USERNAMECLAIM`]: claim,
+        GREVY_SECURITY_PEOPLE_IGNOREEMAILVERIFIED: 'true',
+      });
+      const boss = { username: email, roles: ['admin'] };
+
+      expect(await browser.me('welcome')).toMatchObject(boss);
+      expect(await bearer(browser.api, issuer, claims)).toMatchObject(boss);
+    },
+  );
 });
 
 it('finishes the sign-ins of several tabs, and keeps the cookies of abandoned ones small', async () => {

@@ -39,6 +39,7 @@ export function identityDataSettings(
     minPasswordLength: configuration.value(SETTINGS['grevy.security.minPasswordLength']),
     peopleRetentionMs: configuration.value(SETTINGS['grevy.security.people.retention']),
     trustsUnverifiedEmail: configuration.value(SETTINGS['grevy.security.people.trustUnverifiedEmail']),
+    ignoresEmailVerified: configuration.value(SETTINGS['grevy.security.people.ignoreEmailVerified']),
   };
   const problems = problemsOfInitialData(settings);
   if (problems.length > 0) throw new ConfigurationError(problems.map((each) => `${INITIALIZATION}, ${each}`));
