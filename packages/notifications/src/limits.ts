@@ -1,9 +1,12 @@
 /** Every limit of notifications, in one place. Each applies to one channel of one partition. */
 
-/** A notification of this age is given up while its channel fails, so that the log can be compacted again. */
+/**
+ * During an outage, a notification of this age moves from the log to the outbox, so that the log can be compacted again. A message
+ * that one recipient has deferred for this long is given up.
+ */
 export const MAX_NOTIFICATION_AGE_MS = 24 * 60 * 60 * 1_000;
 
-/** Records that the log keeps for waiting notifications when disk space is low. The notifications of older records are given up. */
+/** Records that the log keeps for waiting notifications when disk space is low. Older ones that do not fit the outbox are given up. */
 export const MAX_LAG_RECORDS = 10_000_000;
 
 /** Recipients of one notification. Further ones are counted as unreachable. */
@@ -14,6 +17,9 @@ export const MAX_QUEUED_RECORDS = 10_000;
 
 /** Length of the outbox as JSON, above which it takes no further notification. It is stored with the exporter's position. */
 export const MAX_OUTBOX_LENGTH = 128 * 1024;
+
+/** During an outage, how often a full outbox is searched for the notifications of tasks that have ended. */
+export const OUTBOX_SWEEP_MS = 600_000;
 
 /** Overdue tasks that one query returns. */
 export const OVERDUE_TASKS_PER_QUERY = 100;
@@ -30,7 +36,7 @@ export const FAILURE_BACKOFF = { firstMs: 1_000, maxMs: 30_000 } as const;
 /** The backoff of a message that the mail server has deferred for one recipient. It doubles with each attempt. */
 export const DEFERRAL_BACKOFF = { firstMs: 10_000, maxMs: 600_000 } as const;
 
-/** Consecutive failures after which the exporter counts as blocked, and gives up old notifications. Fewer are usual during a failover. */
+/** Consecutive failures after which the exporter counts as blocked. Fewer are usual during a failover. */
 export const FAILURES_BEFORE_BLOCKED = 3;
 
 /** Time for a mail server or a webhook to connect, and for each of its responses. */

@@ -45,6 +45,20 @@ test('each recipient has a mail of their own, whose ID stays when it is sent aga
   expect(JSON.stringify(server.mails[0])).not.toContain('ben@');
 });
 
+test('the probe signs in without sending a mail, and fails while that is not possible', async () => {
+  const mailServer = await mailServerForTest();
+  const probe = (password: string) => {
+    const credentials = { username: 'grevy', password };
+    const server = { host: '127.0.0.1', port: mailServer.port, tls: 'opportunistic', credentials };
+    const from = { name: '', address: 'tasks@example.com' };
+    return emailChannel({ server, from }).probe(new AbortController().signal);
+  };
+
+  await probe(MAIL_PASSWORD);
+  await expect(probe('wrong')).rejects.toThrow('The mail server');
+  expect(mailServer.mails).toEqual([]);
+});
+
 test('the greeting has a domain, or the configured name', async () => {
   const names: string[] = [];
   const server = await mailServerForTest({

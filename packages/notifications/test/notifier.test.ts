@@ -9,6 +9,7 @@ import {
   MAX_LAG_RECORDS,
   MAX_NOTIFICATION_AGE_MS,
   MAX_QUEUED_RECORDS,
+  OUTBOX_SWEEP_MS,
   OVERDUE_TASKS_PER_QUERY,
 } from '../src/limits.js';
 
@@ -31,6 +32,7 @@ class Partition {
   isDiskLow = false;
   untilInHistory = async (_position: number) => undefined;
   reply = (_recipient: string, _event: object): object => ({ kind: 'sent' });
+  probe: (() => Promise<void>) | undefined;
   #notifier: Notifier | undefined;
 
   get nowMs(): number {
@@ -60,6 +62,7 @@ class Partition {
       }),
       noticeOf: (event) => event,
       channel: {
+        probe: this.probe,
         messagesOf: (event) =>
           ['ana', 'ben'].map((recipient) => ({ recipient, send: async () => this.#send(recipient, event) })),
       },
@@ -232,7 +235,7 @@ test('a deferred recipient holds up nobody, and is retried also after a crash', 
   expect(partition.sent.slice(2)).toEqual(['new 1 ana', 'new 2 ana']);
 });
 
-test('a message that is deferred for a day is given up', async () => {
+test('a message that is deferred for a day is given up if others get through, and is a problem until then', async () => {
   const partition = await new Partition().start();
   partition.reply = (recipient) =>
     recipient === 'ana' ? { kind: 'deferred', reason: 'mailbox full' } : SENT();
@@ -241,30 +244,97 @@ test('a message that is deferred for a day is given up', async () => {
 
   partition.clockOffsetMs = MAX_NOTIFICATION_AGE_MS;
   await partition.pass(20);
+  expect([partition.errors, partition.blocked]).toEqual([[], expect.stringContaining('still deferred')]);
+  partition.create(2);
+  await partition.pass(40);
 
-  expect(partition.errors).toEqual([expect.stringMatching(/given up.*24 hours/)]);
-  expect(partition.metrics.value('grevy_notifications_email_waiting')).toBe(0);
+  expect(partition.errors).toEqual([expect.stringMatching(/given up.*24 hours.*new-1-/)]);
+  expect([partition.blocked, partition.metrics.value('grevy_notifications_email_waiting')]).toEqual([
+    undefined,
+    1,
+  ]);
 });
 
-test('in a long outage the old notifications are given up loudly, so that the log can be compacted', async () => {
-  const partition = await new Partition().start();
-  partition.reply = OUTAGE;
-  for (const key of [1, 2, 3]) partition.create(key);
-  await partition.pass(5);
-  expect(partition.stored.position).toBe(1);
+test.each([
+  ['refuses connections', OUTAGE],
+  ['fails each message', () => ({ kind: 'failed', reason: 'connection refused' })],
+])(
+  'a target that %s for days loses no notification of an open task, and stays a problem',
+  async (_, reply) => {
+    const partition = await new Partition().start();
+    partition.reply = reply;
+    for (const key of [1, 2, 3]) partition.create(key);
+    await partition.pass(5);
+    partition.tasks.delete('2');
 
-  partition.clockOffsetMs = MAX_NOTIFICATION_AGE_MS;
-  partition.create(4);
-  await partition.pass(10);
-  partition.reply = SENT;
-  await partition.pass(30);
+    partition.clockOffsetMs = 3 * MAX_NOTIFICATION_AGE_MS;
+    await partition.pass(90);
+    // The log can be compacted all the same.
+    expect([partition.blocked !== undefined, partition.stored.position]).toEqual([true, 3]);
+    await partition.crash();
+    partition.reply = SENT;
+    await partition.start();
+    await partition.pass(2);
 
-  expect(partition.errors).toEqual([expect.stringMatching(/given up.*24 hours.*number: 3/)]);
-  expect(partition.metrics.value('grevy_notifications_email_given_up_total')).toBe(3);
-  expect([partition.sent, partition.stored.position]).toEqual([both('new 4'), 4]);
-});
+    expect([partition.sent, partition.errors, partition.blocked]).toEqual([
+      both('new 1', 'new 3'),
+      [],
+      undefined,
+    ]);
+  },
+);
 
-test('notifications that keep too many records in the log are given up only when disk space is low', async () => {
+test.each([true, false])(
+  'an outage stays a problem when its last task ends; with a probe: %s',
+  async (hasProbe) => {
+    const partition = new Partition();
+    if (hasProbe) partition.probe = async () => void partition.reply('', {});
+    await partition.start();
+    partition.reply = OUTAGE;
+    partition.create(1);
+    await partition.pass(5);
+
+    partition.tasks.delete('1');
+    for (let second = 0; second < 60; second++) {
+      await partition.pass(1);
+      expect(partition.blocked).toBe('connection refused');
+    }
+    partition.reply = SENT;
+    if (!hasProbe) partition.create(2);
+    await partition.pass(31);
+
+    expect(partition.blocked).toBeUndefined();
+  },
+);
+
+test(
+  'more old notifications than the outbox takes wait in the log, until tasks end or disk space is low',
+  { tags: 'long' },
+  async () => {
+    const partition = await new Partition().start();
+    partition.reply = OUTAGE;
+    const count = 2500;
+    for (let key = 1; key <= count; key++) partition.create(key);
+    await partition.pass(5);
+    partition.clockOffsetMs = MAX_NOTIFICATION_AGE_MS;
+    await partition.pass(30);
+    const parked = partition.stored.position;
+    expect([parked > 1000, parked < count - 200, partition.errors]).toEqual([true, true, []]);
+
+    for (let key = 101; key <= 200; key++) partition.tasks.delete(String(key));
+    partition.runtime.advance(OUTBOX_SWEEP_MS);
+    await partition.pass(31);
+    const kept = partition.stored.position;
+    expect(kept).toBeGreaterThan(parked + 90);
+
+    partition.isDiskLow = true;
+    await partition.pass(31);
+    expect(partition.errors).toEqual([expect.stringMatching(`disk space is low.*number: ${count - kept};`)]);
+    expect([partition.stored.position, partition.blocked]).toEqual([count, 'connection refused']);
+  },
+);
+
+test('notifications that keep too many records in the log move to the outbox when disk space is low', async () => {
   const partition = await new Partition().start();
   partition.reply = OUTAGE;
   for (const key of [1, 2, 3]) partition.create(key);
@@ -272,12 +342,16 @@ test('notifications that keep too many records in the log are given up only when
 
   partition.otherRecords = MAX_LAG_RECORDS + 1;
   await partition.pass(5);
-  expect(partition.errors).toEqual([]);
+  expect(partition.stored.position).toBe(1);
   partition.isDiskLow = true;
+  partition.untilInHistory = () => Promise.reject(new Error('The read model is behind.'));
   await partition.pass(30);
+  expect([partition.errors, partition.stored.position]).toEqual([[], 3]);
 
-  expect(partition.errors).toEqual([expect.stringMatching(/MAX_LAG_RECORDS.*number: 2/)]);
-  expect(partition.stored.position).toBe(3);
+  partition.untilInHistory = async () => undefined;
+  partition.reply = SENT;
+  await partition.pass(31);
+  expect(partition.sent).toEqual(both('new 1', 'new 2', 'new 3'));
 });
 
 test('during a bulk load, the notifications share one wait for the history', async () => {

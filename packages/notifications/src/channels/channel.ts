@@ -28,4 +28,6 @@ export interface Addressees {
 export interface Channel {
   readonly needsRecipients: boolean;
   messagesOf(notice: Notice, addressees: Addressees): readonly Message[];
+  /** Rejects while the channel is down. A webhook has no such check, because any request may have an effect there. */
+  readonly probe?: (signal: AbortSignal) => Promise<void>;
 }

@@ -6,7 +6,7 @@ import type { EmailChannelSettings } from '../settings.js';
 import type { Channel, Message } from './channel.js';
 import { MailTokens } from './mail-tokens.js';
 import { oneLine } from './notice.js';
-import { sendMail } from './smtp.js';
+import { probeServer, sendMail } from './smtp.js';
 
 /** They keep out-of-office replies away: RFC 3834 §5, and the header that Exchange reads instead. */
 const AUTOMATIC = { 'Auto-Submitted': 'auto-generated', 'X-Auto-Response-Suppress': 'All' };
@@ -18,6 +18,7 @@ export function emailChannel({ server, from }: EmailChannelSettings, runtime: Ru
   const tokens = server.oauth && new MailTokens(server.oauth, runtime);
   return {
     needsRecipients: true,
+    probe: (signal) => probeServer(from, server, tokens, signal),
     messagesOf({ id, headline: subject, emailLines, link }, { mailboxes, areMasked }) {
       const text = [...emailLines, '', `${link.label}:`, link.url, ''].join('\n');
       return mailboxes.map(({ name, address }) => {

@@ -13,6 +13,9 @@ import { outcomeOfReply } from './smtp-replies.js';
 
 type Mail = SendMailOptions & { readonly from: Mailbox };
 
+/** A mail to send, or only its sender, for a session that ends after signing in. */
+type Session = { readonly from: Mailbox; readonly mail?: Mail };
+
 type Login = { readonly user: string } & (
   { readonly pass: string } | { readonly type: 'OAuth2'; readonly accessToken: string }
 );
@@ -25,8 +28,28 @@ const TLS_OPTIONS: Readonly<Record<MailServer['tls'], SMTPTransportOptions>> = {
 };
 
 /** @throws {Error} when the server is unreachable, or refuses the connection, the credentials or the sender */
-export async function sendMail(
+export function sendMail(
   mail: Mail,
+  server: MailServer,
+  tokens: MailTokens | undefined,
+  signal: AbortSignal,
+): Promise<SendOutcome> {
+  return runSession({ from: mail.from, mail }, server, tokens, signal);
+}
+
+/** @throws {Error} when the server is unreachable, or refuses the connection or the credentials */
+export async function probeServer(
+  from: Mailbox,
+  server: MailServer,
+  tokens: MailTokens | undefined,
+  signal: AbortSignal,
+): Promise<void> {
+  const outcome = await runSession({ from }, server, tokens, signal);
+  if (outcome.kind !== 'sent') throw new Error(outcome.reason);
+}
+
+async function runSession(
+  session: Session,
   server: MailServer,
   tokens: MailTokens | undefined,
   signal: AbortSignal,
@@ -36,7 +59,7 @@ export async function sendMail(
     ? { type: 'OAuth2', user: tokens.settings.username, accessToken: await tokens.get(signal) }
     : credentials && { user: credentials.username, pass: credentials.password };
   try {
-    await transmit(mail, server, login, signal);
+    await transmit(session, server, login, signal);
     return { kind: 'sent' };
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'EAUTH') tokens?.forget();
@@ -50,7 +73,7 @@ export async function sendMail(
 
 /** The library gets a connected socket, because it has no other way to abort a message. */
 async function transmit(
-  mail: Mail,
+  { from, mail }: Session,
   { host, port, tls, ehloName }: MailServer,
   auth: Login | undefined,
   signal: AbortSignal,
@@ -65,10 +88,10 @@ async function transmit(
   try {
     await once(connection, 'connect');
     connection.off('timeout', timeOut);
-    await createTransport({
+    const transport = createTransport({
       host,
       port,
-      name: ehloName ?? defaultEhloName(mail.from.address),
+      name: ehloName ?? defaultEhloName(from.address),
       ...TLS_OPTIONS[tls],
       ...(auth && { auth }),
       connection,
@@ -77,7 +100,10 @@ async function transmit(
       socketTimeout: SEND_TIMEOUT_MS,
       disableFileAccess: true,
       disableUrlAccess: true,
-    }).sendMail({ ...mail, signal: closedSignalOf(connection) });
+    });
+    await (mail === undefined
+      ? transport.verify()
+      : transport.sendMail({ ...mail, signal: closedSignalOf(connection) }));
   } finally {
     signal.removeEventListener('abort', abort);
     connection.destroySoon();

@@ -40,6 +40,28 @@ export class Backlog {
     this.save();
   }
 
+  /**
+   * Moves notifications from the beginning of the queue into the outbox until that is full, so that the log need not keep their records.
+   * @param isCurrent says which of them are still worth sending, and never rejects
+   */
+  async park(
+    isTooOld: (event: TaskEvent) => boolean,
+    isCurrent: (event: TaskEvent) => Promise<boolean>,
+    nowMs: number,
+  ): Promise<void> {
+    const { queue, outbox } = this;
+    let { freeLength } = outbox;
+    if (freeLength <= 0) return;
+    while (freeLength > 0 && queue.oldest !== undefined && isTooOld(queue.oldest)) {
+      // The record stays in the queue meanwhile, because the exporter acknowledges positions whenever the queue is empty.
+      const current = new Set<TaskEvent>();
+      for (const event of queue.eventsOfOldest) if (await isCurrent(event)) current.add(event);
+      for (const event of this.#shift(nowMs).filter((each) => current.has(each)))
+        freeLength -= outbox.add(event);
+    }
+    this.save();
+  }
+
   /** Puts the result of a query into the outbox. A result without tasks is not stored, so an idle partition writes nothing. */
   takeDueTasks(
     tasks: readonly DueTask[],

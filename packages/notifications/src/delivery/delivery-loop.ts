@@ -17,9 +17,11 @@ export interface DeliveryLoopOptions {
 export class DeliveryLoop {
   readonly #abort = new AbortController();
   #running: Promise<void> | undefined;
-  /** Consecutive failures of any kind, and those of the channel among them. */
+  /** Consecutive failures of any kind. */
   #failures = 0;
-  #channelFailures = 0;
+  /** The failures of the channel since it last responded. They still count when no notification waits any more. */
+  #channelFailures: { readonly count: number; readonly reason: string } | undefined;
+  #sentCount = 0;
   #lastFailure: string | undefined;
   /** The attempts with the outcome `failed` since a message was last sent, while notifications have been waiting. */
   #failedAttempts: { readonly count: number; readonly reason: string } | undefined;
@@ -44,7 +46,16 @@ export class DeliveryLoop {
   }
 
   get isChannelDown(): boolean {
-    return this.#channelFailures >= FAILURES_BEFORE_BLOCKED;
+    return (this.#channelFailures?.count ?? 0) >= FAILURES_BEFORE_BLOCKED;
+  }
+
+  /** Whether the channel is down, or has answered several messages in a row with a failure. */
+  get isBlocked(): boolean {
+    return this.isChannelDown || (this.#failedAttempts?.count ?? 0) >= FAILURES_BEFORE_BLOCKED;
+  }
+
+  get sentCount(): number {
+    return this.#sentCount;
   }
 
   /** @param step returns the delay before the next step */
@@ -71,10 +82,8 @@ export class DeliveryLoop {
    * @throws when the channel fails for all recipients
    */
   async send(notificationId: string, { recipient, loggedAs = recipient, send }: Message): Promise<boolean> {
-    const outcome = await send(this.signal).catch((error: unknown) => {
-      this.#channelFailures += 1;
-      throw error;
-    });
+    const outcome = await this.useChannel(send);
+    if (outcome.kind === 'sent') this.#sentCount += 1;
     if (outcome.kind === 'failed')
       this.#failedAttempts = { count: (this.#failedAttempts?.count ?? 0) + 1, reason: outcome.reason };
     this.recover(outcome.kind === 'sent');
@@ -82,12 +91,29 @@ export class DeliveryLoop {
     return outcome.kind === 'sent' || outcome.kind === 'rejected';
   }
 
+  /** Only a use that succeeds ends an outage of the channel. */
+  async useChannel<Result>(use: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
+    try {
+      const result = await use(this.signal);
+      this.#channelFailures = undefined;
+      return result;
+    } catch (error) {
+      this.#channelFailures = { count: (this.#channelFailures?.count ?? 0) + 1, reason: messageOf(error) };
+      throw error;
+    }
+  }
+
+  /** Blocks the exporter until a message is sent, or none waits any more. */
+  block(reason: string): void {
+    this.#failedAttempts = { count: FAILURES_BEFORE_BLOCKED, reason };
+  }
+
   /** @param forgetsFailedAttempts true when a message was sent, or none waits any more */
   recover(forgetsFailedAttempts: boolean): void {
     if (forgetsFailedAttempts) this.#failedAttempts = undefined;
-    this.#failures = this.#channelFailures = 0;
+    this.#failures = 0;
     this.#lastFailure = undefined;
-    const { count = 0, reason } = this.#failedAttempts ?? {};
+    const { count = 0, reason } = (this.isChannelDown ? this.#channelFailures : this.#failedAttempts) ?? {};
     this.options.controller.reportBlocked?.(count >= FAILURES_BEFORE_BLOCKED ? reason : undefined);
   }
 
@@ -107,7 +133,8 @@ export class DeliveryLoop {
     this.#failures += 1;
     this.#lastFailure = reason;
     this.options.report.failed(reason);
-    if (this.#failures >= FAILURES_BEFORE_BLOCKED) this.options.controller.reportBlocked?.(reason);
+    if (this.#failures >= FAILURES_BEFORE_BLOCKED || this.isChannelDown)
+      this.options.controller.reportBlocked?.(reason);
     return backoffMs(this.#failures - 1, FAILURE_BACKOFF.firstMs, FAILURE_BACKOFF.maxMs);
   }
 

@@ -20,6 +20,10 @@ export class EventQueue {
     return this.#records[0]?.[0];
   }
 
+  get eventsOfOldest(): readonly TaskEvent[] {
+    return this.#records[0] ?? [];
+  }
+
   /** No record up to this position is needed any more. */
   get takenPosition(): number {
     const { oldest } = this;

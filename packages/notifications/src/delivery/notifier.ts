@@ -4,15 +4,16 @@
  * Invariants:
  *  1. A notification leaves the backlog only when it is sent, rejected for good, outdated, or given up with an error in the log.
  *  2. Each attempt reads the task again, so a task that has ended in the meantime is not reported.
+ *  3. However long an outage lasts, the notification of an open task is given up only when disk space is low.
  */
 import { MIN_SKIPPED_POSITIONS } from '@grevy/protocol';
 import type { Channel } from '../channels/channel.js';
 import type { Notice } from '../channels/notice.js';
 import {
-  FAILURES_BEFORE_BLOCKED,
   MAX_LAG_RECORDS,
   MAX_NOTIFICATION_AGE_MS,
   MAX_QUEUED_RECORDS,
+  OUTBOX_SWEEP_MS,
   OVERDUE_CHECK_MS,
   OVERDUE_TASKS_PER_QUERY,
 } from '../limits.js';
@@ -36,12 +37,21 @@ export interface NotifierOptions extends DeliveryLoopOptions {
   readonly brokerStartedAt: number;
 }
 
-const TOO_FAR_BEHIND = `disk space is low, and the log has kept ${MAX_LAG_RECORDS} records for them (MAX_LAG_RECORDS)`;
+const DISK_LOW =
+  'disk space is low, the outbox is full (MAX_OUTBOX_LENGTH), and the log has kept their records for too long (MAX_NOTIFICATION_AGE_MS, MAX_LAG_RECORDS)';
+
+interface Deferral {
+  /** The engine's time of the first one. */
+  readonly sinceMs: number;
+  /** The messages that the channel had sent at the last one. */
+  readonly sentCount: number;
+}
 
 export class Notifier {
   readonly #queue = new EventQueue();
   readonly #loop: DeliveryLoop;
   readonly #source: TaskSource;
+  readonly #deferrals = new WeakMap<OutboxEntry<TaskEvent>, Deferral>();
   /** Undefined until the partition has been read once. */
   #backlog: Backlog | undefined;
   #reading: PartitionReading = { nowMs: 0, position: -1, isDiskLow: false };
@@ -50,6 +60,7 @@ export class Notifier {
   /** Monotonic times. */
   #nextReadingMs = -Infinity;
   #nextQueryMs = -Infinity;
+  #nextSweepMs = -Infinity;
 
   constructor(private readonly options: NotifierOptions) {
     this.#loop = new DeliveryLoop(options);
@@ -86,7 +97,7 @@ export class Notifier {
     const hasNewerRecord = (this.#queue.oldest?.position ?? -1) > this.#reading.position;
     if (hasNewerRecord || runtime.monotonicMs() >= this.#nextReadingMs) await this.#readPartition();
     const backlog = (this.#backlog ??= this.#openBacklog());
-    this.#giveUpOldEvents(backlog);
+    await this.#freeLog(backlog);
     const { outbox } = backlog;
     const isIdle = () => outbox.next(runtime.monotonicMs()) === undefined;
     if (isIdle() && outbox.isFull) {
@@ -96,7 +107,9 @@ export class Notifier {
     if (isIdle()) await this.#findOverdueTasks(backlog);
     if (isIdle()) backlog.takeFromQueue(this.#reading.nowMs);
     const entry = outbox.next(runtime.monotonicMs());
+    const { probe } = this.options.channel;
     if (entry !== undefined) await this.#attempt(entry, backlog);
+    else if (this.#loop.isChannelDown && probe !== undefined) await this.#loop.useChannel(probe);
     this.#loop.recover(outbox.entries.length === 0);
     return entry === undefined ? OVERDUE_CHECK_MS : 0;
   }
@@ -132,22 +145,42 @@ export class Notifier {
     return backlog;
   }
 
-  /** Age counts only while the channel fails. A server that was down for a weekend still sends what is pending. */
-  #giveUpOldEvents(backlog: Backlog): void {
-    const { report } = this.options;
+  /** Lets the log be compacted during a long outage. The events that do not fit the outbox stay in the log while the disk has space. */
+  async #freeLog(backlog: Backlog): Promise<void> {
+    const { report, runtime } = this.options;
     const { nowMs, position, isDiskLow } = this.#reading;
-    const isTooFarBehind = (event: TaskEvent) =>
-      position - event.position > MAX_LAG_RECORDS && position - event.position <= MIN_SKIPPED_POSITIONS;
-    if (isDiskLow) report.gaveUp(backlog.discardQueued(isTooFarBehind, nowMs).map(idOfEvent), TOO_FAR_BEHIND);
-    if (!this.#loop.isChannelDown) return;
-    const entries = backlog.outbox.entries.filter(({ event }) => this.#isTooOld(event));
-    for (const entry of entries) backlog.discard(entry);
-    const queued = backlog.discardQueued((event) => this.#isTooOld(event), nowMs);
-    report.gaveUp([...entries.map(({ event }) => event), ...queued].map(idOfEvent), TOO_OLD);
+    const holdsLogTooLong = (event: TaskEvent): boolean => {
+      const lag = position - event.position;
+      if (isDiskLow && lag > MAX_LAG_RECORDS && lag <= MIN_SKIPPED_POSITIONS) return true;
+      return this.#loop.isBlocked && nowMs - event.atMs > MAX_NOTIFICATION_AGE_MS;
+    };
+    const { oldest } = this.#queue;
+    if (oldest === undefined || !holdsLogTooLong(oldest)) return;
+    // A low disk must be freed even while the tasks cannot be read, so their notifications count as current then.
+    let canRead = true;
+    const isCurrent = async (event: TaskEvent): Promise<boolean> => {
+      try {
+        return !canRead || this.#loop.isStopping || (await this.#detailsOf(event, false)) !== undefined;
+      } catch {
+        canRead = false;
+        return true;
+      }
+    };
+    const { outbox } = backlog;
+    if (outbox.isFull && runtime.monotonicMs() >= this.#nextSweepMs) {
+      this.#nextSweepMs = runtime.monotonicMs() + OUTBOX_SWEEP_MS;
+      for (const entry of outbox.entries) if (!(await isCurrent(entry.event))) outbox.remove(entry);
+      backlog.save();
+    }
+    await backlog.park(holdsLogTooLong, isCurrent, nowMs);
+    if (isDiskLow) report.gaveUp(backlog.discardQueued(holdsLogTooLong, nowMs).map(idOfEvent), DISK_LOW);
   }
 
-  #isTooOld({ atMs }: TaskEvent): boolean {
-    return this.#reading.nowMs - atMs > MAX_NOTIFICATION_AGE_MS;
+  /** Undefined if the task has ended, or the event is outdated. */
+  #detailsOf(event: TaskEvent, needsRecipients: boolean): Promise<TaskDetails | undefined> {
+    const { partitionId } = this.options;
+    const position = Math.max(this.#reading.position, event.position);
+    return this.#query(this.#source.taskDetails({ partitionId, position, event, needsRecipients }));
   }
 
   async #findOverdueTasks(backlog: Backlog): Promise<void> {
@@ -169,13 +202,9 @@ export class Notifier {
 
   /** @throws when the task cannot be read, or the channel fails for all recipients */
   async #attempt(entry: OutboxEntry<TaskEvent>, backlog: Backlog): Promise<void> {
-    const { partitionId, channel, noticeOf, report, runtime } = this.options;
+    const { channel, noticeOf, report } = this.options;
     const { event, remaining } = entry;
-    const position = Math.max(this.#reading.position, event.position);
-    const { needsRecipients } = channel;
-    const details = await this.#query(
-      this.#source.taskDetails({ partitionId, position, event, needsRecipients }),
-    );
+    const details = await this.#detailsOf(event, channel.needsRecipients);
     if (details === undefined) return backlog.discard(entry);
     if (remaining === undefined) report.unreachable(event, details.recipients);
     const messages = channel
@@ -189,9 +218,21 @@ export class Notifier {
       backlog.save();
     }
     if (entry.remaining.length === 0) return backlog.finish(entry);
-    const attempts = backlog.outbox.defer(entry, runtime.monotonicMs());
-    if (attempts < FAILURES_BEFORE_BLOCKED || !this.#isTooOld(event)) return;
+    this.#defer(entry, backlog);
+  }
+
+  /** After a day, a message is given up if others get through. If none does, the target may defer all, which is an outage. */
+  #defer(entry: OutboxEntry<TaskEvent>, backlog: Backlog): void {
+    const { report, runtime } = this.options;
+    const { nowMs } = this.#reading;
+    const { sentCount } = this.#loop;
+    const previous = this.#deferrals.get(entry) ?? { sinceMs: nowMs, sentCount };
+    this.#deferrals.set(entry, { sinceMs: previous.sinceMs, sentCount });
+    backlog.outbox.defer(entry, runtime.monotonicMs());
+    if (nowMs - previous.sinceMs <= MAX_NOTIFICATION_AGE_MS) return;
+    if (sentCount === previous.sentCount)
+      return this.#loop.block(`Messages are still deferred, and ${TOO_OLD}`);
     backlog.discard(entry);
-    report.gaveUp([idOfEvent(event)], TOO_OLD);
+    report.gaveUp([idOfEvent(entry.event)], TOO_OLD);
   }
 }

@@ -31,13 +31,19 @@ export class Outbox<Event> {
   }
 
   get isFull(): boolean {
-    return JSON.stringify(this.#entries).length >= MAX_OUTBOX_LENGTH;
+    return this.freeLength <= 0;
   }
 
-  /** Ignores an event that is in the outbox already. */
-  add(event: Event): void {
+  get freeLength(): number {
+    return MAX_OUTBOX_LENGTH - JSON.stringify(this.#entries).length;
+  }
+
+  /** Ignores an event that is in the outbox already. Returns how much of `freeLength` the event has taken. */
+  add(event: Event): number {
     const id = this.idOf(event);
-    if (!this.#entries.some((entry) => this.idOf(entry.event) === id)) this.#entries.push({ event });
+    if (this.#entries.some((entry) => this.idOf(entry.event) === id)) return 0;
+    const separatorLength = this.#entries.push({ event }) > 1 ? 1 : 0;
+    return JSON.stringify({ event }).length + separatorLength;
   }
 
   /** The oldest entry that is not deferred. */
