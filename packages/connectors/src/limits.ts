@@ -128,6 +128,8 @@ export const IMAP_TIMEOUT_MS = 2 * 60_000;
 export const DEFAULT_POLLING_INTERVAL_MS = 50_000;
 /** The requests that the instances at one polling element make at the same time. */
 export const MAX_CONCURRENT_POLLS = 32;
+/** A polling request that has failed this often in a row, or has not succeeded for this long since a failure, is a problem. */
+export const LASTING_POLLING_FAILURE = { count: 3, afterMs: 60_000 } as const;
 
 /** Calls of the language model in one conversation, unless the agent's element has a limit of its own (spec 34 §6.1). */
 export const DEFAULT_MODEL_CALLS = 10;

@@ -530,6 +530,40 @@ describe('HTTP polling', () => {
     }
   });
 
+  it.each([
+    [
+      'a sub-process',
+      '<zeebe:ioMapping><zeebe:input source="=&quot;inner&quot;" target="order"/></zeebe:ioMapping>',
+      '',
+      ['/inner'],
+    ],
+    [
+      'the items of a loop',
+      '',
+      `<bpmn:multiInstanceLoopCharacteristics><bpmn:extensionElements>
+        <zeebe:loopCharacteristics inputCollection="=orders" inputElement="order"/>
+      </bpmn:extensionElements></bpmn:multiInstanceLoopCharacteristics>`,
+      ['/x', '/y'],
+    ],
+  ])('reads the variables of %s', async (_, mapping, loop, urls) => {
+    const target = await startTarget(({ url }) => ({ order: url.slice(1), state: 'done' }));
+    const id = `scoped-${urls.length}`;
+    try {
+      await deploy(
+        id,
+        `<bpmn:startEvent id="begin"/><bpmn:sequenceFlow id="enter" sourceRef="begin" targetRef="scope"/>
+        <bpmn:subProcess id="scope"><bpmn:extensionElements>${mapping}</bpmn:extensionElements>${loop}
+          ${catchEvent('wait', polling(target.url), id)}
+        </bpmn:subProcess>`,
+        message(id, '=order'),
+      );
+      await harness.endOf(await startInstance(id, { order: 'outer', orders: ['x', 'y'] }));
+      expect([...new Set(target.requests.map(({ url }) => url))].sort()).toEqual(urls);
+    } finally {
+      await target.close();
+    }
+  });
+
   it('goes on at a boundary event that does not interrupt', async () => {
     const target = await startTarget(() => ({ order: 'c', state: 'done' }));
     try {

@@ -282,11 +282,14 @@ describe('a listener', () => {
 
 describe('HTTP polling', () => {
   /** @returns the requests of the first 6.5 s, each with its second */
-  async function polled(properties, { response = {}, fields = {}, instances = 1 } = {}) {
+  async function polled(properties, { response = {}, fields = {}, instances = 1, variables = {} } = {}) {
     const requests = [];
     rest.search = (path, { filter }) =>
       path.startsWith('/variables')
-        ? [{ name: 'scope', value: `"${filter.scopeKey}"` }]
+        ? Object.entries({ scope: filter.effectiveIn, ...variables }).map(([name, value]) => ({
+            name,
+            value: JSON.stringify(value),
+          }))
         : Array.from({ length: instances }, (_, key) => ({
             messageSubscriptionKey: key,
             processInstanceKey: 'root',
@@ -305,7 +308,7 @@ describe('HTTP polling', () => {
     };
     const { runtime } = await running([elementOf(1, settings, fields)], HTTP_POLLING);
     await advance(6500);
-    return { requests, ...runtime.listeners[0] };
+    return { requests, runtime, ...runtime.listeners[0] };
   }
 
   it.each([
@@ -329,8 +332,63 @@ describe('HTTP polling', () => {
       events: [{ outcome, count: seconds.length }],
     });
     expect(log.lines.map((line) => line.slice(0, 4))).toEqual(
-      outcome === 'FAILED' ? ['info', 'warn'] : ['info'],
+      // The second warning says that the listener is down, which two rate-limited requests are no reason for.
+      outcome !== 'FAILED' ? ['info'] : ['info', 'warn', ...(seconds.length > 2 ? ['warn'] : [])],
     );
+  });
+
+  it.each([
+    [401, 'PT50S', true],
+    [500, 'PT50S', false],
+    [500, 'PT2S', true],
+  ])('takes the status %i every %s for a problem: %s', async (status, httpRequestInterval, isProblem) => {
+    const { problem } = await polled({ httpRequestInterval }, { response: { status } });
+    expect(problem).toBe(
+      isProblem
+        ? `Polling fails at least for the instance root, and goes on. The request has failed with the status ${status}.`
+        : undefined,
+    );
+  });
+
+  it('has a problem from a minute after a failure until a request succeeds', async () => {
+    const response = { status: 500 };
+    const { runtime } = await polled({ httpRequestInterval: 'PT90S' }, { response });
+    await advance(60_000);
+    expect(runtime.listeners[0].problem).toContain('status 500');
+    response.status = 200;
+    await advance(40_000);
+    expect(runtime.listeners[0].problem).toBeUndefined();
+  });
+
+  describe('with masked variables', () => {
+    const variables = { iban: '(hidden)', payees: [{ id: 'p1', iban: '(hidden)' }] };
+
+    it.each([
+      ['iban', { url: '="https://shop.test/" + iban' }],
+      ['iban', { url: '="https://shop.test/" + upper case(substring(iban, 2))' }],
+      ['payees', { url: '="https://shop.test/" + payees[1].iban' }],
+      ['payees', { method: 'post', body: '={all: payees}' }],
+      ['payees', { url: '="https://shop.test/" + string(payees[1])' }],
+    ])('sends no request that needs %s: %j', async (name, properties) => {
+      expect(await polled(properties, { variables })).toMatchObject({
+        requests: [],
+        problem: expect.stringContaining(`needs a masked value of the variable '${name}'`),
+      });
+    });
+
+    it('publishes no message under a masked key', async () => {
+      expect(await polled({ correlationKeyExpression: '=iban' }, { variables })).toMatchObject({
+        events: [{ outcome: 'FAILED' }],
+        problem: expect.stringContaining('correlationKeyExpression needs a masked value'),
+      });
+    });
+
+    it('uses the parts of a variable that are not masked', async () => {
+      expect(await polled({ url: '="https://shop.test/" + payees[1].id' }, { variables })).toMatchObject({
+        requests: ['/p1 0', '/p1 6'],
+        problem: undefined,
+      });
+    });
   });
 
   it.each([

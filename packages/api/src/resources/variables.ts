@@ -14,6 +14,8 @@ export const variableResource = resource(
     variableKey: { result: key, filter: keyComparisons, sort: true },
     scopeKey: { result: key, filter: keyComparisons, sort: true },
     processInstanceKey: { result: key, filter: keyComparisons, sort: true },
+    /** Ours: the variables that an element instance sees, which are its own and the unhidden ones of the scopes around it. */
+    effectiveIn: { filter: key },
     rootProcessInstanceKey: { result: nullable(key) },
   },
 );

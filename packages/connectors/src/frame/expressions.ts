@@ -8,7 +8,6 @@ import {
   type FeelExpression,
   type FeelFunctionDefinition,
   type FeelValue,
-  fromJson,
   parseDuration,
   toJson,
   STEPS_PER_MS,
@@ -17,6 +16,7 @@ import { ConnectorInputError } from '../errors.js';
 import { jsonText, parseJson } from '../json.js';
 import { MAX_CACHED_EXPRESSIONS, EXPRESSION_BUDGET_MS } from '../limits.js';
 import { RecentCache } from '../recent-cache.js';
+import { guardedVariable } from './masked-values.js';
 
 const COMPILED = new RecentCache<string, CompileResult>(MAX_CACHED_EXPRESSIONS);
 
@@ -60,7 +60,9 @@ export function compileExpression(name: string, text: string): FeelExpression {
 /** @throws ConnectorInputError if it fails */
 export function evaluateExpression(name: string, text: string, variables: JsonObject): JsonValue {
   const lookup = (variable: string): FeelValue | undefined =>
-    Object.hasOwn(variables, variable) ? fromJson(jsonText(variables[variable])) : undefined;
+    Object.hasOwn(variables, variable)
+      ? guardedVariable(name, variable, jsonText(variables[variable]))
+      : undefined;
   const budget = { steps: EXPRESSION_BUDGET_MS * STEPS_PER_MS };
   const runtime = { nowMs: Date.now(), zone: 'UTC', random: Math.random, functions: FUNCTIONS, budget };
   const evaluation = compileExpression(name, text).evaluate(lookup, runtime);

@@ -1,6 +1,7 @@
 /** What has become of the last events of a listener. Nothing of an event's content is kept (ADR 160). */
 import { GatewayError } from '@grevy/client';
 import { ConnectorError } from '../errors.js';
+import { MASKED_VARIABLE } from '../frame/masked-values.js';
 import { ACTIVATION_CONDITION_NOT_MET, type Correlation } from '../inbound-connector.js';
 import { MAX_REMEMBERED_EVENTS } from '../limits.js';
 import type { Delivery } from './correlation.js';
@@ -66,6 +67,7 @@ export function reasonOf(error: unknown): string {
       ? 'Nothing in the engine waits for the event.'
       : `The engine has not taken the event (${error.code}).`;
   }
+  if (error instanceof ConnectorError && error.code === MASKED_VARIABLE) return error.message;
   const code = error instanceof ConnectorError ? (error.code ?? '') : '';
   if (/^\d{3}$/.test(code)) return `The request has failed with the status ${code}.`;
   return (

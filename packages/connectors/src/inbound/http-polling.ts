@@ -1,17 +1,19 @@
 /** HTTP polling: each instance that waits at the element repeats a request, whose responses are events (spec 34 §4.4). */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { JsonObject } from '@grevy/client';
+import { GatewayError, type JsonObject } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
+import { markMasked } from '../frame/masked-values.js';
 import type { RestGateway } from '../gateway/rest-gateway.js';
 import { ACTIVATION_CONDITION_NOT_MET } from '../inbound-connector.js';
 import { parseJson } from '../json.js';
-import { DEFAULT_POLLING_INTERVAL_MS, MAX_CONCURRENT_POLLS } from '../limits.js';
+import { DEFAULT_POLLING_INTERVAL_MS, LASTING_POLLING_FAILURE, MAX_CONCURRENT_POLLS } from '../limits.js';
 import { callRest, REST_CREDENTIALS, REST_INPUTS } from '../outbound/rest.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
 import { loggedError } from '../services.js';
 import { deliver } from './correlation.js';
 import { ElementProperties } from './element-properties.js';
+import { reasonOf } from './event-history.js';
 import { EventReader } from './event-reader.js';
 import type { InboundElement } from './inbound-element.js';
 import type { ListenerContext, ListeningConnector } from './listener-context.js';
@@ -30,8 +32,19 @@ interface WaitingInstance {
   dueAt: number;
   /** It has been sent its message, and is left alone unless the next search still finds it. */
   isAnswered?: boolean;
-  /** Why the last request has failed. It is logged when it changes. */
-  problem?: string | undefined;
+  /** Undefined unless the last request has failed. */
+  failure?: Failure | undefined;
+}
+
+interface Failure {
+  /** It is logged when it changes. */
+  readonly message: string;
+  /** For the monitor, which must not show what a message quotes from variables or a response. */
+  readonly reason: string;
+  /** Of the consecutive failures. */
+  readonly count: number;
+  /** The monotonic time from which the failure is a problem of the listener. */
+  readonly lastingAt: number;
 }
 
 export const HTTP_POLLING: ListeningConnector = {
@@ -62,8 +75,8 @@ export const HTTP_POLLING: ListeningConnector = {
       if (performance.now() >= searchAt) {
         searchAt = performance.now() + (searchIntervalMs ?? 0);
         problem = await poller.findWaitingInstances().then(() => undefined, messageOf);
-        context.reportProblem(problem);
       }
+      context.reportProblem(problem ?? poller.lastingFailure());
       if (problem === undefined) poller.startDueRequests();
       await pause(tickMs, undefined, { signal }).catch(() => undefined);
     }
@@ -95,6 +108,16 @@ class Poller {
       }
     }
     this.#waiting = waiting;
+  }
+
+  /** Names one instance only, so that the text does not change with every further one. */
+  lastingFailure(): string | undefined {
+    const now = performance.now();
+    for (const { subscription, failure } of this.#waiting.values()) {
+      if (failure !== undefined && failure.lastingAt <= now)
+        return `Polling fails at least for the instance ${subscription.processInstanceKey}, and goes on. ${failure.reason}`;
+    }
+    return undefined;
   }
 
   startDueRequests(): void {
@@ -148,31 +171,44 @@ class Poller {
       });
       history.delivered(delivery);
       instance.isAnswered = !element.isRepeating && delivery.correlation.outcome !== 'dropped';
-      instance.problem = undefined;
+      instance.failure = undefined;
       return 0;
     } catch (error) {
       if (!signal.aborted) history.failed(error);
       const isUnmatched = error instanceof ConnectorInputError && error.code === ACTIVATION_CONDITION_NOT_MET;
       const problem = isUnmatched || signal.aborted ? undefined : mask.text(messageOf(error));
-      if (problem !== undefined && problem !== instance.problem)
+      if (problem !== undefined && problem !== instance.failure?.message)
         log.warn(
           `Polling for the instance ${subscription.processInstanceKey} has failed, and goes on. ${loggedError(services, problem)}`,
         );
-      instance.problem = problem;
+      instance.failure = problem === undefined ? undefined : failureOf(error, problem, instance.failure);
       return error instanceof ConnectorError ? (error.retryAfterMs ?? 0) : 0;
     }
   }
 }
 
-/** Those of the process, and over them the element's own. */
+function failureOf(error: unknown, message: string, previous: Failure | undefined): Failure {
+  const count = (previous?.count ?? 0) + 1;
+  const status = error instanceof ConnectorError && /^\d{3}$/.test(error.code ?? '') ? error.code : undefined;
+  const isOfInput = error instanceof ConnectorInputError && status === undefined;
+  const isLasting =
+    isOfInput || status === '401' || status === '403' || count >= LASTING_POLLING_FAILURE.count;
+  const hasReason = isOfInput || status !== undefined || error instanceof GatewayError;
+  return {
+    message,
+    reason: hasReason ? reasonOf(error) : 'The request has failed. The log of the connectors says why.',
+    count,
+    lastingAt: isLasting ? 0 : (previous?.lastingAt ?? performance.now() + LASTING_POLLING_FAILURE.afterMs),
+  };
+}
+
+/** The variables that the waiting element sees: its own, and those of the scopes around it that no inner one hides. */
 async function variablesOf(rest: RestGateway, subscription: Subscription): Promise<JsonObject> {
   const { processInstanceKey, elementInstanceKey } = subscription;
+  const found = rest.search<{ name: string; value: string }>('/variables/search?truncateValues=false', {
+    filter: { processInstanceKey, effectiveIn: elementInstanceKey },
+  });
   const entries = [];
-  for (const scopeKey of new Set([processInstanceKey, elementInstanceKey])) {
-    const found = rest.search<{ name: string; value: string }>('/variables/search?truncateValues=false', {
-      filter: { processInstanceKey, scopeKey },
-    });
-    for await (const { name, value } of found) entries.push([name, parseJson(value)] as const);
-  }
+  for await (const { name, value } of found) entries.push([name, markMasked(parseJson(value))] as const);
   return Object.fromEntries(entries);
 }

@@ -225,7 +225,7 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
   const known: Known = {
     ...keys,
     ...sameFor(processInstanceKey, 'scopeKey', 'entityKey', 'processInstanceKeys', 'rootProcessInstanceKey'),
-    ...sameFor(processInstanceKey, 'parentProcessInstanceKey', 'elementInstanceScopeKey'),
+    ...sameFor(processInstanceKey, 'parentProcessInstanceKey', 'elementInstanceScopeKey', 'effectiveIn'),
     ...sameFor(processDefinitionKey, 'resourceKey', 'targetProcessDefinitionKey'),
     ...sameFor(evaluated.decisionDefinitionKey, 'decisionKey', 'rootDecisionDefinitionKey'),
     ...sameFor(`${marker}-pay`, 'elementId', 'sourceElementId', 'targetElementId'),

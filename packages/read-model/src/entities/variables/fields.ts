@@ -54,6 +54,13 @@ export function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Co
   return { sql: `(${visibleFrom(elementInstanceKey).sql} AND NOT EXISTS (${hiding}))`, parameters: [] };
 }
 
+/** For the filter of the API, which need not name the process instance. */
+function effectiveInItsInstance(scopeKey: Json): Condition {
+  const scope = keyLiteral(scopeKey);
+  const instance = `coalesce((SELECT e.instance FROM elementInstances e WHERE e.key = ${scope}), ${scope})`;
+  return { sql: `(instance = ${instance} AND ${effectiveIn(scopeKey).sql})`, parameters: [] };
+}
+
 function atEndOf({ userTaskKey, hasWholeValues }: NonNullable<Query['atEndOf']>): Partial<Searchable> {
   const task = keyLiteral(userTaskKey);
   const start = columnAtEnd(task, 'variables', 'value');
@@ -95,7 +102,7 @@ export const VARIABLE_FIELDS: Searchable = searchableOf('variables', {
     value: text(WHOLE_VALUE),
     isTruncated: boolean('0'),
   },
-  special: { visibleFrom, effectiveIn },
+  special: { visibleFrom, effectiveIn: effectiveInItsInstance },
   atEndOf,
   constants: {},
 });

@@ -6,7 +6,7 @@ import type { Entity } from '../entity.js';
 import type { History } from '../history.js';
 import { type Group, type Item, itemIn, listIn } from '../item.js';
 import { isSameJson } from '../variable-filters.js';
-import { instanceFields, type Scope, scopeOf, scopesOf } from './scopes.js';
+import { ancestorsOf, instanceFields, type Scope, scopeOf, scopesOf } from './scopes.js';
 
 /** A search returns this many characters of a value. */
 const SHOWN_LENGTH = 8191;
@@ -26,9 +26,29 @@ interface Variable {
 export const VARIABLES: Entity = {
   id: ['variableKey'],
   key: 'variableKey',
-  conditions: { value: ({ whole }, operand) => meets(itemIn(whole)['value'] ?? null, operand, isSameJson) },
-  itemsOf: (history) => history.computed(variablesOf).map((variable) => itemOf(history, variable)),
+  conditions: {
+    value: ({ whole }, operand) => meets(itemIn(whole)['value'] ?? null, operand, isSameJson),
+    effectiveIn: ({ seenBy }, operand) => listIn(seenBy).includes(operand),
+  },
+  itemsOf: (history) =>
+    history.computed(variablesOf).map((variable) => {
+      const seenBy = scopesThatSee(history, variable);
+      return { ...itemOf(history, variable), seenBy, effectiveIn: seenBy.at(-1) ?? null };
+    }),
 };
+
+function scopesThatSee(
+  history: History,
+  { name, scopeKey, processInstanceKey }: Variable,
+): readonly string[] {
+  const owners = new Set(
+    ofInstance(history, processInstanceKey).flatMap((other) => (other.name === name ? other.scopeKey : [])),
+  );
+  return scopesOf(history)
+    .filter(({ value }) => value.processInstanceKey === processInstanceKey)
+    .filter(({ key }) => ancestorsOf(history, key).find((scope) => owners.has(scope.key))?.key === scopeKey)
+    .map(({ key }) => keyToText(key));
+}
 
 function itemOf(history: History, variable: Variable): Item {
   const { key, name, value, scopeKey, processInstanceKey, tenantId, everyValue } = variable;

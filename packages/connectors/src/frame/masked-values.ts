@@ -1,0 +1,64 @@
+/** Keeps the placeholder of a masked variable out of expressions, whose result would be wrong without the real value. */
+import { randomUUID } from 'node:crypto';
+import type { JsonValue } from '@grevy/client';
+import { FeelContext, type FeelValue, fromJson, isList } from '@grevy/feel';
+import { ConnectorInputError } from '../errors.js';
+import { isJsonList, isJsonObject } from '../json.js';
+
+/** The code of the error for an expression that reads a masked value. Its message has only names. */
+export const MASKED_VARIABLE = 'MASKED_VARIABLE';
+
+const PLACEHOLDER = '(hidden)';
+/** Unlike the placeholder, it cannot occur in an event, which the same expressions read. */
+const MARKER = `(hidden ${randomUUID()})`;
+
+/** Marks the masked parts of a variable that a search has returned. */
+export function markMasked(value: JsonValue): JsonValue {
+  if (isJsonList(value)) return value.map(markMasked);
+  if (!isJsonObject(value)) return value === PLACEHOLDER ? MARKER : value;
+  return Object.fromEntries(Object.entries(value).map(([key, entry]) => [key, markMasked(entry)]));
+}
+
+/**
+ * A variable for FEEL. An expression may use its other parts, but reading a marked one throws a `ConnectorInputError`.
+ * @param property whose expression reads the variable
+ */
+export function guardedVariable(property: string, name: string, json: string): FeelValue {
+  const value = fromJson(json);
+  if (!json.includes(MARKER)) return value;
+  return guarded(value, () => {
+    throw new ConnectorInputError(
+      `The ${property} needs a masked value of the variable '${name}', which connectors cannot read (grevy.rest.maskedVariables). ` +
+        'Use a secret, or a variable that is not masked.',
+      { code: MASKED_VARIABLE },
+    );
+  });
+}
+
+function guarded(value: FeelValue, reject: () => never): FeelValue {
+  if (value === MARKER) return reject();
+  if (isList(value)) return value.map((item) => guarded(item, reject));
+  return value instanceof FeelContext ? new GuardedContext(value, reject) : value;
+}
+
+class GuardedContext extends FeelContext {
+  constructor(
+    private readonly context: FeelContext,
+    private readonly reject: () => never,
+  ) {
+    super(context.identity);
+  }
+
+  override get(key: string): FeelValue | undefined {
+    const value = this.context.get(key);
+    return value === undefined ? undefined : guarded(value, this.reject);
+  }
+
+  override get size(): number {
+    return this.context.size;
+  }
+
+  override keys(): readonly string[] {
+    return this.context.keys();
+  }
+}
