@@ -54,6 +54,7 @@ beforeEach(() => {
 
 it.each([
   ['user create ann --name A', 'POST /users {"username":"ann","name":"A","email":"","password":" pä "}'],
+  ['user create ann --same-person', 'POST /users {"username":"ann",…,"isSamePerson":true}'],
   ['user create ann --first-admin', 'POST /setup/user {"username":"ann",…,"password":" pä "}'],
   ['user update ann --password', 'PUT /users/ann {"name":"","email":"","password":" pä "}'],
   ['user update ann --email e', 'PUT /users/ann {"name":"","email":"e"}'],
