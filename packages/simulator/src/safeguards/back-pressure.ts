@@ -55,6 +55,8 @@ const WORKER_WITH_DATA: WorkerPlan = {
   result: (jobKey) => wideVariables(70, jobKey),
 };
 
+/** A load with a lower lag does not reach the pace of the history, and so tests nothing. */
+const MIN_HISTORY_LAG_MS = 500;
 const MAX_HISTORY_LAG_MS = 5000;
 
 /** Fifteen starts a second. */
@@ -91,7 +93,7 @@ function bulkLoad(setUp: Omit<Safeguard, 'run'>, perSecond: number, ...workers: 
       product.history.longestLagMs = 0;
       await load;
       const lagMs = product.history.longestLagMs;
-      if (trial.isGuarded && (lagMs === 0 || lagMs > MAX_HISTORY_LAG_MS))
+      if (trial.isGuarded && (lagMs < MIN_HISTORY_LAG_MS || lagMs > MAX_HISTORY_LAG_MS))
         throw new Violation('a lasting bulk load runs at the pace of the history', `a lag of ${lagMs} ms`);
     },
   };
@@ -150,6 +152,8 @@ export const BACK_PRESSURE: Readonly<Record<string, Safeguard>> = {
       await trial.start(1200, 10);
       await trial.openWorkers(WORKER_WITH_DATA);
       await Promise.all([trial.start(750, 40, wideVariables(100, 'new')), quietNeighbour(trial, 30)]);
+      if (trial.product.history.longestLagMs < MAX_HISTORY_LAG_MS)
+        throw new Error('The worker has not outrun the history.');
     },
   },
   'back-pressure on a burst, and on ordinary load while the history catches up': {

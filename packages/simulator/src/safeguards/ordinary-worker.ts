@@ -138,7 +138,7 @@ class ForeignWorker {
     if (this.#running === this.plan.capacity) return;
     this.#running += 1;
     for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
-      const variables = JSON.stringify((await this.handler(next)) ?? {});
+      const variables = (await this.handler(next)) ?? {};
       await this.gateway.completeJob({ jobKey: next.key, variables }, {}).catch(ignore);
     }
     this.#running -= 1;

@@ -34,7 +34,8 @@ export function connectWorker(product: LiveProduct, process: SimulatedProcess): 
     runtime: process,
     activateJobs: (request) => streaming('ActivateJobs', request),
     streamActivatedJobs: (request) => streaming('StreamActivatedJobs', request),
-    completeJob: unary('CompleteJob'),
+    completeJob: ({ variables = {}, ...request }) =>
+      unary('CompleteJob')({ ...request, variables: JSON.stringify(variables) }),
     failJob: unary('FailJob'),
     throwError: unary('ThrowError'),
     updateJobTimeout: unary('UpdateJobTimeout'),
