@@ -37,6 +37,8 @@ const IN_COPY: Readonly<Record<keyof ServerOptions | keyof EmbeddedOptions, InCo
   erasureDeadlineMs: 'kept',
   partitionCount: 'kept',
   recordsFileFormat: 'kept',
+  isRecordsFileFormatImplied: 'kept',
+  retentionWarnings: 'kept',
   host: 'kept',
   port: 'kept',
   advertisedHost: 'kept',
