@@ -7,18 +7,14 @@ import type { RunningServer } from '@grevy/test-support/server/running-server';
 
 const EVENTUALLY = { timeout: 60_000, interval: 250 };
 const INSTANCES = 3;
-/** The previous release lacks a new route, and an unfinished upgrade rejects its command. */
-const NEW_ROUTE_OUTCOMES = {
-  released: { status: 404 },
-  upgrading: { status: 409, body: { detail: expect.stringContaining('upgrade') } },
-  upgraded: { status: 200 },
-};
+/** The previous release rejects a new field as unknown, and an unfinished upgrade rejects its command. */
+const NEW_FIELD_STATUSES = { released: 400, upgrading: 409, upgraded: 204 };
 
 /** @param name tells what this call creates from what others have. @returns how many instances it has ended and not erased */
 export async function useFeatures(
   server: RunningServer,
   name: string,
-  stage: keyof typeof NEW_ROUTE_OUTCOMES = 'upgraded',
+  stage: keyof typeof NEW_FIELD_STATUSES = 'upgraded',
 ): Promise<number> {
   /** A partition may be without a leader for a moment, or not have a deployment yet. */
   const call = async (method: string, path: string, body?: object) => {
@@ -191,6 +187,28 @@ export async function useFeatures(
   await call('POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, {
     ...plan,
     replaceFormElementIds: ['review'],
+  });
+
+  const updateTask = async () =>
+    (
+      await send(server, 'POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, {
+        body: { ...plan, updateTaskElementIds: ['review'] },
+      })
+    ).status;
+  await expect.poll(updateTask, EVENTUALLY).toBe(NEW_FIELD_STATUSES[stage]);
+
+  // From level 10 on, the instance notes the process that it has left, and the input that it keeps.
+  const moved = await call('POST', '/process-instances', { processDefinitionId: `${name}-packing` });
+  const repacking = modelToXml(`process ${name}-repacking
+    start: startEvent
+    pack: serviceTask type=${name}-packing in.size="=1"
+    f1: start -> pack`);
+  let target;
+  await expect
+    .poll(async () => (target = await deployed(server, repacking, 'repacking.bpmn')).status, EVENTUALLY)
+    .toBe(200);
+  await call('POST', `/grevy/process-instances/${moved.processInstanceKey}/migration`, {
+    targetProcessDefinitionKey: (await target.json()).deployments[0].processDefinition.processDefinitionKey,
   });
 
   for (const change of ['suspension', 'resumption', 'suspension']) {
