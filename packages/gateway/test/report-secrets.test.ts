@@ -84,6 +84,11 @@ describe('a gateway that has not delivered the job', () => {
     expect(await scene('old leader').report(completeJob, {})).toMatchObject({ variables: masked });
   });
 
+  it('keeps the other variables if the leader has never seen the job, since that leader may be deposed', async () => {
+    const { report } = scene({ tenantId: '', wasJobActivated: false });
+    expect(await report(completeJob, {})).toMatchObject({ variables: masked });
+  });
+
   it('masks both values of a secret that has been changed since it was cached', async () => {
     const { report, files } = scene();
     await report(completeJob, {});

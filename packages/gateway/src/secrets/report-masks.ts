@@ -72,6 +72,7 @@ export class ReportMasks {
       caller,
     );
     if (value.hasJobEnded) return WITHOUT_TEXT;
+    if (value.tenantId === '') return this.#maskOfTenants(caller);
     const secrets = await Promise.all(
       value.secretNames.map((name) => this.store.recentValues(name, value.tenantId)),
     );
@@ -81,7 +82,7 @@ export class ReportMasks {
     return new ReportMask(secrets.flat());
   }
 
-  /** The leader of a release before 1.5 cannot be asked. A short secret of another job could occur in the report by chance. */
+  /** For a leader that is older than 1.5, or has never seen the job. A short secret of another job could occur in the report by chance. */
   async #maskOfTenants({ access }: Caller): Promise<Mask> {
     const secrets = await Promise.all(
       this.tenants.authorizedFor(access).map((tenantId) => this.store.allValues(tenantId)),

@@ -36,7 +36,10 @@ export const jobQueue = object((field) => ({
   pollsToSend: field.ints(STORED_ONLY_SINCE_1_3),
   /** In QUERY: a job on which a worker reports to a gateway that does not know the job's secrets (ADR 225). */
   reportedJobKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_5),
-  /** In QUERIED: whether that job is gone, whether a worker has ever had it, and its secrets, which are those of `tenantId`. */
+  /**
+   * In QUERIED: whether that job is gone, whether a worker has ever had it, and its secrets, which are those of `tenantId`.
+   * The tenant stays empty if the partition does not know the job.
+   */
   hasJobEnded: field.boolean(false, STORED_ONLY_SINCE_1_5),
   wasJobActivated: field.boolean(false, STORED_ONLY_SINCE_1_5),
   secretNames: field.identifiers(STORED_ONLY_SINCE_1_5),

@@ -2,7 +2,7 @@
  * JOB_QUEUE QUERY: which of the jobs that a gateway has handed out are still activated, and which of its polls would get a job.
  * It also names the secrets of a job (ADR 225). The leader responds without a record (ADR 28).
  */
-import { type JobQueueValue, NO_KEY, type QueriedPoll } from '@grevy/protocol';
+import { counterOfKey, type JobQueueValue, NO_KEY, type QueriedPoll } from '@grevy/protocol';
 import { secretPlacesOfJob } from '../../behaviours/jobs/jobs.js';
 import { admissionOf, pollQueues, tenantsOf } from '../../job-policies/polled-queues.js';
 import type { EngineState } from '../../state/engine-state.js';
@@ -22,8 +22,13 @@ export function queryJobs(state: EngineState, query: JobQueueValue, nowMs: numbe
 
 function querySecrets(state: EngineState, query: JobQueueValue): JobQueueValue {
   const job = state.jobs.get(query.reportedJobKey)?.value;
-  // JOB COMPLETE also takes the key of a native user task, which has no secrets.
-  if (job === undefined) return { ...query, hasJobEnded: !state.userTasks.native.has(query.reportedJobKey) };
+  if (job === undefined) {
+    // JOB COMPLETE also takes the key of a native user task, which has no secrets.
+    const task = state.userTasks.native.get(query.reportedJobKey)?.value;
+    if (task !== undefined) return { ...query, tenantId: task.tenantId };
+    // A deposed leader lacks the jobs of its successor, and their reports must keep their variables.
+    return { ...query, hasJobEnded: counterOfKey(query.reportedJobKey) <= state.keys.counter };
+  }
   const names = secretPlacesOfJob(state, job, []).flatMap(({ references }) =>
     references.map(({ name }) => name),
   );
