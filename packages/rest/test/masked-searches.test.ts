@@ -95,4 +95,6 @@ it.each([
 
 it('does not reveal a hidden text by leaving its row out', async () => {
   expect(await total('message-subscriptions', { correlationKey: { $neq: IBAN } })).toBe(CASES + 1);
+  const others = await total('user-tasks', { assignee: { $neq: 'somebody' } });
+  expect(await total('user-tasks', { assignee: { $neq: 'whistle-blower' } })).toBe(others);
 });

@@ -8,7 +8,7 @@ export interface EntityMasking<Item = Row, Name extends string = string> {
   maskRows(rows: readonly Item[], masking: Masking): Promise<readonly Item[]>;
   /** The filter fields whose text a worker or an expression may have made from variables. */
   readonly searchedTexts: readonly Name[];
-  /** Whether an exact comparison finds such a text although it is hidden. */
+  /** Whether `$eq` and `$in` find such a text although it is hidden. */
   readonly findsExactTexts?: true;
   /** The value of the key field, for rows that do not have that field. */
   keyOf?(row: Item): string;

@@ -28,8 +28,6 @@ interface SearchedTexts {
   readonly prefersOwnVariable?: boolean;
 }
 
-const EXACT_OPERATORS: ReadonlySet<Comparison['operator']> = new Set(['$eq', '$neq', '$in', '$notIn']);
-
 /**
  * Changes a filter so that a text is found only by its visible part.
  * @param required conditions that every result meets, so that no other row has to be checked
@@ -113,7 +111,7 @@ async function withoutHiddenMatches(
 /** Searches by the whole value of a variable, or by whom a task is for, are frequent, and they can only confirm a guess. */
 function isChecked(kind: EntityKind, field: string, { operator }: Comparison): boolean {
   if (field === 'value') return operator === '$like';
-  if (EXACT_OPERATORS.has(operator)) return ENTITIES[kind].masking.findsExactTexts !== true;
+  if (isExact(operator)) return ENTITIES[kind].masking.findsExactTexts !== true;
   return operator !== '$exists';
 }
 
@@ -142,14 +140,14 @@ async function keysMatchedByHiddenText(
   comparison: Comparison,
   masking: Masking,
 ): Promise<readonly string[]> {
-  const isExact = EXACT_OPERATORS.has(comparison.operator);
+  const limit = isExact(comparison.operator) ? MAX_CHECKED_EXACT_MATCHES + 1 : MAX_PAGE_SIZE;
   const { items }: Page = await masking.unmasked.search(within.kind, {
     filter: { kind: 'all', filters: [condition(field, comparison), within.filter] },
     sort: [],
-    page: { kind: 'offset', from: 0, limit: isExact ? MAX_CHECKED_EXACT_MATCHES + 1 : MAX_PAGE_SIZE },
+    page: { kind: 'offset', from: 0, limit },
     maxTotal: 0,
   });
-  if (isExact && items.length > MAX_CHECKED_EXACT_MATCHES) return [];
+  if (isExact(comparison.operator) && items.length > MAX_CHECKED_EXACT_MATCHES) return [];
   const shown = await masking.ofEach(items, (row) => row.processInstanceKey);
   // A condition on a list is met by any of its items.
   const shownField = ENTITIES[kind].lists?.[field] ?? field;
@@ -167,6 +165,10 @@ async function keysMatchedByHiddenText(
     row.scopeKey === row[keyField] && !stillMatches(row, index);
   if (prefersOwnVariable) for (const row of shown.filter(isHiddenOwn)) keys.add(keyOf(row));
   return [...keys];
+}
+
+function isExact(operator: Comparison['operator']): boolean {
+  return operator === '$eq' || operator === '$in';
 }
 
 function positiveOf(comparison: Comparison): Comparison {
