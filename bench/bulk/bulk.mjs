@@ -20,6 +20,7 @@ import { besideNeighbour, NEIGHBOUR_MODEL } from './neighbour.mjs';
 const PHASE_MS = sizeOf('PHASE_SECONDS', 60) * 1_000;
 const IN_FLIGHT = 128;
 const LOOP_CALLERS = 16;
+const JOBS_IN_FLIGHT = 32;
 const VARIABLES_OF_JOB = 70;
 const MODELS = {
   leave: NEIGHBOUR_MODEL,
@@ -158,12 +159,12 @@ async function jobs({ client, server }) {
   };
   client.openWorker({
     type: 'enrich',
-    maxJobsActive: IN_FLIGHT,
+    maxJobsActive: JOBS_IN_FLIGHT,
     fetchVariables: ['none'],
     autoComplete: true,
     handler,
   });
-  await repeatFor(PHASE_MS, IN_FLIGHT, async () => {
+  await repeatFor(PHASE_MS, JOBS_IN_FLIGHT, async () => {
     await insist(() => client.createProcessInstance({ bpmnProcessId: 'enrich' }));
     counts.accepted += 1;
   });
