@@ -87,6 +87,12 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         firing: 'An error of the engine has stopped instances.',
         cleared: 'No instance of this process is stopped by an engine error any more.',
       },
+      'stopped-schedules': {
+        title: 'Schedule stopped',
+        counted: 'Schedules',
+        firing: 'The cycle of a timer start event could not be evaluated, so it starts no instances.',
+        cleared: 'This schedule is no longer stopped.',
+      },
       'inbound-connectors': {
         title: 'Connector down',
         counted: 'Connectors',
@@ -130,6 +136,7 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       EXPORTING_PAUSED: 'Exporting paused',
       RECORDS_REFUSED: 'Records rejected',
       BACKUP_OVERDUE: 'Backup overdue',
+      RETENTION_UNCLEAR: 'Retention unclear',
       CERTIFICATE_EXPIRING: 'Certificate expiring',
     },
     labels: {
@@ -209,6 +216,13 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         firing: 'Ein Fehler der Engine hat Instanzen angehalten.',
         cleared: 'Keine Instanz dieses Prozesses ist mehr durch einen Fehler der Engine angehalten.',
       },
+      'stopped-schedules': {
+        title: 'Zeitplan angehalten',
+        counted: 'Zeitpläne',
+        firing:
+          'Der Zyklus eines Timer-Startereignisses ließ sich nicht auswerten. Es startet keine Instanzen.',
+        cleared: 'Dieser Zeitplan ist nicht mehr angehalten.',
+      },
       'inbound-connectors': {
         title: 'Connector ausgefallen',
         counted: 'Connectoren',
@@ -252,6 +266,7 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       EXPORTING_PAUSED: 'Export pausiert',
       RECORDS_REFUSED: 'Records abgelehnt',
       BACKUP_OVERDUE: 'Backup überfällig',
+      RETENTION_UNCLEAR: 'Aufbewahrungsfrist unklar',
       CERTIFICATE_EXPIRING: 'Zertifikat läuft ab',
     },
     labels: {

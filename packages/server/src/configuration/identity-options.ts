@@ -37,8 +37,10 @@ export function identityDataSettings(
     idPattern: idPatternOf(configuration),
     allowsRemoteSetup: configuration.value(SETTINGS['grevy.security.allowRemoteSetup']),
     minPasswordLength: configuration.value(SETTINGS['grevy.security.minPasswordLength']),
-    peopleRetentionMs: configuration.value(SETTINGS['grevy.security.people.retention']),
+    peopleRetentionMs:
+      configuration.value(SETTINGS['grevy.security.people.retention']) ?? Number.MAX_SAFE_INTEGER,
     trustsUnverifiedEmail: configuration.value(SETTINGS['grevy.security.people.trustUnverifiedEmail']),
+    ignoresEmailVerified: configuration.value(SETTINGS['grevy.security.people.ignoreEmailVerified']),
   };
   const problems = problemsOfInitialData(settings);
   if (problems.length > 0) throw new ConfigurationError(problems.map((each) => `${INITIALIZATION}, ${each}`));
