@@ -22,6 +22,7 @@ class CheckpointWorker {
   readonly #closed: Int32Array;
   readonly #environment: Environment;
   #taken = 0;
+  #isSeeded = false;
 
   constructor(port: MessagePort, setup: WriterSetup) {
     this.#port = port;
@@ -53,7 +54,9 @@ class CheckpointWorker {
   #serveCheckpoint(dropsIndexes: boolean): WriterReply {
     let reply: WriterReply = { type: 'aborted' };
     try {
-      seedFreeList(this.#environment);
+      // A repeated call would make LMDB forget the list that it has loaded.
+      if (!this.#isSeeded) seedFreeList(this.#environment);
+      this.#isSeeded = true;
       this.#environment.transactionSync(() => {
         if (this.#writeCheckpoint(dropsIndexes)) {
           reply = { type: 'committed' };

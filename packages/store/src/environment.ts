@@ -24,15 +24,21 @@ export function openEnvironment(directory: string, mapSizeBytes: number): Enviro
   });
 }
 
-type PageStatistics = Record<
+interface Statistics extends Record<
   'pageSize' | 'treeBranchPageCount' | 'treeLeafPageCount' | 'overflowPages',
   number
->;
+> {
+  /** Of the list of free pages. */
+  readonly free: { readonly entryCount: number };
+}
+
+export function statisticsOf(environment: Environment): Statistics {
+  // The library declares the statistics as an empty object.
+  return environment.getStats() as Statistics;
+}
 
 /** The size of the pages that hold entries. */
 export function usedBytesOf(environment: Environment): number {
-  // The library declares the statistics as an empty object.
-  const statistics = environment.getStats() as PageStatistics;
-  const { pageSize, treeBranchPageCount, treeLeafPageCount, overflowPages } = statistics;
+  const { pageSize, treeBranchPageCount, treeLeafPageCount, overflowPages } = statisticsOf(environment);
   return pageSize * (treeBranchPageCount + treeLeafPageCount + overflowPages);
 }

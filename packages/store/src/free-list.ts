@@ -1,19 +1,38 @@
 /**
- * Avoids a crash of lmdb 3.5. If the list of free pages is empty, and a commit frees so many pages that their record needs an
- * overflow page, `mdb_page_alloc` reads a key from the list's empty root. The list of every snapshot and backup is empty.
+ * Avoids an out-of-bounds read of lmdb 3.5, which fails a commit or kills the process.
+ *
+ * LMDB loads its records of free pages on demand, from the newest to the oldest. A commit also needs pages to write those records.
+ * If it has to load older records for that, `mdb_page_alloc` can read a key from a leaf that the commit has just emptied. LMDB
+ * stops searching backwards once it has reached the oldest record, and remembers that until a transaction ends without a write.
  */
 import { ABORT } from 'lmdb';
 import { HEADER_KEY } from './entry-key.js';
-import type { Environment } from './environment.js';
+import { type Environment, statisticsOf } from './environment.js';
+import { FREE_LIST_PROBE_PAGES } from './limits.js';
 
-/** Gives an empty list a small record, by writing the header again unchanged. Each later commit leaves a record of its own. */
+/**
+ * Gives an empty list a small record, by writing the header again unchanged. The list of every snapshot and backup is empty, and
+ * the search does not end in an empty list. Each later commit leaves a record of its own, so one call for each opening is enough.
+ */
 export function seedFreeList(environment: Environment): void {
   environment.transactionSync(() => {
-    // The library declares the statistics as an empty object.
-    const { free } = environment.getStats() as { free: { entryCount: number } };
-    const header = free.entryCount === 0 ? environment.getBinary(HEADER_KEY) : undefined;
+    const header =
+      statisticsOf(environment).free.entryCount === 0 ? environment.getBinary(HEADER_KEY) : undefined;
     if (header === undefined) return ABORT;
     environment.putSync(HEADER_KEY, header);
     return undefined;
   });
+}
+
+/**
+ * Makes LMDB load the list before the commit, by storing and removing large values under the key of the header. The search for a
+ * run of pages loads all records unless a run has about the right length, so several lengths are tried.
+ */
+export function loadFreeList(environment: Environment): void {
+  const { pageSize } = statisticsOf(environment);
+  for (const pages of FREE_LIST_PROBE_PAGES) {
+    // Half a page leaves space for LMDB's own header.
+    environment.putSync(HEADER_KEY, Buffer.alloc((pages - 0.5) * pageSize));
+    environment.removeSync(HEADER_KEY);
+  }
 }

@@ -5,6 +5,7 @@ import { unpackChanges } from './change-batch.js';
 import { HEADER_KEY, INDEX_KEYS, entryKey, isHashed, isIndexTable, tablePrefix } from './entry-key.js';
 import { sealValue, sealedChecksum } from './entry-value.js';
 import type { Environment } from './environment.js';
+import { loadFreeList } from './free-list.js';
 
 /** Lives inside a write transaction of the environment. */
 export class WriteTransaction {
@@ -50,6 +51,7 @@ export class WriteTransaction {
   /** Writes the header; the checkpoint is complete. */
   finish(position: number, metadata: Uint8Array): void {
     const header = { formatVersion: FORMAT_VERSION, position, metadata, tables: this.#summaries };
+    loadFreeList(this.#environment);
     this.#environment.putSync(HEADER_KEY, encodeHeader(header));
   }
 }
