@@ -21,6 +21,9 @@ export const MASKED_PREFIX_LENGTH = 16;
 /** Process instances whose variables one query keeps in memory for masking. */
 export const MAX_KEPT_INSTANCE_MASKS = 100;
 
+/** Rows in which a search by an exact text checks whether that text is hidden. Each check reads all variables of an instance. */
+export const MAX_CHECKED_EXACT_MATCHES = 50;
+
 /** Milliseconds after which a change is written although no query has needed it. */
 export const MAX_WRITE_DELAY_MS = 1_000;
 
@@ -411,3 +414,13 @@ export const MAX_INSTANCE_STATES = 10_000;
 
 /** Items in each list of an instance's next step. The result says if there are more. */
 export const MAX_ITEMS_OF_STEP = 1_000;
+
+/** A loop is fast if its last `rounds` took at most `withinMs`, and its current element has begun within `idleMs`. */
+export const FAST_LOOP = {
+  rounds: 200,
+  withinMs: 100_000,
+  idleMs: 10_000,
+  /** These two bound the rows that one check reads. */
+  maxCandidates: 1_000,
+  maxElementsPerRound: 50,
+} as const;
