@@ -300,8 +300,9 @@ export const PARTITION_RETRY_MS = 5_000;
 /** The longest time that a partition waits at the backup barrier for the others. */
 export const BACKUP_BARRIER_TIMEOUT_MS = 5_000;
 
-/** Batches that a restored log is given at once. */
+/** Batches that a restored log is given at once, and their bytes. */
 export const APPENDS_OF_RESTORE = 64;
+export const APPENDED_BYTES_OF_RESTORE = 16 * 1024 * 1024;
 
 /** The least that a restore adds to the highest key counter or position that it knows of (ADR 76). */
 export const SKIP_MARGIN = 2 ** 32;

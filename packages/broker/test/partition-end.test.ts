@@ -4,8 +4,9 @@ import { MemoryCheckpoints } from '@grevy/store';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { expect, it, vi } from 'vitest';
+import { appendAll } from '../src/backup/log-copy.js';
 import { replayToEnd } from '../src/backup/partition-end.js';
-import { STATE_BUDGET_BYTES } from '../src/limits.js';
+import { APPENDED_BYTES_OF_RESTORE, STATE_BUDGET_BYTES } from '../src/limits.js';
 
 const MODEL = 'process order\n  start: startEvent\n  charge: serviceTask type=charge\n  f1: start -> charge';
 const VARIABLE_BYTES = 1_000_000;
@@ -27,9 +28,8 @@ function longLog() {
   return { batches, end };
 }
 
-const { batches, end } = longLog();
-
-it('moves the state into checkpoints, from which a start continues', async () => {
+it('moves the state into checkpoints, from which a start continues', { tags: 'long' }, async () => {
+  const { batches, end } = longLog();
   const checkpoints = new MemoryCheckpoints();
   const requireSpace = vi.fn();
 
@@ -41,11 +41,29 @@ it('moves the state into checkpoints, from which a start continues', async () =>
   expect(await replayToEnd(1, checkpoints, batches)).toEqual(end);
 });
 
-it('writes no checkpoint for which the disk has no space', async () => {
+it('writes no checkpoint for which the disk has no space', { tags: 'long' }, async () => {
+  const { batches } = longLog();
   const checkpoints = new MemoryCheckpoints();
   const failure = new Error('7 bytes are missing');
 
   await expect(replayToEnd(1, checkpoints, batches, () => Promise.reject(failure))).rejects.toBe(failure);
 
   expect(checkpoints.position).toBe(0);
+});
+
+it('keeps few large batches waiting for a slow log', async () => {
+  const payload = new Uint8Array(APPENDED_BYTES_OF_RESTORE / 4);
+  const batches = Array.from({ length: 20 }, (_, index) => ({
+    firstPosition: index + 1,
+    recordCount: 1,
+    payload,
+  }));
+  let [waiting, mostWaiting] = [0, 0];
+  const append = async () => {
+    mostWaiting = Math.max(mostWaiting, ++waiting);
+    await new Promise(setImmediate);
+    waiting -= 1;
+  };
+
+  expect([await appendAll({ append }, batches), mostWaiting, waiting]).toEqual([20, 5, 0]);
 });

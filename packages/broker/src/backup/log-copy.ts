@@ -3,7 +3,7 @@
  * (`u32`, `f64`, `u32`, little-endian), then the records as the log has them.
  */
 import type { AppendRequest, LogBatch, LogWriter } from '@grevy/log';
-import { APPENDS_OF_RESTORE } from '../limits.js';
+import { APPENDED_BYTES_OF_RESTORE, APPENDS_OF_RESTORE } from '../limits.js';
 
 const FRAME_BYTES = 16;
 
@@ -49,13 +49,18 @@ export async function appendAll(
   writer: LogWriter,
   batches: AsyncIterable<AppendRequest> | Iterable<AppendRequest>,
 ): Promise<number> {
-  const appending: Promise<unknown>[] = [];
-  let lastPosition = 0;
+  const appending: { readonly done: Promise<unknown>; readonly bytes: number }[] = [];
+  let [lastPosition, pendingBytes] = [0, 0];
   for await (const batch of batches) {
-    appending.push(writer.append(batch));
+    appending.push({ done: writer.append(batch), bytes: batch.payload.length });
+    pendingBytes += batch.payload.length;
     lastPosition = batch.firstPosition + batch.recordCount - 1;
-    if (appending.length >= APPENDS_OF_RESTORE) await appending.shift();
+    while (appending.length >= APPENDS_OF_RESTORE || pendingBytes > APPENDED_BYTES_OF_RESTORE) {
+      const oldest = appending.shift();
+      await oldest?.done;
+      pendingBytes -= oldest?.bytes ?? 0;
+    }
   }
-  await Promise.all(appending);
+  await Promise.all(appending.map(({ done }) => done));
   return lastPosition;
 }

@@ -88,7 +88,7 @@ function stepQueryOf(database: Database, table: string, isContinued: boolean): S
   if (isContinued && known?.table === table) return known;
   const key = primaryKeyOf(database, table);
   const sql = `WITH step AS MATERIALIZED (${scrubQuery(database, table, isContinued)})
-    SELECT * FROM step, (SELECT count(*) AS stepRows, sum(rowBytes) FROM step)
+    SELECT * FROM step, (SELECT count(*) AS stepRows FROM step)
     ORDER BY isFound, ${key.map((column) => `${column} DESC`).join()} LIMIT 1`;
   if (isContinued) continuations.set(database, { table, key, sql });
   return { table, key, sql };
