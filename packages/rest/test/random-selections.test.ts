@@ -135,25 +135,29 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it.each(['UTC', 'Europe/Berlin', 'Pacific/Kiritimati'])('terms find what they say in %s', async (zone) => {
-  vi.stubEnv('TZ', zone);
-  expect(new Intl.DateTimeFormat().resolvedOptions().timeZone).toBe(zone);
-  const terms = fc.record({
-    place: fc.constantFrom(...Object.keys(PLACES)),
-    operator: fc.constantFrom('=', '!=', ...Object.keys(SIGNS)),
-    operands: fc.array(scalar, { minLength: 1, maxLength: 2 }),
-  });
-  const property = fc.asyncProperty(terms, async ({ place, operator, operands: drawn }) => {
-    const operands = operator in SIGNS ? drawn.slice(0, 1) : drawn;
-    // In the hour that the clocks repeat, a time without an offset is neither before nor after one with an offset.
-    fc.pre(!operands.some((each) => hasOffset(each) && /10-26T0[01]/.test(new Date(each.text).toJSON())));
-    const term = `var.${place}${operator}${operands.map(({ text }) => text).join()}`;
-    expect(await found(filterOf([term], INSTANCE_TERMS)), term).toEqual(
-      expected((values) => meets(PLACES[place](values), operator, operands)),
-    );
-  });
-  await fc.assert(property, { numRuns: RUNS });
-});
+it.each(['UTC', 'Europe/Berlin', 'Pacific/Kiritimati'])(
+  'terms find what they say in %s',
+  { tags: 'long' },
+  async (zone) => {
+    vi.stubEnv('TZ', zone);
+    expect(new Intl.DateTimeFormat().resolvedOptions().timeZone).toBe(zone);
+    const terms = fc.record({
+      place: fc.constantFrom(...Object.keys(PLACES)),
+      operator: fc.constantFrom('=', '!=', ...Object.keys(SIGNS)),
+      operands: fc.array(scalar, { minLength: 1, maxLength: 2 }),
+    });
+    const property = fc.asyncProperty(terms, async ({ place, operator, operands: drawn }) => {
+      const operands = operator in SIGNS ? drawn.slice(0, 1) : drawn;
+      // In the hour that the clocks repeat, a time without an offset is neither before nor after one with an offset.
+      fc.pre(!operands.some((each) => hasOffset(each) && /10-26T0[01]/.test(new Date(each.text).toJSON())));
+      const term = `var.${place}${operator}${operands.map(({ text }) => text).join()}`;
+      expect(await found(filterOf([term], INSTANCE_TERMS)), term).toEqual(
+        expected((values) => meets(PLACES[place](values), operator, operands)),
+      );
+    });
+    await fc.assert(property, { numRuns: RUNS });
+  },
+);
 
 it.each(WORDS)('an operand means the string %s with and without its inner quotes', async (word) => {
   const [same, others] = [true, false].map((is) => expected(({ one }) => (one.text === word) === is));
