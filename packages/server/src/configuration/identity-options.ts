@@ -40,6 +40,7 @@ export function identityDataSettings(
     peopleRetentionMs:
       configuration.value(SETTINGS['grevy.security.people.retention']) ?? Number.MAX_SAFE_INTEGER,
     trustsUnverifiedEmail: configuration.value(SETTINGS['grevy.security.people.trustUnverifiedEmail']),
+    ignoresEmailVerified: configuration.value(SETTINGS['grevy.security.people.ignoreEmailVerified']),
   };
   const problems = problemsOfInitialData(settings);
   if (problems.length > 0) throw new ConfigurationError(problems.map((each) => `${INITIALIZATION}, ${each}`));

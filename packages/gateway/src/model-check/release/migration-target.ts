@@ -15,6 +15,8 @@ import type { OpenFiles } from './running-server.js';
 export interface TargetPlan {
   readonly mappingInstructions: Parameters<typeof withMappedIds>[1];
   readonly replaceFormElementIds?: readonly string[];
+  readonly recreateJobElementIds?: readonly string[] | undefined;
+  readonly updateTaskElementIds?: readonly string[];
 }
 
 export interface MigratedInstances {
@@ -70,7 +72,17 @@ export class MigrationTarget {
         ? []
         : { calledProcessId, elementId, kind, id, misfits };
     });
-    return { missingVariables: this.#skipped.of(state), keptModels };
+    return { missingVariables: this.#skipped.of(this.#beforeInputs(state)), keptModels };
+  }
+
+  /** A job that is created anew and a task that is updated read their inputs again. */
+  #beforeInputs(state: InstanceState): InstanceState {
+    const { recreateJobElementIds = [], updateTaskElementIds = [] } = this.plan;
+    const ids = new Set([...recreateJobElementIds, ...updateTaskElementIds]);
+    const tokens = state.tokens.map((token) =>
+      ids.has(token.elementId) && !token.isMultiInstanceBody ? { ...token, isRepeated: true } : token,
+    );
+    return { ...state, tokens };
   }
 }
 
