@@ -1,5 +1,5 @@
 /** `started by`, `completed by` and the headers of task listeners name the senders of the commands (spec 31 §11). */
-import type { AnyRecord, Key, RecordOf, ValueOf } from '@grevy/protocol';
+import { type AnyRecord, type Key, MIGRATION_ACTION, type RecordOf, type ValueOf } from '@grevy/protocol';
 import { ACTORS_VARIABLE, COMPLETER_VARIABLE } from '../models/names.js';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
@@ -107,6 +107,8 @@ class ActorCheck {
       this.#completers.set(elementInstanceKey, this.#completer(event, value.assignee));
     if (intent === 'COMPLETED') this.#complete(value, this.#completers.get(elementInstanceKey) ?? null);
     const isOwnCommand = this.#commandOf(event)?.key === key;
+    // What a migration changes comes from the model, and has no actor.
+    if (value.action === MIGRATION_ACTION) return void this.#actors.set(elementInstanceKey, null);
     // An update that changes the assignee goes on as an assignment, with the same action and actor.
     const continuesUpdate = intent === 'ASSIGNING' && value.action !== '' && !isOwnCommand;
     if (!intent.endsWith('ING') || continuesUpdate) return;
