@@ -16,7 +16,7 @@ import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../../limits.js';
 import { runningServerAt } from '../../release/rest-server.js';
-import { RestFailure, type RestClient } from '../../rest/rest-client.js';
+import type { RestClient } from '../../rest/rest-client.js';
 import { confirmOnTerminal } from '../../terminal/confirm.js';
 import { counted } from '../../terminal/counted.js';
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
@@ -126,7 +126,7 @@ export async function migrate(
       prepare: async (rows) => {
         // A failed check must not stop a script that has not asked for one. Its instances are reported as unchecked.
         const found = await check(rows).catch((error: unknown) => {
-          if (options.strict === true || !(error instanceof RestFailure)) throw error;
+          if (options.strict === true || !(error instanceof CommandFailure)) throw error;
         });
         if (!isCertain || found === undefined || !hasConflicts(found)) return;
         const question = `Migrate ${counted(rows.length, NOUN)} ${destination}`;
