@@ -56,6 +56,8 @@ import type { QueryDefinition } from './query-definition.js';
 import { REQUESTS } from './requests.js';
 import { SEQUENCE_FLOWS } from './sequence-flows.js';
 import { START_FORM } from './start-form.js';
+import { STOPPED_SCHEDULES } from './problems/stopped-schedules.js';
+import { SHOWN_FIELDS } from './shown-fields.js';
 import { START_TIMERS } from './start-timers.js';
 import { SUBSCRIPTION_STATISTICS } from './subscription-statistics.js';
 import { USAGE } from './usage.js';
@@ -116,6 +118,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'slowest-instances': SLOWEST_INSTANCES_OF_PROCESS,
   'start-form': START_FORM,
   'feed-installation': FEED_INSTALLATION,
+  'shown-fields': SHOWN_FIELDS,
   'start-timers': START_TIMERS,
   'subscription-statistics': SUBSCRIPTION_STATISTICS,
   usage: USAGE,
@@ -135,6 +138,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'held-documents': HELD_DOCUMENTS,
   'incident-causes': INCIDENT_CAUSES,
   'addressed-tasks': ADDRESSED_TASKS,
+  'stopped-schedules': STOPPED_SCHEDULES,
   'banned-instances': BANNED_INSTANCES,
   'late-jobs': LATE_JOBS,
   'queue-flows': QUEUE_FLOWS,
