@@ -5,7 +5,6 @@ import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { variableOf } from '../state/variable-scopes.js';
 import { type Copy, inputCopiesOf, readsOuter } from './copies.js';
-import { localValue } from './corrected-scope.js';
 import type { FailedStep } from './failed-step.js';
 
 type Holder = Pick<Extract<CorrectionReason, { kind: 'FIELD_OF_INPUT' }>, 'variable' | 'sources' | 'scopeId'>;
@@ -54,7 +53,7 @@ export class StrayVariable {
           sources.includes(first) && fields.split(/[\s.`[\]]+/).includes(this.name),
       ) ?? [];
     if (source !== undefined) return { variable: source, sources: [] };
-    const value = localValue(scope, name);
+    const value = scope.processing.state.localVariable(scope.key, name)?.value;
     if (value !== undefined) return this.#isFieldIn(value) ? { variable: name, sources } : undefined;
     // A failed activation has stored no copy.
     const variable = sources.find((each) =>
