@@ -21,6 +21,13 @@ export const MASKED_PREFIX_LENGTH = 16;
 /** Process instances whose variables one query keeps in memory for masking. */
 export const MAX_KEPT_INSTANCE_MASKS = 100;
 
+/** Up to this many masked values, a text is searched for each of them in turn. */
+export const MAX_SEPARATELY_SEARCHED_VALUES = 16;
+
+/** Deployed files whose constants a query thread keeps for masking, and the size up to which it keeps those of a file. */
+export const MAX_KEPT_MODEL_SOURCES = 64;
+export const MAX_KEPT_MODEL_BYTES = 256 * 1024;
+
 /** Rows in which a search by an exact text checks whether that text is hidden. Each check reads all variables of an instance. */
 export const MAX_CHECKED_EXACT_MATCHES = 50;
 
@@ -117,6 +124,9 @@ export const MAX_LOCKED_PAGES = 2 * MAX_LOG_PAGES;
 
 /** A gap is filled in steps of so many restored bytes or checked rows, between which its thread does other work. */
 export const RESTORING_STEP = { bytes: 2 * 1024 * 1024, rows: 2_000 } as const;
+
+/** Each such step needs this much free space, for the write-ahead log and the pages that it moves into the file. */
+export const RESTORING_STEP_SPACE_BYTES = 32 * 1024 * 1024;
 
 /** Rows that a scrub reads in one transaction. */
 export const SCRUBBED_ROWS_PER_STEP = 500;

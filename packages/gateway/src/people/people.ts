@@ -149,14 +149,20 @@ export class People {
   async #writePending(): Promise<void> {
     const {
       identity,
-      settings: { authentication },
+      settings: { authentication, identityData },
       runtime,
     } = this.options;
     const { mappingRules } = await identity.current();
     const written = new Map<string, PersonValue>();
     for (const [id, signIn] of [...this.#pending]) {
       const stored = written.get(signIn.username) ?? this.#copy.entries?.get(signIn.username);
-      const person = personOf(signIn, { stored, authentication, mappingRules, nowMs: runtime.now() });
+      const person = personOf(signIn, {
+        stored,
+        authentication,
+        identityData,
+        mappingRules,
+        nowMs: runtime.now(),
+      });
       const hasLeft = stored !== undefined && stored.leftAt > 0;
       // Tokens and sessions can outlive an account, so only a new sign-in shows that somebody is back.
       const hasReturned = hasLeft && (signIn.startedAtMs ?? 0) > stored.leftAt;
@@ -172,7 +178,9 @@ export class People {
   /** An older token that is still in use must not undo a later sign-in. */
   #supersedes(person: PersonValue, stored: PersonValue): boolean {
     const laterMs = person.signedInAt - stored.signedInAt;
-    if (laterMs >= this.#retentionMs * PERSON_RENEWAL_SHARE) return true;
+    // Under an unlimited retention, the date of the last sign-in must still be fit for a shorter one.
+    const periodMs = Math.min(this.#retentionMs, DEFAULT_PEOPLE_RETENTION_MS);
+    if (laterMs >= periodMs * PERSON_RENEWAL_SHARE) return true;
     return laterMs >= 0 && !isDeepStrictEqual({ ...person, signedInAt: 0 }, { ...stored, signedInAt: 0 });
   }
 

@@ -1,6 +1,6 @@
 /** Checks a release against the instances that are running (ADR 304). */
 import type { BoundModel, InstanceGroup, OpenLink, RunningVersion } from '@grevy/api';
-import { formatKeptModel, keptModelAdvice } from '@grevy/api/changed-event-words';
+import { formatKeptModel, keptModelAdvice } from '@grevy/api/migration-words';
 import { BreakingChanges, readModelData, Release, type BreakingChange } from '@grevy/bpmn/data-flow';
 import { messageOf } from '@grevy/protocol/message-of';
 import { placeOf } from '../../model-warnings/model-place.js';
@@ -18,6 +18,7 @@ export interface ReleaseFinding extends Finding, Pick<RunningVersion, 'processDe
   readonly processInstanceKey?: string;
   /** The further steps that a migration of these instances needs, because of their open tasks and called instances. */
   readonly migrationAdvice?: readonly string[];
+  readonly missingVariable?: string;
 }
 
 interface Checking {
@@ -87,7 +88,7 @@ async function checkVersion(running: RunningVersion, checking: Checking): Promis
         return [`${change.by.element.id} ${message}`, { ...change, message }];
       }),
     );
-    for (const [key, { kind, by, message }] of distinct) {
+    for (const [key, { kind, by, message, missingVariable }] of distinct) {
       const { elementId, label } = placeOf(by.xml);
       const {
         count = 0,
@@ -104,6 +105,7 @@ async function checkVersion(running: RunningVersion, checking: Checking): Promis
         count: count + group.count,
         processInstanceKey,
         migrationAdvice: [...new Set([...migrationAdvice, ...advice])],
+        ...(missingVariable !== undefined && { missingVariable }),
       });
     }
   }
