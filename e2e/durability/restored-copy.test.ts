@@ -15,7 +15,7 @@ import { processXml, taskExtensions } from '@grevy/test-support/connectors/conne
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { startTarget } from '@grevy/test-support/network/loopback-target';
 import { ENTRIES, run, startProgram } from '@grevy/test-support/processes/run-program';
-import { download, expectContent, pathOf, uploaded } from '@grevy/test-support/rest/document-calls';
+import { download, expectContent, uploaded } from '@grevy/test-support/rest/document-calls';
 import { send } from '@grevy/test-support/rest/rest-calls';
 import { Browser } from '@grevy/test-support/server/configured-api';
 import { type RunningServer, startServer } from '@grevy/test-support/server/running-server';
@@ -147,7 +147,7 @@ it('a copy of one server changes nothing outside until it is released and restar
   for (const path of ['/operate', '/tasklist', '/admin', '/welcome'])
     expect(await pageOf(copy, path)).toContain('data-copy');
   expect((await backUp(copy, '2')).stderr).toContain(COPY);
-  expect((await send(copy, 'DELETE', pathOf(scan))).status).toBe(409);
+  expect((await send(copy, 'DELETE', `/documents/${scan.documentId}`)).status).toBe(409);
   expect(await uploaded(copy, 'of the drill')).toMatchObject({ storeId: 'local' });
   expect(await grevy(copy, 'cancel', erased, '--yes')).toMatchObject({ exitCode: 0 });
   expect(await grevy(copy, 'erase', erased, '--yes')).toMatchObject({ exitCode: 0 });
@@ -200,7 +200,7 @@ it.skipIf(NATS_SERVER === undefined)(
     expect(
       JSON.stringify((await send(gateway, 'POST', '/jobs/activation', { body: activation })).body),
     ).toContain(COPY);
-    expect((await send(gateway, 'DELETE', pathOf(scan))).status).toBe(409);
+    expect((await send(gateway, 'DELETE', `/documents/${scan.documentId}`)).status).toBe(409);
     expect((await backUp(gateway, '2')).stderr).toContain(COPY);
     expect([filesOutside(), target.requests]).toEqual([before, []]);
 
