@@ -557,7 +557,9 @@ describe('HTTP polling', () => {
         </bpmn:subProcess>`,
         message(id, '=order'),
       );
-      await harness.endOf(await startInstance(id, { order: 'outer', orders: ['x', 'y'] }));
+      const variables = { order: 'outer', orders: ['x', 'y'] };
+      const started = await harness.client.createProcessInstance({ bpmnProcessId: id, variables });
+      await harness.endOf(started.processInstanceKey);
       expect([...new Set(target.requests.map(({ url }) => url))].sort()).toEqual(urls);
     } finally {
       await target.close();

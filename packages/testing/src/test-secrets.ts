@@ -5,6 +5,7 @@ import type { SecretSource } from '@grevy/gateway';
 export function testSecrets(values: Readonly<Record<string, string>>): SecretSource {
   const known = new Map(Object.entries(values));
   return {
+    isEmpty: known.size === 0,
     read(name) {
       const value = known.get(name);
       const reason = `the test engine does not have it. Start it with { secrets: { '${name}': '…' } }`;

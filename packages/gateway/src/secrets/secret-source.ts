@@ -19,7 +19,7 @@ export type SecretOutcome =
 export type NamedValue = readonly [name: string, value: string];
 
 export interface SecretSource {
-  /** True if no place for secrets is configured. */
+  /** True if it can never have a secret, as when no directory is configured. */
   readonly isEmpty?: boolean;
   /** Never rejects. */
   read(name: string, tenantId: string): Promise<SecretOutcome>;

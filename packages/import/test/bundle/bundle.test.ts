@@ -98,7 +98,13 @@ const lock = {
     correlationKey: 'a',
   }),
 } as const;
-const user = { username: 'ada', name: 'Ada', email: '', passwordHash: '{bcrypt}$2a$10$secret' };
+const user = {
+  username: 'ada',
+  name: 'Ada',
+  email: '',
+  passwordHash: '{bcrypt}$2a$10$secret',
+  usernameUse: 'NONE',
+};
 const clusterVariable = VALUE_TYPES.CLUSTER_VARIABLE.value.create({
   name: 'limit',
   value: '1.5' as JsonText,
