@@ -51,7 +51,7 @@ export function claimsForRights(claims: object, settings: IdentityDataSettings |
 /** A positive mark stays, because a mapping rule may ask for it. */
 function withoutNegativeMarks(claims: object): object {
   return Object.fromEntries(
-    Object.entries(claims).flatMap(([name, value]: [string, unknown]) => {
+    Object.entries(claims).flatMap(([name, value]: [string, unknown]): [string, unknown][] => {
       if (name.endsWith('email_verified')) return [value].flat().every(meansVerified) ? [[name, value]] : [];
       const isNested = typeof value === 'object' && value !== null && !Array.isArray(value);
       return [[name, isNested ? withoutNegativeMarks(value) : value]];
