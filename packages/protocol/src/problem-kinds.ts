@@ -5,10 +5,12 @@ export const PROBLEM_KINDS = [
   'unserved-jobs',
   'growing-backlogs',
   'stopped-loops',
+  'fast-loops',
   'deadlocks',
   'deadlines',
   'unreachable-tasks',
   'banned-instances',
+  'stopped-schedules',
   'inbound-connectors',
   'server',
 ] as const;
@@ -31,6 +33,7 @@ export type ServerProblemReason =
   | 'HISTORY_UNAVAILABLE'
   | 'HISTORY_INCOMPLETE'
   | 'BACKUP_OVERDUE'
+  | 'RETENTION_UNCLEAR'
   | 'CERTIFICATE_EXPIRING';
 
 export type ProblemReason = BacklogReason | ServerProblemReason;

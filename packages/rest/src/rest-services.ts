@@ -28,11 +28,16 @@ export interface ServerState {
   /** That of this broker's read model; a standalone gateway has none. */
   readonly retention?: Retention | undefined;
   readonly connectors: ConnectorReportStore;
+  /** Removes the mark of a restored copy, if there is one. */
+  releaseCopy?(): Promise<void>;
   /** The id of the last purge or change of the cluster; absent, or -1, if there was none. */
   lastCompletedChangeId?(): Promise<number>;
 }
 
-export type ExporterReport = Omit<PartitionExporter, 'refusedRecords'>;
+export interface ExporterReport extends Omit<PartitionExporter, 'refusedRecords'> {
+  /** See `ExporterStatus`. A broker of 1.4 does not send this. */
+  readonly unresolvedRecords?: number | undefined;
+}
 
 export interface ServerProblem {
   readonly reason: ServerProblemReason;

@@ -118,10 +118,10 @@ test.each([
   for (const { unchecked } of kinds) expect(unchecked).toEqual(reason && expect.stringContaining(reason));
 });
 
-test('beside a broker of 1.3, only the newer kind is unchecked', async () => {
-  const kinds = await checkProblems(sourcesWith({ lowerFeatureLevel: 8 }), [
+test('beside a broker of 1.4, only the newer kind is unchecked', async () => {
+  const kinds = await checkProblems(sourcesWith({ lowerFeatureLevel: 9 }), [
     'incidents',
-    'deadlocks',
+    'fast-loops',
     'growing-backlogs',
   ]);
   expect(kinds.map(({ unchecked }) => unchecked?.includes('upgraded'))).toEqual([undefined, true, undefined]);
@@ -138,6 +138,26 @@ test('instances that an error of the engine has stopped are listed with a search
   const [{ findings }] = await checkProblems(sourcesWith({ ask }), ['banned-instances']);
   expect(findings).toMatchObject([{ processDefinitionId: 'order', count: 2 }]);
   expect(filterOf([findings[0].search], INSTANCE_TERMS).processInstanceKey.$in).toHaveLength(2);
+});
+
+test('a schedule is listed from the failure of its cycle until that is corrected', async () => {
+  const scenario = new Scenario();
+  const setCycle = (intent, cycle) =>
+    scenario.engine.send('CLUSTER_VARIABLE', intent, -1, { name: 'CYCLE', value: JSON.stringify(cycle) });
+  const ask = async (name, query) => runQuery(scenario.database, name, query, FULL_ACCESS);
+  const listed = async () => {
+    scenario.catchUp();
+    const [{ findings, unchecked }] = await checkProblems(sourcesWith({ ask }), ['stopped-schedules']);
+    return unchecked ?? findings;
+  };
+  setCycle('CREATE', 'R/PT1H');
+  scenario.deploy('process report\n  nightly: startEvent timeCycle="=camunda.vars.env.CYCLE"');
+  setCycle('UPDATE', 'hourly');
+  expect(await listed()).toEqual([]);
+  scenario.engine.advance(3_600_000);
+  expect(await listed()).toMatchObject([{ processDefinitionId: 'report', elementId: 'nightly' }]);
+  setCycle('UPDATE', 'R/PT1H');
+  expect(await listed()).toEqual([]);
 });
 
 test('the jobs of a suspended instance wait for no worker, except the listeners of its cancellation', async () => {

@@ -8,8 +8,8 @@
  */
 import type { BatchLimits, ExporterLogger, RecordFilter } from '@grevy/exporter-api';
 import { ACCEPT_ALL } from '@grevy/exporter-api';
-import type { ExporterPhase, ExportingStatus } from '@grevy/management';
-import type { Runtime } from '@grevy/protocol';
+import type { ExporterPhase, ExportingStatus, RefusedRecordsOperation } from '@grevy/management';
+import type { RecordFormat, Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { sleep } from '@grevy/runtime';
 import { BatchDelivery, DEFAULT_BATCH_LIMITS } from './batch-delivery.js';
@@ -47,6 +47,7 @@ export interface PartitionExportingOptions {
       | 'id'
       | 'args'
       | 'recordFormat'
+      | 'isFormatImplied'
       | 'hasJobVariables'
       | 'refusal'
       | 'refusedRecordsDirectory'
@@ -157,13 +158,16 @@ export class PartitionExporting {
   }
 
   /**
-   * Exports lines of a file of refused records. When it resolves, each record is in the target or refused again.
+   * Retries or forgets refused records. When a retry resolves, each record is in the target or refused again.
    * @throws {Error} when the exporter is not exporting, or its target fails
    */
-  async retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
+  async resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
+    const { exporterId } = operation;
     const loop = this.#loops.find(({ id }) => id === exporterId);
     if (loop === undefined) throw new Error(`The leader of the partition has no exporter '${exporterId}'.`);
-    await loop.retry(lines.map(recordOfRefusedLine));
+    const isRetry = operation.kind === 'retry-refused-records';
+    if (isRetry) await loop.retry(operation.lines.map(recordOfRefusedLine));
+    loop.progress.countUnresolved(isRetry ? -operation.lines.length : -Infinity);
     // The metadata counts these records, and must do so after a crash too.
     await this.#positions.storeNow();
   }
@@ -202,8 +206,10 @@ export class PartitionExporting {
   }
 
   async #open(): Promise<void> {
-    const { committedPosition, timing, exporters } = this.#options;
-    for (const { spec, exporter } of exporters) this.#loops.push(await this.#configured(spec, exporter));
+    const { committedPosition, timing, exporters, positions } = this.#options;
+    const stored = exporters.some(({ spec }) => spec.isFormatImplied) ? await positions.load() : undefined;
+    for (const { spec, exporter } of exporters)
+      this.#loops.push(await this.#configured(spec, exporter, stored?.get(spec.id)?.recordFormat));
     await this.#positions.restore(committedPosition);
     const filters = this.#loops.map(({ filter }) => filter);
     const selection = new RecordSelection(filters, this.#context.skippedPositions);
@@ -218,13 +224,18 @@ export class PartitionExporting {
   async #configured(
     spec: PartitionExportingOptions['exporters'][number]['spec'],
     loaded: LoadedExporter,
+    formerFormat: RecordFormat | undefined,
   ): Promise<ExporterLoop> {
     const { partitionId, observer, timing, runtime, metrics, refusedRecords } = this.#options;
     const { id, refusal = DEFAULT_REFUSAL_POLICY } = spec;
     const logger = exporterLogger(id, observer.log);
     let filter: RecordFilter = ACCEPT_ALL;
     let limits: BatchLimits = DEFAULT_BATCH_LIMITS;
-    const view = await configureExporter(loaded, spec, {
+    const kept =
+      spec.isFormatImplied === true && formerFormat !== undefined
+        ? { ...spec, recordFormat: formerFormat }
+        : spec;
+    const view = await configureExporter(loaded, kept, {
       partitionId,
       logger,
       metrics,
@@ -237,6 +248,11 @@ export class PartitionExporting {
         limits = { ...limits, ...given };
       },
     });
+    if (kept.recordFormat !== spec.recordFormat && kept.recordFormat === view.recordFormat) {
+      logger.info(
+        `The exporter '${id}' keeps its record format ${view.recordFormat}. Set its recordFormat or grevy.exporting.recordFormat to change it.`,
+      );
+    }
     const stop = new AbortController();
     const wakeUp = new WakeUp();
     this.#wakeUps.push(wakeUp);
@@ -288,6 +304,7 @@ export class PartitionExporting {
       mustOpenAtStart: loaded.kind === 'record',
       progress,
       view,
+      storedFormat: spec.recordFormat === undefined || view.readsWholeLog ? undefined : view.recordFormat,
       filter: view.narrow(filter),
       logger,
       wakeUp,

@@ -39,10 +39,12 @@ const ROWS: Readonly<Record<ProblemKind, FunctionComponent<KindProps>>> = {
   'unserved-jobs': UnservedJobs,
   'growing-backlogs': GrowingBacklog,
   'stopped-loops': Incidents,
+  'fast-loops': Row,
   deadlocks: Row,
   deadlines: Row,
   'unreachable-tasks': UnreachableTasks,
   'banned-instances': ({ problem }) => <Row problem={problem} sign="incident" />,
+  'stopped-schedules': ({ problem }) => <Row problem={problem} sign="incident" />,
   'inbound-connectors': ({ problem }) => <Row problem={problem} sign="incident" to={toConnectors()} />,
   server: ({ problem }) => <Row problem={problem} sign="incident" to={toCluster()} />,
 };

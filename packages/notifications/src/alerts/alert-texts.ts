@@ -56,6 +56,13 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         firing: 'A loop that ran without waiting was stopped with an incident.',
         cleared: 'No loop of this process is stopped any more.',
       },
+      'fast-loops': {
+        title: 'Fast loop',
+        counted: 'Instances',
+        firing:
+          'A loop through a worker repeats without a pause. Suspend the instances if that is a mistake.',
+        cleared: 'No instance of this process is in a fast loop any more.',
+      },
       deadlocks: {
         title: 'Deadlock',
         counted: 'Instances',
@@ -79,6 +86,12 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         counted: 'Instances',
         firing: 'An error of the engine has stopped instances.',
         cleared: 'No instance of this process is stopped by an engine error any more.',
+      },
+      'stopped-schedules': {
+        title: 'Schedule stopped',
+        counted: 'Schedules',
+        firing: 'The cycle of a timer start event could not be evaluated, so it starts no instances.',
+        cleared: 'This schedule is no longer stopped.',
       },
       'inbound-connectors': {
         title: 'Connector down',
@@ -123,6 +136,7 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       EXPORTING_PAUSED: 'Exporting paused',
       RECORDS_REFUSED: 'Records rejected',
       BACKUP_OVERDUE: 'Backup overdue',
+      RETENTION_UNCLEAR: 'Retention unclear',
       CERTIFICATE_EXPIRING: 'Certificate expiring',
     },
     labels: {
@@ -170,6 +184,13 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         firing: 'Eine Schleife ohne Wartezustand wurde mit einem Incident angehalten.',
         cleared: 'Keine Schleife dieses Prozesses ist mehr angehalten.',
       },
+      'fast-loops': {
+        title: 'Schnelle Schleife',
+        counted: 'Instanzen',
+        firing:
+          'Eine Schleife über einen Worker läuft ohne Pause. Setzen Sie die Instanzen aus, falls das ein Fehler ist.',
+        cleared: 'Keine Instanz dieses Prozesses ist mehr in einer schnellen Schleife.',
+      },
       deadlocks: {
         title: 'Deadlock',
         counted: 'Instanzen',
@@ -194,6 +215,13 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         counted: 'Instanzen',
         firing: 'Ein Fehler der Engine hat Instanzen angehalten.',
         cleared: 'Keine Instanz dieses Prozesses ist mehr durch einen Fehler der Engine angehalten.',
+      },
+      'stopped-schedules': {
+        title: 'Zeitplan angehalten',
+        counted: 'Zeitpläne',
+        firing:
+          'Der Zyklus eines Timer-Startereignisses ließ sich nicht auswerten. Es startet keine Instanzen.',
+        cleared: 'Dieser Zeitplan ist nicht mehr angehalten.',
       },
       'inbound-connectors': {
         title: 'Connector ausgefallen',
@@ -238,6 +266,7 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       EXPORTING_PAUSED: 'Export pausiert',
       RECORDS_REFUSED: 'Records abgelehnt',
       BACKUP_OVERDUE: 'Backup überfällig',
+      RETENTION_UNCLEAR: 'Aufbewahrungsfrist unklar',
       CERTIFICATE_EXPIRING: 'Zertifikat läuft ab',
     },
     labels: {

@@ -45,6 +45,10 @@ export interface ClusterTopology {
   readonly routing?: Routing | undefined;
   /** The highest feature level that all brokers are known to read, while that is not the latest one. */
   readonly lowerFeatureLevel?: number | undefined;
+  /** Identifies the restore with which the installation began, if it did. */
+  readonly restoreId?: string | undefined;
+  /** Whether a broker runs as a restored copy. After a release, that lasts until each has been restarted. */
+  readonly isCopy?: true | undefined;
   readonly brokers: readonly BrokerTopology[];
 }
 
@@ -62,6 +66,8 @@ export interface CommandRequest<V extends ValueType = ValueType> {
   readonly operationReference?: bigint | undefined;
   /** Undefined where clients do not sign in. */
   readonly sender?: Sender | undefined;
+  /** Whether the gateway has lately rejected such commands, after they had waited for capacity in vain. No log stores this. */
+  readonly isGatewayRejecting?: boolean | undefined;
   /** Only between partitions, once the cluster has the feature level for it. */
   readonly delivery?: Delivery | undefined;
 }

@@ -30,6 +30,7 @@ import type { BannedInstance } from './problems/banned-instances.js';
 import type { LateJobs, LateJobsQuery } from './problems/late-jobs.js';
 import type { QueueFlow, QueueFlowsQuery } from './problems/queue-flows.js';
 import type { HeldJobs, HeldJobsQuery } from './problems/held-jobs.js';
+import type { FastLoop, FastLoopsQuery } from './problems/fast-loops.js';
 import type { DeadlockedInstances, DeadlocksQuery } from './problems/deadlocked-instances.js';
 import type { FinishedJob, LastFinishedJobsQuery } from './problems/last-finished-jobs.js';
 import type { RetriedJobs } from './problems/retried-jobs.js';
@@ -83,6 +84,8 @@ import type { NextStepQuery, NextStepResult } from './next-step.js';
 import type { FoundRequest, RequestsQuery } from './requests.js';
 import type { SequenceFlowsQuery } from './sequence-flows.js';
 import type { StartForm, StartFormQuery } from './start-form.js';
+import type { StoppedSchedule } from './problems/stopped-schedules.js';
+import type { ShownFieldsQuery } from './shown-fields.js';
 import type { StartTimersQuery } from './start-timers.js';
 import type { SubscriptionStatistics, SubscriptionStatisticsQuery } from './subscription-statistics.js';
 import type { TaskWorkloadQuery, WorkloadCounts } from './task-workload.js';
@@ -144,6 +147,7 @@ export interface Queries {
   readonly 'slowest-instances': QueryType<SlowestInstancesQuery, SlowestInstances>;
   readonly 'start-form': QueryType<StartFormQuery, StartForm>;
   readonly 'feed-installation': QueryType<object, string | undefined>;
+  readonly 'shown-fields': QueryType<ShownFieldsQuery, readonly string[]>;
   readonly 'start-timers': QueryType<StartTimersQuery, readonly StartTimer[]>;
   readonly 'subscription-statistics': QueryType<
     SubscriptionStatisticsQuery,
@@ -168,11 +172,13 @@ export interface Queries {
   readonly 'held-documents': QueryType<HeldDocumentsQuery, readonly number[]>;
   readonly 'incident-causes': QueryType<ProblemGroupsQuery, readonly IncidentCause[]>;
   readonly 'addressed-tasks': QueryType<ProblemGroupsQuery, readonly AddressedTasks[]>;
+  readonly 'stopped-schedules': QueryType<ProblemGroupsQuery, readonly StoppedSchedule[]>;
   readonly 'banned-instances': QueryType<ProblemGroupsQuery, readonly BannedInstance[]>;
   readonly 'late-jobs': QueryType<LateJobsQuery, readonly LateJobs[]>;
   readonly 'queue-flows': QueryType<QueueFlowsQuery, readonly QueueFlow[]>;
   readonly 'held-jobs': QueryType<HeldJobsQuery, readonly HeldJobs[]>;
   readonly 'last-finished-jobs': QueryType<LastFinishedJobsQuery, readonly FinishedJob[]>;
+  readonly 'fast-loops': QueryType<FastLoopsQuery, readonly FastLoop[]>;
   readonly 'deadlocked-instances': QueryType<DeadlocksQuery, readonly DeadlockedInstances[]>;
   readonly 'retried-jobs': QueryType<ProblemGroupsQuery, readonly RetriedJobs[]>;
   readonly 'job-queues': QueryType<JobQueuesQuery, readonly JobQueue[]>;

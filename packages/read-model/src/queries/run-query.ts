@@ -6,6 +6,7 @@ import { BANNED_INSTANCES } from './problems/banned-instances.js';
 import { LATE_JOBS } from './problems/late-jobs.js';
 import { QUEUE_FLOWS } from './problems/queue-flows.js';
 import { HELD_JOBS } from './problems/held-jobs.js';
+import { FAST_LOOPS } from './problems/fast-loops.js';
 import { DEADLOCKED_INSTANCES } from './problems/deadlocked-instances.js';
 import { LAST_FINISHED_JOBS } from './problems/last-finished-jobs.js';
 import { RETRIED_JOBS } from './problems/retried-jobs.js';
@@ -55,6 +56,8 @@ import type { QueryDefinition } from './query-definition.js';
 import { REQUESTS } from './requests.js';
 import { SEQUENCE_FLOWS } from './sequence-flows.js';
 import { START_FORM } from './start-form.js';
+import { STOPPED_SCHEDULES } from './problems/stopped-schedules.js';
+import { SHOWN_FIELDS } from './shown-fields.js';
 import { START_TIMERS } from './start-timers.js';
 import { SUBSCRIPTION_STATISTICS } from './subscription-statistics.js';
 import { USAGE } from './usage.js';
@@ -115,6 +118,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'slowest-instances': SLOWEST_INSTANCES_OF_PROCESS,
   'start-form': START_FORM,
   'feed-installation': FEED_INSTALLATION,
+  'shown-fields': SHOWN_FIELDS,
   'start-timers': START_TIMERS,
   'subscription-statistics': SUBSCRIPTION_STATISTICS,
   usage: USAGE,
@@ -134,11 +138,13 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'held-documents': HELD_DOCUMENTS,
   'incident-causes': INCIDENT_CAUSES,
   'addressed-tasks': ADDRESSED_TASKS,
+  'stopped-schedules': STOPPED_SCHEDULES,
   'banned-instances': BANNED_INSTANCES,
   'late-jobs': LATE_JOBS,
   'queue-flows': QUEUE_FLOWS,
   'held-jobs': HELD_JOBS,
   'last-finished-jobs': LAST_FINISHED_JOBS,
+  'fast-loops': FAST_LOOPS,
   'deadlocked-instances': DEADLOCKED_INSTANCES,
   'retried-jobs': RETRIED_JOBS,
   'job-queues': JOB_QUEUES,

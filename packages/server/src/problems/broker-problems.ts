@@ -1,6 +1,6 @@
 /** The problems that only a broker itself can see. It sends them with its report. */
 import type { Broker } from '@grevy/broker';
-import type { PartitionStatus } from '@grevy/management';
+import type { PartitionStatus, ShedStartsStatus } from '@grevy/management';
 import { holdReason, type Runtime, type Timer } from '@grevy/protocol';
 import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import type { ServerProblem } from '@grevy/rest';
@@ -8,11 +8,10 @@ import type { BackupScheduler } from '../backup/backup-scheduler.js';
 import type { ServedCertificates } from '../served-certificates.js';
 import type { DiskProblems } from './disk/disk-problems.js';
 import type { HistoryProblems } from './history-problems.js';
+import type { RetentionProblems } from './retention-problems.js';
 
 const MINUTE_MS = 60_000;
 const SHED_MS = MINUTE_MS;
-/** A bulk that runs at the pace of the history has its starts shed too, but is healthy. */
-const OVERLOADS: readonly string[] = ['limit', 'backlog'];
 /** An exporter that hangs, or never acknowledges, reports no error. */
 const EXPORTER_IDLE_MINUTES = 10;
 /** As in the alert rules of the chart. */
@@ -25,6 +24,7 @@ interface BrokerProblemsOptions {
   readonly certificates: Pick<ServedCertificates, 'list'>;
   readonly history: HistoryProblems | undefined;
   readonly disk: DiskProblems | undefined;
+  readonly retention: RetentionProblems | undefined;
   readonly runtime: Runtime;
 }
 
@@ -38,15 +38,21 @@ export class BrokerProblems {
   }
 
   async list(): Promise<readonly ServerProblem[]> {
-    const { nodeId, certificates, history, disk, runtime } = this.options;
+    const { nodeId, certificates, history, disk, retention, runtime } = this.options;
     return [
       ...this.#processingProblems(),
       ...(history?.list() ?? []),
       ...this.#exporterProblems(),
       ...(disk?.list() ?? []),
       ...this.#backupProblems(),
+      ...((await retention?.list()) ?? []),
       ...(await certificateProblems(certificates, `broker ${nodeId}`, runtime.now())),
     ];
+  }
+
+  /** Logs the entries of the retention that have newly missed their process. */
+  checkRetention(): void {
+    void this.options.retention?.check();
   }
 
   close(): void {
@@ -68,13 +74,7 @@ export class BrokerProblems {
         yield { reason, subject, message: `Processing is paused on ${subject} until it is resumed.` };
       if (status.hold !== undefined)
         yield { reason, subject: 'hold', message: holdReason(status.hold === 'EXPORT') };
-      if (
-        status.shedStarts?.some((shed) => OVERLOADS.includes(shed.reason) && shed.forMs >= SHED_MS) === true
-      ) {
-        const message =
-          'Back-pressure keeps delaying or rejecting new instances, because there is more work than the brokers can do.';
-        yield { reason: 'OVERLOADED', subject: '', message };
-      }
+      yield* (status.shedStarts ?? []).flatMap((shed) => overloadOf(shed) ?? []);
     }
   }
 
@@ -120,12 +120,23 @@ export class BrokerProblems {
     return this.options.runtime.after(MINUTE_MS, () => {
       this.options.history?.check();
       void this.options.disk?.check();
+      this.checkRetention();
       this.#idleMinutes = new Map(
         this.#exportersBehind().map(({ place }) => [place, (this.#idleMinutes.get(place) ?? 0) + 1]),
       );
       this.#timer = this.#checkLater();
     });
   }
+}
+
+/** A bulk that waits for the history is healthy, as long as its starts are only delayed. */
+function overloadOf({ reason, forMs, rejectedForMs }: ShedStartsStatus): ServerProblem | undefined {
+  if ((reason === 'history' ? rejectedForMs : forMs) < SHED_MS) return undefined;
+  const message =
+    reason === 'history'
+      ? 'Back-pressure keeps rejecting new instances, because they arrive faster than their history can be written. The disk may be too slow.'
+      : 'Back-pressure keeps delaying or rejecting new instances, because there is more work than the brokers can do.';
+  return { reason: 'OVERLOADED', subject: '', message };
 }
 
 /** Ports and brokers that share a certificate share its problem. */

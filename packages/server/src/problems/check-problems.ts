@@ -7,11 +7,13 @@ import { BANNED_INSTANCES } from './kinds/banned-instances.js';
 import { DEADLINES } from './kinds/deadlines.js';
 import { DEADLOCKS } from './kinds/deadlocks.js';
 import { FAILING_JOBS } from './kinds/failing-jobs.js';
+import { FAST_LOOPS } from './kinds/fast-loops.js';
 import { GROWING_BACKLOGS } from './kinds/growing-backlogs.js';
 import { INBOUND_CONNECTORS } from './kinds/inbound-connectors.js';
 import { INCIDENTS } from './kinds/incidents.js';
 import { SERVER } from './kinds/server.js';
 import { STOPPED_LOOPS } from './kinds/stopped-loops.js';
+import { STOPPED_SCHEDULES } from './kinds/stopped-schedules.js';
 import { UNREACHABLE_TASKS } from './kinds/unreachable-tasks.js';
 import { UNSERVED_JOBS } from './kinds/unserved-jobs.js';
 import type { CheckContext, Finding, ProblemCheck, ProblemSources } from './problem-check.js';
@@ -22,10 +24,12 @@ const CHECKS: Readonly<Record<ProblemKind, ProblemCheck>> = {
   'unserved-jobs': UNSERVED_JOBS,
   'growing-backlogs': GROWING_BACKLOGS,
   'stopped-loops': STOPPED_LOOPS,
+  'fast-loops': FAST_LOOPS,
   deadlocks: DEADLOCKS,
   deadlines: DEADLINES,
   'unreachable-tasks': UNREACHABLE_TASKS,
   'banned-instances': BANNED_INSTANCES,
+  'stopped-schedules': STOPPED_SCHEDULES,
   'inbound-connectors': INBOUND_CONNECTORS,
   server: SERVER,
 };

@@ -39,9 +39,11 @@ export type ProblemQueryName =
   | 'job-queues'
   | 'queue-flows'
   | 'last-finished-jobs'
+  | 'fast-loops'
   | 'deadlocked-instances'
   | 'missed-deadlines'
   | 'addressed-tasks'
+  | 'stopped-schedules'
   | 'banned-instances';
 
 export interface CheckContext extends Omit<ProblemSources, 'readModel' | 'clock'> {

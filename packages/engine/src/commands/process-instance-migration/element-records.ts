@@ -2,11 +2,15 @@
 import { type Key, NO_JSON, NO_SECRET_PLACES } from '@grevy/protocol';
 import { compareStoredText } from '../../state/storage-order.js';
 import type { Variable } from '../../state/variable.js';
+import { noteKeptDeclarations } from './differences.js';
 import type { ElementPlan } from './element-plan.js';
+import { migrateInputs } from './input-plan.js';
+import { recreateJob } from './job-plan.js';
 import { definitionFields, eventValue, type Migration } from './migration.js';
 import { migrateStartLock } from './start-lock-plan.js';
 import { migrateSubscriptions } from './subscription-plan.js';
 import { migrateCompletions } from './task-completions.js';
+import { updateTask } from './task-update-plan.js';
 import { migrateTokens } from './token-plan.js';
 import { migrateUserTask } from './user-task-plan.js';
 
@@ -14,7 +18,9 @@ import { migrateUserTask } from './user-task-plan.js';
 const STEPS = {
   element: ({ processing }, { context }) =>
     processing.event('PROCESS_INSTANCE', 'ELEMENT_MIGRATED', context.key, context.value),
+  formerProcess: noteFormerProcess,
   references: migrateReferences,
+  declarations: (_, { context, kept }) => noteKeptDeclarations(context, kept),
   completions: (migration, { context }) => migrateCompletions(migration, context),
   userTask: (_, { context, userTask }) => userTask && migrateUserTask(context, userTask),
   job: migrateJob,
@@ -33,6 +39,31 @@ export type MigrationStep = keyof typeof STEPS;
 
 export function migrateElement(migration: Migration, plan: ElementPlan, skipped?: MigrationStep): void {
   for (const [name, step] of Object.entries(STEPS)) if (name !== skipped) step(migration, plan);
+}
+
+/** A new job may be pushed to a worker at once, so this comes last, and the inputs come before the job. */
+export function applyRemedies({ context, inputs, newJob, userTask }: ElementPlan): void {
+  migrateInputs(context, inputs);
+  recreateJob(context, newJob);
+  updateTask(context, userTask);
+}
+
+/** A process gets each buffered message once, so later subscriptions have to name the ids under which the instance has run. */
+function noteFormerProcess(
+  { processing, source, target }: Migration,
+  { instance, context }: ElementPlan,
+): void {
+  if (
+    context.element !== target ||
+    source.id === target.id ||
+    !processing.state.featureLevel.has('GREVY_1_5')
+  )
+    return;
+  const earlier = instance.formerProcesses.filter(({ processId }) => processId !== source.id);
+  processing.event('PROCESS_INSTANCE_MIGRATION', 'PROCESS_LEFT', context.key, {
+    ...eventValue(context),
+    formerProcesses: [...earlier, { processId: source.id, leftMs: processing.now }],
+  });
 }
 
 function migrateReferences({ processing }: Migration, { context, references }: ElementPlan): void {
