@@ -1,4 +1,5 @@
 // One running server of the company, with its workers and the ways in which its people call it.
+import { Buffer } from 'node:buffer';
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -72,7 +73,9 @@ class Installation {
     const response = await fetch(`http://${this.server.restAddress}/v2${path}`, {
       method,
       headers: {
-        ...(!this.#isBare && { authorization: `Basic ${btoa(`${username}:${PASSWORD}`)}` }),
+        ...(!this.#isBare && {
+          authorization: `Basic ${Buffer.from(`${username}:${PASSWORD}`).toString('base64')}`,
+        }),
         ...(body !== undefined && !isForm && { 'content-type': 'application/json' }),
       },
       body: isForm ? body : JSON.stringify(body),

@@ -1,4 +1,5 @@
 // The requests that each web page sends when it opens, as `[path]` for a GET or `[path, body]` for a POST, and who opens it.
+import { URLSearchParams } from 'node:url';
 
 const newest = (field) => [{ field, order: 'DESC' }];
 const PROCESSES = ['/process-definitions/statistics/process-instances', { page: { limit: 1_000 } }];

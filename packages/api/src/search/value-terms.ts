@@ -81,8 +81,9 @@ export function variableFilter(name: string, operator: Operator | undefined, val
 
 /** Dates without an offset are local, as in `started:`. */
 function localZone(): string {
-  const { timeZone = '' }: { readonly timeZone?: string } = new Intl.DateTimeFormat().resolvedOptions();
-  return isTimeZone(timeZone) ? timeZone : 'UTC';
+  // An invalid `TZ` leaves the time zone undefined.
+  const options: Partial<Intl.ResolvedDateTimeFormatOptions> = new Intl.DateTimeFormat().resolvedOptions();
+  return options.timeZone !== undefined && isTimeZone(options.timeZone) ? options.timeZone : 'UTC';
 }
 
 function isPlainString(json: string): boolean {

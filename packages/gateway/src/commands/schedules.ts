@@ -70,7 +70,7 @@ export async function listSchedules(
   );
 }
 
-/** Does not check the caller's access. @throws UpgradeNotFinishedError while a broker of 1.3 leads the partition of schedules */
+/** Does not check the caller's access. @throws UpgradeNotFinishedError while the partition of schedules is below feature level 9 */
 export async function readScheduleState(
   process: Pick<ScheduleValue, 'tenantId' | 'bpmnProcessId'>,
   caller: Caller,

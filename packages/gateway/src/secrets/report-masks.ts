@@ -13,7 +13,6 @@ import {
 import type { Caller } from '../caller.js';
 import { secretOfJobUnreadable, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
-import type { JobReport } from '../jobs/job-report.js';
 import { MIN_MASKED_TENANT_SECRET_LENGTH } from '../limits.js';
 import type { CommandSender } from '../routing/command-sender.js';
 import type { Tenants } from '../tenants.js';
@@ -21,8 +20,9 @@ import type { JobSecrets } from './job-secrets.js';
 import { type Mask, NO_MASK, ReportMask } from './report-mask.js';
 import type { SecretStore } from './secret-store.js';
 
-interface MaskedReport extends JobReport {
+interface MaskedReport {
   readonly jobKey: GivenKey;
+  readonly ignoresLease?: boolean | undefined;
 }
 
 /** Nobody knows the secrets of a job that has ended. The partition rejects the report, but writes it to the log first. */
@@ -64,7 +64,11 @@ export class ReportMasks {
       .then(send);
   }
 
-  async #maskFromPartition(reportedJobKey: Key, { ignoresLease }: JobReport, caller: Caller): Promise<Mask> {
+  async #maskFromPartition(
+    reportedJobKey: Key,
+    { ignoresLease }: MaskedReport,
+    caller: Caller,
+  ): Promise<Mask> {
     const query = VALUE_TYPES.JOB_QUEUE.value.create({ tenantId: '', jobType: '', reportedJobKey });
     const { value } = await this.commands.sendTo(
       partitionOfKey(reportedJobKey),

@@ -1,7 +1,6 @@
 /** The backend of a server: a broker, alone or in a cluster, with its documents, backups and refused records. */
 import { type Broker, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
 import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
-import { DEFAULT_RECORD_FORMAT } from '@grevy/protocol';
 import { DEFAULT_RETENTION, type LogEnds } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { ConnectorReports } from '@grevy/rest/connector-reports';
@@ -26,7 +25,7 @@ import { documentsDirectory } from '../documents/file-storage.js';
 import { ServerDocuments } from '../documents/server-documents.js';
 import { startErasure } from '../erasure/broker-erasure.js';
 import type { ErasureSchedule } from '../erasure/erasure-schedule.js';
-import { builtInExporter } from '../exporters/built-in-exporters.js';
+import { recordsExporter } from '../exporters/records-exporter.js';
 import { ServerRefusedRecords } from '../exporters/server-refused-records.js';
 import { registerBackupMetrics } from '../metrics/backup-metrics.js';
 import { storageMetrics } from '../metrics/storage-metrics.js';
@@ -452,19 +451,4 @@ export class BrokerBackend implements ServedBackend {
       refusedRecords: () => this.#refusedRecords.own?.list(),
     };
   }
-}
-
-/** `grevy replay` reads the file, and completes jobs with the variables of `JOB COMPLETED`. */
-function recordsExporter(
-  file: string,
-  options: Pick<ServerOptions, 'recordsFileFormat' | 'isRecordsFileFormatImplied'>,
-): ExporterSpec {
-  return {
-    id: 'records',
-    module: builtInExporter('jsonl'),
-    recordFormat: options.recordsFileFormat ?? DEFAULT_RECORD_FORMAT,
-    isFormatImplied: options.isRecordsFileFormatImplied === true,
-    hasJobVariables: true,
-    args: { path: file },
-  };
 }

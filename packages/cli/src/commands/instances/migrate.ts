@@ -121,7 +121,9 @@ export async function migrate(
       noun: NOUN,
       destination,
       isCertain,
-      preview: async (rows) => void (await check(rows)),
+      preview: async (rows) => {
+        await check(rows);
+      },
       warnings: async (rows) => formatFindings(await check(rows), before),
       prepare: async (rows) => {
         // A failed check must not stop a script that has not asked for one. Its instances are reported as unchecked.
