@@ -118,6 +118,7 @@ describe('a command on the data of a stopped server', () => {
           partitionCount: 3,
           clusterId: 'c',
           cluster,
+          isCopy: false,
           lowestKeyCounter: 500,
           report,
           onProgress: expect.any(Function),

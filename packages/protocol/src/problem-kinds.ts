@@ -10,6 +10,7 @@ export const PROBLEM_KINDS = [
   'deadlines',
   'unreachable-tasks',
   'banned-instances',
+  'stopped-schedules',
   'inbound-connectors',
   'server',
 ] as const;
@@ -32,6 +33,7 @@ export type ServerProblemReason =
   | 'HISTORY_UNAVAILABLE'
   | 'HISTORY_INCOMPLETE'
   | 'BACKUP_OVERDUE'
+  | 'RETENTION_UNCLEAR'
   | 'CERTIFICATE_EXPIRING';
 
 export type ProblemReason = BacklogReason | ServerProblemReason;

@@ -1,7 +1,6 @@
 /** The backend of a server: a broker, alone or in a cluster, with its documents, backups and refused records. */
 import { type Broker, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
 import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
-import { DEFAULT_RECORD_FORMAT, type RecordFormat } from '@grevy/protocol';
 import { DEFAULT_RETENTION, type LogEnds } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { ConnectorReports } from '@grevy/rest/connector-reports';
@@ -16,6 +15,9 @@ import { replicaProgram } from '../cluster/replica-program.js';
 import { WorkerSurvey } from '../cluster/worker-survey.js';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
 import { sharesLogs } from '../configuration/cluster-options.js';
+import { BACKUPS_OF_COPY } from '../copy/backups-of-copy.js';
+import { optionsOfCopy, startsAsCopy } from '../copy/options-of-copy.js';
+import { releaseCopy } from '../copy/release-copy.js';
 import { brokerStorage } from '../documents/broker-storage.js';
 import type { CaseHistory } from '../documents/case-document-sweep.js';
 import { scrubbedDocuments } from '../documents/scrubbed-documents.js';
@@ -23,7 +25,7 @@ import { documentsDirectory } from '../documents/file-storage.js';
 import { ServerDocuments } from '../documents/server-documents.js';
 import { startErasure } from '../erasure/broker-erasure.js';
 import type { ErasureSchedule } from '../erasure/erasure-schedule.js';
-import { builtInExporter } from '../exporters/built-in-exporters.js';
+import { recordsExporter } from '../exporters/records-exporter.js';
 import { ServerRefusedRecords } from '../exporters/server-refused-records.js';
 import { registerBackupMetrics } from '../metrics/backup-metrics.js';
 import { storageMetrics } from '../metrics/storage-metrics.js';
@@ -39,6 +41,7 @@ import { BrokerProblems } from '../problems/broker-problems.js';
 import { DiskProblems } from '../problems/disk/disk-problems.js';
 import { DiskUsage } from '../problems/disk/disk-usage.js';
 import { HistoryProblems } from '../problems/history-problems.js';
+import { RetentionProblems } from '../problems/retention-problems.js';
 import { fillReplicaReadModel } from '../read-model/fill-gap.js';
 import { historyOfCluster, historyOfSingleBroker } from '../read-model/history-of-brokers.js';
 import { startReplicaReadModels } from '../read-model/replica-read-models.js';
@@ -67,7 +70,7 @@ export class BrokerBackend implements ServedBackend {
   readonly managed: ServedBackend['managed'] = {
     broker: () => this.#broker,
     cluster: () => this.#cluster && operatedCluster(this.#cluster.requests),
-    backups: () => this.#backups,
+    backups: () => (this.#isCopy ? BACKUPS_OF_COPY : this.#backups),
     readModelFailure: () => this.#history?.failure(),
     postgresqlProblems: () => this.#engine.postgresql?.problems(),
     history: () =>
@@ -93,9 +96,10 @@ export class BrokerBackend implements ServedBackend {
   #scrubber: Scrubber | undefined;
   #erasure: ErasureSchedule | undefined;
   #sharedSecret: SharedSecret | undefined;
+  #isCopy = false;
 
   constructor(
-    private readonly options: ServerOptions,
+    private options: ServerOptions,
     private readonly steps: StepTimes,
   ) {
     this.#engine = new EngineBackend(options, steps);
@@ -139,6 +143,7 @@ export class BrokerBackend implements ServedBackend {
       const erased = { broker, history, dataDirectory, startedMs, cluster: this.#cluster };
       this.#erasure = await startErasure({ ...erased, reservedBytes: this.#neededDiskBytes }, this.options);
     }
+    this.#problems?.checkRetention();
     const state = restServerState(
       this.#reporting(broker),
       this.#cluster?.requests,
@@ -148,7 +153,11 @@ export class BrokerBackend implements ServedBackend {
     return {
       bus,
       readModel: history?.readModel,
-      state: { ...state, retention: this.options.readModel?.retention ?? DEFAULT_RETENTION },
+      state: {
+        ...state,
+        retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
+        releaseCopy: () => this.#releaseCopy(broker),
+      },
       documents: documents.stores,
       installationSecret: () => this.#sharedSecret?.current() ?? secret.read(),
       scaling: new ScalingClient({ bus, requests: this.#cluster?.requests, own: this.#scaling }),
@@ -195,7 +204,7 @@ export class BrokerBackend implements ServedBackend {
   get #documentDirectories(): readonly string[] {
     const { dataDirectory, documents } = this.options;
     const configured = Object.values(documents?.stores ?? {}).flatMap((store) =>
-      store.kind === 'directory' ? [store.directory] : [],
+      store.kind === 'directory' && !this.#isCopy ? [store.directory] : [],
     );
     const isOnDisk = dataDirectory !== undefined && this.#cluster?.documents === undefined;
     return isOnDisk ? [documentsDirectory(dataDirectory), ...configured] : configured;
@@ -206,8 +215,10 @@ export class BrokerBackend implements ServedBackend {
     const { host: advertisedHost, port: advertisedPort, version } = this.#identity;
     // Joining a cluster already works on the data.
     await refuseUnfinishedRestore(dataDirectory);
-    this.#notifications = await this.#openNotifications();
     const cluster = (this.#cluster = await this.#joinCluster());
+    this.#isCopy = await startsAsCopy(dataDirectory, cluster?.configuration);
+    if (this.#isCopy) this.options = optionsOfCopy(this.options);
+    this.#notifications = await this.#openNotifications();
     if (cluster?.natsReport !== undefined && this.options.cluster?.settings.tls !== undefined)
       this.#certificates.addClusterPort(
         cluster.natsReport,
@@ -234,12 +245,20 @@ export class BrokerBackend implements ServedBackend {
       clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
       logger,
       history: this.#caseHistory(broker),
+      isCopy: () => this.#isCopy,
     }));
     this.#backups = await this.#startBackups(broker, documents.builtIn);
     const nodeId = cluster?.requests.nodeId ?? 0;
     const disk = this.#diskProblems(broker, nodeId);
     registerDiskForecastMetric(broker.metrics.registry, disk);
     this.#problems = new BrokerProblems({
+      retention: new RetentionProblems({
+        warnings: this.options.retentionWarnings ?? [],
+        retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
+        readModel: this.#history?.readModel,
+        runtime: SYSTEM_RUNTIME,
+        logger,
+      }),
       broker,
       nodeId,
       backups: this.#backups?.scheduler,
@@ -261,6 +280,8 @@ export class BrokerBackend implements ServedBackend {
         connectors: this.#connectors,
         documents: storage,
         sessionSecret: () => secret.read(),
+        isCopy: this.#isCopy,
+        releaseCopy: () => this.#releaseCopy(broker),
         backups: () => this.#backups,
         readModel: this.#history,
         partitions: (isFresh: boolean) => ledPartitions(broker, isFresh),
@@ -273,6 +294,10 @@ export class BrokerBackend implements ServedBackend {
       logger.info({}, 'Waiting for the read models to be checked, and completed from other replicas'),
     );
     return { broker, documents, secret };
+  }
+
+  #releaseCopy(broker: Broker): Promise<void> {
+    return releaseCopy(this.#cluster?.configurationStore ?? broker.configurationStore);
   }
 
   #diskProblems(broker: Broker, nodeId: number): DiskProblems | undefined {
@@ -382,11 +407,11 @@ export class BrokerBackend implements ServedBackend {
   }
 
   #exporters(): readonly ExporterSpec[] {
-    const { exporters = [], recordsFile, recordsFileFormat } = this.options;
+    const { exporters = [], recordsFile } = this.options;
     return this.#refusedRecords.register([
       ...exporters,
       ...(this.#notifications?.exporters ?? []),
-      ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile, recordsFileFormat)]),
+      ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile, this.options)]),
     ]);
   }
 
@@ -426,15 +451,4 @@ export class BrokerBackend implements ServedBackend {
       refusedRecords: () => this.#refusedRecords.own?.list(),
     };
   }
-}
-
-/** `grevy replay` reads the file, and completes jobs with the variables of `JOB COMPLETED`. */
-function recordsExporter(file: string, recordFormat: RecordFormat = DEFAULT_RECORD_FORMAT): ExporterSpec {
-  return {
-    id: 'records',
-    module: builtInExporter('jsonl'),
-    recordFormat,
-    hasJobVariables: true,
-    args: { path: file },
-  };
 }
