@@ -21,6 +21,11 @@ export const MASKED_PREFIX_LENGTH = 16;
 /** Process instances whose variables one query keeps in memory for masking. */
 export const MAX_KEPT_INSTANCE_MASKS = 100;
 
+/** Process instances whose masked values are read together. With more values than these limits allow, each is read on its own. */
+export const INSTANCE_MASKS_PER_READ = 50;
+export const MAX_PLAIN_VALUE_ROWS = 10_000;
+export const PLAIN_VALUES_RESULT_SHARE = 1 / 4;
+
 /** Up to this many masked values, a text is searched for each of them in turn. */
 export const MAX_SEPARATELY_SEARCHED_VALUES = 16;
 

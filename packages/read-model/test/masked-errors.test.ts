@@ -19,4 +19,8 @@ process called
   g1: begin -> failed`);
   const query = { processInstanceKeys: [scenario.create('caller')], namePattern: '^iban$' };
   expect(scenario.ask('variable-values', query).flatMap(({ values }) => values)).toEqual(expected);
+
+  const processInstanceKeys = [...query.processInstanceKeys, scenario.create('caller')];
+  const ofBoth = scenario.ask('variable-values', { ...query, processInstanceKeys, onlyValues: true });
+  expect(ofBoth.flatMap(({ values }) => values)).toEqual([...expected, ...expected]);
 });

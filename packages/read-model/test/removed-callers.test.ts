@@ -21,8 +21,11 @@ process called
     scenario.projection.write();
   };
   remove(caller);
+  // The values of several instances are first tried in one read.
+  const processInstanceKeys = [called, scenario.create('called')];
   const maskedValues = () =>
-    scenario.ask('variable-values', { processInstanceKeys: [called], namePattern: '^iban$' })[0].values;
+    scenario.ask('variable-values', { processInstanceKeys, onlyValues: true, namePattern: '^iban$' })[0]
+      .values;
   return { database: scenario.database, maskedValues, removeCalled: () => remove(called) };
 }
 

@@ -219,8 +219,12 @@ describe('a running instance', () => {
   it('still hides the copy of a masked value that it has lost', () => {
     const { scenario, key } = loop(9, (each) => sweep(each, 0.5, TRIMMED));
     const masks = new InstanceMasks(scenario.database, new MaskedNames(['token']));
+    // The values of several instances are first tried in one read.
+    const [shown] = Array.from(masks.readingAhead([keyFromText(key), -1], Number), (each) =>
+      masks.valuesOf(each).hideIn(`was ${tokenOf(0)}`),
+    );
 
-    expect(masks.valuesOf(keyFromText(key)).hideIn(`was ${tokenOf(0)}`)).toBe('was (hidden)');
+    expect(shown).toBe('was (hidden)');
     expect(column(scenario, 'json_array_length(writtenValues) FROM trimmedInstances')).toEqual([2]);
   });
 

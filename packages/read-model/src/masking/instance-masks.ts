@@ -2,7 +2,7 @@
 import { estimatedBytes } from '@grevy/runtime/memory';
 import type { RemovedCallerRow } from '../entities/variables/row.js';
 import { type WrittenValue, writtenValuesOf } from '../entities/variables/written-values.js';
-import { MAX_CALL_DEPTH, MAX_KEPT_INSTANCE_MASKS } from '../limits.js';
+import { INSTANCE_MASKS_PER_READ, MAX_CALL_DEPTH, MAX_KEPT_INSTANCE_MASKS } from '../limits.js';
 import { RESULT_LIMIT_BYTES, resultTooLarge, ResultTooLargeError } from '../result-size.js';
 import type { Database } from '../storage/sqlite.js';
 import { TERMINATED } from '../storage/states.js';
@@ -11,6 +11,7 @@ import { scalarsIn } from './json-tokens.js';
 import type { MaskedNames } from './masked-names.js';
 import { MaskedValues, UNKNOWN_VALUES } from './masked-values.js';
 import { type ModelSources, modelSourcesOf } from './model-sources.js';
+import { plainValuesOf } from './plain-values.js';
 import { TextFinder } from './text-finder.js';
 
 export interface InstanceMask {
@@ -67,17 +68,31 @@ export class InstanceMasks {
   readonly #hierarchy = remembering((root) => this.#readHierarchy(root));
   readonly #thrownValues = remembering((root) => this.#readThrownValues(root));
   readonly #model = remembering((key) => this.#readModel(key));
+  #plainValues: ReadonlyMap<number, readonly string[]> = new Map();
 
   constructor(
     private readonly database: Database,
     readonly names: MaskedNames,
   ) {}
 
+  /** Yields the items, and reads the values of their instances in batches, for `valuesOf` and for masks without independent texts. */
+  *readingAhead<Item>(items: readonly Item[], instanceOf: (item: Item) => number): Generator<Item> {
+    for (let from = 0; from < items.length; from += INSTANCE_MASKS_PER_READ) {
+      const batch = items.slice(from, from + INSTANCE_MASKS_PER_READ);
+      const keys = [...new Set(batch.map(instanceOf))];
+      // Many tasks of one instance would otherwise read all its variables again for each batch.
+      this.#plainValues = keys.length > 1 ? plainValuesOf(this.database, this.names, keys) : new Map();
+      yield* batch;
+    }
+  }
+
   valuesOf(key: number): MaskedValues {
     return this.#values(key).built;
   }
 
   of(key: number, withIndependentTexts = true): InstanceMask {
+    const values = withIndependentTexts ? undefined : this.#plainValues.get(key);
+    if (values !== undefined) return { values };
     try {
       return this.#readMask(key, withIndependentTexts);
     } catch (error) {

@@ -9,7 +9,7 @@ import { dateText } from '../search/field.js';
 import { matchingCondition } from '../search/matching.js';
 import type { Searchable } from '../search/searchable.js';
 import { HOUR_MS } from '../storage/column-values.js';
-import { pageOfRows } from '../storage/many-rows.js';
+import { manyRows, pageOfRows } from '../storage/many-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 
 /** The stored form of a key. A text that is no key gives -1, which no row has. */
@@ -45,6 +45,23 @@ export function hoursOf(from: string, to: string): readonly [number, number] {
 /** Whether there is such a process instance, and the caller may see it. */
 export function isVisible(database: Database, processInstanceKey: string, access: Access): boolean {
   return exists(database, PROCESS_INSTANCE_FIELDS, processInstanceKey, access);
+}
+
+/** The keys for which `isVisible` is true, in their order. */
+export function visibleAmong(
+  database: Database,
+  processInstanceKeys: readonly string[],
+  access: Access,
+): readonly string[] {
+  const all = matchingCondition(database, PROCESS_INSTANCE_FIELDS, { kind: 'all', filters: [] }, access);
+  const rows = manyRows<{ key: number }>(
+    database,
+    { key: 'key' },
+    `FROM processInstances NOT INDEXED WHERE key IN (SELECT value FROM json_each(?)) AND ${all.sql}`,
+    [JSON.stringify(processInstanceKeys.map(keyOf)), ...all.parameters],
+  );
+  const visible = new Set(rows.map(({ key }) => key));
+  return processInstanceKeys.filter((key) => visible.has(keyOf(key)));
 }
 
 export function isDefinitionVisible(

@@ -7,7 +7,7 @@ import { MaskedNames } from '../masking/masked-names.js';
 import { RESULT_LIMIT_BYTES } from '../result-size.js';
 import type { Database } from '../storage/sqlite.js';
 import type { QueryDefinition } from './query-definition.js';
-import { isVisible, keyOf } from './result-rows.js';
+import { keyOf, visibleAmong } from './result-rows.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 
 export interface VariableValuesQuery {
@@ -44,14 +44,16 @@ function variableValues(
 ): readonly VariableValues[] {
   const masks = new InstanceMasks(database, MaskedNames.ofPattern(namePattern));
   let freeBytes = RESULT_LIMIT_BYTES * MASKS_RESULT_SHARE;
-  return processInstanceKeys.flatMap((processInstanceKey) => {
-    if (!isVisible(database, processInstanceKey, access)) return [];
+  const visible = visibleAmong(database, processInstanceKeys, access);
+  const found: VariableValues[] = [];
+  for (const processInstanceKey of onlyValues ? masks.readingAhead(visible, keyOf) : visible) {
     const mask = masks.of(keyOf(processInstanceKey), !onlyValues);
-    if (mask.values.length === 0 && !mask.isTooLarge) return [];
+    if (mask.values.length === 0 && !mask.isTooLarge) continue;
     const bytes = estimatedBytes(mask);
     // Half stays free, so that the small masks of later instances still fit.
-    if (bytes > freeBytes / 2) return [{ processInstanceKey, ...TOO_LARGE_MASK }];
-    freeBytes -= bytes;
-    return [{ processInstanceKey, ...mask }];
-  });
+    const fits = bytes <= freeBytes / 2;
+    if (fits) freeBytes -= bytes;
+    found.push({ processInstanceKey, ...(fits ? mask : TOO_LARGE_MASK) });
+  }
+  return found;
 }

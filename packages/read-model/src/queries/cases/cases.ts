@@ -77,9 +77,11 @@ export function cases(
   const matches = containsWords(text);
   const items: NamedCase[] = [];
   for (let from = 0; from < Math.min(keys.length, maxSearched); from += CASES_PER_READ) {
-    for (const row of rows.of(keys.slice(from, Math.min(from + CASES_PER_READ, maxSearched)))) {
-      // Most rows are ruled out here, before the masked values of their instances have to be read.
-      if (!matches(everyTextOf(row))) continue;
+    // Most rows are ruled out here, before the masked values of their instances have to be read.
+    const candidates = rows
+      .of(keys.slice(from, Math.min(from + CASES_PER_READ, maxSearched)))
+      .filter((row) => matches(everyTextOf(row)));
+    for (const row of masks?.readingAhead(candidates, ({ instance }) => instance) ?? candidates) {
       const caseName = caseNameOf(kind, masks === undefined ? row : withoutCopies(row, masks));
       if (!matches(`${labelsOf(row)} ${caseName ?? ''}`)) continue;
       if (items.length === limit) return { items, isComplete: false };

@@ -1,0 +1,102 @@
+/**
+ * Reads the masked values of many process instances with two statements, which takes a fraction of the time of reading them one by
+ * one. It covers only plain instances: those whose own variables and those of their callers are short and are all that matters.
+ */
+import { MAX_CALL_DEPTH, MAX_PLAIN_VALUE_ROWS, PLAIN_VALUES_RESULT_SHARE } from '../limits.js';
+import { RESULT_LIMIT_BYTES, ResultTooLargeError } from '../result-size.js';
+import { type Columns, manyRows, rowsOfText, textOfManyRows } from '../storage/many-rows.js';
+import type { Database } from '../storage/sqlite.js';
+import { TERMINATED } from '../storage/states.js';
+import type { MaskedNames } from './masked-names.js';
+
+interface PlainInstance {
+  readonly parent: number | null;
+  readonly values: string[];
+}
+
+interface ValueRow {
+  readonly instance: number;
+  readonly name: string;
+  readonly value: string;
+  readonly isTruncated: number;
+}
+
+/** Trimming has moved values out of the variables, and a terminated call may have thrown values to its callers. */
+const PLAIN_INSTANCES = `FROM (
+    WITH RECURSIVE chain(key) AS (
+      SELECT value FROM json_each(?)
+      UNION SELECT parent FROM chain CROSS JOIN processInstances USING (key) WHERE parent IS NOT NULL LIMIT ${MAX_PLAIN_VALUE_ROWS})
+    SELECT key FROM chain) listed
+  CROSS JOIN processInstances i ON i.key = listed.key
+  WHERE NOT EXISTS (SELECT 1 FROM trimmedInstances WHERE instance = i.key) AND (i.parent IS NOT NULL
+    OR NOT EXISTS (SELECT 1 FROM processInstances WHERE root = coalesce(i.root, i.key) AND +state = ${TERMINATED}))`;
+
+const VARIABLES = `json_each(?1) listed CROSS JOIN variables v INDEXED BY variablesByInstance ON v.instance = listed.value`;
+
+const VALUE_COLUMNS: Columns<ValueRow> = {
+  instance: 'w.instance',
+  name: 'n.name',
+  value: 'w.value',
+  isTruncated: 'w.isTruncated',
+};
+
+const VALUES = `FROM (
+    SELECT v.instance, v.name, v.value, v.isTruncated FROM ${VARIABLES}
+    UNION ALL SELECT v.instance, v.name, f.value, f.isTruncated FROM ${VARIABLES} CROSS JOIN formerValues f ON f.variable = v.key) w
+  CROSS JOIN names n ON n.id = w.name LIMIT ${MAX_PLAIN_VALUE_ROWS + 1}`;
+
+/** The distinct masked values of each plain instance and its callers, as JSON text. Other instances are left out. */
+export function plainValuesOf(
+  database: Database,
+  names: MaskedNames,
+  keys: readonly number[],
+): ReadonlyMap<number, readonly string[]> {
+  const instances = new Map<number, PlainInstance>(
+    manyRows<{ key: number; parent: number | null }>(
+      database,
+      { key: 'i.key', parent: 'i.parent' },
+      PLAIN_INSTANCES,
+      [JSON.stringify(keys)],
+    ).map(({ key, parent }) => [key, { parent, values: [] }]),
+  );
+  const rows = valueRowsOf(database, [...instances.keys()]);
+  if (rows === undefined) return new Map();
+  for (const { instance, name, value, isTruncated } of rows) {
+    if (isTruncated === 1) instances.delete(instance);
+    instances.get(instance)?.values.push(...names.valuesIn(name, value));
+  }
+  const found = new Map<number, readonly string[]>();
+  for (const key of keys) {
+    const values = withCallers(key, instances);
+    if (values !== undefined) found.set(key, values);
+  }
+  return found;
+}
+
+/** Undefined if the values are so many that one of the instances might be too large to be masked. */
+function valueRowsOf(database: Database, keys: readonly number[]): readonly ValueRow[] | undefined {
+  try {
+    const text = textOfManyRows(database, VALUE_COLUMNS, VALUES, [JSON.stringify(keys)]);
+    if (text.length > RESULT_LIMIT_BYTES * PLAIN_VALUES_RESULT_SHARE) return undefined;
+    const rows = rowsOfText(VALUE_COLUMNS, text);
+    return rows.length > MAX_PLAIN_VALUE_ROWS ? undefined : rows;
+  } catch (error) {
+    if (error instanceof ResultTooLargeError) return undefined;
+    throw error;
+  }
+}
+
+/** Undefined unless all callers are plain too. */
+function withCallers(
+  key: number,
+  instances: ReadonlyMap<number, PlainInstance>,
+): readonly string[] | undefined {
+  const values = new Set<string>();
+  let instance = instances.get(key);
+  for (let depth = 0; instance !== undefined && depth <= MAX_CALL_DEPTH; depth += 1) {
+    for (const value of instance.values) values.add(value);
+    if (instance.parent === null) return [...values];
+    instance = instances.get(instance.parent);
+  }
+  return undefined;
+}
