@@ -78,7 +78,7 @@ function mismatchesOf({ afterEndMs, ofProcess }: Retention, processIds: Readonly
       return `${SETTING}.${name} matches no deployed process. Correct the ID, or remove the entry.`;
     const effect =
       retentionOf(near) === retentionMs
-        ? 'It applies only as long as it shortens nothing'
+        ? 'It is applied, because it does not delete history sooner'
         : 'It is not applied, because it would delete history sooner';
     return `${SETTING}.${name} differs in spelling from the process ${near}. ${effect}. Write ${SETTING}.${near} in the settings file instead.`;
   });
