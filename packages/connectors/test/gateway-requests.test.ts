@@ -1,6 +1,7 @@
 // What connectors ask of the gateway: jobs, models, documents, secrets and searches.
 import { Readable } from 'node:stream';
 import { RestTransport } from '@grevy/client';
+import { COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openConnectorWorker } from '../src/frame/connector-worker.js';
 import { Definitions } from '../src/gateway/definitions.js';
@@ -115,6 +116,12 @@ describe('the worker of a connector', () => {
       [expect.stringContaining(`${level}: Connector own`)],
       forgotten,
     ]);
+  });
+
+  it('warns only once that the server is a restored copy', () => {
+    const { options, log } = opened();
+    for (let poll = 0; poll < 2; poll += 1) options.onError(new Error(`ActivateJobs failed: ${COPY_NOTICE}`));
+    expect(log.lines.map((line) => line.split(':')[0])).toEqual(['warn', 'debug']);
   });
 });
 

@@ -9,7 +9,7 @@ import {
 } from '@grevy/client';
 import { lackingInputsOf } from '@grevy/api/lacking-connector-inputs';
 import { messageOf } from '@grevy/protocol/message-of';
-import { CONNECTOR_WORKER } from '@grevy/protocol/restored-copy';
+import { CONNECTOR_WORKER, COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import { BUILT_IN_CONNECTORS, type LazyConnector } from '../built-in-connectors.js';
 import type { Connector } from '../connector.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
@@ -55,6 +55,7 @@ export function openConnectorWorker(
   const lacking = isBuiltIn ? lackingInputsOf(entry.type) : [];
   const variables = [...new Set([...entry.variables, ...lacking.map(({ name }) => variableOf(name))])];
   let loaded: Promise<Connector> | undefined;
+  let hasReportedCopy = false;
   const slots = new JobSlots(options.concurrency ?? DEFAULT_CONCURRENT_JOBS, services.stopped, (extra) =>
     worker.setExtraCapacity(extra),
   );
@@ -74,7 +75,13 @@ export function openConnectorWorker(
       const isGatewayDown =
         job === undefined && error instanceof GatewayError && error.code === 'UNAVAILABLE';
       if (isGatewayDown) services.definitions.forgetAll();
-      log[isGatewayDown ? 'debug' : 'warn'](`Connector ${entry.type}: ${messageOf(error)}`);
+      const message = messageOf(error);
+      // A restored copy rejects every poll for as long as it runs.
+      const isCopy = message.endsWith(COPY_NOTICE);
+      log[isGatewayDown || (isCopy && hasReportedCopy) ? 'debug' : 'warn'](
+        `Connector ${entry.type}: ${message}`,
+      );
+      hasReportedCopy ||= isCopy;
     },
     handler: async (job, context) => {
       const turn = await slots.turnOf(job);
