@@ -59,6 +59,12 @@ test('a suspended loop is not listed', () => {
   expect(loop.run(0)).toEqual([]);
 });
 
+test('a loop that an incident has stopped is not listed', () => {
+  const loop = new Loop(retrying());
+  expect(loop.run(FAST_LOOP.rounds)).toHaveLength(1);
+  expect(loop.run(1, { intent: 'FAIL' })).toEqual([]);
+});
+
 test.each([
   ['a slow worker', retrying(), { roundMs: 1_000 }],
   ['polling with a timer', retrying(PAY, `${TIMER}\nf2: failed -> pause\nf3: pause -> pay`), {}],

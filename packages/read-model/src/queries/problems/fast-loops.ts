@@ -28,11 +28,11 @@ export interface FastLoop extends ProblemGroup {
 const typesOf = (...types: readonly (typeof BPMN_ELEMENT_TYPES)[number][]) =>
   types.map((type) => BPMN_ELEMENT_TYPES.indexOf(type)).join();
 
-/** The current element of a fast loop is always among the newest, so no other instance is visited. */
+/** The current element of a fast loop is always among the newest, so no other instance is visited. An incident stops the loop. */
 const CANDIDATES = `SELECT DISTINCT instance, scope, element FROM (
-    SELECT instance, scope, element, type FROM elementInstances INDEXED BY runningElementInstancesByStart
+    SELECT instance, scope, element, type, incidents FROM elementInstances INDEXED BY runningElementInstancesByStart
     WHERE state = ${ACTIVE} AND startedMs > ?1 - ${FAST_LOOP.idleMs} ORDER BY startedMs DESC LIMIT ${FAST_LOOP.maxCandidates}) n
-  WHERE type <> ${typesOf('EVENT_SUB_PROCESS')} AND instance NOT IN ${SUSPENDED_KEYS} AND NOT EXISTS (
+  WHERE incidents = 0 AND type <> ${typesOf('EVENT_SUB_PROCESS')} AND instance NOT IN ${SUSPENDED_KEYS} AND NOT EXISTS (
     SELECT 1 FROM elementInstances s WHERE s.key = n.scope AND s.type IN (${typesOf('MULTI_INSTANCE_BODY', 'AD_HOC_SUB_PROCESS')}))`;
 
 /** The key of the element instance with which the candidate `c` began the counted rounds; null if it has had fewer. */
