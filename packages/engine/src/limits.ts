@@ -345,6 +345,9 @@ export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;
 /** A migration reports so many kept properties, and so many characters of each text, so that its response fits into a batch. */
 export const KEPT_PROPERTY_REPORT = { properties: 500, characters: 160 } as const;
 
+/** To find a moved item of a loop, a correction compares it with so many of the items that share its rarest values. */
+export const MAX_COMPARED_LOOP_ITEMS = 32;
+
 /** The response to a correction names so many changed variables, and for each so many fields that it has lost. */
 export const MAX_REPORTED_CHANGES = 1_000;
 export const MAX_REPORTED_LOST_FIELDS = 50;

@@ -421,3 +421,86 @@ it.each(['8.3.0', '8.9.0'])(
     expect(scene.retry(payees('paid', 'right')).inputs).toMatchObject([{ iban: 'right' }]);
   },
 );
+
+describe.each(['8.3.0', '8.9.0'])('the edited rows of a loop of %s', (platform) => {
+  const ADA = { name: 'Ada', iban: 'wrong', sum: 10 };
+  const BOB = { name: 'Bob', iban: 'DE22', sum: 20 };
+  const FIXED = { ...ADA, iban: 'DE11' };
+  const paid = (row) => ({ ...row, paid: true });
+  /** The first item fails, and the others complete. */
+  const failedFirst = (rows) => {
+    const scene = new Scene(task(LOOP), { payees: rows }, platform);
+    for (const { key } of scene.rows('jobs').slice(1)) scene.send('JOB', 'COMPLETE', key, {});
+    return scene.fail();
+  };
+
+  it.each([
+    ['has gained a field', [ADA, BOB], [paid(BOB), FIXED]],
+    ['has a number as a string', [ADA, BOB], [{ ...BOB, sum: '20' }, FIXED]],
+    [
+      'has other field names',
+      [ADA, BOB],
+      [
+        { n: 'Bob', i: 'DE22' },
+        { n: 'Ada', i: 'DE11' },
+      ],
+    ],
+    ['has replaced the failed one', [ADA, BOB], [paid(BOB), { name: 'Cy' }]],
+    ['is new, and has displaced the failed one', [ADA, BOB], [{ name: 'Cy' }, FIXED]],
+    [
+      'matches two rows equally',
+      [
+        { a: 1, b: 2 },
+        { a: 3, b: 4 },
+      ],
+      [
+        { a: 1, b: 4 },
+        { a: 3, b: 2 },
+      ],
+    ],
+    ['is a plain value in another spelling', ['wrong', 'de22'], ['DE22', 'DE11']],
+  ])('are rejected if a moved row %s', (_name, before, after) => {
+    expect(failedFirst(before).refusalOf({ payees: after })).toContain(
+      "Keep the length and the order of the list, or add 'payee' itself to the correction",
+    );
+  });
+
+  it.each([
+    ['one row is fixed', [ADA, BOB], [FIXED, BOB]],
+    ['all rows are fixed', [ADA, BOB], [FIXED, { ...BOB, sum: 21 }]],
+    ['all rows gain a field', [ADA, BOB], [paid(FIXED), paid(BOB)]],
+    ['a row gets values that another one keeps', [ADA, BOB], [{ ...BOB, name: 'Ada' }, paid(BOB)]],
+    [
+      'two rows exchange one of three fields',
+      [ADA, BOB],
+      [
+        { ...ADA, sum: 20 },
+        { ...BOB, sum: 10 },
+      ],
+    ],
+    ['a plain value becomes that of another row', ['EURO', 'EUR'], ['EUR', 'EUR']],
+  ])('are accepted if %s', (_name, before, after) => {
+    expect(failedFirst(before).retry({ payees: after }).inputs).toMatchObject([{ payee: after[0] }]);
+  });
+
+  it('may move if the item is given too', () => {
+    const scene = failedFirst([ADA, BOB]).retry({ payees: [paid(BOB), FIXED], payee: FIXED });
+    expect(scene.inputs).toMatchObject([{ payee: FIXED }]);
+  });
+
+  it('are rejected if they were moved before the correction', () => {
+    const scene = failedFirst([ADA, BOB]);
+    const moved = { payees: [paid(BOB), FIXED] };
+    const [{ processInstanceKey: scopeKey }] = scene.rows('jobs');
+    scene.send('VARIABLE_DOCUMENT', 'UPDATE', -1, { scopeKey, variables: JSON.stringify(moved) });
+    expect(scene.refusalOf(moved)).toContain("'payee'");
+    expect(scene.refusalOf({}, { refresh: ['payee'] })).toContain("'payee'");
+  });
+
+  it('are rejected if a failed input mapping would be repeated with another row', () => {
+    const rows = { payees: [{ ...ADA, iban: null }, BOB] };
+    const scene = new Scene(task(`${LOOP} in.iban=${ASSERTED}`), rows, platform).finish();
+    expect(scene.refusalOf({ payees: [paid(BOB), FIXED] })).toContain('reordering');
+    expect(scene.retry({ payees: [FIXED, paid(BOB)] }).inputs).toMatchObject([{ iban: 'DE11' }]);
+  });
+});

@@ -9,6 +9,8 @@ export interface OutdatedCopy extends CorrectionScope {
   readonly name: string;
   /** Whether the sender can have the copy computed again. */
   readonly isRefreshable: boolean;
+  /** Only for a loop item whose list may have another length or order. */
+  readonly isMovedItem?: boolean;
 }
 
 /** Why a placeholder cannot stand for a stored value. */

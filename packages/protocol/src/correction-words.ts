@@ -79,6 +79,12 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
 function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | undefined): string {
   switch (obstacle.kind) {
     case 'OUTDATED_COPIES': {
+      const item = obstacle.copies.find(({ isMovedItem }) => isMovedItem === true);
+      if (item !== undefined)
+        return (
+          `the loop item '${item.name}' of ${formatScope(item)} may no longer have its position in the list. ` +
+          `Keep the length and the order of the list, or add '${item.name}' itself to the correction`
+        );
       const copies = obstacle.copies.map((copy) => `'${copy.name}' of ${formatScope(copy)}`);
       const names = obstacle.copies.flatMap(({ name, isRefreshable }) => (isRefreshable ? name : []));
       const refresh = syntax
@@ -92,7 +98,7 @@ function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | un
     case 'RECOMPUTED_COPY':
       return `the retry would compute '${obstacle.name}' again. Correct its source instead: ${quoted(obstacle.sources) || 'the model'}`;
     case 'KEPT_LOOP_ITEM':
-      return `the loop would keep its item '${obstacle.name}'. Correct the collection without adding, removing or reordering items`;
+      return `the loop item '${obstacle.name}' may no longer have its position in the list. Correct the collection without adding, removing or reordering items`;
     case 'RESTORED_RESULT':
       return `the retry would compute '${obstacle.name}' again from the stored result. Restart the element with a modification`;
     case 'APPLIED_OUTPUT':

@@ -17,7 +17,8 @@ import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
 import { isFailure } from '../failure.js';
 import { variableOf } from '../state/variable-scopes.js';
-import { parsedVariablesOf } from './parsed-variables.js';
+import { MovedItems } from './moved-items.js';
+import { parsed, parsedVariablesOf } from './parsed-variables.js';
 
 export interface Copy {
   readonly name: string;
@@ -28,6 +29,8 @@ export interface Copy {
   readonly sources: readonly string[];
   /** Undefined if these variables give no value. */
   compute(variables: Lookup): FeelValue | undefined;
+  /** For a loop item: whether these variables may have another item at its position. */
+  readonly hasMoved?: (variables: Lookup) => boolean;
 }
 
 /** In the order in which an activation computes them, so each may read the earlier ones. */
@@ -72,8 +75,16 @@ export function targetsOf(scope: ElementContext, mapping: VariableMapping | unde
 
 interface Collection {
   readonly list: FeelValue | undefined;
-  texts?: ReadonlySet<JsonText | undefined>;
-  displaced?: ReadonlySet<JsonText | undefined>;
+  comparison?: Comparison;
+}
+
+/** A corrected list, compared with the stored one. */
+interface Comparison {
+  readonly storedTexts: readonly (JsonText | undefined)[];
+  readonly texts: ReadonlySet<JsonText | undefined>;
+  /** The stored items whose positions hold other values in the corrected list. */
+  readonly displaced: ReadonlySet<JsonText | undefined>;
+  readonly moved: MovedItems;
 }
 
 /** The items of a loop share the lookups of its body, so a correction evaluates the collection once for all of them. */
@@ -85,22 +96,36 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
   if (name === undefined || inputCollection.kind !== 'feel') return [];
   const { state } = scope.processing;
   const current = state.localVariable(scope.key, name)?.value;
-  const compute = (variables: Lookup): FeelValue | undefined => {
+  const isReplaced = scope.element.inputMappings?.targets.some((target) => target.name === name) === true;
+  const index = state.instanceOf(scope.key).loopCounter - 1;
+  const collectionIn = (variables: Lookup): Collection => {
     const collection = COLLECTIONS.get(variables) ?? {
       list: valueOf(scope, inputCollection.compiled, variables),
     };
     COLLECTIONS.set(variables, collection);
+    return collection;
+  };
+  const comparisonOf = (collection: Collection): Comparison =>
+    (collection.comparison ??= compareWithStored(scope, inputCollection.compiled, collection.list));
+  const hasMoved = (variables: Lookup): boolean => {
+    const { moved, storedTexts } = comparisonOf(collectionIn(variables));
+    if (moved.hasMoved(index)) return true;
+    if (current === undefined || isReplaced || current === storedTexts[index]) return false;
+    return moved.fitsBetterElsewhere(parsed(scope.processing, current), index);
+  };
+  const compute = (variables: Lookup): FeelValue | undefined => {
+    const collection = collectionIn(variables);
     const { list } = collection;
     if (list === undefined || !isList(list)) return undefined;
-    const item = list[state.instanceOf(scope.key).loopCounter - 1];
+    const item = list[index];
     if (textOf(scope, item) === current) return item;
-    collection.texts ??= new Set(list.map((other) => textOf(scope, other)));
-    collection.displaced ??= displacedItems(scope, inputCollection.compiled, list);
+    const { texts, displaced } = comparisonOf(collection);
     // After items were removed or reordered, the position may hold the item of another instance, which would be processed twice.
     const mayHaveMoved =
       list.length !== state.instanceOf(scope.value.flowScopeKey).loopCardinality ||
-      collection.texts.has(current) ||
-      collection.displaced.has(textOf(scope, item));
+      texts.has(current) ||
+      displaced.has(textOf(scope, item)) ||
+      hasMoved(variables);
     return mayHaveMoved ? undefined : item;
   };
   return [
@@ -110,19 +135,27 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
       expression: scope.element.id,
       sources: inputCollection.compiled.freeNames,
       compute,
+      hasMoved,
     },
   ];
 }
 
-/** The items of the stored collection whose positions hold other values in the corrected list. */
-function displacedItems(
+function compareWithStored(
   scope: ElementContext,
   collection: FeelExpression,
-  corrected: readonly FeelValue[],
-): ReadonlySet<JsonText | undefined> {
-  const stored = valueOf(scope, collection, parsedVariablesOf(scope.processing, scope.value.flowScopeKey));
-  const texts = stored !== undefined && isList(stored) ? stored.map((item) => textOf(scope, item)) : [];
-  return new Set(texts.filter((text, index) => text !== textOf(scope, corrected[index])));
+  list: FeelValue | undefined,
+): Comparison {
+  const itemsOf = (value: FeelValue | undefined) => (value !== undefined && isList(value) ? value : []);
+  const jsonOf = (value: FeelValue) => textOf(scope, value);
+  const variables = parsedVariablesOf(scope.processing, scope.value.flowScopeKey);
+  const [stored, corrected] = [itemsOf(valueOf(scope, collection, variables)), itemsOf(list)];
+  const [storedTexts, texts] = [stored.map(jsonOf), corrected.map(jsonOf)];
+  return {
+    storedTexts,
+    texts: new Set(texts),
+    displaced: new Set(storedTexts.filter((text, index) => text !== texts[index])),
+    moved: new MovedItems(stored, corrected, jsonOf),
+  };
 }
 
 export function valueOf(

@@ -17,6 +17,8 @@ export interface Corrected {
   readonly isGiven: boolean;
   /** For a stale copy: whether the sender can have it computed again. */
   readonly isRefreshable?: boolean;
+  /** For a stale copy: whether it is an item that its list no longer has at the same position. */
+  readonly isMovedItem?: boolean;
   /** The scope that has the variable, or will have it. */
   readonly scope: ElementContext;
 }
@@ -162,12 +164,13 @@ function correctCopy(
   { current, before, after }: CopyValues,
   corrected: CorrectedVariables,
   { refreshed, checksAllCopies }: ScopeRules,
-): Pick<Corrected, 'value' | 'isRefreshable'> | undefined {
+): Pick<Corrected, 'value' | 'isRefreshable' | 'isMovedItem'> | undefined {
   const sources = copy.sources.flatMap((source) => corrected.get(source) ?? []);
   const isRequested = refreshed.has(copy.name);
   const isOutdated = checksAllCopies && followsItsSources(copy) && after !== undefined && after !== current;
   if (sources.length === 0 && !isRequested && !isOutdated) return undefined;
-  if (after === undefined || !keepsSecrets(scope, copy.name, after)) return { value: undefined };
+  if (after === undefined) return { value: undefined, isMovedItem: copy.hasMoved !== undefined };
+  if (!keepsSecrets(scope, copy.name, after)) return { value: undefined };
   const stale = sources.filter(({ value }) => value === undefined);
   if (stale.length > 0)
     return { value: undefined, isRefreshable: stale.every((source) => source.isRefreshable === true) };

@@ -24,8 +24,11 @@ export function findObstacle(
 }
 
 function staleCopies(step: ElementContext, corrected: CorrectedVariables): CorrectionObstacle | undefined {
-  const copies = [...corrected].flatMap(([name, { value, scope, isRefreshable = false }]) =>
-    value === undefined ? { name, ...scopeOf(scope), isRefreshable } : [],
+  const copies = [...corrected].flatMap(
+    ([name, { value, scope, isRefreshable = false, isMovedItem = false }]) =>
+      value === undefined
+        ? { name, ...scopeOf(scope), isRefreshable, ...(isMovedItem && { isMovedItem }) }
+        : [],
   );
   return copies.length === 0 ? undefined : { kind: 'OUTDATED_COPIES', stepId: step.element.id, copies };
 }
@@ -40,7 +43,10 @@ function repeatedInput(
     ({ isLoopItem, sources }) => isLoopItem && sources.some((name) => corrected.has(name)),
   );
   const keepsItems = step.processing.state.inputCollections.has(step.value.flowScopeKey);
-  if (keepsItems && item !== undefined && item.compute(around.after) === undefined)
+  if (
+    item &&
+    (keepsItems ? item.compute(around.after) === undefined : item.hasMoved?.(around.after) === true)
+  )
     return { kind: 'KEPT_LOOP_ITEM', stepId: step.element.id, name: item.name };
   return overwrittenValue(step, copies, corrected);
 }
