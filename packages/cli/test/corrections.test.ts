@@ -141,3 +141,11 @@ it('fails if the incident returns at once', async () => {
     stdout: 'Resolved 1 incident.\nReplaced amount in limit.\n',
   });
 });
+
+it('says that a dry run does not check the correction', async () => {
+  const key = await failed('preview', 'in.to="=payee.iban"', { payee: { iban: 'DE02' } });
+  const dryRun = async (flags: string) => (await grevy(`retry ${key} --dry-run${flags}`)).stdout;
+  expect(await dryRun(' --variables {"iban":"NEW"}')).toContain('does not check the correction');
+  expect(JSON.parse(await dryRun(' --refresh to --json')).note).toContain('does not check the correction');
+  expect(await dryRun('')).not.toContain('correction');
+});

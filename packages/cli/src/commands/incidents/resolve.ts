@@ -65,7 +65,10 @@ async function again(
       ...(endedBackoffs > 0 && {
         report: () => ({ lines: [formatEndedBackoffs(endedBackoffs)], fields: { endedBackoffs } }),
       }),
-      ...(correction !== undefined && { report: () => correction.report() }),
+      ...(correction !== undefined && {
+        report: () => correction.report(),
+        dryRunNote: 'A dry run does not check the correction. The real run may still reject its variables.',
+      }),
       verify: (resolved) => returnedIncidents(resolved, rest),
       apply: async (incident, selected) => {
         const { incidentKey, errorType, jobKey } = incident;

@@ -52,6 +52,8 @@ export interface Change<Row> {
   readonly verify?: (changed: readonly Row[]) => Promise<readonly Failed[]>;
   /** Prints the result of a dry run, where that is more than the list of rows. */
   readonly preview?: (rows: readonly Row[]) => Promise<void>;
+  /** Says what a dry run has not checked. */
+  readonly dryRunNote?: string;
   /** Lines that a person should read before confirming. */
   readonly warnings?: (rows: readonly Row[]) => Promise<readonly string[]>;
   /** Runs after the confirmation, before the first row is changed. */
@@ -90,8 +92,15 @@ export async function runBatchOperation<Row extends object>(
     const more =
       rows.length > shown.length ? `\n… and ${counted(rows.length - shown.length, noun)} more` : '';
     const table = rows.length === 0 ? '' : `${tableText(columns, shown, lineWidth())}${more}\n`;
-    const text = [`${table}This would ${verb.toLowerCase()} ${what}.`, ...notes].join('\n');
-    printResult(options, text, { items: rows, ...(leftOut.length > 0 && { leftOut }) });
+    const { dryRunNote: note } = change;
+    const text = [`${table}This would ${verb.toLowerCase()} ${what}.`, ...notes]
+      .concat(note ?? [])
+      .join('\n');
+    printResult(options, text, {
+      items: rows,
+      ...(leftOut.length > 0 && { leftOut }),
+      ...(note !== undefined && { note }),
+    });
     return;
   }
   if (rows.length > 0 && options.yes !== true && !change.isCertain) {
