@@ -504,3 +504,44 @@ describe.each(['8.3.0', '8.9.0'])('the edited rows of a loop of %s', (platform) 
     expect(scene.retry({ payees: [FIXED, paid(BOB)] }).inputs).toMatchObject([{ iban: 'DE11' }]);
   });
 });
+
+describe('a dropped field', () => {
+  const EVE = { payee: { name: 'Eve' } };
+
+  it.each([
+    ['a target', task(IBAN), EVE],
+    ['a field of a target', task('in.body.iban="=payee.iban" in.body.name="=payee.name"'), EVE],
+    ['a computed value', task('in.to="=[upper case(payee.iban)]"'), EVE],
+    ['an input that is passed on', inSubProcess(IBAN, task('in.iban="=iban"')), EVE],
+    ['an input from a loop item', task(`${LOOP} ${IBAN}`), { payees: [{ name: 'Eve' }, { iban: 'b' }] }],
+  ])('is rejected if %s would become null', (_name, body, correction) => {
+    expect(new Scene(body).fail().reasonOf(correction)).toMatchObject({
+      kind: 'DROPPED_FIELD',
+      variable: 'payee',
+    });
+  });
+
+  it.each([
+    ['null is written', task(IBAN), { payee: { iban: null } }, { iban: null }],
+    ['the target is given', task(IBAN), { ...EVE, iban: null }, { iban: null }],
+    ['the object is passed whole', task('in.to="=payee"'), EVE, { to: EVE.payee }],
+    ['the input was null before', task('in.bic="=payee.bic"'), EVE, { bic: null }],
+  ])('is accepted if %s', (_name, body, correction, inputs) => {
+    expect(new Scene(body).fail().retry(correction).inputs).toMatchObject([inputs]);
+  });
+});
+
+describe('a new name that differs from a variable only by case', () => {
+  it.each([task(), task(IBAN), inSubProcess(IBAN)])('is rejected (%#)', (body) => {
+    expect(new Scene(body).fail().refusalOf({ Payee: NEW.payee })).toContain(
+      "'Payee' would be a new variable, but 'pay' sees 'payee'",
+    );
+  });
+
+  it.each([task('in.to="=Payee"'), task().replace('type=pay', 'type="=Payee"')])(
+    'is accepted if an expression misses it (%#)',
+    (body) => {
+      expect(new Scene(body).fail().retry({ Payee: 'new' }).inputs).toMatchObject([{ Payee: 'new' }]);
+    },
+  );
+});

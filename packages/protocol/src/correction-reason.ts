@@ -19,6 +19,7 @@ export type PlaceholderProblem = 'NO_STORED_VALUE' | 'MOVED_ROWS' | 'UNRECOGNIZE
 /** These keep the correction from the step with the ID `stepId`. */
 export type CorrectionObstacle = { readonly stepId: string } & (
   | { readonly kind: 'OUTDATED_COPIES'; readonly copies: readonly OutdatedCopy[] }
+  | { readonly kind: 'DROPPED_FIELD'; readonly name: string; readonly variable: string }
   | { readonly kind: 'RECOMPUTED_COPY'; readonly name: string; readonly sources: readonly string[] }
   | {
       readonly kind:
@@ -47,6 +48,7 @@ export type CorrectionReason =
       /** The process in which the sender may still create the variable, because no mapping shows what the worker reads. */
       readonly scopeId?: string | undefined;
     }
+  | { readonly kind: 'OTHER_CASE'; readonly stepId: string; readonly name: string; readonly variable: string }
   | { readonly kind: 'PATH_AS_NAME'; readonly name: string; readonly variable: string }
   | { readonly kind: 'UNRESOLVED_PLACEHOLDER'; readonly name: string; readonly problem: PlaceholderProblem }
   | {

@@ -47,6 +47,11 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
         `Give the whole value of '${variable}'${origin}. If you do need a new variable, ${creation}`
       );
     }
+    case 'OTHER_CASE':
+      return (
+        `'${reason.name}' would be a new variable, but '${reason.stepId}' sees '${reason.variable}', which would keep its old value. ` +
+        `Names are case-sensitive, so write '${reason.variable}'. If you do need a new variable, set it before the retry`
+      );
     case 'PATH_AS_NAME':
       return `No variable has the name '${reason.name}'. To correct a field, give the whole value of '${reason.variable}'`;
     case 'UNRESOLVED_PLACEHOLDER':
@@ -95,6 +100,11 @@ function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | un
         `Add their values to the correction, or ${names.length > 0 ? refresh : 'set them in their scopes and retry without one'}`
       );
     }
+    case 'DROPPED_FIELD':
+      return (
+        `its input '${obstacle.name}' needs a field that '${obstacle.variable}' would lose, and would get null instead. ` +
+        'Repeat the fields that you want to keep, or give the field the value null'
+      );
     case 'RECOMPUTED_COPY':
       return `the retry would compute '${obstacle.name}' again. Correct its source instead: ${quoted(obstacle.sources) || 'the model'}`;
     case 'KEPT_LOOP_ITEM':

@@ -4,6 +4,7 @@ import { documentFromEntries, JSON_NULL, type JsonText, stringAt } from '@grevy/
 import { LOOP_COUNTER } from '../behaviours/activities/loop-input.js';
 import type { ElementContext } from '../elements/element.js';
 import { type Copy, inputCopiesOf, readsOuter, textOf } from './copies.js';
+import { sourceWithDroppedField } from './dropped-fields.js';
 import type { FailedStep } from './failed-step.js';
 import { parsed, parsedVariablesOf } from './parsed-variables.js';
 import type { ScopeTargets } from './targets.js';
@@ -19,6 +20,8 @@ export interface Corrected {
   readonly isRefreshable?: boolean;
   /** For a stale copy: whether it is an item that its list no longer has at the same position. */
   readonly isMovedItem?: boolean;
+  /** For a refreshed copy: the variable whose dropped field would put null in place of a value. */
+  readonly emptiedBy?: string | undefined;
   /** The scope that has the variable, or will have it. */
   readonly scope: ElementContext;
 }
@@ -90,8 +93,19 @@ export function correctScope(
     if (value === undefined) {
       const values = { current, before: textOf(scope, before), after: textOf(scope, after) };
       const result = correctCopy(scope, { ...copy, isLoopItem: name === itemName }, values, corrected, rules);
+      const emptiedBy =
+        result?.value === undefined || result.value === current
+          ? undefined
+          : (copy.sources.flatMap((source) => corrected.get(source)?.emptiedBy ?? []).at(0) ??
+            sourceWithDroppedField(
+              scope.processing,
+              copy,
+              { before: typed(current, before), after: after ?? null },
+              corrected,
+              view.after,
+            ));
       if (result === undefined) corrected.delete(name);
-      else corrected.set(name, { ...result, isGiven: false, previous: current, scope });
+      else corrected.set(name, { ...result, emptiedBy, isGiven: false, previous: current, scope });
     }
     earlier.set(name, {
       before: typed(current, before),

@@ -16,6 +16,7 @@ export function findObstacle(
 ): CorrectionObstacle | undefined {
   return (
     staleCopies(step, corrected) ??
+    emptiedCopy(step, corrected) ??
     (repeatsActivation ? repeatedInput(step, around, corrected) : undefined) ??
     appliedOutput(step, incident, corrected) ??
     staleJobType(step, incident, corrected) ??
@@ -31,6 +32,12 @@ function staleCopies(step: ElementContext, corrected: CorrectedVariables): Corre
         : [],
   );
   return copies.length === 0 ? undefined : { kind: 'OUTDATED_COPIES', stepId: step.element.id, copies };
+}
+
+function emptiedCopy(step: ElementContext, corrected: CorrectedVariables): CorrectionObstacle | undefined {
+  for (const [name, { emptiedBy: variable }] of corrected)
+    if (variable !== undefined) return { kind: 'DROPPED_FIELD', stepId: step.element.id, name, variable };
+  return undefined;
 }
 
 function repeatedInput(

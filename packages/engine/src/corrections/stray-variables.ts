@@ -1,4 +1,4 @@
-/** Finds a new variable that was meant as a field of a step's inputs, so that the retry would use the old value (spec 13 §9.7). */
+/** Finds a new variable that was meant as an existing one or as a field of a step's inputs, so that the retry would use the old value (spec 13 §9.7). */
 import { jsonString, type JsonText } from '@grevy/protocol';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import type { ElementContext } from '../elements/element.js';
@@ -24,14 +24,27 @@ export class StrayVariable {
   reasonAt(step: FailedStep, hasScope: boolean): CorrectionReason | undefined {
     const { name } = this;
     if (step.scopes.some((scope) => readsOuter(scope, name))) return undefined;
+    const { incident, context, repeatsActivation } = step;
+    // Any other expression that has failed may well miss the variable, and fails again if it does not.
+    if (incident.jobKey < 0 && !(repeatsActivation && incident.errorType === 'IO_MAPPING_ERROR'))
+      return undefined;
+    const stepId = context.element.id;
+    const variable = this.#inOtherCase(step);
+    if (variable !== undefined) return { kind: 'OTHER_CASE', stepId, name, variable };
     const holder = this.#inCopies(step) ?? (hasScope ? undefined : this.#inVariablesOfJob(step));
-    return holder && { kind: 'FIELD_OF_INPUT', stepId: step.context.element.id, name, ...holder };
+    return holder && { kind: 'FIELD_OF_INPUT', stepId, name, ...holder };
   }
 
-  /** Any other expression that has failed may well miss the variable, and fails again if it does not. */
-  #inCopies({ incident, context, scopes, callers, repeatsActivation }: FailedStep): Holder | undefined {
-    const hasFailedInput = repeatsActivation && incident.errorType === 'IO_MAPPING_ERROR';
-    if (incident.jobKey < 0 && !hasFailedInput) return undefined;
+  #inOtherCase({ context, scopes }: FailedStep): string | undefined {
+    const lowerCase = this.name.toLowerCase();
+    for (const { key } of scopes) {
+      for (const { name } of context.processing.state.localVariables(key))
+        if (name.toLowerCase() === lowerCase) return name;
+    }
+    return undefined;
+  }
+
+  #inCopies({ context, scopes, callers }: FailedStep): Holder | undefined {
     const permittedIds = context.processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
     const permittedCallers = callers.filter(
       ({ value }) => permittedIds?.includes(value.bpmnProcessId) ?? true,

@@ -61,7 +61,7 @@ it('evaluates nothing in a calling process that the sender may not change', asyn
 it('names the lost fields only to a caller who may read them', async () => {
   const lostFor = async (headers) => {
     const correct = await failed('payout');
-    const { body } = await correct(headers, { variables: { payee: {} }, reportChanges: true });
+    const { body } = await correct(headers, { variables: { payee: {}, iban: 'new' }, reportChanges: true });
     return body.changes[0];
   };
   expect(await lostFor(OPERATOR)).toMatchObject({ lostFields: [], hasMoreLostFields: true });
