@@ -488,6 +488,18 @@ describe.each(['8.3.0', '8.9.0'])('the edited rows of a loop of %s', (platform) 
     expect(scene.inputs).toMatchObject([{ payee: FIXED }]);
   });
 
+  it('are rejected if a sequential loop would reach a processed row again', () => {
+    const [cy, di] = [{ name: 'Cy' }, { name: 'Di' }];
+    const scene = new Scene(task(`${LOOP} loop.sequential=true`), { payees: [BOB, ADA, cy, di] }, platform)
+      .finish()
+      .fail();
+    expect(scene.refusalOf({ payees: [cy, FIXED, paid(BOB), di] })).toContain('reordering');
+    expect(scene.refusalOf({ payees: [BOB, cy, FIXED, di], payee: FIXED })).toContain('reordering');
+    expect(scene.retry({ payees: [paid(BOB), FIXED, di, cy] }).finish().inputs).toMatchObject([
+      { payee: di },
+    ]);
+  });
+
   it('are rejected if they were moved before the correction', () => {
     const scene = failedFirst([ADA, BOB]);
     const moved = { payees: [paid(BOB), FIXED] };

@@ -108,7 +108,7 @@ function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | un
     case 'RECOMPUTED_COPY':
       return `the retry would compute '${obstacle.name}' again. Correct its source instead: ${quoted(obstacle.sources) || 'the model'}`;
     case 'KEPT_LOOP_ITEM':
-      return `the loop item '${obstacle.name}' may no longer have its position in the list. Correct the collection without adding, removing or reordering items`;
+      return `the loop over '${obstacle.name}' takes its items by position, and they may have moved. Correct the collection without adding, removing or reordering items`;
     case 'RESTORED_RESULT':
       return `the retry would compute '${obstacle.name}' again from the stored result. Restart the element with a modification`;
     case 'APPLIED_OUTPUT':

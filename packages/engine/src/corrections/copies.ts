@@ -31,6 +31,8 @@ export interface Copy {
   compute(variables: Lookup): FeelValue | undefined;
   /** For a loop item: whether these variables may have another item at its position. */
   readonly hasMoved?: (variables: Lookup) => boolean;
+  /** For a loop item: whether a sequential loop may reach an item again that it has already started. */
+  readonly mayRepeatItems?: (variables: Lookup) => boolean;
 }
 
 /** In the order in which an activation computes them, so each may read the earlier ones. */
@@ -92,7 +94,7 @@ const COLLECTIONS = new WeakMap<Lookup, Collection>();
 
 function loopItemOf(scope: ElementContext): readonly Copy[] {
   if (!isFlowNode(scope) || scope.element.flowScope.elementType !== 'MULTI_INSTANCE_BODY') return [];
-  const { inputElement: name, inputCollection } = scope.element.flowScope.loop;
+  const { inputElement: name, inputCollection, isSequential } = scope.element.flowScope.loop;
   if (name === undefined || inputCollection.kind !== 'feel') return [];
   const { state } = scope.processing;
   const current = state.localVariable(scope.key, name)?.value;
@@ -112,6 +114,11 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
     if (moved.hasMoved(index)) return true;
     if (current === undefined || isReplaced || current === storedTexts[index]) return false;
     return moved.fitsBetterElsewhere(parsed(scope.processing, current), index);
+  };
+  const mayRepeatItems = (variables: Lookup): boolean => {
+    if (!isSequential) return false;
+    const { moved, storedTexts } = comparisonOf(collectionIn(variables));
+    return index + 1 < storedTexts.length && storedTexts.some((_, at) => at <= index && moved.hasMoved(at));
   };
   const compute = (variables: Lookup): FeelValue | undefined => {
     const collection = collectionIn(variables);
@@ -136,6 +143,7 @@ function loopItemOf(scope: ElementContext): readonly Copy[] {
       sources: inputCollection.compiled.freeNames,
       compute,
       hasMoved,
+      mayRepeatItems,
     },
   ];
 }

@@ -24,6 +24,19 @@ export function findObstacle(
   );
 }
 
+/** A sequential loop takes its later items by position, even if the item of this scope stays or is given. */
+export function reorderedLoop(
+  step: ElementContext,
+  scope: ElementContext,
+  around: ScopeView,
+): CorrectionObstacle | undefined {
+  const item = inputCopiesOf(scope).find(
+    ({ sources, mayRepeatItems }) =>
+      sources.some((name) => around.corrected.has(name)) && mayRepeatItems?.(around.after) === true,
+  );
+  return item && { kind: 'KEPT_LOOP_ITEM', stepId: step.element.id, name: item.name };
+}
+
 function staleCopies(step: ElementContext, corrected: CorrectedVariables): CorrectionObstacle | undefined {
   const copies = [...corrected].flatMap(
     ([name, { value, scope, isRefreshable = false, isMovedItem = false }]) =>

@@ -12,7 +12,7 @@ import {
   viewOf,
 } from './corrected-scope.js';
 import type { FailedStep } from './failed-step.js';
-import { findObstacle } from './obstacles.js';
+import { findObstacle, reorderedLoop } from './obstacles.js';
 import type { Targets } from './targets.js';
 
 export interface CorrectedScope {
@@ -54,13 +54,18 @@ export class Propagation {
       checksAllCopies: this.checksAllCopies,
     });
     for (const scope of step.scopes.slice(0, -1)) {
+      const obstacle = outer && reorderedLoop(step.context, scope, outer);
+      if (obstacle !== undefined) return obstacle;
       outer = this.#views.get(scope.key) ?? viewOf(scope, correctScope(scope, enter(scope), rulesOf(scope)));
       this.#views.set(scope.key, outer);
       path.push({ scope, corrected: outer.corrected });
     }
     const around = enter(step.context);
     const corrected = correctStep(step, around, rulesOf(step.context));
-    return findObstacle(step, around, corrected) ?? [...path, { scope: step.context, corrected }];
+    return (
+      reorderedLoop(step.context, step.context, around) ??
+      findObstacle(step, around, corrected) ?? [...path, { scope: step.context, corrected }]
+    );
   }
 
   /** Assuming the values of a called instance in its callers shows which of its inputs are stale. */
