@@ -47,6 +47,11 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
         `Give the whole value of '${variable}'${origin}. If you do need a new variable, ${creation}`
       );
     }
+    case 'OTHER_CASE':
+      return (
+        `'${reason.name}' would be a new variable, but '${reason.stepId}' sees '${reason.variable}', which would keep its old value. ` +
+        `Names are case-sensitive, so write '${reason.variable}'. If you do need a new variable, set it before the retry`
+      );
     case 'PATH_AS_NAME':
       return `No variable has the name '${reason.name}'. To correct a field, give the whole value of '${reason.variable}'`;
     case 'UNRESOLVED_PLACEHOLDER':
@@ -79,6 +84,12 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined): st
 function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | undefined): string {
   switch (obstacle.kind) {
     case 'OUTDATED_COPIES': {
+      const item = obstacle.copies.find(({ isMovedItem }) => isMovedItem === true);
+      if (item !== undefined)
+        return (
+          `the loop item '${item.name}' of ${formatScope(item)} may no longer have its position in the list. ` +
+          `Keep the length and the order of the list, or add '${item.name}' itself to the correction`
+        );
       const copies = obstacle.copies.map((copy) => `'${copy.name}' of ${formatScope(copy)}`);
       const names = obstacle.copies.flatMap(({ name, isRefreshable }) => (isRefreshable ? name : []));
       const refresh = syntax
@@ -89,10 +100,15 @@ function explainObstacle(obstacle: CorrectionObstacle, syntax: OptionSyntax | un
         `Add their values to the correction, or ${names.length > 0 ? refresh : 'set them in their scopes and retry without one'}`
       );
     }
+    case 'DROPPED_FIELD':
+      return (
+        `its input '${obstacle.name}' needs a field that '${obstacle.variable}' would lose, and would get null instead. ` +
+        'Repeat the fields that you want to keep, or give the field the value null'
+      );
     case 'RECOMPUTED_COPY':
       return `the retry would compute '${obstacle.name}' again. Correct its source instead: ${quoted(obstacle.sources) || 'the model'}`;
     case 'KEPT_LOOP_ITEM':
-      return `the loop would keep its item '${obstacle.name}'. Correct the collection without adding, removing or reordering items`;
+      return `the loop over '${obstacle.name}' takes its items by position, and they may have moved. Correct the collection without adding, removing or reordering items`;
     case 'RESTORED_RESULT':
       return `the retry would compute '${obstacle.name}' again from the stored result. Restart the element with a modification`;
     case 'APPLIED_OUTPUT':

@@ -16,6 +16,7 @@ export function findObstacle(
 ): CorrectionObstacle | undefined {
   return (
     staleCopies(step, corrected) ??
+    emptiedCopy(step, corrected) ??
     (repeatsActivation ? repeatedInput(step, around, corrected) : undefined) ??
     appliedOutput(step, incident, corrected) ??
     staleJobType(step, incident, corrected) ??
@@ -23,11 +24,33 @@ export function findObstacle(
   );
 }
 
+/** A sequential loop takes its later items by position, even if the item of this scope stays or is given. */
+export function reorderedLoop(
+  step: ElementContext,
+  scope: ElementContext,
+  around: ScopeView,
+): CorrectionObstacle | undefined {
+  const item = inputCopiesOf(scope).find(
+    ({ sources, mayRepeatItems }) =>
+      sources.some((name) => around.corrected.has(name)) && mayRepeatItems?.(around.after) === true,
+  );
+  return item && { kind: 'KEPT_LOOP_ITEM', stepId: step.element.id, name: item.name };
+}
+
 function staleCopies(step: ElementContext, corrected: CorrectedVariables): CorrectionObstacle | undefined {
-  const copies = [...corrected].flatMap(([name, { value, scope, isRefreshable = false }]) =>
-    value === undefined ? { name, ...scopeOf(scope), isRefreshable } : [],
+  const copies = [...corrected].flatMap(
+    ([name, { value, scope, isRefreshable = false, isMovedItem = false }]) =>
+      value === undefined
+        ? { name, ...scopeOf(scope), isRefreshable, ...(isMovedItem && { isMovedItem }) }
+        : [],
   );
   return copies.length === 0 ? undefined : { kind: 'OUTDATED_COPIES', stepId: step.element.id, copies };
+}
+
+function emptiedCopy(step: ElementContext, corrected: CorrectedVariables): CorrectionObstacle | undefined {
+  for (const [name, { emptiedBy: variable }] of corrected)
+    if (variable !== undefined) return { kind: 'DROPPED_FIELD', stepId: step.element.id, name, variable };
+  return undefined;
 }
 
 function repeatedInput(
@@ -40,7 +63,10 @@ function repeatedInput(
     ({ isLoopItem, sources }) => isLoopItem && sources.some((name) => corrected.has(name)),
   );
   const keepsItems = step.processing.state.inputCollections.has(step.value.flowScopeKey);
-  if (keepsItems && item !== undefined && item.compute(around.after) === undefined)
+  if (
+    item &&
+    (keepsItems ? item.compute(around.after) === undefined : item.hasMoved?.(around.after) === true)
+  )
     return { kind: 'KEPT_LOOP_ITEM', stepId: step.element.id, name: item.name };
   return overwrittenValue(step, copies, corrected);
 }
