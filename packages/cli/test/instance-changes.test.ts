@@ -260,6 +260,63 @@ describe('grevy migrate', () => {
     }
   });
 
+  const KEPT_INPUT = {
+    ...change('pay', 'INPUT'),
+    name: 'fee',
+    remedy: 'RECREATE_JOB',
+    remedyElementId: 'pay',
+  };
+  const NEW_INPUT = {
+    [MIGRATION]: { keptProperties: [KEPT_INPUT] },
+    [DRY_RUN]: ({ recreateJobElementIds }) => ({
+      ...CHECKED,
+      keptProperties: recreateJobElementIds ? [] : [KEPT_INPUT],
+      missingVariables: [
+        { ...GROUP, name: 'fee', count: recreateJobElementIds ? 35 : 5 },
+        { ...GROUP, name: 'tax' },
+      ],
+    }),
+  };
+
+  it.each(['--dry-run', '--yes'])(
+    'says with %s what the inputs of a recommended job would miss',
+    async (flag) => {
+      const { lines } = await migrate(`process:order ${flag}`, NEW_INPUT);
+      expect(lines.filter((line) => line.includes('new inputs'))).toEqual([
+        "Warning: with --recreate-job pay, the new inputs would read missing variables as null: 'fee' in 30 process instances. " +
+          `Set them first: grevy set-variables process:order --if-missing --variables '{"fee": VALUE}'`,
+      ]);
+    },
+  );
+
+  it.each(['1', 'process:order --yes'])(
+    'names missing variables before "%s" creates jobs anew',
+    async (words) => {
+      const { stderr } = await migrate(`${words} --recreate-job pay`, {
+        ...NEW_INPUT,
+        [MIGRATION]: () => (process.stderr.write('migrated'), {}),
+      });
+      expect(stderr).toMatch(/'fee' is missing.*migrated/s);
+    },
+  );
+
+  it.each([
+    ['order version:1 var.claimId=C-10?', "process:order version:3 tenant:acme 'var.claimId=C-10?'"],
+    [
+      'process:order versionTag:old var.version=7 state:incident',
+      'process:order version:3 tenant:acme var.version=7 state:incident',
+    ],
+    ['process:order at:charge,ship --map charge=pay', 'process:order version:3 tenant:acme at:pay,ship'],
+  ])('keeps the other terms of "%s" in the command of a remedy', async (words, terms) => {
+    const { stdout } = await migrate(`${words} --yes`, {
+      [DEFINITIONS]: pageOf([
+        { processDefinitionKey: '13', processDefinitionId: 'order', version: 3, tenantId: 'acme' },
+      ]),
+      [MIGRATION]: { changedJobs: [change('pay')] },
+    });
+    expect(stdout).toContain(`run "grevy migrate ${terms} --to 3" with --recreate-job pay`);
+  });
+
   it('fails with --strict if the migration keeps more than its dry run', async () => {
     expect((await migrate('1 --strict')).exitCode).toBe(0);
     expect((await migrate('1 --strict', { [MIGRATION]: { changedJobs: [change('pay')] } })).exitCode).toBe(1);

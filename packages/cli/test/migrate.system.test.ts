@@ -398,6 +398,9 @@ it('names a variable that only the inputs of a new job would miss', async () => 
     net: 1,
   });
 
+  expect((await migrate('bill', '--dry-run')).stdout).toMatch(
+    /with --recreate-job charge, .* 'gross' in 1 process instance/,
+  );
   expect(await migrate('bill', '--recreate-job', 'charge', '--strict', '--yes')).toMatchObject({
     exitCode: 1,
     stdout: expect.stringContaining("'gross' is missing. The target reads it at 'charge'"),

@@ -2,6 +2,11 @@
 import { createInterface } from 'node:readline/promises';
 import { CommandFailure, UsageFailure } from './failure.js';
 
+interface ConfirmOptions {
+  readonly yes?: boolean;
+  readonly json?: boolean;
+}
+
 /**
  * @param advice what to do where nobody can answer
  * @throws UsageFailure where nobody can answer, CommandFailure for a no
@@ -20,10 +25,10 @@ export async function confirm(question: string, isForPeople: boolean, advice: st
 }
 
 /** Asks only where a person can answer, because a script that names the command means it. @throws CommandFailure for a no */
-export async function confirmOnTerminal(
-  question: string,
-  options: { readonly yes?: boolean; readonly json?: boolean },
-): Promise<void> {
-  if (options.yes === true || options.json === true || !process.stdin.isTTY || !process.stderr.isTTY) return;
-  await confirm(question, true, '');
+export async function confirmOnTerminal(question: string, options: ConfirmOptions): Promise<void> {
+  if (asksOnTerminal(options)) await confirm(question, true, '');
+}
+
+export function asksOnTerminal({ yes, json }: ConfirmOptions): boolean {
+  return yes !== true && json !== true && process.stdin.isTTY && process.stderr.isTTY;
 }

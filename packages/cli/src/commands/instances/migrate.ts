@@ -10,29 +10,33 @@ import {
   type ProcessInstance,
   type SearchPage,
 } from '@grevy/api';
+import { REMEDY_OPTIONS } from '@grevy/api/migration-words';
 import { both, type Filter, RUNNING_INSTANCES } from '@grevy/api/search';
 import { shellWord } from '@grevy/api/shell-word';
-import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../../limits.js';
 import { runningServerAt } from '../../release/rest-server.js';
 import type { RestClient } from '../../rest/rest-client.js';
-import { confirmOnTerminal } from '../../terminal/confirm.js';
+import { asksOnTerminal, confirmOnTerminal } from '../../terminal/confirm.js';
 import { counted } from '../../terminal/counted.js';
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
+import { formatText } from '../../terminal/format-text.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { printResult } from '../../terminal/output.js';
 import { ProgressLine } from '../../terminal/progress-line.js';
 import { runBatchOperation, type BatchOptions } from './batch-operation.js';
 import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
+import { type MappingInstruction, migratedWords, selectionFor } from './migrated-selection.js';
 import {
   formatDryRun,
   formatFindings,
+  formatMissingVariables,
   hasConflicts,
   NOUN,
   type DryRun,
   type Findings,
+  type MissingAfterRemedy,
   type Selection,
 } from './migration-report.js';
 
@@ -55,10 +59,7 @@ export interface MigrateOptions extends BatchOptions {
 
 interface Plan {
   readonly targetProcessDefinitionKey: string;
-  readonly mappingInstructions: readonly {
-    readonly sourceElementId: string;
-    readonly targetElementId: string;
-  }[];
+  readonly mappingInstructions: readonly MappingInstruction[];
   readonly resubscribeElementIds?: readonly string[];
   readonly recreateJobElementIds?: readonly string[];
   readonly replaceFormElementIds?: readonly string[];
@@ -94,13 +95,15 @@ export async function migrate(
     mappingInstructions.length === 0 &&
     source.processDefinitionId === target.processDefinitionId &&
     !words.some((word) => /version|definition/i.test(word));
-  const after = isRepeatable ? before : migratedSelection(isCertain ? words : undefined, target);
+  const after = isRepeatable
+    ? before
+    : selectionFor(isCertain ? words : migratedWords(words, target, mappingInstructions), target);
 
   let checked: DryRun | undefined;
   const results: (MigrationResult | undefined)[] = [];
   let findings: Findings | undefined;
   const check = async (rows: readonly ProcessInstance[]): Promise<DryRun> => {
-    checked ??= await dryRunWithContract(rows, plan, rest, options);
+    checked ??= await dryRunWithRemedies(rows, plan, rest, options);
     if (options.dryRun === true || (options.strict === true && !isClean(checked)))
       printResult(options, formatDryRun(checked, destination, before), { ...plan, ...checked });
     if (options.strict === true && !isClean(checked))
@@ -130,7 +133,13 @@ export async function migrate(
         const found = await check(rows).catch((error: unknown) => {
           if (options.strict === true || !(error instanceof CommandFailure)) throw error;
         });
-        if (!isCertain || found === undefined || !hasConflicts(found)) return;
+        if (found === undefined || !hasConflicts(found)) return;
+        // A worker can take a new job at once, so the report at the end would come too late.
+        const readsInputs = options.recreateJob !== undefined || options.updateTask !== undefined;
+        if (readsInputs && options.json !== true && !asksOnTerminal(options))
+          for (const line of formatMissingVariables(found.missingVariables, before))
+            process.stderr.write(`${formatText(line)}\n`);
+        if (!isCertain) return;
         const question = `Migrate ${counted(rows.length, NOUN)} ${destination}`;
         await confirmOnTerminal([...formatFindings(found, before), question].join('\n'), options);
       },
@@ -163,16 +172,6 @@ function remediesOf({ resubscribe, recreateJob, replaceForm, updateTask }: Migra
   };
 }
 
-/** The instance with this key, or else all that run the target. */
-function migratedSelection(key: readonly string[] | undefined, target: ProcessDefinition): Selection {
-  const { processDefinitionId, version, tenantId } = target;
-  const tenant = tenantId === DEFAULT_TENANT_ID ? [] : [`tenant:${tenantId}`];
-  const words = (key ?? [`process:${processDefinitionId}`, `version:${version}`, ...tenant])
-    .map(shellWord)
-    .join(' ');
-  return { words, command: `"grevy migrate ${words} --to ${version}"` };
-}
-
 function isClean(dryRun: DryRun): boolean {
   return dryRun.rejections.length === 0 && !hasConflicts(dryRun);
 }
@@ -190,7 +189,33 @@ function findingsOf(
     ...groupedByChange(results.flatMap((each) => each ?? [])),
     partlyComparedInstances: checked?.partlyComparedInstances ?? 0,
     ...groupedByVariable([checked ?? {}, { instancesWithUncheckedVariables: unchecked }]),
+    ...(checked?.missingAfterRemedies && { missingAfterRemedies: checked.missingAfterRemedies }),
   };
+}
+
+/** A remedy for a kept input evaluates the new input, so a second dry run finds the variables that it would miss. */
+async function dryRunWithRemedies(
+  rows: readonly ProcessInstance[],
+  plan: Plan,
+  rest: RestClient,
+  options: MigrateOptions,
+): Promise<DryRun> {
+  const result = await dryRunWithContract(rows, plan, rest, options);
+  const missingAfterRemedies: MissingAfterRemedy[] = [];
+  for (const remedy of ['RECREATE_JOB', 'UPDATE_TASK'] as const) {
+    const kept = result.keptProperties.filter((each) => each.remedy === remedy && each.property === 'INPUT');
+    if (kept.length === 0) continue;
+    const elementIds = [...new Set(kept.map(({ remedyElementId }) => remedyElementId))];
+    const { field } = REMEDY_OPTIONS[remedy];
+    const remedied = { ...plan, [field]: [...(plan[field] ?? []), ...elementIds] };
+    const { missingVariables } = await dryRunWithContract(rows, remedied, rest, options);
+    const variables = missingVariables.flatMap(({ name, count }) => {
+      const added = count - (result.missingVariables.find((each) => each.name === name)?.count ?? 0);
+      return added > 0 ? { name, count: added } : [];
+    });
+    if (variables.length > 0) missingAfterRemedies.push({ remedy, elementIds, variables });
+  }
+  return { ...result, ...(missingAfterRemedies.length > 0 && { missingAfterRemedies }) };
 }
 
 async function dryRunWithContract(
@@ -222,7 +247,7 @@ async function migrateInstance(
   }
 }
 
-function instructionOf(mapping: string): Plan['mappingInstructions'][number] {
+function instructionOf(mapping: string): MappingInstruction {
   const [sourceElementId = '', targetElementId, surplus] = mapping.split('=').map((id) => id.trim());
   if (sourceElementId !== '' && targetElementId !== undefined && surplus === undefined) {
     return { sourceElementId, targetElementId };

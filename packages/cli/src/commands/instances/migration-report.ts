@@ -20,6 +20,7 @@ import {
   listedProperties,
   MISSING_VARIABLE_ADVICE,
   type Remedy,
+  type RemedyOption,
   REMEDY_OPTIONS,
   REMEDY_WARNINGS,
 } from '@grevy/api/migration-words';
@@ -28,8 +29,19 @@ import { counted } from '../../terminal/counted.js';
 
 export const NOUN = 'process instance';
 
-export type DryRun = Omit<MigrationDryRun, 'isIncomplete'>;
-export type Findings = MigrationResult & MigrationVariables;
+/** The variables that further instances would lack once a remedy evaluates their inputs again. */
+export interface MissingAfterRemedy {
+  readonly remedy: RemedyOption;
+  readonly elementIds: readonly string[];
+  readonly variables: readonly Pick<MissingVariable, 'name' | 'count'>[];
+}
+
+interface CheckedRemedies {
+  readonly missingAfterRemedies?: readonly MissingAfterRemedy[];
+}
+
+export type DryRun = Omit<MigrationDryRun, 'isIncomplete'> & CheckedRemedies;
+export type Findings = MigrationResult & MigrationVariables & CheckedRemedies;
 
 /** How advice names the instances, which the words of the command may no longer select after the migration. */
 export interface Selection {
@@ -88,13 +100,16 @@ export function formatFindings(findings: Findings, selection: Selection): readon
   const properties = listedProperties(findings);
   return [
     ...formatKeptModels(findings.keptModels),
-    ...MIGRATION_REMEDIES.flatMap((remedy) =>
-      formatKeptProperties(
+    ...MIGRATION_REMEDIES.flatMap((remedy) => [
+      ...formatKeptProperties(
         remedy,
         properties.filter((each) => each.remedy === remedy),
         selection,
       ),
-    ),
+      ...(findings.missingAfterRemedies ?? [])
+        .filter((each) => each.remedy === remedy)
+        .map((each) => formatMissingAfterRemedy(each, selection)),
+    ]),
     ...formatMissingVariables(findings.missingVariables, selection),
     ...(unchecked === 0 ? [] : [formatUncheckedVariables(counted(unchecked, NOUN))]),
     ...(partlyCompared === 0 ? [] : [formatPartlyCompared(counted(partlyCompared, NOUN))]),
@@ -134,7 +149,17 @@ function formatKeptProperties(
   return lines;
 }
 
-function formatMissingVariables(
+function formatMissingAfterRemedy(
+  { remedy, elementIds, variables }: MissingAfterRemedy,
+  { words }: Selection,
+): string {
+  const option = `${REMEDY_OPTIONS[remedy].flag} ${elementIds.join(',')}`;
+  const missing = variables.map(({ name, count }) => `'${name}' in ${counted(count, NOUN)}`).join(', ');
+  const command = commandToSet(variables, words);
+  return `Warning: with ${option}, the new inputs would read missing variables as null: ${missing}. Set them first${command === undefined ? '.' : `: ${command}`}`;
+}
+
+export function formatMissingVariables(
   variables: readonly MissingVariable[],
   { words }: Selection,
 ): readonly string[] {
