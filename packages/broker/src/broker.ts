@@ -35,6 +35,8 @@ export interface BrokerOptions {
   readonly partitionCount?: number | undefined;
   /** Likewise. */
   readonly clusterId?: string | undefined;
+  /** See `ClusterTopology`. */
+  readonly singleBrokerId?: string | undefined;
   /** Whether partitions run on other threads; by default when there is more than one. */
   readonly threads?: boolean;
   /** How many threads they share, at most; 0 for none. By default one for each core but one, which is the gateway's. */
@@ -327,12 +329,18 @@ export class Broker {
   }
 
   #topology(): ClusterTopology | undefined {
-    const { version, advertisedHost: host, advertisedPort: port } = this.options;
+    const { version, advertisedHost: host, advertisedPort: port, singleBrokerId } = this.options;
     const topology = localTopology(
       this.configuration.current,
       { nodeId: 0, host, port, version },
       this.partitions,
     );
-    return topology && this.#isCopy ? { ...topology, isCopy: true } : topology;
+    return (
+      topology && {
+        ...topology,
+        ...(singleBrokerId && { singleBrokerId }),
+        ...(this.#isCopy && { isCopy: true }),
+      }
+    );
   }
 }

@@ -4,12 +4,13 @@
  */
 import { type Access, PHYSICAL_TENANT_HEADER, unknownPhysicalTenant, warningTrailers } from '@grevy/protocol';
 import { GREVY_VERSION, GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
-import { COPY_TRAILER } from '@grevy/protocol/restored-copy';
+import { COPY_TRAILER, INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { messageOf } from '@grevy/protocol/message-of';
 import { estimatedBytes } from '@grevy/runtime/memory';
 import type { AuditedChange } from './audit/audited-change.js';
 import { auditIfRefused, handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import { changeOfRpc } from './audit/rpc-changes.js';
+import { installationIdOf } from './installation-id.js';
 import type { Authentication } from './auth/authentication.js';
 import type { AuthenticationSettings } from './auth/authentication-settings.js';
 import { bearerTokenOf, claimsOf } from './auth/claims.js';
@@ -101,10 +102,11 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
         call.addTrailers(warningTrailers(warnings, maxBytes));
       }
       if (rpc.name === 'Topology') {
-        const isCopy = services.bus.topology()?.isCopy === true;
+        const topology = services.bus.topology();
         call.addTrailers({
           [GREVY_VERSION_TRAILER]: GREVY_VERSION,
-          ...(isCopy && { [COPY_TRAILER]: 'true' }),
+          [INSTALLATION_HEADER]: installationIdOf(topology),
+          ...(topology?.isCopy === true && { [COPY_TRAILER]: 'true' }),
         });
       }
       calls.answered(begunMs);

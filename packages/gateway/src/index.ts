@@ -32,6 +32,7 @@ export type { AccessLifetime, Authenticate, Caller, Identified, Peer, Profile } 
 export type { GatewayCommand } from './command.js';
 export type { ConnectionSettings } from './connection-settings.js';
 export { DEFAULT_CONNECTION_SETTINGS, DEFAULT_IDENTITY, DEFAULT_SETTINGS } from './default-settings.js';
+export { installationIdOf } from './installation-id.js';
 export {
   type ConnectionSpreader,
   type ConnectionTaker,

@@ -62,6 +62,8 @@ const client = {
     TopologyResponse: [
       "/** The gateway's release of Grevy, from 1.1 on and over gRPC. It comes from a trailer, and is not enumerable. */",
       'readonly grevyVersion?: string | undefined;',
+      '/** Tells a server from others, from Grevy 1.5 on and over gRPC. It can change at a restart, and is not enumerable. */',
+      'readonly installationId?: string | undefined;',
     ],
   },
 };

@@ -3,6 +3,9 @@
 /** The gRPC trailer that the response to `Topology` has in a copy. */
 export const COPY_TRAILER = 'grevy-copy';
 
+/** The gRPC trailer of `Topology` and the header of `GET /v2/topology` that tell a copy and other servers apart. */
+export const INSTALLATION_HEADER = 'grevy-installation';
+
 /** The name under which the connectors of every release activate jobs. */
 export const CONNECTOR_WORKER = 'grevy-connectors';
 

@@ -52,22 +52,29 @@ export function withServer<T>(
   line: ProgressLine | undefined,
   use: (server: ServerConnection) => Promise<T>,
 ): Promise<T> {
-  return withClient(gatewayOptions(flags), GREVY_CLIENT, async ({ settings }) => {
-    const rest = restTransport(flags, settings, true);
-    const timeoutMs = Math.max(settings.requestTimeoutMs, IMPORT_REQUEST_TIMEOUT_MS);
-    try {
-      return await use(
-        new ServerConnection(importTransport(rest, timeoutMs), (reason) => line?.show(`Retrying: ${reason}`)),
-      );
-    } catch (error) {
-      if (error instanceof ServerError)
-        throw failureOfResponse(rest.root, error.status, { title: error.title, detail: error.message });
-      const cause = error instanceof NoResponseError ? error.cause : error;
-      throw cause instanceof GatewayError ? failureWithoutResponse(rest.root, cause) : error;
-    } finally {
-      rest.close();
-    }
-  });
+  return withClient(
+    gatewayOptions(flags),
+    GREVY_CLIENT,
+    async ({ settings }) => {
+      const rest = restTransport(flags, settings, true);
+      const timeoutMs = Math.max(settings.requestTimeoutMs, IMPORT_REQUEST_TIMEOUT_MS);
+      try {
+        return await use(
+          new ServerConnection(importTransport(rest, timeoutMs), (reason) =>
+            line?.show(`Retrying: ${reason}`),
+          ),
+        );
+      } catch (error) {
+        if (error instanceof ServerError)
+          throw failureOfResponse(rest.root, error.status, { title: error.title, detail: error.message });
+        const cause = error instanceof NoResponseError ? error.cause : error;
+        throw cause instanceof GatewayError ? failureWithoutResponse(rest.root, cause) : error;
+      } finally {
+        rest.close();
+      }
+    },
+    'REST',
+  );
 }
 
 export function importTransport(rest: RestTransport, timeoutMs: number): ImportTransport {

@@ -3,6 +3,11 @@ import { type ClientSettings, RestTransport } from '@grevy/client';
 import { UsageFailure } from '../terminal/failure.js';
 import type { FlagValues } from '../terminal/flag-options.js';
 
+export interface RestFlags {
+  readonly restAddress: string | undefined;
+  readonly caCertificateFile: string | undefined;
+}
+
 /**
  * The flag takes precedence over the address of the client.
  * @param settings of the client of the gateway: both ports take the same credentials
@@ -10,10 +15,22 @@ import type { FlagValues } from '../terminal/flag-options.js';
  * @throws UsageFailure for what is no address
  */
 export function restTransport(flags: FlagValues, settings: ClientSettings, keepAlive = false): RestTransport {
-  const restAddress = flags.optionalText('restAddress') || (settings.restAddress ?? '');
+  const restAddress = flags.optionalText('restAddress');
+  return restTransportOf(
+    { restAddress, caCertificateFile: flags.optionalText('certPath') },
+    settings,
+    keepAlive,
+  );
+}
+
+export function restTransportOf(
+  flags: RestFlags,
+  settings: ClientSettings,
+  keepAlive = false,
+): RestTransport {
+  const restAddress = flags.restAddress || (settings.restAddress ?? '');
   // The gateway may have no TLS, and then the settings of its client name no file.
-  const caCertificateFile =
-    flags.optionalText('certPath') || process.env['ZEEBE_CA_CERTIFICATE_PATH'] || undefined;
+  const caCertificateFile = flags.caCertificateFile || process.env['ZEEBE_CA_CERTIFICATE_PATH'] || undefined;
   const tls = {
     clientCertificateFile: undefined,
     clientKeyFile: undefined,

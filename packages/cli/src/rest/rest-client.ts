@@ -148,7 +148,8 @@ export function failureOfResponse(root: string, status: number, answer: unknown)
 const ADDRESS_ADVICE =
   'Start a server with "grevy start"; its log shows the address of the REST API. Pass it with --restAddress (or ZEEBE_REST_ADDRESS).';
 
-function parsed(text: string): unknown {
+/** Undefined for a text that is not JSON. */
+export function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -10,8 +10,11 @@ export function withRest<T>(
   flags: FlagValues,
   use: (rest: RestClient, client: GrevyClient) => Promise<T>,
 ): Promise<T> {
-  return withClient(gatewayOptions(flags), GREVY_CLIENT, (client) =>
-    use(restClientOf(flags, client), client),
+  return withClient(
+    gatewayOptions(flags),
+    GREVY_CLIENT,
+    (client) => use(restClientOf(flags, client), client),
+    'REST',
   );
 }
 

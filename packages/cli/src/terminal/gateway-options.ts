@@ -2,6 +2,7 @@
 import type { ClientOptions, GrevyClient, OAuthOptions } from '@grevy/client';
 import type { FlagValues } from './flag-options.js';
 import type { Flag } from './flag.js';
+import type { Protocol } from './same-server.js';
 import { GREVY_VERSION } from '../version.js';
 
 export const REST_ADDRESS_FLAG: Flag = {
@@ -87,6 +88,7 @@ export interface GatewayOptions {
   readonly address: string | undefined;
   readonly host: string | undefined;
   readonly port: string | undefined;
+  readonly restAddress: string | undefined;
   readonly isInsecure: boolean | undefined;
   readonly caCertificateFile: string | undefined;
   readonly authority: string | undefined;
@@ -100,6 +102,7 @@ export function gatewayOptions(flags: FlagValues): GatewayOptions {
     address: flags.optionalText('address'),
     host: flags.optionalText('host'),
     port: flags.optionalText('port'),
+    restAddress: flags.optionalText('restAddress'),
     isInsecure: flags.optionalBoolean('insecure'),
     caCertificateFile: flags.optionalText('certPath'),
     authority: flags.optionalText('authority'),
@@ -124,6 +127,8 @@ export interface ClientDefaults {
   readonly showsProgress: boolean;
   /** Whether workers say what a failed job means, which the API `/v2` knows. */
   readonly explainsFailedJobs: boolean;
+  /** Whether a command refuses to use another server than its flags name. */
+  readonly checksAddresses: boolean;
 }
 
 export const GREVY_CLIENT: ClientDefaults = {
@@ -131,13 +136,19 @@ export const GREVY_CLIENT: ClientDefaults = {
   trustsLoopback: true,
   showsProgress: true,
   explainsFailedJobs: true,
+  checksAddresses: true,
 };
 
-/** Calls `use` with a client, and closes the client whatever happens. */
+/**
+ * Calls `use` with a client, and closes the client whatever happens.
+ * @param protocol over which the command does its work
+ * @throws UsageFailure if that protocol may lead to another server than the flags name
+ */
 export async function withClient<T>(
   options: GatewayOptions,
   defaults: ClientDefaults,
   use: (client: GrevyClient) => Promise<T>,
+  protocol: Protocol = 'gRPC',
 ): Promise<T> {
   // Loaded here, since commands that need no gateway start much faster without it.
   const { GrevyClient } = await import('@grevy/client');
@@ -147,6 +158,13 @@ export async function withClient<T>(
     retry: false,
   });
   try {
+    if (
+      defaults.checksAddresses &&
+      (options.address || options.host || options.port || options.restAddress)
+    ) {
+      const { checkSameServer } = await import('./same-server.js');
+      await checkSameServer(options, client, protocol);
+    }
     return await use(client);
   } finally {
     await client.close();

@@ -22,6 +22,7 @@ const ZBCTL_CLIENT: ClientDefaults = {
   trustsLoopback: false,
   showsProgress: false,
   explainsFailedJobs: false,
+  checksAddresses: false,
 };
 const DESCRIPTION = `zbctl is a command-line client for a gateway that speaks the Zeebe protocol:
 \t* deploy resources

@@ -2,7 +2,7 @@
 import type { LookupFunction } from 'node:net';
 import { ClientConnection } from '@grevy/http2';
 import { GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
-import { COPY_TRAILER } from '@grevy/protocol/restored-copy';
+import { COPY_TRAILER, INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { warningsOfTrailers } from '@grevy/protocol/model-warnings';
 import { WHOLE_DESCRIPTION_FIELD } from '@grevy/protocol/whole-description';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
@@ -165,10 +165,13 @@ function withWholeDescription(error: Error, message: Buffer | undefined, trailer
     : error;
 }
 
-/** The release is not enumerable, so that a topology still prints and compares as the protocol's message. */
+/** The release and the installation are not enumerable, so that a topology still prints and compares as the protocol's message. */
 function withTrailers<Response extends object>(response: Response, trailers: ResponseHeaders): Response {
   const value = trailers[GREVY_VERSION_TRAILER];
   if (value !== undefined) Object.defineProperty(response, 'grevyVersion', { value });
+  const installationId = trailers[INSTALLATION_HEADER];
+  if (installationId !== undefined)
+    Object.defineProperty(response, 'installationId', { value: installationId });
   if (trailers[COPY_TRAILER] !== undefined) Object.assign(response, { isCopy: true });
   return Object.assign(response, warningsOfTrailers(trailers));
 }

@@ -1,5 +1,6 @@
 /** Carries requests to the REST API `/v2`, for the client, the connectors and the command line (ADR 44). */
 import { ConnectionPool, HttpFailure, openRequest } from '@grevy/runtime/outgoing';
+import { INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import type { ClientSettings } from '../client-settings.js';
 import { GatewayError, type StatusName } from '../gateway-error.js';
 import { tlsOptions } from '../grpc/dialling.js';
@@ -32,6 +33,8 @@ export interface RestResponse {
   readonly contentType: string | undefined;
   /** The header `Date`, which shows the server's clock. */
   readonly date: string | undefined;
+  /** Only the response to `GET /topology` has it, from Grevy 1.5 on. */
+  readonly installationId?: string | undefined;
   /** The pause that the server asks for with `Retry-After`. */
   readonly retryAfterMs?: number | undefined;
   readonly body: Uint8Array;
@@ -122,7 +125,14 @@ export class RestTransport {
         onConnected: () => (isUnsent = false),
       });
       const { status, retryAfterMs, headers: received } = response;
-      const head = { status, contentType: received['content-type'], date: received.date, retryAfterMs };
+      const installationId = received[INSTALLATION_HEADER]?.toString();
+      const head = {
+        status,
+        contentType: received['content-type'],
+        date: received.date,
+        retryAfterMs,
+        ...(installationId && { installationId }),
+      };
       const isSuccess = status >= 200 && status < 300;
       if (isStreamed && isSuccess) {
         const stream = response.stream({ silenceTimeoutMs: REST_STREAM_SILENCE_MS });

@@ -45,6 +45,8 @@ export interface ClusterTopology {
   readonly routing?: Routing | undefined;
   /** The highest feature level that all brokers are known to read, while that is not the latest one. */
   readonly lowerFeatureLevel?: number | undefined;
+  /** A random ID of a broker outside a cluster, for as long as it runs. All such brokers report the same address by default. */
+  readonly singleBrokerId?: string | undefined;
   /** Identifies the restore with which the installation began, if it did. */
   readonly restoreId?: string | undefined;
   /** Whether a broker runs as a restored copy. After a release, that lasts until each has been restarted. */

@@ -449,6 +449,8 @@ export interface TopologyResponse {
   readonly clusterId?: string;
   /** The gateway's release of Grevy, from 1.1 on and over gRPC. It comes from a trailer, and is not enumerable. */
   readonly grevyVersion?: string | undefined;
+  /** Tells a server from others, from Grevy 1.5 on and over gRPC. It can change at a restart, and is not enumerable. */
+  readonly installationId?: string | undefined;
   /** Only a restored copy of Grevy has it, from 1.5 on and over gRPC. */
   readonly isCopy?: true;
 }

@@ -19,7 +19,9 @@ import {
   type TlsKeys,
   type TlsSettings,
   TrustedProxies,
+  installationIdOf,
 } from '@grevy/gateway';
+import { INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
 import { type Access, ownerOf } from '@grevy/protocol';
 import { type IncomingRequest, listen, serveRequests } from '@grevy/runtime';
 import { FairBudget, type Reservation } from '@grevy/runtime/memory';
@@ -287,6 +289,8 @@ export class RestServer {
       });
       const served = await operation.serve({ pathValues, query: searchParams, body }, call);
       const answer = readableTo(request.headers['user-agent'], operation, served);
+      if (operation.path === '/topology')
+        response.setHeader(INSTALLATION_HEADER, installationIdOf(this.services.gateway.bus.topology()));
       if (!reached.isEmpty) this.#recentCommands.add(peer.address, reached);
       if (answer instanceof EventsResponse) this.#events.send(response, answer, call);
       else {

@@ -1,4 +1,5 @@
 /** The backend of a server: a broker, alone or in a cluster, with its documents, backups and refused records. */
+import { randomUUID } from 'node:crypto';
 import { type Broker, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
 import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
 import { DEFAULT_RETENTION, type LogEnds } from '@grevy/read-model';
@@ -229,7 +230,15 @@ export class BrokerBackend implements ServedBackend {
     const maskedVariables =
       this.options.rest?.maskedVariables ?? (gateway?.settings?.keepsHiddenValues === true ? ['*'] : []);
     const { broker } = await this.#engine.start(
-      { clusterId, version, advertisedHost, advertisedPort, cluster, exporters: this.#exporters() },
+      {
+        clusterId,
+        singleBrokerId: cluster === undefined ? randomUUID() : undefined,
+        version,
+        advertisedHost,
+        advertisedPort,
+        cluster,
+        exporters: this.#exporters(),
+      },
       (context) => this.#startReadModel({ ...context, maskedVariables }),
     );
     const storage = brokerStorage({

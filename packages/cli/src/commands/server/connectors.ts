@@ -14,10 +14,7 @@ export interface ConnectorsCommandOptions extends ConnectorFlags, ManagementFlag
 export async function connectors(options: ConnectorsCommandOptions, flags: FlagValues): Promise<void> {
   const log = lineLog(options.json === true);
   const signal = stopSignal(() => log.warn('Stopping immediately: jobs in progress are run again later'));
-  const client = {
-    ...clientOptionsOf(gatewayOptions(flags), GREVY_CLIENT),
-    restAddress: flags.optionalText('restAddress'),
-  };
+  const client = clientOptionsOf(gatewayOptions(flags), GREVY_CLIENT);
   const { managementHost, managementPort } = options;
   const running = await launchConnectors(
     { ...(await optionsOfFlags(options)), client, managementHost, managementPort },

@@ -1,0 +1,103 @@
+/** Keeps a command from reaching another server than the one that its flags name. */
+import { GrevyClient, type TopologyResponse } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
+import { type RestFlags, restTransportOf } from '../rest/rest-address.js';
+import { failureOfResponse, failureWithoutResponse, parsed } from '../rest/rest-client.js';
+import { isGatewayError, UsageFailure } from './failure.js';
+
+export type Protocol = 'gRPC' | 'REST';
+
+interface AddressFlags extends RestFlags {
+  readonly address: string | undefined;
+  readonly host: string | undefined;
+  readonly port: string | undefined;
+}
+
+type Identity = Pick<TopologyResponse, 'brokers' | 'clusterId' | 'installationId'>;
+
+const UNCHANGED = 'Nothing was changed.';
+
+/**
+ * Asks both addresses for their topology if the flags name only the protocol that the command does not use.
+ * @throws UsageFailure unless the command would evidently reach the named server
+ */
+export async function checkSameServer(
+  flags: AddressFlags,
+  client: GrevyClient,
+  used: Protocol,
+): Promise<void> {
+  const { settings } = client;
+  const isNamed = {
+    gRPC: Boolean(flags.address || flags.host || flags.port),
+    REST: Boolean(flags.restAddress),
+  };
+  if (used === 'gRPC' || !isNamed.REST) await checkNotOverridden(flags, settings.address);
+  const named = used === 'gRPC' ? 'REST' : 'gRPC';
+  if (isNamed[used] || !isNamed[named] || (used === 'REST' && hasDefaultPorts(settings.address))) return;
+
+  const identityAt = { gRPC: () => client.topology(), REST: () => restIdentity(flags, client) };
+  const ofUsed = await identityAt[used]();
+  const doubt = await identityAt[named]().then(
+    (ofNamed) => (isSame(ofUsed, ofNamed) ? undefined : 'They do not respond as the same server.'),
+    (error: unknown) => {
+      if (error instanceof UsageFailure) throw error;
+      return `The named address could not be asked whether both are the same server: ${messageOf(error).split('\n')[0]}`;
+    },
+  );
+  if (doubt === undefined) return;
+  const place = {
+    gRPC: `the gRPC gateway at ${settings.address}`,
+    REST: `the REST API at ${flags.restAddress || settings.restAddress}`,
+  };
+  throw new UsageFailure(
+    `${UNCHANGED} The command line names ${place[named]}, but this command would use ${place[used]}. ${doubt}\n` +
+      `Add ${used === 'gRPC' ? '--address' : '--restAddress'} with the ${used} address of the server that you mean.`,
+  );
+}
+
+/** As in zbctl, the client prefers `ZEEBE_HOST` and `ZEEBE_PORT` to an address. */
+async function checkNotOverridden({ address, host, port }: AddressFlags, resolved: string): Promise<void> {
+  if (!address || host || port || !(process.env['ZEEBE_HOST'] || process.env['ZEEBE_PORT'])) return;
+  const ofFlag = new GrevyClient({ address, environment: {} });
+  await ofFlag.close();
+  const [named, used] = [ofFlag.settings.address, resolved].map((each) =>
+    each.replace(/^localhost:/, '127.0.0.1:'),
+  );
+  if (named === used) return;
+  throw new UsageFailure(
+    `${UNCHANGED} --address names ${address}, but ZEEBE_HOST or ZEEBE_PORT leads to ${resolved}.\n` +
+      'Unset these variables, or use --host and --port.',
+  );
+}
+
+/** Without a variable, the REST address is derived from the named host. */
+function hasDefaultPorts(address: string): boolean {
+  const { ZEEBE_REST_ADDRESS, CAMUNDA_REST_ADDRESS } = process.env;
+  return !ZEEBE_REST_ADDRESS && !CAMUNDA_REST_ADDRESS && address.endsWith(':26500');
+}
+
+async function restIdentity(flags: RestFlags, { settings }: GrevyClient): Promise<Identity> {
+  const transport = restTransportOf(flags, settings);
+  const { status, body, error, installationId } = await transport
+    .send({ method: 'GET', path: '/topology' })
+    .catch((cause: unknown) => {
+      throw isGatewayError(cause) ? failureWithoutResponse(transport.root, cause) : cause;
+    });
+  const topology = parsed(new TextDecoder().decode(body)) as Partial<Identity> | null | undefined;
+  if (error !== undefined || topology?.brokers === undefined)
+    throw failureOfResponse(transport.root, status, topology);
+  return { ...topology, brokers: topology.brokers, installationId };
+}
+
+/** A server of 1.4 or older reports no installation ID. A gateway lists only the brokers that it can reach. */
+function isSame(one: Identity, other: Identity): boolean {
+  const matches = one.brokers.flatMap(({ nodeId, host, port }) =>
+    other.brokers.flatMap((each) => (each.nodeId === nodeId ? each.host === host && each.port === port : [])),
+  );
+  return (
+    one.installationId === other.installationId &&
+    (!one.clusterId || !other.clusterId || one.clusterId === other.clusterId) &&
+    matches.length > 0 &&
+    matches.every(Boolean)
+  );
+}
