@@ -35,7 +35,10 @@ export async function checkSameServer(
   const named = used === 'gRPC' ? 'REST' : 'gRPC';
   if (isNamed[used] || !isNamed[named] || (used === 'REST' && hasDefaultPorts(settings.address))) return;
 
-  const identityAt = { gRPC: () => client.topology(), REST: () => restIdentity(flags, client) };
+  const identityAt: Record<Protocol, () => Promise<Identity>> = {
+    gRPC: () => client.topology(),
+    REST: () => restIdentity(flags, client),
+  };
   const ofUsed = await identityAt[used]();
   const doubt = await identityAt[named]().then(
     (ofNamed) => (isSame(ofUsed, ofNamed) ? undefined : 'They do not respond as the same server.'),
