@@ -185,6 +185,9 @@ export const COUNT_TIMEOUT_MS = 300_000;
 export const QUICK_TIME_SLICE_MS = 100;
 export const LONG_TIME_SLICE_MS = 2_000;
 
+/** How long the second query thread outlives its last query. Its start takes longer than most of its queries, and pages repeat them. */
+export const LONG_THREAD_KEEP_ALIVE_MS = 30_000;
+
 /** Sets of query threads that the replicas of one broker share, if it has a core to spare for each. */
 export const MAX_QUERY_THREAD_SETS = 4;
 

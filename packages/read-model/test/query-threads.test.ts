@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FULL_ACCESS, listedTenants } from '@grevy/protocol';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { LONG_THREAD_KEEP_ALIVE_MS } from '../src/limits.js';
 import { inMemoryFilter } from '../src/search/in-memory-filter.js';
 import { copyInto } from '../src/storage/copy.js';
 import { CHECK_INTERRUPTION, interruptibly } from '../src/storage/interruption.js';
@@ -82,6 +83,26 @@ it('serves 24 replicas on the threads of the pool, each from its own file', asyn
     expect(await closing(pool.open(each)).ask(QUICK)).toMatchObject({ totalItems: each === file ? 3 : 0 });
 
   expect(started).toHaveBeenCalledTimes(2);
+});
+
+it('keeps the second thread for the next long query, until it has been idle for a while', async () => {
+  const started = vi.fn();
+  process.on('worker', started);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void (vi.useRealTimers(), process.off('worker', started)));
+  const threads = closing(new QueryThreadPool(1).open(file));
+  // The first thread refuses a statement of this length.
+  const filter = { kind: 'any', filters: Array.from({ length: 400 }, (_, index) => isLike(`"b${index}*x`)) };
+  const threadsAfter = async (idleMs: number) => {
+    vi.advanceTimersByTime(idleMs);
+    await threads.ask({ ...QUICK, query: { ...QUICK.query, filter } });
+    return started.mock.calls.length;
+  };
+
+  expect(await threadsAfter(0)).toBe(2);
+  expect(await threadsAfter(LONG_THREAD_KEEP_ALIVE_MS - 1)).toBe(2);
+  expect(await threadsAfter(LONG_THREAD_KEEP_ALIVE_MS - 1)).toBe(2);
+  expect(await threadsAfter(LONG_THREAD_KEEP_ALIVE_MS)).toBe(3);
 });
 
 it('completes the query of one replica while another replica is closed', async () => {

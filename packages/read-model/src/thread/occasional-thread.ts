@@ -5,35 +5,55 @@ import type { ThreadRequest } from './messages.js';
 export class OccasionalThread {
   #thread: QueryThread | undefined;
   #waiting = 0;
+  #idleTimer: NodeJS.Timeout | undefined;
   /** Resolves when all earlier threads have ended. */
   #ended: Promise<unknown> = Promise.resolve();
 
-  constructor(private readonly timeSliceMs = Infinity) {}
+  /** @param keepAliveMs how long the thread waits for another request after a result */
+  constructor(
+    private readonly timeSliceMs = Infinity,
+    private readonly keepAliveMs = 0,
+  ) {}
 
   async ask<Result>(file: string, request: ThreadRequest, deadlineMs: number): Promise<Result> {
+    if (this.#thread?.hasEnded === true) void this.close();
     this.#thread ??= new QueryThread(this.timeSliceMs);
     const release = this.retain();
+    let keepAliveMs = 0;
     try {
-      return await this.#thread.ask<Result>(file, request, deadlineMs);
+      const result = await this.#thread.ask<Result>(file, request, deadlineMs);
+      // After a failure the thread is not kept, because it may still be in a step that cannot be interrupted.
+      keepAliveMs = this.keepAliveMs;
+      return result;
     } finally {
-      void release();
+      void release(keepAliveMs);
     }
   }
 
   /** Keeps the thread and its connections between requests, until the returned function is called. */
-  retain(): () => Promise<void> {
+  retain(): (keepAliveMs?: number) => Promise<void> {
+    this.#cancelIdleTimer();
     this.#waiting += 1;
-    return async () => {
+    return async (keepAliveMs = 0) => {
       this.#waiting -= 1;
-      if (this.#waiting === 0) await this.close();
+      if (this.#waiting > 0) return;
+      if (keepAliveMs === 0) await this.close();
+      // eslint-disable-next-line no-restricted-globals -- A worker thread runs in real time, also in a simulation.
+      else this.#idleTimer = setTimeout(() => void this.close(), keepAliveMs).unref();
     };
   }
 
   async close(): Promise<void> {
+    this.#cancelIdleTimer();
     const thread = this.#thread;
     this.#thread = undefined;
     const ending = thread?.close();
     this.#ended = this.#ended.then(() => ending);
     await this.#ended;
+  }
+
+  #cancelIdleTimer(): void {
+    // eslint-disable-next-line no-restricted-globals -- The timer is one of the platform.
+    clearTimeout(this.#idleTimer);
   }
 }

@@ -6,6 +6,7 @@ import { ownerOf } from '@grevy/protocol';
 import { bytesOfHeap, estimatedBytes, FairBudget } from '@grevy/runtime/memory';
 import {
   COUNT_TIMEOUT_MS,
+  LONG_THREAD_KEEP_ALIVE_MS,
   LONG_TIME_SLICE_MS,
   QUERY_TIMEOUT_MS,
   QUICK_TIME_SLICE_MS,
@@ -33,7 +34,7 @@ export class QueryThreads {
   readonly #files = new Set<FileQueries>();
   /** The first query starts the thread, so a broker that gets no queries has none. */
   #quick: QueryThread | undefined;
-  readonly #long = new OccasionalThread(LONG_TIME_SLICE_MS);
+  readonly #long = new OccasionalThread(LONG_TIME_SLICE_MS, LONG_THREAD_KEEP_ALIVE_MS);
   readonly #longest = new OccasionalThread();
   readonly #counting = new OccasionalThread();
   /** Resolves when the threads from before the last closed file have ended. */
