@@ -7,6 +7,7 @@ import { MaskedNames } from '../src/masking/masked-names.js';
 import { Masking } from '../src/masking/masking.js';
 import { modelSourcesOf } from '../src/masking/model-sources.js';
 import { cases } from '../src/queries/cases/cases.js';
+import { REQUESTS } from '../src/queries/requests.js';
 import { keyOf, keyTextOf } from '../src/queries/result-rows.js';
 import { VARIABLE_VALUES } from '../src/queries/variable-values.js';
 
@@ -33,6 +34,17 @@ it('asks for the independent texts only of the instances whose rows repeat a val
     [[plain, repeating], true],
     [[repeating], false],
   ]);
+});
+
+it('asks once for the values of requests and their steps', async () => {
+  const maskedValues = vi.fn(async () => []);
+  const query = { processInstanceKeys: [plain, repeating], limit: 2, withHistory: true };
+  const found = scenario.ask('requests', query);
+
+  expect(await REQUESTS.mask(found, query, new Masking({ maskedValues }, NAMES))).toMatchObject(
+    found.map(({ steps, history }) => ({ steps, history: { timeline: history.timeline } })),
+  );
+  expect(maskedValues).toHaveBeenCalledOnce();
 });
 
 it('reads no model for a text without a masked value', () => {

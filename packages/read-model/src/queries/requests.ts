@@ -135,23 +135,22 @@ async function maskRequests(
   _query: RequestsQuery,
   masking: Masking,
 ): Promise<readonly FoundRequest[]> {
-  const instanceOf = ({ processInstanceKey }: Pick<FoundStep, 'processInstanceKey'>) => processInstanceKey;
-  const masked = await masking.ofEach(found, instanceOf);
-  const steps = [
-    ...(await masking.ofEach(
-      found.flatMap((request) => request.steps),
-      instanceOf,
-    )),
+  const parts = [
+    ...found,
+    ...found.flatMap((request) => request.steps),
+    ...found.flatMap(({ history }) => history?.timeline ?? []),
   ];
-  const pastSteps = [
-    ...(await masking.ofEach(
-      found.flatMap(({ history }) => history?.timeline ?? []),
-      instanceOf,
-    )),
-  ];
-  return masked.map(({ history, ...request }) => ({
-    ...request,
-    steps: steps.splice(0, request.steps.length),
-    ...(history && { history: { ...history, timeline: pastSteps.splice(0, history.timeline.length) } }),
-  }));
+  // One call reads the values of each instance once. Masking keeps the order and the type of the parts.
+  const masked = await masking.ofEach(parts, ({ processInstanceKey }) => processInstanceKey);
+  const shownParts = new Map(parts.map((part, index) => [part, masked[index]]));
+  const shown = <Part extends (typeof parts)[number]>(part: Part) => shownParts.get(part) as Part;
+  return found.map((request) => {
+    const { history, ...rest } = shown(request);
+    const timeline = request.history?.timeline.map(shown) ?? [];
+    return {
+      ...rest,
+      steps: request.steps.map(shown),
+      ...(history && { history: { ...history, timeline } }),
+    };
+  });
 }
