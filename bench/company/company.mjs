@@ -10,7 +10,7 @@ import { temporaryDirectory } from '../harness/temporary-directory.mjs';
 import { addCases, releaseFolder, samplesOf } from './cases.mjs';
 import { startInstallation } from './installation.mjs';
 import { OPERATIONS } from './operations.mjs';
-import { startServices } from './services.mjs';
+import { notificationCount, startServices } from './services.mjs';
 
 const CASES = sizeOf('CASES', 2_000);
 const SIZES = new Set([CASES, CASES * sizeOf('GROWTH', 10)]);
@@ -41,9 +41,14 @@ async function meanCpuMs(installation, { isOnce, perform }, samples) {
   return round(cheapest.reduce((sum, each) => sum + each) / counted, 0);
 }
 
+/** Notifications are sent one by one, and lag behind a fill. On a busy machine, the server then looks quiet although it works. */
+async function whenSettled({ server }) {
+  for (let sent; sent !== notificationCount(); await server.whenQuiet()) sent = notificationCount();
+}
+
 async function measure(installation, samples) {
   const figures = {};
-  await installation.server.whenQuiet();
+  await whenSettled(installation);
   for (const [name, operation] of operations) {
     figures[name] = await meanCpuMs(installation, operation, samples).catch(({ message }) => {
       process.exitCode = 1;
@@ -51,7 +56,7 @@ async function measure(installation, samples) {
     });
     console.error(`${name}: ${JSON.stringify(figures[name])}`);
   }
-  await installation.server.whenQuiet();
+  await whenSettled(installation);
   const idleCpuMs = await cpuMsDuring(installation, () => sleep(IDLE_SECONDS * 1_000));
   console.error(`${IDLE_SECONDS} s of doing nothing: ${idleCpuMs}`);
   return { ...figures, 'A second of doing nothing': round(idleCpuMs / IDLE_SECONDS, 0) };

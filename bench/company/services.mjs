@@ -6,10 +6,14 @@ import { text } from 'node:stream/consumers';
 export const POLICY_TOKEN = 'a-token-of-the-policy-system';
 export const UNKNOWN_COUNTRY = 'XX';
 
+let notifications = 0;
+export const notificationCount = () => notifications;
+
 function responseTo({ url, headers }, body) {
   if (url.startsWith('/policies/'))
     return headers.authorization === `Bearer ${POLICY_TOKEN}` ? [200, { deductible: 150 }] : [401, {}];
   if (url.startsWith('/prices')) return [200, { value: 80 }];
+  if (url === '/notifications') notifications += 1;
   if (url !== '/payments') return [200, {}];
   const { iban, country, reference } = JSON.parse(body);
   return country === UNKNOWN_COUNTRY
