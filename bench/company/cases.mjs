@@ -112,10 +112,12 @@ export async function samplesOf(installation) {
     (await installation.request('admin', `/${kind}/search`, { filter, page: { limit: 30 }, ...more })).items;
   const versionKey = async (version) =>
     (await search('process-definitions', { processDefinitionId: 'claim', version }))[0].processDefinitionKey;
+  // Only the cases that were started at their task have a display name from the beginning.
+  const named = await search('variables', { name: 'taskContextDisplayName' }, { page: { limit: 100 } });
   const [task] = await search('user-tasks', {
     candidateGroup: 'adjusters',
     assignee: { $exists: false },
-    processInstanceVariables: [{ name: 'receipts', value: '[]' }],
+    processInstanceKey: { $in: named.map(({ processInstanceKey }) => processInstanceKey) },
   });
   const valueOf = async (name) =>
     JSON.parse((await search('variables', { processInstanceKey: task.processInstanceKey, name }))[0].value);
