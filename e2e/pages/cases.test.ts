@@ -134,10 +134,27 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
     await filter('ana souza');
     await cases().toEqual([ANA]);
     await filter('Souza');
-    await cases().toEqual(['C-7']);
-    await button(page, 'Search in case names instead').click();
-    await cases().toEqual([ANA]);
-    await filter('mcdonald müller');
+    await cases().toEqual(['C-7', ANA]);
+    await page
+      .getByText(/The first instance matches exactly\. Searched parts of values in all \d+/)
+      .waitFor();
+    expect(await page.locator('[data-row] mark').allInnerTexts()).toEqual(['Souza', 'Souza']);
+    await page.getByRole('checkbox', { name: 'Select all' }).check();
+    await page.getByText('1 selected').waitFor();
+    expect(await page.getByRole('checkbox', { name: `Select ${ANA}` }).isChecked()).toBe(false);
+
+    await filter('mcdonald muller');
+    await cases().toEqual([JOERG]);
+    expect(await page.getByRole('checkbox', { name: 'Select all' }).isDisabled()).toBe(true);
+
+    await filter('souza');
+    await button(page, 'Columns…').click();
+    await page.getByLabel('Variables').fill('amount');
+    await button(page, 'Apply').click();
+    await page.locator('[data-row] .c-value', { hasText: EXACT }).waitFor();
+    expect(page.url()).toContain('columns=amount');
+
+    await filter('case:mcdonald müller');
     await cases().toEqual([JOERG]);
 
     await page.getByRole('checkbox', { name: 'Select all' }).check();

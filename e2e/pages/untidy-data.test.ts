@@ -298,7 +298,6 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
     await page.getByRole('alert').getByText('Ranges are not supported').waitFor();
 
     await filter('大阪');
-    await page.getByRole('button', { name: 'Search within objects and lists too' }).click();
     await shownKeys().toContain(orders[1].key);
 
     await filter('');

@@ -83,6 +83,9 @@ export const IMPORT_REQUEST_BYTES = 1024 * 1024;
 /** Resources, parts of hierarchies or messages in one request of an import, and root keys in one request for the state. */
 export const MAX_IMPORT_ITEMS = 1_000;
 
+/** Variables that a list of process instances may show as columns. */
+export const MAX_VARIABLE_COLUMNS = 20;
+
 /** Variables that one export of the history may name. */
 export const MAX_EXPORTED_VARIABLES = 1_000;
 

@@ -1,15 +1,12 @@
 // How a case is named, and how words find it.
 import { expect, it } from 'vitest';
 import {
-  asCaseSearch,
   containsWords,
   INSTANCE_TERMS,
   instanceCaseName,
   instanceSearchOf,
-  lineOf,
   selectionOf,
   taskCaseName,
-  termsOf,
 } from '../src/search/index.js';
 
 const variables = (values) =>
@@ -72,10 +69,4 @@ it('takes the words of case: out of the filter', () => {
     caseName: 'ana souza taxi',
   });
   expect(() => selectionOf(['case:ana'], INSTANCE_TERMS)).toThrow('case: cannot select what is changed');
-});
-
-it('searches plain words in the names of cases, but no value in quotes or with a wildcard', () => {
-  const byCase = (line) => asCaseSearch(termsOf(line, INSTANCE_TERMS));
-  expect(lineOf(byCase('ana souza state:any'))).toBe('case:"ana souza" state:any');
-  expect(['"Ana"', 'An*', 'var.name=Ana'].map(byCase)).toEqual([undefined, undefined, undefined]);
 });

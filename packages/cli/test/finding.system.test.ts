@@ -64,6 +64,7 @@ describe('grevy instances', () => {
     ['order', 'abc'],
     ['case:ord', 'a'],
     ['case:quokka', ''],
+    ['contains:KOLN', 'a'],
     ['anywhere:order', 'b'],
     ['anywhere:Köln', 'a'],
     ['var.total=150', 'c'],
@@ -86,6 +87,7 @@ describe('grevy instances', () => {
     // Neither a masked variable nor a copy of its value can be probed.
     [IBAN, ''],
     ['anywhere:DE89*', ''],
+    ['contains:DE89', ''],
     ['var.payer.account>DE', ''],
   ])('%s', async (line, expected) => {
     const { stdout, stderr } = await grevy('instances', line, '--json');
@@ -99,13 +101,15 @@ describe('grevy instances', () => {
   });
 
   it('names a wider search when it finds nothing', async () => {
-    expect((await grevy('instances', 'Köln')).stderr).toContain('anywhere:Köln');
+    expect((await grevy('instances', 'Köln')).stderr).toMatch(
+      /contains:Köln finds 1:\n.*\n.*customer\.address\.city: Köln/,
+    );
   });
 
   it('suggests cases with a value that nothing equals, but not in the output for programs', async () => {
     const { stdout, stderr } = await grevy('instances', 'ord-');
     expect(stdout).toBe('');
-    expect(stderr).toMatch(/case:ord- finds 1:\nCASE .*\nORD-1 /);
+    expect(stderr).toMatch(/contains:ord- finds 1:\nCASE .*\nORD-1 /);
   });
 
   it('sorts', async () => {

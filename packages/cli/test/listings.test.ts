@@ -25,7 +25,16 @@ describe('grevy instances', () => {
   const TABLE = ['CASE|KEY|PROCESS|VERSION|STATE|STARTED', `Ana|1|order|2|active|${PRINTED_DATE}`];
   const NONE = '! No process instances.';
   const INCOMPLETE = containing('! Only the newest instances were searched');
-  const WIDER = containing('lists too: anywhere:ana');
+  const byValue = (isComplete: boolean) => ({
+    ...cases(isComplete),
+    valueSearch: { searchedInstances: 7, matches: [{ processInstanceKey: '1', name: 'a.b', text: 'Diana' }] },
+    variables: [{ processInstanceKey: '1', name: 'total', text: '12' }],
+  });
+  const MATCHES = [
+    'CASE|MATCH|KEY|PROCESS|VERSION|STATE|STARTED',
+    `Ana|a.b: Diana|1|order|2|active|${PRINTED_DATE}`,
+  ];
+  const SEARCHED = '! Searched parts of values in 7 instances.';
 
   it('names the state of each instance, the newest first', async () => {
     const rows = [
@@ -54,11 +63,23 @@ describe('grevy instances', () => {
     ['case:ana', cases(false), [...TABLE, INCOMPLETE]],
     [
       'ana',
-      cases(false),
-      [NONE, '! The search case:ana finds 1:', ...TABLE.map((line) => `! ${line}`), INCOMPLETE],
+      byValue(false),
+      [
+        NONE,
+        '! The search contains:ana finds 1:',
+        ...MATCHES.map((line) => `! ${line}`),
+        containing('in only 7 instances'),
+      ],
     ],
-    ['ana', pageOf([]), [NONE, WIDER]],
-    ['ana', rejected(400), [NONE, WIDER]],
+    ['contains:ana', byValue(true), [...MATCHES, SEARCHED]],
+    ['ana', { ...byValue(true), ...pageOf([]) }, [NONE, SEARCHED]],
+    ['ana', rejected(400), [NONE, containing('contains:ana has failed')]],
+    ['var.name=ana', cases(true), [NONE, containing('parts of all values: contains:ana')]],
+    [
+      '--columns total',
+      { ...byValue(true), valueSearch: null },
+      ['CASE|total|KEY|PROCESS|VERSION|STATE|STARTED', `Ana|12|1|order|2|active|${PRINTED_DATE}`],
+    ],
     ['process:order', cases(true), [NONE]],
   ])('keeps suggestions for "%s" out of standard output (%#)', async (words, found, output) => {
     expect((await grevy(`instances ${words}`, { [SEARCH]: pageOf([]), [CASES]: found })).output).toEqual(

@@ -11,7 +11,6 @@ import {
   renderHook,
   serve,
 } from './mock-page.js';
-import { INSTANCE_TERMS, termsOf } from '@grevy/api/search';
 import { resolveObjectURL } from 'node:buffer';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ROOT } from '../src/address.js';
@@ -19,7 +18,7 @@ import { change, searchAll, useIdentityData } from '../src/admin/identity-data.j
 import { useHistoryRows } from '../src/instance/history-rows.js';
 import { play, stepOf } from '../src/instance/play.js';
 import { documentOf, textToCopy } from '../src/instance/whole-values.js';
-import { findInstances } from '../src/instances/find-instances.js';
+import { widerLineOf } from '../src/instances/find-instances.js';
 import { useStableRows } from '../src/instances/stable-rows.js';
 import { useWaitStates } from '../src/instances/wait-states.js';
 import { saveFile } from '../src/parts/save-file.js';
@@ -322,15 +321,18 @@ describe('the search line', () => {
     ]);
   });
 
-  it('searches the names of cases if no value equals a word', async () => {
-    const requests = serve((_, { caseName }) => ({
-      items: [],
-      page: { totalItems: caseName ? 2 : 0, hasMoreTotalItems: false },
-    }));
-    expect(
-      await findInstances({ line: 'berg', terms: termsOf('berg', INSTANCE_TERMS), within: {}, limit: 5 }),
-    ).toMatchObject({ total: 2, isTotalExact: true });
-    expect(requests[1].body.page).toEqual({ limit: 5 });
+  it.each([
+    ['berg', undefined, undefined],
+    ['berg state:active', [0, 0], 'contains:berg state:active'],
+    ['berg', [2, 2], 'contains:berg'],
+    ['berg', [100, 101], undefined],
+    ['anywhere:berg', [0, 0], 'contains:berg'],
+    ['anywhere:berg', [1, 1], undefined],
+    ['2251799813685251', [1, 1], undefined],
+    ['var.name=berg', [0, 0], undefined],
+    ['contains:berg', undefined, 'contains:berg'],
+  ])('searches parts of values for "%s" after the exact rows and total %j: %s', (line, exact, wider) => {
+    expect(widerLineOf(line, exact && { rows: Array(exact[0]), total: exact[1] })).toBe(wider);
   });
 });
 

@@ -401,9 +401,13 @@ export const MAX_GROUPED_CHANGES = 50_000;
 /** Rows that are read at once for those groups. */
 export const GROUPED_CHANGES_PER_READ = 1_000;
 
-/** Process instances or user tasks in which one read model searches the names of cases, and how many of them it reads at a time. */
+/** Process instances or user tasks in which one read model searches for words, and how many of them it reads at a time. */
 export const MAX_SEARCHED_CASES = 100_000;
 export const CASES_PER_READ = 2_000;
+
+/** Characters that a match of `contains:` shows after its word, and half as many before it; and characters of its variable and fields. */
+export const MATCH_CONTEXT_LENGTH = 40;
+export const MAX_MATCH_PATH_LENGTH = 200;
 
 /** One step of a change feed ends with the write that reaches one of these numbers. */
 export const FEED_KEYS_PER_STEP = 20_000;

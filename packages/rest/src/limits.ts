@@ -164,8 +164,11 @@ export const MAX_INBOX_ITEMS = 1_000;
 /** Tasks that an inbox counts for each of its views; it says if there are more. */
 export const MAX_INBOX_COUNT = 999;
 
-/** Process instances that a search by the name of their case finds, the newest first. */
+/** Process instances that a search by words finds, the newest first. */
 export const MAX_FOUND_CASES = 1_000;
+
+/** Characters of a variable that a list of process instances shows as a column. */
+export const MAX_LISTED_VALUE_LENGTH = 200;
 
 /** User tasks that the search line of an inbox finds. */
 export const MAX_FOUND_TASKS = 10_000;

@@ -147,6 +147,46 @@ it('names and finds the cases of process instances by the same rule', async () =
   expect(namesIn(await list({ caseName: 'secret' }))).toEqual([]);
 });
 
+it('finds parts of values, says where, and lists chosen variables under the masks', async () => {
+  const list = async (body) => (await send(api, 'POST', '/grevy/process-instances/search', { body })).body;
+  const found = await list({ contains: 'muller SALE', variableNames: ['groups', 'claimId', 'missing'] });
+  const [{ processInstanceKey, caseName }] = found.items;
+  expect([found.page.totalItems, caseName]).toEqual([1, 'Jörg Müller']);
+  expect(found.valueSearch).toEqual({
+    searchedInstances: 12,
+    matches: [
+      { processInstanceKey, name: 'taskContextDisplayName', text: 'Jörg Müller' },
+      { processInstanceKey, name: 'groups', text: 'sales' },
+    ],
+  });
+  expect(found.variables).toEqual([
+    { processInstanceKey, name: 'groups', text: '["sales"]' },
+    { processInstanceKey, name: 'claimId', text: 'unused' },
+  ]);
+  expect((await list({ contains: 'unused', caseName: 'b-1' })).items).toMatchObject([{ caseName: 'B-17' }]);
+
+  expect(await list({ contains: 'p-secr' })).toEqual(await list({ contains: 'nowhere' }));
+  const filter = { variables: [{ name: 'priority', value: '1' }] };
+  const { variables } = await list({
+    filter,
+    variableNames: ['secretId', 'secretId.a', 'taskContextDisplayName'],
+  });
+  expect(variables.map(({ text }) => text)).toEqual(
+    Array(3).fill(expect.stringMatching(/^(Of )?\(hidden\)$/)),
+  );
+});
+
+it('exports the instances that contain a word, and rejects the word in the filter of a change', async () => {
+  const body = { contains: 'muller', format: 'jsonl', variableNames: ['priority'] };
+  // Only a file of one line is JSON.
+  const { body: row } = await send(api, 'POST', '/grevy/history/export/instances', { body });
+  expect(row).toMatchObject({ variables: { priority: 4 } });
+  const change = { filter: { processDefinitionId: 'claim', contains: 'muller' } };
+  expect(await send(api, 'POST', '/process-instances/cancellation', { body: change })).toMatchObject({
+    status: 400,
+  });
+});
+
 it('moves a completed task to the view done', async () => {
   const [{ task }] = (await inbox({ view: 'later' })).body.items;
   await send(api, 'POST', `/user-tasks/${task.userTaskKey}/completion`);

@@ -13,6 +13,8 @@ export const historyExportRequest = object(
     filter: optional(processInstanceResource.filter, EVERYTHING),
     /** Words that the name of the case contains. */
     caseName: optional(searchText, ''),
+    /** Words that the values of the instance contain. */
+    contains: optional(searchText, ''),
     /** Variables of the process instance itself, or fields of them such as `customer.city`. */
     variableNames: optional(listOf(variablePath, MAX_EXPORTED_VARIABLES), []),
     format: optional(choice(...EXPORT_FORMATS), 'csv'),

@@ -2,7 +2,7 @@
 import { processInstanceResource } from '../resources/process-instances.js';
 import { listOf, object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
-import { flag, key, text } from '../schema/scalars.js';
+import { flag, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 
 export type ListedInstance = Read<typeof processInstanceResource.searchResult> & {
@@ -13,7 +13,7 @@ export const listedInstance = typedAs<ListedInstance>(
   object({ ...processInstanceResource.searchResultFields, caseName: nullable(text) }),
 );
 
-/** What a search by the name of the case has found, on all pages. */
+/** What a search by words has found, on all pages. */
 export const caseSearch = object({
   processInstanceKeys: listOf(key),
   /** False if only the newest instances were searched. */
@@ -21,3 +21,25 @@ export const caseSearch = object({
 });
 
 export type CaseSearch = Result<typeof caseSearch>;
+
+/** Where an instance has a word that was searched for. */
+export interface ValueMatch {
+  /** A variable or a field such as `customer.name`, or else `business ID` or `tag`. */
+  readonly name: string;
+  /** The string or the number, shortened around the word. */
+  readonly text: string;
+}
+
+/** How a search for parts of values went. */
+export const valueSearch = object({
+  searchedInstances: integer,
+  /** For the instances of this page. */
+  matches: listOf(object({ processInstanceKey: key, name: text, text })),
+});
+
+export type ValueSearch = Result<typeof valueSearch>;
+
+/** The value of one of the `variableNames` in one instance: a string without its quotes, or else JSON. A long one is shortened. */
+export const listedVariable = object({ processInstanceKey: key, name: text, text });
+
+export type ListedVariable = Result<typeof listedVariable>;

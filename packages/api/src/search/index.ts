@@ -11,4 +11,5 @@ export * from './search-error.js';
 export * from './search-line.js';
 export * from './terms.js';
 export { literalValue } from './value-terms.js';
+export * from './value-words.js';
 export * from './wider-search.js';

@@ -26,6 +26,9 @@ export const BUSINESS_KEY = 'businessKey';
 /** The term for words in the name of a case. `instanceSearchOf` takes it out of the filter, which has no such field. */
 export const CASE = 'case';
 
+/** The term for parts of values, which `instanceSearchOf` takes out of the filter too. */
+export const CONTAINS = 'contains';
+
 export const INSTANCE_TERMS: Terms = {
   named: {
     [FIND]: {
@@ -42,9 +45,17 @@ export const INSTANCE_TERMS: Terms = {
       isOnlyForLists: true,
       filter: (value) => ({ [CASE]: [value] }),
     },
+    [CONTAINS]: {
+      value: 'WORDS',
+      meaning: 'parts of any values, also within objects and lists, in any letter case',
+      isCommonWord: true,
+      isCommonVariable: true,
+      isOnlyForLists: true,
+      filter: (value) => ({ [CONTAINS]: [value] }),
+    },
     anywhere: {
       value: 'VALUE',
-      meaning: 'a value, also within objects and lists; it reads every variable',
+      meaning: 'a whole value, also within objects and lists; it reads every variable',
       isCommonWord: true,
       filter: (value) => anyValueFilter(value, true),
     },

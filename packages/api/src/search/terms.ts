@@ -47,7 +47,7 @@ export const VARIABLE_PREFIX = 'var.';
 export const FIND = 'find';
 
 /** Terms whose values keep their quotes, as those of variables do: in quotes, `*` and `,` are no syntax. */
-const VALUE_TERMS: readonly string[] = [FIND, 'anywhere'];
+const VALUE_TERMS: readonly string[] = [FIND, 'anywhere', 'contains'];
 
 /** A quoted value with the name before it, or else anything up to the next space. */
 const WORD = /(?:\w+:|[^\s"=<>]+(?:=|[<>]=?))?"(?:[^"\\]|\\.)*"(?!\S)|\S+/g;

@@ -1,12 +1,38 @@
-/** What to try when a search for instances finds nothing. */
-import { FIND, type Term, VARIABLE_PREFIX } from './terms.js';
+/** What to try when a search for instances has no exact match, or may have missed what its author means. */
+import { jsonOf } from '../whole-json.js';
+import { CONTAINS, INSTANCE_TERMS } from './instance-terms.js';
+import { FIND, type Term, termsOf, VARIABLE_PREFIX } from './terms.js';
 
-/** The same terms, with each value searched anywhere in the variables; undefined if no term would change. */
-export function widerSearch(terms: readonly Term[]): readonly Term[] | undefined {
-  const isNarrow = ({ name, operator, value }: Term) =>
-    name === FIND || (name.startsWith(VARIABLE_PREFIX) && operator === '=' && /^(?!\*$)[^[{]/.test(value));
-  if (!terms.some(isNarrow)) return undefined;
-  return terms.map((term) => (isNarrow(term) ? { name: 'anywhere', value: term.value } : term));
+/**
+ * The terms of a line, with `contains:` in place of each value on its own and of `anywhere:`. A number that looks like a key
+ * counts as a value too, because it may be part of an account number. Undefined if no term would change.
+ */
+export function widerSearch(words: readonly string[]): readonly Term[] | undefined {
+  const terms = words.flatMap((word) => termsOf(word, { ...INSTANCE_TERMS, ofNumber: FIND }));
+  return withContains(terms, ({ name }) => name === FIND || name === 'anywhere');
+}
+
+/** The same for the terms that ask for the value of one variable, which may be in another variable or spelled differently. */
+export function withoutVariableNames(terms: readonly Term[]): readonly Term[] | undefined {
+  return withContains(terms, ({ name, operator }) => name.startsWith(VARIABLE_PREFIX) && operator === '=');
+}
+
+function withContains(
+  terms: readonly Term[],
+  isNarrow: (term: Term) => boolean,
+): readonly Term[] | undefined {
+  const wider = terms.map((term) => {
+    const value = isNarrow(term) ? partOf(term.value) : '';
+    return value === '' ? term : { name: CONTAINS, value };
+  });
+  return wider.some((term, index) => term !== terms[index]) ? wider : undefined;
+}
+
+/** A part needs no wildcards around it. Empty for an object or a list, and for a value that consists of wildcards. */
+function partOf(value: string): string {
+  const json = jsonOf(value);
+  if (json !== undefined) return /^(?:[[{]|"\s*"$)/.test(json) ? '' : value;
+  return value.replace(/(?<!\S)\*+|(?<!\*)\*+(?!\S)/g, '').trim();
 }
 
 /** Names the retention if the terms ask for a key or a period, whose instances may have expired. */

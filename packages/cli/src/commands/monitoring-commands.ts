@@ -46,6 +46,7 @@ export function addMonitoringCommands(program: Command): void {
       '--sort <column>',
       'started, ended, key, process or businessId, also with :desc (default started:desc)',
     )
+    .option('--columns <variables>', 'also show these variables, such as total,customer.city')
     .action(async (words: readonly string[], options: InstancesOptions, self: Command) => {
       const command = await import('./instances/instances.js');
       await onRest(self, (rest) => command.instances(words, rest, options));

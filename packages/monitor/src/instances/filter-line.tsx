@@ -18,7 +18,9 @@ export function FilterLine({ text = '' }: { text: string | undefined }) {
         onKeyDown={(event) => {
           if (event.key === 'Enter') setQuery({ q: queryOf(typed) });
         }}
-        placeholder={isNarrow() ? 'Filter' : 'Filter by case name, value or terms such as var.total>100'}
+        placeholder={
+          isNarrow() ? 'Filter' : 'Filter by a name, part of a value, or terms such as var.total>100'
+        }
         aria-label="Filter instances"
         spellcheck={false}
       />

@@ -12,7 +12,7 @@ import {
 
 export interface ParsedFilter {
   readonly terms: readonly Term[];
-  /** Without the words of `case:`, which are no part of a filter. */
+  /** Without the words of `case:` and `contains:`, which are no part of a filter. */
   readonly filter: Filter;
   /** What cannot be understood, in words. */
   readonly validationError: string | undefined;

@@ -1,24 +1,35 @@
-/** Asks for the rows of a list of instances. Plain words that equal no value are searched in the names of cases. */
-import type { CaseSearch, FirstWaitingReason, ListedInstance, SearchPage } from '@grevy/api';
+/** Asks for the rows of a list of instances: first for the exact matches, and then for those that contain the words. */
+import type {
+  CaseSearch,
+  FirstWaitingReason,
+  ListedInstance,
+  ListedVariable,
+  SearchPage,
+  ValueSearch,
+} from '@grevy/api';
 import {
-  asCaseSearch,
   both,
+  CONTAINS,
   type Filter,
+  FIND,
+  INSTANCE_TERMS,
   type InstanceOrder,
   instanceSearchOf,
   lineOf,
-  type Term,
+  termsOf,
+  widerSearch,
 } from '@grevy/api/search';
 import { post } from '../server/request.js';
 import type { Selection } from './selection.js';
 
 export interface InstanceQuery {
   readonly line: string;
-  readonly terms: readonly Term[];
   /** What the page adds to the filter of the line. */
   readonly within: Filter;
   readonly limit: number;
   readonly order: InstanceOrder;
+  /** The variables that are shown as columns. */
+  readonly columns: readonly string[];
   /** The number of rows that may be in sight. */
   readonly reasonsOf: number;
 }
@@ -27,31 +38,48 @@ export interface InstanceList {
   readonly rows: readonly ListedInstance[];
   /** What the first rows wait for. */
   readonly reasons: readonly FirstWaitingReason[];
+  readonly variables: readonly ListedVariable[];
   readonly total: number;
   readonly isTotalExact: boolean;
-  /** Null unless the names of cases were searched. */
+  /** Null unless words were searched. */
   readonly caseSearch: CaseSearch | null;
+  /** Null unless words were searched in values. */
+  readonly valueSearch: ValueSearch | null;
 }
 
-export async function findInstances(query: InstanceQuery, signal: AbortSignal): Promise<InstanceList> {
-  const exact = await listOf(query, signal);
-  const byCase = exact.total === 0 ? asCaseSearch(query.terms) : undefined;
-  return byCase === undefined ? exact : listOf({ ...query, line: lineOf(byCase) }, signal);
-}
-
-async function listOf(
-  { line, within, limit, order, reasonsOf }: InstanceQuery,
+export async function findInstances(
+  { line, within, limit, order, columns, reasonsOf }: InstanceQuery,
   signal: AbortSignal,
 ): Promise<InstanceList> {
-  const { filter, caseName } = instanceSearchOf([line]);
-  const { items, page, reasons, caseSearch } = await post<
-    SearchPage<ListedInstance> & Pick<InstanceList, 'reasons' | 'caseSearch'>
+  const { filter, ...words } = instanceSearchOf([line]);
+  const request = { ...words, filter: both(filter, within), sort: [order], page: { limit }, reasonsOf };
+  // A gateway of 1.4 rejects the field `variableNames`, and its response lacks the newer fields.
+  const { items, page, ...found } = await post<
+    SearchPage<ListedInstance> & Pick<InstanceList, 'reasons' | 'caseSearch'> & Partial<InstanceList>
   >(
     '/grevy/process-instances/search',
-    { filter: both(filter, within), caseName, sort: [order], page: { limit }, reasonsOf },
+    { ...request, ...(columns.length > 0 && { variableNames: columns }) },
     signal,
   );
-  return { reasons, caseSearch, rows: items, total: page.totalItems, isTotalExact: !page.hasMoreTotalItems };
+  const counted = { total: page.totalItems, isTotalExact: !page.hasMoreTotalItems };
+  return { variables: [], valueSearch: null, ...found, ...counted, rows: items };
+}
+
+/** A line with `contains:` has no exact matches. Its filter lacks the words, and so must not select anything. */
+export function isOnlyWider(line: string): boolean {
+  return termsOf(line, INSTANCE_TERMS).some(({ name }) => name === CONTAINS);
+}
+
+/**
+ * The line whose matches follow the exact ones, as soon as all of those are listed. A key and `anywhere:` are widened only if they
+ * have found nothing.
+ */
+export function widerLineOf(line: string, exact: InstanceList | undefined): string | undefined {
+  if (isOnlyWider(line)) return line;
+  if (exact === undefined || exact.rows.length < exact.total) return undefined;
+  if (exact.total > 0 && !termsOf(line, INSTANCE_TERMS).some(({ name }) => name === FIND)) return undefined;
+  const wider = widerSearch([line]);
+  return wider && lineOf(wider);
 }
 
 export function selectionOfKeys(keys: readonly string[]): Selection {

@@ -8,6 +8,7 @@ import { Time } from '../parts/time.js';
 import { messageOf } from '../format/reasons.js';
 import { between, durationText } from '../format/times.js';
 import { useNames } from '../people/names.js';
+import { ValueCells, type ValueColumns } from './value-columns.js';
 
 interface InstanceRowProps {
   readonly instance: ListedInstance;
@@ -22,6 +23,7 @@ interface InstanceRowProps {
   readonly showsEnd: boolean;
   /** Whether the key has a column of its own, because names of cases are in the first one. */
   readonly showsKey: boolean;
+  readonly columns: ValueColumns;
   readonly isChosen: boolean;
   readonly onToggle: (key: string) => void;
 }
@@ -35,6 +37,7 @@ export function InstanceRow({
   showsProcess,
   showsEnd,
   showsKey,
+  columns,
   isChosen,
   onToggle,
 }: InstanceRowProps) {
@@ -78,6 +81,7 @@ export function InstanceRow({
         <State name={sign} size={11} />
         <a href={to}>{caseName === null ? <Key value={key} /> : <bdi>{caseName}</bdi>}</a>
       </td>
+      <ValueCells columns={columns} instanceKey={key} />
       {showsProcess && <td class="c-process">{processNameOf(instance)}</td>}
       <td class="num c-version" title={instance.processDefinitionVersionTag ?? undefined}>
         v{instance.processDefinitionVersion}

@@ -1,5 +1,5 @@
 /** Instances that match a filter, with what each waits for. New rows do not jump in: they wait until somebody wants them. */
-import type { FirstWaitingReason, JobType, ListedProblem, ListedInstance, WaitState } from '@grevy/api';
+import type { JobType, ListedProblem, ListedInstance, WaitState } from '@grevy/api';
 import type { InstanceOrder, Term } from '@grevy/api/search';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
@@ -9,7 +9,7 @@ import { isNarrow } from '../parts/narrow.js';
 import { openDialog } from '../parts/stage.js';
 import { useVisibleRows } from '../parts/visible-rows.js';
 import { WriteButton } from '../parts/write-button.js';
-import { type Concerns, useQuery } from '../server/use-query.js';
+import type { Concerns } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { resolveCommand } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
@@ -20,7 +20,7 @@ import { ExportDialog } from './export-dialog.js';
 import { DEFAULT_FILTER, EVERYTHING, parsedFilter, tenantTerms } from './filter.js';
 import { FilterControls } from './filter-controls.js';
 import { FilterLine } from './filter-line.js';
-import { findInstances, type InstanceList, selectionOfKeys } from './find-instances.js';
+import { selectionOfKeys } from './find-instances.js';
 import { InstanceRow, processNameOf } from './instance-row.js';
 import { NoInstances } from './no-instances.js';
 import { SavedViews } from './saved-views.js';
@@ -28,16 +28,24 @@ import { SearchNote } from './search-note.js';
 import type { Selection } from './selection.js';
 import { chosenOrder, SortableHead, SortChoice } from './sorting.js';
 import { useStableRows } from './stable-rows.js';
+import { type FoundInstances, useFoundInstances } from './use-found-instances.js';
+import {
+  chosenColumns,
+  ColumnsDialog,
+  type ValueColumns,
+  valueColumnsOf,
+  ValueHeads,
+} from './value-columns.js';
 import { reasonsFor, useWaitStates } from './wait-states.js';
 
 const ROWS_PER_PAGE = 100;
 /** In px, as in the style sheets. */
 const ROW_HEIGHT = 32;
 const NARROW_ROW_HEIGHT = 60;
+const NARROW_VALUE_HEIGHT = 20;
 /** In sight, before anybody has measured. */
 const USUAL_ROWS = 24;
 const USUAL_ROWS_BELOW_DIAGRAM = 12;
-const NO_REASONS: readonly FirstWaitingReason[] = [];
 
 interface InstanceTableProps {
   /** As it stands in the address; undefined for what runs. */
@@ -79,19 +87,19 @@ export function InstanceTable({
   const [limit, setLimit] = useState(ROWS_PER_PAGE);
   const reasonsOf = useRef(reasonsFor(showsProcess ? USUAL_ROWS : USUAL_ROWS_BELOW_DIAGRAM));
   const search = JSON.stringify([line, within]);
-  const query = validationError === undefined ? JSON.stringify([search, order, limit]) : undefined;
-  const { value, rejection } = useQuery(
-    query,
-    (signal) => findInstances({ line, terms, within, limit, order, reasonsOf: reasonsOf.current }, signal),
-    concerns,
-  );
-  const shown = useStableRows(JSON.stringify([search, order]), value?.rows);
+  const names = chosenColumns(address.query);
+  const query = { line, within, limit, order, columns: names, reasonsOf: reasonsOf.current };
+  const found = useFoundInstances(validationError === undefined ? query : undefined, concerns);
+  const { exact, wider, widerKeys, rejection } = found;
+  const columns = valueColumnsOf(names, found);
+  const shown = useStableRows(JSON.stringify([search, order]), found.rows);
   const list = useRef<HTMLDivElement>(null);
-  const rowHeight = isNarrow() ? NARROW_ROW_HEIGHT : ROW_HEIGHT;
+  const valueCount = names.length + Number(columns.hasMatches);
+  const rowHeight = isNarrow() ? NARROW_ROW_HEIGHT + valueCount * NARROW_VALUE_HEIGHT : ROW_HEIGHT;
   const visible = useVisibleRows(list, shown.rows.length, rowHeight);
   reasonsOf.current =
     visible.first === 0 && visible.seenEnd > 0 ? reasonsFor(visible.seenEnd) : reasonsOf.current;
-  const places = useWaitStates(shown.rows, visible, value?.reasons ?? NO_REASONS);
+  const places = useWaitStates(shown.rows, visible, [...(wider?.reasons ?? []), ...(exact?.reasons ?? [])]);
   const hasCases = shown.rows.some(({ caseName }) => caseName !== null);
   // The server cannot sort by the names of cases, but it can where they are business IDs.
   const isSortableByCase =
@@ -105,11 +113,16 @@ export function InstanceTable({
   // What is no longer in the list is no longer selected.
   const isShown = new Set(shown.rows.map(({ processInstanceKey }) => processInstanceKey));
   const chosen = picked === 'all' ? picked : new Set([...picked].filter((key) => isShown.has(key)));
-  const total = value?.total ?? 0;
-  const count = chosen === 'all' ? total : chosen.size;
+  // An instance that only contains the words may be another customer's, so it is selected only by its own checkbox.
+  const isWider = new Set(widerKeys);
+  const exactTotal = exact?.total ?? 0;
+  const total = exactTotal + widerKeys.length;
+  const isTotalExact = exact?.isTotalExact !== false;
+  const isKnown = found.rows !== undefined && (total > 0 || !found.isWiderPending);
+  const count = chosen === 'all' ? exactTotal : chosen.size;
   const processId = within.processDefinitionId;
   // No filter describes the result of a search in the names of cases, so an operation gets the keys that were found.
-  const foundKeys = value?.caseSearch?.processInstanceKeys;
+  const foundKeys = exact === undefined ? [] : exact.caseSearch?.processInstanceKeys;
   const all =
     foundKeys === undefined
       ? { filter: whole, terms: [...withinTerms, ...tenantTerms(within.tenantId), ...terms] }
@@ -120,19 +133,21 @@ export function InstanceTable({
     openDialog(<RetryInstances count={count} filter={filter} where={where} command={command} />);
   };
   const openExport = () => {
-    const isWholeList = count === 0 || chosen === 'all';
-    const listed = value?.isTotalExact === true ? counted(total, 'instance') : 'All instances';
+    const isWholeList = count === 0 || (chosen === 'all' && widerKeys.length === 0);
+    const listed = isTotalExact ? counted(total, 'instance') : 'All instances';
+    const exactKeys = exact?.rows.map(({ processInstanceKey }) => processInstanceKey) ?? [];
+    const ofList = widerKeys.length === 0 ? all : selectionOfKeys([...exactKeys, ...widerKeys]);
     openDialog(
       <ExportDialog
         subject={isWholeList ? `${listed} of this list` : counted(count, 'selected instance')}
-        selection={isWholeList ? all : selection}
-        note={isWholeList ? exportNoteOf(text, value) : undefined}
+        selection={isWholeList ? ofList : selection}
+        note={isWholeList ? exportNoteOf(text, found) : undefined}
         processDefinitionId={processId}
       />,
     );
   };
   const toggle = (key: string) => {
-    const next = new Set(chosen === 'all' ? isShown : chosen);
+    const next = new Set(chosen === 'all' ? [...isShown].filter((each) => !isWider.has(each)) : chosen);
     if (!next.delete(key)) next.add(key);
     setChosen(next);
   };
@@ -144,19 +159,23 @@ export function InstanceTable({
         <div class="filter-controls">
           <FilterControls text={text} />
           <SortChoice query={address.query} />
+          <button type="button" onClick={() => openDialog(<ColumnsDialog />)}>
+            Columns…
+          </button>
           <button type="button" onClick={() => openDialog(<SavedViews />)}>
             Views…
           </button>
-          <button type="button" disabled={value === undefined} onClick={openExport}>
+          <button type="button" disabled={!isKnown} onClick={openExport}>
             Export…
           </button>
         </div>
         {count > 0 ? (
           <div class="chosen">
             <b class="num">{numberText(count)} selected</b>
-            {chosen !== 'all' && total > count && (
+            {chosen !== 'all' && exactTotal > count && (
               <button type="button" class="link" onClick={() => setChosen('all')}>
-                Select all {numberText(total)}
+                Select all {numberText(exactTotal)}
+                {widerKeys.length > 0 && ' exact matches'}
               </button>
             )}
             <WriteButton
@@ -176,14 +195,14 @@ export function InstanceTable({
           </div>
         ) : (
           <div class="chosen">
-            {value !== undefined && (
+            {isKnown && (
               <span class="num">
                 <b>
                   {numberText(total)}
-                  {value.isTotalExact ? '' : '+'}
+                  {isTotalExact ? '' : '+'}
                 </b>{' '}
                 {total === 1 ? 'instance' : 'instances'}
-                {value.isTotalExact &&
+                {isTotalExact &&
                   total > 0 &&
                   tokens > total &&
                   ` with ${numberText(tokens)} tokens at this element`}
@@ -199,28 +218,38 @@ export function InstanceTable({
                 {numberText(shown.newCount)} new
               </button>
             )}
-            {whole['hasIncident'] === true && total > 0 && (
-              <WriteButton data-retry needs={NEEDS.batchRetry(processId)} onClick={() => retry(total, all)}>
+            {whole['hasIncident'] === true && exactTotal > 0 && widerKeys.length === 0 && (
+              <WriteButton
+                data-retry
+                needs={NEEDS.batchRetry(processId)}
+                onClick={() => retry(exactTotal, all)}
+              >
                 Retry all…
               </WriteButton>
             )}
           </div>
         )}
       </div>
-      {(validationError ?? rejection?.message) !== undefined && (
+      {(validationError ?? rejection) !== undefined && (
         <p class="nothing red" role="alert">
-          {validationError ?? rejection?.message}
+          {validationError ?? rejection}
         </p>
       )}
-      {value !== undefined && <SearchNote list={value} terms={terms} />}
+      <SearchNote found={found} />
       <div class="rows" tabIndex={-1} ref={list}>
-        <table class="list" aria-rowcount={total + 1}>
+        <table class="list" aria-rowcount={total + 1} style={`--values:${valueCount}`}>
           <thead>
             <tr>
               <th class="tick">
                 <input
                   type="checkbox"
                   aria-label="Select all"
+                  title={
+                    widerKeys.length > 0
+                      ? 'Selects only exact matches. Select the others one by one.'
+                      : undefined
+                  }
+                  disabled={exactTotal === 0}
                   checked={chosen === 'all'}
                   onChange={() => setChosen(chosen === 'all' ? new Set() : 'all')}
                 />
@@ -232,6 +261,7 @@ export function InstanceTable({
                   {hasCases ? 'Case' : 'Instance'}
                 </SortableHead>
               )}
+              <ValueHeads columns={columns} />
               {showsProcess && (
                 <SortableHead class="c-process" name="process" order={order}>
                   Process
@@ -255,7 +285,7 @@ export function InstanceTable({
             </tr>
           </thead>
           <tbody>
-            <Widest rows={shown.rows} places={places} showsProcess={showsProcess} />
+            <Widest rows={shown.rows} places={places} columns={columns} showsProcess={showsProcess} />
             <Space height={visible.first * rowHeight} />
             {shown.rows.slice(visible.first, visible.end).map((instance, index) => (
               <InstanceRow
@@ -268,24 +298,29 @@ export function InstanceTable({
                 showsKey={hasCases}
                 showsProcess={showsProcess}
                 showsEnd={order.field === 'endDate'}
-                isChosen={chosen === 'all' || chosen.has(instance.processInstanceKey)}
+                columns={columns}
+                isChosen={
+                  chosen === 'all'
+                    ? !isWider.has(instance.processInstanceKey)
+                    : chosen.has(instance.processInstanceKey)
+                }
                 onToggle={toggle}
               />
             ))}
             <Space height={Math.max(0, shown.rows.length - visible.end) * rowHeight} />
           </tbody>
         </table>
-        {value?.rows.length === 0 && <NoInstances text={text} terms={terms} />}
-        {value !== undefined && total > value.rows.length && (
-          <MoreRows key={limit} onReached={() => setLimit(limit + ROWS_PER_PAGE)} />
+        {isKnown && total === 0 && <NoInstances text={text} terms={terms} />}
+        {found.rows !== undefined && total > found.rows.length && (
+          <MoreRows key={found.rows.length} onReached={() => setLimit(limit + ROWS_PER_PAGE)} />
         )}
       </div>
     </section>
   );
 }
 
-function exportNoteOf(text: string | undefined, list: InstanceList | undefined): string | undefined {
-  if (list?.caseSearch?.isComplete === false)
+function exportNoteOf(text: string | undefined, { exact, wider }: FoundInstances): string | undefined {
+  if ((wider ?? exact)?.caseSearch?.isComplete === false)
     return 'Only the newest instances were searched, so the file may lack older ones.';
   return text === undefined
     ? 'The list has only active instances. Change its filter to export finished ones.'
@@ -300,17 +335,24 @@ function Space({ height }: { height: number }) {
 interface WidestProps {
   readonly rows: readonly ListedInstance[];
   readonly places: ReadonlyMap<string, WaitState | null>;
+  readonly columns: ValueColumns;
   readonly showsProcess: boolean;
 }
 
 /** Holds the longest texts, so that columns keep their width while rows come and go. */
-function Widest({ rows, places, showsProcess }: WidestProps) {
+function Widest({ rows, places, columns, showsProcess }: WidestProps) {
   const process = showsProcess && longest(rows.map(processNameOf));
   const at = longest([...places.values()].map((place) => place?.elementName ?? ''));
   return (
     <tr class="space" aria-hidden="true">
       <td />
       <td class="c-case">{longest(rows.map(({ caseName }) => caseName ?? ''))}</td>
+      {columns.hasMatches && <td />}
+      {columns.names.map((name) => (
+        <td key={name} class="c-value">
+          {longest(rows.map(({ processInstanceKey }) => columns.textOf(processInstanceKey, name) ?? ''))}
+        </td>
+      ))}
       {showsProcess && <td class="c-process">{process}</td>}
       <td />
       <td>{longest(rows.map(({ startDate }) => timeText(startDate)))}</td>

@@ -1,5 +1,5 @@
 /** What an empty list says, and what to try next. */
-import { expiryHint, lineOf, type Term, widerSearch } from '@grevy/api/search';
+import { expiryHint, lineOf, type Term, withoutVariableNames } from '@grevy/api/search';
 import { setQuery } from '../address.js';
 import { EVERYTHING } from './filter.js';
 
@@ -7,7 +7,7 @@ import { EVERYTHING } from './filter.js';
 export function NoInstances({ text, terms }: { text: string | undefined; terms: readonly Term[] }) {
   if (text === EVERYTHING) return <p class="nothing">There are no instances yet.</p>;
   if (text === undefined) return <p class="nothing">There are no active instances.</p>;
-  const [wider, expiry] = [widerSearch(terms), expiryHint(terms)];
+  const [wider, expiry] = [withoutVariableNames(terms), expiryHint(terms)];
   return (
     <div class="nothing">
       <p>
@@ -21,7 +21,7 @@ export function NoInstances({ text, terms }: { text: string | undefined; terms: 
         <p>
           A value must match exactly, including upper and lower case; * is a wildcard.{' '}
           <button type="button" class="link" onClick={() => setQuery({ q: lineOf(wider) })}>
-            Search within objects and lists too
+            Search parts of all values instead
           </button>
         </p>
       )}

@@ -1,25 +1,33 @@
-/** Says how the words of a search were matched, where that is not obvious from the rows. */
-import { asCaseSearch, lineOf, type Term } from '@grevy/api/search';
-import { setQuery } from '../address.js';
-import type { InstanceList } from './find-instances.js';
+/** Says how the words of a search were matched and how far the search has looked, because the rows do not show that. */
+import { counted, numberText } from '../format/numbers.js';
+import type { FoundInstances } from './use-found-instances.js';
 
-export function SearchNote({ list, terms }: { list: InstanceList; terms: readonly Term[] }) {
-  if (list.caseSearch?.isComplete === false) {
-    return (
-      <p class="search-note" role="status">
-        Only the newest instances were searched. To find older ones, add a word, or filter by state, process
-        or start date.
-      </p>
-    );
-  }
-  const byCase = asCaseSearch(terms);
-  if (byCase === undefined || list.caseSearch !== null) return null;
-  return (
+const NARROW_IT = 'add a word, or filter by state, process or start date';
+
+export function SearchNote({ found }: { found: FoundInstances }) {
+  const note = noteOf(found);
+  return note === undefined ? null : (
     <p class="search-note" role="status">
-      These instances match exactly.{' '}
-      <button type="button" class="link" onClick={() => setQuery({ q: lineOf(byCase) })}>
-        Search in case names instead
-      </button>
+      {note}
     </p>
   );
+}
+
+function noteOf({ exact, wider, widerKeys, isWiderPending }: FoundInstances): string | undefined {
+  if (isWiderPending) return 'Searching parts of values…';
+  if (wider === undefined) {
+    return exact?.caseSearch?.isComplete === false
+      ? `Only the newest instances were searched. To find older ones, ${NARROW_IT}.`
+      : undefined;
+  }
+  const searched = wider.valueSearch?.searchedInstances ?? 0;
+  const reach =
+    wider.caseSearch?.isComplete === true
+      ? `Searched parts of values in ${searched > 1 ? 'all ' : ''}${counted(searched, 'instance')}.`
+      : `Searched parts of values in only ${counted(searched, 'instance')}, running and recent ones first. To find others, ${NARROW_IT}.`;
+  const exactCount = exact?.total ?? 0;
+  if (exactCount === 0 || widerKeys.length === 0) return reach;
+  const first =
+    exactCount === 1 ? 'The first instance matches' : `The first ${numberText(exactCount)} instances match`;
+  return `${first} exactly. ${reach}`;
 }

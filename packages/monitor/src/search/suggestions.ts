@@ -105,14 +105,14 @@ export function targetOf(text: string): string {
   return toProcess(process, withoutTerms(line, 'process', 'tenant'), undefined, tenantId);
 }
 
-/** Plain words may be a business value, part of the name of a case, or part of an error message. */
+/** Plain words may be part of a business value or of an error message. */
 function valueItems(text: string): readonly Suggestion[] {
   if (/[:=<>]/.test(text)) return [];
   const error = lineOf([{ name: 'error', value: text.replace(/^"(.*)"$/, '$1') }]);
   return [
     {
       text: `Instances matching ${text}`,
-      note: 'case name, business ID, tag or variable',
+      note: 'any part of a case name, business ID, tag or variable',
       take: { to: toInstances(text) },
     },
     { text: `Instances with ${text} in an error message`, note: '', take: { to: toInstances(error) } },

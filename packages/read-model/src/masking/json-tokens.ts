@@ -20,6 +20,20 @@ export function scalarsIn(json: string): readonly string[] {
   });
 }
 
+/** The numbers and unescaped strings in a JSON text. `path` gives the fields that lead to the current one, without list positions. */
+export function* scalarsWithPaths(json: string): Generator<{ text: string; path: () => readonly string[] }> {
+  const open: (string | undefined)[] = [];
+  const path = () => open.flatMap((name) => (name === undefined ? [] : [unescaped(name)]));
+  for (const [token, escaped, colon] of json.matchAll(STRUCTURE_TOKEN)) {
+    if (colon !== undefined) open[open.length - 1] = escaped;
+    else if (escaped !== undefined)
+      yield { text: escaped.includes('\\') ? unescaped(escaped) : escaped, path };
+    else if (isStructure(token)) open.push(undefined);
+    else if (token === '}' || token === ']') open.pop();
+    else if (/^[-\d]/.test(token)) yield { text: token, path };
+  }
+}
+
 export function isStructure(json: string): boolean {
   return json.startsWith('{') || json.startsWith('[');
 }

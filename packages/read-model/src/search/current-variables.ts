@@ -40,6 +40,10 @@ export const OWN_VARIABLE = `
   SELECT 1 FROM variables own INDEXED BY variablesByInstance
   WHERE ${isReadFrom('own')} AND own.instance = found.instance AND own.name = found.localName AND own.scope IS NULL`;
 
+/** The rule of `currentOwners` as a condition on one row of `variables`. */
+export const IS_CURRENT_VARIABLE = `(variables.scope IS NULL OR (${IS_IN_CURRENT_SCOPE} AND NOT EXISTS (
+  SELECT 1 FROM (SELECT variables.instance AS instance, variables.name AS localName) found WHERE EXISTS (${OWN_VARIABLE}))))`;
+
 /**
  * Selects the column `instance`: the process instances that have such a variable, some of them more than once. A local variable
  * counts while its element is active, unless the process instance itself has a variable of that name.

@@ -5,6 +5,7 @@ import { causeIdOf } from '../entities/incidents/cause.js';
 import { LOCK_TIMEOUT_MS, MAX_LOG_PAGES, PAGE_CACHE_KIB } from '../limits.js';
 import { addShownValue } from '../masking/shown-value.js';
 import { addPatternMatching } from '../search/pattern.js';
+import { addWordMatching } from '../search/word-match.js';
 import { addValueMatching } from '../search/value-match.js';
 import { addValueFunctions } from '../search/value-spellings.js';
 import { addColumns, ADDED_COLUMNS } from './added-columns.js';
@@ -100,6 +101,7 @@ function opened(
     addValueFunctions(database);
     addValueMatching(database);
     addPatternMatching(database);
+    addWordMatching(database);
     addShownValue(database);
     return database;
   } catch (error) {

@@ -1,7 +1,14 @@
 /** `grevy instances`: the process instances that a search finds, the newest first. */
-import type { CaseSearch, ListedInstance, ProcessInstance, SearchPage } from '@grevy/api';
+import type {
+  CaseSearch,
+  ListedInstance,
+  ListedVariable,
+  ProcessInstance,
+  SearchPage,
+  ValueSearch,
+} from '@grevy/api';
+import { variableNamesIn } from '@grevy/api/history-exports';
 import {
-  asCaseSearch,
   expiryHint,
   INSTANCE_TERMS,
   instanceOrderOf,
@@ -10,8 +17,11 @@ import {
   lineOf,
   termsOf,
   widerSearch,
+  withoutVariableNames,
 } from '@grevy/api/search';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { RestClient } from '../../rest/rest-client.js';
+import { counted } from '../../terminal/counted.js';
 import { formatDate } from '../../terminal/format-date.js';
 import { formatLines } from '../../terminal/format-text.js';
 import { lineWidth } from '../../terminal/output.js';
@@ -32,16 +42,19 @@ export const INSTANCE_COLUMNS: readonly Column<ProcessInstance>[] = [
 
 export interface InstancesOptions extends ListingOptions {
   readonly sort?: string;
+  readonly columns?: string;
 }
 
-const CASE_COLUMNS: readonly Column<ListedInstance>[] = [
-  { title: 'CASE', cell: (row) => row.caseName ?? '', canBeCut: true },
-  ...INSTANCE_COLUMNS.filter(({ title }) => title !== 'BUSINESS ID'),
-];
-
-type CasePage = SearchPage<ListedInstance> & { readonly caseSearch: CaseSearch | null };
+/** An older server leaves out the last two. */
+type CasePage = SearchPage<ListedInstance> & {
+  readonly caseSearch: CaseSearch | null;
+  readonly valueSearch?: ValueSearch | null;
+  readonly variables?: readonly ListedVariable[];
+};
 
 const PLURAL = 'process instances';
+
+const NARROW_IT = 'Add a word, or a term such as state:, process: or started:.';
 
 export async function instances(
   words: readonly string[],
@@ -52,46 +65,84 @@ export async function instances(
     sort: [instanceOrderOf(options.sort ?? 'started:desc')],
     page: { limit: limitOf(options.limit) },
   };
+  const variableNames = [...new Set(variableNamesIn(options.columns ?? ''))];
   const searchCases = (search: InstanceSearch) =>
-    rest.send<CasePage>('POST', '/grevy/process-instances/search', { ...search, ...order });
+    rest.send<CasePage>('POST', '/grevy/process-instances/search', {
+      ...search,
+      ...order,
+      ...(variableNames.length > 0 && { variableNames }),
+    });
   const search = instanceSearchOf(words);
-  if (search.caseName !== undefined) {
-    const found = await searchCases(search);
-    printRows(found, PLURAL, CASE_COLUMNS, options);
-    if (options.json !== true) noteIfIncomplete(found);
-    return;
+  const isByWords = (search.caseName ?? search.contains) !== undefined;
+  let found: SearchPage<ProcessInstance>;
+  if (isByWords || variableNames.length > 0) {
+    const cases = await searchCases(search);
+    printRows(cases, PLURAL, columnsOf(cases, variableNames), options);
+    if (options.json !== true) noteReach(cases);
+    found = cases;
+  } else {
+    found = await rest.send('POST', '/process-instances/search', { ...search, ...order });
+    printRows(found, PLURAL, INSTANCE_COLUMNS, options);
   }
-  const found = await rest.send<SearchPage<ProcessInstance>>('POST', '/process-instances/search', {
-    ...search,
-    ...order,
-  });
-  printRows(found, PLURAL, INSTANCE_COLUMNS, options);
-  if (found.items.length > 0 || options.json === true) return;
+  if (found.items.length > 0 || isByWords || options.json === true) return;
 
   // Suggestions go to stderr, so that a script never takes a similar case for the value that it has asked for.
   const terms = words.flatMap((word) => termsOf(word, INSTANCE_TERMS));
-  const [byCase, wider] = [asCaseSearch(terms), widerSearch(terms)];
-  const expiry = expiryHint(terms);
+  const [wider, expiry] = [widerSearch(words), expiryHint(terms)];
   if (expiry !== undefined) note(expiry);
-  if (byCase !== undefined) {
-    // An older server rejects the request, which changes nothing about the result above.
-    const cases = await searchCases(instanceSearchOf([lineOf(byCase)])).catch(() => undefined);
-    if (cases !== undefined && cases.items.length > 0) {
-      note(`The search ${lineOf(byCase)} finds ${formatTotal(cases)}:`);
-      process.stderr.write(`${tableText(CASE_COLUMNS, cases.items, lineWidth())}\n`);
-      noteIfIncomplete(cases);
-      return;
-    }
+  if (wider === undefined) {
+    const unnamed = withoutVariableNames(terms);
+    if (unnamed !== undefined)
+      note(`Values match as a whole and by case. To search parts of all values: ${lineOf(unnamed)}`);
+    return;
   }
-  if (wider !== undefined)
-    note(`Values match as a whole and by case. To search within objects and lists too: ${lineOf(wider)}`);
+  // The suggestion is optional, so its failure changes nothing about the result above.
+  const cases = await searchCases(instanceSearchOf([lineOf(wider)])).catch((error: unknown) => {
+    note(`The search ${lineOf(wider)} has failed: ${messageOf(error)}`);
+  });
+  if (cases === undefined) return;
+  if (cases.items.length > 0) {
+    note(`The search ${lineOf(wider)} finds ${formatTotal(cases)}:`);
+    process.stderr.write(`${tableText(columnsOf(cases, variableNames), cases.items, lineWidth())}\n`);
+  }
+  noteReach(cases);
 }
 
-function noteIfIncomplete({ caseSearch }: CasePage): void {
-  if (caseSearch?.isComplete === false)
-    note(
-      'Only the newest instances were searched. Add a word, or a term such as state:, process: or started:.',
-    );
+function columnsOf(
+  { valueSearch, variables = [] }: CasePage,
+  variableNames: readonly string[],
+): readonly Column<ListedInstance>[] {
+  const texts = new Map(
+    variables.map(({ processInstanceKey, name, text }) => [`${processInstanceKey} ${name}`, text]),
+  );
+  const matchesOf = (row: ListedInstance) =>
+    (valueSearch?.matches ?? [])
+      .filter(({ processInstanceKey }) => processInstanceKey === row.processInstanceKey)
+      .map(({ name, text }) => `${name}: ${text}`);
+  return [
+    { title: 'CASE', cell: (row) => row.caseName ?? '', canBeCut: true },
+    { title: 'MATCH', cell: (row) => matchesOf(row).join('; '), canBeCut: true },
+    ...variableNames.map((name) => ({
+      title: name,
+      cell: (row: ListedInstance) => texts.get(`${row.processInstanceKey} ${name}`) ?? '',
+      canBeCut: true,
+    })),
+    ...INSTANCE_COLUMNS.filter(({ title }) => title !== 'BUSINESS ID'),
+  ];
+}
+
+function noteReach({ caseSearch, valueSearch }: CasePage): void {
+  const isComplete = caseSearch?.isComplete !== false;
+  if (valueSearch === undefined || valueSearch === null) {
+    if (!isComplete) note(`Only the newest instances were searched. ${NARROW_IT}`);
+    return;
+  }
+  const searched = counted(valueSearch.searchedInstances, 'instance');
+  note(
+    isComplete
+      ? `Searched parts of values in ${searched}.`
+      : `Searched parts of values in only ${searched}, running and recent ones first. ${NARROW_IT}`,
+  );
 }
 
 function note(text: string): void {

@@ -2,6 +2,7 @@
  * Names the cases of the process instances or user tasks that a filter selects, and keeps those with certain words (ADR 189). No
  * index finds a part of a name, so the query reads the rows in the order of its sort, and stops at a limit.
  */
+import type { ValueMatch } from '@grevy/api';
 import { containsWords, namingText } from '@grevy/api/search';
 import type { Access } from '@grevy/protocol';
 import { ENTITIES } from '../../entities/entities.js';
@@ -15,6 +16,7 @@ import type { Database } from '../../storage/sqlite.js';
 import type { QueryDefinition } from '../query-definition.js';
 import { keyTextOf } from '../result-rows.js';
 import { type CaseKind, type CaseRow, CaseRows, caseNameOf, labelsOf } from './case-rows.js';
+import { casesByValue } from './cases-by-value.js';
 
 export interface CasesQuery {
   readonly kind: CaseKind;
@@ -22,6 +24,11 @@ export interface CasesQuery {
   readonly sort: readonly SortField[];
   /** Words that the name must contain. For a user task they may also be in its own name or in that of its process. */
   readonly text: string;
+  /**
+   * Searches the words in all values of process instances, in the order of `casesByValue`, and does not name the cases. A broker
+   * of 1.4 ignores this, and so finds those of the matches that have the words in their name.
+   */
+  readonly isInValues?: boolean;
   readonly limit: number;
   /** Neither these variables nor copies of their values name a case. */
   readonly maskedVariables?: readonly string[];
@@ -30,13 +37,16 @@ export interface CasesQuery {
 export interface NamedCase {
   /** Of the process instance or the user task. */
   readonly key: string;
-  readonly caseName: string | null;
+  readonly caseName?: string | null;
+  readonly matches?: readonly ValueMatch[];
 }
 
 export interface Cases {
   readonly items: readonly NamedCase[];
   /** False if rows that come later in the order were not searched. */
   readonly isComplete: boolean;
+  /** Only if values were searched. */
+  readonly searchedInstances?: number;
 }
 
 export const CASES: QueryDefinition<CasesQuery, Cases> = {
@@ -49,9 +59,15 @@ export const CASES: QueryDefinition<CasesQuery, Cases> = {
       .flatMap((result) => result.items.map((item, rank) => ({ item, rank })))
       .sort((one, other) => one.rank - other.rank)
       .map(({ item }) => item);
+    const isInValues = query.isInValues === true;
+    const isWhole = ({ isComplete, searchedInstances }: Cases) =>
+      isComplete && (!isInValues || searchedInstances !== undefined);
     return {
       items: items.slice(0, query.limit),
-      isComplete: items.length <= query.limit && results.every(({ isComplete }) => isComplete),
+      isComplete: items.length <= query.limit && results.every(isWhole),
+      ...(isInValues && {
+        searchedInstances: results.reduce((sum, { searchedInstances = 0 }) => sum + searchedInstances, 0),
+      }),
     };
   },
   // The masks apply before words are matched. Otherwise `isComplete` would reveal that many hidden values contain a word.
@@ -66,13 +82,14 @@ export const CASES: QueryDefinition<CasesQuery, Cases> = {
 /** @param maxSearched rows that are read at the most */
 export function cases(
   database: Database,
-  { kind, filter, sort, text, limit, maskedVariables = [] }: CasesQuery,
+  { kind, filter, sort, text, limit, isInValues = false, maskedVariables = [] }: CasesQuery,
   access: Access,
   maxSearched = MAX_SEARCHED_CASES,
 ): Cases {
-  const keys = firstKeys(database, ENTITIES[kind], { filter, sort }, maxSearched + 1, access);
   const masked = maskedVariables.length === 0 ? undefined : new MaskedNames(maskedVariables);
   const masks = masked && new InstanceMasks(database, masked);
+  if (isInValues) return casesByValue(database, { filter, text, limit, maxSearched, masks }, access);
+  const keys = firstKeys(database, ENTITIES[kind], { filter, sort }, maxSearched + 1, access);
   const rows = new CaseRows(database, kind, masked);
   const matches = containsWords(text);
   const items: NamedCase[] = [];

@@ -22,7 +22,7 @@ import { MAX_FOUND_CASES } from '../../limits.js';
 import { operation } from '../../operation.js';
 import { READS_INSTANCES, READS_USER_TASKS } from '../../permissions.js';
 import { forbidden, invalidArgument } from '../../problem.js';
-import { findCases, hasKeyAmong } from '../../process-instances/list-with-cases.js';
+import { findByWords, hasKeyAmong } from '../../process-instances/list-with-cases.js';
 import { StreamedResponse } from '../../response.js';
 
 const TABLES: Readonly<Record<ExportContent, Table>> = {
@@ -80,12 +80,12 @@ function checkNeeds({ needs }: Table, { access }: Call): void {
   if (missing !== undefined) throw forbidden(unauthorizedReadReason(missing[0]));
 }
 
-async function filterOf({ filter, caseName }: HistoryExportRequest, call: Call): Promise<Filter> {
-  if (caseName.trim() === '') return filter;
-  const { items, isComplete } = await findCases(filter, caseName.trim(), MAX_FOUND_CASES, call);
-  if (isComplete) return hasKeyAmong(items.map(({ key }) => key));
+async function filterOf(request: HistoryExportRequest, call: Call): Promise<Filter> {
+  const found = await findByWords(request.filter, request, call);
+  if (found === undefined) return request.filter;
+  if (found.isComplete) return hasKeyAmong(found.items.map(({ key }) => key));
   throw invalidArgument(
-    `A search in the names of cases covers only the newest instances and finds at most ${MAX_FOUND_CASES}, so this export would be ` +
+    `A search by words covers only the newest instances and finds at most ${MAX_FOUND_CASES}, so this export would be ` +
       'incomplete. Narrow it by process or start date, or search by a variable.',
   );
 }

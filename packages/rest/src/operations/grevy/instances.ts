@@ -13,7 +13,9 @@ import {
   isRunning,
   key,
   listedInstance,
+  listedVariable,
   listOf,
+  MAX_VARIABLE_COLUMNS,
   modificationResult,
   nullable,
   object,
@@ -25,7 +27,9 @@ import {
   searchText,
   sortOf,
   text,
+  valueSearch,
   variableChange,
+  variablePath,
   waitState,
 } from '@grevy/api';
 import { INSTANCE_SORT_FIELDS } from '@grevy/api/search';
@@ -36,6 +40,7 @@ import { entity, noSuch } from '../../entity.js';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { listWithCases } from '../../process-instances/list-with-cases.js';
+import { listedVariables } from '../../process-instances/listed-variables.js';
 import { modificationOf } from '../../process-instances/modification.js';
 import { modifyInOwnRuns } from '../../process-instances/moves-in-own-runs.js';
 import { badRequest, conflict, forbidden } from '../../problem.js';
@@ -71,7 +76,7 @@ export const INSTANCE_OPERATIONS = [
     method: 'POST',
     path: '/grevy/process-instances/search',
     summary:
-      'Search process instances, also by the names of their cases, with these names and with what the first running ones wait for',
+      'Search process instances, also by words, with the names of their cases, chosen variables and what the first running ones wait for',
     writes: false,
     permission: READS_INSTANCES,
     isShared: true,
@@ -81,6 +86,10 @@ export const INSTANCE_OPERATIONS = [
           filter: optional(processInstanceResource.filter, EVERYTHING),
           /** Words that the name of the case contains. */
           caseName: optional(searchText, ''),
+          /** Words that the values of the instance contain. */
+          contains: optional(searchText, ''),
+          /** Variables of the process instance itself, or fields of them such as `customer.city`. */
+          variableNames: optional(listOf(variablePath, MAX_VARIABLE_COLUMNS), []),
           sort: sortOf(...Object.values(INSTANCE_SORT_FIELDS)),
           page,
           reasonsOf: optional(integer, 0),
@@ -93,11 +102,15 @@ export const INSTANCE_OPERATIONS = [
         items: listOf(listedInstance),
         reasons: listOf(firstWaitingReason),
         caseSearch: nullable(caseSearch),
+        valueSearch: nullable(valueSearch),
+        variables: listOf(listedVariable),
       }),
     ),
-    handle: async ({ body: { reasonsOf, caseName, ...request } }, call) => {
+    handle: async ({ body: { reasonsOf, caseName, contains, variableNames, ...request } }, call) => {
       if (reasonsOf > MAX_QUERIED_INSTANCES) throw tooMany(reasonsOf);
-      const result = await listWithCases(request, caseName.trim(), call);
+      const list = await listWithCases(request, { caseName, contains }, call);
+      const listedKeys = list.items.map(({ processInstanceKey }) => processInstanceKey);
+      const result = { ...list, variables: await listedVariables(listedKeys, variableNames, call) };
       const running = result.items.filter(isRunning);
       const processInstanceKeys = running
         .slice(0, reasonsOf)

@@ -1,0 +1,48 @@
+// The term contains:, and the lines that are widened to it.
+import { expect, it } from 'vitest';
+import {
+  INSTANCE_TERMS,
+  instanceSearchOf,
+  lineOf,
+  selectionOf,
+  spanOfWord,
+  widerSearch,
+  wordsIn,
+} from '../src/search/index.js';
+
+it.each([
+  ['ana souza state:any', ['ANA', 'SOUZA']],
+  ['Müller, Jörg', ['MULLER', 'JORG']],
+  ['anywhere:*Müller*', ['MULLER']],
+  ['"Jörg Müller" köln', ['JORG MULLER', 'KOLN']],
+  ['„Jörg Müller“', ['JORG MULLER']],
+  ['"5* \\"Ritz\\""', ['5* "RITZ"']],
+  ['12" pipe', ['12"', 'PIPE']],
+  ['3*4 50% a_b', ['3*4', '50%', 'A_B']],
+  ['2251799813685251', ['2251799813685251']],
+  ...['*', '""', '{"a":1}', 'var.name=Ana', 'key:2251799813685251', 'case:ana'].map((line) => [
+    line,
+    undefined,
+  ]),
+])('widens %s to the words %j', (line, words) => {
+  const wider = widerSearch([line]);
+  expect(wider && wordsIn(instanceSearchOf([lineOf(wider)]).contains)).toEqual(words);
+});
+
+it('selects nothing for a change', () => {
+  expect(() => selectionOf(['contains:ana'], INSTANCE_TERMS)).toThrow(
+    'contains: cannot select what is changed',
+  );
+});
+
+it('still compares a variable with the name contains', () => {
+  expect(instanceSearchOf(['contains=true'])).toEqual(instanceSearchOf(['var.contains=true']));
+});
+
+it.each([
+  ['Große Straße 1', 'strasse', 'Straße'],
+  ['Jo\u0308rg Mu\u0308ller', 'mü', 'Mu\u0308'],
+  ['😀 ﬁne Søren', 'soren', 'Søren'],
+])('marks the word in %s', (text, word, marked) => {
+  expect(text.slice(...spanOfWord(text, wordsIn(word)[0]))).toBe(marked);
+});

@@ -1,0 +1,68 @@
+/** The instances that a filter line finds: the exact matches, followed by those that only contain its words. */
+import type { ListedInstance } from '@grevy/api';
+import { instanceSearchOf, wordsIn } from '@grevy/api/search';
+import { useRef } from 'preact/hooks';
+import { type Concerns, useQuery } from '../server/use-query.js';
+import {
+  findInstances,
+  type InstanceList,
+  type InstanceQuery,
+  isOnlyWider,
+  widerLineOf,
+} from './find-instances.js';
+
+export interface FoundInstances {
+  /** Only these may be selected as a whole. Undefined until they are known, and for a line with `contains:`. */
+  readonly exact: InstanceList | undefined;
+  readonly wider: InstanceList | undefined;
+  readonly isWiderPending: boolean;
+  /** The words of the wider search. */
+  readonly words: readonly string[];
+  /** Undefined until a list is known. */
+  readonly rows: readonly ListedInstance[] | undefined;
+  /** The keys of the wider matches that are no exact ones, on all pages. */
+  readonly widerKeys: readonly string[];
+  readonly rejection: string | undefined;
+}
+
+/** @param query undefined asks nothing */
+export function useFoundInstances(query: InstanceQuery | undefined, concerns: Concerns): FoundInstances {
+  const exactQuery = query === undefined || isOnlyWider(query.line) ? undefined : query;
+  const exact = useInstanceList(exactQuery, concerns);
+  const widerLine = query && widerLineOf(query.line, exact.list);
+  const widerQuery =
+    query === undefined || widerLine === undefined ? undefined : { ...query, line: widerLine };
+  const exactKeys = new Set(exact.list?.rows.map(({ processInstanceKey }) => processInstanceKey));
+  // Whoever has found a value exactly does not need all values to be read again after each change of another instance.
+  const wider = useInstanceList(widerQuery, (change) =>
+    exactKeys.size === 0
+      ? concerns(change)
+      : change.processInstanceKeys.some((key) => widerKeys.includes(key)),
+  );
+  const widerKeys: readonly string[] =
+    wider.list?.caseSearch?.processInstanceKeys.filter((key) => !exactKeys.has(key)) ?? [];
+  const widerRows = wider.list?.rows.filter(({ processInstanceKey }) => !exactKeys.has(processInstanceKey));
+  return {
+    exact: exact.list,
+    wider: wider.list,
+    isWiderPending: widerQuery !== undefined && wider.list === undefined && wider.rejection === undefined,
+    words: widerLine === undefined ? [] : wordsIn(instanceSearchOf([widerLine]).contains ?? ''),
+    rows: widerRows === undefined ? exact.list?.rows : [...(exact.list?.rows ?? []), ...widerRows],
+    widerKeys,
+    rejection: exact.rejection ?? wider.rejection,
+  };
+}
+
+/** The rows stay while more rows or other columns of the same search are on their way. */
+function useInstanceList(query: InstanceQuery | undefined, concerns: Concerns) {
+  const search = query && JSON.stringify([query.line, query.within, query.order]);
+  const { value, rejection } = useQuery(
+    query && JSON.stringify([search, query.limit, query.columns]),
+    async (signal) => query && findInstances(query, signal),
+    concerns,
+  );
+  const last = useRef({ search, list: value });
+  if (value !== undefined || rejection !== undefined || last.current.search !== search)
+    last.current = { search, list: value };
+  return { list: last.current.list, rejection: rejection?.message };
+}

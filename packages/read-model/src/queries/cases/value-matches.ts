@@ -1,0 +1,127 @@
+/** Finds the words of `contains:` in the variables, business IDs and tags of many process instances at a time. */
+import type { ValueMatch } from '@grevy/api';
+import { comparableText, DISPLAY_NAME } from '@grevy/api/search';
+import type { InstanceMasks } from '../../masking/instance-masks.js';
+import { IS_CURRENT_VARIABLE } from '../../search/current-variables.js';
+import { WHOLE_VALUE } from '../../search/variable-value.js';
+import { hasWord, matchIn } from '../../search/word-match.js';
+import { isReadFrom } from '../../storage/long-search.js';
+import { manyRows } from '../../storage/many-rows.js';
+import type { NameRow } from '../../storage/shared-rows.js';
+import type { Database } from '../../storage/sqlite.js';
+
+/** Where an instance has a word, before the copies of masked values are ruled out. */
+type Source = { readonly label: ValueMatch } | { readonly variable: number };
+
+export interface Candidate {
+  readonly instance: number;
+  /** For each word. */
+  readonly sources: readonly (readonly Source[])[];
+}
+
+interface LabelRow {
+  readonly key: number;
+  readonly businessId: string | null;
+  readonly tags: string | null;
+}
+
+/** Lists show a display name after its element has ended too, so the search has to find it. */
+const IS_SEARCHED = `(${IS_CURRENT_VARIABLE} OR variables.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}'))`;
+
+const VARIABLE = `SELECT n.name, ${WHOLE_VALUE} AS json FROM variables CROSS JOIN names n ON n.id = variables.name WHERE key = ?`;
+
+export class ValueMatches {
+  readonly #words: readonly string[];
+  readonly #maskedIds: readonly number[];
+
+  /** @param words results of `wordsIn` */
+  constructor(
+    private readonly database: Database,
+    words: readonly string[],
+    private readonly masks: InstanceMasks | undefined,
+  ) {
+    // The longest word tends to be the rarest, and leaves the fewest instances for the others.
+    this.#words = words.toSorted((one, other) => other.length - one.length);
+    const names = masks === undefined ? [] : database.prepare<NameRow>('SELECT id, name FROM names').all();
+    this.#maskedIds = names.filter(({ name }) => masks?.names.has(name)).map(({ id }) => id);
+  }
+
+  /** The instances that have every word outside of their masked variables and fields, in the order of the keys. */
+  candidatesAmong(keys: readonly number[]): readonly Candidate[] {
+    let candidates: readonly Candidate[] = keys.map((instance) => ({ instance, sources: [] }));
+    for (const word of this.#words) {
+      if (candidates.length === 0) break;
+      const found = this.#sourcesOf(word, JSON.stringify(candidates.map(({ instance }) => instance)));
+      candidates = candidates
+        .filter(({ instance }) => found.has(instance))
+        .map(({ instance, sources }) => ({ instance, sources: [...sources, found.get(instance) ?? []] }));
+    }
+    return candidates;
+  }
+
+  /** One match for each word, or one for several words in the same value. Undefined if a word is only in a masked copy. */
+  of({ instance, sources }: Candidate): readonly ValueMatch[] | undefined {
+    const matches: ValueMatch[] = [];
+    for (const [index, word] of this.#words.entries()) {
+      if (matches.some(({ text }) => comparableText(text).includes(word))) continue;
+      const match = this.#firstShown(instance, word, sources[index] ?? []);
+      if (match === undefined) return undefined;
+      matches.push(match);
+    }
+    return matches;
+  }
+
+  #firstShown(instance: number, word: string, sources: readonly Source[]): ValueMatch | undefined {
+    for (const source of sources) {
+      if ('label' in source) return source.label;
+      const row = this.database.prepare<{ name: string; json: string }>(VARIABLE).get(source.variable);
+      if (row === undefined) continue;
+      const shown = this.masks?.valuesOf(instance).hideInJson(row.json, this.masks.names) ?? row.json;
+      const match = matchIn(row.name, shown, word);
+      if (match !== undefined) return match;
+    }
+    return undefined;
+  }
+
+  /** By instance: its labels, then its own variables, then the local ones. */
+  #sourcesOf(word: string, keys: string): ReadonlyMap<number, readonly Source[]> {
+    const found = new Map<number, Source[]>();
+    const add = (instance: number, source: Source) => {
+      if (found.get(instance)?.push(source) === undefined) found.set(instance, [source]);
+    };
+    for (const { key, businessId, tags } of this.#labelsWith(word, keys)) {
+      const label =
+        matchIn('business ID', JSON.stringify(businessId), word) ?? matchIn('tag', tags ?? '', word);
+      if (label !== undefined) add(key, { label });
+    }
+    const has = hasWord(
+      { value: 'variables.value', whole: WHOLE_VALUE, isCut: 'isTruncated' },
+      word,
+      this.masks?.names,
+    );
+    const isUnmasked = this.#maskedIds.length === 0 ? 'true' : `+name NOT IN (${this.#maskedIds.join(', ')})`;
+    const variables = manyRows<{ instance: number; key: number }>(
+      this.database,
+      { instance: 'instance', key: 'variables.key' },
+      `FROM (SELECT value AS listedKey FROM json_each(?))
+       CROSS JOIN variables INDEXED BY variablesByInstance ON instance = listedKey
+       WHERE ${isReadFrom('variables')} AND CASE WHEN ${has.sql} THEN ${isUnmasked} AND ${IS_SEARCHED} END
+       ORDER BY scope IS NOT NULL, variables.key`,
+      [keys, ...has.parameters],
+    );
+    for (const { instance, key } of variables) add(instance, { variable: key });
+    return found;
+  }
+
+  #labelsWith(word: string, keys: string): readonly LabelRow[] {
+    const labels = 'json_array(businessId, json(tags))';
+    const has = hasWord({ value: labels, whole: labels, isCut: 'false' }, word, undefined);
+    return manyRows<LabelRow>(
+      this.database,
+      { key: 'i.key', businessId: 'businessId', tags: 'tags' },
+      `FROM json_each(?) listed CROSS JOIN processInstances i ON i.key = listed.value
+       WHERE CASE WHEN coalesce(businessId, tags) IS NOT NULL THEN ${has.sql} END`,
+      [keys, ...has.parameters],
+    );
+  }
+}

@@ -1,0 +1,176 @@
+// The search for parts of values: what matches, in which order and how far it reads, and what masks hide from it.
+import { FULL_ACCESS, keyToText, listedTenants, makeKey } from '@grevy/protocol';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import { cases, CASES } from '../src/queries/cases/cases.js';
+import { openDatabase } from '../src/storage/open-database.js';
+
+const IBAN = 'DE89370400440532013000';
+
+let database, lastKey;
+beforeAll(() => {
+  lastKey = makeKey(1, 1);
+  database = openDatabase(':memory:');
+  database.exec(`
+    INSERT INTO processes VALUES (1, 'claim', 'a'), (2, 'claim', 'b');
+    INSERT INTO definitions (key, process, version, resourceName, isDeleted) VALUES (1, 1, 1, '', 0), (2, 2, 1, '', 0)`);
+});
+beforeEach(() => database.exec('BEGIN'));
+afterEach(() => database.exec('ROLLBACK'));
+afterAll(() => database.close());
+
+function insert(table, row) {
+  const names = Object.keys(row);
+  database
+    .prepare(`INSERT INTO ${table} (${names}) VALUES (${names.map(() => '?')})`)
+    .run(...Object.values(row));
+  return row.key;
+}
+
+function set(instance, name, value, scope = null) {
+  database.prepare('INSERT INTO names (name) SELECT ?1 WHERE ?1 NOT IN (SELECT name FROM names)').run(name);
+  const { id } = database.prepare('SELECT id FROM names WHERE name = ?').get(name);
+  const json = JSON.stringify(value).replaceAll('😀', '\\uD83D\\uDE00');
+  const [key, isTruncated] = [++lastKey, Number(json.length > 8_191)];
+  if (isTruncated) insert('largeValues', { key, value: json });
+  const row = {
+    key,
+    instance,
+    scope,
+    name: id,
+    value: json.slice(0, 8_191),
+    isTruncated,
+    changedMs: 0,
+    since: 1,
+  };
+  return insert('variables', row);
+}
+
+/** Each instance is newer than the one before. */
+function start(variables, columns = {}) {
+  const row = { definition: 1, process: 1, startedMs: lastKey % 1e6, since: 1, state: 0, incidents: 0 };
+  const key = insert('processInstances', { key: ++lastKey, ...row, ...columns });
+  for (const [name, value] of Object.entries(variables)) set(key, name, value);
+  return key;
+}
+
+const queryOf = (text, rest = {}) => ({
+  kind: 'process-instances',
+  filter: { kind: 'all', filters: [] },
+  sort: [{ field: 'startDate', order: 'DESC' }],
+  text,
+  isInValues: true,
+  limit: 1_000,
+  ...rest,
+});
+const matchesOf = (text, rest) =>
+  cases(database, queryOf(text, rest), FULL_ACCESS).items.flatMap(({ matches }) =>
+    matches.map(({ name, text }) => `${name}: ${text}`),
+  );
+
+it.each([
+  ...['müller', 'Muller', 'MÜLLER', 'mu\u0308ll', 'müller jörg', '"jörg müller"'].map((text) => [
+    text,
+    ['customer.name: Jörg Müller'],
+  ]),
+  ['zoë', ['customer.friends.name: Zoe\u0308 O’Łuk']],
+  ["o'luk", ['customer.friends.name: Zoe\u0308 O’Łuk']],
+  ['HAUPTSTRASSE', ['customer.street: Hauptstraße 1']],
+  ['weiß', ['colour: WEISS']],
+  ['иван', ['customer.friends: ИВАНОВ']],
+  ['müller sofa', ['customer.name: Jörg Müller', 'items.what: sofa']],
+  ['0440532', [`iban: ${IBAN}`]],
+  ['200.5', ['items.amount: 1200.5']],
+  ...['50%', 'a_b', '3*4', '12"', 'c:\\tmp', '😀'].map((text) => [
+    text,
+    ['note: 50% a_b 3*4 12"\nc:\\tmp 😀'],
+  ]),
+  ['b-77', ['business ID: B-771']],
+  ['xpres', ['tag: express']],
+  ['needle', [`long: …${'x'.repeat(20)}needle${'y'.repeat(40)}…`]],
+  ...['müller nobody', '"müller jörg"', 's%a', 's_fa', 's*a', ','].map((text) => [text, []]),
+  // Names of variables and fields, the syntax of JSON and its escapes are no values.
+  ...['customer', 'street', 'amount', '{', '":', 'nc:', '\\n', 'ud83d', 'true', 'null'].map((text) => [
+    text,
+    [],
+  ]),
+])('finds %s', (text, matches) => {
+  const friends = [{ name: 'Zoe\u0308 O’Łuk' }, 'ИВАНОВ'];
+  start(
+    {
+      customer: { name: 'Jörg Müller', friends, street: 'Hauptstraße 1', isKnown: true, fax: null },
+      items: [{ what: 'sofa', amount: 1200.5 }],
+      colour: 'WEISS',
+      iban: IBAN,
+      note: '50% a_b 3*4 12"\nc:\\tmp 😀',
+      long: `${'x'.repeat(9_000)}needle${'y'.repeat(100)}`,
+    },
+    { businessId: 'B-771', tags: '["web","express"]' },
+  );
+  start({ customer: { name: 'Somebody else' } });
+  expect(matchesOf(text)).toEqual(matches);
+});
+
+it('goes by the current variables, and by the name that the list shows', () => {
+  const instance = start({ shadowed: 'own' });
+  const element = (state) =>
+    insert('elementInstances', {
+      ...{ key: ++lastKey, instance, element: 1, type: 1, startedMs: 1, since: 1 },
+      ...{ state, incidents: 0, cardinality: 0 },
+    });
+  const [active, ended] = [element(0), element(1)];
+  set(instance, 'local', 'alpha', active);
+  set(instance, 'shadowed', 'beta', active);
+  set(instance, 'outdated', 'gamma', ended);
+  set(instance, 'taskContextDisplayName', 'delta', ended);
+  expect(['alph', 'bet', 'gam', 'delt'].map((text) => matchesOf(text).length)).toEqual([1, 0, 0, 1]);
+});
+
+it('reads running instances before ended ones, the newest first, and says how far it has come', () => {
+  const variables = { name: 'Müller' };
+  const [oldest, ended, foreign, endedEarlier] = [
+    start(variables),
+    start(variables, { state: 1, endedMs: 9 }),
+    start(variables, { definition: 2, process: 2 }),
+    start(variables, { state: 1, endedMs: 8 }),
+  ].map(keyToText);
+  const search = (rest, maxSearched, access = FULL_ACCESS) => {
+    const found = cases(database, queryOf('mull', rest), access, maxSearched);
+    return [found.items.map(({ key }) => key), found.searchedInstances, found.isComplete];
+  };
+  expect(search({}, 4)).toEqual([[foreign, oldest, ended, endedEarlier], 4, true]);
+  expect(search({}, 3)).toEqual([[foreign, oldest, ended], 3, false]);
+  expect(search({}, 2)).toEqual([[foreign, oldest], 2, false]);
+  expect(search({ limit: 1 })).toEqual([[foreign], 1, false]);
+  expect(search({}, 4, { ...FULL_ACCESS, tenants: listedTenants(['b']) })).toEqual([[foreign], 1, true]);
+});
+
+it('answers a word in a masked variable, field or copy exactly as one that is nowhere', () => {
+  const caller = start({
+    IBAN,
+    customer: { name: 'Müller', bank: { iban: 'Dresden 4711' } },
+    copy: `to ${IBAN}`,
+  });
+  start({ account: IBAN, long: `${'x'.repeat(9_000)} Dresden 4711` }, { parent: caller, root: caller });
+  const corrected = start({ sent: 'FR7630006000011234567890189' });
+  const former = { since: 0, changedMs: 0, value: '{"iban":"FR7630006000011234567890189"}', isTruncated: 0 };
+  insert('formerValues', { variable: set(corrected, 'payee', 'nobody'), ...former });
+  const masked = { maskedVariables: ['iba*'] };
+  const answerTo = (text, limit) => cases(database, queryOf(text, { ...masked, limit }), FULL_ACCESS);
+  for (const text of ['0440532', '4711', 'den', 'müller 4711', 'müller 0440532', 'fr76']) {
+    expect(matchesOf(text)).not.toEqual([]);
+    for (const limit of [0, 10]) expect(answerTo(text, limit)).toEqual(answerTo('nowhere', limit));
+  }
+  expect(matchesOf('müller', masked)).toEqual(['customer.name: Müller']);
+});
+
+it('is incomplete while a broker of 1.4 searches only the names of its cases', async () => {
+  const results = [
+    { items: [], isComplete: true, searchedInstances: 3 },
+    { items: [{ key: '1', caseName: 'Müller' }], isComplete: true },
+  ];
+  expect(await CASES.merge(queryOf('müller'), { askAll: async () => results })).toEqual({
+    items: results[1].items,
+    isComplete: false,
+    searchedInstances: 3,
+  });
+});
