@@ -163,6 +163,40 @@ it('answers a word in a masked variable, field or copy exactly as one that is no
   expect(matchesOf('müller', masked)).toEqual(['customer.name: Müller']);
 });
 
+it.each([true, false])(
+  'reads two more rows for each match with masks, in batches (in values: %s)',
+  (isInValues) => {
+    const MATCHES = 200;
+    for (let n = 0; n < MATCHES; n += 1) {
+      const others = { items: [{ amount: n }], address: { city: 'Köln' }, cause: 'water', amount: n };
+      start({ taskContextDisplayName: `Claim ${n}`, customer: { iban: `${IBAN}${n}` }, ...others });
+    }
+    const readsOf = (maskedVariables) => {
+      const reads = { statements: 0, rows: 0 };
+      const counting =
+        (statement, method) =>
+        (...parameters) => {
+          const result = statement[method](...parameters);
+          reads.statements += 1;
+          reads.rows +=
+            result?.jsonRows === undefined ? [result].flat().length : JSON.parse(result.jsonRows).length;
+          return result;
+        };
+      const prepare = (sql) => {
+        const statement = database.prepare(sql);
+        return { get: counting(statement, 'get'), all: counting(statement, 'all') };
+      };
+      const query = queryOf('claim', { isInValues, maskedVariables });
+      expect(cases({ prepare }, query, FULL_ACCESS).items).toHaveLength(MATCHES);
+      return reads;
+    };
+    const [bare, masked] = [readsOf([]), readsOf(['iban'])];
+    // The instance with its caller, the value with the masked field, and the names of the variables.
+    expect(masked.rows - bare.rows).toBeLessThanOrEqual(2 * MATCHES + 10);
+    expect(masked.statements - bare.statements).toBeLessThanOrEqual(10);
+  },
+);
+
 it('is incomplete while a broker of 1.4 searches only the names of its cases', async () => {
   const results = [
     { items: [], isComplete: true, searchedInstances: 3 },

@@ -13,7 +13,11 @@ const HAS_PLAIN_FORM = new RegExp(`[${Object.keys(PLAIN_FORMS).join('')}]`, 'g')
 
 /** The text without differences of letter case and accents. */
 export function comparableText(text: string): string {
-  if (/^[ -~]*$/.test(text)) return text.toUpperCase();
+  // Normalizing the ASCII parts too would take several times as long.
+  return text.replace(/[^ -~][^!-~]*/g, plainForm).toUpperCase();
+}
+
+function plainForm(text: string): string {
   return folded(text).replace(HAS_PLAIN_FORM, (character) => PLAIN_FORMS[character] ?? character);
 }
 

@@ -2,7 +2,12 @@
  * Reads the masked values of many process instances with two statements, which takes a fraction of the time of reading them one by
  * one. It covers only plain instances: those whose own variables and those of their callers are short and are all that matters.
  */
-import { MAX_CALL_DEPTH, MAX_PLAIN_VALUE_ROWS, PLAIN_VALUES_RESULT_SHARE } from '../limits.js';
+import {
+  MAX_CALL_DEPTH,
+  MAX_CHAINED_CONDITIONS,
+  MAX_PLAIN_VALUE_ROWS,
+  PLAIN_VALUES_RESULT_SHARE,
+} from '../limits.js';
 import { RESULT_LIMIT_BYTES, ResultTooLargeError } from '../result-size.js';
 import { type Columns, manyRows, rowsOfText, textOfManyRows } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
@@ -40,10 +45,28 @@ const VALUE_COLUMNS: Columns<ValueRow> = {
   isTruncated: 'w.isTruncated',
 };
 
-const VALUES = `FROM (
-    SELECT v.instance, v.name, v.value, v.isTruncated FROM ${VARIABLES}
-    UNION ALL SELECT v.instance, v.name, f.value, f.isTruncated FROM ${VARIABLES} CROSS JOIN formerValues f ON f.variable = v.key) w
+/** @param mayBeMasked gives the condition for the current or the former value of the variable `v` */
+const valuesWhere = (mayBeMasked: (row: string) => string) => `FROM (
+    SELECT v.instance, v.name, v.value, v.isTruncated FROM ${VARIABLES} WHERE ${mayBeMasked('v')}
+    UNION ALL SELECT v.instance, v.name, f.value, f.isTruncated FROM ${VARIABLES} CROSS JOIN formerValues f ON f.variable = v.key
+    WHERE ${mayBeMasked('f')}) w
   CROSS JOIN names n ON n.id = w.name LIMIT ${MAX_PLAIN_VALUE_ROWS + 1}`;
+
+/**
+ * Leaves the values in SQLite that cannot contain a masked one, which are nearly all. A variable or a field can be masked only if
+ * its name has the longest plain part of a masked name, and `LIKE` ignores letter case in ASCII as the masks do.
+ */
+function valuesOfNames({ names }: MaskedNames): string {
+  if (names.length === 0 || names.length > MAX_CHAINED_CONDITIONS) return valuesWhere(() => 'true');
+  const parts = names.map((name) =>
+    name.split(/\W/).reduce((one, other) => (other.length > one.length ? other : one)),
+  );
+  const mentions = (text: string) => parts.map((part) => `${text} LIKE '%${part}%'`).join(' OR ');
+  return valuesWhere(
+    (row) => `(${row}.isTruncated OR +v.name IN (SELECT id FROM names WHERE ${mentions('name')})
+      OR (${row}.value >= '[' AND (${mentions(`${row}.value`)})))`,
+  );
+}
 
 /** The distinct masked values of each plain instance and its callers, as JSON text. Other instances are left out. */
 export function plainValuesOf(
@@ -59,7 +82,7 @@ export function plainValuesOf(
       [JSON.stringify(keys)],
     ).map(({ key, parent }) => [key, { parent, values: [] }]),
   );
-  const rows = valueRowsOf(database, [...instances.keys()]);
+  const rows = valueRowsOf(database, names, [...instances.keys()]);
   if (rows === undefined) return new Map();
   for (const { instance, name, value, isTruncated } of rows) {
     if (isTruncated === 1) instances.delete(instance);
@@ -74,9 +97,13 @@ export function plainValuesOf(
 }
 
 /** Undefined if the values are so many that one of the instances might be too large to be masked. */
-function valueRowsOf(database: Database, keys: readonly number[]): readonly ValueRow[] | undefined {
+function valueRowsOf(
+  database: Database,
+  names: MaskedNames,
+  keys: readonly number[],
+): readonly ValueRow[] | undefined {
   try {
-    const text = textOfManyRows(database, VALUE_COLUMNS, VALUES, [JSON.stringify(keys)]);
+    const text = textOfManyRows(database, VALUE_COLUMNS, valuesOfNames(names), [JSON.stringify(keys)]);
     if (text.length > RESULT_LIMIT_BYTES * PLAIN_VALUES_RESULT_SHARE) return undefined;
     const rows = rowsOfText(VALUE_COLUMNS, text);
     return rows.length > MAX_PLAIN_VALUE_ROWS ? undefined : rows;

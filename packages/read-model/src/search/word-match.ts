@@ -4,7 +4,6 @@ import { comparableText, spanOfWord } from '@grevy/api/search';
 import { MATCH_CONTEXT_LENGTH, MAX_MATCH_PATH_LENGTH } from '../limits.js';
 import { scalarsWithPaths } from '../masking/json-tokens.js';
 import { HIDDEN_TEXT, MaskedNames } from '../masking/masked-names.js';
-import { checkInterruption } from '../storage/interruption.js';
 import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
 
@@ -20,7 +19,6 @@ interface SearchedJson {
 export function addWordMatching(database: Database): void {
   let masked: MaskedNames | undefined;
   database.function('hasWord', (value, word, pattern) => {
-    checkInterruption();
     const json = String(value);
     if (!json.includes('\\') && !comparableText(json).includes(String(word))) return 0;
     if (pattern !== null && masked?.pattern.source !== pattern)

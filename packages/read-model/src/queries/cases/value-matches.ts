@@ -5,7 +5,7 @@ import type { InstanceMasks } from '../../masking/instance-masks.js';
 import { IS_CURRENT_VARIABLE } from '../../search/current-variables.js';
 import { WHOLE_VALUE } from '../../search/variable-value.js';
 import { hasWord, matchIn } from '../../search/word-match.js';
-import { isReadFrom } from '../../storage/long-search.js';
+import { IS_PASSED } from '../../storage/long-search.js';
 import { manyRows } from '../../storage/many-rows.js';
 import type { NameRow } from '../../storage/shared-rows.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -33,6 +33,8 @@ const VARIABLE = `SELECT n.name, ${WHOLE_VALUE} AS json FROM variables CROSS JOI
 export class ValueMatches {
   readonly #words: readonly string[];
   readonly #maskedIds: readonly number[];
+  /** The share of the instances that had a word when it was last searched. The rarest word goes first, and leaves few for the others. */
+  readonly #shares = new Map<string, number>();
 
   /** @param words results of `wordsIn` */
   constructor(
@@ -40,23 +42,31 @@ export class ValueMatches {
     words: readonly string[],
     private readonly masks: InstanceMasks | undefined,
   ) {
-    // The longest word tends to be the rarest, and leaves the fewest instances for the others.
-    this.#words = words.toSorted((one, other) => other.length - one.length);
+    this.#words = words;
     const names = masks === undefined ? [] : database.prepare<NameRow>('SELECT id, name FROM names').all();
     this.#maskedIds = names.filter(({ name }) => masks?.names.has(name)).map(({ id }) => id);
   }
 
   /** The instances that have every word outside of their masked variables and fields, in the order of the keys. */
   candidatesAmong(keys: readonly number[]): readonly Candidate[] {
-    let candidates: readonly Candidate[] = keys.map((instance) => ({ instance, sources: [] }));
-    for (const word of this.#words) {
-      if (candidates.length === 0) break;
-      const found = this.#sourcesOf(word, JSON.stringify(candidates.map(({ instance }) => instance)));
-      candidates = candidates
-        .filter(({ instance }) => found.has(instance))
-        .map(({ instance, sources }) => ({ instance, sources: [...sources, found.get(instance) ?? []] }));
+    const found = new Map<string, ReadonlyMap<number, readonly Source[]>>();
+    // SQLite finds neighbouring rows faster in ascending order.
+    let remaining = keys.toSorted((one, other) => one - other);
+    const shareOf = (word: string) => this.#shares.get(word) ?? 0;
+    for (const word of this.#words.toSorted((one, other) => shareOf(one) - shareOf(other))) {
+      const sources = this.#sourcesOf(word, JSON.stringify(remaining));
+      this.#shares.set(word, sources.size / remaining.length);
+      if (sources.size === 0) return [];
+      found.set(word, sources);
+      remaining = [...sources.keys()];
     }
-    return candidates;
+    const hasAll = new Set(remaining);
+    return keys
+      .filter((instance) => hasAll.has(instance))
+      .map((instance) => ({
+        instance,
+        sources: this.#words.map((word) => found.get(word)?.get(instance) ?? []),
+      }));
   }
 
   /** One match for each word, or one for several words in the same value. Undefined if a word is only in a masked copy. */
@@ -105,7 +115,7 @@ export class ValueMatches {
       { instance: 'instance', key: 'variables.key' },
       `FROM (SELECT value AS listedKey FROM json_each(?))
        CROSS JOIN variables INDEXED BY variablesByInstance ON instance = listedKey
-       WHERE ${isReadFrom('variables')} AND CASE WHEN ${has.sql} THEN ${isUnmasked} AND ${IS_SEARCHED} END
+       WHERE ${IS_PASSED} AND CASE WHEN ${has.sql} THEN ${isUnmasked} AND ${IS_SEARCHED} END
        ORDER BY scope IS NOT NULL, variables.key`,
       [keys, ...has.parameters],
     );
