@@ -2,7 +2,7 @@
 import type { DecisionInstance, ProcessInstance, SearchPage, WholeDecisionInstance } from '@grevy/api';
 import { toInstance } from '../address.js';
 import { State } from '../parts/icon.js';
-import { Key } from '../parts/key.js';
+import { CaseName, CaseNames } from '../parts/case-names.js';
 import { Time } from '../parts/time.js';
 import { get, getText, post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
@@ -42,7 +42,9 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
           <nav class="crumbs" aria-label="Evaluated for">
             <a href={toInstance(processInstanceKey)}>
               <span>{processName}&nbsp;</span>
-              <Key value={processInstanceKey} />
+              <CaseNames keys={[processInstanceKey]}>
+                <CaseName instanceKey={processInstanceKey} />
+              </CaseNames>
             </a>
           </nav>
         )}

@@ -2,8 +2,8 @@
 import type { DecisionDefinition, DecisionInstance, SearchPage } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { DEFAULT_TENANT, setQuery, toDecision, toInstance } from '../address.js';
+import { CaseName, CaseNames } from '../parts/case-names.js';
 import { State } from '../parts/icon.js';
-import { Key } from '../parts/key.js';
 import { Permitted } from '../parts/permitted.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
@@ -101,13 +101,15 @@ export function Decisions({ query }: { query: URLSearchParams }) {
                 <th>Time</th>
                 <th>Decision</th>
                 <th>Result</th>
-                <th class="wide-only">Instance</th>
+                <th class="wide-only">Case</th>
               </tr>
             </thead>
             <tbody>
-              {value?.items.map((decision) => (
-                <DecisionRow key={decision.decisionEvaluationInstanceKey} decision={decision} />
-              ))}
+              <CaseNames keys={value?.items.map(({ processInstanceKey }) => processInstanceKey)}>
+                {value?.items.map((decision) => (
+                  <DecisionRow key={decision.decisionEvaluationInstanceKey} decision={decision} />
+                ))}
+              </CaseNames>
             </tbody>
           </table>
           {value?.items.length === 0 && <p class="nothing">No evaluations found.</p>}
@@ -143,7 +145,7 @@ function DecisionRow({ decision }: { decision: DecisionInstance }) {
       <td class="wide-only">
         {processInstanceKey !== null && (
           <a href={toInstance(processInstanceKey)}>
-            <Key value={processInstanceKey} />
+            <CaseName instanceKey={processInstanceKey} />
           </a>
         )}
       </td>

@@ -6,8 +6,8 @@ import { useContext, useEffect, useState } from 'preact/hooks';
 import { setQuery, toInstance } from '../address.js';
 import { chooseTenant } from '../dialogs/choose-tenant.js';
 import { PublishMessage } from '../dialogs/event-dialogs.js';
+import { CaseName, CaseNames } from '../parts/case-names.js';
 import { State, type StateName } from '../parts/icon.js';
-import { Key } from '../parts/key.js';
 import { Permitted } from '../parts/permitted.js';
 import { openDialog } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
@@ -57,41 +57,50 @@ export function Messages({ query }: { query: URLSearchParams }) {
           {rejection.message}
         </p>
       )}
-      <div class="message-lists">
-        <section aria-labelledby="sent">
-          <h2 id="sent">Published</h2>
-          <Permitted needs={NEEDS.readPublishedMessages()} denial="You cannot view published messages.">
-            <ul>
-              {value?.messages.map((message, index) => (
-                <Sent key={message.messageKey ?? index} {...message} />
-              ))}
-            </ul>
-            {value?.messages.length === 0 && (
-              <p class="nothing">
-                {isFiltered || filter.state !== undefined
-                  ? 'No messages match the filter.'
-                  : 'No messages yet.'}
-              </p>
-            )}
-            {value?.hasMoreMessages === true && more}
-          </Permitted>
-        </section>
-        <section aria-labelledby="waiting">
-          <h2 id="waiting">Waiting instances</h2>
-          <Permitted needs={NEEDS.readInstances(undefined)} denial="You cannot view waiting instances.">
-            <ul>
-              {value?.subscriptions.map((each) => (
-                <Waiting key={`${each.elementInstanceKey} ${each.messageName}`} {...each} />
-              ))}
-            </ul>
-            {value?.subscriptions.length === 0 && (
-              <p class="nothing">No instances are waiting for {isFiltered ? 'a matching' : 'a'} message.</p>
-            )}
-            {value?.hasMoreSubscriptions === true && more}
-          </Permitted>
-        </section>
-      </div>
+      <CaseNames keys={value && instanceKeysIn(value)}>
+        <div class="message-lists">
+          <section aria-labelledby="sent">
+            <h2 id="sent">Published</h2>
+            <Permitted needs={NEEDS.readPublishedMessages()} denial="You cannot view published messages.">
+              <ul>
+                {value?.messages.map((message, index) => (
+                  <Sent key={message.messageKey ?? index} {...message} />
+                ))}
+              </ul>
+              {value?.messages.length === 0 && (
+                <p class="nothing">
+                  {isFiltered || filter.state !== undefined
+                    ? 'No messages match the filter.'
+                    : 'No messages yet.'}
+                </p>
+              )}
+              {value?.hasMoreMessages === true && more}
+            </Permitted>
+          </section>
+          <section aria-labelledby="waiting">
+            <h2 id="waiting">Waiting instances</h2>
+            <Permitted needs={NEEDS.readInstances(undefined)} denial="You cannot view waiting instances.">
+              <ul>
+                {value?.subscriptions.map((each) => (
+                  <Waiting key={`${each.elementInstanceKey} ${each.messageName}`} {...each} />
+                ))}
+              </ul>
+              {value?.subscriptions.length === 0 && (
+                <p class="nothing">No instances are waiting for {isFiltered ? 'a matching' : 'a'} message.</p>
+              )}
+              {value?.hasMoreSubscriptions === true && more}
+            </Permitted>
+          </section>
+        </div>
+      </CaseNames>
     </main>
+  );
+}
+
+function instanceKeysIn({ messages, subscriptions }: MessageOverview): readonly (string | null)[] {
+  const missed = messages.flatMap(({ nearMisses }) => nearMisses.map(({ subscription }) => subscription));
+  return [...subscriptions, ...messages.flatMap(({ receivers }) => receivers), ...missed].map(
+    ({ processInstanceKey }) => processInstanceKey,
   );
 }
 
@@ -244,7 +253,7 @@ function Waiting(subscription: MessageOverview['subscriptions'][number]) {
 function InstanceLink({ process, instanceKey }: { process: string; instanceKey: string }) {
   return (
     <a class="link" href={toInstance(instanceKey)}>
-      {process} <Key value={instanceKey} />
+      {process} <CaseName instanceKey={instanceKey} />
     </a>
   );
 }

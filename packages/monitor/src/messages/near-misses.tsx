@@ -2,8 +2,8 @@
 import { HIDDEN } from '@grevy/api/search';
 import { describeNearMiss, type NearMiss } from '@grevy/api/near-misses';
 import { toInstance, toMessages, toProcess } from '../address.js';
+import { CaseName } from '../parts/case-names.js';
 import { State } from '../parts/icon.js';
-import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
 import { useMessages } from './use-messages.js';
 
@@ -45,7 +45,7 @@ function ReceiverLink({ subscription: { processInstanceKey, processDefinitionId,
     </a>
   ) : (
     <a class="link" href={toInstance(processInstanceKey)}>
-      Instance <Key value={processInstanceKey} />
+      Instance <CaseName instanceKey={processInstanceKey} />
     </a>
   );
 }

@@ -5,6 +5,7 @@ import { toInstance, toInstances, toProcess } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { STATE_WORDS } from '../format/states.js';
+import { CaseName, CaseNames } from '../parts/case-names.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
@@ -45,9 +46,15 @@ export function AuditLogSection() {
           </tr>
         </thead>
         <tbody>
-          {lines.map((line) => (
-            <Line key={line.group.auditLogKey} line={line} hasPeople={hasPeople} />
-          ))}
+          <CaseNames
+            keys={lines.map(({ group }) =>
+              group.processInstanceCount === 1 ? group.processInstanceKeys[0] : null,
+            )}
+          >
+            {lines.map((line) => (
+              <Line key={line.group.auditLogKey} line={line} hasPeople={hasPeople} />
+            ))}
+          </CaseNames>
         </tbody>
       </table>
       {value?.hasMore === true && (
@@ -102,7 +109,11 @@ function Line({ line, hasPeople }: { line: AuditLine; hasPeople: boolean }) {
         {to !== undefined && processInstanceKey !== undefined ? (
           <a href={to}>
             {place}{' '}
-            {isOne ? <Key value={processInstanceKey} /> : atLeast + counted(processInstanceCount, 'instance')}
+            {isOne ? (
+              <CaseName instanceKey={processInstanceKey} />
+            ) : (
+              atLeast + counted(processInstanceCount, 'instance')
+            )}
           </a>
         ) : key === null ? (
           place
