@@ -1,5 +1,5 @@
 // History fills the disk of a single server: it can still be backed up, and a shorter retention frees it once it has stopped.
-import { statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
@@ -66,7 +66,14 @@ test('a disk that history has filled', { timeout: 180_000 }, async () => {
   await expect.poll(statusOfStart).toBe(503);
   expect((await backUp(3)).stdout).toBe('Backup 3 is complete.\n');
   await server.stop();
+  // The retention may shrink the file before the disk is first checked. A larger shortage lasts until the broker has noticed.
+  const capacity = readFileSync(join(root, 'capacity'));
+  const half = historyBytes() / 2;
+  leaveFree(-1e8);
   server = await start({ GREVY_READMODEL_RETENTION: '1s' });
+  await expect.poll(historyBytes).toBeLessThan(half);
+  await expect.poll(statusOfStart).toBe(503);
+  writeFileSync(join(root, 'capacity'), capacity);
   await expect.poll(statusOfStart).toBe(200);
-  expect(server.output()).toMatch(/Out of disk space.*Disk space is available again/s);
+  await expect.poll(() => server.output()).toMatch(/Out of disk space.*Disk space is available again/s);
 });

@@ -69,10 +69,11 @@ function permittedFor({ permission, path }: Pick<Operation, 'permission' | 'path
 let server: Awaited<ReturnType<typeof startAuthorizedApi>>;
 let known: Known;
 let keys: readonly string[];
+let reportConnectors: () => Promise<unknown>;
 
 beforeAll(async () => {
   server = await startAuthorizedApi({ isClockAdjustable: true });
-  ({ known, keys } = await plant(server, {
+  ({ known, keys, reportConnectors } = await plant(server, {
     tenantId: '<default>',
     marker: MARKER,
     secret: 'NL91',
@@ -201,6 +202,8 @@ describe('a caller with just the permission that is named', WALK, () => {
       // The read model may still be catching up between the two requests.
       await vi.waitFor(
         async () => {
+          // A connector that stops reporting becomes a problem, whose message needs a further permission.
+          if (operation.path === '/grevy/problems') await reportConnectors();
           const permitted = withoutDurations(await visit(operation, permittedFor(operation)));
           expect(permitted).toEqual(withoutDurations(await visit(operation, ADMIN)));
         },
