@@ -11,7 +11,7 @@ import {
 import { expectFrozen } from '@grevy/test-support/repository/frozen-text';
 import { test, vi } from 'vitest';
 import { ATTACHMENT_CODEC } from '../src/delivery/attachment.js';
-import { versionsOf } from '../src/events/appliers.js';
+import { versionsOf } from '../src/events/apply-event.js';
 import { EngineState } from '../src/state/engine-state.js';
 import { TableSet } from '../src/state/table/table-set.js';
 

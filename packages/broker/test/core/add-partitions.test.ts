@@ -3,6 +3,7 @@
 import { FEATURE_LEVELS, NO_KEY, subscriptionPartition } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { expect, it } from 'vitest';
+import { latestForm } from '../../../engine/src/state/latest-versions.js';
 import { TABLE_SCOPES } from '../../../engine/src/state/table-scopes.js';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { ReplicatedCluster } from './replicated-cluster.js';
@@ -64,7 +65,7 @@ function globalStateOf({ state }) {
     tables: [...state.tables.dump()].filter(([name]) => isCompared(name)),
     latest: [
       ...['a', 'b'].map((id) => state.latestProcess(id, '<default>')?.value.version),
-      state.latestForm('a.form', '<default>')?.value.version,
+      latestForm(state, 'a.form', '<default>')?.value.version,
     ],
     startEvents: [messageStartEventSubscriptions, signalSubscriptions, conditionalSubscriptions].map(
       valuesOf,

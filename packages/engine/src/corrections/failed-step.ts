@@ -13,6 +13,7 @@ import { ELEMENTS } from '../elements/registry.js';
 import { contextOf } from '../elements/transitions.js';
 import type { Processing } from '../kernel/processing.js';
 import { MAX_VISITED_CORRECTION_SCOPES } from '../limits.js';
+import { ownEventTrigger } from '../state/stored-triggers.js';
 
 export interface FailedStep {
   readonly incident: IncidentValue;
@@ -43,7 +44,7 @@ export function failedStepOf(processing: Processing, incident: IncidentValue): F
   const start = path.findIndex(({ value }) => value.processInstanceKey === incident.processInstanceKey);
   const repeatsActivation =
     incident.jobKey < 0 && state.instanceOf(context.key).state === 'ELEMENT_ACTIVATING';
-  const trigger = repeatsActivation ? undefined : state.ownEventTrigger(context.key);
+  const trigger = repeatsActivation ? undefined : ownEventTrigger(state, context.key);
   return {
     incident,
     context,

@@ -3,6 +3,7 @@ import { documentEntries, EMPTY_DOCUMENT, type IncidentValue } from '@grevy/prot
 import type { CorrectionObstacle } from '@grevy/protocol/correction-reason';
 import type { ElementContext } from '../elements/element.js';
 import { isFlowNode } from '../elements/transitions.js';
+import { ownEventTrigger } from '../state/stored-triggers.js';
 import { variableOf } from '../state/variable-scopes.js';
 import { type Copy, inputCopiesOf, targetsOf, textOf, valueOf } from './copies.js';
 import { type CorrectedVariables, type ScopeView, withCorrections } from './corrected-scope.js';
@@ -82,7 +83,7 @@ function appliedOutput(
   if (!isCompleting || errorType === 'IO_MAPPING_ERROR' || !isFlowNode(step)) return undefined;
   const outputs = targetsOf(step, step.element.outputMappings);
   if (jobKey < 0) {
-    const result = documentEntries(processing.state.ownEventTrigger(key)?.variables ?? EMPTY_DOCUMENT);
+    const result = documentEntries(ownEventTrigger(processing.state, key)?.variables ?? EMPTY_DOCUMENT);
     const restored = outputs.find(
       ({ name }) => corrected.has(name) && result.some(([each]) => each === name),
     );

@@ -4,6 +4,7 @@
 import type { EventBasedGateway } from '@grevy/bpmn';
 import { activateTriggeredEvent } from '../behaviours/events/event-triggers.js';
 import { invariant } from '../failure.js';
+import { pendingEvent } from '../state/stored-triggers.js';
 import type { ElementProcessor } from './element.js';
 
 export const eventBasedGateway: ElementProcessor<EventBasedGateway> = {
@@ -12,7 +13,7 @@ export const eventBasedGateway: ElementProcessor<EventBasedGateway> = {
 
   beforeCompleted(context) {
     const { element, key, processing } = context;
-    const trigger = processing.state.pendingEvent(key);
+    const trigger = pendingEvent(processing.state, key);
     const event = element.catchEvents.find(({ id }) => id === trigger?.targetElementId);
     invariant(
       trigger !== undefined && event !== undefined,

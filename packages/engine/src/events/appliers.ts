@@ -6,12 +6,9 @@
  *  2. An applier of a version is never changed once released: old logs must give the same state for ever.
  *  3. An event of a version that is not listed cannot be replayed; it fails loudly.
  */
-import type { AnyRecord, EventIntentOf, ValueType } from '@grevy/protocol';
-import { UnknownEventError } from '../kernel/errors.js';
-import { intentTable } from '../kernel/intent-table.js';
-import type { EngineState } from '../state/engine-state.js';
+import type { EventIntentOf, ValueType } from '@grevy/protocol';
 import { adHocCompletionDecided } from './ad-hoc-sub-process-instruction.js';
-import { noChange, type AnyApplier, type Applier } from './applier.js';
+import { noChange, type Applier } from './applier.js';
 import {
   batchOperationActivated,
   batchOperationChunkCreated,
@@ -197,7 +194,7 @@ type AppliersByIntent<V extends ValueType> = { readonly [I in EventIntentOf<V>]:
 /** For an event of the protocol that this engine does not write. */
 const NEVER_WRITTEN = [] as const;
 
-const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
+export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
   JOB: {
     CREATED: [jobCreated],
     COMPLETED: [jobRemoved],
@@ -504,39 +501,3 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
   ERROR: { CREATED: [errorCreated] },
   ESCALATION: { ESCALATED: [noChange], NOT_ESCALATED: [noChange] },
 };
-
-/** The appliers of all versions of an event: it is written with the last of them. */
-export type EventVersions = readonly (AnyApplier | undefined)[];
-
-const NO_VERSIONS: EventVersions = [];
-
-const findVersions = intentTable<EventVersions>(APPLIERS);
-
-export function versionsOf(valueType: ValueType, intent: string): EventVersions {
-  return findVersions(valueType, intent) ?? NO_VERSIONS;
-}
-
-/** The version with which an event of this intent is written. */
-export function latestEventVersion<V extends ValueType>(valueType: V, intent: EventIntentOf<V>): number {
-  return versionsOf(valueType, intent).length;
-}
-
-/**
- * Applies an event to the state.
- * @param versions of the event, for who has looked them up already
- * @throws UnknownEventError when no applier of its version exists
- */
-export function applyEvent(
-  state: EngineState,
-  record: AnyRecord,
-  versions = versionsOf(record.valueType, record.intent),
-): void {
-  const applier = versions[record.recordVersion - 1];
-  if (applier === undefined) {
-    throw new UnknownEventError(
-      `The event ${record.valueType} ${record.intent} at position ${record.position} has version ` +
-        `${record.recordVersion}, which this version of Grevy cannot apply. Start a newer version on this data.`,
-    );
-  }
-  applier(state, record.key, record.value, record.timestamp);
-}

@@ -6,6 +6,7 @@ import type { EngineState } from '../state/engine-state.js';
 import { copyOf, type ElementInstance } from '../state/element-instance.js';
 import { isBoundaryTarget, isInterruptingTarget } from '../state/event-scope-rules.js';
 import type { EventScope, EventTrigger } from '../state/event-scope.js';
+import { acceptsTrigger } from '../state/stored-triggers.js';
 import type { Applier } from './applier.js';
 
 export const triggering: Applier<'PROCESS_EVENT'> = (state, key, value) => {
@@ -44,7 +45,7 @@ export const triggered: Applier<'PROCESS_EVENT'> = (state, key, value) => {
 function eventScopeAfter(state: EngineState, instance: ElementInstance, trigger: EventTrigger): EventScope {
   const { eventScope } = instance;
   const target = trigger.targetElementId;
-  if (!state.acceptsTrigger(instance, target)) return eventScope;
+  if (!acceptsTrigger(state, instance, target)) return eventScope;
   const element = state.modelElement(instance.value);
   const interrupting = isInterruptingTarget(element, target);
   return {

@@ -1,5 +1,6 @@
 /** PROCESS_INSTANCE_MIGRATION events (spec 30 §8.2). */
 import type { Applier } from './applier.js';
+import { messageStartsOf } from '../state/latest-versions.js';
 
 /** The ids of other elements that the element instance with this key holds. An event whose new id is empty is dropped. */
 export const referencesMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key, value) => {
@@ -41,7 +42,7 @@ export const startLockMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, 
   const { locks } = state.messageStartEventSubscriptions;
   const lock = locks.getOrThrow(key);
   locks.put(key, { ...lock, bpmnProcessId });
-  const starts = [lock.bpmnProcessId, bpmnProcessId].flatMap((id) => state.messageStartsOf(id, tenantId));
+  const starts = [lock.bpmnProcessId, bpmnProcessId].flatMap((id) => messageStartsOf(state, id, tenantId));
   for (const { value } of starts) {
     const address = { tenantId, messageName: value.messageName, correlationKey: lock.correlationKey };
     state.messages.copyMarks(address, lock.bpmnProcessId, bpmnProcessId);

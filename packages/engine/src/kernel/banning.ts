@@ -8,7 +8,7 @@ import {
   type RecordOf,
 } from '@grevy/protocol';
 import { handlerOf } from '../commands/handlers.js';
-import { latestEventVersion } from '../events/appliers.js';
+import { latestEventVersion } from '../events/apply-event.js';
 import { bannedRejection } from '../permissions/banned-instances.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { EngineEnvironment } from './environment.js';

@@ -18,7 +18,7 @@ import type { DueCommand } from '../checks/due-command.js';
 import { handlerOf } from '../commands/handlers.js';
 import { applyAttachment, ATTACHMENT_CODEC, type Attachment } from '../delivery/attachment.js';
 import { enqueueCommands } from '../delivery/enqueue-commands.js';
-import { applyEvent } from '../events/appliers.js';
+import { applyEvent } from '../events/apply-event.js';
 import { rememberRejection } from '../events/rejections.js';
 import { holdViolation } from '../import/hold.js';
 import { checkedLimits, MAX_BATCH_EXPRESSION_MS, STEP_COSTS } from '../limits.js';

@@ -27,7 +27,7 @@ import { CYCLE_FUNCTION } from '@grevy/bpmn';
 import type { FeelRuntime } from '@grevy/feel';
 import type { Chain } from '../chains/chain.js';
 import type { Chains } from '../chains/chains.js';
-import { applyEvent, versionsOf } from '../events/appliers.js';
+import { applyEvent, versionsOf } from '../events/apply-event.js';
 import { rememberRejection } from '../events/rejections.js';
 import { withElementPaths } from '../state/element-paths.js';
 import type { EngineState } from '../state/engine-state.js';

@@ -17,6 +17,7 @@ import {
 import type { Processing } from '../kernel/processing.js';
 import { Rejection } from '../kernel/rejection.js';
 import type { EngineState } from '../state/engine-state.js';
+import { latestForm } from '../state/latest-versions.js';
 import { variableOf, visibleVariables } from '../state/variable-scopes.js';
 
 /** The JSON text of a form; undefined if the model names no form, or an external one. */
@@ -34,7 +35,7 @@ export function formOfStart(
 ): FoundForm {
   const { startFormId, embeddedForms } = state.processModel(processDefinitionKey);
   if (startFormId === undefined) return undefined;
-  return textOf(state.latestForm(startFormId, tenantId)) ?? embeddedForms.get(startFormId) ?? MISSING_FORM;
+  return textOf(latestForm(state, startFormId, tenantId)) ?? embeddedForms.get(startFormId) ?? MISSING_FORM;
 }
 
 export function formOfTask(

@@ -20,17 +20,15 @@ import { Clock } from './clock.js';
 import { CompensationSubscriptions } from './compensation-subscriptions.js';
 import { ConditionalSubscriptions } from './conditional-subscriptions.js';
 import { DecisionModels } from './decision-models.js';
-import { decisionRequirements, type DecisionRequirements } from './decision-requirements.js';
+import { decisionRequirements } from './decision-requirements.js';
 import { decision, type Decision } from './decision.js';
 import { deletedResource } from './deleted-resource.js';
 import { deployedVersions } from './deployed-versions.js';
 import { DrainingDefinitions } from './draining-definitions.js';
 import { entityCodec } from './entity-codec.js';
 import { elementInstance, type ElementInstance } from './element-instance.js';
-import { isBoundaryTarget } from './event-scope-rules.js';
-import type { EventTrigger } from './event-scope.js';
 import { FeatureLevel } from './feature-level.js';
-import { form, type Form } from './form.js';
+import { form } from './form.js';
 import { GlobalListeners } from './global-listeners.js';
 import { GroupNames } from './group-names.js';
 import { HistoryDeletions } from './history-deletions.js';
@@ -46,10 +44,7 @@ import { KeyGenerator } from './key-generator.js';
 import { LowestKey } from './lowest-key.js';
 import { CompactionPoint } from './compaction-point.js';
 import { MessageQueues } from './message-queues.js';
-import {
-  MessageStartEventSubscriptions,
-  type MessageStartEventSubscription,
-} from './message-start-event-subscriptions.js';
+import { MessageStartEventSubscriptions } from './message-start-event-subscriptions.js';
 import { MessageSubscriptions } from './message-subscriptions.js';
 import { Messages } from './messages.js';
 import { numberedVersions } from './numbered-versions.js';
@@ -367,32 +362,6 @@ export class EngineState {
     return this.#variablesByName.keysOf(scopeKey).map((key) => this.variables.getOrThrow(key));
   }
 
-  // Events
-
-  /** CAN_TRIGGER of spec 11 §11.2: whether the instance's event scope would store a trigger of this target. */
-  acceptsTrigger(instance: ElementInstance, targetElementId: string): boolean {
-    const { exists, accepting, interrupted } = instance.eventScope;
-    if (!exists || !accepting) return false;
-    return !interrupted || isBoundaryTarget(this.modelElement(instance.value), targetElementId);
-  }
-
-  /** The first trigger for the instance itself: the result of its job, its message, its called process. */
-  ownEventTrigger(key: Key): EventTrigger | undefined {
-    const instance = this.elementInstances.get(key);
-    return instance?.eventScope.triggers.find(
-      ({ targetElementId }) => targetElementId === instance.value.elementId,
-    );
-  }
-
-  /** The first trigger, if it is for another element than the instance itself. */
-  pendingEvent(key: Key): EventTrigger | undefined {
-    const instance = this.elementInstances.get(key);
-    const trigger = instance?.eventScope.triggers[0];
-    return trigger === undefined || trigger.targetElementId === instance?.value.elementId
-      ? undefined
-      : trigger;
-  }
-
   // Jobs and incidents
 
   /** Keys of the jobs of a process instance that are in the state SUSPENDED, ascending. */
@@ -413,12 +382,6 @@ export class EngineState {
   latestProcess(bpmnProcessId: string, tenantId: string): ProcessDefinition | undefined {
     const versions = this.processVersions.get(tenantScoped(tenantId, bpmnProcessId));
     return versions === undefined ? undefined : this.processDefinitions.get(versions.latestKey);
-  }
-
-  /** The message start events of a process, which are those of its latest version. */
-  messageStartsOf(bpmnProcessId: string, tenantId: string): readonly MessageStartEventSubscription[] {
-    const key = this.latestProcess(bpmnProcessId, tenantId)?.value.processDefinitionKey;
-    return key === undefined ? [] : this.messageStartEventSubscriptions.ofDefinition(key);
   }
 
   /** A definition that can get new instances: one that is not draining. */
@@ -450,32 +413,10 @@ export class EngineState {
 
   // Decisions
 
-  latestDecision(decisionId: string, tenantId: string): Decision | undefined {
-    const key = this.decisionVersions.get(tenantScoped(tenantId, decisionId))?.keys.at(-1);
-    return key === undefined ? undefined : this.decisions.get(key);
-  }
-
-  latestDecisionRequirements(id: string, tenantId: string): DecisionRequirements | undefined {
-    const key = this.decisionRequirementsVersions.get(tenantScoped(tenantId, id))?.keys.at(-1);
-    return key === undefined ? undefined : this.decisionRequirements.get(key);
-  }
-
   /** The decisions of a decision requirements graph, in document order. */
   decisionsOf(decisionRequirementsKey: Key): readonly Decision[] {
     const keys = [...this.#decisionsByRequirements.keysOf(decisionRequirementsKey)];
     return keys.map((key) => this.decisions.getOrThrow(key));
-  }
-
-  // Forms
-
-  latestForm(formId: string, tenantId: string): Form | undefined {
-    const versions = this.formVersions.get(tenantScoped(tenantId, formId));
-    return versions === undefined ? undefined : this.forms.get(versions.latestKey);
-  }
-
-  /** Highest version that the form ever had, 0 if none. */
-  latestFormVersion(formId: string, tenantId: string): number {
-    return this.formVersions.get(tenantScoped(tenantId, formId))?.latestVersion ?? 0;
   }
 
   // Batches

@@ -8,6 +8,7 @@ import type { BoundaryEvent, ExecutableProcess, FlowNode, StartEvent } from '@gr
 import type { Key } from '@grevy/protocol';
 import type { EngineState } from '../../state/engine-state.js';
 import { isActive, type ElementInstance } from '../../state/element-instance.js';
+import { acceptsTrigger } from '../../state/stored-triggers.js';
 
 /** An event at the boundary of an activity, or the start of an event sub-process. */
 export type CodedCatchEvent = BoundaryEvent | StartEvent;
@@ -59,7 +60,7 @@ export function findEscalationCatchEvent(
     const element = state.modelElement(instance.value);
     for (const { event, code } of codedCatchEventsOf(element, 'ESCALATION')) {
       if (isDisabled(event, instance)) continue;
-      if (leavesHandler && !state.acceptsTrigger(instance, event.id)) continue;
+      if (leavesHandler && !acceptsTrigger(state, instance, event.id)) continue;
       if (code === '' || code === escalationCode) return { event, instance };
     }
     leavesHandler = element.elementType === 'EVENT_SUB_PROCESS' && element.startEvent.interrupting;

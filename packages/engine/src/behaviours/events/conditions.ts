@@ -10,6 +10,7 @@ import type { Processing } from '../../kernel/processing.js';
 import { MAX_TRIGGERS_PER_COMMAND } from '../../limits.js';
 import type { ConditionalSubscription } from '../../state/conditional-subscriptions.js';
 import type { EngineState } from '../../state/engine-state.js';
+import { acceptsTrigger } from '../../state/stored-triggers.js';
 import { evaluationContextOf, type EvaluationContext } from '../variables/expressions.js';
 import { raiseIncident } from '../incidents/incidents.js';
 import { deferConditions } from '../instances/suspension.js';
@@ -98,7 +99,7 @@ function outerFirst(a: ConditionalSubscription, b: ConditionalSubscription): num
 function isWaiting(state: EngineState, { value }: ConditionalSubscription): boolean {
   const scope = state.instanceOf(value.scopeKey);
   const isEnding = scope.state === 'ELEMENT_COMPLETING' || scope.state === 'ELEMENT_TERMINATING';
-  return !isEnding && state.acceptsTrigger(scope, value.catchEventId);
+  return !isEnding && acceptsTrigger(state, scope, value.catchEventId);
 }
 
 /** That of the model, unless the subscription has kept another one in a migration (spec 30 §8.2). */

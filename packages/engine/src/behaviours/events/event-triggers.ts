@@ -13,6 +13,7 @@ import { isActive, isTerminating, type ElementInstance } from '../../state/eleme
 import type { EngineState } from '../../state/engine-state.js';
 import { isBoundaryTarget, isInterruptingTarget } from '../../state/event-scope-rules.js';
 import type { EventTrigger } from '../../state/event-scope.js';
+import { acceptsTrigger } from '../../state/stored-triggers.js';
 import { triggerEventSubProcess } from './event-sub-processes.js';
 import { catchEventsOf } from './event-subscriptions.js';
 import { startNextListener } from '../jobs/execution-listeners.js';
@@ -56,7 +57,7 @@ export function canTriggerElement(
 
 /** The part of `canTriggerElement` that the state alone decides. */
 export function waitsForEvent(state: EngineState, instance: ElementInstance, targetId: string): boolean {
-  if (!isActive(instance) || !state.acceptsTrigger(instance, targetId)) return false;
+  if (!isActive(instance) || !acceptsTrigger(state, instance, targetId)) return false;
   const interruptedBy = state.elementInstances.get(instance.value.flowScopeKey)?.interruptingElementId ?? '';
   // The event sub-process that has interrupted the scope goes on, and may have event sub-processes of its own.
   return interruptedBy === '' || interruptedBy === instance.value.elementId;

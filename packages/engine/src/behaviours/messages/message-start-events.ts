@@ -6,6 +6,7 @@ import type { Processing } from '../../kernel/processing.js';
 import { publishedMsOf } from '../../state/buffered-message.js';
 import type { WaitingClaim } from '../../state/business-id-claims.js';
 import type { BusinessIdEntry } from '../../state/business-ids.js';
+import { messageStartsOf } from '../../state/latest-versions.js';
 import type {
   MessageStartEventSubscription,
   MessageStartLock,
@@ -135,7 +136,7 @@ export function startByBufferedMessage(
   // Several instances hold one key if they were migrated to the process while it had no message start event.
   if (!canStartByMessage(processing, bpmnProcessId, correlationKey)) return;
   const freedId = state.businessIdClaims.own.get(released.processInstanceKey)?.value.businessId;
-  const oldest = oldestOf(state.messageStartsOf(bpmnProcessId, value.tenantId), (start) =>
+  const oldest = oldestOf(messageStartsOf(state, bpmnProcessId, value.tenantId), (start) =>
     state.messages.firstToStart(
       { ...start.value, correlationKey },
       bpmnProcessId,
@@ -167,7 +168,7 @@ export function passBusinessIdOn(processing: Processing, id: BusinessIdEntry): v
   if (needsClaim(processing, businessId) || holderOfBusinessId(processing, id, businessId) !== undefined)
     return;
   const claim = state.businessIdClaims.firstWaitingFor(id, now);
-  const own = oldestOf(state.messageStartsOf(bpmnProcessId, tenantId), (start) =>
+  const own = oldestOf(messageStartsOf(state, bpmnProcessId, tenantId), (start) =>
     state.messages.firstToStartWithId(start.value, businessId, now, canStartFromBuffer(processing, start)),
   );
   if (claim !== undefined && (own === undefined || isOlder(claim, own.message)))

@@ -3,6 +3,7 @@ import { fromJson, type FeelFunctionDefinition } from '@grevy/feel';
 import { CAUGHT_ERROR } from '@grevy/feel/syntax';
 import { EMPTY_DOCUMENT, type Key } from '@grevy/protocol';
 import type { EngineState } from '../../state/engine-state.js';
+import { ownEventTrigger } from '../../state/stored-triggers.js';
 
 /** Undefined for other names, and in a scope without an error, where the built-in function says why it has no value. */
 export function caughtErrorFunction(
@@ -11,6 +12,6 @@ export function caughtErrorFunction(
   name: string,
 ): readonly FeelFunctionDefinition[] | undefined {
   if (name !== CAUGHT_ERROR) return undefined;
-  const error = state.ownEventTrigger(scopeKey)?.caughtError ?? EMPTY_DOCUMENT;
+  const error = ownEventTrigger(state, scopeKey)?.caughtError ?? EMPTY_DOCUMENT;
   return error === EMPTY_DOCUMENT ? undefined : [{ parameters: [], invoke: () => fromJson(error) }];
 }

@@ -11,6 +11,7 @@ import {
 import type { FlowNode, VariableMapping } from '@grevy/bpmn';
 import type { ElementContext } from '../../elements/element.js';
 import { Failure, isFailure } from '../../failure.js';
+import { ownEventTrigger } from '../../state/stored-triggers.js';
 import { evaluateFeel, type EvaluationContext, evaluationContextOf, withWarnings } from './expressions.js';
 import { withoutOutputCollections } from '../activities/loop-output.js';
 import { resultText } from './result-text.js';
@@ -83,7 +84,7 @@ function resultOf(
   { processing: { state }, element, key }: ElementContext<FlowNode>,
   resolvedError: ErrorType | undefined,
 ): JsonDocument | undefined {
-  const result = state.ownEventTrigger(key)?.variables;
+  const result = ownEventTrigger(state, key)?.variables;
   if (result === undefined || result === '{}') return undefined;
   if (resolvedError !== 'IO_MAPPING_ERROR' && resolvedError !== 'EXTRACT_VALUE_ERROR') return result;
   // Output mappings that have succeeded must not be applied to their own targets.

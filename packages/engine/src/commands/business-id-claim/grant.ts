@@ -8,6 +8,7 @@ import {
   startInstance,
 } from '../../behaviours/messages/message-start-events.js';
 import type { Processing } from '../../kernel/processing.js';
+import { messageStartsOf } from '../../state/latest-versions.js';
 import type { CommandHandler } from '../handler.js';
 
 export const grantClaim: CommandHandler<'BUSINESS_ID_CLAIM'> = {
@@ -21,9 +22,9 @@ export const grantClaim: CommandHandler<'BUSINESS_ID_CLAIM'> = {
     const { messageKey } = claim.value;
     const message = messageToStart(processing, claim.value);
     processing.event('BUSINESS_ID_CLAIM', 'GRANTED', processInstanceKey, { ...claim.value, message: null });
-    const start = state
-      .messageStartsOf(bpmnProcessId, tenantId)
-      .find((each) => each.value.messageName === message?.name);
+    const start = messageStartsOf(state, bpmnProcessId, tenantId).find(
+      (each) => each.value.messageName === message?.name,
+    );
     if (message === undefined || start === undefined || !canStartWithGrant(processing, start, message)) {
       dropClaim(processing, claim.value);
       return passCorrelationKeyOn(processing, claim.value);

@@ -15,6 +15,7 @@ import { lookupFailure, STANDALONE, writeEvaluation } from '../../behaviours/act
 import { Rejection } from '../../kernel/rejection.js';
 import { guarded } from '../../permissions/guarded.js';
 import type { EngineState } from '../../state/engine-state.js';
+import { latestDecision } from '../../state/latest-versions.js';
 
 export const evaluateDecision = guarded<'DECISION_EVALUATION', DecisionValue>({
   find({ state }, { value }) {
@@ -37,7 +38,7 @@ function findDecision(
   { decisionId, decisionKey, tenantId }: ValueOf<'DECISION_EVALUATION'>,
 ): DecisionValue | string {
   if (decisionId !== '') {
-    const latest = state.latestDecision(decisionId, tenantId);
+    const latest = latestDecision(state, decisionId, tenantId);
     return latest?.value ?? lookupFailure(decisionId, `no decision found for id '${decisionId}'`);
   }
   if (decisionKey < 0) {

@@ -4,6 +4,7 @@
  */
 import type { DecisionRequirementsMetadata, DecisionValue } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
+import { latestDecision, latestDecisionRequirements } from '../../state/latest-versions.js';
 import { isSameFile, type DmnResource, type NewVersions } from './deployed-resource.js';
 import { checkVersionTag, lacksVersionTag } from './version-tags.js';
 import { keepsZeroSeconds } from './zero-seconds.js';
@@ -22,7 +23,7 @@ export function createDecisions(
   const requirements = createRequirements(processing, resource, tenantId);
   const decisions = resource.model.decisions.map(({ id, name, versionTag }) => {
     checkVersionTag(processing, resource.resourceName, versionTag);
-    const latest = processing.state.latestDecision(id, tenantId);
+    const latest = latestDecision(processing.state, id, tenantId);
     const decisionKey = processing.newKey();
     const decision: DecisionValue = {
       decisionId: id,
@@ -48,7 +49,7 @@ function createRequirements(
   tenantId: string,
 ): DecisionRequirementsMetadata {
   const { model, resourceName, resource, checksum } = file;
-  const latest = processing.state.latestDecisionRequirements(model.id, tenantId);
+  const latest = latestDecisionRequirements(processing.state, model.id, tenantId);
   const decisionRequirementsKey = processing.newKey();
   const requirements = {
     decisionRequirementsId: model.id,
@@ -74,7 +75,7 @@ export function findDuplicateDecisions(
   tenantId: string,
 ): DeployedDecisions | undefined {
   const { state } = processing;
-  const latest = state.latestDecisionRequirements(file.model.id, tenantId);
+  const latest = latestDecisionRequirements(state, file.model.id, tenantId);
   if (latest === undefined || !isSameFile(file, latest.value.resourceName, latest.value.checksum)) {
     return undefined;
   }
@@ -82,7 +83,7 @@ export function findDuplicateDecisions(
   const { resource: _, ...requirements } = latest.value;
   const decisions: DecisionValue[] = [];
   for (const { id, versionTag } of file.model.decisions) {
-    const decision = state.latestDecision(id, tenantId);
+    const decision = latestDecision(state, id, tenantId);
     if (decision?.value.decisionRequirementsKey !== requirements.decisionRequirementsKey) return undefined;
     if (lacksVersionTag(processing, decision.value.versionTag, versionTag)) return undefined;
     decisions.push({ ...decision.value, duplicate: true });

@@ -1,6 +1,7 @@
 /** Writes a form: FORM CREATED for a new version (spec 14 §2.2, §3). */
 import type { FormMetadata } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
+import { latestForm, latestFormVersion } from '../../state/latest-versions.js';
 import { isSameFile, type NamedResource, type NewVersions } from './deployed-resource.js';
 import { checkVersionTag, lacksVersionTag } from './version-tags.js';
 
@@ -10,7 +11,7 @@ export function findDuplicateForm(
   file: NamedResource,
   tenantId: string,
 ): FormMetadata | undefined {
-  const latest = processing.state.latestForm(file.id, tenantId)?.value;
+  const latest = latestForm(processing.state, file.id, tenantId)?.value;
   if (latest === undefined || !isSameFile(file, latest.resourceName, latest.checksum)) return undefined;
   if (lacksVersionTag(processing, latest.versionTag, file.versionTag)) return undefined;
   const { formId, version, formKey, checksum, versionTag, deploymentKey } = latest;
@@ -34,7 +35,7 @@ export function createForm(
 ): FormMetadata {
   checkVersionTag(processing, resourceName, versionTag);
   const formKey = processing.newKey();
-  const version = processing.state.latestFormVersion(formId, tenantId) + 1;
+  const version = latestFormVersion(processing.state, formId, tenantId) + 1;
   const form = { formId, version, formKey, resourceName, checksum, tenantId, versionTag, deploymentKey };
   processing.event('FORM', 'CREATED', formKey, { ...form, resource });
   return { ...form, duplicate: false };

@@ -7,6 +7,7 @@ import { inclusiveJoinViolation } from '../../behaviours/tokens/inclusive-join.j
 import { isInterruptedByInstruction } from '../../behaviours/instances/runtime-instructions.js';
 import { isActive, isTerminating, type ElementInstance } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
+import { ownEventTrigger } from '../../state/stored-triggers.js';
 import { countTakenFlows, countTokens } from '../../state/taken-sequence-flows.js';
 import { isOpenScope, type MappedInstance, type Migration, type Violation } from './migration.js';
 
@@ -38,9 +39,9 @@ export function hasCommandInFlight(migration: Migration, mapped: MappedInstance)
   const endsChildren =
     instance.interruptingElementId !== '' || instance.value.bpmnElementType === 'MULTI_INSTANCE_BODY';
   if (endsChildren && waitsForCancelingListeners(state, instance))
-    return state.ownEventTrigger(instance.key) !== undefined;
+    return ownEventTrigger(state, instance.key) !== undefined;
   return (
-    state.ownEventTrigger(instance.key) !== undefined ||
+    ownEventTrigger(state, instance.key) !== undefined ||
     isBeingInterrupted(state, instance) ||
     hasMovingToken(migration, instance) ||
     isStartingHandlers(state, instance) ||

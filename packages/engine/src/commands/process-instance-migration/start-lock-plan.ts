@@ -1,6 +1,7 @@
 /** An instance that a message has started takes the lock of its correlation key along to another process (spec 30 §8.5). */
 import { canStartByMessage, startByBufferedMessage } from '../../behaviours/messages/message-start-events.js';
 import type { ElementContext } from '../../elements/element.js';
+import { messageStartsOf } from '../../state/latest-versions.js';
 import type { MessageStartLock } from '../../state/message-start-event-subscriptions.js';
 import { eventValue, type MappedInstance, type Migration, type Violation } from './migration.js';
 
@@ -12,7 +13,7 @@ export function planStartLock(
   const { state } = processing;
   const lock = state.messageStartEventSubscriptions.locks.get(instance.key);
   if (lock === undefined || source.id === target.id || lock.bpmnProcessId === target.id) return undefined;
-  const isStartedByMessages = state.messageStartsOf(target.id, instance.value.tenantId).length > 0;
+  const isStartedByMessages = messageStartsOf(state, target.id, instance.value.tenantId).length > 0;
   if (!isStartedByMessages || canStartByMessage(processing, target.id, lock.correlationKey)) return lock;
   return (
     `it was started by a message with the correlation key '${lock.correlationKey}', and an active instance of the ` +
