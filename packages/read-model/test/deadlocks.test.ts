@@ -111,6 +111,11 @@ test.each([
     'a path to a terminate end event',
     hiring(`${task('call')}\nstop: endEvent terminate=true\n${flows('late call stop')}`),
   ],
+  ...['error', 'escalation', 'signal'].map((kind) => [
+    `a path to an end event whose ${kind} interrupts the scope`,
+    `outer: startEvent\nsub: subProcess {\n${hiring(`${task('call')}\nstop: endEvent ${kind}=no\n${flows('late call stop')}`)}\n}
+    caught: boundaryEvent attachedTo=sub ${kind}=no\n${flows('outer sub')}`,
+  ]),
   ['a lost branch that ends the process after a message', hiring(withdrawal('late withdrawn stop'))],
   ['a message that leads to the join', hiring(withdrawal('fork withdrawn merge', 'hire stop'))],
   ['an interrupting event sub-process', hiring(eventSubProcess(true))],
