@@ -58,3 +58,13 @@ it('names who has acted with which result, and skips a group whose entry is miss
     { actor: undefined, place: undefined, result: 'DONE' },
   ]);
 });
+
+it('leaves out the key of an instance, because the line names its case', () => {
+  const key = '2251799813685416';
+  const creation = { entityType: 'PROCESS_INSTANCE', operationType: 'CREATE', entityKey: key };
+  const groups = [group('1', { processInstanceCount: 1 }), group('1', { processInstanceCount: 0 })];
+  expect(auditLinesOf(groups, [entry('1', creation)], new Map()).map(({ change }) => change)).toEqual([
+    'Create process instance',
+    `Create process instance ${key}`,
+  ]);
+});

@@ -101,7 +101,7 @@ export function Decisions({ query }: { query: URLSearchParams }) {
                 <th>Time</th>
                 <th>Decision</th>
                 <th>Result</th>
-                <th class="wide-only">Case</th>
+                <th>Case</th>
               </tr>
             </thead>
             <tbody>
@@ -142,7 +142,7 @@ function DecisionRow({ decision }: { decision: DecisionInstance }) {
         {hasFailed && <State name="incident" size={10} />}
         {hasFailed ? decision.evaluationFailure : valuesText(decision.result)}
       </td>
-      <td class="wide-only">
+      <td>
         {processInstanceKey !== null && (
           <a href={toInstance(processInstanceKey)}>
             <CaseName instanceKey={processInstanceKey} />

@@ -237,7 +237,11 @@ export function InstanceTable({
       )}
       <SearchNote found={found} />
       <div class="rows" tabIndex={-1} ref={list}>
-        <table class="list" aria-rowcount={total + 1} style={`--values:${valueCount}`}>
+        <table
+          class={valueCount > 0 ? 'list with-values' : 'list'}
+          aria-rowcount={total + 1}
+          style={`--values:${valueCount}`}
+        >
           <thead>
             <tr>
               <th class="tick">

@@ -5,6 +5,7 @@
 import type { AuditGroup, AuditLog, CommandLogEntry } from '@grevy/api';
 import { auditWordsOf } from '@grevy/api/audit-words';
 import { inPlainWords } from '@grevy/api/plain-words';
+import { keyInText } from '@grevy/api/search';
 import { formatCommand, formatRejectionReason } from './format-operation.js';
 
 export interface AuditLine {
@@ -52,7 +53,9 @@ function lineOfCommand(group: AuditGroup, command: CommandLogEntry, process: str
 
 function lineOfEntry(group: AuditGroup, entry: AuditLog, process: string | undefined): AuditLine {
   const { tenantId } = entry;
-  const { change, detail } = auditWordsOf(entry);
+  // The line names the case of the instance beside the change, so the keys of the instance and of its parts add nothing.
+  const isNamed = group.processInstanceCount > 0 && keyInText(entry.entityKey) !== undefined;
+  const { change, detail } = auditWordsOf(isNamed ? { ...entry, entityKey: '' } : entry);
   return {
     group,
     actor: entry.actorId ?? undefined,
