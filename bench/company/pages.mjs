@@ -30,6 +30,7 @@ export const MONITOR_PAGES = {
   'instances by error message': () => [instances({ errorMessage: { $like: '*Bad Request*' } })],
   'instances by a value': ({ claimNo }) => [instances({ values: [{ value: claimNo }] })],
   'instances by case name': () => [instances(RUNNING, { caseName: 'claim of' })],
+  'instances by part of a value': () => [instances({}, { contains: 'claim of' })],
   'search suggestions': () => [PROCESSES, ['/grevy/incidents/groups']],
   process: ({ definitionKey }) => [
     VERSIONS,

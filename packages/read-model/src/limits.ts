@@ -405,6 +405,9 @@ export const GROUPED_CHANGES_PER_READ = 1_000;
 export const MAX_SEARCHED_CASES = 100_000;
 export const CASES_PER_READ = 2_000;
 
+/** Process instances whose values take about as long to search as `MAX_QUICKLY_READ_ROWS` allows. */
+export const MAX_QUICKLY_SEARCHED_CASES = 4 * CASES_PER_READ;
+
 /** Characters that a match of `contains:` shows after its word, and half as many before it; and characters of its variable and fields. */
 export const MATCH_CONTEXT_LENGTH = 40;
 export const MAX_MATCH_PATH_LENGTH = 200;

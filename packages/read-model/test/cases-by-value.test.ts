@@ -1,7 +1,9 @@
 // The search for parts of values: what matches, in which order and how far it reads, and what masks hide from it.
 import { FULL_ACCESS, keyToText, listedTenants, makeKey } from '@grevy/protocol';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import { MAX_QUICKLY_SEARCHED_CASES } from '../src/limits.js';
 import { cases, CASES } from '../src/queries/cases/cases.js';
+import { LongSearch, quickly } from '../src/storage/long-search.js';
 import { openDatabase } from '../src/storage/open-database.js';
 
 const IBAN = 'DE89370400440532013000';
@@ -142,6 +144,21 @@ it('reads running instances before ended ones, the newest first, and says how fa
   expect(search({}, 2)).toEqual([[foreign, oldest], 2, false]);
   expect(search({ limit: 1 })).toEqual([[foreign], 1, false]);
   expect(search({}, 4, { ...FULL_ACCESS, tenants: listedTenants(['b']) })).toEqual([[foreign], 1, true]);
+});
+
+it('leaves the quick thread before it reads the values of many instances, and reads each of them once', () => {
+  const COUNT = MAX_QUICKLY_SEARCHED_CASES + 2;
+  const oldest = start({ name: 'Müller' }, { startedMs: 0 });
+  database.exec(`WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n + 1 < ${COUNT})
+    INSERT INTO processInstances (key, definition, process, startedMs, since, state, incidents)
+    SELECT ${makeKey(2, 1)} + n, 1, 1, n, 1, 0, 0 FROM numbers`);
+  const search = () => cases(database, queryOf('mull'), FULL_ACCESS);
+  expect(() => quickly(search)).toThrow(LongSearch);
+  expect(search()).toMatchObject({
+    items: [{ key: keyToText(oldest) }],
+    searchedInstances: COUNT,
+    isComplete: true,
+  });
 });
 
 it('answers a word in a masked variable, field or copy exactly as one that is nowhere', () => {

@@ -11,6 +11,9 @@ const PLAIN_FORMS: Readonly<Record<string, string>> = {
 };
 const HAS_PLAIN_FORM = new RegExp(`[${Object.keys(PLAIN_FORMS).join('')}]`, 'g');
 
+/** The results for single letters, which are the usual case in Latin scripts. */
+const plainLetters = new Map<string, string>();
+
 /** The text without differences of letter case and accents. */
 export function comparableText(text: string): string {
   // Normalizing the ASCII parts too would take several times as long.
@@ -18,7 +21,11 @@ export function comparableText(text: string): string {
 }
 
 function plainForm(text: string): string {
-  return folded(text).replace(HAS_PLAIN_FORM, (character) => PLAIN_FORMS[character] ?? character);
+  const plain =
+    plainLetters.get(text) ??
+    folded(text).replace(HAS_PLAIN_FORM, (character) => PLAIN_FORMS[character] ?? character);
+  if (text.length === 1) plainLetters.set(text, plain);
+  return plain;
 }
 
 /** The distinct words and phrases of a search, as comparable texts. */

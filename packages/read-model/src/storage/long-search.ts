@@ -57,6 +57,11 @@ export function quickly<Result>(work: () => Result): Result {
   return readingAtMost(MAX_QUICKLY_READ_ROWS, work);
 }
 
+/** Lets work that knows it will be long move to another thread at once, so that little is done twice. @throws {LongSearch} */
+export function announceLongSearch(): void {
+  if (current.maxRows < Infinity) throw new LongSearch('Too many rows have to be read');
+}
+
 /** @throws {LongSearch} when the work has read about so many rows and is not done */
 export function readingAtMost<Result>(rows: number, work: () => Result): Result {
   const { maxRows } = current;

@@ -6,10 +6,11 @@ import type { ValueMatch } from '@grevy/api';
 import { wordsIn } from '@grevy/api/search';
 import type { Access } from '@grevy/protocol';
 import { ENTITIES } from '../../entities/entities.js';
-import { CASES_PER_READ } from '../../limits.js';
+import { CASES_PER_READ, MAX_QUICKLY_SEARCHED_CASES } from '../../limits.js';
 import type { InstanceMasks } from '../../masking/instance-masks.js';
 import type { Filter } from '../../query.js';
 import { firstKeys } from '../../search/search.js';
+import { announceLongSearch } from '../../storage/long-search.js';
 import type { Database } from '../../storage/sqlite.js';
 import { keyTextOf } from '../result-rows.js';
 import { ValueMatches } from './value-matches.js';
@@ -29,6 +30,11 @@ export interface CasesByValue {
   readonly searchedInstances: number;
 }
 
+const PHASES = [
+  { states: ['ACTIVE', 'SUSPENDED'], newestBy: 'startDate' },
+  { states: ['COMPLETED', 'TERMINATED'], newestBy: 'endDate' },
+] as const;
+
 export function casesByValue(database: Database, search: ValueSearch, access: Access): CasesByValue {
   const { text, limit, maxSearched, masks } = search;
   const words = wordsIn(text);
@@ -36,41 +42,47 @@ export function casesByValue(database: Database, search: ValueSearch, access: Ac
   let searchedInstances = 0;
   if (words.length === 0) return { items, isComplete: true, searchedInstances };
   const values = new ValueMatches(database, words, masks);
-  for (const hasEnded of [false, true]) {
-    const room = maxSearched - searchedInstances;
-    const keys = newestKeys(database, search.filter, hasEnded, room + 1, access);
-    for (let from = 0; from < Math.min(keys.length, room); from += CASES_PER_READ) {
-      const batch = keys.slice(from, Math.min(from + CASES_PER_READ, room));
-      const candidates = values.candidatesAmong(batch);
-      for (const candidate of masks?.readingAhead(candidates, ({ instance }) => instance) ?? candidates) {
-        const matches = values.of(candidate);
-        if (matches === undefined) continue;
-        if (items.length === limit) {
-          searchedInstances += batch.indexOf(candidate.instance);
-          return { items, isComplete: false, searchedInstances };
-        }
-        items.push({ key: keyTextOf(candidate.instance), matches });
+  for (const keys of batchesOfKeys(database, search.filter, maxSearched + 1, access)) {
+    const batch = keys.slice(0, maxSearched - searchedInstances);
+    const candidates = values.candidatesAmong(batch);
+    for (const candidate of masks?.readingAhead(candidates, ({ instance }) => instance) ?? candidates) {
+      const matches = values.of(candidate);
+      if (matches === undefined) continue;
+      if (items.length === limit) {
+        searchedInstances += batch.indexOf(candidate.instance);
+        return { items, isComplete: false, searchedInstances };
       }
-      searchedInstances += batch.length;
+      items.push({ key: keyTextOf(candidate.instance), matches });
     }
-    if (keys.length > room) return { items, isComplete: false, searchedInstances };
+    searchedInstances += batch.length;
+    if (batch.length < keys.length) return { items, isComplete: false, searchedInstances };
   }
   return { items, isComplete: true, searchedInstances };
 }
 
-function newestKeys(
+function* batchesOfKeys(
   database: Database,
   filter: Filter,
-  hasEnded: boolean,
   limit: number,
   access: Access,
-): readonly number[] {
-  const end: Filter = {
-    kind: 'field',
-    field: 'endDate',
-    comparison: { operator: '$exists', value: hasEnded },
-  };
-  const sort = [{ field: hasEnded ? 'endDate' : 'startDate', order: 'DESC' }] as const;
-  const query = { filter: { kind: 'all', filters: [filter, end] }, sort } as const;
-  return firstKeys(database, ENTITIES['process-instances'], query, limit, access);
+): Generator<readonly number[]> {
+  let room = limit;
+  for (const { states, newestBy } of PHASES) {
+    const inState: Filter = { kind: 'field', field: 'state', comparison: { operator: '$in', value: states } };
+    const query = {
+      filter: { kind: 'all', filters: [filter, inState] },
+      sort: [{ field: newestBy, order: 'DESC' }],
+    } as const;
+    const newest = (count: number) =>
+      firstKeys(database, ENTITIES['process-instances'], query, count, access);
+    let keys = newest(Math.min(room, MAX_QUICKLY_SEARCHED_CASES));
+    const isLong = keys.length === MAX_QUICKLY_SEARCHED_CASES;
+    if (isLong) announceLongSearch();
+    for (let from = 0; from < keys.length; from += CASES_PER_READ) {
+      yield keys.slice(from, from + CASES_PER_READ);
+      // A frequent word fills the result before the other keys are needed.
+      if (isLong && from + CASES_PER_READ === MAX_QUICKLY_SEARCHED_CASES) keys = newest(room);
+    }
+    room -= keys.length;
+  }
 }

@@ -55,7 +55,7 @@ export class ValueMatches {
     const shareOf = (word: string) => this.#shares.get(word) ?? 0;
     for (const word of this.#words.toSorted((one, other) => shareOf(one) - shareOf(other))) {
       const sources = this.#sourcesOf(word, JSON.stringify(remaining));
-      this.#shares.set(word, sources.size / remaining.length);
+      this.#shares.set(word, sources.size / Math.max(1, remaining.length));
       if (sources.size === 0) return [];
       found.set(word, sources);
       remaining = [...sources.keys()];
