@@ -29,7 +29,8 @@ export class ConfigurationFile implements ConfigurationStore {
       if (failsChecksum(JSON.parse(text))) throw new Error('it is damaged');
       return configuration;
     } catch (error) {
-      if (systemErrorCode(error) === 'ENOENT') return undefined;
+      // If the directory is a file, opening the data directory says so.
+      if (['ENOENT', 'ENOTDIR'].includes(systemErrorCode(error) ?? '')) return undefined;
       const reason = messageOf(error);
       throw new DataDirectoryError(
         'CORRUPT',
