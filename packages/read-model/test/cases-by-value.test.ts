@@ -2,6 +2,8 @@
 import { FULL_ACCESS, keyToText, listedTenants, makeKey } from '@grevy/protocol';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import { MAX_QUICKLY_SEARCHED_CASES } from '../src/limits.js';
+import { MaskedNames } from '../src/masking/masked-names.js';
+import { plainValuesOf } from '../src/masking/plain-values.js';
 import { cases, CASES } from '../src/queries/cases/cases.js';
 import { LongSearch, quickly } from '../src/storage/long-search.js';
 import { openDatabase } from '../src/storage/open-database.js';
@@ -213,6 +215,40 @@ it.each([true, false])(
     expect(masked.statements - bare.statements).toBeLessThanOrEqual(10);
   },
 );
+
+it.each(['iban', 'I*N', 'a|b', '*', 'bank-konto', 'größe'])(
+  'finds the values of the mask %s with the pattern that a query carries, also behind an escaped name',
+  (mask) => {
+    const name = mask.replace('*', 'ba');
+    const key = start({ [name]: 'own', nested: { [name]: 'field' }, escaped: {}, other: 'x' });
+    const escaped = `\\u${name.charCodeAt(0).toString(16).padStart(4, '0')}${name.slice(1)}`;
+    database.prepare("UPDATE variables SET value = ? WHERE value = '{}'").run(`{"${escaped}":"escaped"}`);
+    const values = plainValuesOf(database, MaskedNames.ofPattern(new MaskedNames([mask]).pattern.source), [
+      key,
+    ]);
+    expect(values.get(key).join()).toMatch(/"own".*"field".*"escaped"/);
+    expect(values.get(key).includes('"x"')).toBe(mask === '*');
+  },
+);
+
+it('reads the running instances in the order of an index, without sorting them all', () => {
+  const plans = [];
+  const prepare = (sql) => {
+    const unbound = Array.from(sql.matchAll(/\?/g), () => 0);
+    if (sql.includes('startedMs DESC'))
+      plans.push(...database.prepare(`EXPLAIN QUERY PLAN ${sql}`).all(...unbound));
+    return database.prepare(sql);
+  };
+  const filter = { kind: 'field', field: 'endDate', comparison: { operator: '$exists', value: false } };
+  cases(
+    { prepare },
+    queryOf('', { filter, isInValues: false, sort: [{ field: 'startDate', order: 'DESC' }] }),
+    FULL_ACCESS,
+  );
+  const details = plans.map(({ detail }) => detail).join('\n');
+  expect(details).toContain('runningInstancesByStart');
+  expect(details).not.toContain('TEMP B-TREE');
+});
 
 it('is incomplete while a broker of 1.4 searches only the names of its cases', async () => {
   const results = [

@@ -20,6 +20,16 @@ export class MaskedNames {
     return new MaskedNames([], new RegExp(source, 'i'));
   }
 
+  /** Every masked name contains one of these texts, which consist of ASCII letters, digits and underscores, or are empty. */
+  get plainParts(): readonly string[] {
+    return this.pattern.source.split('|').map((name) =>
+      name
+        .replace(/\\u[\da-f]{4}|\\./g, ' ')
+        .split(/\W/)
+        .reduce((one, other) => (other.length > one.length ? other : one)),
+    );
+  }
+
   has(name: string): boolean {
     return this.pattern.test(name);
   }

@@ -53,18 +53,15 @@ const valuesWhere = (mayBeMasked: (row: string) => string) => `FROM (
   CROSS JOIN names n ON n.id = w.name LIMIT ${MAX_PLAIN_VALUE_ROWS + 1}`;
 
 /**
- * Leaves the values in SQLite that cannot contain a masked one, which are nearly all. A variable or a field can be masked only if
- * its name has the longest plain part of a masked name, and `LIKE` ignores letter case in ASCII as the masks do.
+ * Leaves the values in SQLite that cannot contain a masked one, which are nearly all. `LIKE` ignores letter case in ASCII as the
+ * masks do, but an escape can disguise the name of a field.
  */
-function valuesOfNames({ names }: MaskedNames): string {
-  if (names.length === 0 || names.length > MAX_CHAINED_CONDITIONS) return valuesWhere(() => 'true');
-  const parts = names.map((name) =>
-    name.split(/\W/).reduce((one, other) => (other.length > one.length ? other : one)),
-  );
-  const mentions = (text: string) => parts.map((part) => `${text} LIKE '%${part}%'`).join(' OR ');
+function valuesOfNames({ plainParts }: MaskedNames): string {
+  if (plainParts.length > MAX_CHAINED_CONDITIONS) return valuesWhere(() => 'true');
+  const mentions = (text: string) => plainParts.map((part) => `${text} LIKE '%${part}%'`).join(' OR ');
   return valuesWhere(
     (row) => `(${row}.isTruncated OR +v.name IN (SELECT id FROM names WHERE ${mentions('name')})
-      OR (${row}.value >= '[' AND (${mentions(`${row}.value`)})))`,
+      OR (${row}.value >= '[' AND (${mentions(`${row}.value`)} OR instr(${row}.value, '\\u'))))`,
   );
 }
 

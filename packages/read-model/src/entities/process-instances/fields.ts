@@ -18,6 +18,7 @@ import {
 import {
   COUNTED_INSTANCE_STATE,
   COUNTS_WITH_SUSPENDED,
+  endDateCondition,
   INSTANCE_STATE,
   SUSPENDED_DATE,
   suspendedDateCondition,
@@ -87,7 +88,7 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
   groupedBy: ['process', 'definition', INSTANCE_STATE.source],
   constants: {},
   special: { tags: hasTag },
-  lookUps: { suspendedDate: suspendedDateCondition },
+  lookUps: { endDate: endDateCondition, suspendedDate: suspendedDateCondition },
   related: {
     elementId: {
       ...OF_ELEMENTS,

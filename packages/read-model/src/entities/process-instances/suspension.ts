@@ -68,6 +68,12 @@ function stateCondition(comparison: Comparison): Condition {
   return { ...condition, subset: running.length > 0 && ended.length === 0 ? 'active' : undefined };
 }
 
+/** The index of end dates would find the running instances too, but in no useful order, so that each page would sort them all. */
+export const endDateCondition: LookUp = (_database, { operator, value }) =>
+  operator === '$exists' && value === false
+    ? stateCondition({ operator: '$in', value: ['ACTIVE', 'SUSPENDED'] })
+    : undefined;
+
 export const SUSPENDED_DATE = date(
   '(SELECT suspendedMs FROM suspendedInstances WHERE instance = processInstances.key)',
 );
