@@ -4,6 +4,8 @@
 export const MAX_RESULT_BYTES = 1_500_000;
 /** A job's error message is cut here. */
 export const MAX_ERROR_MESSAGE_CHARACTERS = 6_000;
+/** The beginning of a response that the incident of a failed HTTP call quotes. */
+export const MAX_EXCERPT_CHARACTERS = 300;
 /** The nesting of JSON that a connector reads. Masking and writing it are recursive. */
 export const MAX_JSON_DEPTH = 1_000;
 /** The digits of a number in that JSON. The time to convert an integer grows faster than its length. */

@@ -215,10 +215,10 @@ describe('the response', () => {
     expect(
       await call('/text?status=404&text=gone', {}, { headers: { retryBackoff: 'PT1M30S' } }),
     ).toMatchObject({
-      errorMessage: 'Not Found',
+      errorMessage: `GET 127.0.0.1:${target.port} responded with 404 Not Found: gone`,
       retries: 2,
       retryBackoffMs: 90_000,
-      variables: { error: { code: '404', variables: { response: { body: 'gone' } } } },
+      variables: { error: { code: '404', message: 'Not Found', variables: { response: { body: 'gone' } } } },
     });
   });
 

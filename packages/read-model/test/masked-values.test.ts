@@ -12,6 +12,18 @@ it.each([
     'pin (hidden), word (hidden)',
   ],
   ['the beginning of a long value', ['"0123456789abcdefghijklmnop"'], "'0123456789abcdefgh…'", "'(hidden)…'"],
+  [
+    'a short beginning before an ellipsis',
+    ['"DE02 1203 0000 0000"'],
+    'DE02 12 or DE02 12…',
+    'DE02 12 or (hidden)…',
+  ],
+  [
+    'the beginning of a short value before an ellipsis',
+    ['"Anna Roth"'],
+    '"Closed by Anna…"',
+    '"Closed by (hidden)…"',
+  ],
   ['a value that was cut off', ['"0123456789abcdefghij'], 'x0123456789abcdefghij', 'x(hidden)'],
   [
     'a string with and without escapes',

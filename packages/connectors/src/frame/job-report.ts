@@ -8,6 +8,7 @@ import { markUntrusted } from '../gateway/untrusted-documents.js';
 import { input } from '../input.js';
 import { isJsonObject, jsonText, parseJson } from '../json.js';
 import { MAX_ERROR_MESSAGE_CHARACTERS, MAX_RESULT_BYTES } from '../limits.js';
+import { FailedCall } from '../network/failed-call.js';
 import type { UsedSecrets } from '../secrets/used-secrets.js';
 import { durationMs, evaluateExpression } from './expressions.js';
 import { namesOf, outputOf, settingOf, type Settings } from './output.js';
@@ -52,7 +53,7 @@ export class JobReporter {
     private readonly headers: Settings,
     private readonly retries: number,
     private readonly retryBackoffMs: number,
-    private readonly secrets: Pick<UsedSecrets, 'mask' | 'resultMask'>,
+    private readonly secrets: Pick<UsedSecrets, 'mask' | 'resultMask' | 'incidentMask'>,
   ) {}
 
   /**
@@ -106,7 +107,7 @@ export class JobReporter {
           error,
           retries,
           Math.max(failure.retryBackoffMs ?? this.retryBackoffMs, failure.retryAfterMs ?? 0),
-          showsCauses ? this.#maskedMessage(messageWithCauses(thrown)) : error.message,
+          this.#incidentMessage(thrown, showsCauses) ?? error.message,
         ),
     );
   }
@@ -114,6 +115,13 @@ export class JobReporter {
   /** A fault of the model, which its error expression does not see. */
   ofInvalidModel(thrown: unknown): JobReport {
     return failed(this.#errorOf(new ConnectorInputError(messageOf(thrown))), 0, 0);
+  }
+
+  /** Undefined if the incident says no more than `error.message`. */
+  #incidentMessage(thrown: unknown, showsCauses: boolean): string | undefined {
+    if (thrown instanceof FailedCall)
+      return thrown.incidentMessage(this.secrets.incidentMask()).slice(0, MAX_ERROR_MESSAGE_CHARACTERS);
+    return showsCauses ? this.#maskedMessage(messageWithCauses(thrown)) : undefined;
   }
 
   #masked(value: unknown): JsonValue {

@@ -36,6 +36,7 @@ export class HttpClient {
     checkTarget: (url: URL) => void,
   ): Promise<HttpResponse> {
     const { connectTimeoutMs = DEFAULT_CONNECT_TIMEOUT_MS, maxResponseBytes = MAX_RESPONSE_BYTES } = request;
+    const { method = 'GET' } = request;
     let { tls } = request;
     let url = new URL(first);
     // Credentials are sent only as headers, which the masks have seen.
@@ -63,9 +64,12 @@ export class HttpClient {
         timeoutMs: MAX_REQUEST_MS,
         maxResponseBytes,
       });
-      return new HttpResponse(status, reason, headerList, body);
+      const redirect = url.host === first.host ? '' : ` (redirected to ${url.host})`;
+      return new HttpResponse(status, reason, headerList, body, `${method} ${first.host}${redirect}`);
     } catch (error) {
-      throw signal?.aborted === true ? errorOf(signal.reason) : failureOf(url, error, maxResponseBytes);
+      throw signal?.aborted === true
+        ? errorOf(signal.reason)
+        : failureOf({ method, url }, error, maxResponseBytes);
     }
   }
 
@@ -80,7 +84,9 @@ export class HttpClient {
       timeoutMs: MAX_REQUEST_MS,
     };
     return fetchStreamed(MAX_RESPONSE_BYTES, url, options, (error) =>
-      signals.some(({ aborted }) => aborted) ? error : failureOf(url, error, MAX_RESPONSE_BYTES),
+      signals.some(({ aborted }) => aborted)
+        ? error
+        : failureOf({ method: init.method ?? 'GET', url }, error, MAX_RESPONSE_BYTES),
     );
   }
 

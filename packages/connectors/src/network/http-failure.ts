@@ -1,47 +1,56 @@
 /** The errors of requests that got no usable response, with the codes that models test for (spec 34 §3.3). */
 import { messageOf } from '@grevy/protocol/message-of';
 import { HttpFailure } from '@grevy/runtime/outgoing';
-import { ConnectorError, ConnectorInputError } from '../errors.js';
+import { ConnectorError, type ConnectorErrorOptions, ConnectorInputError } from '../errors.js';
+import { FailedCall } from './failed-call.js';
 
 const SILENCE = /^(?:no response within|the response was silent for) (.+)/;
 
-/** Models know every timeout and every connection that is refused or broken under this code. */
-function unreachable(url: URL, reason: string, cause?: unknown): ConnectorError {
-  return new ConnectorError(`The request to ${url.host} failed: ${reason}`, { code: '408', cause });
+interface Call {
+  readonly method: string;
+  readonly url: URL;
 }
 
-function unreadable(url: URL, reason: string, cause?: unknown): ConnectorError {
-  return new ConnectorError(`The response of ${url.host} cannot be read: ${reason}`, { code: '500', cause });
+/** Models know every timeout and every connection that is refused or broken under this code. */
+function unreachable({ method, url }: Call, reason: string, cause?: unknown): ConnectorError {
+  const failure = `request to ${url.host} failed: ${reason}`;
+  return new FailedCall(`The ${failure}`, { code: '408', cause }, `The ${method} ${failure}`);
+}
+
+function unusable({ method, url }: Call, fault: string, options: ConnectorErrorOptions): ConnectorError {
+  const subject = `The response of ${url.host}`;
+  return new FailedCall(`${subject} ${fault}`, options, `${subject} to a ${method} request ${fault}`);
 }
 
 /** The target has done its work, and would send as much again, so there is no retry. */
-function responseTooLarge(url: URL, maxBytes: number): ConnectorError {
-  return new ConnectorError(
-    `The response of ${url.host} is larger than ${maxBytes} bytes (MAX_RESPONSE_BYTES). The request was made, and is not repeated.`,
+function responseTooLarge(call: Call, maxBytes: number): ConnectorError {
+  return unusable(
+    call,
+    `is larger than ${maxBytes} bytes (MAX_RESPONSE_BYTES). The request was made, and is not repeated.`,
     { code: 'RESPONSE_TOO_LARGE', retries: 0 },
   );
 }
 
-export function failureOf(url: URL, error: unknown, maxBytes: number): ConnectorError {
+export function failureOf(call: Call, error: unknown, maxBytes: number): ConnectorError {
   if (error instanceof ConnectorError) return error;
-  if (!(error instanceof HttpFailure)) return unreachable(url, messageOf(error), error);
+  if (!(error instanceof HttpFailure)) return unreachable(call, messageOf(error), error);
   // The address guard has refused the connection.
   if (error.cause instanceof ConnectorError) return error.cause;
   switch (error.kind) {
     case 'invalid':
-      return new ConnectorInputError(`The request to ${url.host} is not valid: ${error.reason}`);
+      return new ConnectorInputError(`The request to ${call.url.host} is not valid: ${error.reason}`);
     case 'tooLarge':
-      return responseTooLarge(url, maxBytes);
+      return responseTooLarge(call, maxBytes);
     case 'unreadable':
-      return unreadable(url, error.reason, error);
+      return unusable(call, `cannot be read: ${error.reason}`, { code: '500', cause: error });
     case 'timeout':
       // Error expressions may test for these words.
       return unreachable(
-        url,
+        call,
         error.reason.replace(SILENCE, 'it timed out after $1 without a response'),
         error,
       );
     case 'unreachable':
-      return unreachable(url, error.reason, error);
+      return unreachable(call, error.reason, error);
   }
 }

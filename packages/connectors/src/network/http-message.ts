@@ -44,6 +44,8 @@ export class HttpResponse {
     readonly headers: readonly (readonly [name: string, value: string])[],
     /** Decompressed. */
     readonly body: Buffer,
+    /** The method and the host of the request, as in `POST example.com`, for messages. */
+    readonly call?: string,
   ) {
     this.retryAfterMs = retryAfterMsOf((name) => this.header(name), MAX_RETRY_AFTER_MS);
   }

@@ -2,14 +2,14 @@
 import { sign } from 'node:crypto';
 import { CLIENT_VERSION } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
-import { ConnectorError, ConnectorInputError } from '../errors.js';
+import { ConnectorInputError } from '../errors.js';
 import { FUNCTION_KEY, GITHUB_APP_FUNCTION } from '../frame/document-functions.js';
 import { type Input, input } from '../input.js';
 import { jsonText } from '../json.js';
 import { pemOf } from '../network/client-tls.js';
 import { jsonBodyOf } from './provider-response.js';
 import { statusError } from './rest-response.js';
-import { type Token, type TokenCall, tokenOf } from './token-cache.js';
+import { missingToken, type Token, type TokenCall, tokenOf } from './token-cache.js';
 
 export interface GitHubApp {
   readonly privateKey: string;
@@ -55,11 +55,9 @@ export async function installationToken(app: GitHubApp, api: string, call: Token
   if (response.status >= 400) throw statusError(response, 'GitHub gave the app no installation token: ');
   const { token, expires_at: expiresAt } = jsonBodyOf(response);
   if (typeof token !== 'string' || token === '') {
-    throw new ConnectorError(
+    throw missingToken(
       `The response of GitHub (status ${response.status}) has no installation token.`,
-      {
-        code: 'OAUTH_TOKEN_ERROR',
-      },
+      response,
     );
   }
   return tokenOf(token, typeof expiresAt === 'string' ? Date.parse(expiresAt) - Date.now() : 0);

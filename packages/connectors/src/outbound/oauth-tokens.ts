@@ -7,7 +7,7 @@ import { MAX_CACHED_TOKENS } from '../limits.js';
 import { RecentCache } from '../recent-cache.js';
 import { checkCredentialLength } from '../secrets/secret-patterns.js';
 import { bodyOf, statusError } from './rest-response.js';
-import { hashOf, type Token, type TokenCall, tokenOf } from './token-cache.js';
+import { hashOf, missingToken, type Token, type TokenCall, tokenOf } from './token-cache.js';
 
 /** The inputs of each grant, by `authentication.type`. */
 export const OAUTH_GRANTS = {
@@ -127,9 +127,9 @@ async function requestToken(
   const reason = typeof body.error === 'string' ? ` (${body.error})` : '';
   if (response.status >= 400) throw statusError(response, 'The OAuth token endpoint responded with ', reason);
   if (typeof body.access_token !== 'string' || body.access_token === '') {
-    throw new ConnectorError(
+    throw missingToken(
       `The response of the OAuth token endpoint (status ${response.status}) has no access_token${reason}.`,
-      { code: 'OAUTH_TOKEN_ERROR' },
+      response,
     );
   }
   return { token: tokenOf(body.access_token, Number(body.expires_in) * 1000), body };

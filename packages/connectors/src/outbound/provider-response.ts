@@ -1,7 +1,8 @@
 /** What the JSON APIs of Slack and SendGrid have in common. */
 import type { JsonObject } from '@grevy/client';
-import { ConnectorError } from '../errors.js';
+import type { ConnectorError } from '../errors.js';
 import { isJsonObject, parseJson } from '../json.js';
+import { rejectedCall } from '../network/failed-call.js';
 import type { HttpResponse } from '../network/http-message.js';
 
 /** Empty if the body is no JSON object, as when a proxy has responded. */
@@ -20,7 +21,7 @@ export function statusError(
   response: HttpResponse,
   reason = response.reason,
 ): ConnectorError {
-  return new ConnectorError(`${provider} responded with status ${response.status}: ${reason}`, {
+  return rejectedCall(`${provider} responded with status ${response.status}: ${reason}`, response, {
     code: String(response.status),
     variables: { response: { body: jsonBodyOf(response) } },
     retryAfterMs: response.retryAfterMs,

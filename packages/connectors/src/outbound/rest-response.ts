@@ -1,11 +1,11 @@
 /** What expressions see of an HTTP response (spec 34 §3.3). */
-import { STATUS_CODES } from 'node:http';
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
-import { ConnectorError, ConnectorInputError } from '../errors.js';
+import { type ConnectorError, ConnectorInputError } from '../errors.js';
 import type { Documents } from '../gateway/documents.js';
 import { type Input, input, invalidInput } from '../input.js';
 import { parseJson } from '../json.js';
+import { reasonOf, rejectedCall } from '../network/failed-call.js';
 import { decodeText, type HttpResponse } from '../network/http-message.js';
 
 const encoding: Input<string> = (value, path) => {
@@ -43,7 +43,7 @@ function bodyIn({ choice = 'JSON', encoding: charset }: ReturnFormat, response: 
 }
 
 export function statusError(response: HttpResponse, prefix = '', suffix = ''): ConnectorError {
-  return new ConnectorError(prefix + reasonOf(response) + suffix, {
+  return rejectedCall(prefix + reasonOf(response) + suffix, response, {
     code: String(response.status),
     variables: { response: { headers: headersOf(response), body: bodyOf(response) } },
     retryAfterMs: response.retryAfterMs,
@@ -59,11 +59,6 @@ export function bodyOf(response: HttpResponse): JsonValue {
   } catch {
     return text;
   }
-}
-
-/** Many servers send no reason phrase. */
-function reasonOf({ reason, status }: HttpResponse): string {
-  return reason === '' ? (STATUS_CODES[status] ?? `Status ${status}`) : reason;
 }
 
 /** Names keep the server's spelling, and a repeated header is a list. */

@@ -1,9 +1,11 @@
 /** Fetched access tokens, which all jobs with the same credentials share until they expire. */
 import { createHash } from 'node:crypto';
 import type { ConnectorContext } from '../connector.js';
+import type { ConnectorError } from '../errors.js';
 import { jsonText } from '../json.js';
 import { MAX_CACHED_TOKENS, TOKEN_EXPIRY_MARGIN_MS } from '../limits.js';
-import type { HttpRequest } from '../network/http-message.js';
+import { FailedCall, statusLineOf } from '../network/failed-call.js';
+import type { HttpRequest, HttpResponse } from '../network/http-message.js';
 import { RecentCache } from '../recent-cache.js';
 import { checkCredentialLength } from '../secrets/secret-patterns.js';
 
@@ -25,6 +27,11 @@ const TOKENS = new RecentCache<string, { token?: Promise<Token> }>(MAX_CACHED_TO
 export function tokenOf(value: string, lifetimeMs: number): Token {
   checkCredentialLength('The fetched token', value);
   return { value, renewAtMs: performance.now() + (lifetimeMs || 0) - TOKEN_EXPIRY_MARGIN_MS };
+}
+
+/** The incident does not quote such a response, because it may have the token under another name or in another format. */
+export function missingToken(message: string, response: HttpResponse): ConnectorError {
+  return new FailedCall(message, { code: 'OAUTH_TOKEN_ERROR' }, `${message} ${statusLineOf(response)}`);
 }
 
 export function hashOf(credentials: unknown): string {

@@ -3,6 +3,7 @@ import { unescape } from 'node:querystring';
 import type { JsonValue } from '@grevy/client';
 import { FUNCTION_KEY, GITHUB_APP_FUNCTION } from '../frame/document-functions.js';
 import { isJsonList, isJsonObject } from '../json.js';
+import { MAX_MASKED_CREDENTIALS } from '../limits.js';
 import { type CredentialMask, isOrdinary } from './credential-mask.js';
 import { isCredentialName, isSettingName, isUserName, labelBefore } from './credential-names.js';
 import { checkCredentialLength } from './secret-patterns.js';
@@ -18,6 +19,7 @@ export class CredentialFinder {
   #declared: readonly (readonly string[])[] | undefined;
   /** Credentials that stand in the model or in a variable. They can be read there anyway, so results keep them. */
   readonly #readable = new Set<string>();
+  readonly #sent = new Set<string>();
 
   /**
    * @param secrets the values of all secrets in use, as they are added
@@ -28,6 +30,11 @@ export class CredentialFinder {
     private readonly secrets: ReadonlySet<string>,
     private readonly maskInErrors: (credential: string) => void,
   ) {}
+
+  /** What the last requests have sent under the name of a credential, whether or not it is a secret. */
+  get sent(): ReadonlySet<string> {
+    return this.#sent;
+  }
 
   /** @param paths the `credentials` of the connector */
   declare(paths: readonly string[] | undefined): void {
@@ -58,18 +65,29 @@ export class CredentialFinder {
   }
 
   inRequest(url: URL, headers: Iterable<readonly [string, string]>): void {
+    this.#noteSent(unescape(url.password === '' ? url.username : url.password));
     if (url.password !== '') this.#addLogin(unescape(url.username), unescape(url.password));
     for (const [name, value] of url.searchParams) {
       if (!isCredentialName(name)) continue;
+      this.#noteSent(value);
       this.#inText(value, true);
       // A whole URL may be a secret, with the key in its query.
       if ([...this.secrets].some((secret) => secret.includes(`${name}=${value}`))) this.mask.add(value);
     }
     for (const [name, value] of headers) {
       if (!isCredentialName(name)) continue;
+      this.#noteSent(value.replace(/^\w+ +/, ''));
       this.#inText(value, true);
       if (AUTHORIZATION.test(name) && !this.#readable.has(value)) this.#inAuthorization(value.trim());
     }
+  }
+
+  #noteSent(credential: string): void {
+    if (credential.trim() === '') return;
+    this.#sent.delete(credential);
+    this.#sent.add(credential);
+    const [oldest = ''] = this.#sent;
+    if (this.#sent.size > MAX_MASKED_CREDENTIALS) this.#sent.delete(oldest);
   }
 
   #inField(steps: readonly string[], text: string): void {

@@ -1,6 +1,8 @@
 /** The secrets of one job or listener: it replaces their placeholders, and remembers what to mask and where they may go. */
+import { unescape } from 'node:querystring';
 import { secretVariableOf } from '@grevy/runtime/secret-layout';
 import { ConnectorInputError } from '../errors.js';
+import { MAX_CREDENTIAL_CHARACTERS, MIN_UNIQUE_CHARACTERS } from '../limits.js';
 import { ADDRESS_NOT_ALLOWED } from '../network/address-guard.js';
 import { type Endpoint, formatEndpoint, matchesHost } from '@grevy/runtime/outgoing/host-pattern';
 import { CredentialFinder } from './credential-finder.js';
@@ -72,6 +74,16 @@ export class UsedSecrets {
     return value;
   }
 
+  /**
+   * For the incident of a failed HTTP call. It masks more than `mask` does, which cannot change because models read its results: the
+   * credentials that come from the model or from variables, and the pieces into which a URL splits a secret.
+   */
+  incidentMask(): SecretMask {
+    const sent = [...this.credentials.sent].filter(({ length }) => length <= MAX_CREDENTIAL_CHARACTERS);
+    const pieces = [...this.#values].flatMap(urlPiecesOf);
+    return new ErrorMask(this.resultMask, new Set([...this.#maskedInErrors, ...sent, ...pieces]));
+  }
+
   /** Whether a secret in use has this text in its value. */
   isPartOfValue(text: string): boolean {
     return [...this.#values].some((value) => value.includes(text));
@@ -91,4 +103,14 @@ export class UsedSecrets {
   #maskInErrors(value: string): void {
     if (value.trim() !== '') this.#maskedInErrors.add(value);
   }
+}
+
+/** A URL has its host in small letters. Of a secret that is a whole URL, a server knows and quotes only the path and the query. */
+function urlPiecesOf(secret: string): readonly string[] {
+  const [, target] = /^https?:\/\/[^/?#]*(.*)/i.exec(secret.trim()) ?? [];
+  if (target === undefined) return [secret.toLowerCase()];
+  const pieces = target.split(/[/?&=#]/).filter(({ length }) => length >= MIN_UNIQUE_CHARACTERS);
+  return [target, ...target.split('?'), ...pieces]
+    .filter((piece) => piece !== '')
+    .map((piece) => unescape(piece));
 }

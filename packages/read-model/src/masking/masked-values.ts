@@ -17,7 +17,7 @@ export class MaskedValues {
    * read than the values, so they are read only when a text contains a value.
    */
   constructor(jsonTexts: readonly string[], readIndependentTexts: () => readonly string[] = () => []) {
-    this.#masked = new TextFinder(jsonTexts.flatMap(scalarsIn));
+    this.#masked = new TextFinder(jsonTexts.flatMap(scalarsIn), { findsCutStrings: true });
     this.#readIndependentTexts = readIndependentTexts;
   }
 

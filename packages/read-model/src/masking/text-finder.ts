@@ -8,6 +8,9 @@ import {
 
 const WORD_CHARACTER = /[\p{L}\p{N}]/u;
 
+/** Ends a text that was cut, perhaps in the middle of a string. */
+const ELLIPSIS = '…';
+
 export type Span = readonly [from: number, until: number];
 
 export function prefixOf(value: string): string {
@@ -20,9 +23,14 @@ export class TextFinder {
   readonly #prefixLengths: readonly number[];
   /** The first characters of each string, which rule out most positions of a text at once. */
   readonly #initials = new Set<string>();
+  /** Empty unless cut strings are looked for. */
+  readonly #sorted: readonly string[];
 
-  constructor(values: readonly string[]) {
-    for (const value of [...new Set(values)].sort()) {
+  /** @param findsCutStrings also finds a beginning that is shorter than the prefix, if an ellipsis follows it */
+  constructor(values: readonly string[], { findsCutStrings = false } = {}) {
+    const sorted = [...new Set(values)].sort();
+    this.#sorted = findsCutStrings ? sorted : [];
+    for (const value of sorted) {
       if (value.length < MIN_MASKED_VALUE_LENGTH) continue;
       const known = this.#byPrefix.get(prefixOf(value));
       if (known === undefined) this.#byPrefix.set(prefixOf(value), [value]);
@@ -94,7 +102,8 @@ export class TextFinder {
     const lengths = this.#prefixesAt(text, at).map((prefix) =>
       longestCommonStart(this.#byPrefix.get(prefix) ?? [], text, at),
     );
-    return Math.max(0, ...lengths);
+    const common = longestCommonStart(this.#sorted, text, at);
+    return Math.max(text[at + common] === ELLIPSIS ? common : 0, ...lengths);
   }
 }
 

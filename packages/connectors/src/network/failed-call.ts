@@ -1,0 +1,47 @@
+/** A failed HTTP call, whose incident says more than the `error.message` that models compare (spec 34 §3.3). */
+import { STATUS_CODES } from 'node:http';
+import { ConnectorError, type ConnectorErrorOptions } from '../errors.js';
+import type { SecretMask } from '../secrets/secret-mask.js';
+import type { HttpResponse } from './http-message.js';
+import { excerptOf } from './response-excerpt.js';
+
+export class FailedCall extends ConnectorError {
+  // These fields are private, so that a logged error does not print the response.
+  readonly #description: string;
+  readonly #quoted: HttpResponse | undefined;
+
+  /**
+   * @param description takes the place of the message in the incident, and names the method and the host
+   * @param quoted the response whose beginning follows the description
+   */
+  constructor(message: string, options: ConnectorErrorOptions, description: string, quoted?: HttpResponse) {
+    super(message, options);
+    this.#description = description;
+    this.#quoted = quoted;
+  }
+
+  incidentMessage(mask: SecretMask): string {
+    const excerpt = this.#quoted === undefined ? '' : excerptOf(this.#quoted, mask);
+    return mask.text(this.#description) + (excerpt === '' ? '' : `: ${excerpt}`);
+  }
+}
+
+/** The error for a status that reports a failure. A message that says more than the reason phrase begins the incident. */
+export function rejectedCall(
+  message: string,
+  response: HttpResponse,
+  options: ConnectorErrorOptions,
+): FailedCall {
+  const explanation = message === reasonOf(response) ? '' : `${message.replace(/[.:\s]+$/, '')}. `;
+  return new FailedCall(message, options, explanation + statusLineOf(response), response);
+}
+
+/** As in `POST bank.example.com responded with 400 Bad Request`. */
+export function statusLineOf(response: HttpResponse): string {
+  return `${response.call ?? 'The server'} responded with ${response.status} ${reasonOf(response)}`;
+}
+
+/** Many servers send no reason phrase. */
+export function reasonOf({ reason, status }: HttpResponse): string {
+  return reason === '' ? (STATUS_CODES[status] ?? `Status ${status}`) : reason;
+}

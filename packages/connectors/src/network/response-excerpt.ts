@@ -1,0 +1,78 @@
+/**
+ * The beginning of a response, for people to read. Secrets are masked before the text is cut, because half a secret would not be
+ * found. Values keep their characters and blanks, and escapes are decoded, so that the server recognizes masked variables.
+ */
+import type { JsonValue } from '@grevy/client';
+import { isJsonList, isJsonObject, jsonText, parseJson } from '../json.js';
+import { MAX_EXCERPT_CHARACTERS } from '../limits.js';
+import { isCredentialName } from '../secrets/credential-names.js';
+import type { SecretMask } from '../secrets/secret-mask.js';
+import { MASK } from '../secrets/secret-patterns.js';
+import type { HttpResponse } from './http-message.js';
+import { markupText } from './markup-text.js';
+
+const CONTROL_CHARACTER = /[^\P{Cc}\t\n\r]/gu;
+/** A text with a wrong charset has some such characters too, but far fewer than an image or an archive. */
+const UNREADABLE_CHARACTER = /[^\P{Cc}\t\n\r]|\ufffd/gu;
+const BINARY_SHARE = 0.2;
+const BINARY_TYPE = /^(?:image\/(?!svg)|audio\/|video\/|font\/|application\/(?:pdf|zip|gzip))/i;
+/** A string of JSON, whose closing quote is captured if the string has one. */
+const JSON_STRING = /"(?:[^"\\]|\\.?)*(")?/g;
+
+/** Empty for a response without a body. */
+export function excerptOf(response: HttpResponse, mask: SecretMask): string {
+  const text = response.text().trim();
+  const type = response.header('content-type')?.split(';', 1)[0]?.trim() ?? '';
+  if (text === '') return '';
+  if (BINARY_TYPE.test(type) || isBinary(text))
+    return `(${response.body.length} bytes of ${type === '' ? 'binary data' : cut(mask.text(type))})`;
+  const json = jsonIn(text);
+  if (json !== undefined) return cutJson(mask.text(jsonText(withoutCredentials(mask.value(json)))));
+  const masked = mask.text(text);
+  const isMarkup = /html|xml/i.test(type) || /^<[a-z!?]/i.test(text);
+  // An entity may have disguised a secret.
+  const readable = isMarkup ? mask.text(markupText(masked, MAX_EXCERPT_CHARACTERS)) : masked;
+  return cut(readable).replace(CONTROL_CHARACTER, ' ');
+}
+
+function isBinary(text: string): boolean {
+  const sample = text.slice(0, MAX_EXCERPT_CHARACTERS);
+  return (
+    sample.includes('\0') || (sample.match(UNREADABLE_CHARACTER) ?? []).length > sample.length * BINARY_SHARE
+  );
+}
+
+function jsonIn(text: string): JsonValue | undefined {
+  try {
+    return /^[[{"]/.test(text) ? parseJson(text) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The response may issue a token that no mask knows yet. A sentence under such a name, as in `password: is too short`, stays. */
+function withoutCredentials(value: JsonValue, name = ''): JsonValue {
+  if (isJsonList(value)) return value.map((item) => withoutCredentials(item, name));
+  if (isJsonObject(value))
+    return Object.fromEntries(
+      Object.entries(value).map(([key, item]) => [key, withoutCredentials(item, key)]),
+    );
+  const isCredential = typeof value === 'string' && name !== 'key' && isCredentialName(name);
+  return isCredential && /^(?:(?:basic|bearer) )?\S+$/i.test(value) ? MASK : value;
+}
+
+/** A string that was cut is closed, because incidents are grouped by their messages without the quoted parts. */
+function cutJson(json: string): string {
+  const excerpt = cut(json);
+  const lastString = [...excerpt.matchAll(JSON_STRING)].at(-1);
+  return lastString !== undefined && lastString[1] === undefined ? `${excerpt}"` : excerpt;
+}
+
+/** Cuts between words if it can. The ellipsis makes the server hide the beginning of a masked value that stands before it. */
+function cut(text: string): string {
+  if (text.length <= MAX_EXCERPT_CHARACTERS) return text;
+  const wholeWords = text.slice(0, MAX_EXCERPT_CHARACTERS + 1).replace(/[^\p{L}\p{N}]?[\p{L}\p{N}]*$/u, '');
+  const kept =
+    wholeWords.length > MAX_EXCERPT_CHARACTERS / 2 ? wholeWords : text.slice(0, MAX_EXCERPT_CHARACTERS);
+  return `${kept.replace(/[\s\\\ud800-\udbff]+$/, '')}…`;
+}
