@@ -19,6 +19,8 @@ export interface ReadOptions {
   readonly isMasked?: (name: string) => boolean;
   /** The value that the placeholder at a JSON Pointer stands for. */
   readonly onPlaceholder?: (pointer: string) => FeelValue;
+  /** The value for a string that has the placeholder among other text; by default that string. */
+  readonly onHiddenPart?: (pointer: string, text: string) => FeelValue;
   /** For a value that is only copied and written again. */
   readonly keepsNumberTexts?: boolean;
 }
@@ -27,7 +29,7 @@ const SCALAR = /[^,\]}]+/y;
 
 /** Reads JSON without white space. Unlike `fromJson`, it reads each character once however deep the value is. */
 export function readValue(json: string, budget: FormBudget, options: ReadOptions = {}): FeelValue {
-  const { onDuplicate, isMasked, onPlaceholder, keepsNumberTexts = false } = options;
+  const { onDuplicate, isMasked, onPlaceholder, onHiddenPart, keepsNumberTexts = false } = options;
   budget.spend('character', json.length);
   let at = 0;
   const take = (end: number): string => json.slice(at, (at = end));
@@ -41,7 +43,8 @@ export function readValue(json: string, budget: FormBudget, options: ReadOptions
     const opening = json[at];
     if (opening === '"') {
       const text = readString();
-      return text === PLACEHOLDER && onPlaceholder !== undefined ? onPlaceholder(pointer) : text;
+      if (text === PLACEHOLDER) return onPlaceholder === undefined ? text : onPlaceholder(pointer);
+      return onHiddenPart !== undefined && text.includes(PLACEHOLDER) ? onHiddenPart(pointer, text) : text;
     }
     if (opening !== '[' && opening !== '{') {
       SCALAR.lastIndex = at;

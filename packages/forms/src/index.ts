@@ -23,7 +23,7 @@ export { FilledForm } from './filled-form.js';
 export { isExpression, memoized } from './form-feel.js';
 export { PLACEHOLDER, readValue, writeValue } from './form-json.js';
 export { contentKey, isEmpty, itemsOf, Masked } from './form-values.js';
-export { OutdatedForm, sentVariables } from './sent-variables.js';
+export { HiddenPartSent, OutdatedForm, sentVariables } from './sent-variables.js';
 export type { BrokenRule } from './validation-rules.js';
 
 // Checking a submission

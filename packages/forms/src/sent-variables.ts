@@ -5,7 +5,7 @@
 import { FeelContext, type FeelValue, MapContext } from '@grevy/feel';
 import type { FilledField, FilledRow } from './filled-field.js';
 import type { FilledForm, Variables } from './filled-form.js';
-import { readVariable, writeValue } from './form-json.js';
+import { PLACEHOLDER, readValue, readVariable, writeValue } from './form-json.js';
 import type { Binding, Branch } from './form-layout.js';
 import { isListBranch } from './form-state.js';
 import { childOf, isEmpty, itemsOf, Masked, namesOf, type Value } from './form-values.js';
@@ -21,6 +21,9 @@ export interface SentVariables {
 /** Sending the form would undo a change that somebody else has made, and that the form does not offer. */
 export class OutdatedForm extends Error {}
 
+/** Sending the form would store the placeholder in place of the hidden part of a string. */
+export class HiddenPartSent extends Error {}
+
 interface Patch {
   /**
    * False for fields that are untouched and empty or unchanged. These are added to an existing variable only if it changes
@@ -30,7 +33,7 @@ interface Patch {
   applyTo(value: Value): FeelValue;
 }
 
-/** @throws OutdatedForm */
+/** @throws OutdatedForm, HiddenPartSent */
 export function sentVariables(form: FilledForm, latestVariables: Variables = form.variables): SentVariables {
   const sent = new Map<string, FeelValue>();
   for (const [name, node] of form.layout.tree) {
@@ -38,8 +41,13 @@ export function sentVariables(form: FilledForm, latestVariables: Variables = for
       readVariable(name, variables.get(name), form.feel.budget, { keepsNumberTexts: true }),
     );
     const patch = patchOf(node, form.root, original, latest);
-    if (patch !== undefined)
-      sent.set(name, !patch.isChange && latest !== undefined ? latest : patch.applyTo(latest));
+    if (patch === undefined) continue;
+    const value = !patch.isChange && latest !== undefined ? latest : patch.applyTo(latest);
+    const isPartlyHidden = [form.variables, latestVariables].some((variables) =>
+      hasHiddenPart(variables.get(name), form),
+    );
+    if (!isPartlyHidden || !hasHiddenPart(writeValue(value), form)) sent.set(name, value);
+    else if (patch.isChange) throw new HiddenPartSent();
   }
   const keptValues: Record<string, string> = {};
   for (const { value, isHidden, opened } of form.fields)
@@ -50,6 +58,13 @@ export function sentVariables(form: FilledForm, latestVariables: Variables = for
     (masked, pointer) => (keptValues[pointer] = masked.pointer),
   );
   return { variables, keptValues };
+}
+
+function hasHiddenPart(json: string | undefined, { feel }: FilledForm): boolean {
+  let isFound = false;
+  if (json?.includes(PLACEHOLDER) === true)
+    readValue(json, feel.budget, { onHiddenPart: () => (isFound = true) });
+  return isFound;
 }
 
 /** @returns undefined if the form sends nothing here */

@@ -5,7 +5,7 @@
 import { type FeelValue, LimitExceeded } from '@grevy/feel';
 import { problemOfRows, type RowProblem } from './edited-rows.js';
 import { FormBudget } from './form-budget.js';
-import { pathOfPointer, pointerTo, readValue, writeValue } from './form-json.js';
+import { pathOfPointer, PLACEHOLDER, pointerTo, readValue, writeValue } from './form-json.js';
 import { childOf, itemsOf, type Value } from './form-values.js';
 
 /** The edited value of a variable with the stored values in place of its placeholders, or the reason why that is not safe. */
@@ -30,7 +30,15 @@ export function withStoredValues(
       placeholders.add(at);
       return value ?? null;
     };
-    const after = readValue(edited, new FormBudget(), { ...options, onPlaceholder });
+    const onHiddenPart = (pointer: string, text: string): FeelValue => {
+      const old = pathOfPointer(pointer).reduce<Value>(childOf, before);
+      // Where nothing can have been hidden, the text is the person's own.
+      if (typeof old !== 'string' || old === text) return text;
+      if (isShownAs(old, text)) return onPlaceholder(pointer);
+      if (!old.includes(PLACEHOLDER)) sources.push(undefined);
+      return text;
+    };
+    const after = readValue(edited, new FormBudget(), { ...options, onPlaceholder, onHiddenPart });
     if (sources.includes(undefined)) return { problem: 'NO_STORED_VALUE' };
     for (const [pointer, rows] of rowsByList) {
       const itemsIn = (value: Value) => itemsOf(pathOfPointer(pointer).reduce(childOf, value)) ?? [];
@@ -44,4 +52,17 @@ export function withStoredValues(
     if (error instanceof LimitExceeded) return { problem: 'TOO_LARGE' };
     throw error;
   }
+}
+
+/** Whether hiding parts of a stored string can give the shown one. */
+function isShownAs(stored: string, shown: string): boolean {
+  const [first = '', ...others] = shown.split(PLACEHOLDER);
+  const last = others.pop() ?? '';
+  let at = first.length;
+  for (const part of others) {
+    const found = stored.indexOf(part, at + 1);
+    if (found < 0) return false;
+    at = found + part.length;
+  }
+  return stored.startsWith(first) && stored.endsWith(last) && at < stored.length - last.length;
 }

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { computed, field, group, hiddenIf, list } from '@grevy/test-support/models/form-rules';
-import { fillIn, OutdatedForm, sentVariables } from '../src/index.js';
+import { fillIn, HiddenPartSent, OutdatedForm, sentVariables } from '../src/index.js';
 import { formatted, task, textsOf } from './task.js';
 
 const REQUIRED = { validate: { required: true } };
@@ -139,6 +139,15 @@ describe('a mask', () => {
       discount: 20,
       order: { ...order, total: 80 },
     });
+  });
+
+  it('of a part of a string is never stored', () => {
+    const form = [field('textfield', 'reason'), field('number', 'problem.n')];
+    const shown = { reason: 'No (hidden)', problem: { text: 'No (hidden)', n: 1 } };
+    expect(submit(form, shown)).toEqual({});
+    expect(submit(form, shown, { reason: 'Closed' })).toEqual({ reason: 'Closed' });
+    expect(() => submit(form, shown, { reason: 'No (hidden)!' })).toThrow(HiddenPartSent);
+    expect(() => submit(form, shown, { problem: { n: 2 } })).toThrow(HiddenPartSent);
   });
 
   it('stays with its row', () => {

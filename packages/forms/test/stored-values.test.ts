@@ -12,6 +12,15 @@ it('keeps whole values, fields and every digit', () => {
   );
 });
 
+it('keeps a string of which a part was hidden, unless it was edited', () => {
+  const stored = '{"text":"No account DE02, DE03."}';
+  expect(withStoredValues('{"text":"No account (hidden), (hidden).","n":1}', stored)).toBe(
+    '{"text":"No account DE02, DE03.","n":1}',
+  );
+  expect(withStoredValues('{"text":"Closed: (hidden)"}', stored)).toEqual({ problem: 'NO_STORED_VALUE' });
+  expect(withStoredValues('{"new":"a (hidden) column"}', stored)).toBe('{"new":"a (hidden) column"}');
+});
+
 it('keeps the values of rows that are edited in place', () => {
   const edited = JSON.stringify([row('Ann', 'DE'), row('Bob', 'DE'), row('Eve', 'XX', 'E')]);
   expect(JSON.parse(withStoredValues(edited, ROWS)).map(({ iban }) => iban)).toEqual(['A', 'B', 'E']);

@@ -1,6 +1,6 @@
 /** The `variables` of requests. */
 import { type Access, type JsonDocument, parseDocument } from '@grevy/protocol';
-import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
+import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { invalidArgument } from './errors.js';
 import type { GatewaySettings } from './settings.js';
 
@@ -21,6 +21,6 @@ export function parseVariables(given: GivenVariables): JsonDocument {
 /** Without masks, the placeholder is an ordinary string. */
 export function hasMaskedValues(variables: JsonDocument, access: Access, settings: GatewaySettings): boolean {
   return (
-    (settings.keepsHiddenValues === true || access.maskedVariables.length > 0) && hasPlaceholder(variables)
+    (settings.keepsHiddenValues === true || access.maskedVariables.length > 0) && mayHaveHiddenPart(variables)
   );
 }

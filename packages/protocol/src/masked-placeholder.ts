@@ -4,6 +4,11 @@
 export const PLACEHOLDER_REJECTION =
   '"(hidden)" stands for a masked value and cannot be stored. Enter the real value, or leave the variable out.';
 
+/** Whether the placeholder occurs at all, also within a string of which only a part was hidden. Ordinary text may have it too. */
+export function mayHaveHiddenPart(json: string): boolean {
+  return json.includes('(hidden)');
+}
+
 export function hasPlaceholder(json: string): boolean {
   return json.includes('"(hidden)"') && /(?:^|[:,[])\s*"\(hidden\)"(?!\s*:)/.test(json);
 }

@@ -129,6 +129,7 @@ export { clusterVariableId } from './entities/cluster-variables/fields.js';
 export { constantFields, permissionToRead } from './entities/entities.js';
 export { seesEveryProcess } from './search/permissions.js';
 export { isCauseMasked } from './masking/masked-cause.js';
+export { formValueMask } from './masking/form-value.js';
 export { HIDDEN, HIDDEN_TEXT } from './masking/masked-names.js';
 export { variablesOfPath } from './search/business-value.js';
 export { maskedDocument } from './masking/masked-document.js';

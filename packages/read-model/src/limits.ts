@@ -18,6 +18,9 @@ export const MAX_MASKED_WORD_LENGTH = 5;
 /** A longer value is recognized by this many of its first characters, since messages shorten what they quote. */
 export const MASKED_PREFIX_LENGTH = 16;
 
+/** A pattern with more `?` finds no text that has a hidden part. */
+export const MAX_WILDCARDS_IN_MASKED_TEXT = 32;
+
 /** Process instances whose variables one query keeps in memory for masking. */
 export const MAX_KEPT_INSTANCE_MASKS = 100;
 

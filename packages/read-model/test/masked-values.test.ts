@@ -45,6 +45,44 @@ it('hides a value only outside of the independent texts', () => {
   );
 });
 
+it.each([
+  ['a string', '"DE02 1203"', '"No account DE02 1203."', '"No account (hidden)."'],
+  [
+    'the strings and numbers of an object',
+    '47110815',
+    '{"code":"400","body":{"no":47110815,"text":"No \\"47110815\\"","n":1.50,"ok":false}}',
+    '{"code":"400","body":{"no":"(hidden)","text":"No \\"(hidden)\\"","n":1.50,"ok":false}}',
+  ],
+  ['a string with escapes', '"Müller"', '["Not M\\u00fcller"]', '["Not (hidden)"]'],
+  [
+    'an object that has it as a name',
+    '"DE0212"',
+    '{"errors":{"DE0212":"closed"},"n":1}',
+    '{"errors":"(hidden)","n":1}',
+  ],
+  ['no name that equals it by chance', '"code"', '{"code":1}', '{"code":1}'],
+  [
+    'a copy of a whole object',
+    '{"key":"sesame","n":7}',
+    '{"a":{"key":"sesame","n":7},"b":"other"}',
+    '{"a":"(hidden)","b":"other"}',
+  ],
+  [
+    'the short values of a changed object',
+    '{"key":"sesame","n":7,"ill":true}',
+    '{"key":"sesame","n":7,"ill":true,"b":"other"}',
+    '{"key":"(hidden)","n":"(hidden)","ill":"(hidden)","b":"other"}',
+  ],
+  [
+    'the end of a text that was cut off',
+    '"DE02 1203"',
+    '["DE02 1203","or DE02 1',
+    '["(hidden)","or (hidden)',
+  ],
+])('hides a value in %s, and leaves the rest of the JSON', (_, value, json, shown) => {
+  expect(new MaskedValues([value]).hideInJson(json, new MaskedNames(['pin']))).toBe(shown);
+});
+
 it('finds each of 30,000 values that have the same beginning', { tags: 'long' }, () => {
   const similar = Array.from({ length: 30_000 }, (_, index) => `https://example.com/accounts/${index}`);
   const shown = new MaskedValues([JSON.stringify(similar)]).hideIn(similar.join(' '));

@@ -2,6 +2,7 @@
  * The name of a case, by which people tell a process instance from the others of its process. The task list, the monitor and
  * their searches all follow this rule (ADR 189).
  */
+import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { MAX_CASE_NAME_LENGTH, MAX_IDENTIFIER_LENGTH } from '../limits.js';
 import { BUSINESS_KEY } from './instance-terms.js';
 
@@ -77,10 +78,10 @@ function identifierOf({ variables, processDefinitionId }: CaseSources): string |
   return best?.text;
 }
 
-/** The text of a string or an integer. Other values, empty strings and masked values name nothing. */
+/** The text of a string or an integer. Other values, empty strings and strings with a hidden part name nothing. */
 export function namingText(json: string): string | undefined {
   if (/^-?\d+$/.test(json)) return json;
-  if (json === HIDDEN || !json.startsWith('"')) return undefined;
+  if (mayHaveHiddenPart(json) || !json.startsWith('"')) return undefined;
   try {
     return String(JSON.parse(json)).trim() || undefined;
   } catch {

@@ -15,7 +15,7 @@ const MARKER = `(hidden ${randomUUID()})`;
 /** Marks the masked parts of a variable that a search has returned. */
 export function markMasked(value: JsonValue): JsonValue {
   if (isJsonList(value)) return value.map(markMasked);
-  if (!isJsonObject(value)) return value === PLACEHOLDER ? MARKER : value;
+  if (!isJsonObject(value)) return typeof value === 'string' && value.includes(PLACEHOLDER) ? MARKER : value;
   return Object.fromEntries(Object.entries(value).map(([key, entry]) => [key, markMasked(entry)]));
 }
 

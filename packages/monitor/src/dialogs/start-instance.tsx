@@ -1,5 +1,6 @@
 /** Starts an instance: with its start form, or with the variables that the last one was started with. */
 import type { InstanceAt, InstanceSteps, ProcessDefinition, ProcessInstance, SearchPage } from '@grevy/api';
+import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { go, toInstance } from '../address.js';
 import { SameAs } from '../parts/copy.js';
@@ -7,12 +8,7 @@ import { Dialog } from '../parts/dialog.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
 import { get, post } from '../server/request.js';
 import { callText, commandInTenant } from '../format/commands.js';
-import {
-  validationErrorOf,
-  validationErrorOfNewValue,
-  validationErrorOfVariables,
-  HIDDEN,
-} from '../format/json.js';
+import { validationErrorOf, validationErrorOfNewValue, validationErrorOfVariables } from '../format/json.js';
 import { formatRejection } from '../format/rejections.js';
 import { startFormOf } from '../forms/form-content.js';
 import { collectFrom } from '../forms/form-view.js';
@@ -194,5 +190,5 @@ async function lastVariables(processDefinitionKey: string): Promise<readonly Fie
   const { variables } = await get<InstanceAt>(`/grevy/process-instances/${key}/moment?position=${begin}`);
   return variables
     .filter(({ scopeKey, value }) => scopeKey === key && validationErrorOf(value) === undefined)
-    .map(({ name, value }) => ({ name, value: value.includes(HIDDEN) ? '' : value }));
+    .map(({ name, value }) => ({ name, value: mayHaveHiddenPart(value) ? '' : value }));
 }

@@ -5,6 +5,7 @@ import {
   type FilledField,
   FilledForm,
   isExpression,
+  HiddenPartSent,
   OutdatedForm,
   PLACEHOLDER,
   propertyOf,
@@ -156,6 +157,7 @@ export class FormViewer {
         ...(Object.keys(keptValues).length > 0 && { keptValues }),
       };
     } catch (error) {
+      if (error instanceof HiddenPartSent) throw new Error(texts.form.hasPlaceholder, { cause: error });
       throw error instanceof OutdatedForm ? new Error(texts.form.outdated) : error;
     }
   }

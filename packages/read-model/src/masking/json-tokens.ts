@@ -2,7 +2,7 @@
 
 /** A string of JSON, perhaps cut off and perhaps the name of a property, or a number. */
 const JSON_TOKEN = /"([^"\\]*(?:\\.[^"\\]*)*)"?(\s*:)?|-?\d[\d.eE+-]*/g;
-const STRUCTURE_TOKEN = new RegExp(`${JSON_TOKEN.source}|[[\\]{}]|true|false|null`, 'g');
+export const STRUCTURE_TOKEN = new RegExp(`${JSON_TOKEN.source}|[[\\]{}]|true|false|null`, 'g');
 
 /** The names of the properties in a JSON text, at any depth. */
 export function propertyNamesIn(json: string): readonly string[] {
@@ -61,7 +61,7 @@ export function splitAtFields(
   return { fields, around };
 }
 
-function unescaped(escaped: string): string {
+export function unescaped(escaped: string): string {
   try {
     return JSON.parse(`"${escaped}"`) as string;
   } catch {

@@ -8,6 +8,7 @@ import {
   type Comparison,
   type EntityKind,
   type Filter,
+  type Json,
   type Page,
   type Query,
   QueryError,
@@ -18,6 +19,7 @@ import { inMemoryFilter } from '../search/in-memory-filter.js';
 import type { EntityMasking } from './entity-masking.js';
 import type { MaskedNames } from './masked-names.js';
 import type { Masking } from './masking.js';
+import { searchableText } from './searchable-text.js';
 
 /** Describes the rows that have the texts which a condition searches. */
 interface SearchedTexts {
@@ -153,10 +155,14 @@ async function keysMatchedByHiddenText(
   const shownField = ENTITIES[kind].lists?.[field] ?? field;
   const textsOf = (row: Row | undefined) => [row?.[shownField] ?? null].flat();
   const matches = inMemoryFilter(condition('text', comparison));
+  const searched = (text: Json): Json =>
+    comparison.operator === '$like' && typeof text === 'string'
+      ? searchableText(text, comparison.value)
+      : text;
   // The rest of a truncated value is searched too, and may repeat a masked one.
   const stillMatches = (row: Row, index: number): boolean =>
     (items[index]?.isTruncated !== true && String(textsOf(row)) === String(textsOf(items[index]))) ||
-    textsOf(row).some((text) => matches({ text }));
+    textsOf(row).some((text) => matches({ text: searched(text) }));
   const keyOf = (row: Row) => ENTITIES[kind].masking.keyOf?.(row) ?? String(row[keyField]);
   const keys = new Set(shown.map(keyOf));
   for (const row of shown.filter(stillMatches)) keys.delete(keyOf(row));

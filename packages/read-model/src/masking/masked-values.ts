@@ -2,14 +2,21 @@
  * The values of the masked variables of one process instance, so that they can be recognized where they are repeated: in
  * the message of an incident, in a correlation key, or in another variable.
  */
-import { scalarsIn } from './json-tokens.js';
+import { MIN_MASKED_VALUE_LENGTH } from '../limits.js';
+import { withoutCopies } from './hidden-copies.js';
+import { isStructure, propertyNamesIn, scalarsIn } from './json-tokens.js';
 import { HIDDEN, HIDDEN_TEXT, type MaskedNames } from './masked-names.js';
 import { type Span, TextFinder } from './text-finder.js';
 
+/** A name of letters alone is part of the data's schema, and equals a masked value only by chance. */
+const ORDINARY_NAME = /^[\p{L}_-]*$/u;
+
 export class MaskedValues {
+  readonly #jsonTexts: readonly string[];
   readonly #masked: TextFinder;
   readonly #readIndependentTexts: () => readonly string[];
   #independent: TextFinder | undefined;
+  #structures: ReturnType<typeof structuresAmong> | undefined;
 
   /**
    * @param jsonTexts whole values, or their beginnings
@@ -18,6 +25,7 @@ export class MaskedValues {
    */
   constructor(jsonTexts: readonly string[], readIndependentTexts: () => readonly string[] = () => []) {
     this.#masked = new TextFinder(jsonTexts.flatMap(scalarsIn), { findsCutStrings: true });
+    this.#jsonTexts = jsonTexts;
     this.#readIndependentTexts = readIndependentTexts;
   }
 
@@ -38,10 +46,24 @@ export class MaskedValues {
     return !this.#masked.isEmpty && scalarsIn(json).some((each) => this.#copiesIn(each).next().done !== true);
   }
 
-  /** A JSON text without its masked fields, or the placeholder if the rest repeats one of the values. */
+  /** A JSON text without its masked fields, and with a placeholder wherever the rest repeats one of the values. */
   hideInJson(json: string, names: MaskedNames): string {
     const rest = names.hideFieldsIn(json);
-    return this.areIn(rest) ? HIDDEN : rest;
+    if (this.#masked.isEmpty || !(this.areIn(rest) || this.#areInNames(rest))) return rest;
+    const { texts, lengths, values } = (this.#structures ??= structuresAmong(this.#jsonTexts));
+    // A changed copy of a masked object or list also has those of its values that are too short to be recognized.
+    const repeatsStructure = scalarsIn(rest).some((each) => each !== '' && values.commonStart(each) === each);
+    return withoutCopies(rest, {
+      hideIn: (text) => this.hideIn(text),
+      areIn: (part) => this.areIn(part),
+      isMaskedStructure: (part) => lengths.has(part.length) && texts.has(part),
+      mayBeCopy: (scalar) => repeatsStructure && isUnrecognizable(scalar),
+    });
+  }
+
+  #areInNames(json: string): boolean {
+    if (!this.#masked.mayBeIn(json)) return false;
+    return propertyNamesIn(json).some((name) => !ORDINARY_NAME.test(name) && this.areIn(`"${name}"`));
   }
 
   *#copiesIn(text: string): Generator<Span> {
@@ -56,11 +78,30 @@ export class MaskedValues {
   }
 }
 
+function structuresAmong(jsonTexts: readonly string[]) {
+  // An empty one equals other data by chance.
+  const texts = jsonTexts.filter((json) => isStructure(json) && json.length > 2);
+  return {
+    texts: new Set(texts),
+    lengths: new Set(texts.map(({ length }) => length)),
+    values: new TextFinder(texts.flatMap(scalarsIn)),
+  };
+}
+
+function isUnrecognizable(scalar: string): boolean {
+  if (scalar === 'true' || scalar === 'false') return true;
+  return scalarsIn(scalar).some(({ length }) => length < MIN_MASKED_VALUE_LENGTH);
+}
+
 export const NO_VALUES = new MaskedValues([]);
 
 class UnknownValues extends MaskedValues {
   override hideIn(text: string): string {
     return text === '' ? text : HIDDEN_TEXT;
+  }
+
+  override hideInJson(): string {
+    return HIDDEN;
   }
 
   override areIn(): boolean {

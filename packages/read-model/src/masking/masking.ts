@@ -22,7 +22,7 @@ const TEXT_FIELDS: ReadonlySet<string> = new Set([
   ...['customHeaders', 'assignee', 'candidateUsers', 'candidateGroups', 'candidateGroup', 'relatedEntityKey'],
 ]);
 
-/** The fields with JSON text. A placeholder within a number would make the text invalid, so a copy hides the whole field. */
+/** The fields with JSON text. They stay JSON when a part of them is hidden. */
 const JSON_FIELDS: ReadonlySet<string> = new Set(['value', 'result', 'inputValue', 'outputValue']);
 
 /** Reads unmasked data of the caller's tenants. None of that data may reach the caller. */

@@ -1,10 +1,12 @@
 /** Lets a condition in SQL compare a value as the caller sees it. */
+import type { Comparison } from '../query.js';
 import type { Condition } from '../search/field.js';
 import { interrupt } from '../storage/interruption.js';
 import { keepingStatements } from '../storage/kept-statements.js';
 import type { Database } from '../storage/sqlite.js';
 import { InstanceMasks } from './instance-masks.js';
 import { HIDDEN, MaskedNames } from './masked-names.js';
+import { searchableText } from './searchable-text.js';
 
 /** Each new condition gets a higher number, which tells the SQL function that the rows it remembers may be outdated. */
 let lastCondition = 0;
@@ -13,13 +15,18 @@ let lastCondition = 0;
 export function addShownValue(connection: Database): void {
   const database = keepingStatements(connection);
   let current: { readonly condition: number; readonly masks: InstanceMasks } | undefined;
-  database.function('shownValue', (json, instance, pattern) => {
+  database.function('shownValue', (json, instance, pattern, searched) => {
     if (current?.condition !== lastCondition) {
       const masks = new InstanceMasks(database, MaskedNames.ofPattern(String(pattern)));
       current = { condition: lastCondition, masks };
     }
     try {
-      return current.masks.valuesOf(Number(instance)).hideInJson(String(json), current.masks.names);
+      const { names } = current.masks;
+      const values = current.masks.valuesOf(Number(instance));
+      const shown = values.hideInJson(String(json), names);
+      if (shown === json || shown === HIDDEN) return shown;
+      if (searched !== null) return searchableText(shown, String(searched));
+      return shown === names.hideFieldsIn(String(json)) ? shown : HIDDEN;
     } catch (error) {
       return interrupt(error);
     }
@@ -33,14 +40,18 @@ export function addShownValue(connection: Database): void {
 export function isShownMatch(
   value: string,
   namePattern: string,
+  { operator, value: operand }: Pick<Comparison, 'operator'> & { readonly value: unknown },
   matches: (shown: string) => Condition,
 ): Condition {
   lastCondition += 1;
-  const shown = `shownValue(${value}, variables.instance, ?)`;
+  const shown = `shownValue(${value}, variables.instance, ?, ?)`;
+  // A range or a negation would tell something about the hidden part of a string, so it finds no variable that has a copy.
+  const searched =
+    operator === '$like' ? String(operand) : operator === '$eq' || operator === '$in' ? '' : null;
   const { sql, parameters } = matches(shown);
   return {
     sql: `CASE ${shown} WHEN '${HIDDEN}' THEN 0 WHEN ${value} THEN 1 ELSE ${sql} END`,
-    parameters: [namePattern, namePattern, ...parameters],
+    parameters: [namePattern, searched, namePattern, searched, ...parameters],
     readsValue: true,
   };
 }

@@ -232,6 +232,8 @@ function unmasked(
   const pattern = new RegExp(maskedNames, 'i');
   const names = database.prepare<NameRow>('SELECT id, name FROM names').all();
   const ids = names.filter(({ name }) => pattern.test(name)).map(({ id }) => id);
-  const isShown = isShownMatch(WHOLE_VALUE, maskedNames, (shown) => hasValue(shown, { fields, comparison }));
+  const isShown = isShownMatch(WHOLE_VALUE, maskedNames, comparison, (shown) =>
+    hasValue(shown, { fields, comparison }),
+  );
   return { ...isShown, sql: `name NOT IN (${ids.join(', ')}) AND ${isShown.sql}` };
 }

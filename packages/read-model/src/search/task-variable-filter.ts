@@ -45,7 +45,7 @@ function matchingValues(
   const isShown =
     maskedNames === undefined || comparison.operator !== '$like'
       ? ALWAYS
-      : isShownMatch('wholeValue', maskedNames, (shown) => ({
+      : isShownMatch('wholeValue', maskedNames, comparison, (shown) => ({
           sql: `isLike(${shown}, ?)`,
           parameters: [comparison.value],
         }));

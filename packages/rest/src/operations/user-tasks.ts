@@ -20,7 +20,7 @@ import {
   unassignUserTask,
   updateUserTask,
 } from '@grevy/gateway/commands/user-tasks';
-import type { Filter } from '@grevy/read-model';
+import { type Filter, formValueMask } from '@grevy/read-model';
 import { isPermitted, permittedIds, withAllPermissions } from '@grevy/protocol';
 import { NO_CONTENT, ok } from '../response.js';
 import type { Call } from '../call.js';
@@ -203,10 +203,13 @@ function variables(name: string, field: 'visibleFrom' | 'effectiveIn', summary: 
       ];
       const request = { ...body, filter: { kind: 'all', filters } } as const;
       const reader = call.withAllPermissions();
-      if (task.completionDate === null) return foundVariables(request, query.truncateValues, reader);
       const atEndOf = { userTaskKey, hasWholeValues: !query.truncateValues };
       const readModel = await call.readModel();
-      return searchResult(await readModel.search('variables', { ...request, atEndOf }, reader.access));
+      if (task.completionDate !== null)
+        return searchResult(await readModel.search('variables', { ...request, atEndOf }, reader.access));
+      const page = await foundVariables(request, query.truncateValues, reader);
+      const forForm = formValueMask(call.access.maskedVariables);
+      return { ...page, items: page.items.map((item) => ({ ...item, value: forForm(item.value) })) };
     },
   });
 }

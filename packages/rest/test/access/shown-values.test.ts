@@ -86,13 +86,56 @@ describe('a masked value', () => {
         iban: HIDDEN,
         password: HIDDEN,
         account: HIDDEN,
-        receipt: HIDDEN,
+        receipt: `Paid to ${HIDDEN}`,
         login: HIDDEN,
       },
     });
     expect(await taskOf(key)).toMatchObject({ assignee, candidateGroups: ['FIN-2'] });
     expect(await hasValue(key, 'amount', { $gt: '900' })).toBe(true);
     expect(await hasValue(key, 'receipt', { $like: '*DE02*' })).toBe(false);
+  });
+
+  describe('that a response quotes', () => {
+    const IBAN = 'DE02d203 00000000202051';
+    const error = { code: '400', body: { message: `No account ${IBAN} here`, account: IBAN } };
+    const shown = { code: '400', body: { message: `No account ${HIDDEN} here`, account: HIDDEN } };
+    let key;
+    beforeAll(async () => {
+      key = await start('claim', { amount: 1, iban: IBAN, error, reason: error.body.message });
+    });
+
+    it('is the only hidden part, and stays when the rest is edited', async () => {
+      expect(await variablesOf(key)).toMatchObject({ error: shown, reason: shown.body.message });
+
+      const edited = await start('checked', { iban: IBAN, error });
+      await set(edited, { error: { ...shown, code: '422' } });
+
+      const stored = { name: 'error', value: JSON.stringify({ ...error, code: '422' }) };
+      expect(await isFound('variables', edited, stored)).toBe(true);
+    });
+
+    it('hides an object from a form, which could not keep the copy', async () => {
+      const { items } = await post(
+        `/user-tasks/${(await taskOf(key)).userTaskKey}/effective-variables/search`,
+      );
+      expect(valuesIn(items)).toMatchObject({ error: HIDDEN, reason: shown.body.message });
+    });
+
+    it.each([
+      ['*No account * here*', true],
+      ['*N? account*', true],
+      ['*DE02*', false],
+      // These match the stored string, and the letters or the length of the placeholder.
+      ['*account *d*', false],
+      ['*account ???????? *', false],
+    ])('lets the pattern %s find it: %s', async ($like, isMatch) => {
+      expect(await isFound('variables', key, { name: 'reason', value: { $like } })).toBe(isMatch);
+      expect(await hasValue(key, 'error.body.message', { $like })).toBe(isMatch);
+    });
+
+    it.each([{ $lt: 'E' }, { $neq: 'DE03' }, { $eq: IBAN }])('is not found by %j', async (comparison) => {
+      expect(await hasValue(key, 'error.body.account', comparison)).toBe(false);
+    });
   });
 
   it('hides no other field of a start form, or of a task with a listener', async () => {

@@ -3,7 +3,7 @@ import type { CorrectedVariable, CorrectionResult, Incident } from '@grevy/api';
 import { MAX_CORRECTED_INCIDENTS } from '@grevy/protocol';
 import { formatCorrectionReason, type OptionSyntax } from '@grevy/protocol/correction-words';
 import { groupBy } from '@grevy/protocol/group-by';
-import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
+import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { type RestClient, RestFailure } from '../../rest/rest-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import { jsonObjectArgument } from '../../terminal/json-argument.js';
@@ -57,7 +57,8 @@ export class Correction {
         ? `"localVariables":[{"scopeKey":"${scope}",${members}}]`
         : `${members},"scopeId":${JSON.stringify(scope)}`;
     // A gateway of 1.3 would store the placeholder, but it rejects a request with `refresh`.
-    if (refresh.length > 0 || hasPlaceholder(variables)) members += `,"refresh":${JSON.stringify(refresh)}`;
+    if (refresh.length > 0 || mayHaveHiddenPart(variables))
+      members += `,"refresh":${JSON.stringify(refresh)}`;
     return new Correction(rest, members);
   }
 

@@ -1,0 +1,66 @@
+/** Hides the copies of masked values in a JSON text, and leaves the rest of the text as it is. */
+import { isStructure, STRUCTURE_TOKEN, unescaped } from './json-tokens.js';
+import { HIDDEN } from './masked-names.js';
+
+export interface Copies {
+  hideIn(text: string): string;
+  /** Whether a JSON text repeats a masked value in a string or a number. */
+  areIn(json: string): boolean;
+  /** Whether an object or a list equals a masked one. */
+  isMaskedStructure(json: string): boolean;
+  /** Whether a value has to be hidden although it cannot be recognized as a copy. */
+  mayBeCopy(scalar: string): boolean;
+}
+
+interface OpenStructure {
+  /** Where it begins in the given text, and in the result. */
+  readonly from: number;
+  readonly shownFrom: number;
+  hasCopyAsName: boolean;
+}
+
+/**
+ * A string loses only the repeated part. A number is hidden whole, and so is an object that has a copy as the name of a property,
+ * because the placeholder could not be told from the other names.
+ */
+export function withoutCopies(json: string, copies: Copies): string {
+  const shown: string[] = [];
+  const open: OpenStructure[] = [];
+  let copiedUntil = 0;
+  const hide = ({ shownFrom }: OpenStructure): void => void shown.splice(shownFrom, Infinity, HIDDEN);
+  for (const { 0: token, 1: escaped, 2: colon, index } of json.matchAll(STRUCTURE_TOKEN)) {
+    shown.push(json.slice(copiedUntil, index));
+    copiedUntil = index + token.length;
+    if (isStructure(token)) {
+      open.push({ from: index, shownFrom: shown.length, hasCopyAsName: false });
+      shown.push(token);
+    } else if (token === '}' || token === ']') {
+      shown.push(token);
+      const closed = open.pop();
+      if (closed === undefined) continue;
+      if (closed.hasCopyAsName || copies.isMaskedStructure(json.slice(closed.from, copiedUntil)))
+        hide(closed);
+    } else if (colon === undefined) shown.push(scalarWithoutCopies(token, escaped, copies));
+    else {
+      shown.push(token);
+      const owner = open.at(-1);
+      if (owner !== undefined) owner.hasCopyAsName ||= copies.areIn(`"${escaped ?? ''}"`);
+    }
+  }
+  // Only a text that was cut off leaves structures open.
+  const unfinished = open.find(({ hasCopyAsName }) => hasCopyAsName);
+  if (unfinished !== undefined) hide(unfinished);
+  return shown.join('');
+}
+
+function scalarWithoutCopies(token: string, escaped: string | undefined, copies: Copies): string {
+  if (copies.mayBeCopy(token)) return HIDDEN;
+  if (escaped === undefined) return copies.areIn(token) ? HIDDEN : token;
+  // The string of a text that was cut off may end with the beginning of a value, which an ellipsis lets the search find.
+  const isCut = token.length < escaped.length + 2;
+  const whole = isCut ? `${escaped.replace(/\\u[\da-f]{0,3}$/i, '')}…` : escaped;
+  if (!copies.areIn(`"${whole}"`)) return token;
+  const rest = JSON.stringify(copies.hideIn(unescaped(whole)));
+  if (copies.areIn(rest)) return HIDDEN;
+  return isCut ? rest.replace(/…?"$/, '') : rest;
+}
