@@ -19,9 +19,13 @@ it('shows a row of 15 elements whole, and any diagram without tokens', () => {
   expect([0, 8_900].map(opened(9_000))).toEqual([true, true]);
 });
 
-it('shows the tokens of a larger diagram, or the first if they are far apart', () => {
+it('shows the tokens of a larger diagram, also if they are far apart', () => {
   expect([0, 4_000, 5_800].map(opened(9_000, 4_000, 5_800))).toEqual([false, true, true]);
-  expect([0, 8_000].map(opened(9_000, 8_000, 0))).toEqual([false, true]);
+  expect([0, 3_000, 8_000].map(opened(9_000, 8_000, 3_000))).toEqual([false, true, true]);
+});
+
+it('shows a larger diagram whole if its tokens span almost all of it', () => {
+  expect([0, 8_900].map(opened(9_000, 8_000, 500))).toEqual([true, true]);
 });
 
 const box = (x: number, y: number, width = 100, height = 100) => ({ x, y, width, height });
@@ -47,6 +51,13 @@ it.each([
     [box(2_000, 2_000), box(2_400, 2_752), box(2_100, 2_100)],
     'overview',
     box(1_350, 1_976, 1_800, 900),
+  ],
+  [
+    'the token in an event sub-process far below the others',
+    LARGE,
+    [box(2_000, 2_000), box(2_000, 3_604)],
+    'overview',
+    box(250, 1_952, 3_600, 1_800),
   ],
   ['a smaller margin on a phone', box(0, 0, 376, 100), [], 'whole', box(-12, -175, 400, 450), { width: 400 }],
   ['nothing without a width', box(0, 0, 0, 100), [], 'whole', undefined],

@@ -1,19 +1,21 @@
-/** Which part of a diagram is shown: all of it, or else its tokens at a size that can be read. */
+/** Which part of a diagram is shown: all of it, or else all of its tokens, as large as they can be. */
 import type { Box, CanvasService } from './services.js';
 
 const MAX_SCALE = 1.15;
-/** A diagram that would be smaller than `min` as a whole is cropped, and shown at the scale `cropped`. */
+/** A diagram that would be smaller than `min` as a whole is cropped, and shown at the scale `cropped` at most. */
 const SCALES = {
   whole: { min: 0, cropped: 0 },
   overview: { min: 0.35, cropped: 0.62 },
   detail: { min: 0.8, cropped: 0.9 },
 };
 const NARROW_PX = 500;
+/** Cropping hides a part of the diagram, so it has to enlarge the rest by at least this factor. */
+const MIN_ENLARGEMENT = 1.25;
 
 /** `detail` is for pages on which people choose elements by their labels. */
 export type Framing = keyof typeof SCALES;
 
-/** @param subjects the shapes that a cropped diagram shows. If they are too far apart, it shows the first one. */
+/** @param subjects the shapes that a cropped diagram shows, however far apart they are. */
 export function fit(canvas: CanvasService, subjects: readonly Box[], framing: Framing): void {
   canvas.resized();
   const { inner, outer } = canvas.viewbox();
@@ -23,17 +25,14 @@ export function fit(canvas: CanvasService, subjects: readonly Box[], framing: Fr
   const scaleFor = (box: Box) =>
     Math.min((width - 2 * edge) / box.width, (height - 24) / box.height, MAX_SCALE);
   const { min, cropped } = SCALES[framing];
-  const isCropped = scaleFor(inner) < min && (subjects.length > 0 || framing === 'detail');
   const all = subjects.length === 0 ? undefined : subjects.reduce(enclosing);
-  const showsAll = all !== undefined && scaleFor(all) >= min;
-  const scale = isCropped ? Math.min(cropped, showsAll ? scaleFor(all) : cropped) : scaleFor(inner);
+  const whole = scaleFor(inner);
+  const part = Math.min(cropped, all === undefined ? cropped : scaleFor(all));
+  const isCropped =
+    whole < min && (framing === 'detail' || (all !== undefined && part >= whole * MIN_ENLARGEMENT));
+  const scale = isCropped ? part : whole;
   const center = isCropped
-    ? readableCenter(
-        inner,
-        { width: width / scale, height: height / scale },
-        edge / scale,
-        showsAll ? all : subjects[0],
-      )
+    ? readableCenter(inner, { width: width / scale, height: height / scale }, edge / scale, all)
     : { x: inner.x + inner.width / 2, y: inner.y + inner.height / 2 };
   canvas.viewbox({
     x: center.x - width / scale / 2,
