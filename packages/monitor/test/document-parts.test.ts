@@ -31,10 +31,20 @@ it.each(['..', '', '\ud800', 7])('leaves a reference with the ID %j as JSON', (d
 });
 
 it('never cuts a preview within a reference or a character', () => {
-  expect(previewOf(`[${json('a')},"abcdef"]`, 30)).toEqual({
+  expect(previewOf(`[${json('a')},"abcdef"]`, 30, 1)).toEqual({
     parts: ['[', reference('a'), ',"ab'],
     isCut: true,
   });
-  expect(previewOf('123', 3)).toEqual({ parts: ['123'], isCut: false });
-  expect(previewOf('"a😀"', 3)).toEqual({ parts: ['"a'], isCut: true });
+  expect(previewOf('123', 3, 1)).toEqual({ parts: ['123'], isCut: false });
+  expect(previewOf('"a😀"', 3, 1)).toEqual({ parts: ['"a'], isCut: true });
+});
+
+it('ends a preview after a word or a line', () => {
+  expect(previewOf('"Water damage"', 10, 1).parts).toEqual(['"Water']);
+  expect(previewOf('"Water damage here"', 13, 1).parts).toEqual(['"Water damage']);
+  expect(previewOf(`[\n${json('a')},\n1,\n2\n]`, 99, 3)).toEqual({
+    parts: ['[\n', reference('a'), ',\n1,'],
+    isCut: true,
+  });
+  expect(previewOf('[\n1\n]', 99, 3).isCut).toBe(false);
 });

@@ -106,6 +106,7 @@ it.each([
   ['{"lines":[{"total":1}],"note":"}","total":2}', ['total'], '2'],
   ['{"buyer":{},"seller":{"id":1}}', ['buyer', 'id'], undefined],
   ['{"lines":[{"total":1}]}', ['lines', 'total'], '1'],
+  ['{\n  "note": "a:",\n  "line": {\n    "total": 1\n  }\n}', ['line', 'total'], '1'],
   ['"text"', [], 'text'],
   ['"text"', ['total'], undefined],
 ])('selects in %s the field %j, and none of that name in another object', (json, fields, value) => {

@@ -1,11 +1,14 @@
 /** One evaluation: its result, the rules that matched, and what the decision depends on. */
 import type { DecisionInstance, ProcessInstance, SearchPage, WholeDecisionInstance } from '@grevy/api';
 import { toInstance } from '../address.js';
+import { hasNestedObject } from '../format/json.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
+import { Loading } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { get, getText, post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
+import { JsonValue } from '../values/json-value.js';
 import { type Column, dataOfInputs, type DecisionTable, decisionTableOf } from './decision-table.js';
 import { Requirements } from './requirements.js';
 import { outputsOf, resultText, valuesText } from './result.js';
@@ -28,7 +31,9 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
   );
   if (rejection !== undefined || facts === undefined) {
     return (
-      <main class="decision">{rejection !== undefined && <p class="nothing">{rejection.message}</p>}</main>
+      <main class="decision">
+        {rejection === undefined ? <Loading /> : <p class="nothing">{rejection.message}</p>}
+      </main>
     );
   }
   const { evaluation, xml, results, processName } = facts;
@@ -86,6 +91,12 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
 
 /** Several outputs stand behind the labels that the table gives them. */
 function Outputs({ table, result }: { table: DecisionTable | undefined; result: string }) {
+  if (hasNestedObject(result))
+    return (
+      <div class="nested" tabIndex={0}>
+        <JsonValue json={result} />
+      </div>
+    );
   const outputs = outputsOf(result);
   if (outputs === undefined) return <b>{resultText(result)}</b>;
   const labelOf = (name: string) =>

@@ -2,6 +2,7 @@
 import type { Incident, SearchPage, WaitingReason } from '@grevy/api';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { commandLine } from '../format/commands.js';
+import { compactJson } from '../format/json.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
 import { get, post } from '../server/request.js';
 import type { NewVariable } from './new-variable.js';
@@ -95,7 +96,9 @@ function byScope(changed: readonly NewVariable[]) {
     const ofScope = changed.filter((field) => field.scopeKey === scopeKey);
     return {
       scopeKey,
-      variables: Object.fromEntries(ofScope.map(({ name, value }) => [name, new JsonText(value)])),
+      variables: Object.fromEntries(
+        ofScope.map(({ name, value }) => [name, new JsonText(compactJson(value))]),
+      ),
     };
   });
 }

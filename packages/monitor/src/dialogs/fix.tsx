@@ -7,10 +7,18 @@ import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Icon } from '../parts/icon.js';
+import { Loading } from '../parts/loading.js';
 import { jsonOf } from '../server/json-text.js';
 import { get, post, send } from '../server/request.js';
 import { callText } from '../format/commands.js';
-import { typeChangeOf, validationErrorOf, validationErrorOfNewValue, HIDDEN } from '../format/json.js';
+import {
+  HIDDEN,
+  isEdited,
+  prettyJson,
+  typeChangeOf,
+  validationErrorOf,
+  validationErrorOfNewValue,
+} from '../format/json.js';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { NEEDS } from '../sign-in/needs.js';
@@ -22,6 +30,7 @@ import {
   type IncidentReason,
   stepsOf,
 } from './fix-requests.js';
+import { isMultiline, JsonInput } from './json-input.js';
 import { missingVariablesIn, type NamedVariable, rangeOfField, variableNamedBy } from './named-variable.js';
 import { isBlank, nameErrorOf, type NewVariable, NewVariableFields } from './new-variable.js';
 import { OutdatedCopies, outdatedCopiesIn, type OutdatedCopy } from './outdated-copies.js';
@@ -86,7 +95,7 @@ export function Fix({
     input?.focus();
   }, [fields === undefined]);
 
-  const changed = (fields ?? []).filter(({ value, old }) => value !== old);
+  const changed = (fields ?? []).filter(({ value, old }) => isEdited(old, value));
   const added = newVariables.filter((each) => !isBlank(each));
   const nameError = (variable: NewVariable) => nameErrorOf(variable, [...(fields ?? []), ...added]);
   const written = [...changed, ...added.map((each) => ({ ...each, name: each.name.trim() }))];
@@ -160,7 +169,7 @@ export function Fix({
           setOutdated(outdated.map((each) => (each === copy ? { ...copy, choice } : each)))
         }
       />
-      {problem !== undefined && <p class="red">{problem}</p>}
+      {problem !== undefined ? <p class="red">{problem}</p> : fields === undefined && <Loading />}
       {[...new Set(fields?.map(({ scopeKey }) => scopeKey))].map((scopeKey, number) => (
         <Scope
           key={scopeKey}
@@ -259,40 +268,27 @@ function VariableField({
   const hint = isMissing
     ? 'Missing variable'
     : named && `The error refers to ${[name, ...named.fields].join('.')}`;
-  const isChanged = value !== old;
+  const isChanged = isEdited(old, value);
   const validationError = isChanged ? validationErrorOf(value) : undefined;
   const typeChange = isChanged ? typeChangeOf(old, value) : undefined;
-  const isLong = old.length > 60;
-  const shared = {
-    value,
-    spellcheck: false,
-    'aria-invalid': validationError !== undefined,
-    ...(isFirst && { 'data-first': '' }),
-  };
   return (
     <label class={`field${validationError === undefined ? '' : ' wrong'}`}>
       <span>{name}</span>
-      {isLong ? (
-        <textarea
-          {...shared}
-          class="variable"
-          rows={4}
-          onInput={({ currentTarget }) => onChange(currentTarget.value)}
-        />
-      ) : (
-        <input
-          {...shared}
-          // Tab selects the whole text of an input, with the quotes of a string.
-          onKeyUp={({ key, currentTarget }) => key === 'Tab' && selectValue(currentTarget, named)}
-          placeholder={isMissing ? 'Enter a JSON value' : isHidden ? 'hidden' : ''}
-          onInput={({ currentTarget }) => onChange(currentTarget.value)}
-        />
-      )}
+      <JsonInput
+        old={old}
+        value={value}
+        isWrong={validationError !== undefined}
+        isFirst={isFirst}
+        placeholder={isMissing ? 'Enter a JSON value' : isHidden ? 'hidden' : ''}
+        // Tab selects the whole text of an input, with the quotes of a string.
+        onKeyUp={({ key, currentTarget }) => key === 'Tab' && selectValue(currentTarget, named)}
+        onChange={onChange}
+      />
       {validationError !== undefined ? (
         <em>{validationError}</em>
       ) : typeChange !== undefined ? (
         <em class="type-change">{typeChange}</em>
-      ) : isChanged && !isMissing && !isHidden && !isLong ? (
+      ) : isChanged && !isMissing && !isHidden && !isMultiline(old) ? (
         <em class="was">was {old}</em>
       ) : (
         hint !== undefined && <em class="hint">{hint}</em>
@@ -347,7 +343,7 @@ async function fieldsOf(
     .map(({ name, scopeKey, value: text }): Field => {
       // A masked value stays unless somebody types another one. The server also keeps the masked fields of an edited object.
       const isHidden = text === HIDDEN;
-      const value = isHidden ? '' : text;
+      const value = isHidden ? '' : prettyJson(text);
       return { name, scopeKey, isMissing: false, isHidden, old: value, value };
     });
 }

@@ -137,10 +137,10 @@ export function rangeOfField(json: string, fields: readonly string[]): readonly 
 function startOfField(json: string, fields: readonly string[]): number | undefined {
   const wanted = fields.map((field) => `${JSON.stringify(field)}:`).join('');
   const keys: string[] = [];
-  for (const { 0: token, index } of json.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*":?|[{}]/g)) {
+  for (const { 0: token, index } of json.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"(?::\s*)?|[{}]/g)) {
     if (token === '{') keys.push('');
     else if (token === '}') keys.pop();
-    else if (token.endsWith(':')) keys.splice(-1, 1, token);
+    else if (!token.endsWith('"')) keys.splice(-1, 1, token.trimEnd());
     if (keys.join('') === wanted) return index + token.length;
   }
   return undefined;

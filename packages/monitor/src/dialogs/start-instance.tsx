@@ -8,6 +8,7 @@ import { JsonText, jsonOf } from '../server/json-text.js';
 import { get, post } from '../server/request.js';
 import { callText, commandInTenant } from '../format/commands.js';
 import {
+  prettyJson,
   validationErrorOf,
   validationErrorOfNewValue,
   validationErrorOfVariables,
@@ -22,11 +23,13 @@ import { never, useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
 import { ActionFoot } from './action-foot.js';
 import { DialogForm, LeaveForm } from './dialog-form.js';
+import { JsonInput } from './json-input.js';
 import { VariablesField } from './variables-field.js';
 import { useNamedTenant } from '../sign-in/tenants.js';
 
 interface Field {
   readonly name: string;
+  readonly old: string;
   readonly value: string;
 }
 
@@ -163,11 +166,11 @@ function ValueField({ field, onChange }: { field: Field; onChange: (value: strin
   return (
     <label class={`field${validationError === undefined ? '' : ' wrong'}`}>
       <span>{field.name}</span>
-      <input
+      <JsonInput
+        old={field.old}
         value={field.value}
-        spellcheck={false}
-        aria-invalid={validationError !== undefined}
-        onInput={({ currentTarget }) => onChange(currentTarget.value)}
+        isWrong={validationError !== undefined}
+        onChange={onChange}
       />
       {validationError !== undefined && <em>{validationError}</em>}
     </label>
@@ -175,7 +178,10 @@ function ValueField({ field, onChange }: { field: Field; onChange: (value: strin
 }
 
 function objectText(fields: readonly Field[]): string {
-  return jsonOf(Object.fromEntries(fields.map(({ name, value }) => [name, new JsonText(value)])), 2);
+  const entries = fields.map(
+    ({ name, value }) => [name, new JsonText(value.replaceAll('\n', '\n  '))] as const,
+  );
+  return jsonOf(Object.fromEntries(entries), 2);
 }
 
 /** Those that the newest instance of this definition began with; later ones are the work of the process. */
@@ -194,5 +200,8 @@ async function lastVariables(processDefinitionKey: string): Promise<readonly Fie
   const { variables } = await get<InstanceAt>(`/grevy/process-instances/${key}/moment?position=${begin}`);
   return variables
     .filter(({ scopeKey, value }) => scopeKey === key && validationErrorOf(value) === undefined)
-    .map(({ name, value }) => ({ name, value: value.includes(HIDDEN) ? '' : value }));
+    .map(({ name, value }) => {
+      const old = value.includes(HIDDEN) ? '' : prettyJson(value);
+      return { name, old, value: old };
+    });
 }

@@ -1,7 +1,9 @@
 /** An element as it is modelled. */
 import { toDecisionDefinition, toProcess } from '../address.js';
 import type { Model } from '../diagram/model.js';
+import { useScrollArea } from '../parts/scroll-area.js';
 import { type Setting, settingsOf } from './element-settings.js';
+import { Fact } from './fact.js';
 
 interface ElementDefinitionProps {
   readonly model: Model;
@@ -12,11 +14,12 @@ interface ElementDefinitionProps {
 }
 
 export function ElementDefinition({ model, elementId, tenantId, takenFlowIds = [] }: ElementDefinitionProps) {
+  const list = useScrollArea<HTMLDListElement>();
   const element = model.elements.get(elementId);
   if (element === undefined) return null;
   const { type, documentation = '' } = element;
   return (
-    <dl class="settings">
+    <dl class="settings" ref={list}>
       <div>
         <dt>{type.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)}</dt>
         <dd class="mono">{elementId}</dd>
@@ -24,27 +27,19 @@ export function ElementDefinition({ model, elementId, tenantId, takenFlowIds = [
       {settingsOf(model, elementId).map((setting, index) => {
         const to = addressOf(setting, tenantId);
         return (
-          <div key={index}>
-            <dt>{setting.label}</dt>
-            <dd>
-              {to === undefined ? (
-                <span class="mono">{setting.value}</span>
-              ) : (
-                <a class="link mono" href={to}>
-                  {setting.value}
-                </a>
-              )}
-              {takenFlowIds.includes(setting.flowId ?? '') && <b> taken</b>}
-            </dd>
-          </div>
+          <Fact key={index} label={setting.label}>
+            {to === undefined ? (
+              <span class="mono">{setting.value}</span>
+            ) : (
+              <a class="link mono" href={to}>
+                {setting.value}
+              </a>
+            )}
+            {takenFlowIds.includes(setting.flowId ?? '') && <b> taken</b>}
+          </Fact>
         );
       })}
-      {documentation !== '' && (
-        <div>
-          <dt>Documentation</dt>
-          <dd>{documentation}</dd>
-        </div>
-      )}
+      {documentation !== '' && <Fact label="Documentation">{documentation}</Fact>}
     </dl>
   );
 }

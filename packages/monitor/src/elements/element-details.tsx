@@ -1,7 +1,6 @@
 /** The selected element of an instance: how it is modelled, and what happened in each of its runs. */
 import type { HistoryEntry, Job, SearchPage, UserTask, Variable } from '@grevy/api';
 import { summaryOf } from '@grevy/api/error-messages';
-import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { toInstance } from '../address.js';
 import type { Model } from '../diagram/model.js';
@@ -13,8 +12,9 @@ import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
 import { ofInstance, useQuery } from '../server/use-query.js';
-import { JsonValue } from '../values/json-value.js';
+import { JsonPreview } from '../values/json-value.js';
 import { ElementDefinition } from './element-definition.js';
+import { Fact } from './fact.js';
 
 const RUNS_PER_PAGE = 5;
 const MAX_ROWS = 1_000;
@@ -118,8 +118,7 @@ function Run({ run, jobs, task, variables }: RunProps) {
       {variables.map(({ variableKey, name, value, isTruncated }) => (
         <Fact key={variableKey} label="Local variable">
           <span class="mono">
-            {name} = <JsonValue json={value} />
-            {isTruncated && '…'}
+            {name} = <JsonPreview json={isTruncated ? `${value}…` : value} />
           </span>
         </Fact>
       ))}
@@ -143,14 +142,5 @@ function JobFacts({
       {worker !== '' && <Fact label="Worker">{worker}</Fact>}
       {error !== '' && <Fact label="Last error">{error}</Fact>}
     </>
-  );
-}
-
-function Fact({ label, children }: { label: string; children: ComponentChildren }) {
-  return (
-    <div>
-      <dt>{label}</dt>
-      <dd>{children}</dd>
-    </div>
   );
 }

@@ -1,5 +1,6 @@
 /** Values that people type and read. */
 import { hasPlaceholder, PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
+import { MAX_JSON_INDENT } from '../limits.js';
 
 export { HIDDEN } from '@grevy/api/search';
 
@@ -43,16 +44,37 @@ export function validationErrorOfObject(text: string): string | undefined {
   return text.trim().startsWith('{') ? undefined : 'Enter an object, such as {"total": 10}';
 }
 
-/** Over several lines; numbers stay as they are written. */
+/** The last string may lack its end, because the server truncates long values. */
+function tokensOf(text: string): readonly string[] {
+  return text.match(/"[^"\\]*(?:\\.[^"\\]*)*"?|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [];
+}
+
+/** Valid JSON without its white space; numbers and the order of keys stay as they are written. */
+export function compactJson(text: string): string {
+  return tokensOf(text).join('');
+}
+
+/** Whether two texts differ in more than their layout. A text that is no JSON is compared as it stands. */
+export function isEdited(old: string, text: string): boolean {
+  return text !== old && (validationErrorOf(text) !== undefined || compactJson(text) !== compactJson(old));
+}
+
+/** Whether an object stands inside a list or another object, so that the value cannot be read in one line. */
+export function hasNestedObject(text: string): boolean {
+  return tokensOf(text).includes('{', 1);
+}
+
+/** Indents an object or a list, and leaves any other text alone. Numbers and the order of keys stay as they are written. */
 export function prettyJson(text: string): string {
+  if (!/^\s*[{[]/.test(text)) return text;
   const lines: string[] = [];
   let indent = 0;
   let line = '';
   const next = (): void => {
     lines.push(line);
-    line = '  '.repeat(indent);
+    line = '  '.repeat(Math.min(Math.max(0, indent), MAX_JSON_INDENT));
   };
-  const tokens = text.match(/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [text];
+  const tokens = tokensOf(text);
   for (const [index, token] of tokens.entries()) {
     const isEmpty = /^[}\]]$/.test(tokens[index + 1] ?? '');
     if ((token === '{' || token === '[') && !isEmpty) {

@@ -2,7 +2,7 @@
 import type { InstanceAt } from '@grevy/api';
 import { useRef, useState } from 'preact/hooks';
 import { type Model, nameIn } from '../diagram/model.js';
-import { prettyJson } from '../format/json.js';
+import { prettyJson, validationErrorOf } from '../format/json.js';
 import { Icon } from '../parts/icon.js';
 import { never, useQuery } from '../server/use-query.js';
 import {
@@ -111,7 +111,7 @@ function ToolCall({ call }: { call: ShownToolCall }) {
       {result !== undefined && (
         <>
           <h4>Result</h4>
-          <pre tabIndex={0}>{result}</pre>
+          <pre tabIndex={0}>{validationErrorOf(result) === undefined ? prettyJson(result) : result}</pre>
         </>
       )}
     </details>

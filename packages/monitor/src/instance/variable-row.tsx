@@ -8,12 +8,11 @@ import { Time } from '../parts/time.js';
 import { get } from '../server/request.js';
 import { type Concerns, useQuery } from '../server/use-query.js';
 import { CopyButton } from '../parts/copy-button.js';
-import { previewOf, splitAtDocuments } from '../values/document-parts.js';
-import { JsonParts, JsonValue } from '../values/json-value.js';
+import { splitAtDocuments } from '../values/document-parts.js';
+import { JsonPreview, JsonValue } from '../values/json-value.js';
 import { isTruncated, type ShownVariable, textToCopy, wholeValueOf } from './whole-values.js';
 
 const SHOWN_CHANGES = 20;
-const PREVIEW_LENGTH = 200;
 
 export interface VariableContext {
   /** Of the instance. */
@@ -50,7 +49,7 @@ export function VariableRow({ variable, isChanged, context }: VariableRowProps) 
         ) : isOpen || context.isFullView ? (
           <WholeValue variable={variable} context={context} />
         ) : (
-          <Preview json={value} onMore={() => setOpen(true)} />
+          <JsonPreview json={value} onMore={() => setOpen(true)} />
         )}
       </div>
       {!isHidden && (
@@ -72,23 +71,6 @@ export function VariableRow({ variable, isChanged, context }: VariableRowProps) 
   );
 }
 
-function Preview({ json, onMore }: { json: string; onMore: () => void }) {
-  const { parts, isCut } = useMemo(() => previewOf(json, PREVIEW_LENGTH), [json]);
-  return (
-    <>
-      <JsonParts parts={parts} />
-      {isCut && (
-        <>
-          {'… '}
-          <button type="button" class="link" onClick={onMore}>
-            Show all
-          </button>
-        </>
-      )}
-    </>
-  );
-}
-
 type PartProps = Pick<VariableRowProps, 'variable' | 'context'>;
 
 function WholeValue({ variable, context: { position, concerns } }: PartProps) {
@@ -100,15 +82,12 @@ function WholeValue({ variable, context: { position, concerns } }: PartProps) {
     concerns,
   );
   const whole = isCut ? loaded : variable.value;
-  const json = useMemo(
-    () => (whole === undefined ? `${variable.value}…` : prettyJson(whole)),
-    [whole, variable.value],
-  );
+  const json = whole ?? `${variable.value}…`;
   const hasDocuments = useMemo(() => splitAtDocuments(json).some((part) => typeof part !== 'string'), [json]);
   return (
     <>
       {whole === undefined && <p class="var-note soft">{rejection?.message ?? 'Loading the whole value…'}</p>}
-      <pre>{showsJson ? json : <JsonValue json={json} />}</pre>
+      <div>{showsJson ? <span class="json">{prettyJson(json)}</span> : <JsonValue json={json} />}</div>
       {hasDocuments && (
         <button type="button" class="link" onClick={() => setShowsJson(!showsJson)}>
           {showsJson ? 'Show as links' : 'Show JSON'}
@@ -132,18 +111,13 @@ function Changes({ variable: { variableKey }, context: { startDate, concerns } }
           <p class="soft">
             <Time date={change.date} /> {authorText(change, startDate)}
           </p>
-          {changes.length > 1 && <ChangedValue json={change.value} />}
+          {changes.length > 1 && (
+            <div class="var-value">
+              <JsonPreview json={change.value} />
+            </div>
+          )}
         </li>
       ))}
     </ol>
-  );
-}
-
-function ChangedValue({ json }: { json: string }) {
-  const [isWhole, setWhole] = useState(false);
-  return (
-    <div class="var-value">
-      {isWhole ? <JsonValue json={json} /> : <Preview json={json} onMore={() => setWhole(true)} />}
-    </div>
   );
 }

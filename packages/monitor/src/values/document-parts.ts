@@ -4,6 +4,8 @@ import type { Data } from '../forms/schema.js';
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?|[{}]/g;
 const TYPE_KEY = '"camunda.document.type"';
 const LINK_LENGTH = 25;
+/** The beginning of a word, or of a character within a very long word. */
+const CUT_WORD = /\s+\S{0,40}$|\p{Surrogate}$/u;
 
 /** An object that the text has opened, and not yet closed. */
 interface OpenObject {
@@ -38,20 +40,29 @@ export function splitAtDocuments(json: string): readonly (string | Data)[] {
   return [...parts, json.slice(copied)].filter((part) => part !== '');
 }
 
-/** The beginning of the text. A link counts as a few characters, and is never cut. */
+/** The beginning of the text. A link counts as a few characters, and is never cut; neither is a word of ordinary length. */
 export function previewOf(
   json: string,
   maxLength: number,
+  maxLines: number,
 ): { readonly parts: readonly (string | Data)[]; readonly isCut: boolean } {
   const parts: (string | Data)[] = [];
-  let left = maxLength;
+  let [left, linesLeft] = [maxLength, maxLines];
   for (const part of splitAtDocuments(json)) {
-    if (typeof part === 'string' && part.length > left) {
-      const start = part.slice(0, Math.max(0, left)).replace(/\p{Surrogate}$/u, '');
-      return { parts: [...parts, start], isCut: true };
+    if (typeof part !== 'string') {
+      parts.push(part);
+      left -= LINK_LENGTH;
+      continue;
+    }
+    const lines = part.slice(0, Math.max(0, left)).split('\n', linesLeft);
+    const start = lines.join('\n');
+    if (start.length < part.length) {
+      const endsWord = /\s/.test(part.charAt(start.length));
+      return { parts: [...parts, endsWord ? start : start.replace(CUT_WORD, '')], isCut: true };
     }
     parts.push(part);
-    left -= typeof part === 'string' ? part.length : LINK_LENGTH;
+    left -= part.length;
+    linesLeft -= lines.length - 1;
   }
   return { parts, isCut: false };
 }

@@ -1,23 +1,44 @@
-/** A JSON text with its numbers as they are written, and with a link in place of each reference to a document. */
-import { useMemo } from 'preact/hooks';
+/** A JSON text, indented, with its numbers as they are written, and with a link in place of each reference to a document. */
+import { useMemo, useState } from 'preact/hooks';
+import { prettyJson } from '../format/json.js';
 import type { Data } from '../forms/schema.js';
 import { DocumentLink } from './document-link.js';
-import { splitAtDocuments } from './document-parts.js';
+import { previewOf, splitAtDocuments } from './document-parts.js';
+
+const PREVIEW_LENGTH = 300;
+const PREVIEW_LINES = 8;
 
 export function JsonValue({ json }: { json: string }) {
-  return <JsonParts parts={useMemo(() => splitAtDocuments(json), [json])} />;
+  const parts = useMemo(() => splitAtDocuments(prettyJson(json)), [json]);
+  return <span class="json">{withLinks(parts)}</span>;
 }
 
-export function JsonParts({ parts }: { parts: readonly (string | Data)[] }) {
+/** The first lines of a value. "Show all" shows the rest in place, or calls `onMore` instead. */
+export function JsonPreview({ json, onMore }: { json: string; onMore?: () => void }) {
+  const [isWhole, setWhole] = useState(false);
+  const { parts, isCut } = useMemo(() => previewOf(prettyJson(json), PREVIEW_LENGTH, PREVIEW_LINES), [json]);
+  if (isWhole) return <JsonValue json={json} />;
   return (
-    <>
-      {parts.map((part, index) =>
-        typeof part === 'string' ? (
-          part
-        ) : (
-          <DocumentLink key={`${index} ${String(part['documentId'])}`} document={part} />
-        ),
+    <span class="json">
+      {withLinks(parts)}
+      {isCut && (
+        <>
+          {' … '}
+          <button type="button" class="link" onClick={onMore ?? (() => setWhole(true))}>
+            Show all
+          </button>
+        </>
       )}
-    </>
+    </span>
+  );
+}
+
+function withLinks(parts: readonly (string | Data)[]) {
+  return parts.map((part, index) =>
+    typeof part === 'string' ? (
+      part
+    ) : (
+      <DocumentLink key={`${index} ${String(part['documentId'])}`} document={part} />
+    ),
   );
 }

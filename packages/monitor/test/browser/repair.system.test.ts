@@ -10,6 +10,7 @@ import {
   WIDE,
 } from '@grevy/test-support/browser/browser';
 import { modelToXml } from '@grevy/test-support/models/model-language';
+import { send } from '@grevy/test-support/rest/rest-calls';
 import { CARD_ERROR, Shop } from '@grevy/test-support/browser/shop';
 
 let server: RunningServer;
@@ -62,6 +63,34 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     expect(browser.takeProblems()).toEqual([]);
     await page.close();
     await shop.post(`/process-instances/${order}/cancellation`, {});
+  });
+
+  it('in an indented object, whose other fields and neighbours stay as they are', async () => {
+    await shop.deployText(
+      'refund.bpmn',
+      modelToXml('process refund\n start: startEvent\n pay: serviceTask type=refund\n f: start -> pay'),
+    );
+    const key = await shop.start('refund', {});
+    const body = '{"variables":{"payee":{"no":1234567890123456789,"iban":"old"},"items":[{"id":1}]}}';
+    await send(server, 'PUT', `/element-instances/${key}/variables`, { body });
+    await shop.fail('refund', 'The bank does not know payee.iban');
+    const page = await browser.open(`/processes/${key}`, WIDE);
+    const indented = '{\n  "no": 1234567890123456789,\n  "iban": "old"\n}';
+    expect(await page.locator('.var-value', { hasText: 'iban' }).innerText()).toBe(indented);
+
+    await page.getByRole('button', { name: 'Fix and retry…' }).click();
+    const dialog = page.getByRole('dialog');
+    expect(await dialog.locator('textarea:focus').inputValue()).toBe(indented);
+    await page.keyboard.type('new');
+    await dialog.getByLabel('items').fill('[ {"id": 1} ]');
+    await dialog.getByText('Changes payee, then retries once.').waitFor();
+    const correction = page.waitForRequest(/correction$/);
+    await dialog.getByRole('button', { name: 'Retry' }).click();
+    expect((await correction).postData()).toContain(
+      '"variables":{"payee":{"no":1234567890123456789,"iban":"new"}}',
+    );
+    await page.getByText('Retrying pay.').waitFor();
+    await page.close();
   });
 
   it('after its variables were edited and saved', async () => {

@@ -1,0 +1,13 @@
+/** One line of the list that describes an element. A long value, such as a script, scrolls. */
+import type { ComponentChildren } from 'preact';
+import { useScrollArea } from '../parts/scroll-area.js';
+
+export function Fact({ label, children }: { label: string; children: ComponentChildren }) {
+  const value = useScrollArea();
+  return (
+    <div>
+      <dt>{label}</dt>
+      <dd ref={value}>{children}</dd>
+    </div>
+  );
+}

@@ -1,0 +1,19 @@
+/** Keyboard access to an area that scrolls, without a useless tab stop while its content fits. */
+import type { RefObject } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+
+export function useScrollArea<Area extends HTMLElement>(): RefObject<Area | null> {
+  const ref = useRef<Area>(null);
+  // Every render may have changed the content. A new observer measures once, and again after each resize.
+  useEffect(() => {
+    const area = ref.current;
+    if (area === null) return undefined;
+    const observer = new ResizeObserver(() => {
+      if (area.scrollHeight > area.clientHeight || area.scrollWidth > area.clientWidth) area.tabIndex = 0;
+      else area.removeAttribute('tabindex');
+    });
+    observer.observe(area);
+    return () => observer.disconnect();
+  });
+  return ref;
+}
