@@ -4,7 +4,8 @@ import { useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { drawnIdOf, type Model, nameIn } from '../diagram/model.js';
 import { ActivateElement } from '../dialogs/activate-element.js';
-import { State } from '../parts/icon.js';
+import { Icon, State } from '../parts/icon.js';
+import { Loading } from '../parts/loading.js';
 import { openDialog } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
 import { WriteButton } from '../parts/write-button.js';
@@ -14,11 +15,12 @@ import { ofDefinition, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { outcomeOf } from '../format/outcome.js';
 import { counted, numberText } from '../format/numbers.js';
-import { messageOf, whileSuspended } from '../format/reasons.js';
+import { messageOf, type ReasonMessages, whileSuspended } from '../format/reasons.js';
 import { STATE_WORDS } from '../format/states.js';
 import { between, durationText, timeText } from '../format/times.js';
 import type { InstanceFacts } from './instance-facts.js';
 import { DecisionLink } from './decision-link.js';
+import { isOptional } from './optional-events.js';
 import { Reason } from './reason.js';
 
 interface WhyProps {
@@ -65,7 +67,7 @@ export function Why({
     sourcesOf: (ids: readonly string[]) => ids.map((id) => nameIn(model, model?.flows.get(id)?.source ?? id)),
     now: Date.now(),
   };
-  const reasons = places
+  const all = places
     .filter(
       ({ elementId, reason }) =>
         selected === undefined ||
@@ -77,6 +79,9 @@ export function Why({
       words: isSuspended ? whileSuspended(place, around) : messageOf(place, around),
     }))
     .sort((a, b) => RANK.indexOf(a.words.state) - RANK.indexOf(b.words.state));
+  const isFolding = selected === undefined && all.some(({ place }) => !isOptional(place));
+  const optional = all.filter(({ place }) => isFolding && isOptional(place));
+  const reasons = all.filter(({ place }) => !isFolding || !isOptional(place));
   const definitionKey = facts?.instance.processDefinitionKey;
   const groups = useQuery(
     places.some(({ reason }) => reason.kind === 'INCIDENT') ? definitionKey : undefined,
@@ -85,7 +90,12 @@ export function Why({
     ofDefinition(definitionKey),
   ).value;
   const [limit, setLimit] = useState(SHOWN_REASONS);
-  const more = reasons.length - limit;
+  const showMore = (total: number) =>
+    total > limit && (
+      <button type="button" class="link" onClick={() => setLimit(limit + SHOWN_REASONS)}>
+        Show more ({numberText(total - limit)})
+      </button>
+    );
   const past = pastElements.filter(({ elementId }) => selected === undefined || elementId === selected);
   const offersActivation = reasons.some(({ words }) => words.actions.includes('activate'));
   const adHocKey = isPast || isSuspended || offersActivation ? undefined : activeAdHocKey(facts, selected);
@@ -101,6 +111,21 @@ export function Why({
         : reasons.length === 0
           ? 'Status'
           : `Wait states (${numberText(Math.max(1, count))})`;
+  const reasonOf = ({ place, words }: { place: WaitState; words: ReasonMessages }) => (
+    <Reason
+      key={`${place.elementInstanceKey} ${place.elementId} ${place.reason.kind} ${targetOf(place.reason)}`}
+      instanceKey={facts?.instance.processInstanceKey}
+      processId={facts?.instance.processDefinitionId}
+      place={place}
+      words={words}
+      model={model}
+      groups={groups?.items ?? []}
+      tenantId={facts?.instance.tenantId ?? '<default>'}
+      isSelected={selected !== undefined}
+      isPlaying={isPlaying}
+      onFix={onFix}
+    />
+  );
   return (
     <section class="why" aria-label="Status">
       <div class="head">
@@ -116,22 +141,10 @@ export function Why({
           Each click completes one step without changing variables. Press <kbd>n</kbd> for the next step.
         </p>
       )}
-      <ul>
-        {reasons.slice(0, limit).map(({ place, words }) => (
-          <Reason
-            key={`${place.elementInstanceKey} ${place.elementId} ${place.reason.kind} ${targetOf(place.reason)}`}
-            instanceKey={facts?.instance.processInstanceKey}
-            processId={facts?.instance.processDefinitionId}
-            place={place}
-            words={words}
-            model={model}
-            groups={groups?.items ?? []}
-            tenantId={facts?.instance.tenantId ?? '<default>'}
-            isSelected={selected !== undefined}
-            isPlaying={isPlaying}
-            onFix={onFix}
-          />
-        ))}
+      {facts === undefined && <Loading />}
+      {/* The past has no buttons, through which the keyboard could reach a long list. */}
+      <ul tabIndex={isPast && past.length > 0 ? 0 : undefined}>
+        {reasons.slice(0, limit).map(reasonOf)}
         {isPast &&
           past.slice(0, limit).map(({ elementInstanceKey, elementId, hasIncident }) => {
             const startDate = startOf(elementInstanceKey, facts);
@@ -152,10 +165,16 @@ export function Why({
             );
           })}
       </ul>
-      {more > 0 && (
-        <button type="button" class="link" onClick={() => setLimit(limit + SHOWN_REASONS)}>
-          Show more ({numberText(more)})
-        </button>
+      {showMore(reasons.length)}
+      {optional.length > 0 && (
+        <details class="same optional" open={isPlaying}>
+          <summary>
+            <Icon name="right" size={10} />
+            Optional events ({numberText(optional.length)})
+          </summary>
+          <ul>{optional.slice(0, limit).map(reasonOf)}</ul>
+          {showMore(optional.length)}
+        </details>
       )}
       {facts !== undefined && reasons.length === 0 && past.length === 0 && (
         <p class="nothing">
