@@ -13,9 +13,11 @@ import {
   WIDE,
   widerThanScreen,
 } from '@grevy/test-support/browser/browser';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { Shop } from '@grevy/test-support/browser/shop';
 
 let server: RunningServer;
+let shop: Shop;
 let browser: MonitorBrowser;
 let keys: { readonly order: string; readonly invoice: string };
 let evaluation: string;
@@ -60,7 +62,7 @@ const SCREENS: readonly Screen[] = [
 describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
   beforeAll(async () => {
     server = await startServer(['--ephemeral']);
-    const shop = new Shop(server);
+    shop = new Shop(server);
     keys = await shop.open();
     const found = await shop.post<{ items: readonly { decisionEvaluationInstanceKey: string }[] }>(
       '/decision-instances/search',
@@ -123,5 +125,60 @@ describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
       const problems = browser.takeProblems();
       expect(name === 'unknown instance' ? [] : problems).toEqual([]);
     });
+  });
+
+  it.each([
+    ['instance', () => `/operate/processes/${keys.order}`, '.why'],
+    ['list', () => '/operate/processes', '.instances'],
+    ['audit log', () => '/operate/operations', 'main'],
+    ['inbox', () => '/tasklist?view=all', '.list-pane'],
+  ])('says that the %s is loading until the server answers', async (_name, path, part) => {
+    const page = await browser.openAddress('/tasklist');
+    await page.getByLabel('User name').fill('ines');
+    await page.getByRole('button', { name: 'Continue' }).click();
+    await page.locator('.list-pane').waitFor();
+    let answer;
+    const isAnswering = new Promise((resolve) => (answer = resolve));
+    await page.route(/\/v2\/.*(instance|inbox|audit)/, (route) => isAnswering.then(() => route.continue()));
+    await page.goto(`http://${server.restAddress}${path()}`);
+    const loading = page.locator(part).getByText('Loading…');
+    await loading.first().waitFor();
+    answer();
+    await expect.poll(() => loading.count(), { timeout: 25_000 }).toBe(0);
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+    await page.close();
+  });
+
+  it('gives each action in the audit log the whole width of a phone', async () => {
+    const page = await browser.open('/operations', NARROW);
+    const row = page.locator('.log tbody tr', { has: page.locator('a') }).first();
+    await row.getByRole('link').waitFor();
+    expect((await row.locator('.c-what').boundingBox()).width).toBe((await row.boundingBox()).width);
+    await page.close();
+  });
+
+  it('folds optional messages, and lets the keyboard scroll a long history and a long text', async () => {
+    const steps = Array.from({ length: 30 }, (_, index) => `step${index}`);
+    const model = [
+      'process claim',
+      ...['start: startEvent', ...steps.map((id) => `${id}: task`)],
+      `pay: serviceTask type=pay header.text="${'word '.repeat(200)}"`,
+      'withdrawn: boundaryEvent message=withdrawn correlationKey="=claimNo" attachedTo=pay',
+      'end: endEvent',
+      ...['start', ...steps].map((id, index) => `f${index}: ${id} -> ${steps[index] ?? 'pay'}`),
+      'g: withdrawn -> end',
+    ];
+    await shop.deployText('claim.bpmn', modelToXml(model.join('\n ')));
+    const page = await browser.open(`/processes/${await shop.start('claim', { claimNo: 'C-1' })}`);
+    await page.getByText('Wait states (1)').waitFor();
+    const publish = page.getByRole('button', { name: 'Publish message…' });
+    expect(await publish.count()).toBe(0);
+    await page.getByText('Optional events (1)').click();
+    await publish.waitFor();
+
+    await page.locator('.wait .title').first().click();
+    await page.locator('.settings dd[tabindex="0"]').waitFor();
+    expect(await seriousFindings(page)).toEqual([]);
+    await page.close();
   });
 });

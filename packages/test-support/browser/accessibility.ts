@@ -3,6 +3,9 @@
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 
+/** Axe rates these as moderate. A second banner or footer sends a screen reader to the wrong part of the page. */
+const DUPLICATE_LANDMARKS = ['landmark-no-duplicate-banner', 'landmark-no-duplicate-contentinfo'];
+
 /**
  * Of axe; what the libraries of bpmn.io draw is theirs.
  * @param part a selector, if the rest of the page has been checked
@@ -23,6 +26,8 @@ export async function seriousFindings(page: Page, part = 'html'): Promise<readon
     [part],
   );
   return violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+    .filter(
+      ({ id, impact }) => impact === 'serious' || impact === 'critical' || DUPLICATE_LANDMARKS.includes(id),
+    )
     .map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`);
 }

@@ -3,6 +3,7 @@ import { type Identity, IDENTITY_KINDS } from '@grevy/api/identity';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { numberText } from '../format/numbers.js';
+import { Loading } from '../parts/loading.js';
 import type { QueryState } from '../server/use-query.js';
 import { toIdentity } from './address.js';
 import { useStoredName } from './stored-names.js';
@@ -82,7 +83,7 @@ export function Loaded<Value>({
   children: (value: Value) => ComponentChildren;
 }) {
   if (query.rejection !== undefined) return <p class="nothing">{query.rejection.message}</p>;
-  return query.value === undefined ? null : <>{children(query.value)}</>;
+  return query.value === undefined ? <Loading /> : <>{children(query.value)}</>;
 }
 
 export interface Column<Row> {

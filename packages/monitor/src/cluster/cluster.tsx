@@ -5,6 +5,7 @@ import { counted, gigabytes, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { BuildVersion } from '../parts/build-version.js';
 import { State } from '../parts/icon.js';
+import { LoadingOf } from '../parts/loading.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
 import { Backups } from './backups.js';
@@ -34,6 +35,7 @@ export function Cluster() {
   );
   return (
     <main class="operations cluster" tabIndex={0}>
+      <LoadingOf value={cluster} rejection={rejection} />
       {rejection !== undefined && (
         <p class="nothing" role="alert">
           {formatRejection(rejection)}

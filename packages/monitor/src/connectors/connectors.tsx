@@ -5,6 +5,7 @@ import { toInstance, toProcess } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { State } from '../parts/icon.js';
+import { LoadingOf } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
@@ -37,7 +38,8 @@ export function Connectors() {
     (a, b) => Number(a.state === 'UP') - Number(b.state === 'UP'),
   );
   return (
-    <main class="operations connectors">
+    <main class="operations connectors" tabIndex={0}>
+      <LoadingOf value={overview} rejection={rejection} />
       {rejection !== undefined && (
         <p class="nothing" role="alert">
           {formatRejection(rejection)}

@@ -1,6 +1,7 @@
 /** A deployed decision as it is modelled, whether it was evaluated or not. */
 import type { DecisionDefinition, SearchPage } from '@grevy/api';
 import { formatRejection } from '../format/rejections.js';
+import { Loading } from '../parts/loading.js';
 import { getText, post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { Logic } from './rules.js';
@@ -26,9 +27,9 @@ export function DecisionLogic({ decisionId, version, tenantId }: DecisionLogicPr
   const { value: xml, rejection } = useQuery(key, () => getText(`/decision-definitions/${key}/xml`), never);
   if (rejection !== undefined) return <p class="nothing">{formatRejection(rejection)}</p>;
   if (found?.items.length === 0) return <p class="nothing">This decision is not deployed.</p>;
-  if (definition === undefined || xml === undefined) return null;
+  if (definition === undefined || xml === undefined) return <Loading />;
   return (
-    <div class="decision-logic">
+    <div class="decision-logic" tabIndex={0}>
       <h2>
         {definition.name} <span class="soft">version {definition.version}</span>
       </h2>

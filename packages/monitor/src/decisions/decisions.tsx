@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { DEFAULT_TENANT, setQuery, toDecision, toInstance } from '../address.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
+import { LoadingOf } from '../parts/loading.js';
 import { Permitted } from '../parts/permitted.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
@@ -42,7 +43,7 @@ export function Decisions({ query }: { query: URLSearchParams }) {
   };
   const [limit, setLimit] = useState(ROWS_PER_PAGE);
   const queryKey = JSON.stringify([filter, limit]);
-  const { value } = useQuery(queryKey, (signal) => evaluations(filter, limit, signal), anyChange);
+  const { value, rejection } = useQuery(queryKey, (signal) => evaluations(filter, limit, signal), anyChange);
   const toRead = NEEDS.readEvaluations(id === '' ? undefined : id);
   const mayRead = useDeniedText(toRead) === undefined;
   const total = value?.page.totalItems ?? 0;
@@ -110,6 +111,7 @@ export function Decisions({ query }: { query: URLSearchParams }) {
               ))}
             </tbody>
           </table>
+          <LoadingOf value={value} rejection={rejection} />
           {value?.items.length === 0 && <p class="nothing">No evaluations found.</p>}
           {value !== undefined && total > value.items.length && (
             <p class="nothing">

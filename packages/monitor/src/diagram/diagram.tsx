@@ -1,6 +1,7 @@
 /** The picture of a process with what happens in it. The library that draws it is loaded when it is first needed. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from '../parts/icon.js';
+import { Loading } from '../parts/loading.js';
 import { texts } from '../texts/texts.js';
 import type { Badge } from './badges.js';
 import type { Canvas, Marks, Opening } from './canvas.js';
@@ -105,6 +106,7 @@ export function Diagram({
   return (
     <section class={`diagram ${look}`} aria-label={label} data-drawing={drawing}>
       <div class="canvas" ref={box} />
+      {model !== undefined && drawing === 'drawing' && <Loading />}
       <div class="mark-plate" />
       <div class="zoom">
         <button

@@ -84,7 +84,7 @@ export function History({ rows, hasMore, timeline, at, isPast, selected, idleEle
         </div>
         <span class="num at">{isPast ? timeText(moments[at]?.date ?? '') : 'now'}</span>
       </div>
-      <div class="lanes" ref={list} tabIndex={-1}>
+      <div class="lanes" ref={list} tabIndex={0}>
         <div class="lanes-all" style={`height:${found.length * rowHeight}px;--at:${offsets[at] ?? 1}`}>
           <div style={`height:${first * rowHeight}px`} />
           {found.slice(first, end).map((row) => (

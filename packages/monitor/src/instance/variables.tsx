@@ -1,6 +1,7 @@
 /** The variables of an instance by scope, outermost first. The full view takes the whole page, and shows every value whole. */
 import { useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
+import { Loading } from '../parts/loading.js';
 import { WriteButton } from '../parts/write-button.js';
 import type { Needs } from '../sign-in/permissions.js';
 import { CopyButton } from '../parts/copy-button.js';
@@ -102,6 +103,7 @@ export function Variables({
             )
           );
         })}
+        {variables === undefined && <Loading />}
         {variables !== undefined && shown.length === 0 && (
           <p class="soft">{all.length === 0 ? 'No variables.' : 'No variables match the filter.'}</p>
         )}

@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
 import { CancelInstances } from '../dialogs/cancel.js';
 import { RetryInstances } from '../dialogs/batch-retry.js';
+import { LoadingOf } from '../parts/loading.js';
 import { isNarrow } from '../parts/narrow.js';
 import { openDialog } from '../parts/stage.js';
 import { useVisibleRows } from '../parts/visible-rows.js';
@@ -275,6 +276,7 @@ export function InstanceTable({
             <Space height={Math.max(0, shown.rows.length - visible.end) * rowHeight} />
           </tbody>
         </table>
+        {validationError === undefined && <LoadingOf value={value} rejection={rejection} />}
         {value?.rows.length === 0 && <NoInstances text={text} terms={terms} />}
         {value !== undefined && total > value.rows.length && (
           <MoreRows key={limit} onReached={() => setLimit(limit + ROWS_PER_PAGE)} />

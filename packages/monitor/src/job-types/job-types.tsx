@@ -5,6 +5,7 @@ import { formatUnchecked } from '@grevy/api/problem-words';
 import { useEffect, useState } from 'preact/hooks';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
+import { LoadingOf } from '../parts/loading.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { get } from '../server/request.js';
@@ -75,6 +76,7 @@ export function JobTypes({ query }: { query: URLSearchParams }) {
             {warning}
           </p>
         ))}
+        <LoadingOf {...open} />
         {open.value !== undefined && policies !== undefined && (
           <Table
             open={open.value.items}

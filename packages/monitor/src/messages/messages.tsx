@@ -8,6 +8,7 @@ import { chooseTenant } from '../dialogs/choose-tenant.js';
 import { PublishMessage } from '../dialogs/event-dialogs.js';
 import { State, type StateName } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
+import { LoadingOf } from '../parts/loading.js';
 import { Permitted } from '../parts/permitted.js';
 import { openDialog } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
@@ -52,6 +53,7 @@ export function Messages({ query }: { query: URLSearchParams }) {
   return (
     <main class="messages-page">
       <MessageFilter query={query} />
+      <LoadingOf value={value} rejection={rejection} />
       {rejection !== undefined && (
         <p class="nothing red" role="alert">
           {rejection.message}

@@ -7,6 +7,7 @@ import { formatRejection } from '../format/rejections.js';
 import { STATE_WORDS } from '../format/states.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
+import { LoadingOf } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { UserName } from '../people/names.js';
 import { get, post } from '../server/request.js';
@@ -40,7 +41,7 @@ export function AuditLogSection() {
             <th>Time</th>
             {hasPeople && <th>User</th>}
             <th>Action</th>
-            <th class="wide-only">Target</th>
+            <th>Target</th>
             <th>Result</th>
           </tr>
         </thead>
@@ -61,6 +62,7 @@ export function AuditLogSection() {
           )}
         </p>
       )}
+      <LoadingOf value={value} rejection={rejection} />
       {rejection !== undefined && <p class="nothing red">{formatRejection(rejection)}</p>}
       {value !== undefined && lines.length === 0 && (
         <p class="nothing">{filter.size > 0 ? 'No entries match the filter.' : 'No entries yet.'}</p>
@@ -98,7 +100,7 @@ function Line({ line, hasPeople }: { line: AuditLine; hasPeople: boolean }) {
           </span>
         )}
       </td>
-      <td class="wide-only">
+      <td class="c-target">
         {to !== undefined && processInstanceKey !== undefined ? (
           <a href={to}>
             {place}{' '}

@@ -5,6 +5,7 @@ import { toInstance } from '../address.js';
 import { numberText } from '../format/numbers.js';
 import { STATE_WORDS } from '../format/states.js';
 import { Key } from '../parts/key.js';
+import { LoadingOf } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
@@ -31,7 +32,8 @@ export function OperationPage({ operationKey }: { operationKey: string }) {
   );
   const operation = value?.items[0];
   return (
-    <main class="operations">
+    <main class="operations" tabIndex={0}>
+      <LoadingOf value={value} rejection={rejection} />
       {rejection !== undefined && <p class="nothing">{rejection.message}</p>}
       {value?.items.length === 0 && (
         <p class="nothing">This batch operation does not exist, or it was deleted.</p>

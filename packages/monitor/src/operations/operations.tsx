@@ -3,6 +3,7 @@ import type { BatchOperation, SearchPage } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { toOperation } from '../address.js';
 import { State } from '../parts/icon.js';
+import { LoadingOf } from '../parts/loading.js';
 import { Permitted } from '../parts/permitted.js';
 import { Time } from '../parts/time.js';
 import { UserName } from '../people/names.js';
@@ -44,6 +45,7 @@ function BatchOperations() {
   const finished = items.filter((operation) => !isUnfinished(operation));
   return (
     <>
+      <LoadingOf {...operations} />
       {running.map((operation) => (
         <Progress key={operation.batchOperationKey} operation={operation} onChange={operations.reload} />
       ))}

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { texts } from '../texts/texts.js';
 import { Icon } from './icon.js';
+import { useScrollArea } from './scroll-area.js';
 import { closeDialog } from './stage.js';
 
 interface DialogProps {
@@ -18,6 +19,7 @@ const FIRST_FIELD = '.sheet-body input, .sheet-body textarea, .sheet-body select
 
 export function Dialog({ title, subtitle, children, foot, isWide = false }: DialogProps) {
   const sheet = useRef<HTMLElement>(null);
+  const body = useScrollArea<HTMLDivElement>();
   // Read before the dialog is drawn: it may hide the part of the page that has the focus.
   const opener = useRef(document.activeElement);
   useEffect(() => {
@@ -53,15 +55,18 @@ export function Dialog({ title, subtitle, children, foot, isWide = false }: Dial
       aria-labelledby="dialog-title"
       onKeyDown={onKeyDown}
     >
-      <header>
+      {/* Without a role of their own, the header and the footer would be landmarks of the whole page. */}
+      <header role="none">
         <h2 id="dialog-title">{title}</h2>
         <button type="button" class="ghost square" onClick={closeDialog} aria-label={texts.close}>
           <Icon name="close" size={12} />
         </button>
         {subtitle !== undefined && <p class="soft">{subtitle}</p>}
       </header>
-      <div class="sheet-body">{children}</div>
-      {foot !== undefined && <footer>{foot}</footer>}
+      <div class="sheet-body" ref={body}>
+        {children}
+      </div>
+      {foot !== undefined && <footer role="none">{foot}</footer>}
     </section>
   );
 }

@@ -2,6 +2,7 @@
 import type { CommonPaths, ProcessDefinition, ProcessPerformance, SlowestInstances } from '@grevy/api';
 import { setQuery, toProcess } from '../address.js';
 import { fullTime } from '../format/times.js';
+import { Loading } from '../parts/loading.js';
 import { VersionChoice } from '../process/version-choice.js';
 import { ofOneTenant, versionsOf } from '../process/versions.js';
 import { get } from '../server/request.js';
@@ -23,7 +24,12 @@ export function Performance({ query }: { query: URLSearchParams }) {
     async (signal) => newDefinitions.list(await versionsOf(processDefinitionId, signal)),
     newDefinitions.concerns,
   ).value?.items;
-  if (ofAllTenants === undefined) return <main class="performance" />;
+  if (ofAllTenants === undefined)
+    return (
+      <main class="performance">
+        <Loading />
+      </main>
+    );
   const versions = ofOneTenant(ofAllTenants, query.get('tenant'));
   const asked = /^\d+$/.test(query.get('version') ?? '') ? Number(query.get('version')) : undefined;
   const chosen = versions.filter(({ version }) => asked === undefined || version === asked);
@@ -88,7 +94,8 @@ function Report({ definition, allVersions, period, concerns }: ReportProps) {
     (signal) => reportOf(processDefinitionKey, allVersions, period, signal),
     concerns,
   );
-  if (value === undefined) return <p class="nothing">{rejection?.message}</p>;
+  if (value === undefined)
+    return rejection === undefined ? <Loading /> : <p class="nothing">{rejection.message}</p>;
   const { ranges, range, performance, common, slowest } = value;
   const listOf = (version: number | undefined) => (filter: string) =>
     toProcess(processDefinitionId, filter, version, tenantId);

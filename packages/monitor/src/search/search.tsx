@@ -136,7 +136,7 @@ export function Search() {
           {groups.length === 0 && text.trim() !== '' && (
             <p class="nothing">No suggestions. Press Enter to search all instances for ‘{text.trim()}’.</p>
           )}
-          <footer>
+          <footer role="none">
             <span>
               <kbd>↑</kbd>
               <kbd>↓</kbd> select

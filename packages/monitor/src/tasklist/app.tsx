@@ -3,6 +3,7 @@ import { type ComponentChildren, Fragment } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { type Address, onLeave, redirect, useAddress } from '../address.js';
 import { useHealth } from '../frame/health.js';
+import { Loading } from '../parts/loading.js';
 import { NoticeBar } from '../parts/notice.js';
 import { closeDialog, openDialog, useShown } from '../parts/stage.js';
 import { Logo, ThemeAndHelp, UserButton } from '../parts/top-bar-parts.js';
@@ -32,7 +33,7 @@ export function App() {
   }, []);
   if (isSignedOut) return <SignIn screen="" problem={address.query.get('sign-in')} />;
   if (health.rejection !== undefined) return <NoAccess reason={health.rejection} />;
-  if (person === 'loading') return null;
+  if (person === 'loading') return <Loading />;
   if (person === 'unknown') return <AskName />;
   const user = person.user ?? null;
   const [current, screen] = screenAt(address, person);

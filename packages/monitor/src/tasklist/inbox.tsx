@@ -3,6 +3,7 @@ import type { Inbox, InboxCount, InboxView } from '@grevy/api';
 import { useEffect } from 'preact/hooks';
 import { go, redirect } from '../address.js';
 import { Icon } from '../parts/icon.js';
+import { LoadingOf } from '../parts/loading.js';
 import { texts } from '../texts/texts.js';
 import { toInbox, toTask } from './address.js';
 import { formatCount, ListControls } from './list-controls.js';
@@ -39,6 +40,7 @@ export function InboxPage({ person, taskKey, query }: InboxPageProps) {
       <section class="list-pane" aria-label={texts.inbox.title}>
         {taskKey === undefined && <h1 class="unseen">{texts.inbox.title}</h1>}
         {list !== undefined && <List person={person} list={list} state={state} taskKey={taskKey} />}
+        <LoadingOf value={inbox} rejection={state.rejection} />
       </section>
       {taskKey === undefined ? (
         <p class="no-page">{(inbox?.items.length ?? 0) > 0 && texts.inbox.choose}</p>

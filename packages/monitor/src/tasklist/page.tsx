@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { Icon } from '../parts/icon.js';
+import { useScrollArea } from '../parts/scroll-area.js';
 import { texts } from '../texts/texts.js';
 
 interface PageProps {
@@ -15,6 +16,7 @@ interface PageProps {
 
 export function Page({ title, back, head, button, children }: PageProps) {
   const heading = useRef<HTMLHeadingElement>(null);
+  const body = useScrollArea<HTMLDivElement>();
   useEffect(() => {
     const before = document.title;
     document.title = `${title} · Grevy`;
@@ -24,7 +26,7 @@ export function Page({ title, back, head, button, children }: PageProps) {
   }, [title]);
   return (
     <article class="page">
-      <div class="page-body">
+      <div class="page-body" ref={body}>
         <a class="back" href={back}>
           <Icon name="left" size={12} />
           {texts.task.back}

@@ -2,6 +2,7 @@
 import type { ProcessDefinition, StartableProcess } from '@grevy/api';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { DEFAULT_TENANT, redirect } from '../address.js';
+import { Loading, LoadingOf } from '../parts/loading.js';
 import { get } from '../server/request.js';
 import { never, useNewDefinitions, useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
@@ -46,7 +47,7 @@ export function StartPage({ person, processId, tenantId }: StartPageProps) {
     if (processId === undefined) return <p class="no-page">{found.length > 0 && texts.start.choose}</p>;
     if (process !== undefined) return <StartForm key={address} process={process} person={person} />;
     if (rejection !== undefined) return <Page title={formatProblem(rejection)} back={START} />;
-    if (value === undefined) return <p class="no-page">{texts.loading}</p>;
+    if (value === undefined) return <Loading />;
     return addressed.length === 0 ? <NotStartable id={processId} /> : <TenantChoice processes={addressed} />;
   };
 
@@ -63,6 +64,7 @@ export function StartPage({ person, processId, tenantId }: StartPageProps) {
           onInput={({ currentTarget }) => setSearch(currentTarget.value)}
         />
         <div class="list-rows">
+          <LoadingOf value={value} rejection={rejection} />
           {rejection !== undefined && <p class="nothing red">{formatProblem(rejection)}</p>}
           {value !== undefined && found.length === 0 && (
             <p class="nothing">{all.length === 0 ? texts.start.none : texts.start.nothingFound}</p>
@@ -134,7 +136,12 @@ export function FormerStartAddress({ definitionKey }: { definitionKey: string | 
   useEffect(() => {
     if (target !== undefined) redirect(target);
   }, [target]);
-  if (rejection === undefined) return <main class="panes" />;
+  if (rejection === undefined)
+    return (
+      <main class="panes">
+        <Loading />
+      </main>
+    );
   return (
     <main class="panes has-page">
       {rejection.status < 500 ? (

@@ -6,6 +6,7 @@ import { type Model, modelOf } from '../diagram/model.js';
 import { contentOf } from '../forms/form-content.js';
 import { collectFrom, FormView } from '../forms/form-view.js';
 import type { FormViewer } from '../forms/form-viewer.js';
+import { Loading } from '../parts/loading.js';
 import { tell } from '../parts/stage.js';
 import { CanWrite, WriteButton } from '../parts/write-button.js';
 import { useNames } from '../people/names.js';
@@ -45,7 +46,7 @@ export function TaskPage({ taskKey, ...rest }: TaskPageProps) {
   // The key opens the task anew when a migration has replaced its form.
   if (last.current !== undefined)
     return <Task key={last.current.task.formKey} item={last.current} isWithdrawn={isWithdrawn} {...rest} />;
-  if (rejection === undefined) return <p class="no-page">{texts.loading}</p>;
+  if (rejection === undefined) return <Loading />;
   const isUnknown = isWithdrawn || rejection.status === 400;
   return <Page title={isUnknown ? texts.task.notFound : formatProblem(rejection)} back={toInbox()} />;
 }

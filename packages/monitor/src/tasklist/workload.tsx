@@ -2,6 +2,7 @@
 import type { AssigneeWorkload, GroupWorkload, Workload } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { Icon } from '../parts/icon.js';
+import { LoadingOf } from '../parts/loading.js';
 import { useNames, UserName } from '../people/names.js';
 import { get } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
@@ -25,6 +26,7 @@ export function WorkloadPage() {
     <main class="workload">
       <h1>{words.title}</h1>
       <p class="soft">{words.about}</p>
+      <LoadingOf value={value} rejection={rejection} />
       {rejection !== undefined && <p class="red">{formatProblem(rejection)}</p>}
       {value?.groups.length === 0 && <p>{texts.inbox.empty.all}</p>}
       {value !== undefined && value.groups.length > 0 && <Table groups={value.groups} />}

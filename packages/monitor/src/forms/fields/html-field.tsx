@@ -2,6 +2,7 @@
 import { Html, useTemplateEvaluation } from '@bpmn-io/form-js-viewer';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import textStyles from '../../style/form-text.css' with { type: 'text' };
+import { useScrollArea } from '../../parts/scroll-area.js';
 import { htmlContentOf } from '../html-content.js';
 import { encodeValue } from '../inserted-values.js';
 import type { FieldProps } from './field.js';
@@ -23,9 +24,10 @@ export function HtmlField({ field }: FieldProps<{ readonly content?: string; rea
     root.adoptedStyleSheets = [TEXT_SHEET, ...sheets];
     root.replaceChildren(elements);
   }, [elements]);
+  const area = useScrollArea<HTMLDivElement>();
   // The author can style the host of the shadow tree, so the element around the host does the clipping.
   return (
-    <div class={`fjs-form-field form-html${hasColours ? ' on-white' : ''}`}>
+    <div class={`fjs-form-field form-html${hasColours ? ' on-white' : ''}`} ref={area}>
       <div ref={host} />
     </div>
   );

@@ -1,6 +1,7 @@
 /** One request, as the person who has started it sees it: reference, state, current steps, outcome and history. */
 import type { OwnRequest, RequestWithHistory } from '@grevy/api';
 import type { ComponentChildren } from 'preact';
+import { Loading } from '../../parts/loading.js';
 import { useNames } from '../../people/names.js';
 import { get } from '../../server/request.js';
 import { useQuery } from '../../server/use-query.js';
@@ -26,7 +27,7 @@ export function RequestPage({ requestKey, username, back }: RequestPageProps) {
     const isUnknown = rejection.status === 404 || rejection.status === 400;
     return <Page title={isUnknown ? texts.requests.notFound : formatProblem(rejection)} back={back} />;
   }
-  if (request === undefined) return <p class="no-page">{texts.loading}</p>;
+  if (request === undefined) return <Loading />;
   const { caseName, state, steps, outcome, history } = request;
   return (
     <Page

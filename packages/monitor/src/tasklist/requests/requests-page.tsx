@@ -1,6 +1,7 @@
 /** The list of a person's own requests beside the open one. */
 import type { OwnRequest, RequestPage as Requests } from '@grevy/api';
 import { setQuery, withQuery } from '../../address.js';
+import { LoadingOf } from '../../parts/loading.js';
 import { useNames } from '../../people/names.js';
 import { post } from '../../server/request.js';
 import { useQuery } from '../../server/use-query.js';
@@ -49,6 +50,7 @@ export function RequestsPage({ person, requestKey, query }: RequestsPageProps) {
               {texts.requests.newest}
             </button>
           )}
+          <LoadingOf value={value} rejection={rejection} />
           {rejection !== undefined && <p class="nothing red">{formatProblem(rejection)}</p>}
           {value !== undefined && items.length === 0 && (
             <NoRequests
