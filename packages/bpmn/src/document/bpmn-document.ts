@@ -223,7 +223,7 @@ export function textOf(element: XmlElement): string {
 }
 
 /** References between elements of a file may carry a prefix, which has no meaning. */
-function localPart(name: string): string {
+export function localPart(name: string): string {
   const trimmed = name.trim();
   return trimmed.slice(trimmed.indexOf(':') + 1);
 }

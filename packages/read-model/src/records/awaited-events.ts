@@ -1,8 +1,6 @@
 /** What the events of a process wait for that no table tells any more once it has happened: timers, signals and conditions. */
-import { parseXml, type XmlElement } from '@grevy/xml';
-
-const BPMN = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
-const EVENTS = new Set(['startEvent', 'intermediateCatchEvent', 'boundaryEvent']);
+import { BPMN_NAMESPACE, CATCH_EVENTS, childOf, childrenOf } from '@grevy/bpmn/document';
+import { descendantsOf, parseXml } from '@grevy/xml';
 
 export interface AwaitedEvent {
   readonly kind: 'timer' | 'signal' | 'condition';
@@ -22,7 +20,7 @@ export function awaitedEvents(file: Uint8Array): ReadonlyMap<string, AwaitedEven
   const signals = new Map(
     childrenOf(root, 'signal').map((signal) => [signal.attribute('id'), signal.attribute('name') ?? '']),
   );
-  const all = elementsIn(root);
+  const all = [...descendantsOf(root)].filter(({ namespace }) => namespace === BPMN_NAMESPACE);
   const gateways = new Set(
     all
       .filter(({ localName }) => localName === 'eventBasedGateway')
@@ -36,26 +34,21 @@ export function awaitedEvents(file: Uint8Array): ReadonlyMap<string, AwaitedEven
   const found = new Map<string, AwaitedEvent>();
   for (const event of all) {
     const id = event.attribute('id');
-    const [timer] = childrenOf(event, 'timerEventDefinition');
-    const [signal] = childrenOf(event, 'signalEventDefinition');
-    const [condition] = childrenOf(event, 'conditionalEventDefinition');
-    if (!EVENTS.has(event.localName) || id === undefined || (timer ?? signal ?? condition) === undefined)
+    const timer = childOf(event, 'timerEventDefinition');
+    const signal = childOf(event, 'signalEventDefinition');
+    const condition = childOf(event, 'conditionalEventDefinition');
+    if (
+      !CATCH_EVENTS.has(event.localName) ||
+      id === undefined ||
+      (timer ?? signal ?? condition) === undefined
+    )
       continue;
     found.set(id, {
       kind: timer !== undefined ? 'timer' : signal !== undefined ? 'signal' : 'condition',
       waitsAt: event.attribute('attachedToRef') ?? gatewayBefore(id),
       signalName: signals.get(signal?.attribute('signalRef')) ?? '',
-      isDate: timer !== undefined && childrenOf(timer, 'timeDate').length > 0,
+      isDate: timer !== undefined && childOf(timer, 'timeDate') !== undefined,
     });
   }
   return found;
-}
-
-function elementsIn(parent: XmlElement): readonly XmlElement[] {
-  const own = parent.children.filter(({ namespace }) => namespace === BPMN);
-  return own.flatMap((element) => [element, ...elementsIn(element)]);
-}
-
-function childrenOf(element: XmlElement, name: string): readonly XmlElement[] {
-  return element.children.filter((child) => child.namespace === BPMN && child.localName === name);
 }

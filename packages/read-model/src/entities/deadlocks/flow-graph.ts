@@ -1,4 +1,5 @@
 /** The paths that tokens can take through a process. No path leaves its flow scope, so one graph serves all scopes. */
+import { childOf, localPart, SUB_PROCESSES, THROW_EVENTS } from '@grevy/bpmn/document';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { XmlElement } from '@grevy/xml';
 import { processIn } from '../process-definitions/model-description.js';
@@ -16,9 +17,6 @@ export interface GraphNode {
   readonly awaitsOutsideEvent: boolean;
 }
 
-const SCOPES: readonly string[] = ['subProcess', 'adHocSubProcess', 'transaction'];
-const THROW_EVENTS: readonly string[] = ['endEvent', 'intermediateThrowEvent'];
-
 /** The nodes by their IDs. */
 export function flowGraphOf(file: Uint8Array, processId: string): ReadonlyMap<string, GraphNode> {
   const nodes = new Map<string, GraphNode>();
@@ -33,7 +31,7 @@ function addScope(nodes: Map<string, GraphNode>, { children }: XmlElement): void
     const gateway = type === 'parallelGateway' || type === 'inclusiveGateway' ? type : undefined;
     const traits = { mayEndScope: mayEndScope(element), awaitsOutsideEvent: awaitsOutsideEvent(element) };
     if (id !== '') nodes.set(id, { id, next: [], previous: [], gateway, ...traits });
-    if (SCOPES.includes(type)) addScope(nodes, element);
+    if (SUB_PROCESSES.has(type)) addScope(nodes, element);
   }
   const connect = (sourceId: string, targetId: string): void => {
     const [source, target] = [nodes.get(sourceId), nodes.get(targetId)];
@@ -72,10 +70,8 @@ function awaitsOutsideEvent(element: XmlElement): boolean {
 
 /** An interrupting event around the join may catch these. */
 function throwsOutwards(element: XmlElement): boolean {
-  if (SCOPES.includes(element.localName)) return element.children.some(throwsOutwards);
-  return (
-    THROW_EVENTS.includes(element.localName) && hasDefinition(element, ['error', 'escalation', 'signal'])
-  );
+  if (SUB_PROCESSES.has(element.localName)) return element.children.some(throwsOutwards);
+  return THROW_EVENTS.has(element.localName) && hasDefinition(element, ['error', 'escalation', 'signal']);
 }
 
 function hasDefinition(event: XmlElement, kinds: readonly string[]): boolean {
@@ -86,14 +82,8 @@ function linkOf(event: XmlElement): string | undefined {
   return childOf(event, 'linkEventDefinition')?.attribute('name');
 }
 
-function childOf({ children }: XmlElement, name: string): XmlElement | undefined {
-  return children.find(({ localName }) => localName === name);
-}
-
-/** A reference may have a namespace prefix. */
 function idIn(element: XmlElement, attribute = 'id'): string {
-  const value = element.attribute(attribute) ?? '';
-  return value.slice(value.indexOf(':') + 1).trim();
+  return localPart(element.attribute(attribute) ?? '');
 }
 
 function isSet(element: XmlElement, attribute: string, byDefault: boolean): boolean {

@@ -1,9 +1,18 @@
 /** Reads the parts of a BPMN process that searches show: its names, its version tag, its start form and its sequence flows. */
+import {
+  BPMN_NAMESPACE,
+  BpmnDocument,
+  childOf,
+  childrenOf,
+  EMBEDDED_FORM_PREFIX,
+  embeddedFormsOf,
+  eventDefinitionsOf,
+  extensionOf,
+  isBpmn,
+  startFormIdOf,
+} from '@grevy/bpmn/document';
 import { parseXml, type XmlElement } from '@grevy/xml';
 
-const BPMN = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
-const ZEEBE = 'http://camunda.org/schema/zeebe/1.0';
-const EMBEDDED_FORM_PREFIX = 'camunda-forms:bpmn:';
 const TOOL_PREFIX = 'io.camunda.tool:';
 
 /** What the `zeebe:properties` of an element say about it. The other properties may have credentials, so they are not kept. */
@@ -38,42 +47,39 @@ const NOTHING: ModelDescription = { name: null, versionTag: null, startFormId: n
 export function describeProcess(file: Uint8Array, processId: string): ModelDescription {
   const process = processIn(file, processId);
   if (process === undefined) return NOTHING;
-  const startEvents = process.children.filter((element) => isBpmn(element, 'startEvent'));
   return {
     name: process.attribute('name') ?? null,
-    versionTag: extension(process, 'versionTag')?.attribute('value') ?? null,
-    startFormId: startEvents.map(formIdOf).find((formId) => formId !== null) ?? null,
+    versionTag: extensionOf(process, 'versionTag')?.attribute('value') ?? null,
+    startFormId: startFormIdOf(process) ?? null,
     elements: elementsIn(process),
   };
 }
 
 /** Whether a client can start the process, and not only a message, a timer or another event. */
 export function hasNoneStartEvent(xml: string, processId: string): boolean {
-  const isDefinition = ({ namespace, localName }: XmlElement) =>
-    namespace === BPMN && /EventDefinition$|^eventDefinitionRef$/.test(localName);
-  const elements = processIn(Buffer.from(xml), processId)?.children ?? [];
-  return elements.some((element) => isBpmn(element, 'startEvent') && !element.children.some(isDefinition));
+  const process = processIn(Buffer.from(xml), processId);
+  const isNone = (event: XmlElement) =>
+    eventDefinitionsOf(event).length === 0 && childOf(event, 'eventDefinitionRef') === undefined;
+  return process !== undefined && childrenOf(process, 'startEvent').some(isNone);
 }
 
 /** The value of the process's first `zeebe:property` with this name. */
 export function propertyOfProcess(file: Uint8Array, processId: string, name: string): string | undefined {
   const process = processIn(file, processId);
-  const properties = process && extension(process, 'properties');
+  const properties = process && extensionOf(process, 'properties');
   return properties?.children.find((each) => each.attribute('name') === name)?.attribute('value');
 }
 
 export function processIn(file: Uint8Array, processId: string): XmlElement | undefined {
   const parsed = parseXml(file);
   if (!parsed.ok) return undefined;
-  return parsed.document.root.children.find(
-    (element) => isBpmn(element, 'process') && element.attribute('id') === processId,
-  );
+  return childrenOf(parsed.document.root, 'process').find((each) => each.attribute('id') === processId);
 }
 
 function elementsIn(scope: XmlElement): readonly ModelElement[] {
   return scope.children.flatMap((element) => {
     const elementId = element.attribute('id');
-    if (element.namespace !== BPMN || elementId === undefined) return [];
+    if (element.namespace !== BPMN_NAMESPACE || elementId === undefined) return [];
     const described = {
       elementId,
       name: element.attribute('name') ?? null,
@@ -92,7 +98,7 @@ function elementsIn(scope: XmlElement): readonly ModelElement[] {
 
 function inboundPropertiesOf(element: XmlElement): InboundProperties | undefined {
   const properties = new Map(
-    extension(element, 'properties')?.children.map((each) => [
+    extensionOf(element, 'properties')?.children.map((each) => [
       each.attribute('name') ?? '',
       each.attribute('value') ?? '',
     ]),
@@ -104,12 +110,6 @@ function inboundPropertiesOf(element: XmlElement): InboundProperties | undefined
   return { connectorType, toolName, toolProperties: Object.fromEntries(ofTool) };
 }
 
-function formIdOf(startEvent: XmlElement): string | null {
-  const form = extension(startEvent, 'formDefinition');
-  const formKey = form?.attribute('formKey');
-  return form?.attribute('formId') ?? (formKey?.startsWith(EMBEDDED_FORM_PREFIX) === true ? formKey : null);
-}
-
 /** The id and the JSON of the embedded form that a form key refers to. Undefined if the key refers to something else. */
 export function embeddedFormOf(
   file: Uint8Array,
@@ -117,23 +117,6 @@ export function embeddedFormOf(
 ): { readonly id: string; readonly schema: string } | undefined {
   const parsed = formKey.startsWith(EMBEDDED_FORM_PREFIX) ? parseXml(file) : undefined;
   if (parsed?.ok !== true) return undefined;
-  const id = formKey.slice(EMBEDDED_FORM_PREFIX.length);
-  const form = parsed.document.root.children
-    .flatMap((process) => process.children.filter((child) => isBpmn(child, 'extensionElements')))
-    .flatMap(({ children }) => children)
-    .find(
-      (child) =>
-        child.namespace === ZEEBE && child.localName === 'userTaskForm' && child.attribute('id') === id,
-    );
-  return form && { id, schema: form.text() };
-}
-
-function extension(element: XmlElement, name: string): XmlElement | undefined {
-  return element.children
-    .find((child) => isBpmn(child, 'extensionElements'))
-    ?.children.find((child) => child.namespace === ZEEBE && child.localName === name);
-}
-
-function isBpmn(element: XmlElement, name: string): boolean {
-  return element.namespace === BPMN && element.localName === name;
+  const schema = embeddedFormsOf(new BpmnDocument(parsed.document)).get(formKey);
+  return schema === undefined ? undefined : { id: formKey.slice(EMBEDDED_FORM_PREFIX.length), schema };
 }
