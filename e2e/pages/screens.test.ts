@@ -150,6 +150,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
   });
 
   it('gives each action in the audit log the whole width of a phone', async () => {
+    await shop.post(`/process-instances/${await shop.start('order', { orderId: 'A-4' })}/cancellation`, {});
     const page = await browser.open('/operations', NARROW);
     const row = page.locator('.log tbody tr', { has: page.locator('a') }).first();
     await row.getByRole('link').waitFor();
@@ -163,7 +164,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
       'process claim',
       ...['start: startEvent', ...steps.map((id) => `${id}: task`)],
       `pay: serviceTask type=pay header.text="${'word '.repeat(200)}"`,
-      'withdrawn: boundaryEvent message=withdrawn correlationKey="=claimNo" attachedTo=pay',
+      'withdrawn: boundaryEvent onMessage=withdrawn correlationKey="=claimNo" attachedTo=pay',
       'end: endEvent',
       ...['start', ...steps].map((id, index) => `f${index}: ${id} -> ${steps[index] ?? 'pay'}`),
       'g: withdrawn -> end',
