@@ -185,7 +185,7 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
       .poll(() => page.locator('label:has(:focus)').allInnerTexts())
       .toEqual([expect.stringMatching(/^order\b/)]);
     await page.keyboard.type('5');
-    expect(await page.locator(':focus').inputValue()).toBe('{"id":1,"total":5}');
+    expect(await page.locator(':focus').inputValue()).toBe('{\n  "id": 1,\n  "total": 5\n}');
   });
 
   it('tells a reader on a phone which permissions are missing', async () => {

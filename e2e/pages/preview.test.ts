@@ -170,7 +170,7 @@ describe.skipIf(CHROMIUM === undefined)('grevy preview', { timeout: 120_000 }, (
     await page.getByRole('img', { name: 'matched' }).waitFor();
     const inputs = { invoice: { total: 30_000 }, supplier: { disputes: 0, years: 1 } };
     await page.getByRole('textbox', { name: 'Sample inputs' }).fill(JSON.stringify(inputs));
-    await page.getByText('{"approver":"finance board","days":7}').waitFor();
+    await page.getByText('{ "approver": "finance board", "days": 7 }').waitFor();
     expect(await page.locator('tr.hit').getAttribute('data-row-id')).toBe('rule-5');
     await expectUsable();
 

@@ -1,6 +1,7 @@
 /** The decisions of a DMN file, each with the rules that match the sample inputs and its result. */
 import type { PreviewContent, PreviewEvaluation, PreviewFile } from '@grevy/api/preview';
 import { Logic } from '../decisions/rules.js';
+import { prettyJson } from '../format/json.js';
 import { useEvaluations } from './preview-server.js';
 import { SampleEditor, useEditedSample } from './sample-editor.js';
 
@@ -39,7 +40,7 @@ function Result({ evaluation }: { readonly evaluation: PreviewEvaluation | undef
   if (failure !== undefined) return <p class="remark red">The evaluation fails: {failure}</p>;
   return (
     <p class="decision-result">
-      <span class="soft">Result</span> <output class="mono">{result}</output>
+      <span class="soft">Result</span> <output class="json">{prettyJson(result)}</output>
       {evaluatedInputs.length > 0 && matchedRules.length === 0 && <span class="soft">No rule matches.</span>}
     </p>
   );
