@@ -134,6 +134,8 @@ function comparable(lines: readonly string[]): string[] {
   return lines.map((line) =>
     line
       .replace(/( (MESSAGE|MESSAGE_START_EVENT|SIGNAL|CONDITIONAL)_SUBSCRIPTION \w+) k\S+/, '$1')
+      // An open subscription has inherited the marks of its former processes already, so the import opens it without them.
+      .replace(/(\bE MESSAGE_SUBSCRIPTION (?!CREATED).*) formerProcesses=\[.*?\]/, '$1')
       .replace(/( MESSAGE_QUEUE .* subscriptionKey=)k\S+/, '$1')
       .replace(
         /subscriptionKeys=\[.*?\]|leaseToken=[\w-]+|errorEventPosition=\d+|Expected to process record .*/g,

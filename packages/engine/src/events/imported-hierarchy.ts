@@ -75,6 +75,8 @@ function writeElement(state: EngineState, entry: ImportedElementInstance): void 
     startedListeners: entry.startedListeners,
     completionConditionFulfilled: entry.completionConditionFulfilled,
     conditionalTriggers: entry.conditionalTriggers,
+    formerProcesses: entry.formerProcesses,
+    keptDeclarations: entry.keptDeclarations,
   });
   state.elementInstances.insert(key, row);
 

@@ -99,6 +99,8 @@ const READERS: Readers = {
         suspendedMs: suspension === undefined ? 0 : Math.max(1, suspension.suspendedMs),
         suspendedBy: suspension?.actor ?? '',
         changedConditionKeys: suspension?.changedConditionKeys ?? [],
+        formerProcesses: instance.formerProcesses,
+        keptDeclarations: instance.keptDeclarations,
       },
     ];
   },

@@ -10,7 +10,7 @@ import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
 import type { Infer, VariantOf, Words } from '../schema/description.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_1_4 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_4, STORED_ONLY_SINCE_1_5 } from '../schema/since.js';
 import { compensationSubscription } from './compensation-subscription.js';
 import { conditionalSubscription } from './conditional-subscription.js';
 import { decisionRequirements } from './decision-requirements.js';
@@ -20,6 +20,7 @@ import { globalListener } from './global-listener.js';
 import { incident } from './incident.js';
 import { job } from './job.js';
 import { message } from './message.js';
+import { formerProcess, keptDeclaration } from './process-instance-migration.js';
 import { processInstance } from './process-instance.js';
 import { processMessageSubscription } from './process-message-subscription.js';
 import { process } from './process.js';
@@ -76,6 +77,9 @@ const elementInstance = object((field) => ({
   /** These two of a suspended one: who has suspended it, and the conditional subscriptions whose variables have changed since. */
   suspendedBy: field.identifier(''),
   changedConditionKeys: field.keys(),
+  /** What earlier migrations have left behind. Only Grevy knows. */
+  formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
+  keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
 }));
 
 /** Tokens that wait on one incoming flow of a joining gateway. */

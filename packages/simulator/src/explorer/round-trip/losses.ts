@@ -36,12 +36,7 @@ export function forgetLosses(reader: Reader, source: EngineState, twin: EngineSt
       ? row
       : { ...row, calledChildInstanceKey: NO_KEY },
   );
-  // A bundle has no record of earlier migrations.
-  take(source.elementInstances, twin.elementInstances, (row) => ({
-    ...row,
-    formerProcesses: [],
-    keptDeclarations: [],
-  }));
+  // A subscription needs these only while it is opened, and the import opens it with the messages' marks as they are.
   changeSubscriptions(source, { formerProcesses: [] });
   if (reader !== 'export') forgetUnexported(source, twin);
   // The reader reports the lost kind of a cluster variable if its value names a secret.
@@ -71,6 +66,12 @@ function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
 /** Records do not show who has acted (ADR 137), the tokens of leases, or for which inbound elements a message is (ADR 160). */
 function forgetUnexported(source: EngineState, twin: EngineState): void {
   source.taskCompletions.clear();
+  // No record format has the events that note what a migration has left behind.
+  take(source.elementInstances, twin.elementInstances, (row) => ({
+    ...row,
+    formerProcesses: [],
+    keptDeclarations: [],
+  }));
   changeSubscriptions(source, { fingerprint: '' });
   take(source.messages.table, twin.messages.table, (row) => ({
     ...row,
