@@ -5,7 +5,7 @@ import type { InstanceMasks } from '../../masking/instance-masks.js';
 import { IS_CURRENT_VARIABLE } from '../../search/current-variables.js';
 import { WHOLE_VALUE } from '../../search/variable-value.js';
 import { hasWord, matchIn } from '../../search/word-match.js';
-import { IS_PASSED } from '../../storage/long-search.js';
+import { isReadFrom } from '../../storage/long-search.js';
 import { manyRows } from '../../storage/many-rows.js';
 import type { NameRow } from '../../storage/shared-rows.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -113,9 +113,9 @@ export class ValueMatches {
     const variables = manyRows<{ instance: number; key: number }>(
       this.database,
       { instance: 'instance', key: 'variables.key' },
-      `FROM (SELECT value AS listedKey FROM json_each(?))
-       CROSS JOIN variables INDEXED BY variablesByInstance ON instance = listedKey
-       WHERE ${IS_PASSED} AND CASE WHEN ${has.sql} THEN ${isUnmasked} AND ${IS_SEARCHED} END
+      `FROM (SELECT value AS key FROM json_each(?)) listed
+       CROSS JOIN variables INDEXED BY variablesByInstance ON instance = listed.key
+       WHERE ${isReadFrom('listed')} AND CASE WHEN ${has.sql} THEN ${isUnmasked} AND ${IS_SEARCHED} END
        ORDER BY scope IS NOT NULL, variables.key`,
       [keys, ...has.parameters],
     );

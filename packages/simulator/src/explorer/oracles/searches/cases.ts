@@ -10,13 +10,16 @@ import { drawFilter, LARGEST_PAGE, searchOf } from './search-check.js';
 
 const IDENTIFIER = /^(.+?)_?(Id|ID|id|Key|key|Number|number|No)$/;
 
+/** The name of a field has its colon. */
+const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*":?|-?\d[\d.eE+-]*/g;
+
 const LISTED_INSTANCES: Entity = {
   ...PROCESS_INSTANCES,
   itemsOf: (history) =>
     itemsOf(PROCESS_INSTANCES, history).map((each) => ({ ...each, caseName: caseNameOf(each, history) })),
 };
 
-/** The list of the monitor: an ordinary search with the names of the cases, and then one for words in these names. */
+/** The list of the monitor: an ordinary search with the names of the cases, then one for words in these names, and one for words in values. */
 export const listedInstances: Check = async (operation, inspection) => {
   await searchOf(LISTED_INSTANCES)(operation, inspection);
   const all = itemsOf(LISTED_INSTANCES, inspection.history);
@@ -33,7 +36,28 @@ export const listedInstances: Check = async (operation, inspection) => {
   const { isComplete, processInstanceKeys } = itemIn(caseSearch);
   if (isComplete !== true || listIn(processInstanceKeys).length !== expected.length)
     throw violation(query, 'has a wrong caseSearch', caseSearch);
+
+  const contains = drawWords(all.flatMap(textsOf), inspection);
+  const byValue = { operation, body: { filter, contains, page: { limit: LARGEST_PAGE } } };
+  const containing = matching(all, filter, LISTED_INSTANCES).filter((each) =>
+    hasWords(textsOf(each), contains),
+  );
+  expectItems(
+    byValue,
+    itemsIn(itemIn(await read(byValue, inspection))['items']),
+    containing,
+    LISTED_INSTANCES.id,
+  );
 };
+
+/** The strings and numbers that `contains:` searches. Numbers keep their spelling, so the variables are not parsed. */
+function textsOf({ variables, businessId = null, tags, caseName = null }: Item): readonly string[] {
+  const tokens = itemsIn(variables).flatMap(({ value }) => textIn(value).match(STRING_OR_NUMBER) ?? []);
+  const values = tokens
+    .filter((token) => !token.endsWith(':'))
+    .map((token) => (token.startsWith('"') ? String(JSON.parse(token)) : token));
+  return [...values, ...[businessId, caseName, ...listIn(tags)].filter((each) => each !== null).map(textIn)];
+}
 
 /** @param subject a process instance or a user task */
 export function caseNameOf(subject: Item, history: History): string | null {
