@@ -46,7 +46,7 @@ const ALLOWED_IMPORTS = {
   api: ['protocol', 'identity'],
   'read-model': ['protocol', 'identity', 'runtime', 'xml', 'exporter-api', 'api'],
   rest: ['protocol', 'identity', 'runtime', 'gateway', 'api', 'read-model'],
-  /** Of `api` the types and the subpaths, of `testing` the types of what `grevy coverage` and `grevy replay --all` have found. Besides them `masked-placeholder`, `message-of`, `resource-name` and `transfer-progress` of `@grevy/protocol`. */
+  /** Of `api` the types and the subpaths, of `testing` the types of what `grevy coverage` and `grevy replay --all` have found. Besides them `masked-placeholder`, `message-of`, `resource-name`, `restored-copy` and `transfer-progress` of `@grevy/protocol`. */
   monitor: ['feel', 'forms', 'bpmn', 'api', 'testing'],
   'exporters/jsonl': ['protocol', 'exporter-api'],
   'exporters/debug': ['protocol', 'exporter-api'],
@@ -75,6 +75,7 @@ const ALLOWED_IMPORTS = {
     'api',
     'gateway',
     'client',
+    'connectors',
     'configuration',
   ],
   import: ['protocol', 'identity', 'runtime', 'feel', 'bpmn', 'engine', 'api', 'client', 'testing'],

@@ -24,7 +24,7 @@ export const LIBRARIES = Object.entries(NAMES).map(([folder, name]) => {
   const directory = join(ROOT, 'packages', folder);
   const manifest = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8'));
   // Paths below `dist`, without their ending: `index`, `coverage/index`.
-  const entries = Object.values(manifest.exports).map(entryOf);
+  const entries = Object.values(manifest.exports).filter(isPublished).map(entryOf);
   return {
     name,
     directory,
@@ -34,21 +34,28 @@ export const LIBRARIES = Object.entries(NAMES).map(([folder, name]) => {
   };
 });
 
-/** The entry that an import such as `@grevy/feel/syntax` names, as `feel/syntax`; undefined if it is of no library. */
+/** The entry that an import such as `@grevy/feel/syntax` names, as `feel/syntax`; undefined if no library publishes it. */
 export function libraryEntryOf(specifier) {
   for (const { name, manifest } of LIBRARIES) {
     if (specifier !== manifest.name && !specifier.startsWith(`${manifest.name}/`)) continue;
-    return `${name}/${entryOf(manifest.exports[`.${specifier.slice(manifest.name.length)}`])}`;
+    const exported = manifest.exports[`.${specifier.slice(manifest.name.length)}`];
+    return isPublished(exported) ? `${name}/${entryOf(exported)}` : undefined;
   }
   return undefined;
 }
 
-/** The libraries that one needs at run time, itself among them. */
+/** The libraries that one needs at run time, itself among them. Of the connectors, the others bundle the part that they use. */
 export function librariesNeededBy(library) {
   const needed = LIBRARIES.filter(
-    ({ manifest }) => manifest.name in (library.manifest.devDependencies ?? {}),
+    ({ name, manifest }) =>
+      name !== 'connectors' && manifest.name in (library.manifest.devDependencies ?? {}),
   );
   return [...new Set([library, ...needed.flatMap(librariesNeededBy)])];
+}
+
+/** An export without the condition `import` is for our other packages, which bundle it. */
+function isPublished(exported) {
+  return 'import' in exported;
 }
 
 function entryOf(exported) {

@@ -3,8 +3,10 @@ import type { GrevyClient } from '@grevy/client';
 import type { JobServices } from './frame/run-job.js';
 import type { Definitions } from './gateway/definitions.js';
 import type { RestGateway } from './gateway/rest-gateway.js';
+import type { TenantNetworks } from './network/tenant-networks.js';
 
 export interface ConnectorServices extends JobServices {
+  readonly networks: TenantNetworks;
   readonly client: GrevyClient;
   readonly rest: RestGateway;
   readonly definitions: Definitions;

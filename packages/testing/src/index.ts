@@ -1,5 +1,6 @@
 /** `@grevy/testing`: an engine inside unit tests, with a clock that the test moves. */
 export type { ActorOption } from './actor.js';
+export type { HttpMock, MockRequest, MockResponse } from './http/http-mock.js';
 export type { PerJob, StandIn } from './jobs/stand-in.js';
 export type { JobsOfType } from './jobs/jobs-of-type.js';
 export type { TestJob } from './jobs/test-job.js';

@@ -22,7 +22,7 @@ export interface TestEngineOptions {
   readonly settings?: ServerSettings;
   /** Turns multi-tenancy on, with these tenants besides `<default>`: see `tenant`. */
   readonly tenants?: readonly string[];
-  /** The values of `camunda.secrets.NAME` that workers of `client` get, by name. Mock workers see the references. */
+  /** The values of `camunda.secrets.NAME` and of connectors' `{{secrets.NAME}}`, by name. Mock workers see the references. */
   readonly secrets?: Readonly<Record<string, string>>;
   /** How long to wait for a handler that does not end, in ms of real time. */
   readonly handlerPatienceMs?: number;

@@ -6,7 +6,6 @@
  *     application's workers.
  *  2. No port, file or thread, unless a test asks for a port, or `grevy coverage` for what was passed.
  */
-import { OpenJobStreams } from '@grevy/broker/core';
 import {
   GrevyClient,
   inProcess,
@@ -20,8 +19,6 @@ import {
   type SignalVariables,
   type VariableArguments,
 } from '@grevy/client';
-import { PermitBudget } from '@grevy/engine';
-import { openGateway, type GatewayCore } from '@grevy/gateway';
 import {
   DEFAULT_TENANT_ID,
   keyFromText,
@@ -31,59 +28,42 @@ import {
   type Sender,
   type ValueType,
 } from '@grevy/protocol';
-import { seededRandom, SYSTEM_RUNTIME, systemZone } from '@grevy/runtime';
 import type { ActorOption } from './actor.js';
 import { ApplicationWork } from './application/application-work.js';
-import { callerOf, callsOf } from './callers.js';
-import { ContractGuard } from './contract/contract-guard.js';
+import { IdleWait, nextTask } from './application/idle-wait.js';
+import { callsOf } from './callers.js';
 import { COVERAGE_VARIABLE, writeCoverage } from './coverage/coverage-files.js';
+import { type EngineParts, engineParts } from './engine-parts.js';
+import type { HttpMock } from './http/http-mock.js';
+import { HttpMocks } from './http/http-mocks.js';
 import { jobEndRequest } from './jobs/job-end-request.js';
 import { JobsOfType } from './jobs/jobs-of-type.js';
-import { StandIns } from './jobs/stand-ins.js';
-import { jobsAt, WaitingJob } from './jobs/waiting-job.js';
-import {
-  DEFAULT_HANDLER_TIMEOUT_MS,
-  POLL_INTERVAL_MS,
-  MAX_RECORDS_WITHOUT_REST,
-  REQUEST_TIMEOUT_MS,
-} from './limits.js';
+import { jobWaitingAt, WaitingJob } from './jobs/waiting-job.js';
+import { DEFAULT_HANDLER_TIMEOUT_MS, REQUEST_TIMEOUT_MS } from './limits.js';
 import type { JobTypeAt, OutputAt } from './model-types.js';
 import { clusterVariableCommand } from './partition/cluster-variable-command.js';
 import { jobPolicyCommand, type TestJobPolicy } from './partition/job-policy-command.js';
 import { CommandRefused, isRejectionOf, requestOfCommand, type LogCommand } from './partition/log-command.js';
 import { activationRequest, type AdHocActivations } from './partition/ad-hoc-requests.js';
-import { MemoryPartitions } from './partition/memory-partitions.js';
 import { migrationCommand, type MigrationOptions } from './partition/migration-command.js';
-import { PartitionBus } from './partition/partition-bus.js';
 import type { PartitionNetwork } from './partition/partition-network.js';
 import { dueMoments } from './partition/pass-time.js';
 import { adHocSubProcessesAt } from './process/active-elements.js';
+import { deployedModelOf } from './process/deployed-model.js';
 import { incidentsAt } from './process/incident-at.js';
-import { stepAwaiter } from './process/next-step.js';
 import { ProcessInstance } from './process/process-instance.js';
 import { waitingTimer, type WaitingTimer } from './process/waiting-timer.js';
 import { readProjectFiles, type ProjectFiles } from './project-files.js';
 import type { ReadResource, TestResource } from './resources.js';
 import { Tenant, type Connection, type PublishArguments, type StartArguments } from './tenant.js';
-import { testDocuments } from './test-documents.js';
-import { engineLimits, epochMsOf, type TestEngineOptions } from './test-engine-options.js';
-import { testSecrets } from './test-secrets.js';
-import { searchUserTasks } from './user-tasks/search-user-tasks.js';
-import { SubmittedForms } from './user-tasks/submitted-forms.js';
+import type { TestEngineOptions } from './test-engine-options.js';
 import { UserTasks } from './user-tasks/user-tasks.js';
-import { VERSION } from './version.js';
-import { VirtualClock } from './virtual-clock.js';
 
 export class TestEngine {
-  readonly #clock: VirtualClock;
-  readonly #partitions: MemoryPartitions;
-  readonly #gateway: GatewayCore;
-  readonly #standIns: StandIns;
-  readonly #forms: SubmittedForms;
-  readonly #contract: ContractGuard;
+  readonly #parts: EngineParts;
   readonly #work = new ApplicationWork();
-  readonly #handlerTimeoutMs: number;
-  readonly #tenantIds: readonly string[];
+  readonly #idleWait: IdleWait;
+  readonly #http: HttpMocks;
   readonly #tenants = new Map<string, Tenant>();
   readonly #everybody: Tenant;
   readonly #deployed: ReadResource[] = [];
@@ -107,57 +87,14 @@ export class TestEngine {
       : readProjectFiles(options).then(open);
   }
 
-  private constructor(options: TestEngineOptions, { contract, defaultJobBackoff }: ProjectFiles) {
-    const { timeZone: zone = systemZone().id, seed = 1, partitions = 1, tenants, settings = {} } = options;
-    const jobStreams = new OpenJobStreams();
-    this.#handlerTimeoutMs = options.handlerPatienceMs ?? DEFAULT_HANDLER_TIMEOUT_MS;
-    this.#tenantIds = [...new Set([DEFAULT_TENANT_ID, ...(tenants ?? [])])];
-    this.#clock = new VirtualClock(epochMsOf(options.now), zone);
-    const bus = new PartitionBus(jobStreams, SYSTEM_RUNTIME, VERSION, partitions);
-    this.#contract = new ContractGuard(contract);
-    this.#partitions = new MemoryPartitions({
-      partitionCount: partitions,
-      limits: engineLimits(settings),
-      enforcesUniqueBusinessIds: settings.businessIdUniquenessEnabled,
-      runsUserTasksAsJobs: settings.runUserTasksAsJobs,
-      messageExpiryPeriodMs: settings.messageExpiryPeriodMs,
-      defaultJobBackoff,
-      rejectionOf: (request, state) => this.#contract.rejectionOf(request, state),
-      now: () => this.#clock.now(),
-      random: seededRandom(seed),
-      version: VERSION,
-      zone,
-      jobStreams,
-      maxRecordsWithoutRest: options.maxRecordsWithoutRest ?? MAX_RECORDS_WITHOUT_REST,
-      jobsAvailable: (jobType, partitionId) => {
-        this.#standIns.jobsAvailable(jobType, partitionId);
-        bus.jobsAvailable(jobType, partitionId);
-      },
-      userTasksChanged: () => this.#standIns.takeUserTasks(),
-      rested: () => this.idle(),
-      engineFailed: (error) => console.error('@grevy/testing: the engine has refused a command after', error),
-    });
-    this.#standIns = new StandIns(this.#partitions, this.#tenantIds);
-    const random = seededRandom(seed);
-    this.#forms = new SubmittedForms(this.#partitions, () => ({ nowMs: this.#clock.now(), zone, random }));
-    bus.connect(this.#partitions);
-    this.#gateway = openGateway({
-      bus,
-      awaitStep: stepAwaiter(this.#partitions),
-      searchUserTasks: (request, access) => Promise.resolve(searchUserTasks(this.records, request, access)),
-      settings: {
-        multiTenancyEnabled: tenants !== undefined,
-        drainsOverGrpc: settings.drainsDeletedVersions === true,
-        secrets: { allowsUnprotectedApi: true },
-      },
-      documentCalls: testDocuments(() => this.#clock.now()),
-      secretSource: testSecrets(options.secrets ?? {}),
-      authenticate: (authorization) => {
-        const { tenantId, sender } = callerOf(authorization);
-        return { sender, tenants: tenantId === undefined ? this.#tenantIds : [tenantId] };
-      },
-    });
+  private constructor(options: TestEngineOptions, files: ProjectFiles) {
+    this.#parts = engineParts(options, files, () => this.idle());
+    const { partitions, tenantIds } = this.#parts;
+    const { tenants, secrets = {}, handlerPatienceMs = DEFAULT_HANDLER_TIMEOUT_MS } = options;
+    this.#idleWait = new IdleWait(this.#work, partitions, tenantIds, handlerPatienceMs);
     this.#everybody = this.#newTenant(tenants === undefined ? {} : { tenantId: DEFAULT_TENANT_ID });
+    const modelOf = (key: string) => deployedModelOf(partitions.states, keyOf(key));
+    this.#http = new HttpMocks({ client: this.client, tenantIds, secrets, modelOf });
   }
 
   /**
@@ -175,24 +112,24 @@ export class TestEngine {
 
   /** The open user tasks, and what people do with them: `await engine.userTasks.complete('review', { approved: true })`. */
   get userTasks(): UserTasks {
-    return new UserTasks(this.#partitions.states, this.#forms, (request) =>
-      this.#write({ ...request, authorizedTenants: this.#tenantIds }),
+    return new UserTasks(this.#parts.partitions.states, this.#parts.forms, (request) =>
+      this.#write({ ...request, authorizedTenants: this.#parts.tenantIds }),
     );
   }
 
   /** What the clock of the engine shows. */
   get now(): Date {
-    return new Date(this.#clock.now());
+    return new Date(this.#parts.clock.now());
   }
 
   /** Everything that the engine has written, in order. */
   get records(): readonly AnyRecord[] {
-    return this.#partitions.records;
+    return this.#parts.partitions.records;
   }
 
   /** What partitions send each other, for tests in which it is late or gets lost. */
   get network(): PartitionNetwork {
-    return this.#partitions.network;
+    return this.#parts.partitions.network;
   }
 
   /**
@@ -200,7 +137,7 @@ export class TestEngine {
    * @throws RangeError when the engine was started without this tenant
    */
   tenant(tenantId: string): Tenant {
-    if (!this.#tenantIds.includes(tenantId)) {
+    if (!this.#parts.tenantIds.includes(tenantId)) {
       throw new RangeError(
         `There is no tenant '${tenantId}': TestEngine.start({ tenants: ['${tenantId}'] }) makes it.`,
       );
@@ -267,7 +204,7 @@ export class TestEngine {
     value: unknown,
     { tenantId, kind }: { readonly tenantId?: string; readonly kind?: 'JSON' | 'SECRET_REFERENCE' } = {},
   ): Promise<void> {
-    const command = clusterVariableCommand(this.#partitions.states, name, value, tenantId, kind);
+    const command = clusterVariableCommand(this.#parts.partitions.states, name, value, tenantId, kind);
     if (command !== undefined) await this.write(command);
   }
 
@@ -278,7 +215,17 @@ export class TestEngine {
 
   /** The jobs of a type, for a stand-in: `engine.jobs('charge').complete({ paid: true })`. */
   jobs<T extends JobType>(type: IfTyped<T, string>): JobsOfType<T> {
-    return new JobsOfType(type, this.#standIns);
+    return new JobsOfType(type, this.#parts.standIns);
+  }
+
+  /**
+   * Mocks the responses to the REST and GraphQL connectors, which run from the first call on:
+   * `engine.http('POST', 'https://bank.example.com/payments').respond({ status: 201, body: { id: 'PAY-1' } })`. Of several mocks
+   * that match a request, the newest responds. A request without a mock makes the engine's current call throw.
+   * @param url `*` stands for any characters, and the request may have further query parameters
+   */
+  http(method: string, url: string | RegExp): HttpMock {
+    return this.#http.declare(method, url);
   }
 
   /**
@@ -292,20 +239,12 @@ export class TestEngine {
     number = 1,
     // oxlint-disable-next-line typescript/no-unnecessary-type-arguments -- the generated types are empty in this package
   ): WaitingJob<JobTypeAt<E>, OutputAt<E>> {
-    const { states } = this.#partitions;
-    const job = states.flatMap((state) => jobsAt(state, elementId))[number - 1];
-    if (job === undefined) {
-      const jobs = states.flatMap((state) =>
-        [...state.jobs.entries()].map(([, { value }]) => `'${value.elementId}'`),
-      );
-      const places = jobs.length === 0 ? 'No job waits anywhere.' : `Jobs wait at ${jobs.join(', ')}.`;
-      throw new Error(`No job ${number === 1 ? '' : `number ${number} `}waits at '${elementId}'. ${places}`);
-    }
-    const { key, value } = job;
+    const { key, value } = jobWaitingAt(this.#parts.partitions.states, elementId, number);
     return new WaitingJob(
       async (end) => {
         const request = jobEndRequest(key, value.retries, end, value.leaseToken !== '');
-        if (request !== undefined) await this.#write({ ...request, authorizedTenants: this.#tenantIds });
+        if (request !== undefined)
+          await this.#write({ ...request, authorizedTenants: this.#parts.tenantIds });
       },
       (retries) => this.write({ valueType: 'JOB', intent: 'UPDATE_RETRIES', key, value: { retries } }),
     );
@@ -313,7 +252,7 @@ export class TestEngine {
 
   /** The timer of an event, to fire or reschedule it. `number` is as in `jobAt`. @throws Error when none waits there */
   timerAt(elementId: ElementId, number = 1): WaitingTimer {
-    return waitingTimer(this.#partitions.states, elementId, number, (command) => this.write(command));
+    return waitingTimer(this.#parts.partitions.states, elementId, number, (command) => this.write(command));
   }
 
   /**
@@ -326,12 +265,12 @@ export class TestEngine {
     elements: AdHocActivations,
     { cancelRemainingInstances = false, number = 1 } = {},
   ): Promise<void> {
-    const key = this.#partitions.states.flatMap((state) => adHocSubProcessesAt(state, subProcessId))[
+    const key = this.#parts.partitions.states.flatMap((state) => adHocSubProcessesAt(state, subProcessId))[
       number - 1
     ];
     if (key === undefined) throw new Error(`No ad-hoc sub-process '${subProcessId}' is active.`);
     const request = activationRequest(key, elements, cancelRemainingInstances);
-    await this.#write({ ...request, authorizedTenants: this.#tenantIds });
+    await this.#write({ ...request, authorizedTenants: this.#parts.tenantIds });
   }
 
   /**
@@ -340,7 +279,7 @@ export class TestEngine {
    * @throws Error when there is no incident, or its job has no retries
    */
   async resolveIncidentAt(elementId: ElementId, number = 1): Promise<void> {
-    const key = this.#partitions.states.flatMap((state) => incidentsAt(state, elementId))[number - 1];
+    const key = this.#parts.partitions.states.flatMap((state) => incidentsAt(state, elementId))[number - 1];
     if (key === undefined) throw new Error(`There is no incident at '${elementId}'.`);
     await this.write({ valueType: 'INCIDENT', intent: 'RESOLVE', key });
   }
@@ -351,7 +290,7 @@ export class TestEngine {
    * @throws CommandRefused with the reason when the engine rejects the migration
    */
   async migrate(instance: ProcessInstance, options: MigrationOptions = {}): Promise<void> {
-    await this.write(migrationCommand(this.#partitions.states, instance.key, options));
+    await this.write(migrationCommand(this.#parts.partitions.states, instance.key, options));
   }
 
   /** All instances of a process, however they were started, in order. */
@@ -372,12 +311,12 @@ export class TestEngine {
    * @param partitionId one partition alone; all by default
    */
   pause(partitionId?: number): void {
-    this.#partitions.pause(partitionId);
+    this.#parts.partitions.pause(partitionId);
   }
 
   /** Goes on: what was sent and what has become due since `pause` happens now. */
   async resume(partitionId?: number): Promise<void> {
-    this.#partitions.resume(partitionId);
+    this.#parts.partitions.resume(partitionId);
     await this.idle();
   }
 
@@ -388,7 +327,7 @@ export class TestEngine {
    */
   async write<V extends ValueType>(command: LogCommand<V>): Promise<void> {
     const before = this.records.length;
-    const request = requestOfCommand(command, this.#tenantIds);
+    const request = requestOfCommand(command, this.#parts.tenantIds);
     await this.#write(request);
     // Servers do not answer themselves.
     const rejection = this.records.slice(before).find((record) => isRejectionOf(request, record));
@@ -401,8 +340,8 @@ export class TestEngine {
    */
   async advance(duration: string | number): Promise<void> {
     await this.idle();
-    const end = this.#clock.after(duration);
-    for (const moment of dueMoments(this.#partitions, end)) await this.#passUntil(moment);
+    const end = this.#parts.clock.after(duration);
+    for (const moment of dueMoments(this.#parts.partitions, end)) await this.#passUntil(moment);
     await this.idle();
   }
 
@@ -427,8 +366,8 @@ export class TestEngine {
   async #close(): Promise<void> {
     const tenants = [this.#everybody, ...this.#tenants.values()];
     await Promise.all(tenants.map(({ client }) => client.close({ deadlineMs: 0 })));
-    this.#partitions.close();
-    await this.#gateway.close(0);
+    this.#parts.partitions.close();
+    await this.#parts.gateway.close(0);
     const directory = process.env[COVERAGE_VARIABLE];
     if (directory !== undefined) writeCoverage(directory, this.records, this.#deployed);
   }
@@ -437,7 +376,9 @@ export class TestEngine {
   #newTenant(settings: Pick<Connection, 'tenantId'>, tenantId?: string): Tenant {
     const connectionOf = (sender?: Sender): Connection => ({
       ...settings,
-      transport: this.#work.follow(inProcess({ calls: callsOf({ tenantId, sender }, this.#gateway.calls) })),
+      transport: this.#work.follow(
+        inProcess({ calls: callsOf({ tenantId, sender }, this.#parts.gateway.calls) }),
+      ),
       tracing: this.#work.tracing,
       environment: {},
       requestTimeoutMs: REQUEST_TIMEOUT_MS,
@@ -446,8 +387,8 @@ export class TestEngine {
       idle: () => this.idle(),
       clientOf: (sender: Sender) => new GrevyClient(connectionOf(sender)),
       fillInStartForm: (processId: string, entries: AnyVariables) =>
-        this.#forms.ofStart(processId, entries, tenantId),
-      loadContractOf: (files: readonly ReadResource[]) => this.#contract.addContractOf(files),
+        this.#parts.forms.ofStart(processId, entries, tenantId),
+      loadContractOf: (files: readonly ReadResource[]) => this.#parts.contract.addContractOf(files),
       deployed: (files: readonly ReadResource[]) => void this.#deployed.push(...files),
       instanceOf: (key: string, processId: string) => this.#instance(keyOf(key), processId),
     };
@@ -455,13 +396,18 @@ export class TestEngine {
   }
 
   #instance(key: Key, processId: string): ProcessInstance {
-    return new ProcessInstance(this.#partitions.partitionOf(key), key, processId, this.#partitions);
+    return new ProcessInstance(
+      this.#parts.partitions.partitionOf(key),
+      key,
+      processId,
+      this.#parts.partitions,
+    );
   }
 
   /** @throws CommandRefused */
   async #write<V extends ValueType>(request: CommandRequest<V>): Promise<void> {
     let rejection: string | undefined;
-    this.#partitions.submit(request, (outcome) => {
+    this.#parts.partitions.submit(request, (outcome) => {
       if (outcome.kind === 'rejected') rejection = outcome.reason;
       if (outcome.kind === 'failed') rejection = outcome.message;
     });
@@ -470,44 +416,23 @@ export class TestEngine {
   }
 
   async #passUntil(epochMs: number): Promise<void> {
-    this.#clock.moveTo(epochMs);
-    this.#partitions.run();
+    this.#parts.clock.moveTo(epochMs);
+    this.#parts.partitions.run();
     await this.#rest();
   }
 
-  /** Waits for the calls and workers of the application. */
+  /** Waits for the application, and throws what has gone wrong meanwhile. */
   async #rest(): Promise<void> {
-    const startedMs = performance.now();
-    while (this.#work.isThere) {
-      const { position } = this.#partitions;
-      await nextTask();
-      if (this.#partitions.position !== position) continue;
-      // Nobody gets an answer now, nor a job.
-      if (this.#partitions.isPaused) break;
-      const types = this.#unfinishedTypes;
-      if (types.length === 0 && !this.#work.hasOpenCalls) break;
-      const timeoutMs = this.#handlerTimeoutMs - (performance.now() - startedMs);
-      if (timeoutMs <= 0) throw new Error(unfinished(types, this.#handlerTimeoutMs));
-      await this.#work.changed(Math.min(timeoutMs, POLL_INTERVAL_MS));
-    }
-    if (this.#partitions.failure !== undefined) throw this.#partitions.failure;
-    const ofMockWorker = this.#standIns.takeFailure();
-    const failure = this.#contract.takeFailure(this.#partitions.states) ?? ofMockWorker;
+    const { partitions, standIns, contract } = this.#parts;
+    await this.#idleWait.untilIdle();
+    if (partitions.failure !== undefined) throw partitions.failure;
+    const failures = [
+      contract.takeFailure(partitions.states),
+      standIns.takeFailure(),
+      this.#http.takeFailure(),
+    ];
+    const failure = failures.find((each) => each !== undefined);
     if (failure !== undefined) throw failure;
-  }
-
-  /** Types of the jobs that workers have, or are about to get. */
-  get #unfinishedTypes(): readonly string[] {
-    const waiting = [...this.#work.wantedTypes].filter((type) =>
-      this.#partitions.states.some((state) => {
-        const budget = new PermitBudget(state.jobPolicies);
-        return (
-          state.activatableJobs.keysFor(type, this.#tenantIds, true, (job) => budget.admits(job)).next()
-            .done !== true
-        );
-      }),
-    );
-    return [...new Set([...this.#work.runningTypes, ...waiting])];
   }
 }
 
@@ -515,19 +440,4 @@ function keyOf(text: string): Key {
   const key = keyFromText(text);
   if (key === undefined) throw new RangeError(`Expected a key, but was: ${text}`);
   return key;
-}
-
-function unfinished(types: readonly string[], timeoutMs: number): string {
-  const jobs = types.map((type) => `'${type}'`).join(', ');
-  return (
-    `After ${timeoutMs} ms, a worker still has a job of type ${jobs}, or has not taken it. ` +
-    `To test a timeout, let a mock worker keep the job: engine.jobs('…').keep()`
-  );
-}
-
-/** Lets answers and jobs reach those who wait for them. */
-function nextTask(): Promise<void> {
-  return new Promise((resolve) => {
-    setImmediate(resolve);
-  });
 }

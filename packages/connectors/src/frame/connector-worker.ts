@@ -1,7 +1,6 @@
 /** The job worker of one connector: it reads the job's model, runs the job, and tells the engine. */
 import {
   type ActivatedJob,
-  type AdHocResult,
   GatewayError,
   type JobContext,
   type JobWorker,
@@ -13,9 +12,9 @@ import { CONNECTOR_WORKER, COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import { BUILT_IN_CONNECTORS, type LazyConnector } from '../built-in-connectors.js';
 import type { Connector } from '../connector.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
-import { jsonText } from '../json.js';
 import { DEFAULT_CONCURRENT_JOBS, DEFAULT_LEASE_MS, UNREADABLE_MODEL_BACKOFF_MS } from '../limits.js';
 import { type ConnectorServices, loggedError } from '../services.js';
+import { deliver } from './deliver-report.js';
 import type { JobReport } from './job-report.js';
 import { JobSlots } from './job-slots.js';
 import { variableOf } from './lacking-inputs.js';
@@ -37,8 +36,6 @@ const TRANSIENT: ReadonlySet<StatusName> = new Set([
   'DEADLINE_EXCEEDED',
   'RESOURCE_EXHAUSTED',
 ]);
-/** The engine may have taken the report. */
-const NOT_REJECTED: ReadonlySet<StatusName> = new Set(['CANCELLED', 'UNAVAILABLE', 'DEADLINE_EXCEEDED']);
 
 const NO_FREE_SLOT =
   'The connector had no free slot for this process, and called nothing. The job keeps its retries.';
@@ -103,7 +100,12 @@ export function openConnectorWorker(
           { isBuiltIn, lacking },
           services,
         );
-        if (!context.signal.aborted) await deliver(report, job, context, services);
+        if (context.signal.aborted) return;
+        if (report.kind === 'failed')
+          log.warn(
+            `Job ${job.key} of '${job.elementId}' in '${job.bpmnProcessId}' failed, with ${report.retries} retries left: ${loggedError(services, report.errorMessage)}`,
+          );
+        await deliver(report, job, context, client);
       } finally {
         turn.release();
       }
@@ -136,41 +138,4 @@ async function reportOf(
   }
   const { variables, customHeaders: headers, signal } = context;
   return runJob(connector, { job, variables, headers, element, ...origin, signal }, services);
-}
-
-/** A report that the engine rejects becomes an incident. Otherwise the job would time out, and call again for ever. */
-async function deliver(
-  report: JobReport,
-  job: ActivatedJob,
-  context: JobContext,
-  services: ConnectorServices,
-): Promise<void> {
-  const variables = jsonText(report.variables);
-  try {
-    switch (report.kind) {
-      case 'completed':
-        return await context.complete(variables, report.adHoc ?? defaultAdHocResult(job));
-      case 'bpmnError':
-        return await context.throwError({ ...report, variables });
-      case 'failed':
-        services.log.warn(
-          `Job ${job.key} of '${job.elementId}' in '${job.bpmnProcessId}' failed, with ${report.retries} retries left: ${loggedError(services, report.errorMessage)}`,
-        );
-        return await context.fail({ ...report, retryBackOffMs: report.retryBackoffMs, variables });
-    }
-  } catch (error) {
-    if (context.signal.aborted || (error instanceof GatewayError && NOT_REJECTED.has(error.code)))
-      throw error;
-    const errorMessage = `The engine rejected the result of the connector. The call was made, and is not repeated. ${messageOf(error)}`;
-    await services.client.failJob({ jobKey: job.key, retries: 0, errorMessage }).catch((refusal: unknown) => {
-      // Only this tells a job that has ended or was replaced from a result that names an unknown element.
-      if (!(refusal instanceof GatewayError && refusal.code === 'NOT_FOUND')) throw refusal;
-    });
-  }
-}
-
-/** After `ignoreError`, an ad-hoc sub-process has to end: without a result it would wait, and get no further job. */
-function defaultAdHocResult({ kind }: ActivatedJob): AdHocResult | undefined {
-  if (kind !== 'AD_HOC_SUB_PROCESS') return undefined;
-  return { isCompletionConditionFulfilled: true, isCancelRemainingInstances: true };
 }

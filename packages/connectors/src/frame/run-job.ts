@@ -10,7 +10,7 @@ import type { DeployedElement } from '../gateway/deployed-model.js';
 import type { Documents, DocumentScope } from '../gateway/documents.js';
 import { DEFAULT_JOB_TIMEOUT_MS } from '../limits.js';
 import { type Log, rewritingLog } from '../log.js';
-import type { TenantNetworks } from '../network/tenant-networks.js';
+import type { GuardedNetwork } from '../network/guarded-network.js';
 import { rejectLeftPlaceholders } from '../secrets/left-placeholders.js';
 import { replaceSecrets } from '../secrets/replace-secrets.js';
 import { maskingWarning } from '../secrets/secret-mask.js';
@@ -24,7 +24,7 @@ import { rejectLackingInputs, variableOf } from './lacking-inputs.js';
 import { settingOf } from './output.js';
 
 export interface JobServices {
-  readonly networks: TenantNetworks;
+  readonly networks: { of(tenantId: string): Pick<GuardedNetwork, 'scoped'> };
   readonly secrets: SecretStore;
   readonly log: Log;
   documents(scope: DocumentScope): Documents;

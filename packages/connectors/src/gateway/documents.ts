@@ -8,7 +8,7 @@ import { multipartBody } from '../network/multipart.js';
 import type { Network } from '../network/network.js';
 import type { CredentialMask } from '../secrets/credential-mask.js';
 import { INLINE_FIELDS, inlineContentOf } from './inline-document.js';
-import type { RestGateway } from './rest-gateway.js';
+import type { RestContent, RestGateway } from './rest-gateway.js';
 import { TYPE_KEY, UNTRUSTED } from './untrusted-documents.js';
 
 export interface DocumentContent {
@@ -60,21 +60,25 @@ const readReference = input.variants(TYPE_KEY, {
 
 type Reference = ReturnType<typeof readReference>;
 
+export type StoredReference = Extract<Reference, { documentId: string }>;
+
 export function isDocumentReference(value: JsonValue): value is JsonObject & Record<typeof TYPE_KEY, string> {
   return isJsonObject(value) && typeof value[TYPE_KEY] === 'string';
 }
 
-export class GatewayDocuments implements Documents {
-  constructor(
-    private readonly rest: Pick<RestGateway, 'send' | 'post'>,
-    private readonly scope: DocumentScope,
-  ) {}
+/** Knows the kinds of references, and masks what is stored. A subclass reaches the store. */
+export abstract class StoredDocuments implements Documents {
+  constructor(private readonly scope: DocumentScope) {}
+
+  protected abstract load(reference: StoredReference): Promise<RestContent>;
+  protected abstract store(metadata: object, content: Buffer, documentId?: string): Promise<JsonObject>;
+  protected abstract linkTo(reference: StoredReference, timeToLiveMs: number): Promise<string>;
 
   async read(value: JsonValue): Promise<DocumentContent> {
     const reference = referenceOf(value);
     if (reference[TYPE_KEY] === 'inline') return inlineContentOf(reference);
     if (reference[TYPE_KEY] === 'external') return this.#download(reference.url, reference.name);
-    const { body, contentType } = await this.rest.send({ method: 'GET', path: pathOf(reference, '') });
+    const { body, contentType } = await this.load(reference);
     return {
       content: body,
       contentType: reference.metadata.contentType ?? contentType ?? BINARY,
@@ -91,22 +95,8 @@ export class GatewayDocuments implements Documents {
     const { mask, owner } = this.scope;
     const bytes = Buffer.from(content);
     const metadata = mask.value(parseJson(jsonText({ contentType, ...described })));
-    const form = multipartBody([
-      {
-        name: 'metadata',
-        content: jsonText(Object.assign({}, metadata, owner)),
-        contentType: 'application/json',
-      },
-      {
-        name: 'file',
-        fileName: '',
-        content: isUtf8(bytes) ? mask.text(bytes.toString()) : bytes,
-        contentType: BINARY,
-      },
-    ]);
-    const query = documentId === undefined ? '' : `?documentId=${encodeURIComponent(documentId)}`;
-    const { body } = await this.rest.send({ method: 'POST', path: `/documents${query}`, ...form });
-    return input.context(parseJson(body.toString()), 'document');
+    const masked = isUtf8(bytes) ? Buffer.from(mask.text(bytes.toString())) : bytes;
+    return this.store(Object.assign({}, metadata, owner), masked, documentId);
   }
 
   async link(value: JsonValue, timeToLiveMs: number): Promise<string> {
@@ -114,8 +104,7 @@ export class GatewayDocuments implements Documents {
     if (reference[TYPE_KEY] === 'external') return reference.url;
     if (reference[TYPE_KEY] === 'inline')
       throw new ConnectorInputError('An inline document is in no store, so it cannot have a link.');
-    return (await this.rest.post<{ url: string }>(pathOf(reference, '/links'), { timeToLive: timeToLiveMs }))
-      .url;
+    return this.linkTo(reference, timeToLiveMs);
   }
 
   async #download(url: string, name: string | undefined): Promise<DocumentContent> {
@@ -134,6 +123,37 @@ export class GatewayDocuments implements Documents {
   }
 }
 
+export class GatewayDocuments extends StoredDocuments {
+  constructor(
+    private readonly rest: Pick<RestGateway, 'send' | 'post'>,
+    scope: DocumentScope,
+  ) {
+    super(scope);
+  }
+
+  protected override load(reference: StoredReference): Promise<RestContent> {
+    return this.rest.send({ method: 'GET', path: pathOf(reference, '') });
+  }
+
+  protected override async store(
+    metadata: object,
+    content: Buffer,
+    documentId?: string,
+  ): Promise<JsonObject> {
+    const form = multipartBody([
+      { name: 'metadata', content: jsonText(metadata), contentType: 'application/json' },
+      { name: 'file', fileName: '', content, contentType: BINARY },
+    ]);
+    const query = documentId === undefined ? '' : `?documentId=${encodeURIComponent(documentId)}`;
+    const { body } = await this.rest.send({ method: 'POST', path: `/documents${query}`, ...form });
+    return input.context(parseJson(body.toString()), 'document');
+  }
+
+  protected override async linkTo(reference: StoredReference, timeToLive: number): Promise<string> {
+    return (await this.rest.post<{ url: string }>(pathOf(reference, '/links'), { timeToLive })).url;
+  }
+}
+
 function referenceOf(value: JsonValue): Reference {
   if (isDocumentReference(value) && value[TYPE_KEY] === UNTRUSTED) {
     throw new ConnectorInputError(
@@ -144,7 +164,7 @@ function referenceOf(value: JsonValue): Reference {
   throw new ConnectorInputError(`Expected a reference to a document: a context with the key '${TYPE_KEY}'.`);
 }
 
-function pathOf(reference: Extract<Reference, { documentId: string }>, below: string): string {
+function pathOf(reference: StoredReference, below: string): string {
   const { documentId, storeId, contentHash } = reference;
   // A URL would resolve these, and the request would go to another operation.
   if (/^\.\.?$/.test(documentId)) throw new ConnectorInputError(`No document has the id '${documentId}'.`);

@@ -81,13 +81,20 @@ export class GuardedNetwork {
     }
   }
 
-  async #request(request: HttpRequest, { signal, secrets }: NetworkScope): Promise<HttpResponse> {
-    checkHeaders(request);
-    const url = httpUrl(request.url);
-    secrets?.credentials.inRequest(url, Object.entries(request.headers ?? {}));
+  async #request(request: HttpRequest, scope: NetworkScope): Promise<HttpResponse> {
+    const url = checkedUrlOf(request, scope);
+    const { signal, secrets } = scope;
     const client = await this.#client();
     return client.send(url, request, signal, (target) => secrets?.checkDestination(endpointOf(target)));
   }
+}
+
+/** Checks a request before it is sent, and tells the masks its credentials. @throws ConnectorInputError */
+export function checkedUrlOf(request: HttpRequest, { secrets }: NetworkScope): URL {
+  checkHeaders(request);
+  const url = httpUrl(request.url);
+  secrets?.credentials.inRequest(url, Object.entries(request.headers ?? {}));
+  return url;
 }
 
 /** @throws ConnectorInputError */

@@ -13,4 +13,6 @@ export interface Network {
   checkedAddress(endpoint: Endpoint): Promise<string>;
   /** A connected TCP socket, which the caller encrypts and closes. */
   connect(endpoint: Endpoint, timeoutMs?: number): Promise<Socket>;
+  /** @internal Fetched tokens are shared only within one scope, so that no test gets the token of another. */
+  readonly tokenScope?: string;
 }

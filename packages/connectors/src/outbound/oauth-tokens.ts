@@ -76,10 +76,13 @@ export async function tokenForClient(client: ClientCredentials, call: TokenCall)
 /** RFC 6749 §6. Elements that differ only in their scopes share the refresh token, and so take turns. */
 export function tokenForRefreshToken(grant: RefreshGrant, call: TokenCall): Promise<Token> {
   const { oauthTokenEndpoint, clientId, clientSecret, refreshToken } = grant;
-  const rotation = ROTATIONS.get(hashOf([oauthTokenEndpoint, clientId, refreshToken]), () => ({
-    newest: refreshToken,
-    idle: Promise.resolve(),
-  }));
+  const rotation = ROTATIONS.get(
+    hashOf([oauthTokenEndpoint, clientId, refreshToken, call.network.tokenScope]),
+    () => ({
+      newest: refreshToken,
+      idle: Promise.resolve(),
+    }),
+  );
   const refreshed = rotation.idle.then(async () => {
     call.mask.add(rotation.newest);
     const form = {

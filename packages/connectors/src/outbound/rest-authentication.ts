@@ -42,7 +42,7 @@ export async function authenticate(
 ): Promise<(() => void) | undefined> {
   const call = { network, mask, options: withPublicAuthorities(options) };
   const withToken = async (credentials: unknown, fetch: () => Promise<Token>): Promise<() => void> => {
-    const key = hashOf([credentials, options.tls]);
+    const key = hashOf([credentials, options.tls, network.tokenScope]);
     const { value } = await cachedToken(key, fetch);
     mask.add(value);
     request.setHeader('Authorization', `Bearer ${value}`);

@@ -66,3 +66,16 @@ export function jobsAt(
     .concat(userTasksAsJobs(state).filter(({ value }) => value.elementId === elementId))
     .sort((a, b) => a.key - b.key);
 }
+
+/** @throws Error that says where jobs wait, when none with this number waits at the element */
+export function jobWaitingAt(states: readonly EngineState[], elementId: string, number: number) {
+  const job = states.flatMap((state) => jobsAt(state, elementId))[number - 1];
+  if (job === undefined) {
+    const jobs = states.flatMap((state) =>
+      [...state.jobs.entries()].map(([, { value }]) => `'${value.elementId}'`),
+    );
+    const places = jobs.length === 0 ? 'No job waits anywhere.' : `Jobs wait at ${jobs.join(', ')}.`;
+    throw new Error(`No job ${number === 1 ? '' : `number ${number} `}waits at '${elementId}'. ${places}`);
+  }
+  return job;
+}

@@ -1,0 +1,62 @@
+/** Waits until the calls and the workers of the application have nothing left to do. */
+import { PermitBudget } from '@grevy/engine';
+import { POLL_INTERVAL_MS } from '../limits.js';
+import type { MemoryPartitions } from '../partition/memory-partitions.js';
+import type { ApplicationWork } from './application-work.js';
+
+export class IdleWait {
+  /** @param handlerTimeoutMs in real time */
+  constructor(
+    private readonly work: ApplicationWork,
+    private readonly partitions: MemoryPartitions,
+    private readonly tenantIds: readonly string[],
+    private readonly handlerTimeoutMs: number,
+  ) {}
+
+  /** @throws Error when the handler of a worker does not end */
+  async untilIdle(): Promise<void> {
+    const { work, partitions, handlerTimeoutMs } = this;
+    const startedMs = performance.now();
+    while (work.isThere) {
+      const { position } = partitions;
+      await nextTask();
+      if (partitions.position !== position) continue;
+      // Nobody gets an answer now, nor a job.
+      if (partitions.isPaused) break;
+      const types = this.#unfinishedTypes;
+      if (types.length === 0 && !work.hasOpenCalls) break;
+      const timeoutMs = handlerTimeoutMs - (performance.now() - startedMs);
+      if (timeoutMs <= 0) throw new Error(unfinished(types, handlerTimeoutMs));
+      await work.changed(Math.min(timeoutMs, POLL_INTERVAL_MS));
+    }
+  }
+
+  /** Types of the jobs that workers have, or are about to get. */
+  get #unfinishedTypes(): readonly string[] {
+    const waiting = [...this.work.wantedTypes].filter((type) =>
+      this.partitions.states.some((state) => {
+        const budget = new PermitBudget(state.jobPolicies);
+        return (
+          state.activatableJobs.keysFor(type, this.tenantIds, true, (job) => budget.admits(job)).next()
+            .done !== true
+        );
+      }),
+    );
+    return [...new Set([...this.work.runningTypes, ...waiting])];
+  }
+}
+
+function unfinished(types: readonly string[], timeoutMs: number): string {
+  const jobs = types.map((type) => `'${type}'`).join(', ');
+  return (
+    `After ${timeoutMs} ms, a worker still has a job of type ${jobs}, or has not taken it. ` +
+    `To test a timeout, let a mock worker keep the job: engine.jobs('…').keep()`
+  );
+}
+
+/** Lets answers and jobs reach those who wait for them. */
+export function nextTask(): Promise<void> {
+  return new Promise((resolve) => {
+    setImmediate(resolve);
+  });
+}
