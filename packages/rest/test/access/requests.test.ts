@@ -184,12 +184,12 @@ describe('a request', () => {
     const timeline = [{ name: 'Check' }, { name: 'Sign', assignee: '(hidden)', isCanceled: true }];
     await requestOf(ana, key).toMatchObject({ history: { timeline } });
     const { submitted } = (await get(ana, key)).body.history;
-    expect(submitted.map(({ value }) => value)).toEqual([
-      '"(hidden)"',
-      '"(hidden)"',
-      '"Refund to (hidden)"',
-      '"(hidden)"',
-    ]);
+    expect(Object.fromEntries(submitted.map(({ name, value }) => [name, JSON.parse(value)]))).toEqual({
+      iban: '(hidden)',
+      signer: '(hidden)',
+      taskContextDisplayName: 'Refund to (hidden)',
+      team: ['(hidden)'],
+    });
   });
 
   it('looks like an unknown key to everybody else', async () => {
