@@ -14,14 +14,21 @@ export function problemsOfJob(problems: readonly ListedProblem[], job: Job): rea
   );
 }
 
-/** Incidents are listed without a job type, so they are found by the element of the type. */
+/** The incidents of a type. The list of problems has only the largest causes, and names no job type for them. */
+interface TypeIncidents {
+  readonly kind: 'incidents';
+  readonly count: number;
+  readonly jobType?: undefined;
+}
+
+export type JobTypeProblem = ListedProblem | TypeIncidents;
+
 export function problemsOfJobType(
   problems: readonly ListedProblem[],
-  status: JobTypeStatus,
-): readonly ListedProblem[] {
-  return problems.filter(
-    (problem) => problem.jobType === status.type || (status.failed > 0 && isIncidentAt(problem, status)),
-  );
+  { type, failed }: JobTypeStatus,
+): readonly JobTypeProblem[] {
+  const listed = problems.filter(({ jobType }) => jobType === type);
+  return failed > 0 ? [{ kind: 'incidents', count: failed }, ...listed] : listed;
 }
 
 /** The problem that keeps a waiting job or an open user task from being done. */
@@ -49,7 +56,7 @@ export function problemOfWaitState(
 }
 
 /** `90 failing jobs, 2 incidents` */
-export function formatProblemCounts(problems: readonly ListedProblem[]): string {
+export function formatProblemCounts(problems: readonly JobTypeProblem[]): string {
   const counts = new Map<ListedProblem['kind'], number>();
   for (const { kind, count } of problems) counts.set(kind, (counts.get(kind) ?? 0) + count);
   return Array.from(
@@ -58,7 +65,7 @@ export function formatProblemCounts(problems: readonly ListedProblem[]): string 
   ).join(', ');
 }
 
-function isIncidentAt(problem: ListedProblem, place: Job | JobTypeStatus): boolean {
+function isIncidentAt(problem: ListedProblem, place: Job): boolean {
   return (
     isOutOfRetries(problem.errorType ?? '') &&
     problem.elementId === place.elementId &&
@@ -66,6 +73,6 @@ function isIncidentAt(problem: ListedProblem, place: Job | JobTypeStatus): boole
   );
 }
 
-function isInProcess(problem: ListedProblem, place: ProcessOfJob | JobTypeStatus): boolean {
+function isInProcess(problem: ListedProblem, place: ProcessOfJob | Job): boolean {
   return problem.processDefinitionId === place.processDefinitionId && problem.tenantId === place.tenantId;
 }

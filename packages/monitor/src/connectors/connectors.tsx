@@ -1,5 +1,11 @@
-/** Each inbound connector with its address, its state and its last events, and the processes that run the connectors. */
-import type { ConnectorOverview, InboundConnectorStatus, InboundEventEntry } from '@grevy/api';
+/** The failing outbound calls, each inbound connector with its state and its last events, and the processes that run the connectors. */
+import type {
+  ConnectorOverview,
+  InboundConnectorStatus,
+  InboundEventEntry,
+  Items,
+  JobType,
+} from '@grevy/api';
 import { CONNECTOR_NAMES, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import { toInstance, toProcess } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
@@ -8,8 +14,10 @@ import { State } from '../parts/icon.js';
 import { Time } from '../parts/time.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
+import { FailingCalls, type FailingConnector, failingConnectorsAmong } from './failing-calls.js';
 
 const POLL_INTERVAL_MS = 2_000;
+const JOBS_POLL_INTERVAL_MS = 5_000;
 
 const STATES: Readonly<Record<InboundConnectorStatus['state'], string>> = {
   UP: 'Up',
@@ -33,6 +41,12 @@ export function Connectors() {
     (signal) => get<ConnectorOverview>('/grevy/connectors', signal),
     POLL_INTERVAL_MS,
   );
+  const jobTypes = usePolledQuery(
+    'job types',
+    (signal) => get<Items<JobType>>('/grevy/job-types', signal),
+    JOBS_POLL_INTERVAL_MS,
+  );
+  const failing = failingConnectorsAmong(jobTypes.value?.items ?? []);
   const downFirst = [...(overview?.items ?? [])].sort(
     (a, b) => Number(a.state === 'UP') - Number(b.state === 'UP'),
   );
@@ -43,7 +57,15 @@ export function Connectors() {
           {formatRejection(rejection)}
         </p>
       )}
-      {overview !== undefined && <Summary overview={overview} />}
+      {overview !== undefined && <Summary overview={overview} failing={failing} />}
+      {rejection === undefined && jobTypes.rejection !== undefined && (
+        <section>
+          <p class="soft">Outbound calls cannot be shown. {formatRejection(jobTypes.rejection)}</p>
+        </section>
+      )}
+      {failing.map((connector) => (
+        <FailingCalls key={connector.type} connector={connector} />
+      ))}
       {downFirst.map((connector) => (
         <InboundConnector
           key={JSON.stringify([connector.tenantId, connector.processDefinitionId, connector.elements[0]])}
@@ -54,10 +76,20 @@ export function Connectors() {
   );
 }
 
-function Summary({ overview: { runtimes, items } }: { overview: ConnectorOverview }) {
+interface SummaryProps {
+  readonly overview: ConnectorOverview;
+  readonly failing: readonly FailingConnector[];
+}
+
+function Summary({ overview: { runtimes, items }, failing }: SummaryProps) {
   const running = runtimes.filter(({ isRunning }) => isRunning);
   const hosts = [...new Set(running.flatMap(({ host }) => host ?? []))];
   const down = items.filter(({ state }) => state !== 'UP').length;
+  const calls = failing.reduce((sum, { incidents, backingOff }) => sum + incidents + backingOff, 0);
+  const problems = [
+    ...(calls > 0 ? [`${counted(calls, 'outbound call')} failing`] : []),
+    ...(down > 0 ? [`${counted(down, 'inbound connector')} down`] : []),
+  ];
   if (running.length === 0) {
     return (
       <section class="summary">
@@ -68,7 +100,7 @@ function Summary({ overview: { runtimes, items } }: { overview: ConnectorOvervie
   }
   return (
     <section class="summary">
-      <h1>{down === 0 ? 'The connectors are running' : `${counted(down, 'inbound connector')} down`}</h1>
+      <h1>{problems.length === 0 ? 'The connectors are running' : problems.join(', ')}</h1>
       <p class="soft">
         {counted(items.length, 'inbound connector')}, with {counted(running.length, 'runtime')}
         {hosts.length > 0 && ` on ${hosts.join(', ')}`}

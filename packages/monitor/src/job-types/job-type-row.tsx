@@ -1,7 +1,7 @@
 /** One job type with its problems, counts and workers, and a line with buttons for each of its policies. */
-import type { JobActivity, JobPolicy, JobType, ListedProblem } from '@grevy/api';
+import type { JobActivity, JobPolicy, JobType } from '@grevy/api';
 import { formatBacklog, formatPolicy, hasSameScope, type PolicyScope } from '@grevy/api/job-policy-words';
-import { formatProblemCounts } from '@grevy/api/job-problems';
+import { formatProblemCounts, type JobTypeProblem } from '@grevy/api/job-problems';
 import { PROBLEM_WORDS } from '@grevy/api/problem-words';
 import { lineOf } from '@grevy/api/search';
 import { formatWorkers } from '@grevy/api/worker-presence';
@@ -31,7 +31,7 @@ interface JobTypeRowProps {
   /** Undefined without open jobs. */
   readonly status: JobType | undefined;
   readonly activity: JobActivity | undefined;
-  readonly problems: readonly ListedProblem[];
+  readonly problems: readonly JobTypeProblem[];
   readonly onChange: () => void;
   /** Those of all types. */
   readonly policies: readonly JobPolicy[];
@@ -53,10 +53,11 @@ export function JobTypeRow({ type, status, activity, problems, policies, onChang
   };
   const scopes = own.some((each) => hasSameScope(each, proposed)) ? own : [proposed, ...own];
   const mayUpdate = useMayChange(NEEDS.updateInstance(undefined));
-  const isFailing = problems.some(({ errorType }) => errorType !== undefined);
+  const listed = problems.filter((each) => each.jobType !== undefined);
+  const isFailing = failed > 0 || listed.some(({ errorType }) => errorType !== undefined);
   const sign = isFailing ? 'incident' : 'idle';
   // The error messages of the other problems are summed up by the commonest one.
-  const descriptions = problems
+  const descriptions = listed
     .filter(({ errorMessage }) => !errorMessage)
     .map((each) => PROBLEM_WORDS[each.kind].describe(each));
   return (

@@ -1,5 +1,6 @@
 /** The page of job types: their problems, recent activity, open jobs, workers and policies. */
 import type { Items, JobActivity, JobPolicy, JobType, ListedProblem } from '@grevy/api';
+import { CONNECTOR_NAMES } from '@grevy/api/connector-types';
 import { problemsOfJobType } from '@grevy/api/job-problems';
 import { formatUnchecked } from '@grevy/api/problem-words';
 import { useEffect, useState } from 'preact/hooks';
@@ -99,12 +100,21 @@ interface TableProps {
   readonly filter: string;
 }
 
-/** The types with problems come first. Otherwise they are sorted by name, so that a button does not move away while the counts change. */
+/**
+ * The types with problems come first, and unused connectors last. Otherwise they are sorted by name, so that a button does not move
+ * away while the counts change.
+ */
 function Table({ open, activity, problems, policies, filter, onChange }: TableProps) {
   const statuses = new Map(open.map((status) => [status.type, status]));
   const activities = new Map(activity.map((each) => [each.type, each]));
   const problemsByType = new Map(open.map((status) => [status.type, problemsOfJobType(problems, status)]));
-  const rankOf = (type: string) => (problemsByType.get(type)?.length ? 0 : 1);
+  // The connectors poll for all their types, whether or not a model has them.
+  const isUnusedConnector = (type: string) => {
+    const { completed = [], failed = [] } = activities.get(type) ?? {};
+    const isUsed = statuses.has(type) || [...completed, ...failed].some((count) => count > 0);
+    return CONNECTOR_NAMES.has(type) && !isUsed && !policies.some(({ jobType }) => jobType === type);
+  };
+  const rankOf = (type: string) => (problemsByType.get(type)?.length ? 0 : isUnusedConnector(type) ? 2 : 1);
   const types = [
     ...new Set([...policies.map(({ jobType }) => jobType), ...statuses.keys(), ...activities.keys()]),
   ]
