@@ -8,7 +8,12 @@ import { Dialog } from '../parts/dialog.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
 import { get, post } from '../server/request.js';
 import { callText, commandInTenant } from '../format/commands.js';
-import { validationErrorOf, validationErrorOfNewValue, validationErrorOfVariables } from '../format/json.js';
+import {
+  prettyJson,
+  validationErrorOf,
+  validationErrorOfNewValue,
+  validationErrorOfVariables,
+} from '../format/json.js';
 import { formatRejection } from '../format/rejections.js';
 import { startFormOf } from '../forms/form-content.js';
 import { collectFrom } from '../forms/form-view.js';
@@ -18,11 +23,13 @@ import { never, useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
 import { ActionFoot } from './action-foot.js';
 import { DialogForm, LeaveForm } from './dialog-form.js';
+import { JsonInput } from './json-input.js';
 import { VariablesField } from './variables-field.js';
 import { useNamedTenant } from '../sign-in/tenants.js';
 
 interface Field {
   readonly name: string;
+  readonly old: string;
   readonly value: string;
 }
 
@@ -159,11 +166,11 @@ function ValueField({ field, onChange }: { field: Field; onChange: (value: strin
   return (
     <label class={`field${validationError === undefined ? '' : ' wrong'}`}>
       <span>{field.name}</span>
-      <input
+      <JsonInput
+        old={field.old}
         value={field.value}
-        spellcheck={false}
-        aria-invalid={validationError !== undefined}
-        onInput={({ currentTarget }) => onChange(currentTarget.value)}
+        isWrong={validationError !== undefined}
+        onChange={onChange}
       />
       {validationError !== undefined && <em>{validationError}</em>}
     </label>
@@ -171,7 +178,10 @@ function ValueField({ field, onChange }: { field: Field; onChange: (value: strin
 }
 
 function objectText(fields: readonly Field[]): string {
-  return jsonOf(Object.fromEntries(fields.map(({ name, value }) => [name, new JsonText(value)])), 2);
+  const entries = fields.map(
+    ({ name, value }) => [name, new JsonText(value.replaceAll('\n', '\n  '))] as const,
+  );
+  return jsonOf(Object.fromEntries(entries), 2);
 }
 
 /** Those that the newest instance of this definition began with; later ones are the work of the process. */
@@ -190,5 +200,8 @@ async function lastVariables(processDefinitionKey: string): Promise<readonly Fie
   const { variables } = await get<InstanceAt>(`/grevy/process-instances/${key}/moment?position=${begin}`);
   return variables
     .filter(({ scopeKey, value }) => scopeKey === key && validationErrorOf(value) === undefined)
-    .map(({ name, value }) => ({ name, value: mayHaveHiddenPart(value) ? '' : value }));
+    .map(({ name, value }) => {
+      const old = mayHaveHiddenPart(value) ? '' : prettyJson(value);
+      return { name, old, value: old };
+    });
 }

@@ -5,8 +5,10 @@ import { toInstance, toInstances, toProcess } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { STATE_WORDS } from '../format/states.js';
+import { CaseName, CaseNames } from '../parts/case-names.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
+import { LoadingOf } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { UserName } from '../people/names.js';
 import { get, post } from '../server/request.js';
@@ -40,14 +42,20 @@ export function AuditLogSection() {
             <th>Time</th>
             {hasPeople && <th>User</th>}
             <th>Action</th>
-            <th class="wide-only">Target</th>
+            <th>Target</th>
             <th>Result</th>
           </tr>
         </thead>
         <tbody>
-          {lines.map((line) => (
-            <Line key={line.group.auditLogKey} line={line} hasPeople={hasPeople} />
-          ))}
+          <CaseNames
+            keys={lines.map(({ group }) =>
+              group.processInstanceCount === 1 ? group.processInstanceKeys[0] : null,
+            )}
+          >
+            {lines.map((line) => (
+              <Line key={line.group.auditLogKey} line={line} hasPeople={hasPeople} />
+            ))}
+          </CaseNames>
         </tbody>
       </table>
       {value?.hasMore === true && (
@@ -61,6 +69,7 @@ export function AuditLogSection() {
           )}
         </p>
       )}
+      <LoadingOf value={value} rejection={rejection} />
       {rejection !== undefined && <p class="nothing red">{formatRejection(rejection)}</p>}
       {value !== undefined && lines.length === 0 && (
         <p class="nothing">{filter.size > 0 ? 'No entries match the filter.' : 'No entries yet.'}</p>
@@ -98,11 +107,15 @@ function Line({ line, hasPeople }: { line: AuditLine; hasPeople: boolean }) {
           </span>
         )}
       </td>
-      <td class="wide-only">
+      <td class="c-target">
         {to !== undefined && processInstanceKey !== undefined ? (
           <a href={to}>
             {place}{' '}
-            {isOne ? <Key value={processInstanceKey} /> : atLeast + counted(processInstanceCount, 'instance')}
+            {isOne ? (
+              <CaseName instanceKey={processInstanceKey} />
+            ) : (
+              atLeast + counted(processInstanceCount, 'instance')
+            )}
           </a>
         ) : key === null ? (
           place
