@@ -18,7 +18,6 @@ export function problemsOfJob(problems: readonly ListedProblem[], job: Job): rea
 interface TypeIncidents {
   readonly kind: 'incidents';
   readonly count: number;
-  readonly jobType?: undefined;
 }
 
 export type JobTypeProblem = ListedProblem | TypeIncidents;

@@ -1,5 +1,5 @@
 /** One job type with its problems, counts and workers, and a line with buttons for each of its policies. */
-import type { JobActivity, JobPolicy, JobType } from '@grevy/api';
+import type { JobActivity, JobPolicy, JobType, ListedProblem } from '@grevy/api';
 import { formatBacklog, formatPolicy, hasSameScope, type PolicyScope } from '@grevy/api/job-policy-words';
 import { formatProblemCounts, type JobTypeProblem } from '@grevy/api/job-problems';
 import { PROBLEM_WORDS } from '@grevy/api/problem-words';
@@ -53,7 +53,7 @@ export function JobTypeRow({ type, status, activity, problems, policies, onChang
   };
   const scopes = own.some((each) => hasSameScope(each, proposed)) ? own : [proposed, ...own];
   const mayUpdate = useMayChange(NEEDS.updateInstance(undefined));
-  const listed = problems.filter((each) => each.jobType !== undefined);
+  const listed = problems.filter((each): each is ListedProblem => 'search' in each);
   const isFailing = failed > 0 || listed.some(({ errorType }) => errorType !== undefined);
   const sign = isFailing ? 'incident' : 'idle';
   // The error messages of the other problems are summed up by the commonest one.
