@@ -6,6 +6,7 @@ import { modelToXml } from '@grevy/test-support/models/model-language';
 import { startTarget } from '@grevy/test-support/network/loopback-target';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { type RunningServer, startServer } from '@grevy/test-support/server/running-server';
+import { until } from '@grevy/test-support/waiting/until';
 
 const IBAN = 'XX02120300000000202051';
 
@@ -40,7 +41,7 @@ process item
         body: { processDefinitionId, variables: { iban: IBAN } },
       });
     const incidents = async () => (await send(server, 'POST', '/incidents/search', { body: {} })).body.items;
-    await expect.poll(incidents, { timeout: 60_000 }).toHaveLength(5);
+    await until(async () => (await incidents()).length === 5);
     browser = await MonitorBrowser.start(server.restAddress);
   });
   afterAll(async () => {
