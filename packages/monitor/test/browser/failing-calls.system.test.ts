@@ -21,20 +21,23 @@ describe.skipIf(CHROMIUM === undefined)('failing calls', () => {
       return { message: url === '/payments' ? `Unknown country in ${IBAN}` : 'Unknown category' };
     });
     const flags = ['--ephemeral', '--connectors', '--allow', `127.0.0.1:${bank.port}`];
-    server = await startServer(flags, { GREVY_REST_MASKEDVARIABLES: 'iban' });
+    server = await startServer(flags, {
+      GREVY_REST_MASKEDVARIABLES: 'iban',
+      // The policy lists a type that has no problem, and whose name sorts after those of the connectors.
+      GREVY_JOBS_POLICIES_0_JOBTYPE: 'write-letter',
+      GREVY_JOBS_POLICIES_0_MAXACTIVE: '7',
+    });
     const call = (path: string) =>
       `serviceTask type=io.camunda:http-json:1 retries=1 in.url="${bank.url}/${path}"`;
     const models = `
 process claim
   start: startEvent
   pay: ${call('payments')}
-  letter: serviceTask type=write-letter
   f1: start -> pay
-  f2: start -> letter
 process item
   begin: startEvent
   price: ${call('prices')}
-  f3: begin -> price`;
+  f2: begin -> price`;
     await deployed(server, modelToXml(models));
     for (const processDefinitionId of ['claim', 'claim', 'claim', 'item', 'item'])
       await send(server, 'POST', '/process-instances', {
