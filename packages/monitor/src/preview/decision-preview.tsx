@@ -40,7 +40,7 @@ function Result({ evaluation }: { readonly evaluation: PreviewEvaluation | undef
   if (failure !== undefined) return <p class="remark red">The evaluation fails: {failure}</p>;
   return (
     <p class="decision-result">
-      <span class="soft">Result</span> <output class="json">{prettyJson(result)}</output>
+      <span class="soft">Result</span> <output class="json">{prettyJson(result ?? '')}</output>
       {evaluatedInputs.length > 0 && matchedRules.length === 0 && <span class="soft">No rule matches.</span>}
     </p>
   );
