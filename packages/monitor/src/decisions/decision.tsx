@@ -3,7 +3,7 @@ import type { DecisionInstance, ProcessInstance, SearchPage, WholeDecisionInstan
 import { toInstance } from '../address.js';
 import { hasNestedObject } from '../format/json.js';
 import { State } from '../parts/icon.js';
-import { Key } from '../parts/key.js';
+import { CaseName, CaseNames } from '../parts/case-names.js';
 import { Loading } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { get, getText, post } from '../server/request.js';
@@ -47,7 +47,9 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
           <nav class="crumbs" aria-label="Evaluated for">
             <a href={toInstance(processInstanceKey)}>
               <span>{processName}&nbsp;</span>
-              <Key value={processInstanceKey} />
+              <CaseNames keys={[processInstanceKey]}>
+                <CaseName instanceKey={processInstanceKey} />
+              </CaseNames>
             </a>
           </nav>
         )}
