@@ -21,6 +21,7 @@ export * from './grevy/people.js';
 export * from './grevy/workload.js';
 export * from './grevy/instance-list.js';
 export * from './grevy/incidents.js';
+export * from './grevy/instance-events.js';
 export * from './grevy/instance-history.js';
 export * from './grevy/jobs.js';
 export * from './grevy/live.js';

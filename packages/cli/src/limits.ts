@@ -42,6 +42,9 @@ export const MAX_MANAGEMENT_RESPONSE_BYTES = 256 * 1024 * 1024;
 /** Variables that `grevy instance` shows. */
 export const MAX_SHOWN_VARIABLES = 1_000;
 
+/** Characters of a value in the events of `grevy instance`. `--json` has more. */
+export const MAX_EVENT_VALUE_WIDTH = 120;
+
 /** Pause between two looks at an instance that is watched, in ms. */
 export const WATCH_PAUSE_MS = 1_000;
 

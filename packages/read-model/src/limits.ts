@@ -386,6 +386,19 @@ export const MAX_ELEMENTS_OF_REQUEST = 1_000;
 /** The latest past steps that the timeline of a request lists. */
 export const MAX_PAST_STEPS_OF_REQUEST = 200;
 
+/** The events of an instance that one page lists. */
+export const MAX_EVENTS_PER_PAGE = 500;
+
+/** The called instances whose events are listed with those of their caller. Each has a list of its own too. */
+export const MAX_CALLS_WITH_EVENTS = 1_000;
+
+/** The innermost loop items and call activities that an event names. */
+export const MAX_SCOPES_OF_EVENT = 5;
+
+/** The variables that one event lists, and the characters of the values of one page. The others are only counted. */
+export const MAX_VARIABLES_OF_EVENT = 50;
+export const MAX_EVENT_VALUES_LENGTH = 500_000;
+
 /** Submitted variables that a request shows. */
 export const MAX_SUBMITTED_VARIABLES = 1_000;
 

@@ -52,10 +52,12 @@ export function addMonitoringCommands(program: Command): void {
     });
   const instance = program
     .command('instance')
-    .summary('Show what a process instance is waiting for')
-    .description('Show what a process instance waits for, its variables and its incidents')
+    .summary('Show what has happened in an instance, and what it waits for')
+    .description('Show what has happened in a process instance, what it waits for, its variables and its incidents')
     .argument('<key>', 'key of the instance, or of a job, incident or element instance in it')
     .option('--watch', 'keep showing it until it ends')
+    .option('--limit <number>', 'show so many of the latest events (default 100)')
+    .option('--all-steps', 'also show script tasks, gateways and each failed attempt')
     .option('--json', 'print JSON')
     .action(async (key: string, options: InstanceOptions, self: Command) => {
       const command = await import('./instances/instance.js');

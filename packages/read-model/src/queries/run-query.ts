@@ -35,6 +35,7 @@ import { INCIDENT_GROUPS } from './incident-groups.js';
 import { INCIDENT_STATISTICS } from './incident-statistics.js';
 import { INCIDENT_TREND } from './incident-trend.js';
 import { INSTANCE_AT } from './instance-at.js';
+import { INSTANCE_EVENTS } from './instance-events/instance-events.js';
 import { INSTANCE_FINGERPRINTS } from './instance-fingerprints.js';
 import { INSTANCE_HISTORY } from './instance-history.js';
 import { INSTANCE_RECORDS } from './instance-records.js';
@@ -98,6 +99,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'incident-trend': INCIDENT_TREND,
   'instance-at': INSTANCE_AT,
   'instance-fingerprints': INSTANCE_FINGERPRINTS,
+  'instance-events': INSTANCE_EVENTS,
   'instance-history': INSTANCE_HISTORY,
   'instance-records': INSTANCE_RECORDS,
   'instance-steps': INSTANCE_STEPS,

@@ -1,9 +1,11 @@
-/** `grevy instance KEY`: where a process instance stands, why it waits there, its variables and incidents. */
+/** `grevy instance KEY`: what has happened in a process instance, why it waits, its variables and incidents. */
 import { holdReason } from '@grevy/protocol';
 import { setTimeout as delay } from 'node:timers/promises';
 import type {
+  ElementInstance,
   HoldPurpose,
   Incident,
+  InstanceEvents,
   Items,
   ProcessInstance,
   SearchPage,
@@ -12,7 +14,8 @@ import type {
 } from '@grevy/api';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { linesOf } from '@grevy/api/error-messages';
-import type { RestClient } from '../../rest/rest-client.js';
+import { latestEvents } from '@grevy/api/instance-events';
+import { type RestClient, RestFailure } from '../../rest/rest-client.js';
 import { formatError, formatReason, waitContextOf } from '../../rest/wait-state.js';
 import { MAX_SHOWN_VARIABLES, WATCH_PAUSE_MS } from '../../limits.js';
 import { keyArgument } from '../../terminal/key-argument.js';
@@ -22,33 +25,45 @@ import { formatDate } from '../../terminal/format-date.js';
 import { formatLines } from '../../terminal/format-text.js';
 import { tableText } from '../../terminal/table.js';
 import { entityOf } from '../entity.js';
+import { limitOf } from '../listing.js';
+import { formatEvents } from './format-events.js';
 import { formatState } from './instances.js';
 import { formatNearMisses, searchMessages } from '../events/messages.js';
 
 export interface InstanceOptions extends OutputOptions {
   readonly watch?: boolean;
+  readonly limit?: string;
+  readonly allSteps?: boolean;
 }
 
 interface InstanceView {
   readonly instance: ProcessInstance;
   readonly waitsFor: readonly WaitState[];
   readonly hold?: HoldPurpose | undefined;
+  /** Programs also get those of finished elements. */
   readonly variables: readonly Variable[];
   /** Also those of called instances. */
   readonly incidents: readonly Incident[];
+  readonly events: InstanceEvents | UnavailableEvents;
+}
+
+/** A server or a broker of an older release cannot list events, and the rest is of use without them. */
+interface UnavailableEvents {
+  readonly error: string;
 }
 
 /** @param key of the instance, or of anything in it: an element instance, a job, an incident */
 export async function instance(key: string, rest: RestClient, options: InstanceOptions): Promise<void> {
+  const wanted = { limit: limitOf(options.limit), allSteps: options.allSteps === true };
   const processInstanceKey = (await entityOf(keyArgument(key), rest))?.processInstanceKey ?? key;
   if (options.watch !== true) {
-    const view = await viewOf(processInstanceKey, rest);
+    const view = await viewOf(processInstanceKey, rest, wanted);
     printResult(options, options.json === true ? '' : await formatView(view, rest), view);
     return;
   }
   const screen = new ScreenView();
   for (;;) {
-    const view = await viewOf(processInstanceKey, rest);
+    const view = await viewOf(processInstanceKey, rest, wanted);
     // One line for each change, so that programs can follow.
     screen.show(options.json === true ? JSON.stringify(view) : formatLines(await formatView(view, rest)));
     if (view.instance.endDate !== null) return;
@@ -56,29 +71,61 @@ export async function instance(key: string, rest: RestClient, options: InstanceO
   }
 }
 
-async function viewOf(key: string, rest: RestClient): Promise<InstanceView> {
+async function viewOf(key: string, rest: RestClient, wanted: Parameters<typeof latestEvents>[2]): Promise<InstanceView> {
   const path = `/process-instances/${key}`;
   const [instance, waiting, variables, incidents] = await Promise.all([
     rest.send<ProcessInstance>('GET', path),
     rest.send<Items<WaitState> & Pick<InstanceView, 'hold'>>('GET', `/grevy${path}/waiting-reasons`),
-    rest.send<SearchPage<Variable>>('POST', '/variables/search', {
-      filter: { processInstanceKey: key },
-      sort: [{ field: 'name' }],
-      page: { limit: MAX_SHOWN_VARIABLES },
-    }),
+    searchVariables({ processInstanceKey: key }, rest),
     rest.send<SearchPage<Incident>>('POST', `${path}/incidents/search`, { filter: { state: 'ACTIVE' } }),
   ]);
+  // The events are read last, so that those of an ended instance have its end.
+  const events = await latestEvents((page) => rest.send('GET', page), key, wanted).catch((error: unknown) => {
+    if (error instanceof RestFailure) return { error: error.message };
+    throw error;
+  });
   return {
     instance,
     waitsFor: waiting.items,
     hold: waiting.hold,
     variables: variables.items,
     incidents: incidents.items,
+    events,
   };
 }
 
+function searchVariables(filter: object, rest: RestClient): Promise<SearchPage<Variable>> {
+  const page = { limit: MAX_SHOWN_VARIABLES };
+  return rest.send('POST', '/variables/search', { filter, sort: [{ field: 'name' }], page });
+}
+
+/** The variables of the instance itself and of its active elements. */
+async function formatVariables(key: string, rest: RestClient, width: number): Promise<string> {
+  const active = await rest.send<SearchPage<ElementInstance>>('POST', '/element-instances/search', {
+    filter: { processInstanceKey: key, state: 'ACTIVE' },
+    page: { limit: MAX_SHOWN_VARIABLES },
+  });
+  const scopes = new Map(active.items.map((each) => [each.elementInstanceKey, `${each.elementId} ${each.elementInstanceKey}`]));
+  scopes.delete(key);
+  const inScopes = (keys: readonly string[]) => searchVariables({ processInstanceKey: key, scopeKey: { $in: keys } }, rest);
+  const pages = await Promise.all([inScopes([key]), ...(scopes.size === 0 ? [] : [inScopes([...scopes.keys()])])]);
+  const rows = pages.flatMap(({ items }) => items);
+  const isCut = [active, ...pages].some(({ items, page }) => page.totalItems > items.length);
+  // The value comes last, because a long one would make a column of every row as wide as itself.
+  const table = tableText(
+    [
+      { title: 'VARIABLE', cell: (row) => row.name },
+      { title: 'ONLY IN', cell: ({ scopeKey }) => scopes.get(scopeKey) ?? '' },
+      { title: 'VALUE', cell: (row) => `${row.value}${row.isTruncated ? '…' : ''}`, canBeCut: true },
+    ],
+    rows,
+    width,
+  );
+  return isCut ? `${table}\nThere are too many variables or active elements to list all.` : table;
+}
+
 async function formatView(view: InstanceView, rest: RestClient): Promise<string> {
-  const { instance, waitsFor, variables, incidents } = view;
+  const { instance, waitsFor, incidents, events } = view;
   const { processInstanceKey: key, parentProcessInstanceKey: parent, endDate } = instance;
   const { processDefinitionVersionTag: versionTag, businessId, tags } = instance;
   const context = await waitContextOf(waitsFor, rest);
@@ -103,6 +150,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
       ...(endDate === null ? [] : [`Ended: ${formatDate(endDate)}`]),
       ...(parent === null ? [] : [`Called by: ${parent}`]),
     ].join('\n'),
+    'error' in events ? `The server cannot list the events: ${events.error}` : formatEvents(key, events, width),
     tableText(
       [
         { title: 'WAITS AT', cell: (place) => place.elementId },
@@ -122,15 +170,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
       elsewhere,
       Infinity,
     ),
-    tableText(
-      [
-        { title: 'VARIABLE', cell: (row) => row.name },
-        { title: 'VALUE', cell: (row) => `${row.value}${row.isTruncated ? '…' : ''}`, canBeCut: true },
-        { title: 'ONLY IN', cell: ({ scopeKey }) => (scopeKey === key ? '' : scopeKey) },
-      ],
-      variables,
-      width,
-    ),
+    await formatVariables(key, rest, width),
     traced === undefined ? '' : `The whole message: grevy incidents --trace key:${traced.incidentKey}`,
     instance.state === 'SUSPENDED' ? `To let it go on: grevy resume ${key}` : '',
     incidents.length === 0 ? '' : `When the cause is fixed: grevy ${remedy} ${key}`,

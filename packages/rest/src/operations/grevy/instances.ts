@@ -3,10 +3,12 @@ import {
   caseSearch,
   EVERYTHING,
   firstWaitingReason,
+  flag,
   foundEntity,
   historyPage,
   holdPurpose,
   instanceAt,
+  instanceEvents,
   instanceSteps,
   int64,
   integer,
@@ -28,6 +30,7 @@ import {
   variableChange,
   waitState,
 } from '@grevy/api';
+import { summaryOf } from '@grevy/api/error-messages';
 import { INSTANCE_SORT_FIELDS } from '@grevy/api/search';
 import { modifyProcessInstance } from '@grevy/gateway/commands/modify-process-instance';
 import { perResource, recordToJsonIn, unauthorizedReadReason } from '@grevy/protocol';
@@ -35,6 +38,7 @@ import { ok, TextResponse } from '../../response.js';
 import { entity, noSuch } from '../../entity.js';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
+import { withChangedFields } from '../../process-instances/changed-fields.js';
 import { listWithCases } from '../../process-instances/list-with-cases.js';
 import { modificationOf } from '../../process-instances/modification.js';
 import { modifyInOwnRuns } from '../../process-instances/moves-in-own-runs.js';
@@ -152,6 +156,29 @@ export const INSTANCE_OPERATIONS = [
       await entity('process-instances', processInstanceKey, call);
       const readModel = await call.readModel();
       return readModel.ask('instance-steps', { processInstanceKey }, call.access);
+    },
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/process-instances/{processInstanceKey}/events',
+    summary: 'Who has done what in an instance and in those that it has called; the latest events, in order',
+    writes: false,
+    permission: READS_INSTANCES,
+    isShared: true,
+    query: { before: optional(text), limit: pageLimit, allSteps: optional(flag, false) },
+    response: ok(instanceEvents),
+    handle: async ({ path: { processInstanceKey }, query }, call) => {
+      await entity('process-instances', processInstanceKey, call);
+      const readModel = await call.readModel();
+      const found = await readModel.ask('instance-events', { processInstanceKey, ...query }, call.access);
+      if (found === undefined) throw noSuch('process-instances', processInstanceKey);
+      const items = found.items.map((event) => ({
+        ...event,
+        // A cut before the masking could leave the beginning of a masked value.
+        text: event.text && summaryOf(event.text),
+        variables: event.variables.flatMap(withChangedFields),
+      }));
+      return { ...found, items };
     },
   }),
   operation({

@@ -1,0 +1,97 @@
+/** What has happened in a process instance and in the instances that it has called, as people want to read it. */
+import { listOf, object } from '../schema/composites.js';
+import type { Result } from '../schema/result.js';
+import { choice, date, flag, integer, key, text } from '../schema/scalars.js';
+import { nullable } from '../schema/schema.js';
+import { actor } from './actor.js';
+
+const eventVariable = object({
+  /** If only some fields of an object were changed, each is listed with its path, as in `customer.country`. */
+  name: text,
+  /** JSON text. */
+  value: text,
+  isTruncated: flag,
+  /** Only for a variable that somebody has overwritten by hand. */
+  former: nullable(object({ name: text, value: text, isTruncated: flag })),
+});
+
+export type EventVariable = Result<typeof eventVariable>;
+
+/** An item of a multi-instance activity, or a call activity. */
+const eventScope = object({ name: text, item: nullable(integer) });
+
+export type EventScope = Result<typeof eventScope>;
+
+const instanceEvent = object({
+  /** Unique, and the cursor for the events before this one. */
+  id: text,
+  kind: choice(
+    'INSTANCE_STARTED',
+    'INSTANCE_COMPLETED',
+    'INSTANCE_CANCELED',
+    'INSTANCE_OUTCOME_UNKNOWN',
+    'ELEMENT_COMPLETED',
+    'ELEMENT_CANCELED',
+    'ELEMENT_OUTCOME_UNKNOWN',
+    'ERROR_THROWN',
+    'MESSAGE_RECEIVED',
+    'JOB_FAILED',
+    'JOB_UPDATED',
+    'JOB_RETRIED',
+    'INCIDENT_CREATED',
+    'INCIDENT_RESOLVED',
+    'TASK_ASSIGNED',
+    'TASK_ASSIGNED_TO_GROUP',
+    'TASK_UNASSIGNED',
+    'TASK_UPDATED',
+    'TASK_CHANGE_DENIED',
+    'VARIABLES_SET',
+    'MODIFIED',
+    'MIGRATED',
+    'SUSPENDED',
+    'RESUMED',
+    'CANCELING',
+    'CHANGED',
+  ),
+  /** Null if the history does not have it. */
+  date: nullable(date),
+  /** The instance of the request, or one that it has called. */
+  processInstanceKey: key,
+  /** For a start or a migration, the process of that time. */
+  processName: text,
+  /** Only for a start and for the target of a migration, if the audit log has it. */
+  version: nullable(integer),
+  /** For the start and the end of an instance, its start event and its end event. */
+  element: nullable(object({ id: text, name: text, type: text, item: nullable(integer) })),
+  /** The outermost first. */
+  scopes: listOf(eventScope),
+  /** Null if the process has acted by itself, or if the history does not say who has. */
+  actor: nullable(actor),
+  isBatchOperation: flag,
+  /** A user, or for `TASK_ASSIGNED_TO_GROUP` a group. */
+  assignee: nullable(text),
+  messageName: nullable(text),
+  signalName: nullable(text),
+  errorCode: nullable(text),
+  /** The first line of an error message, or the description in the audit log. */
+  text: nullable(text),
+  /** How often the job had failed by then. */
+  failures: nullable(integer),
+  /** The variables that the actor or the message has changed. */
+  variables: listOf(eventVariable),
+  omittedVariables: integer,
+});
+
+export type InstanceEvent = Result<typeof instanceEvent>;
+
+export const instanceEvents = object({
+  /** The latest events, the oldest first. */
+  items: listOf(instanceEvent),
+  /** Pass it as `before` to get the earlier events. Null if there are none. */
+  earlierCursor: nullable(text),
+  /** Why no page has some of the events. */
+  omissions: listOf(choice('BEFORE_HISTORY', 'GAP', 'REMOVED', 'NOT_PERMITTED', 'TOO_MANY_CALLS')),
+});
+
+export type InstanceEvents = Result<typeof instanceEvents>;
+export type EventOmission = InstanceEvents['omissions'][number];

@@ -1,0 +1,123 @@
+/** The events of an instance for the monitor and the command line: how their pages are read, and their words. */
+import type { Actor } from './grevy/actor.js';
+import type { EventOmission, EventScope, InstanceEvent, InstanceEvents } from './grevy/instance-events.js';
+
+/** Reads pages until it has the latest `limit` events. */
+export async function latestEvents(
+  get: (path: string) => Promise<InstanceEvents>,
+  processInstanceKey: string,
+  { limit, allSteps }: { readonly limit: number; readonly allSteps: boolean },
+): Promise<InstanceEvents> {
+  const path = `/grevy/process-instances/${encodeURIComponent(processInstanceKey)}/events?allSteps=${allSteps}`;
+  let events = await get(`${path}&limit=${limit}`);
+  while (events.earlierCursor !== null && events.items.length < limit) {
+    const earlier = await get(`${path}&limit=${limit - events.items.length}&before=${events.earlierCursor}`);
+    events = { ...earlier, items: [...earlier.items, ...events.items] };
+  }
+  return events;
+}
+
+export const OMISSION_WORDS: Readonly<Record<EventOmission, string>> = {
+  BEFORE_HISTORY:
+    'This instance was imported, or began before the history that is kept. Earlier events and their people may be missing.',
+  GAP: 'The history has a gap during this instance, so events may be missing.',
+  REMOVED: 'Older events or called instances have been removed from the history.',
+  NOT_PERMITTED: 'Events of processes that you may not read are left out.',
+  TOO_MANY_CALLS: 'There are too many called instances to list the events of all. Open one to see its own.',
+};
+
+/** A sentence in three parts, so that a page can make a link of its subject. */
+export type EventSentence = readonly [before: string, subject: string, after: string];
+
+export interface PeopleNames {
+  readonly user: (username: string) => string;
+  readonly group: (groupId: string) => string;
+}
+
+const IDS: PeopleNames = { user: (username) => username, group: (groupId) => groupId };
+
+export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
+  const { element, processName: process, version, actor, assignee, failures } = event;
+  const name = element === null ? process : formatScope(element);
+  const isNamed = element !== null && element.name !== element.id;
+  const who = actor === null || actor.kind === 'WORKER' ? undefined : formatActor(actor, names);
+  const batch = event.isBatchOperation ? ' in a batch operation' : '';
+  const done = (verb: string, subject: string, rest = ''): EventSentence =>
+    who === undefined ? ['', subject, ` was ${verb}${rest}${batch}`] : [`${who} ${verb} `, subject, rest + batch];
+  const worker = actor?.kind === 'WORKER' ? ` by the worker ${actor.name ?? ''}` : '';
+  const times = failures === null || failures === 1 ? '' : ` ${failures} times`;
+  switch (event.kind) {
+    case 'INSTANCE_STARTED':
+      return done('started', process, `${version === null ? '' : ` v${version}`}${isNamed ? ` at ${name}` : ''}`);
+    case 'INSTANCE_COMPLETED':
+      return ['', process, isNamed ? ` ended at ${name}` : ' ended'];
+    case 'INSTANCE_CANCELED':
+      return done('canceled', process);
+    case 'INSTANCE_OUTCOME_UNKNOWN':
+    case 'ELEMENT_OUTCOME_UNKNOWN':
+      return ['', name, ' ended in a gap of the history'];
+    case 'ELEMENT_COMPLETED':
+      if (event.signalName !== null) return [`The signal ${event.signalName} arrived at `, name, ''];
+      if (element?.type.endsWith('_EVENT') === true) return ['Reached ', name, ''];
+      if (element?.type.endsWith('_GATEWAY') === true) return ['Passed ', name, ''];
+      // The assignee of a task is not always the person who has completed it.
+      if (actor?.kind === 'USER' || assignee === null) return done('completed', name, worker);
+      return done('completed', name, `${worker} while it was assigned to ${names.user(assignee)}`);
+    case 'ELEMENT_CANCELED':
+      return ['', name, ' was canceled'];
+    case 'ERROR_THROWN':
+      return ['', name, ` ended with the error ${event.errorCode ?? ''}`.trimEnd()];
+    case 'MESSAGE_RECEIVED':
+      return [`The message ${event.messageName ?? ''} arrived at `, name, ''];
+    case 'JOB_FAILED':
+      return ['', name, ` failed${times}`];
+    case 'INCIDENT_CREATED':
+      return ['', name, failures === null ? ' stopped with an incident' : ` failed${times} and stopped with an incident`];
+    case 'INCIDENT_RESOLVED':
+      return who === undefined ? ['The incident at ', name, ' was resolved'] : [`${who} resolved the incident at `, name, batch];
+    case 'JOB_UPDATED':
+      return [`${who ?? 'Somebody'} updated the job of `, name, batch];
+    case 'JOB_RETRIED':
+      return done('retried', name);
+    case 'TASK_ASSIGNED':
+      if (actor?.kind === 'USER' && actor.name === assignee) return done('claimed', name);
+      return done('assigned', name, ` to ${names.user(assignee ?? '')}`);
+    case 'TASK_ASSIGNED_TO_GROUP':
+      return done('assigned', name, ` to the group ${names.group(assignee ?? '')}`);
+    case 'TASK_UNASSIGNED':
+      return done('unassigned', name);
+    case 'TASK_UPDATED':
+      return done('updated', name);
+    case 'TASK_CHANGE_DENIED':
+      return [`${who ?? 'Somebody'} tried to change or complete `, name, ''];
+    case 'VARIABLES_SET':
+      return [`${who ?? 'Somebody'} changed variables of `, process, ''];
+    case 'MODIFIED':
+      return [`${who ?? 'Somebody'} moved tokens in `, process, batch];
+    case 'MIGRATED':
+      return [`${who ?? 'Somebody'} migrated the instance${version === null ? ', which now runs ' : ' to '}`, process, `${version === null ? '' : ` v${version}`}${batch}`];
+    case 'SUSPENDED':
+      return done('suspended', process);
+    case 'RESUMED':
+      return done('resumed', process);
+    case 'CANCELING':
+      return [`${who ?? 'Somebody'} began to cancel `, process, batch];
+    case 'CHANGED':
+      return done('changed', name);
+  }
+}
+
+/** Clients that do not sign in have no name. */
+function formatActor({ kind, name }: Actor, names: PeopleNames): string {
+  if (name === null) return 'A client';
+  return kind === 'USER' ? names.user(name) : `The client ${name}`;
+}
+
+/** The loop items and call activities around an event. Empty if there are none. */
+export function formatScopes({ scopes }: InstanceEvent): string {
+  return scopes.map(formatScope).join(' › ');
+}
+
+function formatScope({ name, item }: EventScope): string {
+  return item === null ? name : `${name} #${item}`;
+}

@@ -1,0 +1,41 @@
+/** The events of an instance as lines, each with its error message and its variables below it. */
+import type { EventVariable, InstanceEvent, InstanceEvents } from '@grevy/api';
+import { formatScopes, OMISSION_WORDS, sentenceOf } from '@grevy/api/instance-events';
+import { MAX_EVENT_VALUE_WIDTH } from '../../limits.js';
+import { formatDate } from '../../terminal/format-date.js';
+import { formatText } from '../../terminal/format-text.js';
+import { cutToWidth } from '../../terminal/table.js';
+
+const DATE_WIDTH = '2026-12-24 18:00:05  '.length;
+const INDENT = ' '.repeat(DATE_WIDTH + 2);
+
+/** @param width of the terminal, to which the lines of variables are cut */
+export function formatEvents(key: string, events: InstanceEvents, width: number): string {
+  const { items, earlierCursor, omissions } = events;
+  return [
+    `${'WHEN'.padEnd(DATE_WIDTH)}WHAT HAPPENED`,
+    ...(earlierCursor === null ? [] : [`Earlier events are left out. Show more than these ${items.length} with --limit.`]),
+    ...items.flatMap((event) => linesOf(key, event, width)),
+    ...omissions.map((omission) => OMISSION_WORDS[omission]),
+  ].join('\n');
+}
+
+function linesOf(key: string, event: InstanceEvent, width: number): readonly string[] {
+  const { date, processInstanceKey, kind, text, variables, omittedVariables } = event;
+  const [before, subject, after] = sentenceOf(event);
+  const scopes = formatScopes(event);
+  // People need the key of a called instance to look into it, and one line has enough space for it.
+  const needsKey = processInstanceKey !== key && /^(INSTANCE_|INCIDENT_CREATED)/.test(kind);
+  const sentence = `${scopes && `${scopes}: `}${before}"${subject}"${after}${needsKey ? ` (${processInstanceKey})` : ''}`;
+  return [
+    (date === null ? 'unknown' : formatDate(date)).padEnd(DATE_WIDTH) + formatText(sentence),
+    ...(text === null ? [] : [INDENT + formatText(text)]),
+    ...variables.map((variable) => cutToWidth(INDENT + formatVariable(variable), width)),
+    ...(omittedVariables === 0 ? [] : [`${INDENT}Further variables: ${omittedVariables}`]),
+  ];
+}
+
+function formatVariable({ name, value, former }: EventVariable): string {
+  const cut = (json: string) => cutToWidth(formatText(json), MAX_EVENT_VALUE_WIDTH);
+  return `${formatText(name)} = ${cut(value)}${former === null ? '' : ` (was ${cut(former.value)})`}`;
+}

@@ -1,0 +1,123 @@
+/** Reads the people behind the events of a page from the audit log, as far as the caller may read its entries. */
+import { AUDITED_ENTITIES, AUDITED_OPERATIONS, type AuditedOperation } from '@grevy/protocol';
+import { AuditResult, type AuditRow } from '../../entities/audit-logs/row.js';
+import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import type { Database } from '../../storage/sqlite.js';
+import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from '../actor.js';
+import type { CallTree, TreeInstance } from './call-tree.js';
+import type { EventFacts } from './event-facts.js';
+import { isAbout, isOperation, SUCCEEDED } from './event-rows.js';
+
+type Entry = AuditRow & ActorColumns;
+
+/** The entries that are the given events or name their actors, and all migrations, because each shows where another one has led. */
+const ENTRIES = `, wanted AS (SELECT value FROM json_each(?))
+  SELECT audit.*, ${ACTOR_COLUMNS} FROM audit ${JOIN_ACTOR} WHERE key IN wanted OR ${SUCCEEDED} AND (
+    ${isOperation('MIGRATE')}
+    OR entityKey IN wanted AND NOT ${isAbout('VARIABLE')} AND ${isOperation('CREATE', 'COMPLETE', 'RESOLVE', 'CANCEL')})
+  ORDER BY key`;
+
+/** The entries of one command's variables have consecutive keys. */
+const END_OF_VARIABLES = `WITH RECURSIVE run (key) AS (VALUES (?1) UNION ALL
+  SELECT l.key FROM run CROSS JOIN auditLog l ON l.key = run.key + 1 WHERE instance = ?2 AND ${isAbout('VARIABLE')})
+  SELECT max(key) + 1 AS key FROM run`;
+
+/** A client's values up to the next entry that may bring some are those of a modification. */
+const END_OF_MODIFICATION = `SELECT min(key) AS key FROM auditLog
+  WHERE instance = ?2 AND key > ?1 AND (${isAbout('VARIABLE')} OR ${isOperation('MODIFY')}) AND ${SUCCEEDED}`;
+
+const PROCESS = `SELECT coalesce(nullif(trim(name), ''), processId) AS name, version
+  FROM definitions JOIN processes p ON p.id = process WHERE key = ?`;
+
+export class AuditEntries {
+  readonly #entries: readonly Entry[];
+
+  /** @param keys of entries, and of the entities whose actors are needed */
+  constructor(
+    private readonly database: Database,
+    { tables }: CallTree,
+    keys: readonly number[],
+  ) {
+    this.#entries = database.prepare<Entry>(`${tables.sql}${ENTRIES}`).all(...tables.parameters, JSON.stringify(keys));
+  }
+
+  /** Who has done this to an entity. Empty without such an entry. */
+  about(entityKey: number, operation: AuditedOperation): Partial<EventFacts> {
+    const entry = this.#entries.find(
+      (each) =>
+        each.entityKey === entityKey && each.result === AuditResult.SUCCESS && operationOf(each) === operation,
+    );
+    if (entry === undefined) return {};
+    return { ...authorOf(entry), ...(operation === 'CREATE' && { process: this.#process(entry.definition) }) };
+  }
+
+  /** The event that an entry is. */
+  eventOf(key: number, instance: TreeInstance): EventFacts {
+    const entry = this.#entries.find((each) => each.key === key);
+    if (entry === undefined) return { kind: 'CHANGED' };
+    return { ...authorOf(entry), elementInstance: entry.elementInstance, ...this.#changeOf(entry, instance) };
+  }
+
+  #changeOf(entry: Entry, instance: TreeInstance): EventFacts {
+    const { key, description: text } = entry;
+    const position = key % KEYS_PER_PARTITION;
+    const endAt = (sql: string) => {
+      const end = this.database.prepare<{ key: number | null }>(sql).get(key, instance.key)?.key ?? null;
+      return end === null ? Infinity : end % KEYS_PER_PARTITION;
+    };
+    const entity = AUDITED_ENTITIES[entry.entityType];
+    if (entity === 'USER_TASK') return taskChangeOf(entry);
+    if (entity === 'VARIABLE') {
+      const writes = { by: 'hand', after: position - 1, before: endAt(END_OF_VARIABLES) } as const;
+      // The variables may be those of several scopes.
+      return { kind: 'VARIABLES_SET', elementInstance: null, writes };
+    }
+    if (text === 'Job retry') return { kind: 'JOB_RETRIED' };
+    if (entity === 'JOB') return { kind: 'JOB_UPDATED' };
+    switch (operationOf(entry)) {
+      case 'MIGRATE':
+        return { kind: 'MIGRATED', process: this.#process(this.#targetOf(entry, instance)) };
+      case 'SUSPEND':
+        return { kind: 'SUSPENDED' };
+      case 'RESUME':
+        return { kind: 'RESUMED' };
+      case 'CANCEL':
+        return { kind: 'CANCELING' };
+      case 'MODIFY':
+        if (text !== null) return { kind: 'CHANGED', text };
+        return { kind: 'MODIFIED', writes: { by: 'sender', after: position, before: endAt(END_OF_MODIFICATION) } };
+      default:
+        return { kind: 'CHANGED', text };
+    }
+  }
+
+  /** The entry of a batch operation has the definition after its migration, and the entry of a request has the one before. */
+  #targetOf(migration: Entry, instance: TreeInstance): number | null {
+    if (migration.batch !== null) return migration.definition;
+    const next = this.#entries.find(
+      (each) => each.key > migration.key && each.instance === instance.key && operationOf(each) === 'MIGRATE',
+    );
+    if (next === undefined) return instance.definition;
+    return next.batch === null ? next.definition : null;
+  }
+
+  #process(definition: number | null): EventFacts['process'] {
+    return this.database.prepare<{ name: string; version: number }>(PROCESS).get(definition);
+  }
+}
+
+function taskChangeOf(entry: Entry): EventFacts {
+  const { result, description: text, assignee, assigneeType } = entry;
+  if (result !== AuditResult.SUCCESS) return { kind: 'TASK_CHANGE_DENIED', text };
+  if (operationOf(entry) === 'UPDATE') return { kind: 'TASK_UPDATED' };
+  if (assignee === null) return { kind: 'TASK_UNASSIGNED' };
+  return { kind: assigneeType === 'GROUP' ? 'TASK_ASSIGNED_TO_GROUP' : 'TASK_ASSIGNED', assignee };
+}
+
+function operationOf({ operationType }: Entry): AuditedOperation | undefined {
+  return AUDITED_OPERATIONS[operationType];
+}
+
+function authorOf(entry: Entry): Pick<EventFacts, 'actor' | 'isBatchOperation'> {
+  return { actor: actorOf(entry), isBatchOperation: entry.batch !== null };
+}

@@ -1,0 +1,150 @@
+/** Decides which rows of the history are events, which of them are folded, and in which order they have happened. */
+import {
+  AUDITED_ENTITIES,
+  AUDITED_OPERATIONS,
+  type AuditedEntity,
+  type AuditedOperation,
+  BPMN_ELEMENT_TYPES,
+} from '@grevy/protocol';
+import { AuditResult } from '../../entities/audit-logs/row.js';
+import { DENIED_BY_LISTENER } from '../../entities/audit-logs/value-erasure.js';
+import { QueryError } from '../../query.js';
+import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import type { Database } from '../../storage/sqlite.js';
+import { ACTIVE, COMPLETED, TERMINATED } from '../../storage/states.js';
+import type { CallTree } from './call-tree.js';
+
+/** Events at the same position follow this order. */
+export const EVENT_SOURCES = [
+  'start',
+  'audit',
+  'message',
+  'failure',
+  'incident',
+  'resolution',
+  'element',
+  'suspension',
+  'end',
+] as const;
+export type EventSource = (typeof EVENT_SOURCES)[number];
+
+export interface EventRow {
+  /** Comes before the position in the order. It is 0 unless the events are ordered by time. */
+  readonly orderMs: number;
+  readonly position: number;
+  /** An index in `EVENT_SOURCES`. */
+  readonly source: number;
+  /** Of the row in the source's table. For a failure, the key of the job. */
+  readonly key: number;
+  readonly instance: number;
+  readonly ms: number | null;
+}
+
+const among = <Name>(all: readonly Name[], names: readonly Name[]) =>
+  `(${names.map((name) => all.indexOf(name)).join()})`;
+export const isType = (...types: (typeof BPMN_ELEMENT_TYPES)[number][]) =>
+  `type IN ${among(BPMN_ELEMENT_TYPES, types)}`;
+export const isOperation = (...names: AuditedOperation[]) =>
+  `operationType IN ${among(AUDITED_OPERATIONS, names)}`;
+export const isAbout = (...names: AuditedEntity[]) => `entityType IN ${among(AUDITED_ENTITIES, names)}`;
+
+export const SUCCEEDED = `result = ${AuditResult.SUCCESS}`;
+const IS_VARIABLE_ENTRY = `${isAbout('VARIABLE')} AND description IS NOT NULL`;
+
+/** The end event that says how the completed instance with this key has ended. */
+export const lastEndEvent = (instance: string) => `(
+  SELECT max(key) FROM elementInstances WHERE instance = ${instance} AND scope IS NULL AND ${isType('END_EVENT')})`;
+
+/** Other events tell of these elements: those inside them, those of their called instance, or their message. */
+const IS_FOLDED_ELEMENT = `
+  ${isType('MULTI_INSTANCE_BODY', 'SUB_PROCESS', 'EVENT_SUB_PROCESS', 'AD_HOC_SUB_PROCESS', 'AD_HOC_SUB_PROCESS_INNER_INSTANCE')}
+  OR e.key IN (SELECT parentElement FROM processInstances WHERE key IN tree AND parentElement IS NOT NULL)
+  OR state = ${COMPLETED} AND (
+    ${isType('SCRIPT_TASK', 'EXCLUSIVE_GATEWAY', 'PARALLEL_GATEWAY', 'INCLUSIVE_GATEWAY', 'EVENT_BASED_GATEWAY')}
+    OR ${isType('START_EVENT')} AND scope IS NULL
+    OR ${isType('START_EVENT', 'END_EVENT', 'INTERMEDIATE_THROW_EVENT')}
+      AND (SELECT coalesce(trim(name), '') FROM elements WHERE id = e.element) = ''
+    OR e.key IN (SELECT coalesce(${lastEndEvent('i.key')}, 0) FROM processInstances i WHERE i.key IN tree AND i.state = ${COMPLETED})
+    OR (instance, (SELECT elementId FROM elements WHERE id = e.element)) IN (
+      SELECT instance, elementId FROM correlations WHERE instance IN tree))`;
+
+/** The entry of a batch operation's item follows the item's effects, whereas its command precedes them. */
+const AUDIT_POSITION = `coalesce(iif(batch IS NULL, NULL, (
+  SELECT max(position) FROM commands INDEXED BY commandsByInstance
+  WHERE instance = l.instance AND sentMs = l.timestampMs AND position < l.key % ${KEYS_PER_PARTITION})), key % ${KEYS_PER_PARTITION})`;
+
+/**
+ * Creations, completions, resolutions and finished cancellations only give other events their actor. A command has one entry for
+ * each variable that it has changed, and the first of them stands for all.
+ */
+const IS_AUDIT_EVENT = `description LIKE '${DENIED_BY_LISTENER}%' AND ${isAbout('USER_TASK')} OR ${SUCCEEDED} AND CASE
+  WHEN ${IS_VARIABLE_ENTRY} THEN NOT EXISTS (
+    SELECT 1 FROM auditLog WHERE key = l.key - 1 AND instance = l.instance AND ${IS_VARIABLE_ENTRY})
+  WHEN ${isOperation('CANCEL')} THEN (SELECT state FROM processInstances WHERE key = l.instance) = ${ACTIVE}
+  ELSE NOT ${isOperation('CREATE', 'COMPLETE', 'RESOLVE', 'EVALUATE')} END`;
+
+/** The termination of an element resolves its incident too. */
+const ENDED_WITH_ELEMENT = `n.key NOT IN (SELECT entityKey FROM audit WHERE ${isOperation('RESOLVE')} AND ${SUCCEEDED} AND entityKey IS NOT NULL)
+  AND EXISTS (SELECT 1 FROM elementInstances WHERE key = n.elementInstance AND state = ${TERMINATED} AND endedMs = resolvedMs)`;
+
+/** Each selects the position, the key, the instance, the time, and whether the event is folded. */
+const SELECTIONS: Readonly<Record<EventSource, string>> = {
+  start: `since, key, key, startedMs, coalesce(parent IN tree, 0) FROM processInstances WHERE key IN tree`,
+  audit: `${AUDIT_POSITION}, key, instance, timestampMs, description IS NULL AND ${isAbout('JOB', 'VARIABLE')}
+    FROM audit l WHERE ${IS_AUDIT_EVENT}`,
+  // The message of a start event is correlated before its instance is activated.
+  message: `max(c.key % ${KEYS_PER_PARTITION}, i.since), c.key, instance, correlatedMs, 0
+    FROM correlations c CROSS JOIN processInstances i ON i.key = c.instance WHERE instance IN tree`,
+  // A failure without retries has an incident. Of several failures with the same message, the last one stands for all.
+  failure: `f.since, job, instance, failedMs, f.retries <= 0 OR f.message IS (
+      SELECT message FROM jobFailures WHERE job = f.job AND since > f.since ORDER BY since LIMIT 1)
+    FROM jobs INDEXED BY jobsByInstance CROSS JOIN jobFailures f ON f.job = jobs.key WHERE instance IN tree`,
+  incident: `since, key, instance, createdMs, 0 FROM incidents WHERE instance IN tree`,
+  resolution: `until, key, instance, resolvedMs, ${ENDED_WITH_ELEMENT}
+    FROM incidents n LEFT JOIN incidentResolutions ON incident = n.key WHERE instance IN tree AND until IS NOT NULL`,
+  element: `until, key, instance, endedMs, ${IS_FOLDED_ELEMENT}
+    FROM elementInstances e WHERE instance IN tree AND endedMs IS NOT NULL`,
+  // An imported instance may be suspended without an audit entry.
+  suspension: `0, instance, instance, suspendedMs, 0 FROM suspendedInstances s WHERE instance IN tree
+    AND (SELECT since FROM processInstances WHERE key = s.instance) = 0
+    AND NOT EXISTS (SELECT 1 FROM auditLog WHERE instance = s.instance AND ${isOperation('SUSPEND')} AND ${SUCCEEDED})`,
+  end: `until, key, key, endedMs, 0 FROM processInstances WHERE key IN tree AND endedMs IS NOT NULL`,
+};
+
+const EVENTS = EVENT_SOURCES.map((name, source) => `SELECT ${source}, ${SELECTIONS[name]}`).join(' UNION ALL ');
+
+/**
+ * Positions give the true order, also if a clock was changed. An instance that began before the kept history has rows without a
+ * position, so its events are ordered by time. An event without a time is a resolution, and gets the time of its incident.
+ */
+const LATEST = `, events (source, position, key, instance, ms, isFolded) AS (${EVENTS})
+  SELECT * FROM (
+    SELECT iif(?, coalesce(ms, (SELECT createdMs FROM incidents WHERE key = events.key), 0), 0) AS orderMs,
+      coalesce(position, 0) AS position, source, key, instance, ms FROM events WHERE ? OR NOT isFolded)
+  WHERE (orderMs, position, source, key) < (?, ?, ?, ?)
+  ORDER BY orderMs DESC, position DESC, source DESC, key DESC LIMIT ?`;
+
+const AFTER_EVERYTHING = [Number.MAX_SAFE_INTEGER, 0, 0, 0];
+
+/** The newest event comes first. */
+export function latestEventRows(
+  database: Database,
+  { top, instances, tables }: CallTree,
+  { before, limit, allSteps }: { before: string | undefined; limit: number; allSteps: boolean },
+): readonly EventRow[] {
+  const isByTime = instances.get(top)?.since === 0;
+  const cursor = before === undefined ? AFTER_EVERYTHING : placeOfCursor(before);
+  return database
+    .prepare<EventRow>(`${tables.sql}${LATEST}`)
+    .all(...tables.parameters, Number(isByTime), Number(allSteps), ...cursor, limit);
+}
+
+export function cursorOf({ orderMs, position, source, key }: EventRow): string {
+  return [orderMs, position, source, key].join('-');
+}
+
+function placeOfCursor(cursor: string): readonly number[] {
+  if (!/^\d{1,16}(-\d{1,16}){3}$/.test(cursor))
+    throw new QueryError("Expected 'before' to be the 'earlierCursor' of a page of events.");
+  return cursor.split('-').map(Number);
+}
