@@ -2,7 +2,7 @@
 
 /** A string of JSON, perhaps cut off and perhaps the name of a property, or a number. */
 const JSON_TOKEN = /"([^"\\]*(?:\\.[^"\\]*)*)"?(\s*:)?|-?\d[\d.eE+-]*/g;
-const STRUCTURE_TOKEN = new RegExp(`${JSON_TOKEN.source}|[[\\]{}]|true|false|null`, 'g');
+export const STRUCTURE_TOKEN = new RegExp(`${JSON_TOKEN.source}|[[\\]{}]|true|false|null`, 'g');
 
 /** The names of the properties in a JSON text, at any depth. */
 export function propertyNamesIn(json: string): readonly string[] {
@@ -18,6 +18,20 @@ export function scalarsIn(json: string): readonly string[] {
     if (colon !== undefined) return [];
     return escaped.includes('\\') ? [escaped, unescaped(escaped)] : [escaped];
   });
+}
+
+/** The numbers and unescaped strings in a JSON text. `path` gives the fields that lead to the current one, without list positions. */
+export function* scalarsWithPaths(json: string): Generator<{ text: string; path: () => readonly string[] }> {
+  const open: (string | undefined)[] = [];
+  const path = () => open.flatMap((name) => (name === undefined ? [] : [unescaped(name)]));
+  for (const [token, escaped, colon] of json.matchAll(STRUCTURE_TOKEN)) {
+    if (colon !== undefined) open[open.length - 1] = escaped;
+    else if (escaped !== undefined)
+      yield { text: escaped.includes('\\') ? unescaped(escaped) : escaped, path };
+    else if (isStructure(token)) open.push(undefined);
+    else if (token === '}' || token === ']') open.pop();
+    else if (/^[-\d]/.test(token)) yield { text: token, path };
+  }
 }
 
 export function isStructure(json: string): boolean {
@@ -61,7 +75,7 @@ export function splitAtFields(
   return { fields, around };
 }
 
-function unescaped(escaped: string): string {
+export function unescaped(escaped: string): string {
   try {
     return JSON.parse(`"${escaped}"`) as string;
   } catch {
