@@ -83,6 +83,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
 
   it('has a row in the history for branches that wait for others', async () => {
     const page = await browser.open(`/processes/${keys.order}`);
+    await page.getByRole('button', { name: 'Durations' }).click();
     await page.locator('.lane.l-wait').getByText('All ready').waitFor();
     await page.close();
   });

@@ -92,6 +92,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
 
     // When
     const page = await browser.open(`/processes/${key}`);
+    await page.getByRole('button', { name: 'Durations' }).click({ timeout: 60_000 });
     const rows = page.locator('.lane');
     await rows.first().waitFor({ timeout: 60_000 });
 

@@ -43,12 +43,18 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
   const who = actor === null || actor.kind === 'WORKER' ? undefined : formatActor(actor, names);
   const batch = event.isBatchOperation ? ' in a batch operation' : '';
   const done = (verb: string, subject: string, rest = ''): EventSentence =>
-    who === undefined ? ['', subject, ` was ${verb}${rest}${batch}`] : [`${who} ${verb} `, subject, rest + batch];
+    who === undefined
+      ? ['', subject, ` was ${verb}${rest}${batch}`]
+      : [`${who} ${verb} `, subject, rest + batch];
   const worker = actor?.kind === 'WORKER' ? ` by the worker ${actor.name ?? ''}` : '';
   const times = failures === null || failures === 1 ? '' : ` ${failures} times`;
   switch (event.kind) {
     case 'INSTANCE_STARTED':
-      return done('started', process, `${version === null ? '' : ` v${version}`}${isNamed ? ` at ${name}` : ''}`);
+      return done(
+        'started',
+        process,
+        `${version === null ? '' : ` v${version}`}${isNamed ? ` at ${name}` : ''}`,
+      );
     case 'INSTANCE_COMPLETED':
       return ['', process, isNamed ? ` ended at ${name}` : ' ended'];
     case 'INSTANCE_CANCELED':
@@ -72,9 +78,15 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
     case 'JOB_FAILED':
       return ['', name, ` failed${times}`];
     case 'INCIDENT_CREATED':
-      return ['', name, failures === null ? ' stopped with an incident' : ` failed${times} and stopped with an incident`];
+      return [
+        '',
+        name,
+        failures === null ? ' stopped with an incident' : ` failed${times} and stopped with an incident`,
+      ];
     case 'INCIDENT_RESOLVED':
-      return who === undefined ? ['The incident at ', name, ' was resolved'] : [`${who} resolved the incident at `, name, batch];
+      return who === undefined
+        ? ['The incident at ', name, ' was resolved']
+        : [`${who} resolved the incident at `, name, batch];
     case 'JOB_UPDATED':
       return [`${who ?? 'Somebody'} updated the job of `, name, batch];
     case 'JOB_RETRIED':
@@ -95,7 +107,11 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
     case 'MODIFIED':
       return [`${who ?? 'Somebody'} moved tokens in `, process, batch];
     case 'MIGRATED':
-      return [`${who ?? 'Somebody'} migrated the instance${version === null ? ', which now runs ' : ' to '}`, process, `${version === null ? '' : ` v${version}`}${batch}`];
+      return [
+        `${who ?? 'Somebody'} migrated the instance${version === null ? ', which now runs ' : ' to '}`,
+        process,
+        `${version === null ? '' : ` v${version}`}${batch}`,
+      ];
     case 'SUSPENDED':
       return done('suspended', process);
     case 'RESUMED':

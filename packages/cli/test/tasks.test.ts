@@ -48,6 +48,9 @@ it('lists the most urgent task first, claims it and completes it', async () => {
   const completed = await grevy('tasks', 'complete', userTaskKey, '--variables', '{"ok":true}', '--json');
 
   expect(JSON.parse(completed.stdout)).toEqual({ userTaskKey });
+  await expect
+    .poll(async () => (await grevy('instance', processInstanceKey)).stdout, { timeout: 20_000 })
+    .toMatch(/ {2}A client completed "review" while it was assigned to ann\n +ok = true\n.*"p" ended\n/);
   expect((await grevy('tasks', '--assignee', 'ann')).stderr).toBe('No user tasks.\n');
   const records = await send(server, 'GET', `/grevy/process-instances/${processInstanceKey}/records`);
   expect(JSON.stringify(records.body)).toMatch(/COMPLETING.*USER_TASK|USER_TASK.*COMPLETING/);
@@ -60,4 +63,25 @@ it('simulates native tasks and their listeners to the end', async () => {
   const { stdout } = await run('grevy', ['simulate', file, '--seed', '1', '--json']);
 
   expect(JSON.parse(stdout).steps.filter((step) => step.includes('is done'))).toHaveLength(3);
+});
+
+it('lists only the variables of active elements, in rows that a long value does not widen', async () => {
+  await deployed(
+    server,
+    modelToXml(`process q
+    start: startEvent
+    past: scriptTask script="=1" result=sum in.outdated="=1"
+    work: serviceTask type=work in.local="=2"
+    f1: start -> past
+    f2: past -> work`),
+  );
+  const variables = { long: 'x'.repeat(300) };
+  const started = await send(server, 'POST', '/process-instances', {
+    body: { processDefinitionId: 'q', variables },
+  });
+  const printed = async () => (await grevy('instance', started.body.processInstanceKey)).stdout;
+
+  await expect.poll(printed, { timeout: 20_000 }).toMatch(/^local {5}work \d+ {2}2$/m);
+  expect(await printed()).not.toContain('outdated');
+  expect(await printed()).not.toMatch(/ {40}/);
 });

@@ -91,6 +91,18 @@ describe('imported history', () => {
     expect(scenario.search('variables').items).toMatchObject([{ value: '1' }]);
     const total = (table: string) => scenario.database.prepare(`SELECT total(n) AS n FROM ${table}`).get().n;
     expect(['instanceCounts', 'elementCounts', 'flowCounts', 'usageCounts'].map(total)).toEqual([1, 2, 2, 0]);
+    const events = scenario.ask('instance-events', {
+      processInstanceKey: keyToText(INSTANCE),
+      limit: 100,
+      allSteps: true,
+    });
+    const dates = events.items.map(({ date }) => date);
+    expect([events.items[0].kind, events.items.at(-1).kind]).toEqual([
+      'INSTANCE_STARTED',
+      'INSTANCE_COMPLETED',
+    ]);
+    expect(dates).toEqual([...dates].sort());
+    expect(events.omissions).toEqual(['BEFORE_HISTORY']);
     const { steps } = scenario.ask('instance-steps', { processInstanceKey: keyToText(INSTANCE) });
     expect(
       steps

@@ -54,7 +54,9 @@ export function addMonitoringCommands(program: Command): void {
   const instance = program
     .command('instance')
     .summary('Show what has happened in an instance, and what it waits for')
-    .description('Show what has happened in a process instance, what it waits for, its variables and its incidents')
+    .description(
+      'Show what has happened in a process instance, what it waits for, its variables and its incidents',
+    )
     .argument('<key>', 'key of the instance, or of a job, incident or element instance in it')
     .option('--watch', 'keep showing it until it ends')
     .option('--limit <number>', 'show so many of the latest events (default 100)')

@@ -1,5 +1,6 @@
-/** What happened, one row per element, and the slider that shows the instance as it was. */
+/** What happened, as events or as one bar for each element, and the slider that shows the instance as it was. */
 import type { HistoryEntry } from '@grevy/api';
+import type { ComponentChildren } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { Icon } from '../parts/icon.js';
@@ -13,7 +14,7 @@ import type { Span, Timeline } from './timeline.js';
 const ROW_HEIGHT = 25;
 const TOUCH_ROW_HEIGHT = 36;
 
-interface HistoryProps {
+interface DurationsProps {
   readonly rows: readonly HistoryRow[];
   readonly hasMore: boolean;
   readonly timeline: Timeline;
@@ -22,37 +23,27 @@ interface HistoryProps {
   readonly isPast: boolean;
   readonly selected: string | undefined;
   readonly idleElementIds: ReadonlySet<string>;
+  /** The numbers of loop items, by the keys of their element instances. */
+  readonly itemNumbers: ReadonlyMap<string, string>;
 }
 
-export function History({ rows, hasMore, timeline, at, isPast, selected, idleElementIds }: HistoryProps) {
-  const [text, setText] = useState('');
-  const list = useRef<HTMLDivElement>(null);
-  const { moments, offsets, spans } = timeline;
+export function History({ events, ...props }: DurationsProps & { readonly events: ComponentChildren }) {
+  const { timeline, at, isPast } = props;
+  const [hasDurations, setDurations] = useState(false);
+  const { moments } = timeline;
   const last = Math.max(1, moments.length - 1);
-  const wanted = text.trim().toLowerCase();
-  // Not with every row that comes into sight: there may be 20,000.
-  const found = useMemo(
-    () =>
-      rows.filter(({ entry }) =>
-        wanted === ''
-          ? !isPassedOver(entry)
-          : `${entry.elementName} ${entry.elementId}`.toLowerCase().includes(wanted),
-      ),
-    [rows, wanted],
-  );
-  const rowHeight = isNarrow() ? TOUCH_ROW_HEIGHT : ROW_HEIGHT;
-  const { first, end } = useVisibleRows(list, found.length, rowHeight);
   const show = (index: number) => showMoment(timeline, index);
   return (
     <section class="history" aria-label="History">
       <div class="lane-head">
-        <input
-          class="small"
-          value={text}
-          onInput={({ currentTarget }) => setText(currentTarget.value)}
-          placeholder="Find in history"
-          aria-label="Find in history"
-        />
+        <div class="history-views">
+          <button type="button" class="link" aria-pressed={!hasDurations} onClick={() => setDurations(false)}>
+            Events
+          </button>
+          <button type="button" class="link" aria-pressed={hasDurations} onClick={() => setDurations(true)}>
+            Durations
+          </button>
+        </div>
         <div class="slider">
           <button
             type="button"
@@ -84,13 +75,54 @@ export function History({ rows, hasMore, timeline, at, isPast, selected, idleEle
         </div>
         <span class="num at">{isPast ? timeText(moments[at]?.date ?? '') : 'now'}</span>
       </div>
-      <div class="lanes" ref={list} tabIndex={-1}>
+      {hasDurations ? <Durations {...props} /> : events}
+    </section>
+  );
+}
+
+function Durations({
+  rows,
+  hasMore,
+  timeline,
+  at,
+  isPast,
+  selected,
+  idleElementIds,
+  itemNumbers,
+}: DurationsProps) {
+  const [text, setText] = useState('');
+  const list = useRef<HTMLDivElement>(null);
+  const { offsets, spans } = timeline;
+  const wanted = text.trim().toLowerCase();
+  // Not with every row that comes into sight: there may be 20,000.
+  const found = useMemo(
+    () =>
+      rows.filter(({ entry }) =>
+        wanted === ''
+          ? !isPassedOver(entry)
+          : `${entry.elementName} ${entry.elementId}`.toLowerCase().includes(wanted),
+      ),
+    [rows, wanted],
+  );
+  const rowHeight = isNarrow() ? TOUCH_ROW_HEIGHT : ROW_HEIGHT;
+  const { first, end } = useVisibleRows(list, found.length, rowHeight);
+  return (
+    <>
+      <input
+        class="small lane-find"
+        value={text}
+        onInput={({ currentTarget }) => setText(currentTarget.value)}
+        placeholder="Find in history"
+        aria-label="Find in history"
+      />
+      <div class="lanes" ref={list} tabIndex={0}>
         <div class="lanes-all" style={`height:${found.length * rowHeight}px;--at:${offsets[at] ?? 1}`}>
           <div style={`height:${first * rowHeight}px`} />
           {found.slice(first, end).map((row) => (
             <Lane
               key={row.entry.elementInstanceKey}
               row={row}
+              item={itemNumbers.get(row.entry.elementInstanceKey)}
               span={spanOf(row, spans)}
               offsets={offsets}
               at={isPast ? at : undefined}
@@ -103,7 +135,7 @@ export function History({ rows, hasMore, timeline, at, isPast, selected, idleEle
         {found.length === 0 && wanted !== '' && <p class="nothing">No element matches ‘{text.trim()}’.</p>}
         {hasMore && <p class="nothing">The history is too long to show in full.</p>}
       </div>
-    </section>
+    </>
   );
 }
 

@@ -11,12 +11,13 @@ import { expressionsOf } from '../elements/element-settings.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
 import { CanWrite } from '../parts/write-button.js';
-import { never, ofInstance, useQuery } from '../server/use-query.js';
+import { anyChange, never, ofInstance, useQuery } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { useProblems } from '../server/use-problems.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import { AgentConversations } from './agent-conversations.js';
+import { Events } from './events.js';
 import { History, showMoment } from './history.js';
 import { type HistoryRow, useHistoryRows } from './history-rows.js';
 import {
@@ -151,7 +152,26 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
   const isFullView = query.get('view') === 'variables';
   const isPlaying = canWrite && query.get('play') === 'on' && facts?.instance.state === 'ACTIVE';
 
-  const name = facts?.instance.processDefinitionName ?? facts?.instance.processDefinitionId ?? '';
+  const itemNumbers = useMemo(() => itemNumbersOf(facts?.now, rows), [facts?.now, rows]);
+  // A change in a called instance does not name its callers.
+  const hasCalls = rows.some(({ entry }) => entry.state === 'ACTIVE' && entry.type === 'CALL_ACTIVITY');
+  const concerns = ofInstance(instanceKey, facts?.instance.processDefinitionKey);
+
+  if (facts === undefined) {
+    return (
+      <main class="instance">
+        <div class="title-bar">
+          <h1>
+            <Key value={instanceKey} />
+          </h1>
+        </div>
+        <p class="nothing" role="status">
+          Loading…
+        </p>
+      </main>
+    );
+  }
+  const name = facts.instance.processDefinitionName ?? facts.instance.processDefinitionId;
   return (
     <main class="instance">
       <TitleBar
@@ -171,10 +191,10 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
           look="one"
           marks={marks}
           badges={badges}
-          focus={selected ?? facts?.places[0]?.elementId}
+          focus={selected ?? facts.places[0]?.elementId}
           onPick={(id) => setQuery({ element: id === undefined || id === selected ? '' : id })}
           moves={
-            isPast || model === undefined || facts?.instance.state !== 'ACTIVE' || !canWrite || !mayMove
+            isPast || model === undefined || facts.instance.state !== 'ACTIVE' || !canWrite || !mayMove
               ? undefined
               : {
                   canStart: (elementId) => canStart(model, elementId),
@@ -206,33 +226,42 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
             pastDate={timeline.moments[at]?.date ?? ''}
             onFix={fix}
           />
-          {facts !== undefined && model !== undefined && selected !== undefined && !isPast && (
+          {model !== undefined && selected !== undefined && !isPast && (
             <ElementDetails key={selected} facts={facts} model={model} elementId={selected} />
           )}
           <AgentConversations variables={moment?.variables ?? []} model={model} />
         </aside>
         <History
           rows={allRows}
-          hasMore={facts?.history.hasMore === true}
+          hasMore={facts.history.hasMore}
           timeline={timeline}
           at={at}
           isPast={isPast}
           selected={selected}
           idleElementIds={idle}
+          itemNumbers={itemNumbers}
+          events={
+            <Events
+              key={instanceKey}
+              instanceKey={instanceKey}
+              concerns={hasCalls ? anyChange : concerns}
+              selected={selected}
+            />
+          }
         />
         <Variables
           processInstanceKey={instanceKey}
           variables={moment?.variables}
           scopes={scopes}
           context={{
-            startDate: facts?.instance.startDate ?? '',
+            startDate: facts.instance.startDate,
             position,
-            concerns: ofInstance(instanceKey, facts?.instance.processDefinitionKey),
+            concerns,
             isFullView,
           }}
-          changed={changedVariables(instanceKey, moment, facts?.steps.steps ?? [], position)}
+          changed={changedVariables(instanceKey, moment, facts.steps.steps, position)}
           editing={
-            isPast || facts?.instance.endDate !== null
+            isPast || facts.instance.endDate !== null
               ? undefined
               : {
                   needs: NEEDS.updateInstance(processId),
@@ -244,6 +273,17 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
       </div>
     </main>
   );
+}
+
+function itemNumbersOf(
+  now: InstanceAt | undefined,
+  rows: readonly HistoryRow[],
+): ReadonlyMap<string, string> {
+  const keys = new Set(rows.map(({ entry }) => entry.elementInstanceKey));
+  const counters = now?.variables.filter(
+    ({ name, scopeKey }) => name === 'loopCounter' && keys.has(scopeKey),
+  );
+  return new Map(counters?.map(({ scopeKey, value }) => [scopeKey, value]));
 }
 
 /** @param until position up to which changes count; undefined for now */

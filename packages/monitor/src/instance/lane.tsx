@@ -13,6 +13,8 @@ const MAX_DEPTH = 8;
 
 interface LaneProps {
   readonly row: HistoryRow;
+  /** The number of a loop item. */
+  readonly item: string | undefined;
   /** Undefined if it is not among the steps that are known. */
   readonly span: Span | undefined;
   readonly offsets: Timeline['offsets'];
@@ -29,7 +31,7 @@ export class Lane extends Component<LaneProps> {
     return (Object.keys(next) as (keyof LaneProps)[]).some((name) => next[name] !== now[name]);
   }
 
-  override render({ row, span, offsets, at, isSelected, isIdle }: LaneProps) {
+  override render({ row, item, span, offsets, at, isSelected, isIdle }: LaneProps) {
     const { entry, depth, waitsAfterKey } = row;
     const known = at !== undefined && span !== undefined ? stateAt(span, at) : stateNow(entry, isIdle);
     const state = known === 'active' && waitsAfterKey !== undefined ? 'wait' : known;
@@ -53,6 +55,7 @@ export class Lane extends Component<LaneProps> {
           {state === undefined ? <span class="state" /> : <State name={state} size={11} />}
           <span title={entry.elementName}>
             {entry.type === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE' ? 'Activation' : entry.elementName}
+            {item !== undefined && ` #${item}`}
           </span>
         </span>
         <span class="track">

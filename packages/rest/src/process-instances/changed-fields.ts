@@ -14,7 +14,11 @@ export function withChangedFields(variable: EventVariable): readonly EventVariab
     const formerValue = formerFields.get(field);
     if (formerValue === fieldValue) return [];
     const path = { name: `${name}.${field}`, isTruncated };
-    return { ...path, value: fieldValue, former: formerValue === undefined ? null : { ...path, value: formerValue } };
+    return {
+      ...path,
+      value: fieldValue,
+      former: formerValue === undefined ? null : { ...path, value: formerValue },
+    };
   });
   return changed.length === 0 ? [variable] : changed;
 }

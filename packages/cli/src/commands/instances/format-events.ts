@@ -14,7 +14,9 @@ export function formatEvents(key: string, events: InstanceEvents, width: number)
   const { items, earlierCursor, omissions } = events;
   return [
     `${'WHEN'.padEnd(DATE_WIDTH)}WHAT HAPPENED`,
-    ...(earlierCursor === null ? [] : [`Earlier events are left out. Show more than these ${items.length} with --limit.`]),
+    ...(earlierCursor === null
+      ? []
+      : [`Earlier events are left out. Show more than these ${items.length} with --limit.`]),
     ...items.flatMap((event) => linesOf(key, event, width)),
     ...omissions.map((omission) => OMISSION_WORDS[omission]),
   ].join('\n');

@@ -71,7 +71,11 @@ export async function instance(key: string, rest: RestClient, options: InstanceO
   }
 }
 
-async function viewOf(key: string, rest: RestClient, wanted: Parameters<typeof latestEvents>[2]): Promise<InstanceView> {
+async function viewOf(
+  key: string,
+  rest: RestClient,
+  wanted: Parameters<typeof latestEvents>[2],
+): Promise<InstanceView> {
   const path = `/process-instances/${key}`;
   const [instance, waiting, variables, incidents] = await Promise.all([
     rest.send<ProcessInstance>('GET', path),
@@ -105,10 +109,16 @@ async function formatVariables(key: string, rest: RestClient, width: number): Pr
     filter: { processInstanceKey: key, state: 'ACTIVE' },
     page: { limit: MAX_SHOWN_VARIABLES },
   });
-  const scopes = new Map(active.items.map((each) => [each.elementInstanceKey, `${each.elementId} ${each.elementInstanceKey}`]));
+  const scopes = new Map(
+    active.items.map((each) => [each.elementInstanceKey, `${each.elementId} ${each.elementInstanceKey}`]),
+  );
   scopes.delete(key);
-  const inScopes = (keys: readonly string[]) => searchVariables({ processInstanceKey: key, scopeKey: { $in: keys } }, rest);
-  const pages = await Promise.all([inScopes([key]), ...(scopes.size === 0 ? [] : [inScopes([...scopes.keys()])])]);
+  const inScopes = (keys: readonly string[]) =>
+    searchVariables({ processInstanceKey: key, scopeKey: { $in: keys } }, rest);
+  const pages = await Promise.all([
+    inScopes([key]),
+    ...(scopes.size === 0 ? [] : [inScopes([...scopes.keys()])]),
+  ]);
   const rows = pages.flatMap(({ items }) => items);
   const isCut = [active, ...pages].some(({ items, page }) => page.totalItems > items.length);
   // The value comes last, because a long one would make a column of every row as wide as itself.
@@ -150,7 +160,9 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
       ...(endDate === null ? [] : [`Ended: ${formatDate(endDate)}`]),
       ...(parent === null ? [] : [`Called by: ${parent}`]),
     ].join('\n'),
-    'error' in events ? `The server cannot list the events: ${events.error}` : formatEvents(key, events, width),
+    'error' in events
+      ? `The server cannot list the events: ${events.error}`
+      : formatEvents(key, events, width),
     tableText(
       [
         { title: 'WAITS AT', cell: (place) => place.elementId },

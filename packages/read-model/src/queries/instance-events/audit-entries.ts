@@ -38,17 +38,24 @@ export class AuditEntries {
     { tables }: CallTree,
     keys: readonly number[],
   ) {
-    this.#entries = database.prepare<Entry>(`${tables.sql}${ENTRIES}`).all(...tables.parameters, JSON.stringify(keys));
+    this.#entries = database
+      .prepare<Entry>(`${tables.sql}${ENTRIES}`)
+      .all(...tables.parameters, JSON.stringify(keys));
   }
 
   /** Who has done this to an entity. Empty without such an entry. */
   about(entityKey: number, operation: AuditedOperation): Partial<EventFacts> {
     const entry = this.#entries.find(
       (each) =>
-        each.entityKey === entityKey && each.result === AuditResult.SUCCESS && operationOf(each) === operation,
+        each.entityKey === entityKey &&
+        each.result === AuditResult.SUCCESS &&
+        operationOf(each) === operation,
     );
     if (entry === undefined) return {};
-    return { ...authorOf(entry), ...(operation === 'CREATE' && { process: this.#process(entry.definition) }) };
+    return {
+      ...authorOf(entry),
+      ...(operation === 'CREATE' && { process: this.#process(entry.definition) }),
+    };
   }
 
   /** The event that an entry is. */
@@ -85,7 +92,10 @@ export class AuditEntries {
         return { kind: 'CANCELING' };
       case 'MODIFY':
         if (text !== null) return { kind: 'CHANGED', text };
-        return { kind: 'MODIFIED', writes: { by: 'sender', after: position, before: endAt(END_OF_MODIFICATION) } };
+        return {
+          kind: 'MODIFIED',
+          writes: { by: 'sender', after: position, before: endAt(END_OF_MODIFICATION) },
+        };
       default:
         return { kind: 'CHANGED', text };
     }

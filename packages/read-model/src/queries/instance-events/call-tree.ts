@@ -67,5 +67,10 @@ export function callTreeOf(database: Database, top: number, access: Access): Cal
     if (since === 0) omissions.add('BEFORE_HISTORY');
     else if (gaps.some(meets)) omissions.add('GAP');
   }
-  return { top, instances: new Map(instances.map((row) => [row.key, row])), tables, omissions: [...omissions] };
+  return {
+    top,
+    instances: new Map(instances.map((row) => [row.key, row])),
+    tables,
+    omissions: [...omissions],
+  };
 }

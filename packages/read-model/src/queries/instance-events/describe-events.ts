@@ -13,7 +13,14 @@ import { AuditEntries } from './audit-entries.js';
 import type { CallTree, TreeInstance } from './call-tree.js';
 import type { EventFacts } from './event-facts.js';
 import { placesOf } from './event-places.js';
-import { cursorOf, EVENT_SOURCES, type EventRow, type EventSource, isType, lastEndEvent } from './event-rows.js';
+import {
+  cursorOf,
+  EVENT_SOURCES,
+  type EventRow,
+  type EventSource,
+  isType,
+  lastEndEvent,
+} from './event-rows.js';
 import { variablesOf } from './event-variables.js';
 
 const FIRST_START_EVENT = `SELECT min(key) AS key FROM elementInstances
@@ -36,7 +43,11 @@ interface Work extends Pick<JobRow, 'key' | 'elementInstance' | 'worker' | 'erro
 const FAILURES = 'SELECT count(*) FROM jobFailures WHERE job = ?1 AND since <= ?2';
 
 /** @param rows the newest first, as in the result */
-export function describeEvents(database: Database, tree: CallTree, rows: readonly EventRow[]): InstanceEvent[] {
+export function describeEvents(
+  database: Database,
+  tree: CallTree,
+  rows: readonly EventRow[],
+): InstanceEvent[] {
   const sources = new EventSources(database, tree, rows);
   const events = rows.flatMap((row) => {
     const [source, instance] = [EVENT_SOURCES[row.source], tree.instances.get(row.instance)];
@@ -80,9 +91,16 @@ class EventSources implements Record<EventSource, (row: EventRow, instance: Tree
     const ended = rows.filter(({ source }) => EVENT_SOURCES[source] === 'element');
     const work = database
       .prepare<Work>(WORK)
-      .all(JSON.stringify(ended.map(({ instance }) => instance)), JSON.stringify(ended.map(({ key }) => key)));
+      .all(
+        JSON.stringify(ended.map(({ instance }) => instance)),
+        JSON.stringify(ended.map(({ key }) => key)),
+      );
     this.#work = new Map(work.map((each) => [each.elementInstance, each]));
-    this.#audit = new AuditEntries(database, tree, [...rows, ...work].map(({ key }) => key));
+    this.#audit = new AuditEntries(
+      database,
+      tree,
+      [...rows, ...work].map(({ key }) => key),
+    );
   }
 
   start({ key }: EventRow, { since, parent }: TreeInstance): EventFacts {
@@ -129,7 +147,14 @@ class EventSources implements Record<EventSource, (row: EventRow, instance: Tree
   }
 
   incident({ key }: EventRow): EventFacts {
-    const { elementInstance, element, errorType = 0, message = '', job = null, since = 0 } = this.#incident(key) ?? {};
+    const {
+      elementInstance,
+      element,
+      errorType = 0,
+      message = '',
+      job = null,
+      since = 0,
+    } = this.#incident(key) ?? {};
     const failures = this.database.prepare<{ n: number }>(`SELECT (${FAILURES}) AS n`).get(job, since)?.n;
     const text = incidentInPlainWords(ERROR_TYPES[errorType] ?? '', message);
     return { kind: 'INCIDENT_CREATED', elementInstance, element, text, failures };
@@ -155,16 +180,25 @@ class EventSources implements Record<EventSource, (row: EventRow, instance: Tree
     }
     if (found.state !== COMPLETED) return { kind: 'ELEMENT_CANCELED', elementInstance };
     const completed = { kind: 'ELEMENT_COMPLETED', elementInstance } as const;
-    if (found.catches === 1) return { ...completed, writes: { by: 'signal', after: found.since, before: position } };
+    if (found.catches === 1)
+      return { ...completed, writes: { by: 'signal', after: found.since, before: position } };
     if (work === undefined) return completed;
     const { key: job, assignee, worker } = work;
     const actor = workerOf(worker);
-    return { ...completed, assignee, actor, ...this.#audit.about(job, 'COMPLETE'), writes: { by: 'job', job } };
+    return {
+      ...completed,
+      assignee,
+      actor,
+      ...this.#audit.about(job, 'COMPLETE'),
+      writes: { by: 'job', job },
+    };
   }
 
   suspension({ key }: EventRow): EventFacts {
     const name = this.database
-      .prepare<{ name: string | null }>('SELECT suspendedBy AS name FROM suspendedInstances WHERE instance = ?')
+      .prepare<{ name: string | null }>(
+        'SELECT suspendedBy AS name FROM suspendedInstances WHERE instance = ?',
+      )
       .get(key)?.name;
     return { kind: 'SUSPENDED', actor: name ? { kind: 'USER', name } : undefined };
   }
@@ -172,7 +206,9 @@ class EventSources implements Record<EventSource, (row: EventRow, instance: Tree
   end({ key }: EventRow, { state, isOutcomeUnknown }: TreeInstance): EventFacts {
     if (isOutcomeUnknown === 1) return { kind: 'INSTANCE_OUTCOME_UNKNOWN' };
     if (state !== COMPLETED) return { kind: 'INSTANCE_CANCELED', ...this.#audit.about(key, 'CANCEL') };
-    const endEvent = this.database.prepare<{ key: number | null }>(`SELECT ${lastEndEvent('?')} AS key`).get(key);
+    const endEvent = this.database
+      .prepare<{ key: number | null }>(`SELECT ${lastEndEvent('?')} AS key`)
+      .get(key);
     return { kind: 'INSTANCE_COMPLETED', elementInstance: endEvent?.key };
   }
 

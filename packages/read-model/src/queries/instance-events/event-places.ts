@@ -44,7 +44,11 @@ export function placesOf(
   const scopesOf = (own: Element | undefined, instance: number) => {
     const scopes: Element[] = [];
     let next = elementOf(own?.scope) ?? callOf(instance);
-    for (; next !== undefined && scopes.length < MAX_SCOPES_OF_EVENT; next = elementOf(next.scope) ?? callOf(next.instance))
+    for (
+      ;
+      next !== undefined && scopes.length < MAX_SCOPES_OF_EVENT;
+      next = elementOf(next.scope) ?? callOf(next.instance)
+    )
       if (next.isItem === 1 || BPMN_ELEMENT_TYPES[next.type] === 'CALL_ACTIVITY') scopes.unshift(next);
     return scopes;
   };
@@ -53,14 +57,24 @@ export function placesOf(
     return { own, element: element ?? own?.element, scopes: scopesOf(own, instance.key) };
   });
   const items = [...known.values()].flatMap((each) => (each?.isItem === 1 ? each : []));
-  const counters = items.length === 0 ? [] : database
-    .prepare<{ scope: number; value: string }>(LOOP_COUNTERS)
-    .all(JSON.stringify(items.map(({ instance }) => instance)), JSON.stringify(items.map(({ key }) => key)));
-  const numbers = new Map(counters.map(({ scope, value }) => [scope, /^\d{1,9}$/.test(value) ? Number(value) : null]));
+  const counters =
+    items.length === 0
+      ? []
+      : database
+          .prepare<{ scope: number; value: string }>(LOOP_COUNTERS)
+          .all(
+            JSON.stringify(items.map(({ instance }) => instance)),
+            JSON.stringify(items.map(({ key }) => key)),
+          );
+  const numbers = new Map(
+    counters.map(({ scope, value }) => [scope, /^\d{1,9}$/.test(value) ? Number(value) : null]),
+  );
   const scopeOf = ({ key, name }: Element): EventScope => ({ name, item: numbers.get(key) ?? null });
   return found.map(({ own, element = null, scopes }) => {
     const named = database
-      .prepare<{ id: string; name: string; type: string | null }>(`SELECT elementId AS id, ${NAME}, type FROM elements m WHERE m.id = ?`)
+      .prepare<{ id: string; name: string; type: string | null }>(
+        `SELECT elementId AS id, ${NAME}, type FROM elements m WHERE m.id = ?`,
+      )
       .get(element);
     const isOwn = own !== undefined && own.elementId === named?.id;
     const type = (isOwn ? BPMN_ELEMENT_TYPES[own.type] : named?.type) ?? 'UNSPECIFIED';

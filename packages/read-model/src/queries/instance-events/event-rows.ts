@@ -111,7 +111,9 @@ const SELECTIONS: Readonly<Record<EventSource, string>> = {
   end: `until, key, key, endedMs, 0 FROM processInstances WHERE key IN tree AND endedMs IS NOT NULL`,
 };
 
-const EVENTS = EVENT_SOURCES.map((name, source) => `SELECT ${source}, ${SELECTIONS[name]}`).join(' UNION ALL ');
+const EVENTS = EVENT_SOURCES.map((name, source) => `SELECT ${source}, ${SELECTIONS[name]}`).join(
+  ' UNION ALL ',
+);
 
 /**
  * Positions give the true order, also if a clock was changed. An instance that began before the kept history has rows without a

@@ -43,15 +43,20 @@ export function variablesOf(
 ): readonly EventVariables[] {
   const all = events.flatMap(({ writes }) => writes ?? []);
   const ranges = all.filter((writes) => writes.by !== 'job');
-  const found = database.prepare<Write>(WRITES).all(
-    JSON.stringify(events.flatMap(({ writes, instance }) => (writes === undefined ? [] : instance.key))),
-    JSON.stringify(all.flatMap((writes) => (writes.by === 'job' ? writes.job : []))),
-    Math.min(Number.MAX_SAFE_INTEGER, ...ranges.map(({ after }) => after)),
-    Math.min(Number.MAX_SAFE_INTEGER, Math.max(0, ...ranges.map(({ before }) => before))),
-  );
+  const found = database
+    .prepare<Write>(WRITES)
+    .all(
+      JSON.stringify(events.flatMap(({ writes, instance }) => (writes === undefined ? [] : instance.key))),
+      JSON.stringify(all.flatMap((writes) => (writes.by === 'job' ? writes.job : []))),
+      Math.min(Number.MAX_SAFE_INTEGER, ...ranges.map(({ after }) => after)),
+      Math.min(Number.MAX_SAFE_INTEGER, Math.max(0, ...ranges.map(({ before }) => before))),
+    );
   let length = 0;
   return events.map(({ writes, instance }) => {
-    const own = writes === undefined ? [] : found.filter((write) => write.instance === instance.key && isAmong(write, writes));
+    const own =
+      writes === undefined
+        ? []
+        : found.filter((write) => write.instance === instance.key && isAmong(write, writes));
     const listed: EventVariable[] = [];
     for (const { key, since } of own.slice(0, MAX_VARIABLES_OF_EVENT)) {
       if (length >= MAX_EVENT_VALUES_LENGTH) break;

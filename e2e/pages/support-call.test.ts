@@ -1,0 +1,132 @@
+// A customer calls about a payment. An operator, from whom account numbers are hidden, finds the case, reads why, and repairs it.
+import { createServer } from 'node:http';
+import { once } from 'node:events';
+import { json } from 'node:stream/consumers';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { startServer } from '@grevy/test-support/server/running-server';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { Company, ROOT_USER, signInAs } from '@grevy/test-support/server/company';
+import { seriousFindings } from '@grevy/test-support/browser/accessibility';
+import { CHROMIUM, MonitorBrowser, NARROW, widerThanScreen } from '@grevy/test-support/browser/browser';
+import { button } from './office.js';
+
+const company = await Company.start();
+const headers = company.headersOf('root', 'secret');
+const IBAN = 'DE02120300000000202051';
+const WAIT = { timeout: 30_000 };
+const modelOf = (bank: string) => `process claim
+  start: startEvent
+  total: scriptTask name="Add up" script="=sum(items)" result=amount
+  decide: userTask name="Decide" native=true
+  pay: serviceTask name="Pay" type=io.camunda:http-json:1 retries=1 in.method=POST in.url="http://${bank}/payments" in.body="={iban: customer.iban, country: customer.country, amount: payout}"
+  paid: endEvent name="Claim paid"
+  f1: start -> total
+  f2: total -> decide
+  f3: decide -> pay
+  f4: pay -> paid`;
+
+describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 }, () => {
+  const payments: unknown[] = [];
+  const bank = createServer((request, response) => {
+    void json(request).then((payment) => {
+      const { iban, country } = payment as Record<string, string>;
+      const isValid = country === 'DE';
+      if (isValid) payments.push(payment);
+      response.writeHead(isValid ? 201 : 400, { 'content-type': 'application/json' });
+      response.end(
+        JSON.stringify(isValid ? { id: 'PAY-1' } : { message: `Unknown country ${country} for ${iban}` }),
+      );
+    });
+  });
+  let server;
+  let browser;
+  let host;
+
+  async function post(path, body) {
+    const reply = await send(server, 'POST', path, { headers, body });
+    expect(reply.status, JSON.stringify(reply.body)).toBeLessThan(300);
+    return reply.body;
+  }
+
+  beforeAll(async () => {
+    await once(bank.listen(0, '127.0.0.1'), 'listening');
+    host = `127.0.0.1:${(bank.address() as { port: number }).port}`;
+    server = await startServer(
+      ['--ephemeral', '--connectors', '--allow', host],
+      company.environment({
+        ...ROOT_USER,
+        CAMUNDA_SECURITY_INITIALIZATION_USERS_0_NAME: 'Ada Lindqvist',
+        GREVY_REST_MASKEDVARIABLES: 'iban',
+        CAMUNDA_BASIC_AUTH_USERNAME: 'root',
+        CAMUNDA_BASIC_AUTH_PASSWORD: 'secret',
+      }),
+    );
+    browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
+    await deployed(server, modelToXml(modelOf(host)), 'claim.bpmn', headers);
+    await company.addUser(server, headers, { username: 'oli', name: 'Oli Novak', password: 'secret' });
+    await post('/grevy/ready-roles', { role: 'operator', ownerType: 'USER', ownerId: 'oli' });
+    const start = (claimNo, name, country) =>
+      post('/process-instances', {
+        processDefinitionId: 'claim',
+        variables: { claimNo, customer: { country, name, iban: IBAN }, items: [100, 50] },
+      });
+    await start('C-1', 'Ana Souza', 'DE');
+    const { processInstanceKey } = await start('C-2', 'Jörg Müller', 'XX');
+    const tasks = async () =>
+      (await post('/user-tasks/search', { filter: { processInstanceKey, state: 'CREATED' } })).items;
+    await expect.poll(tasks, WAIT).toHaveLength(1);
+    await post(`/user-tasks/${(await tasks())[0].userTaskKey}/completion`, { variables: { payout: 120 } });
+    const incidents = async () => (await post('/incidents/search', { filter: { processInstanceKey } })).items;
+    await expect.poll(incidents, WAIT).toHaveLength(1);
+  }, 90_000);
+  afterAll(async () => {
+    await browser?.close();
+    await server?.stop();
+    bank.close();
+  });
+
+  it("leads from a surname to the events, the bank's reason, a correction and the right payment", async () => {
+    const page = await browser.open('/processes');
+    await signInAs(page, 'oli', 'secret');
+    await page.getByLabel('Filter instances').fill('müller');
+    await page.keyboard.press('Enter');
+    await expect.poll(() => page.locator('[data-row] .c-case').allInnerTexts(), WAIT).toEqual(['C-2']);
+    await page.locator('[data-row] .c-case').click();
+
+    const list = page.getByRole('group', { name: 'Events' });
+    const events = () => expect.poll(() => list.locator('li > div').allInnerTexts(), WAIT);
+    const untilIncident = [
+      expect.stringMatching(/^Ada Lindqvist started claim v1\s[^]*Jörg Müller/),
+      expect.stringMatching(/^Ada Lindqvist completed Decide\s+payout = 120$/),
+      expect.stringMatching(
+        new RegExp(
+          `^Pay failed and stopped with an incident\\s(?=[^]*POST)(?=[^]*${host})(?=[^]*400)[^]*Unknown country XX for \\(hidden\\)`,
+        ),
+      ),
+    ];
+    await events().toEqual(untilIncident);
+    expect(await list.locator('time').count()).toBe(untilIncident.length);
+    expect(await seriousFindings(page)).toEqual([]);
+
+    await button(page, 'Fix and retry…').click();
+    const dialog = page.getByRole('dialog');
+    const customer = dialog.locator('label', { hasText: /^customer\b/ }).locator('textarea, input');
+    await customer.fill((await customer.inputValue()).replace('XX', 'DE'));
+    await dialog.locator('footer .primary').click();
+
+    await events().toEqual([
+      ...untilIncident,
+      expect.stringMatching(/^Oli Novak changed variables of claim\s+customer\.country = "DE" \(was "XX"\)/),
+      'Oli Novak resolved the incident at Pay',
+      expect.stringMatching(/completed Pay/),
+      'claim ended at Claim paid',
+    ]);
+    expect(payments).toEqual([{ iban: IBAN, country: 'DE', amount: 120 }]);
+    await button(page, 'Show script tasks and gateways').click();
+    await list.getByRole('link', { name: 'Add up' }).waitFor();
+    expect(await page.content()).not.toContain(IBAN);
+    await page.setViewportSize(NARROW);
+    await expect.poll(() => widerThanScreen(page)).toEqual([]);
+  });
+});

@@ -1,0 +1,135 @@
+/** What has happened in an instance and in those that it has called, in order, with dates and people. */
+import type { EventVariable, InstanceEvent, InstanceEvents } from '@grevy/api';
+import { formatScopes, latestEvents, OMISSION_WORDS, sentenceOf } from '@grevy/api/instance-events';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { toInstance } from '../address.js';
+import { State, type StateName } from '../parts/icon.js';
+import { Time } from '../parts/time.js';
+import { useNames } from '../people/names.js';
+import { get } from '../server/request.js';
+import { type Concerns, useQuery } from '../server/use-query.js';
+
+const EVENTS_PER_STEP = 200;
+/** Characters of an event's variables that are shown before somebody unfolds them. */
+const SUMMARY_LENGTH = 200;
+
+const SIGNS: Partial<Record<InstanceEvent['kind'], StateName>> = {
+  INCIDENT_CREATED: 'incident',
+  ERROR_THROWN: 'incident',
+  JOB_FAILED: 'incident',
+  INSTANCE_COMPLETED: 'done',
+  INSTANCE_CANCELED: 'cancelled',
+  SUSPENDED: 'suspended',
+};
+
+interface EventsProps {
+  readonly instanceKey: string;
+  readonly concerns: Concerns;
+  readonly selected: string | undefined;
+}
+
+export function Events({ instanceKey, concerns, selected }: EventsProps) {
+  const [limit, setLimit] = useState(EVENTS_PER_STEP);
+  const [allSteps, setAllSteps] = useState(false);
+  // The list stays while a longer one loads.
+  const shown = useRef<InstanceEvents | undefined>(undefined);
+  const { value, rejection } = useQuery(
+    `${instanceKey} ${limit} ${allSteps}`,
+    (signal) => latestEvents((path) => get(path, signal), instanceKey, { limit, allSteps }),
+    concerns,
+  );
+  const events = (shown.current = value ?? shown.current);
+  const list = useRef<HTMLDivElement>(null);
+  // A call is mostly about the latest events, so the list stays at its end until somebody scrolls up.
+  const isAtEnd = useRef(true);
+  useLayoutEffect(() => {
+    if (isAtEnd.current) list.current?.scrollTo(0, list.current.scrollHeight);
+  }, [events?.items.at(-1)?.id]);
+  return (
+    <div
+      class="events"
+      ref={list}
+      role="group"
+      aria-label="Events"
+      tabIndex={0}
+      onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) =>
+        (isAtEnd.current = scrollHeight - scrollTop - clientHeight < 2)
+      }
+    >
+      {rejection !== undefined && <p class="soft">{rejection.message}</p>}
+      {events === undefined && rejection === undefined && <p class="soft">Loading…</p>}
+      {events !== undefined && (
+        <>
+          {events.earlierCursor !== null && (
+            <button type="button" class="link" onClick={() => setLimit(limit + EVENTS_PER_STEP)}>
+              Show earlier events
+            </button>
+          )}
+          <ol>
+            {events.items.map((event) => (
+              <Event key={event.id} event={event} instanceKey={instanceKey} selected={selected} />
+            ))}
+          </ol>
+          {events.omissions.map((omission) => (
+            <p key={omission} class="soft">
+              {OMISSION_WORDS[omission]}
+            </p>
+          ))}
+          <button type="button" class="link" onClick={() => setAllSteps(!allSteps)}>
+            {allSteps ? 'Hide' : 'Show'} script tasks and gateways
+          </button>
+        </>
+      )}
+    </div>
+  );
+}
+
+function Event({ event, instanceKey, selected }: Omit<EventsProps, 'concerns'> & { event: InstanceEvent }) {
+  const { kind, date, element, processInstanceKey, text } = event;
+  const [before, subject, after] = sentenceOf(event, useNames());
+  const scopes = formatScopes(event);
+  const sign = SIGNS[kind];
+  const isOwn = processInstanceKey === instanceKey;
+  const elementId = kind.startsWith('INSTANCE_') ? undefined : element?.id;
+  const isSelected = isOwn && elementId !== undefined && elementId === selected;
+  return (
+    <li class={isSelected ? 'on' : undefined}>
+      <span class="soft">{date === null ? '–' : <Time date={date} />}</span>
+      {sign === undefined ? <span /> : <State name={sign} size={11} label="" />}
+      <div>
+        <p>
+          {before}
+          {isOwn && elementId === undefined ? (
+            <bdi>{subject}</bdi>
+          ) : (
+            <a class="link" href={toInstance(processInstanceKey, { element: elementId ?? '' })}>
+              {subject}
+            </a>
+          )}
+          {after}
+          {scopes !== '' && <span class="soft"> · {scopes}</span>}
+        </p>
+        {text !== null && <p class={sign === 'incident' ? 'red' : 'soft'}>{text}</p>}
+        <Values event={event} />
+      </div>
+    </li>
+  );
+}
+
+/** One line, which unfolds to a line for each variable. */
+function Values({ event: { variables, omittedVariables } }: { event: InstanceEvent }) {
+  const [isOpen, setOpen] = useState(false);
+  const lines = variables.map(lineOf);
+  if (omittedVariables > 0) lines.push(`Further variables: ${omittedVariables}`);
+  if (lines.length === 0) return null;
+  return (
+    <button type="button" class="event-values mono" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      {isOpen ? lines.join('\n') : lines.join(', ').slice(0, SUMMARY_LENGTH)}
+    </button>
+  );
+}
+
+function lineOf({ name, value, isTruncated, former }: EventVariable): string {
+  const was = former === null ? '' : ` (was ${former.value}${former.isTruncated ? '…' : ''})`;
+  return `${name} = ${value}${isTruncated ? '…' : ''}${was}`;
+}
