@@ -106,7 +106,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await dialog.getByLabel('orderId').fill('"B-4"');
       await dialog.getByRole('button', { name: 'Start instance' }).click();
       await page.getByRole('link', { name: 'View instance' }).click();
-      await page.getByText('"B-4"').waitFor();
+      await page.getByRole('region', { name: 'Variables' }).getByText('"B-4"').waitFor();
       await unfold(page, 'Actions');
       await page.getByRole('button', { name: 'Cancel…' }).click();
       await page.getByRole('button', { name: 'Cancel instance' }).click();

@@ -2,7 +2,7 @@
 import { createServer } from 'node:http';
 import { once } from 'node:events';
 import { json } from 'node:stream/consumers';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
@@ -75,10 +75,10 @@ describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 
     const { processInstanceKey } = await start('C-2', 'Jörg Müller', 'XX');
     const tasks = async () =>
       (await post('/user-tasks/search', { filter: { processInstanceKey, state: 'CREATED' } })).items;
-    await expect.poll(tasks, WAIT).toHaveLength(1);
+    await vi.waitFor(async () => expect(await tasks()).toHaveLength(1), WAIT);
     await post(`/user-tasks/${(await tasks())[0].userTaskKey}/completion`, { variables: { payout: 120 } });
     const incidents = async () => (await post('/incidents/search', { filter: { processInstanceKey } })).items;
-    await expect.poll(incidents, WAIT).toHaveLength(1);
+    await vi.waitFor(async () => expect(await incidents()).toHaveLength(1), WAIT);
   }, 90_000);
   afterAll(async () => {
     await browser?.close();
@@ -98,10 +98,10 @@ describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 
     const events = () => expect.poll(() => list.locator('li > div').allInnerTexts(), WAIT);
     const untilIncident = [
       expect.stringMatching(/^Ada Lindqvist started claim v1\s[^]*Jörg Müller/),
-      expect.stringMatching(/^Ada Lindqvist completed Decide\s+payout = 120$/),
+      expect.stringMatching(/^Ada Lindqvist completed Decide\s+with payout = 120$/),
       expect.stringMatching(
         new RegExp(
-          `^Pay failed and stopped with an incident\\s(?=[^]*POST)(?=[^]*${host})(?=[^]*400)[^]*Unknown country XX for \\(hidden\\)`,
+          `^An incident stopped Pay\\s(?=[^]*POST)(?=[^]*${host})(?=[^]*400)[^]*Unknown country XX for \\(hidden\\)`,
         ),
       ),
     ];
@@ -117,7 +117,9 @@ describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 
 
     await events().toEqual([
       ...untilIncident,
-      expect.stringMatching(/^Oli Novak changed variables of claim\s+customer\.country = "DE" \(was "XX"\)/),
+      expect.stringMatching(
+        /^Oli Novak changed variables of claim\s+set customer\.country = "DE" \(was "XX"\)/,
+      ),
       'Oli Novak resolved the incident at Pay',
       expect.stringMatching(/completed Pay/),
       'claim ended at Claim paid',

@@ -47,7 +47,6 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
       ? ['', subject, ` was ${verb}${rest}${batch}`]
       : [`${who} ${verb} `, subject, rest + batch];
   const worker = actor?.kind === 'WORKER' ? ` by the worker ${actor.name ?? ''}` : '';
-  const times = failures === null || failures === 1 ? '' : ` ${failures} times`;
   switch (event.kind) {
     case 'INSTANCE_STARTED':
       return done(
@@ -76,13 +75,9 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
     case 'MESSAGE_RECEIVED':
       return [`The message ${event.messageName ?? ''} arrived at `, name, ''];
     case 'JOB_FAILED':
-      return ['', name, ` failed${times}`];
+      return [`Attempt ${failures ?? 1} failed at `, name, ''];
     case 'INCIDENT_CREATED':
-      return [
-        '',
-        name,
-        failures === null ? ' stopped with an incident' : ` failed${times} and stopped with an incident`,
-      ];
+      return ['An incident stopped ', name, (failures ?? 0) > 1 ? ` after ${failures} failed attempts` : ''];
     case 'INCIDENT_RESOLVED':
       return who === undefined
         ? ['The incident at ', name, ' was resolved']

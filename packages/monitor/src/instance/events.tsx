@@ -15,7 +15,6 @@ const SUMMARY_LENGTH = 200;
 
 const SIGNS: Partial<Record<InstanceEvent['kind'], StateName>> = {
   INCIDENT_CREATED: 'incident',
-  ERROR_THROWN: 'incident',
   JOB_FAILED: 'incident',
   INSTANCE_COMPLETED: 'done',
   INSTANCE_CANCELED: 'cancelled',
@@ -117,13 +116,14 @@ function Event({ event, instanceKey, selected }: Omit<EventsProps, 'concerns'> &
 }
 
 /** One line, which unfolds to a line for each variable. */
-function Values({ event: { variables, omittedVariables } }: { event: InstanceEvent }) {
+function Values({ event: { kind, variables, omittedVariables } }: { event: InstanceEvent }) {
   const [isOpen, setOpen] = useState(false);
   const lines = variables.map(lineOf);
   if (omittedVariables > 0) lines.push(`Further variables: ${omittedVariables}`);
   if (lines.length === 0) return null;
   return (
     <button type="button" class="event-values mono" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      {kind === 'VARIABLES_SET' ? 'set ' : 'with '}
       {isOpen ? lines.join('\n') : lines.join(', ').slice(0, SUMMARY_LENGTH)}
     </button>
   );

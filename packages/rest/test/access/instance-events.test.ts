@@ -126,7 +126,7 @@ const LINES = [
   'assess #1 | oli completed appraise | value=5',
   'assess #1 | assess ended',
   'The message receipts arrived at receipts | pages=2',
-  'pay failed 3 times and stopped with an incident | No country for (hidden)',
+  'An incident stopped pay after 3 failed attempts | No country for (hidden)',
   'oli changed variables of claim | customer.country="DE" was "XX" | note="called"',
   'oli resolved the incident at pay',
   'admin completed pay | paidTo="(hidden)"',
@@ -152,7 +152,7 @@ it('unfolds script tasks and single failures on request', async () => {
     expect.arrayContaining([
       'total was completed',
       'assess #2 was completed',
-      'pay failed 2 times | No country for (hidden)',
+      'Attempt 2 failed at pay | No country for (hidden)',
     ]),
   );
   expect(JSON.stringify(body)).not.toContain(IBAN);
