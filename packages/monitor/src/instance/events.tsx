@@ -4,6 +4,7 @@ import { formatScopes, latestEvents, OMISSION_WORDS, sentenceOf } from '@grevy/a
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { toInstance } from '../address.js';
 import { State, type StateName } from '../parts/icon.js';
+import { Loading } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { useNames } from '../people/names.js';
 import { get } from '../server/request.js';
@@ -56,7 +57,7 @@ export function Events({ instanceKey, concerns, selected }: EventsProps) {
       }
     >
       {rejection !== undefined && <p class="soft">{rejection.message}</p>}
-      {events === undefined && rejection === undefined && <p class="soft">Loading…</p>}
+      {events === undefined && rejection === undefined && <Loading />}
       {events !== undefined && (
         <>
           {events.earlierCursor !== null && (

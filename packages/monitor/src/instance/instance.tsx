@@ -9,6 +9,7 @@ import { isScope, type Model, modelOf, nameIn } from '../diagram/model.js';
 import { ElementDetails } from '../elements/element-details.js';
 import { expressionsOf } from '../elements/element-settings.js';
 import { Key } from '../parts/key.js';
+import { Loading } from '../parts/loading.js';
 import { openDialog } from '../parts/stage.js';
 import { CanWrite } from '../parts/write-button.js';
 import { anyChange, never, ofInstance, useQuery } from '../server/use-query.js';
@@ -165,9 +166,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
             <Key value={instanceKey} />
           </h1>
         </div>
-        <p class="nothing" role="status">
-          Loading…
-        </p>
+        <Loading />
       </main>
     );
   }

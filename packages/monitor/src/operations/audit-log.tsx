@@ -8,6 +8,7 @@ import { STATE_WORDS } from '../format/states.js';
 import { CaseName, CaseNames } from '../parts/case-names.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
+import { LoadingOf } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { UserName } from '../people/names.js';
 import { get, post } from '../server/request.js';
@@ -41,7 +42,7 @@ export function AuditLogSection() {
             <th>Time</th>
             {hasPeople && <th>User</th>}
             <th>Action</th>
-            <th class="wide-only">Target</th>
+            <th>Target</th>
             <th>Result</th>
           </tr>
         </thead>
@@ -68,6 +69,7 @@ export function AuditLogSection() {
           )}
         </p>
       )}
+      <LoadingOf value={value} rejection={rejection} />
       {rejection !== undefined && <p class="nothing red">{formatRejection(rejection)}</p>}
       {value !== undefined && lines.length === 0 && (
         <p class="nothing">{filter.size > 0 ? 'No entries match the filter.' : 'No entries yet.'}</p>
@@ -105,7 +107,7 @@ function Line({ line, hasPeople }: { line: AuditLine; hasPeople: boolean }) {
           </span>
         )}
       </td>
-      <td class="wide-only">
+      <td class="c-target">
         {to !== undefined && processInstanceKey !== undefined ? (
           <a href={to}>
             {place}{' '}
