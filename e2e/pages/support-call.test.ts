@@ -112,6 +112,10 @@ describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 
     await button(page, 'Fix and retry…').click();
     const dialog = page.getByRole('dialog');
     const customer = dialog.locator('label', { hasText: /^customer\b/ }).locator('textarea, input');
+    await dialog
+      .locator('details', { has: page.getByText(/^customer\b/) })
+      .locator('summary')
+      .click();
     await customer.fill((await customer.inputValue()).replace('XX', 'DE'));
     await dialog.locator('footer .primary').click();
 

@@ -9,7 +9,6 @@ import { isScope, type Model, modelOf, nameIn } from '../diagram/model.js';
 import { ElementDetails } from '../elements/element-details.js';
 import { expressionsOf } from '../elements/element-settings.js';
 import { Key } from '../parts/key.js';
-import { Loading } from '../parts/loading.js';
 import { openDialog } from '../parts/stage.js';
 import { CanWrite } from '../parts/write-button.js';
 import { anyChange, never, ofInstance, useQuery } from '../server/use-query.js';
@@ -158,19 +157,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
   const hasCalls = rows.some(({ entry }) => entry.state === 'ACTIVE' && entry.type === 'CALL_ACTIVITY');
   const concerns = ofInstance(instanceKey, facts?.instance.processDefinitionKey);
 
-  if (facts === undefined) {
-    return (
-      <main class="instance">
-        <div class="title-bar">
-          <h1>
-            <Key value={instanceKey} />
-          </h1>
-        </div>
-        <Loading />
-      </main>
-    );
-  }
-  const name = facts.instance.processDefinitionName ?? facts.instance.processDefinitionId;
+  const name = facts?.instance.processDefinitionName ?? facts?.instance.processDefinitionId ?? '';
   return (
     <main class="instance">
       <TitleBar
@@ -190,10 +177,10 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
           look="one"
           marks={marks}
           badges={badges}
-          focus={selected ?? facts.places[0]?.elementId}
+          focus={selected ?? facts?.places[0]?.elementId}
           onPick={(id) => setQuery({ element: id === undefined || id === selected ? '' : id })}
           moves={
-            isPast || model === undefined || facts.instance.state !== 'ACTIVE' || !canWrite || !mayMove
+            isPast || model === undefined || facts?.instance.state !== 'ACTIVE' || !canWrite || !mayMove
               ? undefined
               : {
                   canStart: (elementId) => canStart(model, elementId),
@@ -225,14 +212,14 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
             pastDate={timeline.moments[at]?.date ?? ''}
             onFix={fix}
           />
-          {model !== undefined && selected !== undefined && !isPast && (
+          {facts !== undefined && model !== undefined && selected !== undefined && !isPast && (
             <ElementDetails key={selected} facts={facts} model={model} elementId={selected} />
           )}
           <AgentConversations variables={moment?.variables ?? []} model={model} />
         </aside>
         <History
           rows={allRows}
-          hasMore={facts.history.hasMore}
+          hasMore={facts?.history.hasMore === true}
           timeline={timeline}
           at={at}
           isPast={isPast}
@@ -253,14 +240,14 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
           variables={moment?.variables}
           scopes={scopes}
           context={{
-            startDate: facts.instance.startDate,
+            startDate: facts?.instance.startDate ?? '',
             position,
             concerns,
             isFullView,
           }}
-          changed={changedVariables(instanceKey, moment, facts.steps.steps, position)}
+          changed={changedVariables(instanceKey, moment, facts?.steps.steps ?? [], position)}
           editing={
-            isPast || facts.instance.endDate !== null
+            isPast || facts?.instance.endDate !== null
               ? undefined
               : {
                   needs: NEEDS.updateInstance(processId),
