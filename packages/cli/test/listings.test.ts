@@ -278,6 +278,8 @@ describe('messages', () => {
       'GET /grevy/process-instances/1/waiting-reasons': pageOf(
         ['MESSAGE', 'COMPENSATION'].map((kind) => ({ elementId: 'pay', reason: { kind } })),
       ),
+      'GET /grevy/process-instances/1/events?allSteps=false&limit=100': rejected(404),
+      'POST /element-instances/search': pageOf([]),
       'POST /variables/search': pageOf([]),
       'POST /process-instances/1/incidents/search': pageOf([]),
       [SEARCH]: {
@@ -287,7 +289,8 @@ describe('messages', () => {
         ],
       },
     });
-    expect(lines.slice(6)).toEqual(['NEAR MISSES', ...miss('1')]);
+    expect(lines).toContainEqual(expect.stringMatching(/^The server cannot list the events: /));
+    expect(lines.slice(7)).toEqual(['NEAR MISSES', ...miss('1')]);
   });
 });
 

@@ -70,6 +70,7 @@ describe('two tenants at one API', () => {
       `/process-definitions/${keys.processDefinitionKey}/xml`,
       `/grevy/process-instances/${keys.processInstanceKey}/waiting-reasons`,
       `/grevy/process-instances/${keys.processInstanceKey}/moment?position=1000000`,
+      `/grevy/process-instances/${keys.processInstanceKey}/events`,
       `/grevy/entities/${keys.processInstanceKey}`,
     ];
     for (const path of paths) {

@@ -1,6 +1,6 @@
 /** The instances whose events are listed together, what the caller may read of them, and what their history lacks. */
 import type { EventOmission } from '@grevy/api';
-import { type Access, partitionOfKey } from '@grevy/protocol';
+import { type Access, type Key, partitionOfKey } from '@grevy/protocol';
 import { AUDIT_LOG_FIELDS } from '../../entities/audit-logs/fields.js';
 import type { ProcessInstanceRow } from '../../entities/process-instances/row.js';
 import { MAX_CALLS_WITH_EVENTS } from '../../limits.js';
@@ -60,7 +60,7 @@ export function callTreeOf(database: Database, top: number, access: Access): Cal
     .get(...tables.parameters);
   if (losses?.hasRemovals === 1) omissions.add('REMOVED');
   if (losses?.hasHiddenEntries === 1) omissions.add('NOT_PERMITTED');
-  const gaps = readGaps(database, partitionOfKey(top));
+  const gaps = readGaps(database, partitionOfKey(top as Key));
   for (const { since, until } of instances) {
     const meets = (gap: (typeof gaps)[number]) =>
       since <= gap.untilPosition && (until ?? Infinity) >= gap.fromPosition;
