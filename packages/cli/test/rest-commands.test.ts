@@ -430,12 +430,22 @@ describe('a listing', () => {
 });
 
 describe('grevy instance', () => {
+  const DETAILS = {
+    'GET /grevy/process-instances/1/events?allSteps=false&limit=100': {
+      items: [],
+      earlierCursor: null,
+      omissions: [],
+    },
+    'POST /element-instances/search': pageOf([{ elementInstanceKey: '8', elementId: 'pay' }]),
+  };
   const show = async (instance: object, variables: object[], incidents: object[]) =>
     (
       await grevy('instance 1', {
         'GET /process-instances/1': { ...INSTANCE, ...instance },
         [WAITING]: pageOf([]),
-        'POST /variables/search': pageOf(variables),
+        ...DETAILS,
+        'POST /variables/search': ({ filter }) =>
+          pageOf(variables.filter(({ scopeKey }) => filter.scopeKey?.$in.includes(scopeKey) ?? true)),
         'POST /process-instances/1/incidents/search': pageOf(incidents),
       })
     ).lines;
@@ -445,6 +455,7 @@ describe('grevy instance', () => {
     const reason = { kind: 'JOB', jobType: 'pay', listenerEventType: 'UNSPECIFIED' };
     const routes = () => ({
       ...READS,
+      ...DETAILS,
       'GET /process-instances/1': inTurn({ ...INSTANCE, state: 'SUSPENDED' }, { ...INSTANCE, endDate: DATE }),
       [WAITING]: {
         items: [
@@ -489,6 +500,7 @@ describe('grevy instance', () => {
       [
         { name: 'x', value: '1', scopeKey: '1' },
         { name: 'y', value: '"a', isTruncated: true, scopeKey: '8' },
+        { name: 'ofFinishedElement', value: '2', scopeKey: '5' },
       ],
       [
         { ...INCIDENT, errorMessage: 'Boom\n  at pay' },
@@ -504,9 +516,9 @@ describe('grevy instance', () => {
       'Called by: 9',
       'INCIDENT|IN CALLED INSTANCE|ELEMENT|ERROR',
       '6|7|pay|IO_MAPPING_ERROR: Boom',
-      'VARIABLE|VALUE|ONLY IN',
+      'VARIABLE|ONLY IN|VALUE',
       'x|1',
-      'y|"a…|8',
+      'y|pay 8|"a…',
       'The whole message: grevy incidents --trace key:2',
       'When the cause is fixed: grevy resolve 1',
     ]);

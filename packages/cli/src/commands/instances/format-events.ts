@@ -13,7 +13,7 @@ const INDENT = ' '.repeat(DATE_WIDTH + 2);
 export function formatEvents(key: string, events: InstanceEvents, width: number): string {
   const { items, earlierCursor, omissions } = events;
   return [
-    `${'WHEN'.padEnd(DATE_WIDTH)}WHAT HAPPENED`,
+    ...(items.length === 0 ? [] : [`${'WHEN'.padEnd(DATE_WIDTH)}WHAT HAPPENED`]),
     ...(earlierCursor === null
       ? []
       : [`Earlier events are left out. Show more than these ${items.length} with --limit.`]),
