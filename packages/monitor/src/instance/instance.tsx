@@ -11,12 +11,13 @@ import { expressionsOf } from '../elements/element-settings.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
 import { CanWrite } from '../parts/write-button.js';
-import { never, ofInstance, useQuery } from '../server/use-query.js';
+import { anyChange, never, ofInstance, useQuery } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { useProblems } from '../server/use-problems.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import { AgentConversations } from './agent-conversations.js';
+import { Events } from './events.js';
 import { History, showMoment } from './history.js';
 import { type HistoryRow, useHistoryRows } from './history-rows.js';
 import {
@@ -151,6 +152,11 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
   const isFullView = query.get('view') === 'variables';
   const isPlaying = canWrite && query.get('play') === 'on' && facts?.instance.state === 'ACTIVE';
 
+  const itemNumbers = useMemo(() => itemNumbersOf(facts?.now, rows), [facts?.now, rows]);
+  // A change in a called instance does not name its callers.
+  const hasCalls = rows.some(({ entry }) => entry.state === 'ACTIVE' && entry.type === 'CALL_ACTIVITY');
+  const concerns = ofInstance(instanceKey, facts?.instance.processDefinitionKey);
+
   const name = facts?.instance.processDefinitionName ?? facts?.instance.processDefinitionId ?? '';
   return (
     <main class="instance">
@@ -219,6 +225,15 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
           isPast={isPast}
           selected={selected}
           idleElementIds={idle}
+          itemNumbers={itemNumbers}
+          events={
+            <Events
+              key={instanceKey}
+              instanceKey={instanceKey}
+              concerns={hasCalls ? anyChange : concerns}
+              selected={selected}
+            />
+          }
         />
         <Variables
           processInstanceKey={instanceKey}
@@ -227,7 +242,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
           context={{
             startDate: facts?.instance.startDate ?? '',
             position,
-            concerns: ofInstance(instanceKey, facts?.instance.processDefinitionKey),
+            concerns,
             isFullView,
           }}
           changed={changedVariables(instanceKey, moment, facts?.steps.steps ?? [], position)}
@@ -244,6 +259,17 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
       </div>
     </main>
   );
+}
+
+function itemNumbersOf(
+  now: InstanceAt | undefined,
+  rows: readonly HistoryRow[],
+): ReadonlyMap<string, string> {
+  const keys = new Set(rows.map(({ entry }) => entry.elementInstanceKey));
+  const counters = now?.variables.filter(
+    ({ name, scopeKey }) => name === 'loopCounter' && keys.has(scopeKey),
+  );
+  return new Map(counters?.map(({ scopeKey, value }) => [scopeKey, value]));
 }
 
 /** @param until position up to which changes count; undefined for now */
