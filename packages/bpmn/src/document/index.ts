@@ -1,6 +1,7 @@
 /** @grevy/bpmn/document: reads a file as XML elements, without validating it or compiling its expressions. */
 export { EMBEDDED_FORM_PREFIX, embeddedFormsOf, startFormIdOf } from '../build/process-forms.js';
 export {
+  booleanOf,
   BpmnDocument,
   childOf,
   childrenOf,

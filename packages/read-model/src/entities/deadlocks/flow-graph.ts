@@ -1,5 +1,5 @@
 /** The paths that tokens can take through a process. No path leaves its flow scope, so one graph serves all scopes. */
-import { childOf, localPart, SUB_PROCESSES, THROW_EVENTS } from '@grevy/bpmn/document';
+import { booleanOf, childOf, localPart, SUB_PROCESSES, THROW_EVENTS } from '@grevy/bpmn/document';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { XmlElement } from '@grevy/xml';
 import { processIn } from '../process-definitions/model-description.js';
@@ -59,7 +59,9 @@ function addScope(nodes: Map<string, GraphNode>, { children }: XmlElement): void
 function mayEndScope(element: XmlElement): boolean {
   const start = childOf(element, 'startEvent');
   const interrupts =
-    start !== undefined && isSet(element, 'triggeredByEvent', false) && isSet(start, 'isInterrupting', true);
+    start !== undefined &&
+    booleanOf(element, 'triggeredByEvent', false) &&
+    booleanOf(start, 'isInterrupting', true);
   return interrupts || childOf(element, 'terminateEventDefinition') !== undefined || throwsOutwards(element);
 }
 
@@ -84,9 +86,4 @@ function linkOf(event: XmlElement): string | undefined {
 
 function idIn(element: XmlElement, attribute = 'id'): string {
   return localPart(element.attribute(attribute) ?? '');
-}
-
-function isSet(element: XmlElement, attribute: string, byDefault: boolean): boolean {
-  const value = element.attribute(attribute)?.trim();
-  return value === undefined ? byDefault : value === 'true' || value === '1';
 }
