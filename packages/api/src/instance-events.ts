@@ -2,19 +2,27 @@
 import type { Actor } from './grevy/actor.js';
 import type { EventOmission, EventScope, InstanceEvent, InstanceEvents } from './grevy/instance-events.js';
 
-/** Reads pages until it has the latest `limit` events. */
-export async function latestEvents(
-  get: (path: string) => Promise<InstanceEvents>,
-  processInstanceKey: string,
-  { limit, allSteps }: { readonly limit: number; readonly allSteps: boolean },
-): Promise<InstanceEvents> {
-  const path = `/grevy/process-instances/${encodeURIComponent(processInstanceKey)}/events?allSteps=${allSteps}`;
-  let events = await get(`${path}&limit=${limit}`);
-  while (events.earlierCursor !== null && events.items.length < limit) {
-    const earlier = await get(`${path}&limit=${limit - events.items.length}&before=${events.earlierCursor}`);
-    events = { ...earlier, items: [...earlier.items, ...events.items] };
-  }
-  return events;
+export interface WantedEvents {
+  readonly limit: number;
+  readonly allSteps: boolean;
+}
+
+/** The path of the latest events, or of those before the known ones. */
+export function eventsPath(key: string, { limit, allSteps }: WantedEvents, known?: InstanceEvents): string {
+  const page =
+    known === undefined ? limit : `${limit - known.items.length}&before=${known.earlierCursor ?? ''}`;
+  return `/grevy/process-instances/${encodeURIComponent(key)}/events?allSteps=${allSteps}&limit=${page}`;
+}
+
+export function lacksEarlierEvents(
+  { items, earlierCursor }: InstanceEvents,
+  { limit }: WantedEvents,
+): boolean {
+  return earlierCursor !== null && items.length < limit;
+}
+
+export function withEarlierEvents(known: InstanceEvents, earlier: InstanceEvents): InstanceEvents {
+  return { ...earlier, items: [...earlier.items, ...known.items] };
 }
 
 export const OMISSION_WORDS: Readonly<Record<EventOmission, string>> = {

@@ -1,6 +1,14 @@
 /** What has happened in an instance and in those that it has called, in order, with dates and people. */
 import type { EventVariable, InstanceEvent, InstanceEvents } from '@grevy/api';
-import { formatScopes, latestEvents, OMISSION_WORDS, sentenceOf } from '@grevy/api/instance-events';
+import {
+  formatScopes,
+  eventsPath,
+  lacksEarlierEvents,
+  type WantedEvents,
+  withEarlierEvents,
+  OMISSION_WORDS,
+  sentenceOf,
+} from '@grevy/api/instance-events';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { toInstance } from '../address.js';
 import { State, type StateName } from '../parts/icon.js';
@@ -35,7 +43,7 @@ export function Events({ instanceKey, concerns, selected }: EventsProps) {
   const shown = useRef<InstanceEvents | undefined>(undefined);
   const { value, rejection } = useQuery(
     `${instanceKey} ${limit} ${allSteps}`,
-    (signal) => latestEvents((path) => get(path, signal), instanceKey, { limit, allSteps }),
+    (signal) => latestEvents(instanceKey, { limit, allSteps }, signal),
     concerns,
   );
   const events = (shown.current = value ?? shown.current);
@@ -133,4 +141,11 @@ function Values({ event: { kind, variables, omittedVariables } }: { event: Insta
 function lineOf({ name, value, isTruncated, former }: EventVariable): string {
   const was = former === null ? '' : ` (was ${former.value}${former.isTruncated ? '…' : ''})`;
   return `${name} = ${value}${isTruncated ? '…' : ''}${was}`;
+}
+
+async function latestEvents(key: string, wanted: WantedEvents, signal: AbortSignal): Promise<InstanceEvents> {
+  const read = (known?: InstanceEvents) => get<InstanceEvents>(eventsPath(key, wanted, known), signal);
+  let events = await read();
+  while (lacksEarlierEvents(events, wanted)) events = withEarlierEvents(events, await read(events));
+  return events;
 }

@@ -14,7 +14,12 @@ import type {
 } from '@grevy/api';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { linesOf } from '@grevy/api/error-messages';
-import { latestEvents } from '@grevy/api/instance-events';
+import {
+  eventsPath,
+  lacksEarlierEvents,
+  type WantedEvents,
+  withEarlierEvents,
+} from '@grevy/api/instance-events';
 import { type RestClient, RestFailure } from '../../rest/rest-client.js';
 import { formatError, formatReason, waitContextOf } from '../../rest/wait-state.js';
 import { MAX_SHOWN_VARIABLES, WATCH_PAUSE_MS } from '../../limits.js';
@@ -71,11 +76,7 @@ export async function instance(key: string, rest: RestClient, options: InstanceO
   }
 }
 
-async function viewOf(
-  key: string,
-  rest: RestClient,
-  wanted: Parameters<typeof latestEvents>[2],
-): Promise<InstanceView> {
+async function viewOf(key: string, rest: RestClient, wanted: WantedEvents): Promise<InstanceView> {
   const path = `/process-instances/${key}`;
   const [instance, waiting, variables, incidents] = await Promise.all([
     rest.send<ProcessInstance>('GET', path),
@@ -84,7 +85,7 @@ async function viewOf(
     rest.send<SearchPage<Incident>>('POST', `${path}/incidents/search`, { filter: { state: 'ACTIVE' } }),
   ]);
   // The events are read last, so that those of an ended instance have its end.
-  const events = await latestEvents((page) => rest.send('GET', page), key, wanted).catch((error: unknown) => {
+  const events = await latestEvents(key, wanted, rest).catch((error: unknown) => {
     if (error instanceof RestFailure) return { error: error.message };
     throw error;
   });
@@ -188,4 +189,11 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
     incidents.length === 0 ? '' : `When the cause is fixed: grevy ${remedy} ${key}`,
   ];
   return sections.filter((section) => section !== '').join('\n\n');
+}
+
+async function latestEvents(key: string, wanted: WantedEvents, rest: RestClient): Promise<InstanceEvents> {
+  const read = (known?: InstanceEvents) => rest.send<InstanceEvents>('GET', eventsPath(key, wanted, known));
+  let events = await read();
+  while (lacksEarlierEvents(events, wanted)) events = withEarlierEvents(events, await read(events));
+  return events;
 }
