@@ -269,8 +269,15 @@ export const MAX_LOGGED_MESSAGE_LENGTH = 300;
 /** Milliseconds until a write that has failed is tried again. */
 export const RETRY_PAUSE_MS = 1_000;
 
-/** Instances that one step of the cleanup removes, besides one for each that has ended since the step before. */
-export const INSTANCES_PER_CLEANUP = 100;
+/** The instances that one step of the cleanup removes, and their rows. Both grow by the rows written since the step before. */
+export const INSTANCES_PER_CLEANUP = 2_000;
+export const ROWS_PER_REMOVAL = 20_000;
+
+/** So many bytes of a removed text count as one more row. */
+export const BYTES_PER_REMOVED_ROW = 1_000;
+
+/** While records arrive, the cleanup pauses this long after a step, so that they get about half of the thread. */
+export const BUSY_CLEANUP_PAUSE_MS = 200;
 
 /** Rows that one step of the cleanup removes from a table, among those that belong to no instance. */
 export const ROWS_PER_CLEANUP = 5_000;
@@ -283,8 +290,12 @@ export const MAX_CLEANUP_PERIOD_MS = 60_000;
 export const MIN_RELEASED_PAGES = 64;
 export const MAX_FREE_PAGE_SHARE = 0.1;
 
-/** No file keeps more free pages (256 MiB), because a broker that has stopped for a full disk does not reuse them. */
+/** No idle file keeps more free pages (256 MiB), because a broker that has stopped for a full disk does not reuse them. */
 export const MAX_FREE_PAGES = 65_536;
+
+/** A load keeps a free page for so many records of one period of the cleanup. Its rate is measured over at least this time. */
+export const RECORDS_PER_KEPT_PAGE = 16;
+export const LOAD_WINDOW_MS = 5_000;
 
 /** A sweep begins every hour, or once within the shortest retention. */
 export const MAX_SWEEP_PERIOD_MS = 3_600_000;

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { keyFromText } from '@grevy/protocol';
 import { field, Scenario } from '@grevy/test-support/read-model/scenario';
-import { removeInstance } from '../src/retention/remove-instances.js';
+import { removeInstances } from '../src/retention/remove-instances.js';
 
 function withRemovedCaller() {
   const scenario = new Scenario();
@@ -17,7 +17,7 @@ process called
   const called = scenario.search('process-instances', field('processDefinitionId', 'called')).items[0]
     .processInstanceKey;
   const remove = (key) => {
-    removeInstance(scenario.projection.tables, keyFromText(key));
+    removeInstances(scenario.projection.tables, [keyFromText(key)]);
     scenario.projection.write();
   };
   remove(caller);

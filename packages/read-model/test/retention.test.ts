@@ -1,7 +1,7 @@
 // What has been finished for long enough goes, with all that belongs to it, and the counters follow.
 import { keyFromText } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { INSTANCES_PER_CLEANUP, ROWS_PER_CLEANUP, USAGE_RETENTION_MS } from '../src/limits.js';
+import { ROWS_PER_CLEANUP, USAGE_RETENTION_MS } from '../src/limits.js';
 import { removeExpired, type Retention } from '../src/retention/remove-expired.js';
 import { Cleanup } from '../src/retention/cleanup.js';
 import { openDatabase } from '../src/storage/open-database.js';
@@ -209,24 +209,3 @@ it.each([
     expect(shown(scenario)).toEqual([]);
   },
 );
-
-it('removes more instances in a step than have ended since the one before', () => {
-  const scenario = new Scenario();
-  scenario.deploy(MODELS[1] ?? '');
-  const { projection, engine } = scenario;
-  const cleanup = new Cleanup(projection, {
-    retention: { afterEndMs: 0, ofProcess: {} },
-    followsWallClock: true,
-  });
-  const leftAfterEnding = (instances: number) => {
-    const known = engine.records.length;
-    for (let count = 0; count < instances; count += 1) scenario.create('audit');
-    for (const record of engine.records.slice(known)) cleanup.observe(record);
-    scenario.catchUp();
-    cleanup.step(projection.recordTimeMs + DAY_MS, () => projection.write());
-    return scenario.search('process-instances').totalItems;
-  };
-
-  expect(leftAfterEnding(INSTANCES_PER_CLEANUP + 10)).toBe(10);
-  expect(leftAfterEnding(INSTANCES_PER_CLEANUP + 10)).toBe(0);
-});

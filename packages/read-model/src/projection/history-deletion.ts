@@ -4,7 +4,7 @@ import { endItem } from '../entities/batch-operation-items/projection.js';
 import { releaseErasedReferences } from '../entities/document-references/retention.js';
 import { detachBufferedMessages } from '../entities/messages/retention.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
-import { removeInstance } from '../retention/remove-instances.js';
+import { removeInstances } from '../retention/remove-instances.js';
 import type { Condition } from '../search/field.js';
 import type { ProjectedEvent } from './projected-event.js';
 import type { Tables } from './tables.js';
@@ -36,7 +36,7 @@ export function deleteHistory(tables: Tables, deletion: HistoryDeletionValue, de
   if (resourceType !== 'PROCESS_INSTANCE') return true;
   tables.changes.touch(resourceKey, tables.processInstances.find(resourceKey)?.definition);
   if (deletion.isErasure) detachBufferedMessages(tables, resourceKey, deletedMs);
-  return removeInstance(tables, resourceKey, deletedMs, deletion.isErasure);
+  return removeInstances(tables, [resourceKey], deletedMs, deletion.isErasure) > 0;
 }
 
 /** The statements of the tables' `deletedWith` rules. A process instance also loses all rows that retention would remove. */

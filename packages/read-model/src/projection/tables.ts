@@ -74,6 +74,8 @@ export class Tables {
   readonly noted = new NotedChanges();
   readonly incidentNotifications = new IncidentNotifications();
   readonly startOrder: StartOrder;
+  /** The sum of `unwritten` over all writes so far. */
+  writtenRows = 0;
   /** The parts that collect changes in memory, in the order in which they are written. */
   readonly #written;
 
@@ -210,6 +212,7 @@ export class Tables {
    * @param cachedRows how many rows of each table stay in memory
    */
   written(cachedRows: number): void {
+    this.writtenRows += this.unwritten;
     for (const table of this.#written) table.written(cachedRows);
     this.lists.written();
   }

@@ -2,13 +2,15 @@
 import type { AnyRecord } from '@grevy/protocol';
 import { MIN_HOUSEKEEPING_PAUSE_MS } from '@grevy/runtime';
 import {
-  INSTANCES_PER_CLEANUP,
+  BUSY_CLEANUP_PAUSE_MS,
+  FEW_ROWS,
   MAX_CLEANUP_PERIOD_MS,
   MIN_CLEANUP_PERIOD_MS,
   RELEASED_REFERENCE_GRACE_MS,
 } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
-import { releaseFreePages } from '../storage/free-space.js';
+import { hasManyFreePages, releaseFreePages } from '../storage/free-space.js';
+import { FileLoad } from './file-load.js';
 import { removeExpired, type Retention } from './remove-expired.js';
 import { releaseIds } from './unused-rows.js';
 
@@ -25,10 +27,11 @@ export class Cleanup {
   readonly shortestMs: number;
   /** The time of the newest record when the file was opened, or that of the first record of a new file. */
   openedMs: number;
-  /** The time at which the current round began; it ends when all that had expired by then is gone. */
-  #roundMs: number | undefined;
-  /** Instances that have ended since the last step of this round. */
-  #endedInstances = 0;
+  /** The current round ends when all that had expired at its `nowMs` is gone. `writtenRows` is the count after its last step. */
+  #round: { readonly nowMs: number; readonly writtenRows: number } | undefined;
+  /** The time from the next step to the next round, if that step only releases free pages. */
+  #untilRoundMs = 0;
+  readonly #load: FileLoad;
   /** The time of the newest record, and the wall clock when a step first saw it. */
   #newestRecord = { recordTimeMs: -1, seenMs: 0 };
   /** The latest rounds, each with the wall clock at its end. */
@@ -43,50 +46,71 @@ export class Cleanup {
     this.shortestMs = shortestMs;
     this.openedMs = projection.recordTimeMs;
     this.periodMs = Math.min(Math.max(shortestMs / 2, MIN_CLEANUP_PERIOD_MS), MAX_CLEANUP_PERIOD_MS);
+    this.#load = new FileLoad(this.periodMs);
   }
 
   /** Takes every record. */
-  observe({ valueType, intent, value, timestamp }: AnyRecord): void {
+  observe({ timestamp }: AnyRecord): void {
     this.openedMs ||= timestamp;
-    if (
-      this.#roundMs === undefined ||
-      valueType !== 'PROCESS_INSTANCE' ||
-      value.bpmnElementType !== 'PROCESS'
-    )
-      return;
-    if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') this.#endedInstances += 1;
   }
 
   /**
-   * A step may remove more instances than have ended since the one before, so the cleanup gains on any load.
+   * A step may remove more rows than were written since the one before, so the cleanup gains on any load.
    * @param write writes what the projection has in memory
    * @returns the milliseconds until the next step
    */
   step(wallClockMs: number, write: () => void): number {
+    if (this.#untilRoundMs > 0) return this.#betweenRounds(wallClockMs);
     const { projection, settings } = this;
-    const maxInstances = INSTANCES_PER_CLEANUP + this.#endedInstances;
-    this.#endedInstances = 0;
-    const nowMs = this.#roundMs ?? this.nowMs(wallClockMs);
-    this.#roundMs = undefined;
+    const round = this.#round;
+    this.#round = undefined;
+    const nowMs = round?.nowMs ?? this.nowMs(wallClockMs);
     // Rows that are only in memory would be left behind.
     write();
     releaseIds(projection);
+    const { tables } = projection;
+    // A purge replaces the tables, which then count from 0.
+    const addedRows = round === undefined ? 0 : Math.max(0, tables.writtenRows - round.writtenRows);
     const hasMore = removeExpired(
       projection,
       settings.retention,
       nowMs,
-      maxInstances,
+      addedRows,
       this.#sweptMs(wallClockMs),
     );
     if (hasMore) write();
     // A round takes long after the retention was shortened, and a full disk must not wait for its end.
-    const hasFreePages = releaseFreePages(projection.tables.database);
+    const hasFreePages = this.#releaseFreePages(wallClockMs);
     if (!hasMore && !hasFreePages) {
       this.#endedRounds.push({ roundMs: nowMs, wallClockMs });
-      return this.periodMs;
+      this.#untilRoundMs = this.periodMs;
+      return this.#pauseBetweenRounds();
     }
-    this.#roundMs = nowMs;
-    return MIN_HOUSEKEEPING_PAUSE_MS;
+    this.#round = { nowMs, writtenRows: tables.writtenRows };
+    return hasMore && addedRows >= FEW_ROWS ? BUSY_CLEANUP_PAUSE_MS : MIN_HOUSEKEEPING_PAUSE_MS;
+  }
+
+  #betweenRounds(wallClockMs: number): number {
+    const untilRoundMs = this.#untilRoundMs;
+    // After an error, the next step is a period away.
+    this.#untilRoundMs = 0;
+    const hasFreePages = this.#releaseFreePages(wallClockMs);
+    this.#untilRoundMs = untilRoundMs;
+    return this.#pauseBetweenRounds(hasFreePages ? MIN_HOUSEKEEPING_PAUSE_MS : undefined);
+  }
+
+  /** A full disk stops the load. The pages that were kept for that load are then released without waiting for the next round. */
+  #pauseBetweenRounds(checkMs = this.#load.windowMs): number {
+    const keepsPages = hasManyFreePages(this.projection.tables.database);
+    const pauseMs = Math.min(this.#untilRoundMs, keepsPages ? checkMs : Infinity);
+    this.#untilRoundMs -= pauseMs;
+    return pauseMs;
+  }
+
+  /** @returns whether there may be more to release */
+  #releaseFreePages(wallClockMs: number): boolean {
+    const { tables } = this.projection;
+    return releaseFreePages(tables.database, this.#load.neededPages(tables, wallClockMs));
   }
 
   /** After a long stop or a jump of the clock, released references would expire before their documents are deleted. */

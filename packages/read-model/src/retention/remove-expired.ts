@@ -7,10 +7,11 @@ import { removeAuditEntries } from '../entities/audit-logs/removed-instances.js'
 import { dateReleasedReferences } from '../entities/document-references/retention.js';
 import type { ProcessRow } from '../entities/process-definitions/row.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
-import { DEFAULT_AUDIT_RETENTION_MS, INSTANCES_PER_CLEANUP, ROWS_PER_CLEANUP } from '../limits.js';
+import { DEFAULT_AUDIT_RETENTION_MS, ROWS_PER_CLEANUP } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
 import { primaryKeyOf } from '../storage/primary-key.js';
-import { removeInstance } from './remove-instances.js';
+import { BoundedSet } from './bounded-set.js';
+import { removeInstances } from './remove-instances.js';
 
 /** How long history is kept after its end, in milliseconds. Null means for ever. */
 export interface Retention {
@@ -30,6 +31,7 @@ export interface Retention {
 /**
  * Does one step. Everything that the projection has applied must be written before the step, and the projection must write again
  * after the step.
+ * @param addedRows how many rows the step may remove beyond its usual bound
  * @param sweptMs the sweep of documents has had time to see the references that were released until then
  * @returns whether there may be more to remove
  */
@@ -37,12 +39,12 @@ export function removeExpired(
   projection: Projection,
   retention: Retention,
   nowMs: number,
-  maxInstances = INSTANCES_PER_CLEANUP,
+  addedRows = 0,
   sweptMs = nowMs,
 ): boolean {
   const { database } = projection.tables;
   const hold = retentionHold(database, projection.partitionId);
-  const removed = removeExpiredInstances(projection, retention, nowMs, hold, maxInstances);
+  const removed = removeExpiredInstances(projection, retention, nowMs, hold, addedRows);
   if (removed > 0) return true;
   dateReleasedReferences(database, nowMs);
   return removeExpiredRows(projection, retention, nowMs, hold, sweptMs);
@@ -61,7 +63,7 @@ function removeExpiredInstances(
   retention: Retention,
   nowMs: number,
   hold: RetentionHold,
-  maxInstances: number,
+  addedRows: number,
 ): number {
   const { afterEndMs, ofProcess } = retention;
   // A called instance stays as long as its root instance is kept.
@@ -71,32 +73,28 @@ function removeExpiredInstances(
        AND NOT EXISTS (SELECT 1 FROM processInstances top WHERE top.key = processInstances.root)
      LIMIT ?`,
   );
-  const selectAudited = tables.statements.prepared<{ instance: number }>(
-    `SELECT instance FROM auditedInstances INDEXED BY auditedInstancesByProcess
+  const selectAudited = tables.statements.prepared<{ key: number }>(
+    `SELECT instance AS key FROM auditedInstances INDEXED BY auditedInstancesByProcess
      WHERE process = ? AND lastMs < ? AND instance BETWEEN ? AND ? LIMIT ?`,
   );
   const keys = [makeKey(partitionId, 0), makeKey(partitionId, MAX_KEY_COUNTER)];
   const retentionOf = retentionByProcess(afterEndMs, Object.entries(ofProcess));
-  let removed = 0;
-  let audited = 0;
+  const expired = new BoundedSet(tables, 'history', addedRows);
+  const audited = new BoundedSet(tables, 'audit', addedRows);
   for (const { id, processId } of tables.statements
     .prepared<Pick<ProcessRow, 'id' | 'processId'>>('SELECT id, processId FROM processes')
     .all()) {
     const retentionMs = retentionOf(processId);
     if (retentionMs === null) continue;
     const endedBeforeMs = Math.min(nowMs - retentionMs, hold.fromMs);
-    for (const { key } of select.all(id, endedBeforeMs, ...keys, hold.position, maxInstances - removed)) {
-      if (removeInstance(tables, key)) removed += 1;
-    }
+    expired.fill(select.all(id, endedBeforeMs, ...keys, hold.position, expired.room));
     const auditMs = auditRetentionOf(retention, retentionMs);
     const lastBeforeMs = auditMs === null ? 0 : Math.min(nowMs - auditMs, hold.fromMs);
-    for (const { instance } of selectAudited.all(id, lastBeforeMs, ...keys, maxInstances - audited)) {
-      removeAuditEntries(tables, instance);
-      audited += 1;
-    }
-    if (removed === maxInstances) break;
+    audited.fill(selectAudited.all(id, lastBeforeMs, ...keys, audited.room));
+    if (expired.room === 0) break;
   }
-  return removed + audited;
+  removeAuditEntries(tables, audited.keys);
+  return removeInstances(tables, expired.keys) + audited.keys.length;
 }
 
 /** Removes rows that belong to no process instance. @returns whether there may be more */

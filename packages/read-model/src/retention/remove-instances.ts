@@ -5,9 +5,11 @@ import { countInstance } from '../entities/process-instances/counters.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { callerStatements } from '../entities/variables/removed-callers.js';
 import type { Tables } from '../projection/tables.js';
+import type { Database } from '../storage/sqlite.js';
 import { ACTIVE } from '../storage/states.js';
+import { IN_INSTANCES } from './table-rule.js';
 
-/** Statements that take the key of the instance. */
+/** Statements that take a JSON list with the keys of the instances. */
 export const INSTANCE_DELETIONS = [
   ...Object.values(TABLE_RULES).flatMap(({ sharedWithInstance = [] }) => sharedWithInstance),
   ...Object.entries(TABLE_RULES).flatMap(([table, { ofInstance }]) =>
@@ -15,37 +17,38 @@ export const INSTANCE_DELETIONS = [
   ),
 ];
 
-const ELEMENTS =
-  'SELECT key, element, type, state, incidents, startedMs, endedMs FROM elementInstances WHERE instance = ?';
+const ELEMENTS = `SELECT key, element, type, state, incidents, startedMs, endedMs FROM elementInstances WHERE instance ${IN_INSTANCES}`;
 
 /**
- * Plans the removal, which happens when the tables are written.
- * @returns whether the instance is finished and was not removed before
+ * Plans the removal, which happens when the tables are written. Each table gets one statement for the whole set.
+ * @param deletedMs null unless a record deletes the instances now
+ * @returns how many of the instances are finished and were not removed before
  */
-export function removeInstance(
+export function removeInstances(
   tables: Tables,
-  key: number,
+  keys: readonly number[],
   deletedMs: number | null = null,
   isErasure = false,
-): boolean {
-  const instance = tables.processInstances.find(key);
-  if (instance === undefined || instance.state === ACTIVE) return false;
+): number {
+  const instances = keys
+    .flatMap((key) => tables.processInstances.find(key) ?? [])
+    .filter(({ state }) => state !== ACTIVE);
+  if (instances.length === 0) return 0;
   const { statements } = tables;
-  countInstance(tables, instance, -1);
-  const elements = statements.prepared<CountedElement>(ELEMENTS).all(key);
-  for (const element of elements) {
+  const database: Pick<Database, 'prepare'> = { prepare: (sql) => statements.prepared(sql) };
+  const list = JSON.stringify(instances.map(({ key }) => key));
+  for (const instance of instances) {
+    countInstance(tables, instance, -1);
+    tables.processInstances.remove(instance.key);
+  }
+  for (const element of database.prepare<CountedElement>(ELEMENTS).all(list)) {
     countElement(tables, element, -1);
     tables.elementInstances.forget(element.key);
   }
-  tables.takenFlows.forget(key);
-  keepAuditEntries(tables, instance, deletedMs);
-  for (const { sql, parameters } of callerStatements(
-    { prepare: (text) => statements.prepared(text) },
-    key,
-    isErasure,
-  ))
+  tables.takenFlows.forget(list);
+  keepAuditEntries(tables, instances, deletedMs);
+  for (const { sql, parameters } of callerStatements(database, list, isErasure))
     statements.add(sql, ...parameters);
-  for (const deletion of INSTANCE_DELETIONS) statements.add(deletion, key);
-  tables.processInstances.remove(key);
-  return true;
+  for (const deletion of INSTANCE_DELETIONS) statements.add(deletion, list);
+  return instances.length;
 }

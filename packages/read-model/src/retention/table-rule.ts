@@ -19,9 +19,9 @@ export interface UnusedRule {
 interface RuleOptions {
   /** SQL for the id of a row's partition. Null if the read model of every partition has the row. */
   readonly partition: string | null;
-  /** A condition for the rows that are removed together with the process instance whose key is `?1`. */
+  /** A condition for the rows that are removed together with a set of process instances; see `IN_INSTANCES`. */
   readonly ofInstance?: string;
-  /** Statements for the rows that the process instance `?1` shares with others. They run before any of its own rows is removed. */
+  /** Statements for the rows that these instances share with others. They run before any of their own rows is removed. */
   readonly sharedWithInstance?: readonly string[];
   /** A condition for the rows that have expired by themselves. `?1` is the time before which everything that ended has expired. */
   readonly expired?: string;
@@ -60,6 +60,9 @@ export type TableRule = RuleOptions &
 /** Rows are removed in the order of the properties, so a table comes before the tables that its conditions read. */
 export type TableRules<Rows> = { readonly [Table in keyof Rows]: TableRule };
 
+/** For `ofInstance` and `sharedWithInstance`, whose parameter `?1` is a JSON list with the keys of the process instances. */
+export const IN_INSTANCES = 'IN (SELECT value FROM json_each(?1))';
+
 export function partitionOf(keyColumn: string): string {
   return `${keyColumn} / ${KEYS_PER_PARTITION}`;
 }
@@ -74,7 +77,7 @@ export function hourlySums(retentionMs: number): TableRule {
 
 export const PART_OF_INSTANCE: TableRule = {
   partition: partitionOf('instance'),
-  ofInstance: 'instance = ?1',
+  ofInstance: `instance ${IN_INSTANCES}`,
 };
 export const DEPLOYED: TableRule = {
   partition: null,

@@ -8,13 +8,14 @@ import type { ProcessRow } from '../entities/process-definitions/row.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { CALLED_INSTANCES } from '../entities/variables/removed-callers.js';
 import { VARIABLE_RETENTION } from '../entities/variables/retention.js';
-import { INSTANCES_PER_CLEANUP, ROWS_PER_CLEANUP, TRIMS_PER_RETENTION } from '../limits.js';
+import { ROWS_PER_CLEANUP, TRIMS_PER_RETENTION } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
 import type { Tables } from '../projection/tables.js';
 import { primaryKeyOf } from '../storage/primary-key.js';
 import { ACTIVE } from '../storage/states.js';
 import { auditRetentionOf, type Retention } from './remove-expired.js';
-import { removeInstance } from './remove-instances.js';
+import { BoundedSet } from './bounded-set.js';
+import { removeInstances } from './remove-instances.js';
 import type { Pass } from './sweep.js';
 import { TRIMMED_ELEMENTS } from './table-rule.js';
 import { repeatedTrimmedValues } from './trimmed-values.js';
@@ -86,10 +87,11 @@ export class InstanceTrimming {
           .all(key, beforeMs)
           .filter(isExpired);
         while (called.length > 0) {
-          for (const each of called.splice(-INSTANCES_PER_CLEANUP)) {
-            inheritReferences(tables, key, each.key);
-            removeInstance(tables, each.key);
-          }
+          const set = new BoundedSet(tables, 'history');
+          set.fill(called.slice(-set.room).reverse());
+          called.length -= set.keys.length;
+          for (const each of set.keys) inheritReferences(tables, key, each);
+          removeInstances(tables, set.keys);
           yield 'removed';
         }
         yield* trimInstance(tables, [key, beforeMs, auditBeforeMs]);

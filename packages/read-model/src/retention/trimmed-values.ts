@@ -15,18 +15,19 @@ import { keepScalars, scalarsIn } from '../masking/json-tokens.js';
 import { TextFinder } from '../masking/text-finder.js';
 import type { Tables } from '../projection/tables.js';
 import type { SqlRow } from '../storage/sqlite.js';
+import { IN_INSTANCES } from './table-rule.js';
 
 const IS_TRIMMED_FORMER = `(${IS_TRIMMED_VARIABLE} OR ${IS_OVERWRITTEN})`;
 const TRIMMED_VALUES = selectWrittenValues(IS_TRIMMED_VARIABLE, IS_TRIMMED_FORMER);
 
-/** Every text column counts, so that a new column cannot be forgotten here. */
+/** Every text column counts, so that a new column cannot be forgotten here. The rules of the tables are narrowed to one instance. */
 const REMAINING_ROWS = [
   `SELECT value FROM (${selectWrittenValues(`NOT ${IS_TRIMMED_VARIABLE}`, `NOT ${IS_TRIMMED_FORMER}`)})`,
   ...['auditLog', 'batchOperationItems'].map((table) => `SELECT * FROM ${table} WHERE instance = ?1`),
   ...Object.entries(TABLE_RULES).flatMap(([table, { ofInstance }]) =>
     ofInstance === undefined || table in VARIABLE_RETENTION
       ? []
-      : [`SELECT * FROM ${table} WHERE ${ofInstance}`],
+      : [`SELECT * FROM ${table} WHERE ${ofInstance.replaceAll(IN_INSTANCES, '= ?1')}`],
   ),
 ];
 

@@ -20,10 +20,11 @@ const INCREMENTAL = 2;
 
 /**
  * Does one step. A small share of free pages stays, because new rows will use them.
+ * @param keptPages free pages that stay besides
  * @returns whether there may be more to release
  */
-export function releaseFreePages(database: Database): boolean {
-  if (!isShrinkable(database) || !hasManyFreePages(database)) return false;
+export function releaseFreePages(database: Database, keptPages = 0): boolean {
+  if (!hasManyFreePages(database, keptPages)) return false;
   database.exec(`PRAGMA incremental_vacuum(${PAGES_PER_CLEANUP})`);
   // The file shrinks when the write-ahead log is moved into it. That must not wait for a long search.
   database.exec('PRAGMA busy_timeout = 0');
@@ -32,7 +33,7 @@ export function releaseFreePages(database: Database): boolean {
   } finally {
     database.exec(`PRAGMA busy_timeout = ${LOCK_TIMEOUT_MS}`);
   }
-  return hasManyFreePages(database);
+  return hasManyFreePages(database, keptPages);
 }
 
 /**
@@ -70,9 +71,10 @@ export function isShrinkable(database: Database): boolean {
   return pragma(database, 'auto_vacuum') === INCREMENTAL;
 }
 
-function hasManyFreePages(database: Database): boolean {
+export function hasManyFreePages(database: Database, keptPages = 0): boolean {
+  if (!isShrinkable(database)) return false;
   const allowed = Math.max(MIN_RELEASED_PAGES, pragma(database, 'page_count') * MAX_FREE_PAGE_SHARE);
-  return pragma(database, 'freelist_count') > Math.min(allowed, MAX_FREE_PAGES);
+  return pragma(database, 'freelist_count') > Math.min(allowed, MAX_FREE_PAGES) + keptPages;
 }
 
 function syncFile(file: string): void {

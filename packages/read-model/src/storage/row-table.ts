@@ -63,7 +63,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     this.#update = database.prepare(
       `UPDATE ${name} SET ${assignments === '' ? 'key = key' : assignments} WHERE key = ?`,
     );
-    this.#delete = database.prepare(`DELETE FROM ${name} WHERE key = ?`);
+    this.#delete = database.prepare(`DELETE FROM ${name} WHERE key IN (SELECT value FROM json_each(?))`);
     const highest = database
       .prepare<{ key: number | null }>(`SELECT max(key) AS key FROM ${name} WHERE key BETWEEN ? AND ?`)
       .get(this.#firstKey, makeKey(partitionId, MAX_KEY_COUNTER));
@@ -130,7 +130,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   /** Writes the changed rows. Must run inside a transaction, after whose commit the caller calls `written`. */
   write(): void {
     const { changing } = this.description;
-    for (const key of this.#removed) this.#delete.run(key);
+    if (this.#removed.size > 0) this.#delete.run(JSON.stringify([...this.#removed]));
     const wholeRows: Row[] = [];
     for (const { row, isWhole } of this.#unwritten.values()) {
       if (isWhole) wholeRows.push(row);

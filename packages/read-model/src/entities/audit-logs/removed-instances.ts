@@ -3,6 +3,7 @@
  * `auditedInstances`, so that a deletion never makes its entries expire sooner than they would have.
  */
 import type { Tables } from '../../projection/tables.js';
+import { IN_INSTANCES } from '../../retention/table-rule.js';
 import type { ProcessInstanceRow } from '../process-instances/row.js';
 import type { AuditRow } from './row.js';
 
@@ -12,9 +13,11 @@ import type { AuditRow } from './row.js';
  */
 const INSERTION = `
   INSERT OR REPLACE INTO auditedInstances (instance, process, definition, root, lastMs)
-  SELECT ?1, ?2, ?3, ?4, max(?5, coalesce(?6, newestMs))
-  FROM (SELECT max(timestampMs) AS newestMs FROM auditLog INDEXED BY auditLogByInstance WHERE instance = ?1)
-  WHERE coalesce(?6, newestMs) IS NOT NULL`;
+  SELECT key, process, definition, coalesce(root, key), max(coalesce(endedMs, 0), lastMs) FROM (
+    SELECT value ->> 0 AS key, value ->> 1 AS process, value ->> 2 AS definition, value ->> 3 AS root, value ->> 4 AS endedMs,
+      coalesce(?2, (SELECT max(timestampMs) FROM auditLog INDEXED BY auditLogByInstance WHERE instance = value ->> 0)) AS lastMs
+    FROM json_each(?1) LIMIT -1)
+  WHERE lastMs IS NOT NULL`;
 
 const PLACE = `
   SELECT instance, definition, p.tenantId FROM (
@@ -22,14 +25,20 @@ const PLACE = `
     UNION ALL SELECT instance, definition, process FROM auditedInstances WHERE instance = ?1
   ) JOIN processes p ON p.id = process`;
 
-/** @param deletedMs null unless a record deletes the instance now */
+/** @param deletedMs null unless a record deletes the instances now */
 export function keepAuditEntries(
   { statements }: Tables,
-  instance: ProcessInstanceRow,
+  instances: readonly ProcessInstanceRow[],
   deletedMs: number | null,
 ): void {
-  const { key, process, definition, root, endedMs } = instance;
-  statements.add(INSERTION, key, process, definition, root ?? key, endedMs ?? 0, deletedMs);
+  const rows = instances.map(({ key, process, definition, root, endedMs }) => [
+    key,
+    process,
+    definition,
+    root,
+    endedMs,
+  ]);
+  statements.add(INSERTION, JSON.stringify(rows), deletedMs);
 }
 
 /** The file has the row of the instance until the deletion is written, and the row of `auditedInstances` from then on. */
@@ -38,8 +47,10 @@ export function placeOfDeletedInstance({ statements }: Tables, key: number): Par
 }
 
 /** Plans the removal, which happens when the tables are written. */
-export function removeAuditEntries({ statements }: Tables, instance: number): void {
+export function removeAuditEntries({ statements }: Tables, instances: readonly number[]): void {
+  if (instances.length === 0) return;
+  const keys = JSON.stringify(instances);
   // An entry without a definition was written after the instance was gone, and expires by itself.
-  statements.add('DELETE FROM auditLog WHERE instance = ? AND +definition IS NOT NULL', instance);
-  statements.add('DELETE FROM auditedInstances WHERE instance = ?', instance);
+  statements.add(`DELETE FROM auditLog WHERE instance ${IN_INSTANCES} AND +definition IS NOT NULL`, keys);
+  statements.add(`DELETE FROM auditedInstances WHERE instance ${IN_INSTANCES}`, keys);
 }

@@ -1,12 +1,14 @@
 /** No deletion removes an audit entry. The entries of a process instance expire together, as `removed-instances.ts` describes. */
-import { partitionOf, type TableRules } from '../../retention/table-rule.js';
+import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import { type AuditLogTables, AuditResult } from './row.js';
 import { valueErasure } from './value-erasure.js';
 
 export const AUDIT_LOG_RETENTION: TableRules<AuditLogTables> = {
   auditLog: {
     partition: partitionOf('key'),
-    sharedWithInstance: [valueErasure('auditLog', 'instance = ?1', `result = ${AuditResult.FAIL}`)],
+    sharedWithInstance: [
+      valueErasure('auditLog', `instance ${IN_INSTANCES}`, `result = ${AuditResult.FAIL}`),
+    ],
     expired: 'instance + definition IS NULL AND timestampMs < ?1',
     trimmed: 'instance = ?1 AND +timestampMs < ?3 AND result IS NOT NULL',
     retentionMs: 'audit',

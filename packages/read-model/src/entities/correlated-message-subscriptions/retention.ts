@@ -1,11 +1,11 @@
 /** A correlation is removed with its process instance. A correlation without an instance expires by itself. */
-import { partitionOf, type TableRules } from '../../retention/table-rule.js';
+import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import type { CorrelationTables } from './row.js';
 
 export const CORRELATION_RETENTION: TableRules<CorrelationTables> = {
   correlations: {
     partition: partitionOf('key'),
-    ofInstance: 'instance = ?1',
+    ofInstance: `instance ${IN_INSTANCES}`,
     trimmed: 'instance = ?1 AND +correlatedMs < ?2',
     expired: 'instance IS NULL AND correlatedMs < ?1',
   },

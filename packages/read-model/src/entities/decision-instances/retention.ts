@@ -1,11 +1,11 @@
 /** An evaluated decision is removed with its process instance. A decision that a client has evaluated expires by itself. */
-import { partitionOf, type TableRules } from '../../retention/table-rule.js';
+import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import type { DecisionInstanceTables } from './row.js';
 
 export const DECISION_INSTANCE_RETENTION: TableRules<DecisionInstanceTables> = {
   decisionInstances: {
     partition: partitionOf('evaluation'),
-    ofInstance: 'instance = ?1',
+    ofInstance: `instance ${IN_INSTANCES}`,
     trimmed: 'instance = ?1 AND +evaluatedMs < ?2',
     expired: 'instance IS NULL AND evaluatedMs < ?1',
     // The number 0 stands for all decisions of the evaluation.

@@ -2,7 +2,7 @@
 import type { HistoryDeletionValue } from '@grevy/protocol';
 import { RELEASED_REFERENCE_RETENTION_MS } from '../../limits.js';
 import type { Tables } from '../../projection/tables.js';
-import { partitionOf, type TableRules } from '../../retention/table-rule.js';
+import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import type { Database } from '../../storage/sqlite.js';
 import { INSERT_REFERENCE } from './projection.js';
 import { type DocumentReferenceTables, UPLOADED_FOR_HOLDER } from './row.js';
@@ -11,7 +11,7 @@ export const DOCUMENT_REFERENCE_RETENTION: TableRules<DocumentReferenceTables> =
   documentReferences: {
     partition: partitionOf('holder'),
     sharedWithInstance: [
-      'UPDATE documentReferences SET releasedMs = 0 WHERE holder = ?1 AND releasedMs IS NULL',
+      `UPDATE documentReferences SET releasedMs = 0 WHERE holder ${IN_INSTANCES} AND releasedMs IS NULL`,
     ],
     expired: 'releasedMs BETWEEN 1 AND ?1',
     retentionMs: RELEASED_REFERENCE_RETENTION_MS,

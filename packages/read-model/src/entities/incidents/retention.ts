@@ -1,13 +1,19 @@
 /** Incidents are removed with their process instance. A cause has an error text, so it is removed with its last incident. */
 import { INCIDENT_COUNTS_RETENTION_MS } from '../../limits.js';
-import { hourlySums, PART_OF_INSTANCE, partitionOf, type TableRules } from '../../retention/table-rule.js';
+import {
+  IN_INSTANCES,
+  hourlySums,
+  PART_OF_INSTANCE,
+  partitionOf,
+  type TableRules,
+} from '../../retention/table-rule.js';
 import { ACTIVE } from '../../storage/states.js';
 import type { IncidentTables } from './row.js';
 
 export const INCIDENT_RETENTION: TableRules<IncidentTables> = {
   incidentResolutions: {
     partition: partitionOf('incident'),
-    ofInstance: 'incident IN (SELECT key FROM incidents WHERE instance = ?1)',
+    ofInstance: `incident IN (SELECT key FROM incidents WHERE instance ${IN_INSTANCES})`,
     // A trim and an older release remove incidents without these rows.
     expired: 'NOT EXISTS (SELECT 1 FROM incidents WHERE key = incident)',
   },
@@ -19,8 +25,8 @@ export const INCIDENT_RETENTION: TableRules<IncidentTables> = {
   causes: {
     partition: null,
     sharedWithInstance: [
-      `DELETE FROM causes WHERE id IN (SELECT cause FROM incidents WHERE instance = ?1)
-         AND NOT EXISTS (SELECT 1 FROM incidents WHERE cause = causes.id AND instance <> ?1)`,
+      `DELETE FROM causes WHERE id IN (SELECT cause FROM incidents WHERE instance ${IN_INSTANCES})
+         AND NOT EXISTS (SELECT 1 FROM incidents WHERE cause = causes.id AND instance NOT ${IN_INSTANCES})`,
     ],
     expired: 'NOT EXISTS (SELECT 1 FROM incidents WHERE cause = causes.id)',
     retentionMs: 0,

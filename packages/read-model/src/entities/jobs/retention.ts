@@ -1,5 +1,6 @@
 /** Jobs, their failures and their results are removed with their process instance. */
 import {
+  IN_INSTANCES,
   PART_OF_INSTANCE,
   partitionOf,
   type TableRule,
@@ -13,7 +14,7 @@ const IS_OF_TRIMMED = `job IN (SELECT key FROM jobs WHERE ${IS_TRIMMED})`;
 
 const OF_JOB: TableRule = {
   partition: partitionOf('job'),
-  ofInstance: IS_OF_INSTANCE,
+  ofInstance: `job IN (SELECT key FROM jobs WHERE instance ${IN_INSTANCES})`,
   trimmed: IS_OF_TRIMMED,
 };
 

@@ -1,5 +1,5 @@
 /** A message subscription is removed with its process instance. The closed subscription of a start event expires by itself. */
-import { partitionOf, type TableRules } from '../../retention/table-rule.js';
+import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import type { MessageSubscriptionTables } from './row.js';
 
 const IS_CLOSED_START = 'instance IS NULL AND isOpen = 0';
@@ -7,7 +7,7 @@ const IS_CLOSED_START = 'instance IS NULL AND isOpen = 0';
 export const MESSAGE_SUBSCRIPTION_RETENTION: TableRules<MessageSubscriptionTables> = {
   messageSubscriptions: {
     partition: partitionOf('key'),
-    ofInstance: 'instance = ?1',
+    ofInstance: `instance ${IN_INSTANCES}`,
     trimmed: 'instance = ?1 AND isOpen = 0 AND updatedMs < ?2',
     expired: `${IS_CLOSED_START} AND updatedMs < ?1`,
     deletedWith: { DEFINITION: `${IS_CLOSED_START} AND definition = ?1` },

@@ -1,15 +1,15 @@
 /** A message expires by itself. Its correlation key is often personal data, so it is also removed with its last receiver (ADR 125). */
 import type { Tables } from '../../projection/tables.js';
-import { partitionOf, type TableRules } from '../../retention/table-rule.js';
+import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { MessageTables } from './row.js';
 
-/** The key of the process instance `?1` as the API writes it, and as the receivers of a message have it. */
-const KEY_TEXT = `CAST(((CAST(?1 AS INTEGER) / ${KEYS_PER_PARTITION}) << 51) + CAST(?1 AS INTEGER) % ${KEYS_PER_PARTITION} AS TEXT)`;
+/** The keys of the process instances `?1` as the API writes them, and as the receivers of a message have them. */
+const KEY_TEXTS = `SELECT CAST(((value / ${KEYS_PER_PARTITION}) << 51) + value % ${KEYS_PER_PARTITION} AS TEXT) FROM json_each(?1)`;
 
-const OTHER_RECEIVERS = `json_each(receivers) WHERE json_extract(value, '$.processInstanceKey') <> ${KEY_TEXT}`;
+const OTHER_RECEIVERS = `json_each(receivers) WHERE json_extract(value, '$.processInstanceKey') NOT IN (${KEY_TEXTS})`;
 
-const IS_RECEIVED = 'key IN (SELECT message FROM correlations WHERE instance = ?1)';
+const IS_RECEIVED = `key IN (SELECT message FROM correlations WHERE instance ${IN_INSTANCES})`;
 
 const LACKS_MESSAGE = 'NOT EXISTS (SELECT 1 FROM messages WHERE key = messageBusinessIds.message)';
 
@@ -26,7 +26,7 @@ export const MESSAGE_RETENTION: TableRules<MessageTables> = {
   messageBusinessIds: {
     partition: partitionOf('abs(message)'),
     sharedWithInstance: [
-      `DELETE FROM messageBusinessIds WHERE message IN (SELECT message FROM correlations WHERE instance = ?1) AND ${LACKS_MESSAGE}`,
+      `DELETE FROM messageBusinessIds WHERE message IN (SELECT message FROM correlations WHERE instance ${IN_INSTANCES}) AND ${LACKS_MESSAGE}`,
     ],
     expired: LACKS_MESSAGE,
     deletedWith: { MESSAGE: 'message = ?1', REJECTED_MESSAGE: 'message = -?1' },
@@ -41,7 +41,7 @@ export function detachBufferedMessages({ statements }: Tables, instance: number,
   const isDetached = `expiryMs > ?2 AND NOT EXISTS (SELECT 1 FROM ${OTHER_RECEIVERS})`;
   for (const sql of [
     `UPDATE messages SET receivers = NULL WHERE ${IS_RECEIVED} AND ${isDetached}`,
-    `DELETE FROM correlations WHERE instance = ?1 AND EXISTS (SELECT 1 FROM messages m WHERE m.key = message AND ${isDetached})`,
+    `DELETE FROM correlations WHERE instance ${IN_INSTANCES} AND EXISTS (SELECT 1 FROM messages m WHERE m.key = message AND ${isDetached})`,
   ])
-    statements.add(sql, instance, erasedMs);
+    statements.add(sql, JSON.stringify([instance]), erasedMs);
 }

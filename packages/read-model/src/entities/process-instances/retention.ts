@@ -1,6 +1,7 @@
 /** A process instance is removed when its retention has passed. `retention/remove-expired.ts` selects those instances. */
 import { FINISHED_HOURS } from '../../limits.js';
 import {
+  IN_INSTANCES,
   COUNTER,
   FIRST_PARTITION,
   PART_OF_INSTANCE,
@@ -11,7 +12,7 @@ import {
 import { HOUR_MS } from '../../storage/column-values.js';
 import type { ProcessInstanceTables } from './row.js';
 
-const BY_OWN_KEY: TableRule = { partition: partitionOf('key'), ofInstance: 'key = ?1' };
+const BY_OWN_KEY: TableRule = { partition: partitionOf('key'), ofInstance: `key ${IN_INSTANCES}` };
 
 export const PROCESS_INSTANCE_RETENTION: TableRules<ProcessInstanceTables> = {
   bannedInstances: BY_OWN_KEY,

@@ -1,4 +1,5 @@
 /** Counts how often each process instance has taken each sequence flow, and keeps the totals of the definitions. */
+import { IN_INSTANCES } from '../../retention/table-rule.js';
 import { CounterTable } from '../../storage/counter-table.js';
 import { Insertion } from '../../storage/insertion.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
@@ -23,7 +24,9 @@ export class TakenFlows {
       onConflict:
         'ON CONFLICT (instance, element) DO UPDATE SET taken = taken + excluded.taken, since = min(since, excluded.since)',
     });
-    this.#stored = database.prepare('SELECT element, taken FROM takenFlows WHERE instance = ?');
+    this.#stored = database.prepare(
+      `SELECT element, sum(taken) AS taken FROM takenFlows WHERE instance ${IN_INSTANCES} GROUP BY element`,
+    );
     this.#since = database.prepare('SELECT since FROM takenFlows WHERE instance = ? AND element = ?');
     this.#endOfGaps = database.prepare(
       `SELECT max(untilPosition) AS position FROM historyGaps WHERE partition = ${partitionId}`,
@@ -46,9 +49,9 @@ export class TakenFlows {
     this.#taken.push({ instance, element, taken: count, since: FIRST_PAST_POSITION + order });
   }
 
-  /** Subtracts the stored flows of a process instance from the totals. */
-  forget(instance: number): void {
-    for (const { element, taken } of this.#stored.all(instance)) {
+  /** Subtracts the stored flows of process instances from the totals. @param instances a JSON list of keys */
+  forget(instances: string): void {
+    for (const { element, taken } of this.#stored.all(instances)) {
       this.#totals.add(-taken, element);
     }
   }

@@ -4,14 +4,15 @@
  */
 import { keepScalars, scalarsIn } from '../../masking/json-tokens.js';
 import { prefixOf, TextFinder } from '../../masking/text-finder.js';
+import { IN_INSTANCES } from '../../retention/table-rule.js';
 import type { Condition } from '../../search/field.js';
 import type { Database } from '../../storage/sqlite.js';
 import type { RemovedCallerRow } from './row.js';
 import { type WrittenValue, writtenValuesOf } from './written-values.js';
 
-const INSTANCE = `SELECT parent, coalesce(root, key) AS root, definition,
-    EXISTS (SELECT 1 FROM processInstances WHERE parent = ?1 UNION ALL SELECT 1 FROM removedCallers WHERE parent = ?1) AS hasCalled
-  FROM processInstances WHERE key = ?1`;
+const CALLERS_AND_CALLED = `SELECT key, parent, coalesce(root, key) AS root, definition,
+    EXISTS (SELECT 1 FROM processInstances WHERE parent = i.key UNION ALL SELECT 1 FROM removedCallers WHERE parent = i.key) AS hasCalled
+  FROM processInstances i WHERE key ${IN_INSTANCES} AND (?2 OR parent IS NOT NULL OR hasCalled)`;
 
 export const CALLED_INSTANCES = `
   WITH RECURSIVE tree (key) AS (
@@ -27,26 +28,30 @@ const MESSAGES = `SELECT message FROM incidents WHERE instance = ?1
 const INSERT =
   'INSERT OR IGNORE INTO removedCallers (instance, parent, root, definition, writtenValues) VALUES (?, ?, ?, ?, ?)';
 
-const DELETE_UNUSED = `DELETE FROM removedCallers
-  WHERE root = (SELECT ?1 WHERE NOT EXISTS (SELECT 1 FROM processInstances WHERE root = ?1 AND key <> ?2))`;
+const DELETE_UNUSED = `DELETE FROM removedCallers WHERE root IN (
+  SELECT listed.value FROM json_each(?2) listed
+  WHERE NOT EXISTS (SELECT 1 FROM processInstances WHERE root = listed.value AND key NOT ${IN_INSTANCES}))`;
 
-/** The statements that go with the removal of a process instance. The file must still have the rows of that instance. */
+/**
+ * The statements that go with the removal of process instances. The file must still have the rows of these instances.
+ * @param keys a JSON list
+ */
 export function callerStatements(
   database: Pick<Database, 'prepare'>,
-  key: number,
+  keys: string,
   isErasure = false,
 ): readonly Condition[] {
-  const row = database
-    .prepare<Pick<RemovedCallerRow, 'parent' | 'root' | 'definition'> & { hasCalled: number }>(INSTANCE)
-    .get(key);
-  if (row === undefined) return [];
-  const { parent, root, definition, hasCalled } = row;
-  const deletion = { sql: DELETE_UNUSED, parameters: [root, key] };
+  type Row = Pick<RemovedCallerRow, 'parent' | 'root' | 'definition'> & { key: number; hasCalled: number };
+  const rows = database.prepare<Row>(CALLERS_AND_CALLED).all(keys, Number(isErasure));
+  if (rows.length === 0) return [];
   // An erasure has removed the called instances before their caller.
-  if (isErasure) return [deletion];
-  if (hasCalled === 0) return parent === null ? [] : [deletion];
-  const values = JSON.stringify(repeatedValuesOf(database, key));
-  return [{ sql: INSERT, parameters: [key, parent, root, definition, values] }, deletion];
+  const callers = isErasure ? [] : rows.filter(({ hasCalled }) => hasCalled === 1);
+  const insertions = callers.map(({ key, parent, root, definition }) => ({
+    sql: INSERT,
+    parameters: [key, parent, root, definition, JSON.stringify(repeatedValuesOf(database, key))],
+  }));
+  const roots = JSON.stringify([...new Set(rows.map(({ root }) => root))]);
+  return [...insertions, { sql: DELETE_UNUSED, parameters: [keys, roots] }];
 }
 
 function repeatedValuesOf(database: Pick<Database, 'prepare'>, key: number): readonly WrittenValue[] {

@@ -1,5 +1,6 @@
 /** Variables and all of their values are removed with their process instance. */
 import {
+  IN_INSTANCES,
   PART_OF_INSTANCE,
   partitionOf,
   type TableRule,
@@ -23,7 +24,7 @@ const IS_TRIMMED_VALUE = `(variable, since) IN (
 function ofVariable(column: string): TableRule {
   return {
     partition: partitionOf(column),
-    ofInstance: `${column} IN (SELECT key FROM variables WHERE instance = ?1)`,
+    ofInstance: `${column} IN (SELECT key FROM variables WHERE instance ${IN_INSTANCES})`,
     trimmed: `${column} IN (SELECT key FROM variables WHERE instance = ?1 AND ${IS_TRIMMED_VARIABLE})`,
   };
 }

@@ -35,9 +35,10 @@ export function trimOlderFile(
   const instanceDeletions = INSTANCE_DELETIONS.map((deletion) => older.prepare(deletion));
   const prepared = keepingStatements(older);
   const removeInstance = (key: number) => {
-    for (const { sql, parameters } of callerStatements(prepared, key))
+    const keys = JSON.stringify([key]);
+    for (const { sql, parameters } of callerStatements(prepared, keys))
       prepared.prepare(sql).run(...parameters);
-    for (const deletion of instanceDeletions) deletion.run(key);
+    for (const deletion of instanceDeletions) deletion.run(keys);
   };
   for (const deletion of deletions) {
     for (const { sql, parameters } of statementsOf(deletion)) older.prepare(sql).run(...parameters);

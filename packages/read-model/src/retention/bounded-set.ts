@@ -1,0 +1,48 @@
+/** Collects the process instances that one transaction removes. A search may wait for that transaction, so its rows are bounded. */
+import { BYTES_PER_REMOVED_ROW, INSTANCES_PER_CLEANUP, ROWS_PER_REMOVAL } from '../limits.js';
+import type { Tables } from '../projection/tables.js';
+
+/** A long text counts as several rows, because each of its pages is overwritten. */
+const rowsWith = (bytes: string): string => `total(1 + (${bytes}) / ${BYTES_PER_REMOVED_ROW})`;
+
+/** Estimates the rows of the instance `?1`. The tables that are not named grow in proportion to one of those that are. */
+const SIZES = {
+  history: `SELECT 1 + (SELECT count(*) FROM elementInstances WHERE instance = ?1)
+    + (SELECT count(*) FROM commands WHERE instance = ?1)
+    + (SELECT ${rowsWith('octet_length(inputs) + octet_length(rules) + octet_length(result)')} FROM decisionInstances WHERE instance = ?1)
+    + (SELECT ${rowsWith('octet_length(value)')}
+        + total((SELECT ${rowsWith('octet_length(value)')} FROM formerValues WHERE variable = v.key))
+        + total(iif(isTruncated, (SELECT ${rowsWith('octet_length(value)')} FROM largeValues WHERE key = v.key)
+          + (SELECT ${rowsWith('octet_length(item)')} FROM listItems WHERE variable = v.key), 0))
+      FROM variables v WHERE instance = ?1) AS size`,
+  audit: 'SELECT 1 + count(*) AS size FROM auditLog WHERE instance = ?1',
+};
+
+export class BoundedSet {
+  readonly keys: number[] = [];
+  #rows = 0;
+  #isFull = false;
+
+  /** @param addedRows rows beyond the usual bound */
+  constructor(
+    private readonly tables: Tables,
+    private readonly kind: keyof typeof SIZES,
+    private readonly addedRows = 0,
+  ) {}
+
+  /** How many candidates are worth selecting. */
+  get room(): number {
+    return this.#isFull ? 0 : INSTANCES_PER_CLEANUP + this.addedRows - this.keys.length;
+  }
+
+  /** Takes the first candidates that fit. An instance is removed as a whole, so one that exceeds the bound is a set by itself. */
+  fill(candidates: readonly { readonly key: number }[]): void {
+    const size = this.tables.statements.prepared<{ size: number }>(SIZES[this.kind]);
+    for (const { key } of candidates.slice(0, this.room)) {
+      this.#rows += size.get(key)?.size ?? 0;
+      this.#isFull = this.keys.length > 0 && this.#rows > ROWS_PER_REMOVAL + this.addedRows;
+      if (this.#isFull) return;
+      this.keys.push(key);
+    }
+  }
+}

@@ -1,0 +1,28 @@
+/** Estimates how many free pages the current load will fill before the next round of the cleanup frees more. */
+import { LOAD_WINDOW_MS, RECORDS_PER_KEPT_PAGE } from '../limits.js';
+import type { Tables } from '../projection/tables.js';
+
+/** The partitions of a file share its free pages, so the records of all of them count. */
+const RECORDS = 'SELECT total(position) AS records FROM partitions';
+
+export class FileLoad {
+  /** After this time without records, the estimate is 0. */
+  readonly windowMs: number;
+  /** The first sample is the newest one from before the window. */
+  #samples: { readonly wallClockMs: number; readonly records: number }[] = [];
+
+  constructor(private readonly periodMs: number) {
+    this.windowMs = Math.min(periodMs, LOAD_WINDOW_MS);
+  }
+
+  neededPages({ statements }: Tables, wallClockMs: number): number {
+    const records = statements.prepared<{ records: number }>(RECORDS).get()?.records ?? 0;
+    // An operator may have set the clock back.
+    const earlier = this.#samples.filter((sample) => sample.wallClockMs < wallClockMs);
+    const start = earlier.findLastIndex((sample) => sample.wallClockMs + this.windowMs <= wallClockMs);
+    this.#samples = [...earlier.slice(Math.max(start, 0)), { wallClockMs, records }];
+    const [first = { wallClockMs, records }] = this.#samples;
+    const recordsPerMs = (records - first.records) / Math.max(wallClockMs - first.wallClockMs, this.windowMs);
+    return Math.max(0, Math.floor((recordsPerMs * this.periodMs) / RECORDS_PER_KEPT_PAGE));
+  }
+}
