@@ -1,5 +1,6 @@
 // Orders with random values, started as fast as a server takes them, beside another team's user tasks. ONLY selects among the cases
-// at the end. INSTANCES and CLUSTER_INSTANCES size the loads, and PHASE_SECONDS the phases with retention, with loops and with jobs.
+// at the end. INSTANCES and CLUSTER_INSTANCES size the loads, RETENTION_SECONDS the phase with retention, and PHASE_SECONDS its
+// warm-up and the phases with loops and with jobs.
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,9 +16,12 @@ import { selected, sizeOf } from '../harness/settings.mjs';
 import { round } from '../harness/statistics.mjs';
 import { insist, repeat } from '../harness/workload.mjs';
 import { productNamed } from '../side-by-side/products.mjs';
+import { LATEST_RELEASE } from '../side-by-side/released.mjs';
 import { besideNeighbour, NEIGHBOUR_MODEL } from './neighbour.mjs';
 
 const PHASE_MS = sizeOf('PHASE_SECONDS', 60) * 1_000;
+const RETENTION_MS = sizeOf('RETENTION_SECONDS', 600) * 1_000;
+const VALUE_SEARCHES = 20;
 const IN_FLIGHT = 128;
 const LOOP_CALLERS = 16;
 const JOBS_IN_FLIGHT = 32;
@@ -47,8 +51,7 @@ async function manage({ managementPorts: [port] }, path, body = {}) {
   if (!response.ok) throw new Error(`${path} has failed: ${text}`);
 }
 
-async function startOrder({ client, startTimes }) {
-  const variables = randomOrder();
+async function startOrder({ client, startTimes }, variables = randomOrder()) {
   await insist(() => client.createProcessInstance({ bpmnProcessId: 'order', variables }));
   startTimes.push(Date.now());
 }
@@ -115,10 +118,42 @@ async function bulk(run, count) {
   if (stored.some((each) => each !== run.startTimes.length))
     throw new Error(`${run.startTimes.length} orders were acknowledged, but the brokers have ${stored}.`);
   const shareOfHistoryAlone = round(tenths.at(-1).perSecond / historyAlonePerSecond);
-  return { tenths, catchUpSeconds, historyAlonePerSecond, shareOfHistoryAlone, stored, neighbour };
+  const lastTenthAgainstFirst = round(tenths.at(-1).cpuMs / tenths[0].cpuMs);
+  return {
+    tenths,
+    lastTenthAgainstFirst,
+    catchUpSeconds,
+    historyAlonePerSecond,
+    shareOfHistoryAlone,
+    stored,
+    neighbour,
+  };
 }
 
-/** The clock moves so that one old order expires for each new one. The cleanup runs once a minute. */
+/** The server's CPU time for a search by a value on its own, which may be in any variable. */
+async function valueSearchCpuMs(run) {
+  const { server } = run;
+  const orders = Array.from({ length: VALUE_SEARCHES }, randomOrder);
+  for (const variables of orders) await startOrder(run, variables);
+  await server.whenSettled();
+  const before = server.cpuMs;
+  for (const order of orders) {
+    const response = await fetch(`http://127.0.0.1:${server.restPort}/v2/grevy/process-instances/search`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ filter: { values: [{ value: JSON.parse(order).orderId }] } }),
+    });
+    const result = await response.json();
+    if (result.items?.length !== 1)
+      throw new Error(`Expected one order, but found ${JSON.stringify(result)}`);
+  }
+  return round((server.cpuMs - before) / VALUE_SEARCHES);
+}
+
+/**
+ * The clock moves so that one old order expires for each new one. The cleanup runs once a minute, so up to a minute's orders wait
+ * for it at either end of the phase. Only the smaller of the two counts is a rate that can last.
+ */
 async function withRetention(run) {
   const { server, startTimes } = run;
   const kept = startTimes.length;
@@ -130,12 +165,23 @@ async function withRetention(run) {
   const load = (durationMs) =>
     Promise.all([repeatFor(durationMs, 1, expire), repeatFor(durationMs, IN_FLIGHT, () => startOrder(run))]);
   await load(PHASE_MS);
-  const figures = await besideNeighbour(run, () => measured(run, () => load(2 * PHASE_MS)));
-  await server.whenHistoryIsWritten();
+  const counts = async () => {
+    await server.whenHistoryIsWritten();
+    return [startTimes.length, startTimes.length - storedOrders(server)[0]];
+  };
+  const before = await counts();
+  const startedAt = performance.now();
+  const figures = await besideNeighbour(run, () => measured(run, () => load(RETENTION_MS)));
+  const [added, removed] = (await counts()).map((count, index) => count - before[index]);
+  const lastingPerSecond = round((Math.min(added, removed) * 1_000) / (performance.now() - startedAt), 0);
+  return { ...figures, added, removed, lastingPerSecond };
+}
+
+async function lasting(run) {
   return {
-    ...figures,
-    added: startTimes.length - kept,
-    removed: startTimes.length - storedOrders(server)[0],
+    ...(await bulk(run, sizeOf('INSTANCES', 1_000_000))),
+    valueSearchCpuMs: await valueSearchCpuMs(run),
+    withRetention: await withRetention(run),
   };
 }
 
@@ -181,8 +227,8 @@ function slowHistory() {
   return { LD_PRELOAD: library };
 }
 
-async function onServer(brokers, variables, measure) {
-  const server = await productNamed(process.env.PRODUCT ?? 'grevy').start(brokers, variables);
+async function onServer(brokers, variables, measure, product = process.env.PRODUCT ?? 'grevy') {
+  const server = await productNamed(product).start(brokers, variables);
   const client = new GrevyClient({ address: `127.0.0.1:${server.grpcPort}`, retry: false });
   try {
     await server.whenListening();
@@ -198,11 +244,8 @@ async function onServer(brokers, variables, measure) {
 }
 
 const CASES = {
-  server: () =>
-    onServer(1, { ZEEBE_CLOCK_CONTROLLED: 'true' }, async (run) => ({
-      ...(await bulk(run, sizeOf('INSTANCES', 1_000_000))),
-      withRetention: await withRetention(run),
-    })),
+  server: () => onServer(1, { ZEEBE_CLOCK_CONTROLLED: 'true' }, lasting),
+  release: () => onServer(1, { ZEEBE_CLOCK_CONTROLLED: 'true' }, lasting, LATEST_RELEASE),
   cluster: () =>
     onServer(
       3,
@@ -215,4 +258,11 @@ const CASES = {
 
 const result = {};
 for (const [name, measure] of selected(Object.entries(CASES))) result[name] = await measure();
+if (result.server !== undefined && result.release !== undefined) {
+  const [now, released] = [result.server.withRetention, result.release.withRetention];
+  result.againstRelease = {
+    lastingRate: round(now.lastingPerSecond / released.lastingPerSecond),
+    cpuMs: round(now.cpuMs / released.cpuMs),
+  };
+}
 print(result);

@@ -58,7 +58,7 @@ export const BENCHMARKS = {
   neighbour: { file: 'neighbour/neighbour.mjs', quick: { ONLY: 'items|dots', ITEMS: 100 }, isSlow: true },
   bulk: {
     file: 'bulk/bulk.mjs',
-    quick: { ONLY: 'server', INSTANCES: 10_000, PHASE_SECONDS: 0.5 },
+    quick: { ONLY: 'server', INSTANCES: 10_000, PHASE_SECONDS: 0.5, RETENTION_SECONDS: 1 },
     isSlow: true,
   },
   overload: {
