@@ -151,6 +151,16 @@ export const MAX_INLINE_VALUE_LENGTH = 8_191;
 /** Characters of a variable's value that its index holds. */
 export const INDEXED_VALUE_LENGTH = 64;
 
+/** A block of the indexes of values takes at least so many variables. Its pages then still fit into the cache. */
+export const VARIABLES_PER_BLOCK = 130_000;
+
+/** The next block begins once so many more variables were written with a lag of `BLOCK_LAG_RECORDS` than without. */
+export const LATE_VARIABLES_PER_BLOCK = 20_000;
+export const BLOCK_LAG_RECORDS = 1_000;
+
+/** An older file with up to so many variables gets blocks when it is opened, which takes less than a second. */
+export const MAX_REINDEXED_VARIABLES = 200_000;
+
 /** Rows that are counted at once when no counter knows their number; more are counted in the background. */
 export const MAX_COUNTED_ROWS = 10_000;
 

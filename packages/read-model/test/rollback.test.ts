@@ -7,6 +7,7 @@ import { SCHEMA_ADDITIONS } from '../src/storage/schema-additions.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import { connect, type Database } from '../src/storage/sqlite.js';
 import { columnsOf } from '../src/storage/table-columns.js';
+import { addBlocks } from '../src/storage/value-blocks.js';
 
 const ADVICE =
   'A rolled-back broker could not use this file. Add a table or an index in schema-additions.ts instead (ADR 49).';
@@ -31,6 +32,11 @@ it('has the version, the tables and the indexes of the release', () => {
   );
   const database = openDatabase(':memory:');
   expect(database.prepare('PRAGMA user_version').get(), ADVICE).toEqual({ user_version: 8 });
+  // `value-blocks.test.ts` shows that the release can use these two indexes with blocks.
+  database.exec('DROP INDEX variablesByBlock');
+  for (const { name, sql } of objectsOf(released())) {
+    if (['variablesByValue', 'numericVariables'].includes(name)) database.exec(`DROP INDEX ${name}; ${sql}`);
+  }
   for (const { table, name } of ADDED_COLUMNS) database.exec(`ALTER TABLE ${table} DROP COLUMN ${name}`);
   expect(objectsOf(database), ADVICE).toEqual(expect.arrayContaining(objectsOf(released())));
 });
@@ -52,6 +58,8 @@ it('can add all of it to a file of the release at every start', () => {
   database.exec(SCHEMA_ADDITIONS);
   database.exec(SCHEMA_ADDITIONS);
   addColumns(database, ADDED_COLUMNS);
+  addBlocks(database);
+  addBlocks(database);
   expect(objectsOf(database), ADVICE).toEqual(objectsOf(openDatabase(':memory:')));
 });
 

@@ -78,6 +78,13 @@ export class ProjectingExporter extends RecordingExporter {
   }
 }
 
+export class LagNotingExporter extends ProjectingExporter {
+  project(records, lagRecords) {
+    this.note(`lag ${lagRecords}`);
+    super.project(records);
+  }
+}
+
 export const notAnExporter = () => ({ configure: () => undefined });
 export const broken = () => {
   throw new Error('no instance');

@@ -12,9 +12,10 @@ export interface Delivery {
   offer(record: ExportedRecord): Promise<void> | undefined;
   /**
    * Only for a projection: passes all records of a batch of the log.
+   * @param lagRecords how many committed records follow the batch
    * @returns false if they are to be offered one by one instead
    */
-  readonly project?: ((records: readonly AnyRecord[]) => boolean) | undefined;
+  readonly project?: ((records: readonly AnyRecord[], lagRecords: number) => boolean) | undefined;
   /**
    * Passes records once more that were refused earlier. Those that are refused again are set aside again.
    * @throws {Error} when the target fails for another reason; it is not retried

@@ -348,7 +348,8 @@ export class ExporterLoop {
     const { context, delivery, stop } = this.#options;
     const isWanted = this.#selection.hasAll && batch.firstPosition > this.progress.exportedPosition;
     if (!isWanted || stop.signal.aborted || context.phase() === 'PAUSED') return false;
-    if (delivery.project?.(batch.logged()) !== true) return false;
+    const lagRecords = context.committedPosition() - batch.lastPosition;
+    if (delivery.project?.(batch.logged(), lagRecords) !== true) return false;
     this.progress.passed(batch.lastPosition);
     context.onPassed(batch.logged());
     return true;

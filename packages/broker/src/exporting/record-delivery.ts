@@ -21,7 +21,7 @@ import { SerialExecutor } from './serial-executor.js';
 /** The read model. It takes every record of the log, so wrapping, filtering and passing each by itself would be wasted. */
 interface ProjectingExporter extends Exporter {
   /** Has the effect of `export` for each record. Both methods ignore a record that has been projected before. */
-  project(records: readonly AnyRecord[]): void;
+  project(records: readonly AnyRecord[], lagRecords: number): void;
 }
 
 function canProject(exporter: Exporter): exporter is ProjectingExporter {
@@ -52,7 +52,8 @@ export class RecordDelivery implements Delivery {
   constructor(options: RecordDeliveryOptions) {
     this.#options = options;
     const { exporter, isProjection } = options;
-    if (isProjection && canProject(exporter)) this.project = (records) => this.#project(exporter, records);
+    if (isProjection && canProject(exporter))
+      this.project = (records, lagRecords) => this.#project(exporter, records, lagRecords);
   }
 
   async open(): Promise<undefined> {
@@ -93,10 +94,10 @@ export class RecordDelivery implements Delivery {
     }
   }
 
-  #project(exporter: ProjectingExporter, records: readonly AnyRecord[]): boolean {
+  #project(exporter: ProjectingExporter, records: readonly AnyRecord[], lagRecords: number): boolean {
     if (this.#executor.isBusy) return false;
     try {
-      exporter.project(records);
+      exporter.project(records, lagRecords);
       return true;
     } catch {
       // The loop now offers the records one by one, which reports and retries the one that fails.

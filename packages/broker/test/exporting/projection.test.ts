@@ -29,6 +29,18 @@ test('a projection gets whole batches, and another exporter with the same method
   expect(director.status().exported).toEqual({ TIMER: 6 });
 });
 
+test('a projection learns how many committed records follow each batch', async () => {
+  const { log, exporter, notes, start } = await exportingPartition();
+  await appendRecords(log, 6);
+
+  const director = await start([
+    { ...exporter('projection'), exportName: 'LagNotingExporter', isProjection: true },
+  ]);
+  await untilStatus(director, storedAt(6));
+
+  expect(await notes('projection')).toEqual(['open -1', 'lag 3', '1 2 3', 'lag 0', '4 5 6']);
+});
+
 test('a batch that a projection fails to take is reported, and retried record by record', async () => {
   const { directory, log, exporter, notes, start } = await exportingPartition();
   const failWhileExists = join(directory, 'down');

@@ -62,8 +62,8 @@ export default class ReadModelExporter implements Exporter {
   }
 
   /** The broker passes a whole batch of the log where it can. */
-  project(records: readonly AnyRecord[]): void {
-    this.#open?.project(records);
+  project(records: readonly AnyRecord[], lagRecords = 0): void {
+    this.#open?.project(records, lagRecords);
   }
 
   close(): void {
@@ -115,7 +115,8 @@ class OpenReadModel {
     this.#planSweep((nowMs) => removeUnusedRows(projection, settings.retention, nowMs));
   }
 
-  project(records: readonly AnyRecord[]): void {
+  project(records: readonly AnyRecord[], lagRecords: number): void {
+    this.#file.block.noteLag(lagRecords);
     try {
       for (const record of records) {
         if (record.position <= this.#projection.position) continue;

@@ -4,6 +4,7 @@
  */
 import { MAX_CACHED_ROWS, MIN_CACHED_ROWS } from '../limits.js';
 import { completeDocumentReferences } from '../entities/document-references/restoring.js';
+import { CurrentBlock } from '../entities/variables/current-block.js';
 import { Projection } from '../projection/projection.js';
 import { openUnsynced } from '../storage/open-database.js';
 import type { Database } from '../storage/sqlite.js';
@@ -11,6 +12,7 @@ import type { Database } from '../storage/sqlite.js';
 const openFiles = new Map<string, WrittenFile>();
 
 export class WrittenFile {
+  readonly block: CurrentBlock;
   readonly #projections = new Set<Projection>();
 
   /**
@@ -25,7 +27,7 @@ export class WrittenFile {
     openFiles.set(path, file);
     try {
       completeDocumentReferences(file.database, partitionId);
-      const projection = new Projection(file.database, partitionId);
+      const projection = new Projection(file.database, partitionId, file.block);
       file.#projections.add(projection);
       return { file, projection };
     } finally {
@@ -36,7 +38,9 @@ export class WrittenFile {
   private constructor(
     private readonly path: string,
     private readonly database: Database,
-  ) {}
+  ) {
+    this.block = new CurrentBlock(database);
+  }
 
   /** Rows of all its partitions that wait to be written, roughly. */
   get unwritten(): number {

@@ -10,6 +10,7 @@ import type { AnyRecord } from '@grevy/protocol';
 import { FeedRecorder, type RecordedWrite } from '../change-feed/feed-recorder.js';
 import { advanceDocumentScan } from '../entities/document-references/restoring.js';
 import { completesStoredParts } from '../entities/imports/projection.js';
+import { CurrentBlock } from '../entities/variables/current-block.js';
 import { MAX_CACHED_ROWS } from '../limits.js';
 import type { Change, Progress } from '../progress.js';
 import type { Purge } from '../restoring/running-state.js';
@@ -45,6 +46,7 @@ export class Projection {
   constructor(
     private readonly database: Database,
     readonly partitionId: number,
+    private readonly block = new CurrentBlock(database),
   ) {
     const row = database.prepare<PartitionRow>('SELECT * FROM partitions WHERE id = ?').get(partitionId);
     this.#position = row?.position ?? 0;
@@ -235,7 +237,7 @@ export class Projection {
   }
 
   #newWriters(): Writers {
-    const tables = new Tables(this.database, this.partitionId);
+    const tables = new Tables(this.database, this.partitionId, this.block);
     return {
       tables,
       projectors: new Projectors(tables, { partitionId: this.partitionId, position: this.#position }),

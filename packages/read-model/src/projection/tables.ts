@@ -28,6 +28,7 @@ import { StartOrder } from '../entities/process-instances/start-order.js';
 import { JoinModels } from '../entities/sequence-flows/join-models.js';
 import { TakenFlows } from '../entities/sequence-flows/taken-flows.js';
 import { USER_TASKS_TABLE, type UserTaskRow } from '../entities/user-tasks/row.js';
+import { CurrentBlock } from '../entities/variables/current-block.js';
 import { type VariableRow, VARIABLES_TABLE } from '../entities/variables/row.js';
 import { StoredLists } from '../entities/variables/stored-lists.js';
 import { MAX_CACHED_DEFINITIONS, MAX_CACHED_ROWS, MAX_CACHED_VALUE_LENGTH } from '../limits.js';
@@ -84,6 +85,7 @@ export class Tables {
   constructor(
     readonly database: Database,
     partitionId: number,
+    private readonly block = new CurrentBlock(database),
   ) {
     this.#elementId = database.prepare('SELECT elementId FROM elements WHERE id = ?');
     this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES_TABLE, partitionId);
@@ -203,6 +205,7 @@ export class Tables {
 
   /** Must run inside a transaction. */
   write(): void {
+    this.block.assign([...this.variables.unwrittenRows()]);
     for (const table of this.#written) table.write();
     this.startOrder.add(this.processInstances.unwrittenRows());
   }

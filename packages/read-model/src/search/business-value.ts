@@ -12,6 +12,7 @@ import { IS_READ } from '../storage/long-search.js';
 import { AFTER_NUMBERS, FIRST_OF_NUMBERS, IS_NUMERIC, NUMERIC_VALUE } from '../storage/numeric-value.js';
 import type { NameRow } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
+import { inAnyBlock } from '../storage/value-blocks.js';
 import type { Condition } from './field.js';
 import { mayContain, patternCondition } from './pattern.js';
 import { ALWAYS, isAmong, join, NEVER } from './sql-conditions.js';
@@ -40,9 +41,10 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
   if (comparison.operator === '$exists' && !comparison.value) {
     throw new QueryError("The filter 'values' cannot ask for a missing value; 'variables' can.");
   }
+  const blocks = inAnyBlock(database);
   const named = (name: Condition, fields: ValueMatch['fields'], values: readonly Condition[]) => {
     const isShown = unmasked(database, filter, fields);
-    return values.map((value) => join([name, value, isShown], 'AND'));
+    return values.map((value) => join([name, blocks, value, isShown], 'AND'));
   };
   if (path === undefined) {
     // The index begins with the name, so it is searched once for each name.
@@ -58,7 +60,10 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
     const within = ['[', '{'].map((bracket) => inStructure(bracket, fields, comparison));
     // Nearly all rows differ from a value, and masking each would hide nothing that the filter `variables` does not tell.
     if (/^\$n/.test(comparison.operator) && comparison.timeZone === undefined)
-      return [...own.map((value) => join([isNamed, value], 'AND')), ...named(isNamed, fields, within)];
+      return [
+        ...own.map((value) => join([isNamed, blocks, value], 'AND')),
+        ...named(isNamed, fields, within),
+      ];
     return named(isNamed, fields, [...own, ...within]);
   });
 }

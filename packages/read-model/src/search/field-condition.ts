@@ -37,12 +37,12 @@ export function compare(
   comparison: Comparison,
   table?: string,
 ): Condition {
-  const condition = (expression: string) => compareValue(expression, field, name, comparison);
+  const condition = (expression: string) =>
+    field.compared?.(comparison, database) ?? compareValue(expression, field, name, comparison);
   return within(database, field.source, condition, table);
 }
 
 function compareValue(expression: string, field: Field, name: string, comparison: Comparison): Condition {
-  if (field.compared !== undefined) return field.compared(comparison);
   const convert = (value: string | number | boolean) => field.toSql(value, name);
   switch (comparison.operator) {
     case '$exists':

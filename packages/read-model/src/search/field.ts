@@ -2,7 +2,7 @@
 import { isOnCalendar } from '@grevy/api';
 import { keyFromText, keyToText, type Key } from '@grevy/protocol';
 import { QueryError, type Comparison, type Json } from '../query.js';
-import type { SqlValue } from '../storage/sqlite.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
 
 /** An expression over the columns of the table, or one over another table that a column refers to. */
 export type Source = string | Reference;
@@ -49,7 +49,7 @@ export interface Field {
   /** A quicker condition for rows with exactly this value, if there is one. */
   readonly equals?: (value: SqlValue) => Condition;
   /** Builds all conditions on the field, if its column cannot be compared directly. */
-  readonly compared?: (comparison: Comparison) => Condition;
+  readonly compared?: (comparison: Comparison, database: Database) => Condition;
   /** For an enumeration whose source is no plain column: a condition for the rows with one value that finds their index. */
   readonly groupCondition?: (value: number) => string;
   /** Whether a partial index has the rows that have a value, sorted by that value. */

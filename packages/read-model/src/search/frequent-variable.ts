@@ -5,6 +5,7 @@ import type { Filter } from '../query.js';
 import { IS_PASSED } from '../storage/long-search.js';
 import type { PartitionRow } from '../storage/shared-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
+import { columnsBeforeValue } from '../storage/value-blocks.js';
 import { areFew } from './count.js';
 import { hasCurrentVariable } from './current-variables.js';
 import { behind, type Criterion } from './cursor.js';
@@ -110,7 +111,7 @@ function read(list: InstanceList, range: KeyRange, count: number): Part {
   const way = bound === undefined ? direction : 'ASC';
   const inOrderOfValues = `SELECT instance FROM variables INDEXED BY variablesByValue
     WHERE ${IS_PASSED} AND ${variable.sql} AND instance BETWEEN ? AND ?
-    ORDER BY name ${way}, ${INDEXED_VALUE} ${way} LIMIT -1`;
+    ORDER BY ${indexOrder(database, way)} LIMIT -1`;
   const owners = database
     .prepare<{ instance: number }>(
       `SELECT instance FROM (${inOrderOfValues}) ORDER BY instance ${direction} LIMIT ?`,
@@ -126,8 +127,12 @@ function read(list: InstanceList, range: KeyRange, count: number): Part {
   return { instances, isWhole: owners.length < count };
 }
 
+function indexOrder(database: Database, direction: 'ASC' | 'DESC'): string {
+  return [...columnsBeforeValue(database), INDEXED_VALUE].map((term) => `${term} ${direction}`).join(', ');
+}
+
 /**
- * Samples the first variables in the order of their values, and gives an instance key that `count` of them reach. The wanted
+ * Samples the first variables in the order of the index, and gives an instance key that `count` of them reach. The wanted
  * instances reach that key too. The bound is tight for values that grow with time, such as order numbers.
  */
 function boundOf(
@@ -137,7 +142,7 @@ function boundOf(
 ): number | undefined {
   const direction = isDescending ? 'DESC' : 'ASC';
   const first = `SELECT instance FROM variables INDEXED BY variablesByValue WHERE ${variable.sql}
-    ORDER BY name ${direction}, ${INDEXED_VALUE} ${direction} LIMIT ?`;
+    ORDER BY ${indexOrder(database, direction)} LIMIT ?`;
   const bound = database
     .prepare<{ instance: number }>(
       `SELECT instance FROM (${first}) WHERE instance BETWEEN ? AND ? ORDER BY instance ${direction} LIMIT 1 OFFSET ?`,

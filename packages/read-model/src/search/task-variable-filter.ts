@@ -40,7 +40,7 @@ function matchingValues(
   former: string,
 ): Condition {
   const columns = 'key, instance, scope, name AS localName, since, changedMs';
-  const formerRows = `SELECT key, instance, scope, name, variables.since, variables.changedMs,
+  const formerRows = `SELECT key, instance, scope, name, valueBlock, variables.since, variables.changedMs,
     former.since AS valueSince, former.value, ${WHOLE_FORMER_VALUE} AS wholeValue FROM ${former}`;
   const isShown =
     maskedNames === undefined || comparison.operator !== '$like'

@@ -4,6 +4,7 @@ import { MAX_TRIED_ROWS } from '../limits.js';
 import { type Filter, QueryError } from '../query.js';
 import { IS_PASSED, IS_READ, isReadFrom } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
+import { inAnyBlock } from '../storage/value-blocks.js';
 import { indexedVariables, labelsWithValue, variablesWithValue } from './business-value.js';
 import { areFew } from './count.js';
 import { currentOwners, hasCurrentVariable, isListedOwner } from './current-variables.js';
@@ -28,7 +29,7 @@ export function variablesLike(database: Database, filter: VariableFilter): Condi
   const id = idOfName(database, name);
   if (id === undefined) return undefined;
   const value = valueCondition(comparison);
-  return { ...value, sql: `name = ${id} AND ${value.sql}` };
+  return { ...value, sql: `name = ${id} AND ${inAnyBlock(database).sql} AND ${value.sql}` };
 }
 
 /** Looks up the owners of the variables first if the variables are few. Otherwise each candidate is tried. */

@@ -16,6 +16,7 @@ interface AddedColumn {
 export const ADDED_COLUMNS: readonly AddedColumn[] = [
   { table: 'clusterVariables', name: 'refersToSecrets', definition: 'INTEGER NOT NULL DEFAULT 0' },
   { table: 'partitions', name: 'deadlocksPosition', definition: 'INTEGER NOT NULL DEFAULT 0' },
+  { table: 'variables', name: 'valueBlock', definition: 'INTEGER NOT NULL DEFAULT 0' },
 ];
 
 export function addColumns(database: Database, columns: readonly AddedColumn[]): void {

@@ -17,6 +17,7 @@ import { SCHEMA_ADDITIONS } from './schema-additions.js';
 import { SCHEMA_STEPS } from './schema.js';
 import { connect, type Database } from './sqlite.js';
 import { inTransaction } from './transaction.js';
+import { addBlocks } from './value-blocks.js';
 
 export class ReadModelError extends Error {
   override readonly name = 'ReadModelError';
@@ -54,6 +55,7 @@ export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STE
     if (version >= SCHEMA_STEPS.length) {
       database.exec(SCHEMA_ADDITIONS);
       addColumns(database, ADDED_COLUMNS);
+      addBlocks(database);
     }
     return database;
   } catch (error) {

@@ -6,15 +6,16 @@ import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import type { Condition, Searchable } from '../../search/searchable.js';
 import { valueCondition, WHOLE_VALUE } from '../../search/variable-value.js';
+import type { Database } from '../../storage/sqlite.js';
+import { inAnyBlock } from '../../storage/value-blocks.js';
 import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, TENANT_ID } from '../shared-fields.js';
 
 /** The index of values begins with the name, so it can find a value only if the condition lists the names. */
-function ofAnyName(comparison: Comparison): Condition {
+function ofAnyName(comparison: Comparison, database: Database): Condition {
   const { sql, parameters } = valueCondition(comparison);
-  return {
-    sql: comparison.operator === '$eq' ? `(name IN (SELECT id FROM names) AND ${sql})` : sql,
-    parameters,
-  };
+  if (!['$eq', '$in', '$like'].includes(comparison.operator)) return { sql, parameters };
+  const names = comparison.operator === '$eq' ? 'name IN (SELECT id FROM names) AND ' : '';
+  return { sql: `(${names}${inAnyBlock(database).sql} AND ${sql})`, parameters };
 }
 
 /**

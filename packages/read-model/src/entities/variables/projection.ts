@@ -138,6 +138,7 @@ function writeRow(
       instance: value.processInstanceKey,
       scope: value.scopeKey === value.processInstanceKey ? null : value.scopeKey,
       name: tables.names.idOf(value.name),
+      valueBlock: 0,
       ...current,
     });
     return false;

@@ -16,6 +16,8 @@ export interface VariableRow {
   readonly instance: number;
   readonly scope: number | null;
   readonly name: number;
+  /** Is chosen when the row is inserted; see `storage/value-blocks.ts`. */
+  valueBlock: number;
   value: string;
   isTruncated: number;
   changedMs: number;
@@ -28,7 +30,7 @@ export interface VariableRow {
 
 export const VARIABLES_TABLE: TableDescription<VariableRow> = {
   name: 'variables',
-  fixed: ['instance', 'scope', 'name'],
+  fixed: ['instance', 'scope', 'name', 'valueBlock'],
   changing: ['value', 'isTruncated', 'changedMs', 'since', 'actor', 'job'],
   // A truncated row leaves the memory, because thousands of them would take tens of megabytes.
   isFinished: ({ isTruncated }) => isTruncated === 1,

@@ -1,0 +1,48 @@
+/**
+ * Chooses the block of new variables, for all partitions that write a file through one connection (`storage/value-blocks.ts`).
+ * Each block slows searches down, so a new one begins only if the current one is large and the history stays behind the log.
+ */
+import { BLOCK_LAG_RECORDS, LATE_VARIABLES_PER_BLOCK, VARIABLES_PER_BLOCK } from '../../limits.js';
+import type { Database, Statement } from '../../storage/sqlite.js';
+import { hasBlocks } from '../../storage/value-blocks.js';
+import type { VariableRow } from './row.js';
+
+export class CurrentBlock {
+  /** Undefined for a file without blocks. */
+  readonly #newest: Statement<{ id: number | null }> | undefined;
+  #id = 0;
+  /** The variables that this connection has added to the block. */
+  #variables = 0;
+  /** Grows with each variable that is written behind the log, and shrinks with each other one, so short lags do not add up. */
+  #lateVariables = 0;
+  #isBehind = false;
+
+  constructor(database: Database) {
+    this.#newest = hasBlocks(database)
+      ? database.prepare('SELECT max(valueBlock) AS id FROM variables WHERE valueBlock > 0')
+      : undefined;
+  }
+
+  /** @param lagRecords the committed records that a partition has yet to project */
+  noteLag(lagRecords: number): void {
+    this.#isBehind ||= lagRecords >= BLOCK_LAG_RECORDS;
+  }
+
+  /** Must run inside the transaction that inserts the rows. */
+  assign(rows: readonly VariableRow[]): void {
+    const isBehind = this.#isBehind;
+    this.#isBehind = false;
+    if (this.#newest === undefined || rows.length === 0) return;
+    // Another connection may have begun a block, or retention may have removed the last one.
+    this.#moveTo(this.#newest.get()?.id ?? 0);
+    if (this.#variables >= VARIABLES_PER_BLOCK && this.#lateVariables >= LATE_VARIABLES_PER_BLOCK)
+      this.#moveTo(this.#id + 1);
+    for (const row of rows) row.valueBlock = this.#id;
+    this.#variables += rows.length;
+    this.#lateVariables = Math.max(0, this.#lateVariables + (isBehind ? rows.length : -rows.length));
+  }
+
+  #moveTo(id: number): void {
+    if (id !== this.#id) [this.#id, this.#variables, this.#lateVariables] = [id, 0, 0];
+  }
+}

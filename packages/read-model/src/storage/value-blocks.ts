@@ -1,0 +1,63 @@
+/**
+ * The two indexes of variables' values are ordered by name, block and value (ADR 49). A random value changes another page of an
+ * index, so a bulk writes into one small block after the other, and a search visits each block. Most files have only block 0.
+ */
+import { INDEXED_VALUE_LENGTH, MAX_REINDEXED_VARIABLES } from '../limits.js';
+import type { Condition } from '../search/field.js';
+import { ALWAYS } from '../search/sql-conditions.js';
+import { IS_NUMERIC, NUMERIC_VALUE } from './numeric-value.js';
+import type { Database } from './sqlite.js';
+import { inTransaction } from './transaction.js';
+
+/**
+ * The indexes keep their names, which the queries of older releases use. `variablesByBlock` lists the blocks under every release.
+ * It is created first, because SQLite moves the newest root page into the place of a dropped one, and the salvage of a damaged
+ * file expects each table's root page where a new file has it.
+ */
+const INDEXES = `
+  CREATE INDEX variablesByBlock ON variables (valueBlock) WHERE valueBlock > 0;
+  DROP INDEX variablesByValue;
+  CREATE INDEX variablesByValue ON variables (name, valueBlock, substr(value, 1, ${INDEXED_VALUE_LENGTH}), instance);
+  DROP INDEX numericVariables;
+  CREATE INDEX numericVariables ON variables (name, valueBlock, ${NUMERIC_VALUE}, instance) WHERE ${IS_NUMERIC}`;
+
+const BLOCKS = `WITH RECURSIVE blocks (id) AS (
+    VALUES (0) UNION ALL
+    SELECT (SELECT min(valueBlock) FROM variables WHERE valueBlock > 0 AND valueBlock > id) FROM blocks WHERE id IS NOT NULL)
+  SELECT id FROM blocks WHERE id IS NOT NULL`;
+
+/** A file that an older release has filled keeps its indexes without blocks. */
+export function hasBlocks(database: Pick<Database, 'prepare'>): boolean {
+  return database.prepare("SELECT 1 FROM pragma_index_info('variablesByBlock', 'main')").get() !== undefined;
+}
+
+/** Rebuilds the indexes with blocks, unless that would delay the start. */
+export function addBlocks(database: Database): void {
+  if (hasBlocks(database)) return;
+  if (database.prepare('SELECT 1 FROM variables LIMIT 1 OFFSET ?').get(MAX_REINDEXED_VARIABLES) !== undefined)
+    return;
+  try {
+    inTransaction(database, () => {
+      // Another partition may have been faster.
+      if (!hasBlocks(database)) database.exec(INDEXES);
+    });
+  } catch (error) {
+    // The old indexes work too, and retention has to open the file in order to make room.
+    if (!/disk is full|disk I\/O error/.test(String(error))) throw error;
+  }
+}
+
+/**
+ * Every row of `variables` meets this condition. A query needs it to look up a value in `variablesByValue` or `numericVariables`,
+ * and otherwise reads all entries of the variable's name.
+ */
+export function inAnyBlock(database: Database): Condition {
+  if (!hasBlocks(database)) return ALWAYS;
+  const hasSeveral = database.prepare('SELECT 1 FROM variables WHERE valueBlock > 0').get() !== undefined;
+  return { sql: hasSeveral ? `valueBlock IN (${BLOCKS})` : 'valueBlock = 0', parameters: [] };
+}
+
+/** The columns by which these indexes are ordered before the value. */
+export function columnsBeforeValue(database: Database): readonly string[] {
+  return hasBlocks(database) ? ['name', 'valueBlock'] : ['name'];
+}
