@@ -20,13 +20,14 @@ import { Projection } from '../src/projection/projection.js';
 import { mergeOlderFile } from '../src/restoring/older-file/merge-older-file.js';
 import { restore } from '../src/restoring/restore.js';
 import { removeInstances } from '../src/retention/remove-instances.js';
+import { addColumns, ADDED_COLUMNS } from '../src/storage/added-columns.js';
 import { copyInto } from '../src/storage/copy.js';
 import { IS_NUMERIC, NUMERIC_VALUE } from '../src/storage/numeric-value.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { SCHEMA_ADDITIONS } from '../src/storage/schema-additions.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import { connect, type Database } from '../src/storage/sqlite.js';
-import { hasBlocks } from '../src/storage/value-blocks.js';
+import { addBlocks, hasBlocks } from '../src/storage/value-blocks.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'read-model-blocks-'));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -124,6 +125,22 @@ describe('a file of an older release', () => {
     expect([hasBlocks(database), columns.length]).toEqual([isRebuilt, isRebuilt ? 4 : 3]);
     expect(found(database, 'variables', field('value', '7')).totalItems).toBe(1);
     expect(stepsWithoutValue(database)).toEqual([]);
+  });
+
+  it('keeps its indexes while the disk is full', () => {
+    const database = connect(olderFile(1_000), false);
+    onTestFinished(() => database.close());
+    addColumns(
+      database,
+      ADDED_COLUMNS.filter(({ table }) => table === 'variables'),
+    );
+    database.exec('VACUUM; PRAGMA max_page_count = 1');
+    addBlocks(database);
+    expect(hasBlocks(database)).toBe(false);
+
+    database.exec('PRAGMA max_page_count = 1000000');
+    addBlocks(database);
+    expect(hasBlocks(database)).toBe(true);
   });
 
   it('has the root pages of its tables where a new file has them', () => {

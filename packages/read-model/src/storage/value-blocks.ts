@@ -7,6 +7,7 @@ import type { Condition } from '../search/field.js';
 import { ALWAYS } from '../search/sql-conditions.js';
 import { IS_NUMERIC, NUMERIC_VALUE } from './numeric-value.js';
 import type { Database } from './sqlite.js';
+import { isStorageFailure } from './storage-failure.js';
 import { inTransaction } from './transaction.js';
 
 /**
@@ -34,16 +35,16 @@ export function hasBlocks(database: Pick<Database, 'prepare'>): boolean {
 /** Rebuilds the indexes with blocks, unless that would delay the start. */
 export function addBlocks(database: Database): void {
   if (hasBlocks(database)) return;
-  if (database.prepare('SELECT 1 FROM variables LIMIT 1 OFFSET ?').get(MAX_REINDEXED_VARIABLES) !== undefined)
-    return;
   try {
+    const beyondLimit = database.prepare('SELECT 1 FROM variables LIMIT 1 OFFSET ?');
+    if (beyondLimit.get(MAX_REINDEXED_VARIABLES) !== undefined) return;
     inTransaction(database, () => {
       // Another partition may have been faster.
       if (!hasBlocks(database)) database.exec(INDEXES);
     });
   } catch (error) {
-    // The old indexes work too, and retention has to open the file in order to make room.
-    if (!/disk is full|disk I\/O error/.test(String(error))) throw error;
+    // The old indexes work too. On a full disk, retention needs the file open to make room, and the scrub reports any damage.
+    if (!isStorageFailure(error)) throw error;
   }
 }
 
