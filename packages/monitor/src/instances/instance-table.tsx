@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
 import { CancelInstances } from '../dialogs/cancel.js';
 import { RetryInstances } from '../dialogs/batch-retry.js';
+import { Loading } from '../parts/loading.js';
 import { isNarrow } from '../parts/narrow.js';
 import { openDialog } from '../parts/stage.js';
 import { useVisibleRows } from '../parts/visible-rows.js';
@@ -314,6 +315,7 @@ export function InstanceTable({
             <Space height={Math.max(0, shown.rows.length - visible.end) * rowHeight} />
           </tbody>
         </table>
+        {!isKnown && (validationError ?? rejection) === undefined && <Loading />}
         {isKnown && total === 0 && <NoInstances text={text} terms={terms} />}
         {found.rows !== undefined && total > found.rows.length && (
           <MoreRows key={found.rows.length} onReached={() => setLimit(limit + ROWS_PER_PAGE)} />
