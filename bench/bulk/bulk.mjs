@@ -51,9 +51,10 @@ async function manage({ managementPorts: [port] }, path, body = {}) {
   if (!response.ok) throw new Error(`${path} has failed: ${text}`);
 }
 
-async function startOrder({ client, startTimes }, variables = randomOrder()) {
+async function startOrder(run, variables = randomOrder()) {
+  const { client, startTimes } = run;
   await insist(() => client.createProcessInstance({ bpmnProcessId: 'order', variables }));
-  startTimes.push(Date.now());
+  startTimes.push(run.pinnedMs ?? Date.now());
 }
 
 function repeatFor(durationMs, inFlight, call) {
@@ -160,6 +161,8 @@ async function withRetention(run) {
   const expire = async () => {
     const epochMilli = startTimes[startTimes.length - kept] + DEFAULT_RETENTION_MS;
     await manage(server, 'clock/pin', { epochMilli });
+    // A long phase also expires its own orders, whose times follow the pinned clock.
+    run.pinnedMs = epochMilli;
     await sleep(1_000);
   };
   const load = (durationMs) =>
