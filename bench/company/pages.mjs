@@ -60,6 +60,7 @@ export const MONITOR_PAGES = {
     [`/grevy/process-instances/${key}/waiting-reasons`],
     [`/grevy/process-instances/${key}/moment?position=${Number.MAX_SAFE_INTEGER}`],
     [`/grevy/process-instances/${key}/steps`],
+    [`/grevy/process-instances/${key}/events?limit=200`],
     [`/grevy/process-instances/${key}/history`],
     instances({ processInstanceKey: key }),
     [`/grevy/incidents/groups?processDefinitionKey=${definitionKey}`],
