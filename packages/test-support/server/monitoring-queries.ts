@@ -43,14 +43,17 @@ export function missingIn(scrapes: string): readonly string[] {
       (word) => !KEYWORDS.includes(word) && !OF_PROMETHEUS.includes(word),
     );
     const grouped = captures(query, LABEL_LIST).flatMap((list) => captures(list, /(\w+)/g));
-    const labels = [...shown, ...grouped, ...captures(query, /(\w+)(?:=~?|!=|!~)"/g)].filter(
-      (label) => !OF_PROMETHEUS.includes(label),
-    );
+    // The labels of a selector are needed only by the metric that stands before it.
+    const selectedBy = (metric: string) =>
+      captures(query, new RegExp(`\\b${metric}\\{([^}]*)\\}`, 'g')).flatMap((selector) =>
+        captures(selector, /(\w+)(?:=~?|!=|!~)"/g),
+      );
     if (metrics.length === 0) return [`a metric in ${query}`];
     const onlyLeft = captures(query, MANY_TO_ONE).flatMap((list) => captures(list, /(\w+)/g));
     return metrics.flatMap((metric, index) =>
       labelsOf.has(metric)
-        ? labels
+        ? [...shown, ...grouped, ...selectedBy(metric)]
+            .filter((label) => !OF_PROMETHEUS.includes(label))
             .filter((label) => index === 0 || !onlyLeft.includes(label))
             .filter((label) => !labelsOf.get(metric).includes(label))
             .map((label) => `${metric}{${label}}`)

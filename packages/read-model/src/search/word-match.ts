@@ -50,7 +50,7 @@ export function hasWord(
   };
 }
 
-/** The first string or number with the word, shortened to the surroundings of that word. */
+/** The first string or number with the word, shortened to the text around that word. */
 export function matchIn(name: string, json: string, word: string): ValueMatch | undefined {
   const found = partWith(json, word);
   if (found === undefined) return undefined;

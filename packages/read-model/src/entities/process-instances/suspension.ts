@@ -70,7 +70,7 @@ function stateCondition(comparison: Comparison): Condition {
 
 /** The index of end dates would find the running instances too, but in no useful order, so that each page would sort them all. */
 export const endDateCondition: LookUp = (_database, { operator, value }) =>
-  operator === '$exists' && value === false
+  operator === '$exists' && !value
     ? stateCondition({ operator: '$in', value: ['ACTIVE', 'SUSPENDED'] })
     : undefined;
 
