@@ -5,15 +5,17 @@ import { useEffect, useRef } from 'preact/hooks';
 export function useScrollArea<Area extends HTMLElement>(): RefObject<Area | null> {
   const ref = useRef<Area>(null);
   // Every render may have changed the content. A new observer measures once, and again after each resize.
-  useEffect(() => {
-    const area = ref.current;
-    if (area === null) return undefined;
-    const observer = new ResizeObserver(() => {
-      if (area.scrollHeight > area.clientHeight || area.scrollWidth > area.clientWidth) area.tabIndex = 0;
-      else area.removeAttribute('tabindex');
-    });
-    observer.observe(area);
-    return () => observer.disconnect();
-  });
+  useEffect(() => focusableWhileScrolling(ref.current));
   return ref;
+}
+
+/** @returns a function that stops observing */
+export function focusableWhileScrolling(area: HTMLElement | null): (() => void) | undefined {
+  if (area === null) return undefined;
+  const observer = new ResizeObserver(() => {
+    if (area.scrollHeight > area.clientHeight || area.scrollWidth > area.clientWidth) area.tabIndex = 0;
+    else area.removeAttribute('tabindex');
+  });
+  observer.observe(area);
+  return () => observer.disconnect();
 }

@@ -1,8 +1,8 @@
 /** The HTML component. That of form-js needs style elements, which the content security policy forbids (ADR 139). */
 import { Html, useTemplateEvaluation } from '@bpmn-io/form-js-viewer';
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import textStyles from '../../style/form-text.css' with { type: 'text' };
-import { useScrollArea } from '../../parts/scroll-area.js';
+import { focusableWhileScrolling } from '../../parts/scroll-area.js';
 import { htmlContentOf } from '../html-content.js';
 import { encodeValue } from '../inserted-values.js';
 import type { FieldProps } from './field.js';
@@ -24,7 +24,9 @@ export function HtmlField({ field }: FieldProps<{ readonly content?: string; rea
     root.adoptedStyleSheets = [TEXT_SHEET, ...sheets];
     root.replaceChildren(elements);
   }, [elements]);
-  const area = useScrollArea<HTMLDivElement>();
+  // `useScrollArea` has the hooks of the pages' Preact, whereas form-js draws this component with its own.
+  const area = useRef<HTMLDivElement>(null);
+  useEffect(() => focusableWhileScrolling(area.current));
   // The author can style the host of the shadow tree, so the element around the host does the clipping.
   return (
     <div class={`fjs-form-field form-html${hasColours ? ' on-white' : ''}`} ref={area}>
