@@ -132,3 +132,11 @@ it('caches the patterns that were used last', () => {
   for (const [at, key] of [...'abac'].entries()) cache.get(key, () => key + at);
   expect(cache.values()).toEqual(['a0', 'c3']);
 });
+
+it.each(['&amp;Lm4&lt;&uuml;', '&#38;Lm4&#x3C;&#252;', '&#x26;Lm4&#060;ü'])(
+  'finds a secret that an HTML page quotes with %s',
+  (escaped) => {
+    const [pattern] = patternsOf('tok_Zq8x&Lm4<üYw9', 'anywhere');
+    expect(`<p>Bad key tok_Zq8x${escaped}Yw9</p>`.replace(pattern, '***')).toBe('<p>Bad key ***</p>');
+  },
+);

@@ -156,6 +156,13 @@ describe('an encoded value', () => {
     );
   });
 
+  it.each(['&quot;&#39;', '&#34;&#x27;', `"'`])('is masked in HTML that writes quotes as %s', (quotes) => {
+    const page = `<p>Bad key tok_Zq8x&amp;Lm4&lt;Rt2${quotes}Yw9</p>`;
+    expect(new ReportMask([['KEY', `tok_Zq8x&Lm4<Rt2"'Yw9`]]).string(page)).toBe(
+      `<p>Bad key ${REFERENCE}</p>`,
+    );
+  });
+
   it.each(['a:', 'an:', 'ann:'])('is masked in Basic credentials after the user %s', (user) => {
     const around = (name: string) => new RegExp(`^Basic [\\w+/]{0,7}camunda\\.secrets\\.${name}[\\w+/]?=*$`);
 

@@ -68,7 +68,7 @@ function base64SpellingsOf(character: string): string {
   return urlSafe === undefined ? spellingsOf(character) : `(?:${spellingsOf(character)}|${urlSafe})`;
 }
 
-/** Encoders disagree about which characters they escape, so each may be plain, URL-encoded, or escaped for JSON. */
+/** Encoders disagree about which characters they escape, so each may be plain, URL-encoded, or escaped for JSON or HTML. */
 function spellingsOf(character: string): string {
   const percent = [...Buffer.from(character)].map((byte) => `%(?:25)?${hexPattern(byte, 2)}`).join('');
   if (/[a-z\d]/i.test(character)) return `(?:${character}|${percent})`;
@@ -77,7 +77,13 @@ function spellingsOf(character: string): string {
   const literals = [...new Set([short, character])].map((each) =>
     each.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'),
   );
-  return `(?:${[percent, unicode.join(''), ...literals].join('|')})`;
+  return `(?:${[percent, unicode.join(''), entityPattern(character), ...literals].join('|')})`;
+}
+
+/** Any named entity stands for any special character, which masks no less than a table of all names would. */
+function entityPattern(character: string): string {
+  const code = character.codePointAt(0) ?? 0;
+  return `&(?:#0*${code}|#[xX]0*${hexPattern(code, 1)}|[A-Za-z]{2,8});`;
 }
 
 function hexPattern(code: number, digits: number): string {

@@ -3,11 +3,23 @@
 const PERCENT_ESCAPE = /%[\da-f]{2}/gi;
 const PERCENT_ESCAPE_LENGTH = 3;
 
-/** The value itself, as JSON quotes it, and in base64, which Basic authentication uses. */
+/** The value itself, as JSON and HTML quote it, and in base64, which Basic authentication uses. */
 export function spellingsOf(value: string): readonly string[] {
   const base64 = base64FormsOf(Buffer.from(value));
   const urlSafe = base64.map((form) => form.replaceAll('+', '-').replaceAll('/', '_'));
-  return [...new Set([value, JSON.stringify(value).slice(1, -1), ...base64, ...urlSafe])];
+  return [
+    ...new Set([value, JSON.stringify(value).slice(1, -1), ...htmlFormsOf(value), ...base64, ...urlSafe]),
+  ];
+}
+
+/** Encoders agree on three characters, and differ in the two quotes. */
+function htmlFormsOf(value: string): readonly string[] {
+  const text = value.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  return ['"', '&quot;', '&#34;'].flatMap((quote) =>
+    ["'", '&apos;', '&#39;', '&#039;', '&#x27;'].map((apostrophe) =>
+      text.replaceAll('"', quote).replaceAll("'", apostrophe),
+    ),
+  );
 }
 
 /** On its own, and at each of the three offsets inside a longer text, without the characters that its neighbours share. */
