@@ -95,6 +95,7 @@ export type * from './queries/incident-trend.js';
 export type * from './queries/instance-at.js';
 export type * from './queries/instance-history.js';
 export type * from './queries/instance-records.js';
+export type { FoundVariable } from './queries/instance-events/event-variables.js';
 export type { InstanceEventsQuery } from './queries/instance-events/instance-events.js';
 export type * from './queries/instance-steps.js';
 export type * from './queries/job-activity.js';

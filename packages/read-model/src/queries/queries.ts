@@ -11,7 +11,6 @@ import type {
   IncidentGroup,
   IncidentTrendEntry,
   InstanceAt,
-  InstanceEvents,
   InstanceGroup,
   InstanceSteps,
   RunningVersion,
@@ -67,7 +66,7 @@ import type { IncidentGroupsQuery } from './incident-groups.js';
 import type { IncidentStatistics, IncidentStatisticsQuery } from './incident-statistics.js';
 import type { IncidentTrendQuery } from './incident-trend.js';
 import type { InstanceAtQuery } from './instance-at.js';
-import type { InstanceEventsQuery } from './instance-events/instance-events.js';
+import type { FoundEvents, InstanceEventsQuery } from './instance-events/instance-events.js';
 import type { InstanceHistoryQuery } from './instance-history.js';
 import type { InstanceRecords, InstanceRecordsQuery } from './instance-records.js';
 import type { InstanceStepsQuery } from './instance-steps.js';
@@ -128,7 +127,7 @@ export interface Queries {
   readonly 'incident-statistics': QueryType<IncidentStatisticsQuery, IncidentStatistics>;
   readonly 'incident-trend': QueryType<IncidentTrendQuery, readonly IncidentTrendEntry[]>;
   readonly 'instance-at': QueryType<InstanceAtQuery, InstanceAt | undefined>;
-  readonly 'instance-events': QueryType<InstanceEventsQuery, InstanceEvents | undefined>;
+  readonly 'instance-events': QueryType<InstanceEventsQuery, FoundEvents | undefined>;
   readonly 'instance-history': QueryType<InstanceHistoryQuery, HistoryPage>;
   readonly 'instance-records': QueryType<InstanceRecordsQuery, InstanceRecords | undefined>;
   readonly 'instance-steps': QueryType<InstanceStepsQuery, InstanceSteps>;

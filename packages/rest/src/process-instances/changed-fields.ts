@@ -1,8 +1,9 @@
-/** Reduces an overwritten object to the fields that differ. Both values are already masked, so no hidden field shows as changed. */
+/** Reduces an overwritten object to the fields that differ. Both values are already masked, and a changed hidden field is named too. */
 import type { EventVariable } from '@grevy/api';
 import { documentEntries, type JsonDocument } from '@grevy/protocol';
+import type { FoundVariable } from '@grevy/read-model';
 
-export function withChangedFields(variable: EventVariable): readonly EventVariable[] {
+export function withChangedFields({ changedFields, ...variable }: FoundVariable): readonly EventVariable[] {
   const { name, value, former, isTruncated } = variable;
   if (former === null || isTruncated || former.isTruncated) return [variable];
   if (!value.startsWith('{') || !former.value.startsWith('{')) return [variable];
@@ -10,9 +11,10 @@ export function withChangedFields(variable: EventVariable): readonly EventVariab
   const formerFields = new Map(documentEntries(former.value as JsonDocument));
   // A removed field has no value to list.
   if ([...formerFields.keys()].some((field) => !fields.has(field))) return [variable];
+  const isChanged = new Set(changedFields);
   const changed = [...fields].flatMap(([field, fieldValue]) => {
     const formerValue = formerFields.get(field);
-    if (formerValue === fieldValue) return [];
+    if (!isChanged.has(field)) return [];
     const path = { name: `${name}.${field}`, isTruncated };
     return {
       ...path,

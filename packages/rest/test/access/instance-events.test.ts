@@ -66,7 +66,7 @@ beforeAll(async () => {
   api = await startAuthorizedApi({ maskedVariables: ['iban'] });
   await deployed(api, modelToXml(ASSESS), 'assess.bpmn', ADMIN);
   await deployed(api, modelToXml(claim(3)), 'claim.bpmn', ADMIN);
-  const variables = { id: 'C-1', customer: { iban: IBAN, country: 'XX' } };
+  const variables = { id: 'C-1', customer: { name: 'Ann', iban: IBAN, country: 'XX' } };
   key = (await post(sam, '/process-instances', { processDefinitionId: 'claim', variables }))
     .processInstanceKey;
   const instance = `/process-instances/${key}`;
@@ -84,12 +84,13 @@ beforeAll(async () => {
     await post(ADMIN, `/jobs/${await jobOf('pay')}/failure`, {
       retries,
       errorMessage: `No country for ${IBAN}\n  at bank`,
+      variables: { error: retries, attempt: 3 - retries },
     });
   const [{ incidentKey, jobKey }] = await found('/incidents', { processInstanceKey: key }, 1);
   await post(
     oli,
     `/element-instances/${key}/variables`,
-    { variables: { customer: { iban: IBAN, country: 'DE' }, note: 'called' } },
+    { variables: { customer: { name: 'Ann', iban: 'AT611904300234573201', country: 'DE' }, note: 'called' } },
     'PUT',
   );
   await post(oli, `/jobs/${jobKey}`, { changeset: { retries: 1 } }, 'PATCH');
@@ -119,7 +120,7 @@ beforeAll(async () => {
 afterAll(() => api.stop());
 
 const LINES = [
-  'sam started claim v1 | id="C-1" | customer={"iban":"(hidden)","country":"XX"}',
+  'sam started claim v1 | id="C-1" | customer={"name":"Ann","iban":"(hidden)","country":"XX"}',
   'assess #2 | ada claimed appraise',
   'assess #2 | ada completed appraise | value=80',
   'assess #2 | assess ended',
@@ -127,7 +128,7 @@ const LINES = [
   'assess #1 | assess ended',
   'The message receipts arrived at receipts | pages=2',
   'An incident stopped pay after 3 failed attempts | No country for (hidden)',
-  'oli changed variables of claim | customer.country="DE" was "XX" | note="called"',
+  'oli changed variables of claim | customer.iban="(hidden)" was "(hidden)" | customer.country="DE" was "XX" | note="called"',
   'oli resolved the incident at pay',
   'admin completed pay | paidTo="(hidden)"',
   'oli migrated the instance to claim v2',

@@ -21,7 +21,11 @@ import {
   isType,
   lastEndEvent,
 } from './event-rows.js';
-import { variablesOf } from './event-variables.js';
+import { type FoundVariable, variablesOf } from './event-variables.js';
+
+export interface FoundEvent extends InstanceEvent {
+  readonly variables: readonly FoundVariable[];
+}
 
 const FIRST_START_EVENT = `SELECT min(key) AS key FROM elementInstances
   WHERE instance = ? AND scope IS NULL AND ${isType('START_EVENT')}`;
@@ -43,11 +47,7 @@ interface Work extends Pick<JobRow, 'key' | 'elementInstance' | 'worker' | 'erro
 const FAILURES = 'SELECT count(*) FROM jobFailures WHERE job = ?1 AND since <= ?2';
 
 /** @param rows the newest first, as in the result */
-export function describeEvents(
-  database: Database,
-  tree: CallTree,
-  rows: readonly EventRow[],
-): InstanceEvent[] {
+export function describeEvents(database: Database, tree: CallTree, rows: readonly EventRow[]): FoundEvent[] {
   const sources = new EventSources(database, tree, rows);
   const events = rows.flatMap((row) => {
     const [source, instance] = [EVENT_SOURCES[row.source], tree.instances.get(row.instance)];

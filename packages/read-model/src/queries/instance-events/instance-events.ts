@@ -8,7 +8,7 @@ import type { Database } from '../../storage/sqlite.js';
 import { askOwnerOfInstance, maskEachEntry, type QueryDefinition } from '../query-definition.js';
 import { isVisible, keyOf } from '../result-rows.js';
 import { callTreeOf } from './call-tree.js';
-import { describeEvents } from './describe-events.js';
+import { describeEvents, type FoundEvent } from './describe-events.js';
 import { cursorOf, latestEventRows } from './event-rows.js';
 
 export interface InstanceEventsQuery {
@@ -20,7 +20,11 @@ export interface InstanceEventsQuery {
   readonly allSteps: boolean;
 }
 
-export const INSTANCE_EVENTS: QueryDefinition<InstanceEventsQuery, InstanceEvents | undefined> = {
+export interface FoundEvents extends InstanceEvents {
+  readonly items: readonly FoundEvent[];
+}
+
+export const INSTANCE_EVENTS: QueryDefinition<InstanceEventsQuery, FoundEvents | undefined> = {
   permission: READ_INSTANCES,
   run: instanceEvents,
   merge: askOwnerOfInstance,
@@ -32,7 +36,7 @@ function instanceEvents(
   connection: Database,
   { processInstanceKey, before, limit, allSteps }: InstanceEventsQuery,
   access: Access,
-): InstanceEvents | undefined {
+): FoundEvents | undefined {
   if (!isVisible(connection, processInstanceKey, access)) return undefined;
   // Each event runs the same few statements.
   const database = keepingStatements(connection);
