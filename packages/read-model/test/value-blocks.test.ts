@@ -27,7 +27,7 @@ import { openDatabase } from '../src/storage/open-database.js';
 import { SCHEMA_ADDITIONS } from '../src/storage/schema-additions.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import { connect, type Database } from '../src/storage/sqlite.js';
-import { addBlocks, hasBlocks } from '../src/storage/value-blocks.js';
+import { addBlocks, hasBlocks, inAnyBlock } from '../src/storage/value-blocks.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'read-model-blocks-'));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -189,6 +189,18 @@ function withBlocks(blocks: number, instances = blocks): Database {
 
 it.each([1, 300])('looks values up in each of %i blocks', (blocks) => {
   expect(stepsWithoutValue(withBlocks(blocks))).toEqual([]);
+});
+
+it('lists the blocks by reading one entry of each', () => {
+  const database = withBlocks(5, 500);
+  let entries = 0;
+  database.function('isRead', (_key) => (entries += 1));
+  const { sql } = inAnyBlock(database);
+  const counting = sql.replace('variablesByBlock WHERE', 'variablesByBlock WHERE isRead(key) AND');
+
+  database.prepare(`SELECT count(*) FROM variables WHERE ${counting}`).get();
+
+  expect(entries).toBe(4);
 });
 
 it('finds a frequent value in many blocks as in one', () => {

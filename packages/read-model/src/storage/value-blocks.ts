@@ -16,15 +16,18 @@ import { inTransaction } from './transaction.js';
  * file expects each table's root page where a new file has it.
  */
 const INDEXES = `
-  CREATE INDEX variablesByBlock ON variables (valueBlock) WHERE valueBlock > 0;
+  CREATE INDEX variablesByBlock ON variables (valueBlock) WHERE valueBlock <> 0;
   DROP INDEX variablesByValue;
   CREATE INDEX variablesByValue ON variables (name, valueBlock, substr(value, 1, ${INDEXED_VALUE_LENGTH}), instance);
   DROP INDEX numericVariables;
   CREATE INDEX numericVariables ON variables (name, valueBlock, ${NUMERIC_VALUE}, instance) WHERE ${IS_NUMERIC}`;
 
+/** The condition of the index is no range. SQLite would seek by that range instead of a query's, and read all earlier blocks. */
+export const IN_LATER_BLOCKS = 'variables INDEXED BY variablesByBlock WHERE valueBlock <> 0';
+
 const BLOCKS = `WITH RECURSIVE blocks (id) AS (
     VALUES (0) UNION ALL
-    SELECT (SELECT min(valueBlock) FROM variables WHERE valueBlock > 0 AND valueBlock > id) FROM blocks WHERE id IS NOT NULL)
+    SELECT (SELECT min(valueBlock) FROM ${IN_LATER_BLOCKS} AND valueBlock > id) FROM blocks WHERE id IS NOT NULL)
   SELECT id FROM blocks WHERE id IS NOT NULL`;
 
 /** A file that an older release has filled keeps its indexes without blocks. */
@@ -54,7 +57,7 @@ export function addBlocks(database: Database): void {
  */
 export function inAnyBlock(database: Database): Condition {
   if (!hasBlocks(database)) return ALWAYS;
-  const hasSeveral = database.prepare('SELECT 1 FROM variables WHERE valueBlock > 0').get() !== undefined;
+  const hasSeveral = database.prepare(`SELECT 1 FROM ${IN_LATER_BLOCKS}`).get() !== undefined;
   return { sql: hasSeveral ? `valueBlock IN (${BLOCKS})` : 'valueBlock = 0', parameters: [] };
 }
 

@@ -4,7 +4,7 @@
  */
 import { BLOCK_LAG_RECORDS, LATE_VARIABLES_PER_BLOCK, VARIABLES_PER_BLOCK } from '../../limits.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
-import { hasBlocks } from '../../storage/value-blocks.js';
+import { hasBlocks, IN_LATER_BLOCKS } from '../../storage/value-blocks.js';
 import type { VariableRow } from './row.js';
 
 export class CurrentBlock {
@@ -19,7 +19,7 @@ export class CurrentBlock {
 
   constructor(database: Database) {
     this.#newest = hasBlocks(database)
-      ? database.prepare('SELECT max(valueBlock) AS id FROM variables WHERE valueBlock > 0')
+      ? database.prepare(`SELECT max(valueBlock) AS id FROM ${IN_LATER_BLOCKS}`)
       : undefined;
   }
 
