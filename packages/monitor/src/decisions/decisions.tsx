@@ -96,7 +96,7 @@ export function Decisions({ query }: { query: URLSearchParams }) {
       )}
       <Permitted needs={toRead} denial="You cannot view evaluations.">
         <div class="rows">
-          <table class="list">
+          <table class="list evaluations">
             <thead>
               <tr>
                 <th>Time</th>
