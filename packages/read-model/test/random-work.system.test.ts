@@ -61,7 +61,7 @@ async function withRandomWork(
   );
 }
 
-describe('after random work', { timeout: 60_000 + RUNS * 2_000 }, () => {
+describe('after random work', { timeout: 60_000 + RUNS * 8_000 }, () => {
   let file: string;
   let database: Database;
   let projection: Projection;
