@@ -36,7 +36,7 @@ const LAST_STEPS: Readonly<Record<string, number>> = { 'commands/job-rejections.
 
 /** No record format shows these. */
 const UNEXPORTED =
-  /(value\.startedBy|taskCompletions|caughtError|changedConditionKeys|actor|actorSource|value\.leaseToken|value\.secretPlaces)(, |$)/g;
+  /(value\.startedBy|taskCompletions|caughtError|formerProcesses|keptDeclarations|changedConditionKeys|actor|actorSource|value\.leaseToken|value\.secretPlaces)(, |$)/g;
 
 test.each(files)('%s', async (name) => {
   const transcript = parseTranscript(readFileSync(join(root, name), 'utf8'));
