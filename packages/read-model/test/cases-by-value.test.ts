@@ -127,6 +127,12 @@ it('goes by the current variables, and by the name that the list shows', () => {
   set(instance, 'outdated', 'gamma', ended);
   set(instance, 'taskContextDisplayName', 'delta', ended);
   expect(['alph', 'bet', 'gam', 'delt'].map((text) => matchesOf(text).length)).toEqual([1, 0, 0, 1]);
+
+  // A local display name counts only while the instance is listed under it.
+  set(instance, 'taskContextDisplayName', 'epsilon', ended);
+  expect(matchesOf('epsil')).toEqual([]);
+  set(instance, 'taskContextDisplayName', 'zeta');
+  expect(['delt', 'zet'].map((text) => matchesOf(text).length)).toEqual([0, 1]);
 });
 
 it('reads running instances before ended ones, the newest first, and says how far it has come', () => {

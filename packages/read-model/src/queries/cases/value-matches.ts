@@ -25,8 +25,17 @@ interface LabelRow {
   readonly tags: string | null;
 }
 
-/** Lists show a display name after its element has ended too, so the search has to find it. */
-const IS_SEARCHED = `(${IS_CURRENT_VARIABLE} OR variables.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}'))`;
+/** The rule of `namingText`: an integer, or a string that is not blank. */
+const namesCase = (row: string) => `NOT ${row}.isTruncated
+  AND (${row}.value NOT GLOB '*[^0-9-]*' OR ${row}.value GLOB '"*' AND trim(${row}.value, '" ') <> '')`;
+
+const OF_SAME_NAME = `FROM variables other INDEXED BY variablesByInstance
+  WHERE other.instance = variables.instance AND other.name = variables.name`;
+
+/** Without a display name of its own, an instance is listed under its first local one, also after that element has ended. */
+const IS_SEARCHED = `(${IS_CURRENT_VARIABLE} OR variables.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}')
+  AND ${namesCase('variables')} AND NOT EXISTS (
+    SELECT 1 ${OF_SAME_NAME} AND iif(other.scope IS NULL, ${namesCase('other')}, other.key < variables.key)))`;
 
 const VARIABLE = `SELECT n.name, ${WHOLE_VALUE} AS json FROM variables CROSS JOIN names n ON n.id = variables.name WHERE key = ?`;
 
