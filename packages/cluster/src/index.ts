@@ -10,6 +10,7 @@ export type { ClusterSettings, ExistingNats, MemberSettings, NatsLogin } from '.
 export { BOOTSTRAP_NODE_ID } from './cluster-bootstrap.js';
 export { CheckpointFiles } from './replicas/checkpoint-files.js';
 export { sharedPositions } from './replicas/shared-positions.js';
+export { despiteElections } from './jetstream/despite-elections.js';
 export { untilAnswered } from './jetstream/until-answered.js';
 export { BrokerBarrier } from './broker-barrier.js';
 export { ClusterError, type ClusterErrorCode } from './cluster-error.js';

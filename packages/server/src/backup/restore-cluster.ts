@@ -6,6 +6,7 @@ import type { BackupStore, PartitionEnd, Skip } from '@grevy/broker';
 import type { Cluster } from '@grevy/cluster';
 import { createDirectory } from '@grevy/log';
 import { messageOf } from '@grevy/protocol/message-of';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { partitionsOf, replicasOf } from '@grevy/scaling';
 import { lockBrokerDirectory, withAllBrokers } from '../cluster/with-all-brokers.js';
 import type { ConfiguredCluster } from '../configuration/cluster-options.js';
@@ -58,12 +59,17 @@ export async function restoreCluster(
   }
   // This directory shows that the data is still there, also with an external NATS.
   await createDirectory(join(dataDirectory, 'nats'));
+  const { despiteElections } = await import('@grevy/cluster');
   await withAllBrokers(commandOf(progress), settings, options, async (cluster, barrier) => {
-    await Promise.all(own.map((manifest) => noteOf(cluster, manifest)));
+    await Promise.all(
+      own.map((manifest) => despiteElections(SYSTEM_RUNTIME, () => noteOf(cluster, manifest))),
+    );
     await barrier.reach(STEPS.checked);
     try {
       await Promise.all(
-        [...ends].map(([manifest, end]) => restoreStreams(cluster, options, meter, manifest, end)),
+        [...ends].map(([manifest, end]) =>
+          despiteElections(SYSTEM_RUNTIME, () => restoreStreams(cluster, options, meter, manifest, end)),
+        ),
       );
       const carried = { routing: manifests[0]?.routing, restore: newRestore(options.isCopy) };
       await restoreConfigurationOfCluster(cluster.configuration, carried, report);

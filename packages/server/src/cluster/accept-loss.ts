@@ -11,6 +11,7 @@ import {
   acceptEndOfLog,
   type BrokerBarrier,
   type Cluster,
+  despiteElections,
   hasLostRecord,
   isStateOfLog,
   replayStreams,
@@ -70,24 +71,36 @@ async function accept(options: AcceptLossOptions, cluster: Cluster, barrier: Bro
   const own = named.filter((id) => holdersOf(id).includes(nodeId));
   if (own.length === 0) report(`This broker has no replica of partition ${named.join(', ')}.`);
   try {
-    for (const id of own)
-      report(`Partition ${id} continues after position ${await acceptEndOfLog(cluster, id, scratch)}.`);
+    for (const id of own) {
+      const position = await despiteElections(SYSTEM_RUNTIME, () => acceptEndOfLog(cluster, id, scratch));
+      report(`Partition ${id} continues after position ${position}.`);
+    }
   } finally {
     // The other replicas need their majority to find the same error.
     await barrier.reach(STEPS.checked);
   }
   const skipOptions = { ...options, isCopy: isCopy(current) };
-  const logs = await Promise.all(own.map((id) => cluster.log(id, 'existing')));
-  try {
-    for (const log of logs.filter((each) => Math.min(...holdersOf(each.partitionId)) === nodeId))
-      await appendSkip(log, nodeId, await planSkip(await replayStreams(cluster, log, scratch), skipOptions));
-    await barrier.reach(STEPS.skipped);
-    for (const log of logs) await moveLostAside(log, options);
-  } finally {
-    await Promise.all(logs.map((log) => log.close()));
+  for (const id of own.filter((each) => Math.min(...holdersOf(each)) === nodeId)) {
+    await withLog(cluster, id, async (log) =>
+      appendSkip(log, nodeId, await planSkip(await replayStreams(cluster, log, scratch), skipOptions)),
+    );
   }
+  await barrier.reach(STEPS.skipped);
+  for (const id of own) await withLog(cluster, id, (log) => moveLostAside(log, options));
   await barrier.reach(STEPS.done);
   report('The loss is accepted, and no key or position will be used again. Start the brokers.');
+}
+
+/** A broker that repeats the command restarts its `nats-server`, which may have led the stream. */
+function withLog(
+  cluster: Cluster,
+  partitionId: number,
+  work: (log: PartitionLog) => Promise<void>,
+): Promise<void> {
+  return despiteElections(SYSTEM_RUNTIME, async () => {
+    const log = await cluster.log(partitionId, 'existing');
+    await work(log).finally(() => log.close());
+  });
 }
 
 /** The history goes first: if this is cut short, the state that is left still stops the start. */
@@ -96,9 +109,10 @@ async function moveLostAside(log: PartitionLog, { dataDirectory, report }: Accep
   const history = readModelDirectory(dataDirectory, partitionId);
   const state = partitionRoot(dataDirectory, partitionId);
   // Files that cannot be read prove nothing, so they are moved too.
-  const keepsHistory = !existsSync(history) || (await isHistoryOfLog(log, history).catch(() => false));
-  const keepsState =
-    !existsSync(state) || (keepsHistory && (await isStateOfLog(log, state).catch(() => false)));
+  const proves = (check: () => Promise<boolean>) =>
+    despiteElections(SYSTEM_RUNTIME, check).catch(() => false);
+  const keepsHistory = !existsSync(history) || (await proves(() => isHistoryOfLog(log, history)));
+  const keepsState = !existsSync(state) || (keepsHistory && (await proves(() => isStateOfLog(log, state))));
   if (keepsHistory && keepsState) return;
   const time = new Date(SYSTEM_RUNTIME.now()).toISOString().replaceAll(/[:.]/g, '-');
   const aside = join(dataDirectory, `before-loss-${partitionId}-${time}`);

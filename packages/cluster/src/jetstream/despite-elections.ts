@@ -1,0 +1,36 @@
+/** Repeats work on streams while one of them has no leader, as after the restart of a broker's `nats-server`. */
+import type { Runtime } from '@grevy/protocol';
+import { sleep } from '@grevy/runtime';
+import { errors } from '@nats-io/transport-node';
+import { TRANSFER_RETRY_MS, TRANSFER_SILENCE_MS } from '../limits.js';
+import { JetStreamError } from './jetstream-api.js';
+
+const TEMPORARILY_UNAVAILABLE = 10008;
+
+/**
+ * @param work must continue where an earlier attempt has ended
+ * @throws any other error at once, and the last one `TRANSFER_SILENCE_MS` after the first
+ */
+export async function despiteElections<Result>(
+  runtime: Runtime,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  for (let deadlineMs: number | undefined; ;) {
+    try {
+      return await work();
+    } catch (error) {
+      deadlineMs ??= runtime.monotonicMs() + TRANSFER_SILENCE_MS;
+      if (!isWithoutLeader(error) || runtime.monotonicMs() >= deadlineMs) throw error;
+    }
+    await sleep(runtime, TRANSFER_RETRY_MS);
+  }
+}
+
+/** Until the replicas notice that their leader is gone, a request times out or has no responder. */
+function isWithoutLeader(error: unknown): boolean {
+  return (
+    (error instanceof JetStreamError && error.code === TEMPORARILY_UNAVAILABLE) ||
+    error instanceof errors.TimeoutError ||
+    (error instanceof errors.RequestError && error.isNoResponders())
+  );
+}
