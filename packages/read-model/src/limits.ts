@@ -286,10 +286,14 @@ export const RETRY_PAUSE_MS = 1_000;
 export const INSTANCES_PER_CLEANUP = 2_000;
 export const ROWS_PER_REMOVAL = 20_000;
 
+/** Where removing so many takes longer than this, a step removes fewer, down to this share. */
+export const MAX_REMOVAL_MS = 400;
+export const MIN_REMOVAL_SHARE = 0.1;
+
 /** So many bytes of a removed text count as one more row. */
 export const BYTES_PER_REMOVED_ROW = 1_000;
 
-/** While records arrive, the cleanup pauses this long after a step, so that they get about half of the thread. */
+/** While records arrive, the cleanup pauses this long after a step, so that they are written between the steps. */
 export const BUSY_CLEANUP_PAUSE_MS = 200;
 
 /** Rows that one step of the cleanup removes from a table, among those that belong to no instance. */

@@ -7,6 +7,7 @@ import {
   BUSY_CLEANUP_PAUSE_MS,
   BYTES_PER_REMOVED_ROW,
   LOAD_WINDOW_MS,
+  MAX_REMOVAL_MS,
   ROWS_PER_REMOVAL,
 } from '../src/limits.js';
 import { Projection } from '../src/projection/projection.js';
@@ -31,15 +32,22 @@ function withOrders(count: number) {
     return keys;
   };
   const keys = add(count);
-  const cleanup = new Cleanup(projection, { retention: RETENTION, followsWallClock: true });
+  const disk = { writeMs: 0, spentMs: 0 };
+  const settings = { retention: RETENTION, followsWallClock: true };
+  const cleanup = new Cleanup(projection, settings, { monotonicMs: () => disk.spentMs });
+  const write = () => {
+    projection.write();
+    disk.spentMs += disk.writeMs;
+  };
   const startMs = projection.recordTimeMs + 2 * DAY_MS;
   return {
     database,
     projection,
     keys,
     add,
+    disk,
     periodMs: cleanup.periodMs,
-    step: (afterMs = 0) => cleanup.step(startMs + afterMs, () => projection.write()),
+    step: (afterMs = 0) => cleanup.step(startMs + afterMs, write),
     left: () => database.prepare('SELECT count(*) AS count FROM processInstances').get().count,
   };
 }
@@ -111,6 +119,21 @@ it('removes more rows in a step than were written since the one before, and then
 
   expect(orders.step()).toBe(BUSY_CLEANUP_PAUSE_MS);
   expect(orders.left()).toBe(2);
+});
+
+it('removes smaller sets while their removal is slow, so that records and searches do not wait for it', () => {
+  const orders = withOrders(60);
+  grow(orders, GROWTHS['a large value'], Array(60).fill(0.06));
+  const removedIn = (writeMs: number) => {
+    const before = orders.left();
+    orders.disk.writeMs = writeMs;
+    orders.step();
+    return before - orders.left();
+  };
+
+  const durations = [4, 1, 100, 0, 0, 0, 0, 0].map((factor) => factor * MAX_REMOVAL_MS);
+
+  expect(durations.map(removedIn)).toEqual([16, 4, 4, 1, 3, 6, 13, 13]);
 });
 
 it('keeps the free pages that a load will fill, and releases them soon after that load has stopped', () => {

@@ -18,21 +18,27 @@ const SIZES = {
   audit: 'SELECT 1 + count(*) AS size FROM auditLog WHERE instance = ?1',
 };
 
+export interface SetBound {
+  readonly instances: number;
+  readonly rows: number;
+}
+
+export const USUAL_BOUND: SetBound = { instances: INSTANCES_PER_CLEANUP, rows: ROWS_PER_REMOVAL };
+
 export class BoundedSet {
   readonly keys: number[] = [];
   #rows = 0;
   #isFull = false;
 
-  /** @param addedRows rows beyond the usual bound */
   constructor(
     private readonly tables: Tables,
     private readonly kind: keyof typeof SIZES,
-    private readonly addedRows = 0,
+    private readonly bound = USUAL_BOUND,
   ) {}
 
   /** How many candidates are worth selecting. */
   get room(): number {
-    return this.#isFull ? 0 : INSTANCES_PER_CLEANUP + this.addedRows - this.keys.length;
+    return this.#isFull ? 0 : this.bound.instances - this.keys.length;
   }
 
   /** Takes the first candidates that fit. An instance is removed as a whole, so one that exceeds the bound is a set by itself. */
@@ -40,7 +46,7 @@ export class BoundedSet {
     const size = this.tables.statements.prepared<{ size: number }>(SIZES[this.kind]);
     for (const { key } of candidates.slice(0, this.room)) {
       this.#rows += size.get(key)?.size ?? 0;
-      this.#isFull = this.keys.length > 0 && this.#rows > ROWS_PER_REMOVAL + this.addedRows;
+      this.#isFull = this.keys.length > 0 && this.#rows > this.bound.rows;
       if (this.#isFull) return;
       this.keys.push(key);
     }

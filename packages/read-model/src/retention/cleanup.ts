@@ -1,6 +1,6 @@
 /** Decides when the expired history of a partition is removed, and how much of it in one step. */
-import type { AnyRecord } from '@grevy/protocol';
-import { MIN_HOUSEKEEPING_PAUSE_MS } from '@grevy/runtime';
+import type { AnyRecord, Runtime } from '@grevy/protocol';
+import { MIN_HOUSEKEEPING_PAUSE_MS, SYSTEM_RUNTIME } from '@grevy/runtime';
 import {
   BUSY_CLEANUP_PAUSE_MS,
   FEW_ROWS,
@@ -11,6 +11,7 @@ import {
 import type { Projection } from '../projection/projection.js';
 import { hasManyFreePages, releaseFreePages } from '../storage/free-space.js';
 import { FileLoad } from './file-load.js';
+import { RemovalPace } from './removal-pace.js';
 import { removeExpired, type Retention } from './remove-expired.js';
 import { releaseIds } from './unused-rows.js';
 
@@ -32,6 +33,7 @@ export class Cleanup {
   /** The time from the next step to the next round, if that step only releases free pages. */
   #untilRoundMs = 0;
   readonly #load: FileLoad;
+  readonly #pace = new RemovalPace();
   /** The time of the newest record, and the wall clock when a step first saw it. */
   #newestRecord = { recordTimeMs: -1, seenMs: 0 };
   /** The latest rounds, each with the wall clock at its end. */
@@ -40,6 +42,7 @@ export class Cleanup {
   constructor(
     private readonly projection: Projection,
     private readonly settings: CleanupSettings,
+    private readonly runtime: Pick<Runtime, 'monotonicMs'> = SYSTEM_RUNTIME,
   ) {
     const { afterEndMs, ofProcess } = settings.retention;
     const shortestMs = Math.min(...[afterEndMs, ...Object.values(ofProcess)].map((ms) => ms ?? Infinity));
@@ -61,7 +64,7 @@ export class Cleanup {
    */
   step(wallClockMs: number, write: () => void): number {
     if (this.#untilRoundMs > 0) return this.#betweenRounds(wallClockMs);
-    const { projection, settings } = this;
+    const { projection, settings, runtime } = this;
     const round = this.#round;
     this.#round = undefined;
     const nowMs = round?.nowMs ?? this.nowMs(wallClockMs);
@@ -71,14 +74,12 @@ export class Cleanup {
     const { tables } = projection;
     // A purge replaces the tables, which then count from 0.
     const addedRows = round === undefined ? 0 : Math.max(0, tables.writtenRows - round.writtenRows);
-    const hasMore = removeExpired(
-      projection,
-      settings.retention,
-      nowMs,
-      addedRows,
-      this.#sweptMs(wallClockMs),
-    );
-    if (hasMore) write();
+    const [bound, startMs] = [this.#pace.boundFor(addedRows), runtime.monotonicMs()];
+    const hasMore = removeExpired(projection, settings.retention, nowMs, bound, this.#sweptMs(wallClockMs));
+    if (hasMore) {
+      write();
+      this.#pace.removed(bound, runtime.monotonicMs() - startMs);
+    }
     // A round takes long after the retention was shortened, and a full disk must not wait for its end.
     const hasFreePages = this.#releaseFreePages(wallClockMs);
     if (!hasMore && !hasFreePages) {

@@ -10,7 +10,7 @@ import { TABLE_RULES } from '../entities/table-rules.js';
 import { DEFAULT_AUDIT_RETENTION_MS, ROWS_PER_CLEANUP } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
 import { primaryKeyOf } from '../storage/primary-key.js';
-import { BoundedSet } from './bounded-set.js';
+import { BoundedSet, type SetBound, USUAL_BOUND } from './bounded-set.js';
 import { removeInstances } from './remove-instances.js';
 
 /** How long history is kept after its end, in milliseconds. Null means for ever. */
@@ -31,7 +31,6 @@ export interface Retention {
 /**
  * Does one step. Everything that the projection has applied must be written before the step, and the projection must write again
  * after the step.
- * @param addedRows how many rows the step may remove beyond its usual bound
  * @param sweptMs the sweep of documents has had time to see the references that were released until then
  * @returns whether there may be more to remove
  */
@@ -39,12 +38,12 @@ export function removeExpired(
   projection: Projection,
   retention: Retention,
   nowMs: number,
-  addedRows = 0,
+  bound = USUAL_BOUND,
   sweptMs = nowMs,
 ): boolean {
   const { database } = projection.tables;
   const hold = retentionHold(database, projection.partitionId);
-  const removed = removeExpiredInstances(projection, retention, nowMs, hold, addedRows);
+  const removed = removeExpiredInstances(projection, retention, nowMs, hold, bound);
   if (removed > 0) return true;
   dateReleasedReferences(database, nowMs);
   return removeExpiredRows(projection, retention, nowMs, hold, sweptMs);
@@ -63,7 +62,7 @@ function removeExpiredInstances(
   retention: Retention,
   nowMs: number,
   hold: RetentionHold,
-  addedRows: number,
+  bound: SetBound,
 ): number {
   const { afterEndMs, ofProcess } = retention;
   // A called instance stays as long as its root instance is kept.
@@ -79,8 +78,8 @@ function removeExpiredInstances(
   );
   const keys = [makeKey(partitionId, 0), makeKey(partitionId, MAX_KEY_COUNTER)];
   const retentionOf = retentionByProcess(afterEndMs, Object.entries(ofProcess));
-  const expired = new BoundedSet(tables, 'history', addedRows);
-  const audited = new BoundedSet(tables, 'audit', addedRows);
+  const expired = new BoundedSet(tables, 'history', bound);
+  const audited = new BoundedSet(tables, 'audit', bound);
   for (const { id, processId } of tables.statements
     .prepared<Pick<ProcessRow, 'id' | 'processId'>>('SELECT id, processId FROM processes')
     .all()) {

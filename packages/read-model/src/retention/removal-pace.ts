@@ -1,0 +1,25 @@
+/**
+ * Sizes the sets that the cleanup removes. New records wait for each step, and a row takes several times as long on a slow disk
+ * or in a large block of values, so the sets shrink while their removal is slow.
+ */
+import { MAX_REMOVAL_MS, MIN_REMOVAL_SHARE } from '../limits.js';
+import { type SetBound, USUAL_BOUND } from './bounded-set.js';
+
+export class RemovalPace {
+  /** The share of the usual bound that can be removed in `MAX_REMOVAL_MS`. */
+  #share = 1;
+
+  /** @param addedRows the rows that were written since the last step; they never shrink, so the cleanup gains on any load */
+  boundFor(addedRows: number): SetBound {
+    return {
+      instances: Math.ceil(USUAL_BOUND.instances * this.#share) + addedRows,
+      rows: Math.ceil(USUAL_BOUND.rows * this.#share) + addedRows,
+    };
+  }
+
+  removed({ rows }: SetBound, durationMs: number): void {
+    const fitting = (rows / USUAL_BOUND.rows) * (MAX_REMOVAL_MS / durationMs);
+    // The last set of a round is not full, so a quick step only doubles the share.
+    this.#share = Math.max(MIN_REMOVAL_SHARE, Math.min(fitting, 2 * this.#share, 1));
+  }
+}
