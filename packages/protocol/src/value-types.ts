@@ -424,7 +424,7 @@ export const VALUE_TYPES = {
     intents: processInstanceMigrationIntents,
     since: SINCE_8_3,
     owner: 'instance',
-    consumers: [],
+    consumers: ['read model'],
   },
   RESOURCE: {
     id: 44,

@@ -60,7 +60,8 @@ const VARIABLES: Rows<{ key: number; scope: number; name: string; value: string 
     SELECT v.key, instance, scope, name, f.value FROM variables v JOIN formerValues f ON f.variable = v.key
     WHERE instance = :instance AND v.since > :position AND f.since = (
       SELECT max(since) FROM formerValues x WHERE x.variable = v.key AND x.since <= :position)
-  ) v JOIN names n ON n.id = v.name`,
+  ) v JOIN names n ON n.id = v.name
+  WHERE NOT EXISTS (SELECT 1 FROM droppedInputs d WHERE d.variable = v.key AND d.since <= :position)`,
 };
 
 /** The state of an instance with its rows as JSON text, which is the form in which they leave the query thread. */

@@ -1,6 +1,7 @@
 /** Groups the running instances of a process definition by their tokens, their open jobs, forms and calls, and the types of some variables. */
 import type { InstanceGroup, OpenLink } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
+import { isNotDropped } from '../entities/variables/row.js';
 import { MAX_INSTANCE_STATES } from '../limits.js';
 import { QueryError } from '../query.js';
 import { READ_INSTANCES } from '../search/permissions.js';
@@ -51,7 +52,8 @@ const INSTANCES = `
         iif(v.scope IS NULL AND v.value GLOB '{*' AND n.name IN (SELECT value FROM json_each(?3)),
           iif(v.isTruncated, coalesce((SELECT value FROM largeValues WHERE key = v.key), ''), v.value), substr(v.value, 1, 1))), char(10))
       FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name LEFT JOIN elementInstances s ON s.key = v.scope
-      WHERE ${IS_READ} AND v.instance = p.key AND +n.name IN (SELECT value FROM json_each(?2)) AND (v.scope IS NULL OR s.state = ${ACTIVE})) AS variables
+      WHERE ${IS_READ} AND v.instance = p.key AND +n.name IN (SELECT value FROM json_each(?2))
+        AND (v.scope IS NULL OR s.state = ${ACTIVE} AND ${isNotDropped('v')})) AS variables
   FROM json_each(?1) k CROSS JOIN processInstances p ON p.key = k.value`;
 
 const KEYS = `

@@ -1,6 +1,7 @@
 /** For a list of instances: where their tokens are, and the names of the variables that each token sees. */
 import type { OpenLink } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import { isNotDropped } from '../entities/variables/row.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTIVE } from '../storage/states.js';
@@ -56,6 +57,7 @@ const TOKENS = `
 const NAMES = `
   SELECT v.scope, json_group_array(n.name) AS names FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
   WHERE v.instance = ? AND (v.scope IS NULL OR (SELECT state FROM elementInstances i WHERE i.key = v.scope) = ${ACTIVE})
+    AND ${isNotDropped('v')}
   GROUP BY v.scope`;
 
 const IS_CALLED = 'SELECT 1 FROM processInstances WHERE key = ? AND parent IS NOT NULL';

@@ -14,6 +14,7 @@ import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
 import { SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
 import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
 import { effectiveIn } from '../entities/variables/fields.js';
+import { isNotDropped } from '../entities/variables/row.js';
 import { MAX_ITEMS_OF_STEP } from '../limits.js';
 import type { Masking } from '../masking/masking.js';
 import type { EntityKind } from '../query.js';
@@ -240,7 +241,7 @@ function variablesIn(
   if (names.length === 0) return [];
   const keys = scopes.flatMap(({ processInstanceKey, elementInstanceKey }) => {
     const sql = `SELECT key FROM variables INDEXED BY variablesByInstance WHERE instance = ? AND ${effectiveIn(elementInstanceKey).sql}
-      AND name IN (SELECT n.id FROM json_each(?) wanted CROSS JOIN names n ON n.name = wanted.value)`;
+      AND ${isNotDropped('variables')} AND name IN (SELECT n.id FROM json_each(?) wanted CROSS JOIN names n ON n.name = wanted.value)`;
     return keysOf(database, sql, [keyOf(processInstanceKey), JSON.stringify(names)]);
   });
   const count = resultCounter();

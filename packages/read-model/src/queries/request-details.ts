@@ -4,6 +4,7 @@ import { type CaseVariable, DISPLAY_NAME } from '@grevy/api/search';
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
 import type { UserTaskRow } from '../entities/user-tasks/row.js';
+import { isNotDropped } from '../entities/variables/row.js';
 import { MAX_ELEMENTS_OF_REQUEST, MAX_STEPS_OF_REQUEST } from '../limits.js';
 import type { Database, Statement } from '../storage/sqlite.js';
 import { ACTIVE, COMPLETED } from '../storage/states.js';
@@ -52,6 +53,7 @@ const OUTCOME = `
 const CASE_VARIABLES = `
   SELECT n.name, v.value, v.scope FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
   WHERE v.instance = ? AND (n.name = '${DISPLAY_NAME}' OR v.scope IS NULL AND NOT v.isTruncated AND v.since > 0 AND v.since < ?)
+    AND ${isNotDropped('v')}
   ORDER BY v.key`;
 
 /** The variables that may name a case. */

@@ -3,6 +3,7 @@
  * table `variables` also keeps the local variables of elements that have ended, and these often are outdated copies.
  */
 import { COMMAND_RESULTS } from '../entities/commands/row.js';
+import { isNotDropped } from '../entities/variables/row.js';
 import { isReadFrom } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTIVE, TERMINATED } from '../storage/states.js';
@@ -31,7 +32,7 @@ const ENDED_WITH_INSTANCE = `holder.state = ${TERMINATED} AND NOT holder.isOutco
   SELECT 1 FROM processInstances ended WHERE ended.key = holder.instance AND ended.state = ${TERMINATED}
   AND coalesce(holder.until > ${TERMINATION_POSITION}, holder.endedMs = ended.endedMs) AND holder.until > ${LAST_START_POSITION})`;
 
-const IS_IN_CURRENT_SCOPE = `(variables.scope IS NULL OR EXISTS (
+const IS_IN_CURRENT_SCOPE = `(variables.scope IS NULL OR ${isNotDropped('variables')} AND EXISTS (
   SELECT 1 FROM elementInstances holder
   WHERE ${isReadFrom('holder')} AND holder.key = variables.scope
   AND (holder.state = ${ACTIVE} OR (${ENDED_WITH_INSTANCE}))))`;

@@ -1,4 +1,5 @@
 /** Finds user tasks by the variables around them: an open task by the current values, and an ended task by those at its end. */
+import { isNotDropped } from '../entities/variables/row.js';
 import { isShownMatch } from '../masking/shown-value.js';
 import type { Filter } from '../query.js';
 import { isReadFrom } from '../storage/long-search.js';
@@ -65,6 +66,6 @@ function isSeenBy(task: string): string {
   ) SELECT key FROM around`;
   const isOpen = `${task}.endedMs IS NULL`;
   const hasOwn = `EXISTS (${OWN_VARIABLE} AND (${isOpen} OR ${existedAtEnd(`${task}.key`, 'own')}))`;
-  return `CASE WHEN found.scope IS NULL THEN 1 WHEN found.scope IN (${scopes}) THEN NOT ${hasOwn} ELSE 0 END
+  return `CASE WHEN found.scope IS NULL THEN 1 WHEN found.scope IN (${scopes}) THEN ${isNotDropped('found')} AND NOT ${hasOwn} ELSE 0 END
     AND found.valueSince = iif(${isOpen}, found.since, ${columnAtEnd(`${task}.key`, 'found', 'since')})`;
 }

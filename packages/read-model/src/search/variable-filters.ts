@@ -1,5 +1,6 @@
 /** Filters rows by a variable or by a business value. */
 import type { ValueFilter } from '@grevy/api';
+import { isNotDropped } from '../entities/variables/row.js';
 import { MAX_TRIED_ROWS } from '../limits.js';
 import { type Filter, QueryError } from '../query.js';
 import { IS_PASSED, IS_READ, isReadFrom } from '../storage/long-search.js';
@@ -60,15 +61,16 @@ export function variableCondition(
   if (variablesOf.in === 'scopes around a task') {
     return areLookedUp || isRare ? isAmongTasksWith(variables, filter) : taskHasVariable(variables, filter);
   }
+  const existing = `${sql} AND ${isNotDropped('variables')}`;
   if (areLookedUp || isRare) {
     return {
-      sql: `${candidate} IN (SELECT ${SCOPE} FROM variables WHERE ${IS_READ} AND ${sql})`,
+      sql: `${candidate} IN (SELECT ${SCOPE} FROM variables WHERE ${IS_READ} AND ${existing})`,
       parameters,
     };
   }
   const ofCandidate = `instance = ${entity.table}.${variablesOf.instance} AND ${SCOPE} = ${candidate}`;
   return tried(
-    `variables INDEXED BY variablesByInstance WHERE ${isReadFrom('variables')} AND ${ofCandidate} AND ${sql}`,
+    `variables INDEXED BY variablesByInstance WHERE ${isReadFrom('variables')} AND ${ofCandidate} AND ${existing}`,
     parameters,
   );
 }

@@ -155,6 +155,11 @@ CREATE TABLE IF NOT EXISTS resourceDeletions (key INTEGER PRIMARY KEY, deletedMs
 -- stays truncated. Retention removes the rows whose variables an older release has removed.
 CREATE TABLE IF NOT EXISTS largeFormerValues (variable INTEGER NOT NULL, since INTEGER NOT NULL, value TEXT NOT NULL, PRIMARY KEY (variable, since));
 
+-- The local variables that a migration has removed. Their rows stay for the instance's history and its masks. Records remove
+-- variables only from feature level 10 on, after which no older release writes the file.
+CREATE TABLE IF NOT EXISTS droppedInputs (variable INTEGER PRIMARY KEY, instance INTEGER NOT NULL, since INTEGER NOT NULL);
+CREATE INDEX IF NOT EXISTS droppedInputsByInstance ON droppedInputs (instance);
+
 -- For the search of ended user tasks by a variable. SQLite maintains the index under every release.
 CREATE INDEX IF NOT EXISTS formerValuesByValue ON formerValues (substr(value, 1, ${INDEXED_VALUE_LENGTH}));
 

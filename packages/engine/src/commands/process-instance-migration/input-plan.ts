@@ -85,7 +85,7 @@ export function planInputs(
   return { values, secretPlaces, dropped, variables };
 }
 
-/** History and exporters know no deleted variables. So a dropped input first takes the value that the element sees from now on. */
+/** Exporters know no deleted variables. So a dropped input first takes the value that the element sees from now on. */
 export function migrateInputs(context: ElementContext, { values, secretPlaces, dropped }: InputPlan): void {
   const { processing, key, value } = context;
   if (values.size + dropped.length === 0) return;

@@ -8,7 +8,11 @@ import { VARIABLE_RESTORING } from './restoring.js';
 import { VARIABLE_RETENTION } from './retention.js';
 import type { VariableTables } from './row.js';
 
-export const VARIABLES: SearchableEntity<'variables', VariableTables, 'VARIABLE'> = {
+export const VARIABLES: SearchableEntity<
+  'variables',
+  VariableTables,
+  'VARIABLE' | 'PROCESS_INSTANCE_MIGRATION'
+> = {
   ...VARIABLE_FIELDS,
   projection: projectVariables,
   retention: VARIABLE_RETENTION,

@@ -9,6 +9,7 @@ import { valueCondition, WHOLE_VALUE } from '../../search/variable-value.js';
 import type { Database } from '../../storage/sqlite.js';
 import { inAnyBlock } from '../../storage/value-blocks.js';
 import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, TENANT_ID } from '../shared-fields.js';
+import { isNotDropped } from './row.js';
 
 /** The index of values begins with the name, so it can find a value only if the condition lists the names. */
 function ofAnyName(comparison: Comparison, database: Database): Condition {
@@ -51,7 +52,8 @@ function visibleFrom(elementInstanceKey: Json): Condition {
 export function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Condition {
   const hiding = `SELECT 1 FROM variables nearer INDEXED BY variablesByInstance
     WHERE nearer.instance = variables.instance AND nearer.name = variables.name
-    AND nearer.scope > coalesce(variables.scope, 0) AND nearer.scope IN (${scopesAround(elementInstanceKey)}) AND ${nearerExists}`;
+    AND nearer.scope > coalesce(variables.scope, 0) AND nearer.scope IN (${scopesAround(elementInstanceKey)})
+    AND ${isNotDropped('nearer')} AND ${nearerExists}`;
   return { sql: `(${visibleFrom(elementInstanceKey).sql} AND NOT EXISTS (${hiding}))`, parameters: [] };
 }
 
@@ -67,7 +69,7 @@ function atEndOf({ userTaskKey, hasWholeValues }: NonNullable<Query['atEndOf']>)
   const start = columnAtEnd(task, 'variables', 'value');
   const whole = wholeValueAtEnd(task);
   return {
-    only: existedAtEnd(task, 'variables'),
+    only: `${isNotDropped('variables')} AND ${existedAtEnd(task, 'variables')}`,
     fields: {
       ...VARIABLE_FIELDS.fields,
       value: { ...text(start), shown: hasWholeValues ? `coalesce(${whole}, ${start})` : start },
@@ -83,6 +85,7 @@ export const VARIABLE_FIELDS: Searchable = searchableOf('variables', {
   table: 'variables',
   tenantId: ofInstance(TENANT_ID),
   permission: { name: READ_INSTANCES, resourceId: ofInstance(PROCESS_ID) },
+  only: isNotDropped('variables'),
   keyField: 'variableKey',
   isReplicated: false,
   fields: {

@@ -1,4 +1,4 @@
-/** Projects VARIABLE events. Former values are kept as long as their process instance. */
+/** Projects VARIABLE events, and the inputs that migrations drop. Former values are kept as long as their process instance. */
 import { JsonList, type JsonText, type Key } from '@grevy/protocol';
 import { MAX_CHECKED_TASKS, MAX_INLINE_VALUE_LENGTH } from '../../limits.js';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
@@ -23,12 +23,33 @@ const KEEP_SUBMITTED_VALUE = `
     WHERE t.instance = ?2 AND coalesce(e.until, ?4) > ?3 AND (e.until < ?4 OR t.endedMs < ?5)) OR EXISTS (
     SELECT 1 FROM instanceStarters s CROSS JOIN processInstances i ON i.key = s.instance WHERE s.instance = ?2 AND i.since > ?3)`;
 
-export function projectVariables(tables: Tables, { position }: ProjectionStart): Projector<'VARIABLE'> {
+/** Marks the variables of the scope `?2` with the names `?3`. A later variable of such a name may be in the same write. */
+const DROP_INPUTS = `
+  INSERT OR IGNORE INTO droppedInputs (variable, instance, since)
+  SELECT v.key, v.instance, ?4 FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
+  WHERE v.instance = ?1 AND v.scope = ?2 AND v.since < ?4 AND n.name IN (SELECT value FROM json_each(?3))`;
+
+export function projectVariables(
+  tables: Tables,
+  { position }: ProjectionStart,
+): Projector<'VARIABLE' | 'PROCESS_INSTANCE_MIGRATION'> {
   const authors = new Authors(tables, position);
   return {
     everyRecord: (record) => authors.apply(record),
     VARIABLE: (event) => applyVariable(tables, event, authors.of(event)),
+    PROCESS_INSTANCE_MIGRATION: (event) => {
+      if (event.intent === 'INPUTS_DROPPED') dropInputs(tables, event);
+    },
   };
+}
+
+function dropInputs(
+  tables: Tables,
+  { key, value, position }: ProjectedEvent<'PROCESS_INSTANCE_MIGRATION'>,
+): void {
+  const { processInstanceKey, targetProcessDefinitionKey, droppedInputs } = value;
+  tables.changes.touch(processInstanceKey, targetProcessDefinitionKey);
+  tables.statements.add(DROP_INPUTS, processInstanceKey, key, JSON.stringify(droppedInputs), position);
 }
 
 export function applyVariable(tables: Tables, event: VariableEvent, author = UNKNOWN_AUTHOR): void {

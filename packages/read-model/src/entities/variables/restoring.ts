@@ -9,6 +9,7 @@ import type { VariableTables } from './row.js';
 export const VARIABLE_RESTORING: Restoring<VariableTables> = {
   fromState: restoreVariables,
   olderRows: {
+    droppedInputs: HISTORY,
     formerValues: HISTORY,
     largeFormerValues: HISTORY,
     removedCallers: HISTORY,

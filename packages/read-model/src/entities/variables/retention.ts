@@ -50,6 +50,7 @@ export const VARIABLE_RETENTION: TableRules<VariableTables> = {
         UNION ALL SELECT 1 FROM removedCallers r WHERE r.parent = removedCallers.instance)`,
     retentionMs: 0,
   },
+  droppedInputs: { ...ofVariable('variable'), ...PART_OF_INSTANCE },
   largeValues: ofVariable('key'),
   listItems: ofVariable('variable'),
   variables: { ...PART_OF_INSTANCE, trimmed: `instance = ?1 AND ${IS_TRIMMED_VARIABLE}` },

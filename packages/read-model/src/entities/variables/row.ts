@@ -2,6 +2,7 @@
 import type { TableDescription } from '../../storage/row-table.js';
 
 export interface VariableTables {
+  readonly droppedInputs: DroppedInputRow;
   readonly formerValues: FormerValueRow;
   readonly largeFormerValues: LargeFormerValueRow;
   readonly removedCallers: RemovedCallerRow;
@@ -35,6 +36,16 @@ export const VARIABLES_TABLE: TableDescription<VariableRow> = {
   // A truncated row leaves the memory, because thousands of them would take tens of megabytes.
   isFinished: ({ isTruncated }) => isTruncated === 1,
 };
+
+/** A local variable that a migration has removed, because the new definition lacks its input mapping. */
+export interface DroppedInputRow {
+  readonly variable: number;
+  readonly instance: number;
+  readonly since: number;
+}
+
+/** A condition on the row of `variables` with this alias. Every query for the variables that exist needs it. */
+export const isNotDropped = (row: string): string => `${row}.key NOT IN (SELECT variable FROM droppedInputs)`;
 
 /** A value that was overwritten. Only the beginning of a large one is kept. */
 export interface FormerValueRow {

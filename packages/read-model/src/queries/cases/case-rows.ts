@@ -7,6 +7,7 @@ import {
   instanceCaseName,
   taskCaseName,
 } from '@grevy/api/search';
+import { isNotDropped } from '../../entities/variables/row.js';
 import type { MaskedNames } from '../../masking/masked-names.js';
 import { columnAtEnd } from '../../search/ended-task-variables.js';
 import { isReadFrom } from '../../storage/long-search.js';
@@ -143,7 +144,7 @@ export class CaseRows {
       },
       `FROM json_each(?) listed CROSS JOIN variables v INDEXED BY variablesByInstance ON v.instance = listed.value
        WHERE ${isReadFrom('v')} AND v.name IN (SELECT value FROM json_each(?))
-       AND (v.scope IS NULL OR v.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}'))`,
+       AND (v.scope IS NULL OR v.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}') AND ${isNotDropped('v')})`,
       [JSON.stringify(unread), JSON.stringify([...this.#names.keys()])],
     );
     for (const { key, isTruncated, instance, scope, name, value } of rows) {

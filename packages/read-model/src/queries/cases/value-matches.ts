@@ -1,6 +1,7 @@
 /** Finds the words of `contains:` in the variables, business IDs and tags of many process instances at a time. */
 import type { ValueMatch } from '@grevy/api';
 import { comparableText, DISPLAY_NAME } from '@grevy/api/search';
+import { isNotDropped } from '../../entities/variables/row.js';
 import type { InstanceMasks } from '../../masking/instance-masks.js';
 import { IS_CURRENT_VARIABLE } from '../../search/current-variables.js';
 import { WHOLE_VALUE } from '../../search/variable-value.js';
@@ -30,11 +31,11 @@ const namesCase = (row: string) => `NOT ${row}.isTruncated
   AND (${row}.value NOT GLOB '*[^0-9-]*' OR ${row}.value GLOB '"*' AND trim(${row}.value, '" ') <> '')`;
 
 const OF_SAME_NAME = `FROM variables other INDEXED BY variablesByInstance
-  WHERE other.instance = variables.instance AND other.name = variables.name`;
+  WHERE other.instance = variables.instance AND other.name = variables.name AND ${isNotDropped('other')}`;
 
 /** Without a display name of its own, an instance is listed under its first local one, also after that element has ended. */
 const IS_SEARCHED = `(${IS_CURRENT_VARIABLE} OR variables.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}')
-  AND ${namesCase('variables')} AND NOT EXISTS (
+  AND ${namesCase('variables')} AND ${isNotDropped('variables')} AND NOT EXISTS (
     SELECT 1 ${OF_SAME_NAME} AND iif(other.scope IS NULL, ${namesCase('other')}, other.key < variables.key)))`;
 
 const VARIABLE = `SELECT n.name, ${WHOLE_VALUE} AS json FROM variables CROSS JOIN names n ON n.id = variables.name WHERE key = ?`;

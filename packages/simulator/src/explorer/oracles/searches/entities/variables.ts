@@ -97,7 +97,22 @@ export function valueFields(value: string): Item {
   return { value: value.slice(0, SHOWN_LENGTH), isTruncated: value.length > SHOWN_LENGTH, whole: { value } };
 }
 
+/** Without the inputs that a migration has dropped. */
 function variablesOf(history: History): readonly Variable[] {
+  const drops = history
+    .eventsOf('PROCESS_INSTANCE_MIGRATION')
+    .filter(({ intent }) => intent === 'INPUTS_DROPPED');
+  const isDropped = ({ name, scopeKey, writes }: Variable) =>
+    drops.some(
+      ({ key, value, position }) =>
+        key === scopeKey &&
+        value.droppedInputs.includes(name) &&
+        writes.every((write) => write.position < position),
+    );
+  return history.computed(writtenVariablesOf).filter((variable) => !isDropped(variable));
+}
+
+function writtenVariablesOf(history: History): readonly Variable[] {
   return history
     .lifeCyclesOf('VARIABLE')
     .filter(([{ value }]) => !history.isDeleted(value.processInstanceKey))
@@ -163,7 +178,8 @@ function wasTerminatedWithInstance(history: History, { state, end, value }: Scop
 
 /** Every value that a variable of the instance has had in any scope. Filters are drawn from these. */
 export function knownVariables(history: History, processInstanceKey: Key): readonly Item[] {
-  return ofInstance(history, processInstanceKey).flatMap(({ name, everyValue }) =>
-    everyValue.map((value) => ({ name, value })),
-  );
+  return history
+    .computed(writtenVariablesOf)
+    .filter((variable) => variable.processInstanceKey === processInstanceKey)
+    .flatMap(({ name, everyValue }) => everyValue.map((value) => ({ name, value })));
 }
