@@ -294,6 +294,22 @@ describe('a task that is updated', () => {
     expect(task()).toMatchObject({ assignee: 'B', dueDate: expect.stringContaining('2030') });
   });
 
+  it('is updated in a suspended instance, whose listener gets its job only after resuming', () => {
+    const target = `${TASK} candidateUsers=bo taskListeners=updating:u`;
+    const { scene, partition, key, migrate, task } = sceneOf(`${TASK} candidateUsers=al`, target);
+    const change = (intent: string) => partition.send('PROCESS_INSTANCE_SUSPENSION', intent, key, {});
+    const jobStates = () => scene.jobs().map(([, { state }]) => state);
+
+    change('SUSPEND');
+    migrate(UPDATE);
+    expect([jobStates(), task().candidateUsersList]).toEqual([['SUSPENDED'], ['al']]);
+
+    change('RESUME');
+    expect(jobStates()).toEqual(['ACTIVATABLE']);
+    scene.completeJob('e');
+    expect(task().candidateUsersList).toEqual(['bo']);
+  });
+
   it('must be a native task', () => {
     expect(sceneOf('userTask', 'userTask assignee=x').migrate(UPDATE)).toMatch(
       /For a job-based task, create its job anew/,

@@ -28,14 +28,15 @@ export function suspensionOracle(product: Product): Oracle {
   const deleted = new Set<string>();
   /** By partition, the last command that took tokens off their flows. A migration puts them on the new flows afterwards. */
   const tokenMigrations = new Map<number, number>();
-  /** By partition, the last migration. A user task into which it has turned a job gets the assignee of the model. */
+  /** By partition, the last migration. A user task that it creates or is asked to update gets the attributes of the model. */
   const migrations = new Map<number, number>();
   const follow = (event: AnyRecord): void => {
     const { valueType, intent, key, value, partitionId, sourceRecordPosition } = event;
     if (intent === 'SEQUENCE_FLOW_DELETED') tokenMigrations.set(partitionId, sourceRecordPosition);
     if (intent === 'SEQUENCE_FLOW_TAKEN' && tokenMigrations.get(partitionId) === sourceRecordPosition) return;
     if (intent === 'ELEMENT_MIGRATED') migrations.set(partitionId, sourceRecordPosition);
-    if (intent === 'ASSIGNING' && migrations.get(partitionId) === sourceRecordPosition) return;
+    const isTaskChange = valueType === 'USER_TASK' && (intent === 'ASSIGNING' || intent === 'UPDATING');
+    if (isTaskChange && migrations.get(partitionId) === sourceRecordPosition) return;
     if (valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent === 'SUSPENDED') suspended.add(key);
     if (valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent === 'RESUMED') suspended.delete(key);
     if (valueType === 'PROCESS' && intent === 'DELETING')
