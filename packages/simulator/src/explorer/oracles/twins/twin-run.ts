@@ -5,6 +5,7 @@ import { type Oracle, Violation } from '../../oracle.js';
 import type { Installation, Product, Request, Response } from '../../product.js';
 import { startProduct } from '../../product/start-product.js';
 import type { Action } from '../../scenario.js';
+import { itemIn } from '../searches/item.js';
 import { Outcome } from './outcome.js';
 
 export interface Variation {
@@ -25,6 +26,12 @@ const READS_BY_POSITION = [
   'GET /grevy/process-instances/{processInstanceKey}/moment',
 ];
 
+/** After a timeout of one millisecond, the command may still be on its way, so the outcomes cannot be compared any more. */
+function hasTimedOutAtOnce(action: Action, response: Response | undefined): boolean {
+  const isTimeout = response?.status === 504 || response?.status === 'DEADLINE_EXCEEDED';
+  return isTimeout && action.kind === 'call' && Number(itemIn(action.request.body)['requestTimeout']) === 1;
+}
+
 export class TwinRun implements Oracle {
   readonly #original: Outcome;
   #twin: Outcome | undefined;
@@ -39,6 +46,7 @@ export class TwinRun implements Oracle {
   }
 
   async afterAction(action: Action, response: Response | undefined): Promise<void> {
+    this.#hasEnded ||= hasTimedOutAtOnce(action, response);
     if (this.#hasEnded) return;
     const original = this.#original;
     const twin = (this.#twin ??= new Outcome(await startProduct(this.variation.installation, TWIN_SEED)));
@@ -64,6 +72,7 @@ export class TwinRun implements Oracle {
     if (differences.length === 0) return;
     this.#hasEnded = true;
     if ([original, twin].some((outcome) => this.variation.hadChoice(outcome))) return;
+    if (hasTimedOutAtOnce(action, twinResponse)) return;
     throw new Violation(
       `${this.variation.rule}, after ${cause}`,
       `the twin (+) differs\n${differences.join('\n')}`,
