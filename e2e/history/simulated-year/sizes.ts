@@ -8,6 +8,7 @@ import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import type { RunningServer } from '@grevy/test-support/server/running-server';
 import { expect } from 'vitest';
 import { connect } from '../../../packages/read-model/src/storage/sqlite.js';
+import { Api } from './api.js';
 
 /** By kind and name, such as `rows jobs`. */
 export type Sizes = Record<string, number>;
@@ -82,6 +83,8 @@ function mostJobTypesOfPartition(scrape: string, metric: string): number {
 export async function sizesOfBroker({ server, data }: MeasuredBroker): Promise<Sizes> {
   const management = new ManagementCalls(server.managementAddress);
   expect((await management.post('/actuator/partitions/takeSnapshot')).status).toBe(200);
+  // The reader thread ends when it is idle, so a slow machine would find its heap in only one of two measurements.
+  await new Api(server).post('/expression/evaluation', { expression: '=1 + 1' });
   const sizes = await sizesOfProgram(server);
   const add = (name: string, size: number) => (sizes[name] = (sizes[name] ?? 0) + size);
   for (const path of pathsIn(data)) {

@@ -116,6 +116,8 @@ function closeCode(stream: ClientHttp2Stream): Promise<number> {
 async function leave(session: ClientHttp2Session, streams: readonly ClientHttp2Stream[]): Promise<void> {
   for (const stream of streams) stream.close(constants.NGHTTP2_CANCEL);
   await until(() => streams.every(({ destroyed }) => destroyed));
+  // The gateway answers a ping after the frames before it, so a call on another connection cannot overtake the cancellations.
+  await ping(session);
   session.close();
 }
 
