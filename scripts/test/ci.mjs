@@ -1,18 +1,18 @@
-// The part of `.ci/run` after `npm test`: the long unit tests, the system tier, and the core and one shard of the end-to-end tests.
-import { CORE } from '../../e2e/areas.mjs';
+// The part of `.ci/run` after `npm test`: the long unit tests, and the core and one shard of the system and end-to-end tests.
 import { headCommit } from '../changes.mjs';
-import { filesOfShard, shardOf, SHARDS } from './shards.mjs';
+import { CORE_OF_TIER, filesOfShard, shardOf, SHARDS } from './shards.mjs';
 import { TestRun } from './test-run.mjs';
 import { hasLongTests, testFiles } from './tiers.mjs';
 
 const shard = process.env.GREVY_SHARD || shardOf(headCommit() ?? '');
-const files = filesOfShard(shard);
+const filesOf = (tier) => [...CORE_OF_TIER[tier], ...filesOfShard(tier, shard)];
+const [system, e2e] = [filesOf('system'), filesOf('e2e')];
 const run = new TestRun();
 
 await run.tier('unit', testFiles('unit').filter(hasLongTests), { title: 'the long tests', isLong: true });
-await run.tier('system', testFiles('system'));
-await run.endToEnd([...CORE, ...files]);
+await run.tier('system', system);
+await run.endToEnd(e2e);
 run.note(
-  `End-to-end files: ${CORE.length} of the core, and ${files.length} of shard ${shard} of ${SHARDS.length}.`,
+  `Shard: ${shard} of ${SHARDS.length}, which with the core has ${system.length} system and ${e2e.length} end-to-end files.`,
 );
 await run.finish();

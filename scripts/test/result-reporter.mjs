@@ -11,7 +11,7 @@ function resultOf(test) {
   const name = test.fullName;
   if (state === 'passed' && test.meta().isExpectedFailure) return { name, status: 'expected failure' };
   if (state === 'failed') return { name, status: state, error: errors[0]?.message };
-  return { name, status: state === 'pending' ? 'skipped' : state };
+  return state === 'pending' ? { name, status: 'skipped', isPending: true } : { name, status: state };
 }
 
 export default class ResultReporter {

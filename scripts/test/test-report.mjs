@@ -16,10 +16,17 @@ export const selectedBy = ({ isLong }, files) =>
     tests: file.tests.filter((test) => isLong === undefined || test.isLong === isLong),
   }));
 
+/** Vitest reports results in batches, so the test that hangs may be a later one than the first without a result. */
+function placeOfHang({ tests }) {
+  if (tests.length === 0) return 'while it was imported';
+  const unfinished = tests.find(({ isPending }) => isPending);
+  return unfinished === undefined ? 'after its last test' : `in or after '${unfinished.name}'`;
+}
+
 /** The reasons why a job is red, besides its failed tests. */
 export function problemsOf(job, { hasPassed, results }) {
   const problems = results.flatMap((file) => {
-    if (file.hasTimedOut) return [`${file.path} timed out.`];
+    if (file.hasTimedOut) return [`${file.path} timed out ${placeOfHang(file)}.`];
     if (file.tests.some(({ isLong }) => isLong) && !hasLongTests(file.path))
       return [`CI would not find the long tests of ${file.path}. Write tags: 'long' in that file.`];
     const isUnexplained = file.hasFailed && testsWith('failed', [file]).length === 0;

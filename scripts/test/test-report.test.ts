@@ -35,7 +35,20 @@ test('a file that hangs is red', () => {
   });
 
   expect(isGreen).toBe(false);
-  expect(lines).toContain('Failed: a.test.js timed out.');
+  // On a busy machine, the time may be up before the test has begun.
+  expect(lines).toContainEqual(
+    expect.stringMatching(/^Failed: a.test.js timed out (in or after 'hangs'|while it was imported)\.$/),
+  );
+});
+
+test.each([
+  ['while it was imported', []],
+  ["in or after 'b'", [{ name: 'a' }, { name: 'b', isPending: true }, { name: 'c', isPending: true }]],
+  ['after its last test', [{ name: 'a' }]],
+])('a timeout says where the file was: %s', (place, tests) => {
+  const results = [{ path: 'a.test.js', hasFailed: true, hasTimedOut: true, tests }];
+
+  expect(problemsOf(JOB, { hasPassed: false, results })).toEqual([`a.test.js timed out ${place}.`]);
 });
 
 test('failed and skipped tests are named and counted', () => {

@@ -1,6 +1,6 @@
 // `npm test`: the build, the unit tier without its long tests, and the journeys. With parts of paths as arguments, it runs all
 // tests in the files of any tier that have one of them: `npm test -- packages/rest e2e/security`.
-// `--shard 2` runs one shard of the end-to-end tests.
+// `--shard 2` runs one shard of the system and end-to-end tests.
 import { parseArgs } from 'node:util';
 import { filesOfShard } from './shards.mjs';
 import { TestRun } from './test-run.mjs';
@@ -21,7 +21,8 @@ if (filters.length > 0) {
   else run.fail(`No test file has ${filters.join(' or ')} in its path.`);
 } else if (await run.build()) {
   if (values.shard !== undefined) {
-    await run.endToEnd(filesOfShard(values.shard));
+    await run.tier('system', filesOfShard('system', values.shard));
+    await run.endToEnd(filesOfShard('e2e', values.shard));
   } else {
     await run.tier('unit', testFiles('unit'), { isLong: false });
     run.note('Long tests were left out. CI runs them, and so does `npm test -- PATH`.');
