@@ -1,16 +1,23 @@
 // A reporter for Vitest that writes the results to a file, and ends the run when a test file hangs. Vitest's own timeouts run in
 // the process of the test, so they miss a loop that never yields, and an import that never returns.
 import { writeFileSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
 
 const DEFAULT_FILE_TIMEOUT_MINUTES = 20;
 const FILE_TIMEOUT_MS =
   60_000 * Number(process.env.GREVY_FILE_TIMEOUT_MINUTES || DEFAULT_FILE_TIMEOUT_MINUTES);
 
+/** The message of an assertion abbreviates a list to its length, so the differing lines follow it. */
+function describe({ message, diff = '' }) {
+  const differences = stripVTControlCharacters(diff).match(/^[-+] {2,}.*/gm) ?? [];
+  return [message, ...differences].join(' ');
+}
+
 function resultOf(test) {
   const { state, errors } = test.result();
   const name = test.fullName;
   if (state === 'passed' && test.meta().isExpectedFailure) return { name, status: 'expected failure' };
-  if (state === 'failed') return { name, status: state, error: errors[0]?.message };
+  if (state === 'failed') return { name, status: state, error: errors[0] && describe(errors[0]) };
   return state === 'pending' ? { name, status: 'skipped', isPending: true } : { name, status: state };
 }
 

@@ -2,7 +2,7 @@
 import { hasLongTests } from './tiers.mjs';
 
 const SLOWEST_FILES = 10;
-const MAX_ERROR_LENGTH = 300;
+const MAX_ERROR_LENGTH = 1_000;
 
 const testsWith = (wanted, files) =>
   files.flatMap(({ path, tests }) =>

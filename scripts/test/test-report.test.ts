@@ -29,6 +29,12 @@ function verdictOn(source: string, env = {}) {
   return verdict(results, problemsOf(JOB, { hasPassed: status === 0, results }));
 }
 
+test('the summary has the differences that the message of an assertion leaves out', () => {
+  const { lines } = verdictOn(`test('differs', () => expect(['a'.repeat(60), 'the last row']).toEqual([]));`);
+
+  expect(lines).toContainEqual(expect.stringMatching(/^Failed: a.test.js > differs: .*\+ "the last row"/));
+});
+
 test('a file that hangs is red', () => {
   const { isGreen, lines } = verdictOn(`test('hangs', () => { for (;;); });`, {
     GREVY_FILE_TIMEOUT_MINUTES: 0.02,
