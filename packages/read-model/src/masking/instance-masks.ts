@@ -44,8 +44,11 @@ const INSTANCE = `
 
 const TREE = 'WITH tree AS (SELECT key, definition FROM processInstances WHERE key = ?1 OR root = ?1)';
 
+/** A migration replaces the model that has caught an error, but the ended call activity still names that model. */
 const MODELS = `${TREE} SELECT definition AS key FROM tree UNION SELECT definition FROM removedCallers WHERE root = ?1
-  UNION SELECT requirements FROM tree CROSS JOIN decisionInstances ON instance = tree.key`;
+  UNION SELECT requirements FROM tree CROSS JOIN decisionInstances ON instance = tree.key
+  UNION SELECT e.definition FROM processInstances i CROSS JOIN elementInstances call ON call.key = i.parentElement
+    CROSS JOIN elements e ON e.id = call.element WHERE i.root = ?1 AND +i.state = ${TERMINATED}`;
 
 const WITH_TASKS = `${TREE} SELECT key FROM tree WHERE EXISTS (SELECT 1 FROM userTasks WHERE instance = tree.key)`;
 
