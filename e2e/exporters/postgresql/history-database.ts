@@ -95,7 +95,9 @@ const textOf = (values: unknown[]) => JSON.stringify(values, sorted);
 
 const date = (name: string) => (item) => item[name] && new Date(item[name]);
 const orNull = (name: string) => (item) => item[name] || null;
-const HIDDEN = '"(hidden)"';
+
+/** /v2 hides only the repeated part of a variable, and the table leaves the whole value out. Both keep the rest beside a masked field. */
+const isLeftOut = ({ value }) => value.replaceAll('"iban":"(hidden)"', '').includes('(hidden)');
 
 const PLACE = {
   process_instance_key: 'processInstanceKey',
@@ -161,8 +163,8 @@ const COMPARED: Record<string, { resource: string; filter?: object; columns: obj
       process_instance_key: 'processInstanceKey',
       scope_key: 'scopeKey',
       name: 'name',
-      value: ({ value }) => (value === HIDDEN ? null : JSON.parse(value)),
-      is_masked: ({ value }) => value === HIDDEN,
+      value: (item) => (isLeftOut(item) ? null : JSON.parse(item.value)),
+      is_masked: isLeftOut,
       tenant_id: 'tenantId',
     },
   },

@@ -7,6 +7,9 @@ type Server = { readonly restAddress: string };
 
 const JOB_TYPES = ['check-stock', 'charge-card', 'book-carrier', 'send-mail'];
 
+/** Every order has this value, which the masked variable may get later. `gold` is also a constant of the decision. */
+const ACCOUNT = 'DE-4711-0815';
+
 export class RandomShop {
   readonly random: () => number;
   #serial = 0;
@@ -63,6 +66,7 @@ export class RandomShop {
         items: [{ index: 0 }, { index: 1 }],
         customer: { tier: 'gold', address: { country: 'DE' } },
         iban: `DE-secret-${this.#serial}`,
+        former: { account: ACCOUNT },
         note: 'long '.repeat(this.pick([1, 1, 3_000])),
       },
     });
@@ -112,7 +116,7 @@ export class RandomShop {
       async () =>
         this.#post(
           `/element-instances/${await running()}/variables`,
-          { variables: { total: 99, iban: 'gold' } },
+          { variables: { total: 99, iban: this.pick([ACCOUNT, 'gold']) } },
           'PUT',
         ),
       async () =>

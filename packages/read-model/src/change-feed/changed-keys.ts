@@ -1,8 +1,8 @@
 /** The keys of the exported rows that have changed. */
 import type { FeedDeletion } from './row.js';
 
-/** The names are stored. A decision instance is named by its evaluation. */
-export const CHANGED_KINDS = [
+/** A decision instance is named by its evaluation. */
+export const CHANGED_TABLES = [
   'definitions',
   'decisions',
   'processInstances',
@@ -14,6 +14,9 @@ export const CHANGED_KINDS = [
   'decisionInstances',
   'auditLog',
 ] as const;
+
+/** The names are stored, and a release ignores those that it does not know. */
+export const CHANGED_KINDS = [...CHANGED_TABLES, 'rootsOfDeletedDecisions'] as const;
 
 export type ChangedKind = (typeof CHANGED_KINDS)[number];
 

@@ -10,11 +10,11 @@ import { MaskedNames } from '../masking/masked-names.js';
 import { InstanceMasks } from '../masking/instance-masks.js';
 import { NO_VALUES } from '../masking/masked-values.js';
 import { keyOf } from '../queries/result-rows.js';
-import { WHOLE_VALUE } from '../search/variable-value.js';
 import type { Database } from '../storage/sqlite.js';
 import { inSnapshot } from '../storage/transaction.js';
 import type { FeedStep } from './change-feed.js';
 import { EXPORTED_TABLE_NAMES, EXPORTED_TABLES, type ExportedTable } from './exported-tables.js';
+import { remaskedInstances } from './remasked-instances.js';
 import type { ExportContext, ExportedRow, ExportedValue, TableExport } from './table-export.js';
 
 /** Each is a list of names, in which `*` stands for any characters. Case does not matter. */
@@ -42,19 +42,6 @@ export interface CopyCursor {
 }
 
 export const START_OF_COPY: CopyCursor = { table: 'process_definitions', afterKey: 0 };
-
-/** The instances of a JSON list, and all that they have called. */
-const CALL_TREES = `
-  WITH RECURSIVE tree (key) AS (
-    SELECT value FROM json_each(?) UNION SELECT i.key FROM tree JOIN processInstances i ON i.parent = tree.key)
-  SELECT key FROM tree`;
-
-/** The values that the variable `?1` has had after the position `?2`. */
-const NEW_VALUES = `
-  SELECT instance, n.name, w.value FROM variables v CROSS JOIN names n ON n.id = v.name CROSS JOIN (
-    SELECT coalesce(${WHOLE_VALUE}, value) AS value FROM variables WHERE key = ?1
-    UNION ALL SELECT value FROM formerValues WHERE variable = ?1 AND since > ?2) w
-  WHERE v.key = ?1`;
 
 export class ExportReader {
   readonly #masked: MaskedNames | undefined;
@@ -113,9 +100,10 @@ export class ExportReader {
     }
   }
 
-  *#changedRows({ changed, fromPosition }: FeedStep): Generator<RowBatch> {
+  *#changedRows(step: FeedStep): Generator<RowBatch> {
+    const { changed, fromPosition } = step;
     const instances = changed.processInstances ?? [];
-    const remasked = this.#instancesToMaskAgain(changed.variables ?? [], fromPosition);
+    const remasked = this.#masked === undefined ? [] : remaskedInstances(this.database, this.#masked, step);
     for (const name of EXPORTED_TABLE_NAMES) {
       const description: TableExport = EXPORTED_TABLES[name];
       const { kind, table, keyColumn, dependentKeys } = description;
@@ -129,19 +117,6 @@ export class ExportReader {
       const keys = changed[kind] ?? [];
       yield* this.#rows(name, further.length === 0 ? keys : [...new Set([...keys, ...further])]);
     }
-  }
-
-  /** A masked variable or field may get a value that rows from before repeat. */
-  #instancesToMaskAgain(variableKeys: readonly number[], fromPosition: number): readonly number[] {
-    const masked = this.#masked;
-    if (masked === undefined || variableKeys.length === 0) return [];
-    const newValues = this.database.prepare<{ instance: number; name: string; value: string }>(NEW_VALUES);
-    const owners = variableKeys.flatMap(
-      (key) =>
-        newValues.all(key, fromPosition).find(({ name, value }) => masked.valuesIn(name, value).length > 0)
-          ?.instance ?? [],
-    );
-    return owners.length === 0 ? [] : this.#keys(CALL_TREES, `[${owners.join(',')}]`);
   }
 
   *#rows(table: ExportedTable, keys: readonly number[]): Generator<RowBatch> {

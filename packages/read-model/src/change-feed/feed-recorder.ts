@@ -104,6 +104,7 @@ function unwrittenKeys(tables: Tables, kind: ChangedKind): Iterable<number> {
     case 'definitions':
     case 'decisions':
     case 'decisionInstances':
+    case 'rootsOfDeletedDecisions':
       return [];
     case 'processInstances':
       return new Set([...tables.processInstances.unwrittenKeys(), ...tables.takenFlows.unwrittenInstances()]);

@@ -2,11 +2,11 @@
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import type { PartitionRow } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
-import { CHANGED_KINDS } from './changed-keys.js';
+import { CHANGED_TABLES } from './changed-keys.js';
 import type { ChangeFeedRow } from './row.js';
 
 /** The keys of the audit log are made of positions. */
-const HIGHEST_KEYS = CHANGED_KINDS.filter((table) => table !== 'auditLog').map((table) => {
+const HIGHEST_KEYS = CHANGED_TABLES.filter((table) => table !== 'auditLog').map((table) => {
   const key = table === 'decisionInstances' ? 'evaluation' : 'key';
   return `coalesce((SELECT max(${key}) FROM ${table} WHERE ${key} BETWEEN ?4 AND ?5), 0)`;
 });

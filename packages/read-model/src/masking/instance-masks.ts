@@ -104,6 +104,11 @@ export class InstanceMasks {
     }
   }
 
+  /** Whether a constant of the BPMN or DMN file contains a masked value of the instance. */
+  isRepeatedByModel(key: number, model: number): boolean {
+    return containing(this.#model(model)?.constants ?? [], finderOf(this.of(key, false).values)).length > 0;
+  }
+
   #readMask(key: number, withIndependentTexts: boolean): InstanceMask {
     const chain = this.#withCallers(key);
     const top = chain.at(-1);

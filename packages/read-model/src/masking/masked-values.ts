@@ -41,29 +41,33 @@ export class MaskedValues {
     return hidden + text.slice(copiedUntil);
   }
 
-  /** Whether a JSON text repeats one of the values in a string or a number. */
+  /** Whether a JSON text repeats one of the values in a string, a number or the name of a property. */
   areIn(json: string): boolean {
-    return !this.#masked.isEmpty && scalarsIn(json).some((each) => this.#copiesIn(each).next().done !== true);
+    return !this.#masked.isEmpty && (this.#areInScalars(json) || this.#areInNames(json));
   }
 
   /** A JSON text without its masked fields, and with a placeholder wherever the rest repeats one of the values. */
   hideInJson(json: string, names: MaskedNames): string {
     const rest = names.hideFieldsIn(json);
-    if (this.#masked.isEmpty || !(this.areIn(rest) || this.#areInNames(rest))) return rest;
+    if (!this.areIn(rest)) return rest;
     const { texts, lengths, values } = (this.#structures ??= structuresAmong(this.#jsonTexts));
     // A changed copy of a masked object or list also has those of its values that are too short to be recognized.
     const repeatsStructure = scalarsIn(rest).some((each) => each !== '' && values.commonStart(each) === each);
     return withoutCopies(rest, {
       hideIn: (text) => this.hideIn(text),
-      areIn: (part) => this.areIn(part),
+      areIn: (part) => this.#areInScalars(part),
       isMaskedStructure: (part) => lengths.has(part.length) && texts.has(part),
       mayBeCopy: (scalar) => repeatsStructure && isUnrecognizable(scalar),
     });
   }
 
+  #areInScalars(json: string): boolean {
+    return scalarsIn(json).some((each) => this.#copiesIn(each).next().done !== true);
+  }
+
   #areInNames(json: string): boolean {
     if (!this.#masked.mayBeIn(json)) return false;
-    return propertyNamesIn(json).some((name) => !ORDINARY_NAME.test(name) && this.areIn(`"${name}"`));
+    return propertyNamesIn(json).some((name) => !ORDINARY_NAME.test(name) && this.#areInScalars(`"${name}"`));
   }
 
   *#copiesIn(text: string): Generator<Span> {

@@ -33,10 +33,22 @@ export function deleteHistory(tables: Tables, deletion: HistoryDeletionValue, de
   if (deletion.isErasure) releaseErasedReferences(tables, deletion, deletedMs);
   for (const { sql, parameters } of statementsOf(deletion)) tables.statements.add(sql, ...parameters);
   if (resourceType === 'DEFINITION') tables.changes.touch(NO_KEY, resourceKey);
+  if (resourceType === 'DECISION_INSTANCE') noteRootOfEvaluation(tables, resourceKey);
   if (resourceType !== 'PROCESS_INSTANCE') return true;
   tables.changes.touch(resourceKey, tables.processInstances.find(resourceKey)?.definition);
   if (deletion.isErasure) detachBufferedMessages(tables, resourceKey, deletedMs);
   return removeInstances(tables, [resourceKey], deletedMs, deletion.isErasure) > 0;
+}
+
+/** The masks of a call hierarchy depend on its decisions, and an exporter cannot look the hierarchy up after the deletion. */
+function noteRootOfEvaluation({ statements, noted }: Tables, evaluation: number): void {
+  const row = statements
+    .prepared<{ root: number }>(
+      `SELECT coalesce(i.root, i.key) AS root FROM decisionInstances CROSS JOIN processInstances i ON i.key = instance
+       WHERE evaluation = ?`,
+    )
+    .get(evaluation);
+  if (row !== undefined) noted.change('rootsOfDeletedDecisions', row.root);
 }
 
 /** The statements of the tables' `deletedWith` rules. A process instance also loses all rows that retention would remove. */
@@ -55,13 +67,15 @@ export function statementsOf({
 }
 
 /**
- * Whether the instance has ended since the last write, as happens when a read model catches up with the log. A deletion corrects
- * the counters by the rows in the file, so rows that are only in memory would stay counted.
+ * Whether the instance has ended or the decision was evaluated since the last write, as happens when a read model catches up with
+ * the log. A deletion reads the rows in the file, so rows that are only in memory would stay counted, or would not be noted.
  */
 export function needsWriteBefore(
   tables: Tables,
-  { resourceKey }: HistoryDeletionValue,
+  { resourceType, resourceKey }: HistoryDeletionValue,
   writtenPosition: number,
 ): boolean {
+  if (resourceType === 'DECISION_INSTANCE')
+    return tables.noted.keysOf('decisionInstances').includes(resourceKey);
   return (tables.processInstances.find(resourceKey)?.until ?? 0) > writtenPosition;
 }

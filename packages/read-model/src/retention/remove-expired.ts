@@ -1,7 +1,7 @@
 /** Removes the history whose retention has passed. The steps are short, so that records can be written between them. */
 import { retentionByProcess } from '@grevy/api/process-retention';
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
-import { CHANGED_KINDS } from '../change-feed/changed-keys.js';
+import { CHANGED_TABLES } from '../change-feed/changed-keys.js';
 import { retentionHold, type RetentionHold } from '../change-feed/retention-hold.js';
 import { removeAuditEntries } from '../entities/audit-logs/removed-instances.js';
 import { dateReleasedReferences } from '../entities/document-references/retention.js';
@@ -109,7 +109,7 @@ function removeExpiredRows(
   for (const [table, { expired, retentionMs: own = afterEndMs }] of Object.entries(TABLE_RULES)) {
     const retentionMs = own === 'audit' ? auditRetentionOf(retention, afterEndMs) : own;
     if (expired === undefined || retentionMs === null) continue;
-    const heldFromMs = CHANGED_KINDS.some((kind) => kind === table) ? hold.fromMs : Infinity;
+    const heldFromMs = CHANGED_TABLES.some((kind) => kind === table) ? hold.fromMs : Infinity;
     const neededFromMs = table === 'documentReferences' ? sweptMs : Infinity;
     const key = primaryKeyOf({ prepare: (sql) => statements.prepared(sql) }, table).join(', ');
     const { changes } = statements

@@ -1,0 +1,78 @@
+/** Finds the process instances whose masks a step has changed, because their earlier rows have to be exported again. */
+import { CALLED_INSTANCES } from '../entities/variables/removed-callers.js';
+import { InstanceMasks } from '../masking/instance-masks.js';
+import type { MaskedNames } from '../masking/masked-names.js';
+import { WHOLE_VALUE } from '../search/variable-value.js';
+import type { Database } from '../storage/sqlite.js';
+import type { FeedStep } from './change-feed.js';
+
+/** The values that the variable `?1` has had after the position `?2`. */
+const NEW_VALUES = `
+  SELECT instance, n.name, w.value FROM variables v CROSS JOIN names n ON n.id = v.name CROSS JOIN (
+    SELECT coalesce(${WHOLE_VALUE}, value) AS value FROM variables WHERE key = ?1
+    UNION ALL SELECT value FROM formerValues WHERE variable = ?1 AND since > ?2) w
+  WHERE v.key = ?1`;
+
+/** The models that the evaluations `?1` or the instances `?2` add to a call hierarchy, with its instances from before the position `?3`. */
+const NEW_MODELS = `
+  WITH evaluated AS (
+    SELECT coalesce(i.root, i.key) AS root, requirements, min(evaluation) AS evaluation FROM json_each(?1) k
+    CROSS JOIN decisionInstances ON evaluation = k.value CROSS JOIN processInstances i ON i.key = instance GROUP BY 1, 2),
+  called AS (
+    SELECT DISTINCT i.root, definition FROM json_each(?2) k CROSS JOIN processInstances i ON i.key = k.value
+    WHERE i.root IS NOT NULL AND since > ?3),
+  added (root, model) AS (
+    SELECT root, requirements FROM evaluated e WHERE NOT EXISTS (
+      SELECT 1 FROM processInstances i CROSS JOIN decisionInstances d INDEXED BY decisionInstancesByInstance ON d.instance = i.key
+      WHERE (i.key = e.root OR i.root = e.root) AND d.requirements = e.requirements AND d.evaluation < e.evaluation)
+    UNION SELECT root, definition FROM called c WHERE NOT EXISTS (
+      SELECT 1 FROM processInstances INDEXED BY instancesByRoot WHERE root = c.root AND definition = c.definition AND since <= ?3))
+  SELECT i.key, model FROM added CROSS JOIN processInstances i ON i.key = added.root OR i.root = added.root WHERE since <= ?3`;
+
+export function remaskedInstances(database: Database, names: MaskedNames, step: FeedStep): readonly number[] {
+  // A caller may have got a masked value just before its deletion, and its decisions are deleted with it.
+  const deleted = step.deletions.flatMap(({ resourceType, resourceKey }) =>
+    resourceType === 'PROCESS_INSTANCE' ? [resourceKey] : [],
+  );
+  const callers = [
+    ...withNewMaskedValues(database, names, step),
+    ...deleted,
+    ...(step.changed.rootsOfDeletedDecisions ?? []),
+  ];
+  return [...callTreesOf(database, callers), ...withNewConstants(database, names, step)];
+}
+
+/** A masked variable or field may get a value that rows from before repeat. */
+function withNewMaskedValues(database: Database, names: MaskedNames, step: FeedStep): readonly number[] {
+  const newValues = database.prepare<{ instance: number; name: string; value: string }>(NEW_VALUES);
+  return (step.changed.variables ?? []).flatMap(
+    (key) =>
+      newValues.all(key, step.fromPosition).find(({ name, value }) => names.valuesIn(name, value).length > 0)
+        ?.instance ?? [],
+  );
+}
+
+/** A constant of a model is no copy (ADR 149). Few constants equal a masked value, so most instances keep their rows. */
+function withNewConstants(database: Database, names: MaskedNames, step: FeedStep): readonly number[] {
+  const { decisionInstances = [], processInstances = [] } = step.changed;
+  const added = database
+    .prepare<{ key: number; model: number }>(NEW_MODELS)
+    .all(JSON.stringify(decisionInstances), JSON.stringify(processInstances), step.fromPosition);
+  const masks = new InstanceMasks(database, names);
+  const found: number[] = [];
+  for (const { key, model } of masks.readingAhead(added, (each) => each.key))
+    if (masks.isRepeatedByModel(key, model)) found.push(key);
+  return found;
+}
+
+/** A caller has a lower key than the instances that it has called, so no tree is read twice. */
+function callTreesOf(database: Database, callers: readonly number[]): readonly number[] {
+  const called = database.prepare<{ key: number }>(CALLED_INSTANCES);
+  const found = new Set<number>();
+  for (const caller of Float64Array.from(callers).sort()) {
+    if (found.has(caller)) continue;
+    found.add(caller);
+    for (const { key } of called.all(caller)) found.add(key);
+  }
+  return [...found];
+}
