@@ -44,15 +44,15 @@ const INSTANCE = `
 
 const TREE = 'WITH tree AS (SELECT key, definition FROM processInstances WHERE key = ?1 OR root = ?1)';
 
-/** A migration replaces the model that has caught an error, but the ended call activity still names that model. */
 const MODELS = `${TREE} SELECT definition AS key FROM tree UNION SELECT definition FROM removedCallers WHERE root = ?1
-  UNION SELECT requirements FROM tree CROSS JOIN decisionInstances ON instance = tree.key
-  UNION SELECT e.definition FROM processInstances i CROSS JOIN elementInstances call ON call.key = i.parentElement
-    CROSS JOIN elements e ON e.id = call.element WHERE i.root = ?1 AND +i.state = ${TERMINATED}`;
+  UNION SELECT requirements FROM tree CROSS JOIN decisionInstances ON instance = tree.key`;
 
 const WITH_TASKS = `${TREE} SELECT key FROM tree WHERE EXISTS (SELECT 1 FROM userTasks WHERE instance = tree.key)`;
 
-const TERMINATED_CALLS = `SELECT key FROM processInstances WHERE root = ?1 AND +state = ${TERMINATED}`;
+/** A migration replaces the model of a caller, but the ended call activity still names the model that has caught the error. */
+const TERMINATED_CALLS = `SELECT i.key, e.definition AS callingModel FROM processInstances i
+  LEFT JOIN elementInstances call ON call.key = i.parentElement LEFT JOIN elements e ON e.id = call.element
+  WHERE i.root = ?1 AND +i.state = ${TERMINATED}`;
 
 /** The audit log has the assignees that commands have named, but not those that an expression has taken from a variable. */
 const PEOPLE = `${TREE} SELECT username AS name FROM instanceStarters WHERE instance = ?1
@@ -151,8 +151,15 @@ export class InstanceMasks {
 
   /** `caught error()` carries a message from a called instance to its callers. Such an error has terminated the called instance. */
   #readThrownValues(root: number): readonly WrittenValue[] {
-    const terminated = this.database.prepare<{ key: number }>(TERMINATED_CALLS).all(root);
-    if (terminated.length === 0 || !this.#hierarchy(root).readsCaughtErrors) return [];
+    const terminated = this.database
+      .prepare<{ key: number; callingModel: number | null }>(TERMINATED_CALLS)
+      .all(root);
+    if (terminated.length === 0) return [];
+    // A model or a caller that has been deleted may have read the error.
+    const mayBeRead = terminated.some(
+      ({ callingModel }) => callingModel === null || this.#model(callingModel)?.readsCaughtErrors !== false,
+    );
+    if (!mayBeRead && !this.#hierarchy(root).readsCaughtErrors) return [];
     const distinct = new Map<string, WrittenValue>();
     let bytes = 0;
     for (const { key } of terminated) {
