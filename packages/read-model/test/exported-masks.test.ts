@@ -1,7 +1,7 @@
 // The rows that have been exported follow the masks of their process instance.
 import { keyFromText, NO_KEY } from '@grevy/protocol';
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
-import { Scenario } from '@grevy/test-support/read-model/scenario';
+import { field, Scenario } from '@grevy/test-support/read-model/scenario';
 import { describe, expect, it } from 'vitest';
 import { ChangeFeed, ExportReader } from '../src/change-feed/index.js';
 
@@ -19,7 +19,14 @@ process caller
   call: callActivity calls=middle
   g1: begin -> prepare
   g2: prepare -> call
-  g3: call -> prepare`;
+  g3: call -> prepare
+process catching
+  opened: startEvent
+  attempt: callActivity calls=failing
+  caught: boundaryEvent attachedTo=attempt error=* out.copy="=caught error()"
+  report: callActivity calls=last
+  i1: opened -> attempt
+  i2: caught -> report`;
 
 /** In a file of their own, because all constants of a file count. */
 const CALLED = `
@@ -28,7 +35,11 @@ process middle
   forward: callActivity calls=last
   h1: entry -> forward
 process last
-  only: startEvent`;
+  only: startEvent
+process failing
+  known: startEvent out.iban='="DE0212"'
+  failed: endEvent error='="Closed " + iban'
+  j1: known -> failed`;
 
 const IBAN = 'DE-4711-0815';
 const RULES = { maskedVariables: ['iban'], includeVariables: [], excludeVariables: [] };
@@ -56,6 +67,10 @@ function exporting(processId: string, variables: object = {}) {
       }),
     remove: (resourceType: string, resourceKey: number) =>
       engine.send('HISTORY_DELETION', 'DELETE', NO_KEY, { resourceType, resourceKey }),
+    instanceOf: (id: string) =>
+      keyFromText(
+        scenario.search('process-instances', field('processDefinitionId', id)).items[0].processInstanceKey,
+      ),
     lastKeyOf: (valueType: string) => engine.records.findLast((each) => each.valueType === valueType).key,
     /** Exports the next step, and returns the values that it has for the variables named `copy`. */
     exportCopies() {
@@ -90,14 +105,20 @@ describe('a copy in a called instance is masked', () => {
   });
 
   it('if the instance between it and the masked value is deleted', () => {
-    const { scenario, set, remove, exportCopies } = withCalls();
-    const { items } = scenario.search('process-instances');
-    const middle = items.find(({ processDefinitionId }) => processDefinitionId === 'middle');
-    remove('PROCESS_INSTANCE', keyFromText(middle.processInstanceKey));
+    const { instanceOf, set, remove, exportCopies } = withCalls();
+    remove('PROCESS_INSTANCE', instanceOf('middle'));
     exportCopies();
     set({ iban: IBAN });
     expect(exportCopies()).toEqual([null, null]);
   });
+});
+
+it('does not reveal a caught error when the instances that had its masked value are deleted', () => {
+  const { key, instanceOf, remove, exportCopies } = exporting('catching');
+  expect(exportCopies()).toEqual([null, null]);
+  remove('PROCESS_INSTANCE', instanceOf('failing'));
+  remove('PROCESS_INSTANCE', key);
+  expect(exportCopies()).toEqual([]);
 });
 
 describe('a masked value that equals a constant', () => {

@@ -43,6 +43,9 @@ export interface CopyCursor {
 
 export const START_OF_COPY: CopyCursor = { table: 'process_definitions', afterKey: 0 };
 
+/** `masked` leaves out the rows in which the masks hide nothing. */
+type Selection = 'all' | 'masked';
+
 export class ExportReader {
   readonly #masked: MaskedNames | undefined;
   readonly #included: MaskedNames | undefined;
@@ -103,23 +106,30 @@ export class ExportReader {
   *#changedRows(step: FeedStep): Generator<RowBatch> {
     const { changed, fromPosition } = step;
     const instances = changed.processInstances ?? [];
-    const remasked = this.#masked === undefined ? [] : remaskedInstances(this.database, this.#masked, step);
+    const remasked = this.#masked && remaskedInstances(this.database, this.#masked, step);
     for (const name of EXPORTED_TABLE_NAMES) {
       const description: TableExport = EXPORTED_TABLES[name];
-      const { kind, table, keyColumn, dependentKeys } = description;
+      const { kind, dependentKeys } = description;
       let further: readonly number[] = [];
       if (dependentKeys !== undefined && instances.length > 0)
         further = this.#keys(dependentKeys, JSON.stringify(instances), fromPosition);
-      if ('mask' in description && remasked.length > 0) {
-        const ofInstances = `SELECT ${keyColumn} AS key FROM ${table} WHERE instance IN (SELECT value FROM json_each(?))`;
-        further = further.concat(this.#keys(ofInstances, JSON.stringify(remasked)));
-      }
+      further = further.concat(this.#maskableKeys(description, remasked?.byChanges));
       const keys = changed[kind] ?? [];
       yield* this.#rows(name, further.length === 0 ? keys : [...new Set([...keys, ...further])]);
+      yield* this.#rows(name, this.#maskableKeys(description, remasked?.byDeletions), 'masked');
     }
   }
 
-  *#rows(table: ExportedTable, keys: readonly number[]): Generator<RowBatch> {
+  #maskableKeys(description: TableExport, instances: readonly number[] = []): readonly number[] {
+    if (!('mask' in description) || instances.length === 0) return [];
+    const { table, keyColumn } = description;
+    return this.#keys(
+      `SELECT DISTINCT ${keyColumn} AS key FROM ${table} WHERE instance IN (SELECT value FROM json_each(?))`,
+      JSON.stringify(instances),
+    );
+  }
+
+  *#rows(table: ExportedTable, keys: readonly number[], selection: Selection = 'all'): Generator<RowBatch> {
     const description: TableExport = EXPORTED_TABLES[table];
     const { pageSize = EXPORTED_KEYS_PER_PAGE } = description;
     const isFiltered = table === 'variables' && (this.#included ?? this.#excluded) !== undefined;
@@ -131,12 +141,12 @@ export class ExportReader {
       if (page === undefined || page.json === '[]') continue;
       const { json, isIncomplete } = page;
       if (isFiltered || isMasked || isIncomplete === 1 || 'finish' in description)
-        yield* this.#parsedRows(table, json);
+        yield* this.#parsedRows(table, json, selection);
       else yield { kind: 'text', table, json, characters: json.length };
     }
   }
 
-  *#parsedRows(table: ExportedTable, json: string): Generator<RowBatch> {
+  *#parsedRows(table: ExportedTable, json: string, selection: Selection): Generator<RowBatch> {
     const description: TableExport = EXPORTED_TABLES[table];
     const columns = Object.keys(description.columns);
     const context = this.#newContext();
@@ -152,7 +162,9 @@ export class ExportReader {
         continue;
       }
       description.prepare?.(row, context);
+      const unmasked = selection === 'masked' ? JSON.stringify(row) : undefined;
       if (this.#masked !== undefined) description.mask?.(row, context);
+      if (unmasked !== undefined && unmasked === JSON.stringify(row)) continue;
       description.finish?.(row);
       rows.push(row);
       for (const column of columns) {

@@ -29,17 +29,24 @@ const NEW_MODELS = `
       SELECT 1 FROM processInstances INDEXED BY instancesByRoot WHERE root = c.root AND definition = c.definition AND since <= ?3))
   SELECT i.key, model FROM added CROSS JOIN processInstances i ON i.key = added.root OR i.root = added.root WHERE since <= ?3`;
 
-export function remaskedInstances(database: Database, names: MaskedNames, step: FeedStep): readonly number[] {
+export interface RemaskedInstances {
+  readonly byChanges: readonly number[];
+  /** Only their masked rows are exported, because the deleted history may have had the value by which a copy was recognized. */
+  readonly byDeletions: readonly number[];
+}
+
+export function remaskedInstances(database: Database, names: MaskedNames, step: FeedStep): RemaskedInstances {
   // A caller may have got a masked value just before its deletion, and its decisions are deleted with it.
   const deleted = step.deletions.flatMap(({ resourceType, resourceKey }) =>
     resourceType === 'PROCESS_INSTANCE' ? [resourceKey] : [],
   );
-  const callers = [
-    ...withNewMaskedValues(database, names, step),
-    ...deleted,
-    ...(step.changed.rootsOfDeletedDecisions ?? []),
-  ];
-  return [...callTreesOf(database, callers), ...withNewConstants(database, names, step)];
+  return {
+    byChanges: [
+      ...callTreesOf(database, withNewMaskedValues(database, names, step)),
+      ...withNewConstants(database, names, step),
+    ],
+    byDeletions: callTreesOf(database, [...deleted, ...(step.changed.rootsOfDeletedDecisions ?? [])]),
+  };
 }
 
 /** A masked variable or field may get a value that rows from before repeat. */
