@@ -71,6 +71,13 @@ it.each([
   expect([found('note'), found('kept')]).toEqual([0, 1]);
 });
 
+it('is not among the names of the variables of its definition', () => {
+  migrateTo('in.kept="=4"');
+  const { processDefinitionKey } = scenario.find('process-instances', key);
+
+  expect(scenario.ask('variable-names', { processDefinitionKey }).toSorted()).toEqual(['amount', 'kept']);
+});
+
 it('stays in the past of its instance', () => {
   const at = (position: number) =>
     textsOf(scenario.ask('instance-at', { processInstanceKey: key, position }).variables);

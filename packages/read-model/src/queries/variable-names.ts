@@ -1,5 +1,6 @@
 /** The names that variables have in the instances of a process definition, in any scope. */
 import type { Access } from '@grevy/protocol';
+import { isNotDropped } from '../entities/variables/row.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import { IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
@@ -13,7 +14,7 @@ export interface VariableNamesQuery {
 const NAMES = `
   SELECT name FROM names WHERE id IN (
     SELECT v.name FROM processInstances i CROSS JOIN variables v INDEXED BY variablesByInstance ON v.instance = i.key
-    WHERE ${IS_READ} AND i.definition = ?)`;
+    WHERE ${IS_READ} AND i.definition = ? AND ${isNotDropped('v')})`;
 
 export const VARIABLE_NAMES: QueryDefinition<VariableNamesQuery, readonly string[]> = {
   permission: READ_INSTANCES,
