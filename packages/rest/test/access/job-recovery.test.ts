@@ -73,6 +73,9 @@ it('retries only the jobs that the caller may update, and audits each request on
   await expect
     .poll(audited)
     .toEqual(['JOB Job retry', 'JOB Job retry: charge', 'PROCESS_INSTANCE Job retry']);
+  const filter = { actorId: 'olga', result: 'SUCCESS', entityType: 'JOB' };
+  const { items } = (await post('/audit-logs/search', { filter })).body;
+  expect(new Set(items.map((entry) => entry.jobKey))).toEqual(new Set([first.jobKey, null]));
 });
 
 it('releases only the jobs that the caller may update', async () => {

@@ -90,7 +90,8 @@ export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
     processInstanceKey: key('instance'),
     rootProcessInstanceKey: key(ROOT),
     elementInstanceKey: key('elementInstance'),
-    jobKey: key(`(CASE WHEN ${isAbout('JOB')} THEN entityKey END)`),
+    // An entry about many jobs has their type as its entity key.
+    jobKey: key(`(CASE WHEN ${isAbout('JOB')} AND typeof(entityKey) <> 'text' THEN entityKey END)`),
     decisionDefinitionKey: key('decision'),
     decisionDefinitionId: text(referOptionally('decision', 'decisions', 'key', 'decisionId')),
     decisionRequirementsKey: key('requirements'),
