@@ -557,3 +557,15 @@ describe('a new name that differs from a variable only by case', () => {
     },
   );
 });
+
+it('changes nothing more when it is repeated, although a worker’s variable hides a diverged copy', () => {
+  const scene = new Scene(inSubProcess('in.x="=x"'), { x: 'copied' }).fail({ x: 'of the worker' });
+  const scopeKey = scene.rows('incidents')[0].processInstanceKey;
+  scene.send('VARIABLE_DOCUMENT', 'UPDATE', -1, { scopeKey, variables: '{"x":"edited"}' });
+  scene.correct({ x: 'corrected' }, { scopeId: 'p' });
+  const from = scene.records.length;
+
+  scene.correct({ x: 'corrected' }, { scopeId: 'p' });
+
+  expect(scene.records.slice(from).filter(({ valueType }) => valueType === 'VARIABLE')).toEqual([]);
+});

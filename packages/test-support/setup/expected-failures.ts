@@ -48,6 +48,11 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     test: 'an instance receives the message of its own last step on one partition and on three',
     fault: 'The sender does not wait, so it ends before its message returns from another partition.',
   },
+  {
+    file: 'packages/engine/test/corrections.test.ts',
+    test: 'changes nothing more when it is repeated, although a worker’s variable hides a diverged copy',
+    fault: 'A correction that repeats the present value also gives that value to a diverged copy.',
+  },
 ];
 
 beforeEach(({ task }) => {
