@@ -12,7 +12,7 @@ import type { Program } from './driver-process.js';
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
 /** Version 1.4.0, from which a rolling upgrade starts (ADR 107). */
-const RELEASED_COMMIT = '6ca77b6a';
+const RELEASED_COMMIT = 'f3b1d216';
 
 /** Checks no types, which would take several times as long. */
 const RELEASE_BUILD = [
