@@ -18,6 +18,14 @@ export type {
 } from './model/job-definition.js';
 export { RESERVED_HEADER_PREFIX } from './model/job-definition.js';
 export type { LoopCharacteristics, LoopOutput } from './model/loop-characteristics.js';
+export {
+  leavesOf,
+  mappedTargetsOf,
+  originOf,
+  outerReadsOf,
+  type MappedRead,
+  type MappedTarget,
+} from './model/mapped-targets.js';
 export { reachableFlows } from './model/reachable-flows.js';
 export { referencesOf, referencesOfElement, type Reference, type ReferenceKind } from './model/references.js';
 export type { TimerDefinition } from './model/timer-definition.js';

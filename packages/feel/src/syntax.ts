@@ -1,6 +1,13 @@
 /** `@grevy/feel/syntax`: expressions as trees, for tools that ask what an expression depends on. */
 export type * from './ast.js';
-export { readExpression, readUnaryTests, type ParseFailure, type ParseResult } from './parser/grammar.js';
+export { readsOf, type FreePath } from './compiler/free-names.js';
+export {
+  readExpression,
+  readUnaryTests,
+  readWithEntryTexts,
+  type ParseFailure,
+  type ParseResult,
+} from './parser/grammar.js';
 export { missingFunctions } from './missing-functions.js';
 export { actorCalls, argumentsOf, callsOf, instanceCalls, type TextKind } from './function-calls.js';
 export { COMPLETED_BY, STARTED_BY } from './builtins/actors.js';

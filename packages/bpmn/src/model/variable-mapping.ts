@@ -6,7 +6,7 @@ export interface VariableMapping {
   readonly text: string;
   /** Evaluates to a context: one entry per target variable. */
   readonly compiled: FeelExpression;
-  /** The entries of that context, each with the text of its expression. */
+  /** The entries of that context, each with the text of its expression. `mappedTargetsOf` takes them apart. */
   readonly targets: readonly { readonly name: string; readonly source: string }[];
   /** The secrets that input mappings refer to as `camunda.secrets.NAME` (spec 36 §7). */
   readonly secretNames: readonly string[];

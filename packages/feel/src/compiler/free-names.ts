@@ -1,5 +1,5 @@
 /** The names that an expression reads from its context, and the functions that it expects there. */
-import type { Arguments, CallNode, ContextNode, Node } from '../ast.js';
+import type { Arguments, CallNode, ChainNode, ContextNode, Node } from '../ast.js';
 
 interface Options {
   /** Whether an iterator of a loop sees the variables of those before it, as it does in forms. */
@@ -11,6 +11,16 @@ interface Options {
 interface Free extends Options {
   readonly names: Set<string>;
   readonly calls: CallNode[];
+  /** Only collected on request, because compiling does not need them. */
+  readonly paths: FreePath[] | undefined;
+  openFilters: number;
+}
+
+export interface FreePath {
+  /** A variable, and the fields that follow it up to the first filter: `a`, `b` for `a.b[1].c`. */
+  readonly path: readonly string[];
+  /** In a filter, the first name may be a field of the item instead of a variable. */
+  readonly isInFilter: boolean;
 }
 
 /** In order of first appearance. Names that only a filter's item may define are included. */
@@ -23,8 +33,18 @@ export function freeCallsOf(nodes: readonly Node[], options: Options = {}): read
   return freeOf(nodes, options).calls;
 }
 
-function freeOf(nodes: readonly Node[], options: Options): Free {
-  const free: Free = { ...options, names: new Set(), calls: [] };
+/** Each use of a variable with its fields, and the names of the functions that the expression calls but does not define. */
+export function readsOf(node: Node): {
+  readonly paths: readonly FreePath[];
+  readonly functions: readonly string[];
+} {
+  const paths: FreePath[] = [];
+  const { calls } = freeOf([node], {}, paths);
+  return { paths, functions: [...new Set(calls.map(({ name }) => name))] };
+}
+
+function freeOf(nodes: readonly Node[], options: Options, paths?: FreePath[]): Free {
+  const free: Free = { ...options, names: new Set(), calls: [], paths, openFilters: 0 };
   for (const node of nodes) collect(node, new Set(), free);
   return free;
 }
@@ -36,7 +56,9 @@ function collect(node: Node, bound: ReadonlySet<string>, free: Free): void {
   free.onNode?.(node);
   switch (node.kind) {
     case 'variable':
-      if (!bound.has(node.name)) free.names.add(node.name);
+      if (bound.has(node.name)) return;
+      free.names.add(node.name);
+      free.paths?.push({ path: [node.name], isInFilter: free.openFilters > 0 });
       return;
     case 'literal':
     case 'input':
@@ -47,10 +69,7 @@ function collect(node: Node, bound: ReadonlySet<string>, free: Free): void {
     case 'context':
       return collectEntries(node.entries, bound, free);
     case 'chain':
-      visit(node.base);
-      for (const step of node.steps)
-        if (step.kind === 'filter') collect(step.filter, withNames(bound, ['item']), free);
-      return;
+      return collectChain(node, bound, free);
     case 'arithmetic':
       visit(node.first);
       for (const { operand } of node.rest) visit(operand);
@@ -104,6 +123,23 @@ function collect(node: Node, bound: ReadonlySet<string>, free: Free): void {
 
 function withNames(bound: ReadonlySet<string>, names: readonly string[]): ReadonlySet<string> {
   return new Set([...bound, ...names]);
+}
+
+function collectChain({ base, steps }: ChainNode, bound: ReadonlySet<string>, free: Free): void {
+  collect(base, bound, free);
+  const variable = base.kind === 'variable' && !bound.has(base.name) ? free.paths?.pop() : undefined;
+  if (variable !== undefined) {
+    const path = [...variable.path];
+    for (const step of steps) {
+      if (step.kind === 'filter') break;
+      path.push(step.name);
+    }
+    free.paths?.push({ ...variable, path });
+  }
+  free.openFilters += 1;
+  for (const step of steps)
+    if (step.kind === 'filter') collect(step.filter, withNames(bound, ['item']), free);
+  free.openFilters -= 1;
 }
 
 function collectEntries(entries: ContextNode['entries'], outer: ReadonlySet<string>, free: Free): void {

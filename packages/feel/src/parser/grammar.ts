@@ -37,6 +37,14 @@ export function readExpression(text: string): ParseResult<Node> {
   return read(new Parser(text, RULES), (parser) => parser.expression());
 }
 
+/** Reads an expression, and notes how the value of each context entry is written. */
+export function readWithEntryTexts(
+  text: string,
+): ParseResult<Node> & { readonly entryTexts: ReadonlyMap<Node, string> } {
+  const entryTexts = new Map<Node, string>();
+  return { ...read(new Parser(text, RULES, entryTexts), (parser) => parser.expression()), entryTexts };
+}
+
 /** Reads unary tests. */
 export function readUnaryTests(text: string): ParseResult<UnaryTests> {
   return read(new Parser(text, RULES), parseUnaryTests);

@@ -45,6 +45,8 @@ export class Parser extends Scanner {
   constructor(
     text: string,
     readonly rules: Rules,
+    /** If given, receives the text of the value of each context entry. */
+    readonly entryTexts?: Map<Node, string>,
   ) {
     super(text);
   }

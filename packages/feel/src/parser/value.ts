@@ -121,8 +121,11 @@ function parseEntry(parser: Parser): ContextNode['entries'][number] | undefined 
     parseKey(parser, () => parser.nameWithSpaces()) ??
     parseKey(parser, () => looseKey(parser));
   if (key === undefined) return undefined;
+  const start = parser.position;
   const value = parser.expression();
-  return value && { key, value };
+  if (value === undefined) return undefined;
+  parser.entryTexts?.set(value, parser.text.slice(start, parser.position));
+  return { key, value };
 }
 
 function parseKey(parser: Parser, read: () => string | undefined): string | undefined {
