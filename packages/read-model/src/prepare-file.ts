@@ -19,6 +19,8 @@ export interface FileOptions {
   readonly partitionIds?: readonly number[];
   /** The position that the broker has stored for an exporter in a partition, if any. */
   readonly exportedPosition?: (exporterId: string, partitionId: number) => Promise<number | undefined>;
+  /** The position at which the log of a partition begins, if that is known. */
+  readonly firstPosition?: (partitionId: number) => Promise<number | undefined>;
   /** Whether an exporter follows the change feed of these partitions. Default: false. */
   readonly hasChangeFeed?: boolean;
   /** Is called before pages of the file are copied. Default: no check. */
@@ -51,7 +53,7 @@ export async function prepareFile(file: string, options: FileOptions): Promise<P
 }
 
 async function inspect(file: string, options: FileOptions) {
-  const { partitionIds = [1], exportedPosition, hasChangeFeed = false, runtime } = options;
+  const { partitionIds = [1], exportedPosition, firstPosition, hasChangeFeed = false, runtime } = options;
   const database = openDatabase(file);
   try {
     checkIfSmall(database);
@@ -64,9 +66,14 @@ async function inspect(file: string, options: FileOptions) {
     const progress = partitionIds.map((partitionId) => new Projection(database, partitionId).progress);
     const exporterId = () => `read-model-${identityOf(database, runtime)}`;
     for (const { partitionId, position } of progress) {
-      // A power cut may take the last transactions, and an operator may put an older copy in place of the file. Under a
-      // new id, the exporter gets the log from its beginning.
-      if (((await exportedPosition?.(exporterId(), partitionId)) ?? 0) > position) forgetIdentity(database);
+      const exported = await exportedPosition?.(exporterId(), partitionId);
+      if (exported === undefined) continue;
+      // A power cut may take the last transactions, and an operator may put an older copy in place of the file.
+      const isAheadOfFile = exported > position;
+      // Releases before 1.6 have kept the position while the read model was off and the log was compacted.
+      const isBehindLog = exported + 1 < ((await firstPosition?.(partitionId)) ?? 0);
+      // Under a new ID, the exporter gets the log from its beginning.
+      if (isAheadOfFile || isBehindLog) forgetIdentity(database);
     }
     return { exporterId: exporterId(), progress };
   } finally {

@@ -32,6 +32,8 @@ import {
   type RefusedRecordsOperation,
 } from '@grevy/management';
 import { PHASE_AFTER, readPauseFile, writePauseFile, type PausablePhase } from './pause-file.js';
+import { forgetPositions } from './position-keeper.js';
+import { positionStoreIn } from './position-store.js';
 
 export interface ExporterDirectorOptions {
   readonly partitionId: number;
@@ -90,7 +92,12 @@ export class ExporterDirector {
     const { partitionDirectory } = log;
     const phase = partitionDirectory === undefined ? 'EXPORTING' : await readPauseFile(partitionDirectory);
     const director = new ExporterDirector(options, partitionDirectory, initialStatus(exporters, phase));
-    if (exporters.length === 0) return director;
+    if (exporters.length === 0) {
+      // In a cluster, the positions may belong to exporters that only the other brokers have been given so far.
+      if (log.kind === 'directory')
+        await forgetPositions(positionStoreIn(log.partitionDirectory), logTo(options.logger));
+      return director;
+    }
     const start: ExportingStart = {
       partitionId,
       exporters,

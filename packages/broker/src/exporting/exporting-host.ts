@@ -1,6 +1,5 @@
 /** Where the export loop of a partition runs: beside the partition, or in an exporting thread. */
 import type { RefusedRecordsOperation } from '@grevy/management';
-import { join } from 'node:path';
 import type { Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { partitionRoot } from '../data-directory/data-directory.js';
@@ -12,7 +11,7 @@ import type { ExportingObserver } from './exporting-observer.js';
 import { loadExporter } from './load-exporter.js';
 import { PartitionExporting } from './partition-exporting.js';
 import type { PausablePhase } from './pause-file.js';
-import { FilePositionStore, type PositionStore } from './position-store.js';
+import { type PositionStore, positionStoreIn } from './position-store.js';
 import { refusedRecordsFile, refusedRecordsLog } from './refused-records.js';
 import { logDirectorySource, type OpenRecordSource } from './record-source.js';
 
@@ -110,7 +109,7 @@ export async function startFromDirectories(
     ...start,
     exporters: await loadAll(start.exporters),
     openSource: logDirectorySource(logDirectory),
-    positions: new FilePositionStore(join(partitionDirectory, 'exporters.json')),
+    positions: positionStoreIn(partitionDirectory),
     refusedRecords: ({ id }) => refusedRecordsFile(partitionDirectory, id),
     runtime: SYSTEM_RUNTIME,
     metrics,

@@ -59,12 +59,7 @@ export class PositionKeeper {
       }
       loop.restore(entry);
     }
-    for (const id of stored.keys()) {
-      if (loops.some((loop) => loop.id === id)) continue;
-      exporterLogger(id, log).info(
-        `The exporter '${id}' is not configured anymore. Its lastExportedPosition is removed from the state.`,
-      );
-    }
+    for (const id of stored.keys()) if (!loops.some((loop) => loop.id === id)) logRemoval(id, log);
     this.#stored = stored;
     await this.#store();
   }
@@ -119,6 +114,19 @@ export class PositionKeeper {
     });
     return this.#storing;
   }
+}
+
+/** Without exporters, the log is compacted beyond the stored positions, so an exporter that came back could not resume there. */
+export async function forgetPositions(store: PositionStore, log: ExporterLog): Promise<void> {
+  const stored = await store.load();
+  for (const id of stored.keys()) logRemoval(id, log);
+  if (stored.size > 0) await store.save(new Map());
+}
+
+function logRemoval(id: string, log: ExporterLog): void {
+  exporterLogger(id, log).info(
+    `The exporter '${id}' is not configured anymore. Its lastExportedPosition is removed from the state.`,
+  );
 }
 
 function equal(a: StoredPositions, b: StoredPositions): boolean {

@@ -5,6 +5,7 @@
  * again. The file is replaced atomically, so a crash leaves either the old content or the new one.
  */
 import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';
 import { parseRecordFormat, type RecordFormat } from '@grevy/protocol';
 import { writeFileAtomically } from '../data-directory/atomic-file.js';
@@ -59,6 +60,11 @@ export class FilePositionStore implements PositionStore {
   save(positions: StoredPositions): Promise<void> {
     return writeFileAtomically(this.#path, positionsText(positions));
   }
+}
+
+/** The positions in a partition's directory. */
+export function positionStoreIn(partitionDirectory: string): PositionStore {
+  return new FilePositionStore(join(partitionDirectory, 'exporters.json'));
 }
 
 /** Positions as JSON, with the metadata in base64. */

@@ -299,6 +299,19 @@ describe('positions', () => {
     ]);
   });
 
+  test('given that the only exporter is removed, then it can be added again after a compaction', async () => {
+    const partition = await exportingPartition();
+    await appendRecords(partition.log, 300);
+    await writeFile(join(partition.directory, 'exporters.json'), '{"a":{"position":5}}');
+    await (await partition.start([])).close();
+    await partition.log.trimBefore(200);
+
+    await untilStatus(await partition.start([partition.exporter('a')]), storedAt(300));
+
+    expect(partition.logLines).toEqual([expect.stringContaining("'a' is not configured anymore")]);
+    expect((await partition.notes('a'))[0]).toBe('open -1');
+  });
+
   test('given a position that the log no longer holds, then the start fails', async () => {
     const partition = await exportingPartition();
     await appendRecords(partition.log, 300);

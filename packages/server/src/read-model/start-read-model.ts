@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import type { ConfiguredBroker } from '../configuration/broker-options.js';
 import type { ReadModelSettings } from '../configuration/read-model-options.js';
 import type { ServerExport } from '../postgresql/server-export.js';
+import { firstPositionOf } from './known-past.js';
 
 /** What all files of a broker's read model have in common. */
 export interface ReadModelContext {
@@ -89,6 +90,10 @@ export async function startReadModelFile(
     directory,
     partitionIds: partitionId === undefined ? [...partitions.keys()] : [partitionId],
     exportedPosition: (exporterId, id) => exportedPosition(dataDirectory, id, exporterId),
+    firstPosition: async (id) => {
+      const directories = partitions.get(id);
+      return directories && firstPositionOf(directories);
+    },
     hasChangeFeed: postgresql !== undefined,
     followsWallClock: !isClockAdjustable,
     queryThreads,
