@@ -53,8 +53,7 @@ groups:
         annotations:
           summary: 'Partition {{ $labels.partition }} rejects {{ $value | humanizePercentage }} of its commands.'
       - alert: GrevyStartsRejected
-        expr: max by (namespace, job, bpmnProcessId) (grevy_rejected_starts_seconds) > 0
-        for: 1m
+        expr: max by (namespace, job, bpmnProcessId) (grevy_rejected_starts_seconds) >= 60
         labels: { severity: warning }
         annotations:
           summary: 'Back-pressure keeps rejecting starts of process {{ $labels.bpmnProcessId }}.'

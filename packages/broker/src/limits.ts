@@ -89,8 +89,17 @@ export const HEAVY_SHARE = 0.5;
 /** Whatever the backlog, a start of a heavy process passes after this time, so that waiting callers make progress. */
 export const MAX_START_PAUSE_MS = 200;
 
-/** Shedding is reported once it has lasted so long, and until no start of the process has been shed for so long. */
-export const SHEDDING_BREAK_MS = 2_000;
+/** When the shedding of a process's starts is reported, and when it counts as ended (`shed-starts.ts`). */
+export const SHEDDING = {
+  reportedAfterMs: 2_000,
+  /** Shed starts that are less than this apart belong to one wave. */
+  waveGapMs: 2_000,
+  /** Shedding goes on through the pauses between its waves while these fill at least this share of the time. */
+  leastShare: 0.25,
+  maxPauseMs: 30_000,
+  /** Shedding that has lasted so long is reported during its pauses too, so that its problem and its alert do not flap. */
+  lastingMs: 60_000,
+} as const;
 
 /** Commands that may wait for the partition; beyond it they are refused with RESOURCE_EXHAUSTED. */
 export const MAX_WAITING_COMMANDS = 20_000;

@@ -1,5 +1,5 @@
 /** Whose starts a partition is shedding, why, and for how long: for its status, its metrics and its log. */
-import { SHEDDING_BREAK_MS } from '../limits.js';
+import { SHEDDING } from '../limits.js';
 import type { WorkOwner } from './work-owner.js';
 
 export type ShedReason = 'limit' | 'backlog' | 'history';
@@ -11,26 +11,74 @@ export interface ShedProcess extends WorkOwner {
   readonly rejectedForMs: number;
 }
 
+/**
+ * A period of shedding or of rejections. Both come in waves on a slow disk, so a pause ends the period only once the waves have
+ * filled less than `SHEDDING.leastShare` of the recent time.
+ */
+class Period {
+  #startMs = -Infinity;
+  #lastMs = -Infinity;
+  /** The longest pause that the waves so far make up for. */
+  #toleratedPauseMs = 0;
+
+  extendTo(nowMs: number): void {
+    const gapMs = nowMs - this.#lastMs;
+    if (this.hasEnded(nowMs)) {
+      this.#startMs = nowMs;
+      this.#toleratedPauseMs = 0;
+    } else if (gapMs < SHEDDING.waveGapMs) {
+      const earnedMs = gapMs * (1 / SHEDDING.leastShare - 1);
+      this.#toleratedPauseMs = Math.min(this.#toleratedPauseMs + earnedMs, SHEDDING.maxPauseMs);
+    } else {
+      this.#toleratedPauseMs -= gapMs;
+    }
+    this.#lastMs = nowMs;
+  }
+
+  hasEnded(nowMs: number): boolean {
+    return nowMs - this.#lastMs >= Math.max(SHEDDING.waveGapMs, this.#toleratedPauseMs);
+  }
+
+  /** The duration up to the last shed start. During a pause it is zero, unless the period has become a lasting one. */
+  durationMs(nowMs: number): number {
+    const durationMs = this.#lastMs - this.#startMs;
+    const isPaused = nowMs - this.#lastMs >= SHEDDING.waveGapMs;
+    return this.hasEnded(nowMs) || (isPaused && durationMs < SHEDDING.lastingMs) ? 0 : durationMs;
+  }
+}
+
+interface Shedding {
+  readonly owner: WorkOwner;
+  reason: ShedReason;
+  readonly shed: Period;
+  readonly rejected: Period;
+}
+
 export class ShedStarts {
-  readonly #byProcess = new Map<string, { shed: ShedProcess; lastMs: number; lastRejectedMs: number }>();
+  readonly #byProcess = new Map<string, Shedding>();
 
   add({ tenantId, bpmnProcessId }: WorkOwner, reason: ShedReason, isRejecting: boolean, nowMs: number): void {
     const id = `${tenantId}\u0000${bpmnProcessId}`;
-    const { shed: known, lastMs = -Infinity, lastRejectedMs = -Infinity } = this.#byProcess.get(id) ?? {};
-    const extended = (forMs = 0, seenMs: number) =>
-      nowMs - seenMs < SHEDDING_BREAK_MS ? forMs + nowMs - lastMs : 0;
-    const forMs = extended(known?.forMs, lastMs);
-    const rejectedForMs = extended(known?.rejectedForMs, lastRejectedMs);
-    const shed = { tenantId, bpmnProcessId, reason, forMs, rejectedForMs };
-    this.#byProcess.set(id, { shed, lastMs: nowMs, lastRejectedMs: isRejecting ? nowMs : lastRejectedMs });
+    let shedding = this.#byProcess.get(id);
+    if (shedding === undefined) {
+      shedding = { owner: { tenantId, bpmnProcessId }, reason, shed: new Period(), rejected: new Period() };
+      this.#byProcess.set(id, shedding);
+    }
+    shedding.reason = reason;
+    shedding.shed.extendTo(nowMs);
+    if (isRejecting) shedding.rejected.extendTo(nowMs);
   }
 
   /** Leaves out short bursts, which the gateways absorb. */
-  current(monotonicMs: number): readonly ShedProcess[] {
-    for (const [id, { lastMs }] of this.#byProcess)
-      if (monotonicMs - lastMs >= SHEDDING_BREAK_MS) this.#byProcess.delete(id);
+  current(nowMs: number): readonly ShedProcess[] {
+    for (const [id, { shed }] of this.#byProcess) if (shed.hasEnded(nowMs)) this.#byProcess.delete(id);
     return [...this.#byProcess.values()]
-      .map(({ shed }) => shed)
-      .filter(({ forMs }) => forMs >= SHEDDING_BREAK_MS);
+      .map(({ owner, reason, shed, rejected }) => ({
+        ...owner,
+        reason,
+        forMs: shed.durationMs(nowMs),
+        rejectedForMs: rejected.durationMs(nowMs),
+      }))
+      .filter(({ forMs }) => forMs >= SHEDDING.reportedAfterMs);
   }
 }
