@@ -13,12 +13,15 @@ const setup = (...names: string[]) => names.map((name) => `packages/test-support
 
 const EVERY_TIER = {
   setupFiles: setup(
+    'stacks-on-signal',
     'property-seed',
     'no-aws-account',
     'expected-failures',
     'equal-bytes',
     ...(isServerBuilt() ? ['bundled-threads'] : []),
   ),
+  // A file that hangs in a loop prints its stack before it is killed.
+  execArgv: ['--trace-sigint'],
   testTimeout: 60_000,
   hookTimeout: 120_000,
   // The default of one second is too short for a busy machine.
@@ -62,7 +65,7 @@ export default defineConfig({
           },
         ],
         isolate: false,
-        execArgv: V8_FLAGS,
+        execArgv: [...EVERY_TIER.execArgv, ...V8_FLAGS],
       }),
       tier('system'),
       tier('e2e'),

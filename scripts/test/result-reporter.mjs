@@ -2,6 +2,7 @@
 // the process of the test, so they miss a loop that never yields, and an import that never returns.
 import { writeFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
+import { printStacks } from './print-stacks.mjs';
 
 const DEFAULT_FILE_TIMEOUT_MINUTES = 20;
 const FILE_TIMEOUT_MS =
@@ -24,6 +25,8 @@ function resultOf(test) {
 export default class ResultReporter {
   #running = new Map();
   #results = [];
+  /** Printing the stacks ends the workers, which must not change the results. */
+  #isAborted = false;
 
   onTestModuleQueued(file) {
     const timer = setTimeout(() => this.#abort(file.moduleId), FILE_TIMEOUT_MS).unref();
@@ -39,7 +42,7 @@ export default class ResultReporter {
   }
 
   onTestRunEnd() {
-    writeFileSync(process.env.GREVY_TEST_REPORT, JSON.stringify(this.#results));
+    if (!this.#isAborted) writeFileSync(process.env.GREVY_TEST_REPORT, JSON.stringify(this.#results));
   }
 
   #record(file, outcome) {
@@ -56,9 +59,11 @@ export default class ResultReporter {
     });
   }
 
-  #abort(moduleId) {
+  async #abort(moduleId) {
     this.#record(this.#running.get(moduleId).file, { hasFailed: true, hasTimedOut: true });
     this.onTestRunEnd();
+    this.#isAborted = true;
+    await printStacks();
     process.exit(1);
   }
 }
