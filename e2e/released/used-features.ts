@@ -189,15 +189,12 @@ export async function useFeatures(
     replaceFormElementIds: ['review'],
   });
 
-  const updateTask = async () =>
-    (
-      await send(server, 'POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, {
-        body: { ...plan, updateTaskElementIds: ['review'] },
-      })
-    ).status;
-  await expect.poll(updateTask, EVENTUALLY).toBe(NEW_FIELD_STATUSES[stage]);
+  await call('POST', `/grevy/process-instances/${waiting.processInstanceKey}/migration`, {
+    ...plan,
+    updateTaskElementIds: ['review'],
+  });
 
-  // From level 10 on, the instance notes the process that it has left, and the input that it keeps.
+  // The instance notes the process that it has left, and the input that it keeps.
   const moved = await call('POST', '/process-instances', { processDefinitionId: `${name}-packing` });
   const repacking = modelToXml(`process ${name}-repacking
     start: startEvent

@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import { MAX_QUICKLY_SEARCHED_CASES } from '../src/limits.js';
 import { MaskedNames } from '../src/masking/masked-names.js';
 import { plainValuesOf } from '../src/masking/plain-values.js';
-import { cases, CASES } from '../src/queries/cases/cases.js';
+import { cases } from '../src/queries/cases/cases.js';
 import { LongSearch, quickly } from '../src/storage/long-search.js';
 import { openDatabase } from '../src/storage/open-database.js';
 
@@ -254,16 +254,4 @@ it('reads the running instances in the order of an index, without sorting them a
   const details = plans.map(({ detail }) => detail).join('\n');
   expect(details).toContain('runningInstancesByStart');
   expect(details).not.toContain('TEMP B-TREE');
-});
-
-it('is incomplete while a broker of 1.4 searches only the names of its cases', async () => {
-  const results = [
-    { items: [], isComplete: true, searchedInstances: 3 },
-    { items: [{ key: '1', caseName: 'Müller' }], isComplete: true },
-  ];
-  expect(await CASES.merge(queryOf('müller'), { askAll: async () => results })).toEqual({
-    items: results[1].items,
-    isComplete: false,
-    searchedInstances: 3,
-  });
 });

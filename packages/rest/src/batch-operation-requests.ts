@@ -25,7 +25,6 @@ import type { Call } from './call.js';
 import { entity } from './entity.js';
 import { checkSelection } from './permissions.js';
 import { conflict, Problem } from './problem.js';
-import { checkSelectionLevel } from './selection-level.js';
 
 type Intent = ControlBatchOperation['intent'];
 
@@ -51,7 +50,6 @@ export async function startBatchOperation(
   }: { readonly filter: Filter; readonly operationReference?: bigint | undefined },
 ): Promise<BatchOperationCreated> {
   checkSelection(plan.batchOperationType, filter, call);
-  checkSelectionLevel(filter, call.services.gateway.bus.topology());
   const readModel = await call.currentReadModel();
   if (plan.targetProcessDefinitionKey !== undefined)
     await authorizeTarget(plan.targetProcessDefinitionKey, call);

@@ -19,7 +19,6 @@ import { CaseDocuments, type StoredDocument, uploadsFor } from './documents/case
 import { ERASURE_WAIT_MS, MAX_DOCUMENTS_ERASED_IN_REQUEST } from './limits.js';
 import { checkSelection } from './permissions.js';
 import { conflict, invalidArgument } from './problem.js';
-import { checkSelectionLevel } from './selection-level.js';
 
 export interface ErasurePlan {
   readonly preview: ErasurePreview;
@@ -41,7 +40,6 @@ export async function planErasure(
 ): Promise<ErasurePlan> {
   if (maxCases < 0) throw invalidArgument(`maxCases must not be negative, but is ${maxCases}.`);
   checkSelection('DELETE_PROCESS_INSTANCE', filter, call);
-  checkSelectionLevel(filter, call.services.gateway.bus.topology());
   const readModel = await call.currentReadModel();
   const nowMs = call.services.runtime.now();
   const cases = await selectCases(readModel, filter, call.access);

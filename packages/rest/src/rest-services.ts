@@ -35,7 +35,7 @@ export interface ServerState {
 }
 
 export interface ExporterReport extends Omit<PartitionExporter, 'refusedRecords'> {
-  /** See `ExporterStatus`. A broker of 1.4 does not send this. */
+  /** See `ExporterStatus`. */
   readonly unresolvedRecords?: number | undefined;
 }
 

@@ -1,7 +1,6 @@
 // A selection means what its writer would expect, or is rejected. Values and terms are generated together with their meaning, so
 // the expected instances follow without reading any text. GREVY_RANDOM_RUNS sets how many terms are tried in each time zone.
 import { filterOf, INSTANCE_TERMS, SearchError } from '@grevy/api/search';
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -248,19 +247,6 @@ it.each([
   { values: [{ path: 'plain', timeZone: 'Europe/Atlantis', value: { $lt: '2031-12-24' } }] },
 ])('a cancellation rejects %j', async (filter) => {
   expect((await post('/process-instances/cancellation', { filter })).status).toBe(400);
-});
-
-it('no change selects by a condition that a broker of 1.4 would misread', async () => {
-  const { bus } = api.gateway.services;
-  const topology = { ...bus.topology(), lowerFeatureLevel: FEATURE_LEVELS.GREVY_1_4 };
-  vi.spyOn(bus, 'topology').mockReturnValue(topology);
-  const status = async (path: string, term: string) =>
-    (await post(path, { filter: filterOf([term], INSTANCE_TERMS) })).status;
-  for (const term of ['var.none[]!=vip', 'var.none<2031-12-24', 'var.none=2031-12-24']) {
-    expect(await status('/process-instances/cancellation', term)).toBe(503);
-    expect(await status('/process-instances/search', term)).toBe(200);
-  }
-  expect(await status('/process-instances/cancellation', 'var.none>-1.5')).toBe(200);
 });
 
 it('a cancellation spares the instances whose string lacks its inner quotes in $neq', async () => {

@@ -11,7 +11,7 @@ import type { Program } from './driver-process.js';
 
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
-/** Version 1.4.0, from which a rolling upgrade starts (ADR 107). */
+/** Version 1.5.0, from which a rolling upgrade starts (ADR 107). */
 const RELEASED_COMMIT = 'f3b1d216';
 
 /** Checks no types, which would take several times as long. */

@@ -15,7 +15,6 @@ import {
   type CommandOutcome,
   type CommandRequest,
   type CommandTarget,
-  FEATURE_LEVELS,
   type JobStreamHandle,
   type JobStreamSpec,
   LATEST_FEATURE_LEVEL,
@@ -127,12 +126,7 @@ export class ClusterBus implements Bus, CommandTarget {
       respond(upgradeNotFinished());
       return undefined;
     }
-    const isGatewayRejecting = level >= FEATURE_LEVELS.GREVY_1_5 && request.isGatewayRejecting;
-    return this.#requests.pass(
-      peer.client,
-      { ...request, epoch: epochOf(leader), isGatewayRejecting },
-      respond,
-    );
+    return this.#requests.pass(peer.client, { ...request, epoch: epochOf(leader) }, respond);
   }
 
   forget(requestId: number): void {

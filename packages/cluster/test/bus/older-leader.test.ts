@@ -1,6 +1,5 @@
 // A broker of an older version cannot decode what is new, and would lose the whole packet with it.
 import {
-  BusClient,
   DEFAULT_TENANT_ID,
   FEATURE_LEVELS,
   LATEST_FEATURE_LEVEL,
@@ -9,7 +8,7 @@ import {
   VALUE_TYPES,
 } from '@grevy/protocol';
 import { VirtualRuntime } from '@grevy/runtime';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { clusteredGateway } from '../../src/clustered-gateway.js';
 import { encodeHeartbeat } from '../../src/roles/node-heartbeat.js';
 
@@ -34,10 +33,10 @@ function gatewayOf(featureLevel) {
   };
   listeners.get('beat')({ bytes: encodeHeartbeat(heartbeat) });
   /** The outcome if the command is refused; otherwise it is on its way. */
-  return (valueType, intent, fields, partitionId = 1, more = {}) => {
+  return (valueType, intent, fields, partitionId = 1) => {
     let outcome = 'sent';
     const value = VALUE_TYPES[valueType].value.create(fields);
-    const request = { partitionId, valueType, intent, key: makeKey(1, 1), value, ...more };
+    const request = { partitionId, valueType, intent, key: makeKey(1, 1), value };
     bus.submit({ ...request, authorizedTenants: [DEFAULT_TENANT_ID] }, (refusal) => (outcome = refusal));
     return outcome;
   };
@@ -62,15 +61,6 @@ it('a command without anything new is sent to an older leader', () => {
   expect(gatewayOf(undefined)('PROCESS_INSTANCE_CREATION', 'CREATE', { bpmnProcessId: 'order' })).toBe(
     'sent',
   );
-});
-
-it.each([
-  [FEATURE_LEVELS.GREVY_1_4, false],
-  [FEATURE_LEVELS.GREVY_1_5, true],
-])('a leader of level %i learns that the gateway is rejecting: %s', (level, isGatewayRejecting) => {
-  const submit = vi.spyOn(BusClient.prototype, 'submit');
-  gatewayOf(level)('PROCESS_INSTANCE_CREATION', 'CREATE', {}, 1, { isGatewayRejecting: true });
-  expect(submit.mock.lastCall[0]).toMatchObject({ isGatewayRejecting });
 });
 
 it('a command for a partition without a leader fails at once', () => {

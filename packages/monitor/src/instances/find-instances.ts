@@ -53,16 +53,11 @@ export async function findInstances(
 ): Promise<InstanceList> {
   const { filter, ...words } = instanceSearchOf([line]);
   const request = { ...words, filter: both(filter, within), sort: [order], page: { limit }, reasonsOf };
-  // A gateway of 1.4 rejects the field `variableNames`, and its response lacks the newer fields.
   const { items, page, ...found } = await post<
-    SearchPage<ListedInstance> & Pick<InstanceList, 'reasons' | 'caseSearch'> & Partial<InstanceList>
-  >(
-    '/grevy/process-instances/search',
-    { ...request, ...(columns.length > 0 && { variableNames: columns }) },
-    signal,
-  );
+    SearchPage<ListedInstance> & Omit<InstanceList, 'rows' | 'total' | 'isTotalExact'>
+  >('/grevy/process-instances/search', { ...request, variableNames: columns }, signal);
   const counted = { total: page.totalItems, isTotalExact: !page.hasMoreTotalItems };
-  return { variables: [], valueSearch: null, ...found, ...counted, rows: items };
+  return { ...found, ...counted, rows: items };
 }
 
 /** A line with `contains:` has no exact matches. Its filter lacks the words, and so must not select anything. */

@@ -1,6 +1,6 @@
 /** The flags of a packet's entries, by kind: what they say of the content that follows. */
 
-/** Bits. A broker below the feature level `GREVY_1_5` misreads a command with both. */
+/** These two are bits, so a command can have both. */
 export const COMMAND = { FOR_EPOCH: 1, GATEWAY_IS_REJECTING: 2 } as const;
 export const ANSWER = { ACCEPTED: 0, REJECTED: 1, FAILED: 2, FAILED_FOR_GOOD: 3 } as const;
 export const JOB_STREAM = { CLOSED: 0, OPENED: 1 } as const;

@@ -51,8 +51,6 @@ export type NextStepResult =
       readonly waitingInstanceKeys: readonly string[];
       /** Whether the engine seems to be still creating parallel tasks. */
       readonly mayGrow: boolean;
-      /** A gateway of 1.4 rejects a request with `onlyNamed` unless the result has this field. */
-      readonly knowsOnlyNamed?: true;
     };
 
 export const NEXT_STEP: QueryDefinition<NextStepQuery, NextStepResult> = {
@@ -180,7 +178,7 @@ function nextStep(
   const variables = variablesIn(database, scopes, fetchVariables, withAllPermissions(access));
   const mayGrow =
     status === 'USER_TASK' && !step.hasMoreItems && keysOf(database, UNFILLED_SCOPE, [key]).length > 0;
-  return { kind: 'step', step, variables, waitingInstanceKeys, mayGrow, knowsOnlyNamed: true };
+  return { kind: 'step', step, variables, waitingInstanceKeys, mayGrow };
 }
 
 /** The scopes whose variables a step has; a later one wins. Whoever may read a task may read its variables (spec 32 §4). */

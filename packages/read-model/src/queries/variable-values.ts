@@ -14,7 +14,7 @@ export interface VariableValuesQuery {
   readonly processInstanceKeys: readonly string[];
   /** A regular expression for the names of the variables; case does not matter. */
   readonly namePattern: string;
-  /** Leaves out the independent texts. A broker of 1.4 ignores this. */
+  /** Leaves out the independent texts. */
   readonly onlyValues?: boolean;
 }
 

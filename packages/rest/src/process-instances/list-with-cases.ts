@@ -59,9 +59,7 @@ export async function findByWords(filter: Filter, words: Words, call: Call): Pro
   if (contains === '') return byName;
   const among = byName === undefined ? filter : hasKeyAmong(byName.items.map(({ key }) => key));
   const byValue = await askCases({ filter: among, text: contains, limit, isInValues: true }, call);
-  // A broker of 1.4 has searched only the names of the cases.
-  const isAnswered = byValue.searchedInstances !== undefined;
-  return { ...byValue, isComplete: isAnswered && byValue.isComplete && byName?.isComplete !== false };
+  return { ...byValue, isComplete: byValue.isComplete && byName?.isComplete !== false };
 }
 
 async function askCases(query: Omit<CasesQuery, 'kind' | 'sort'>, call: Call): Promise<Cases> {

@@ -58,12 +58,10 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
   async #unresolved(exporterId: string | undefined): Promise<readonly UnresolvedRecords[]> {
     const counts = await Promise.all(
       (this.brokers.ids() ?? []).map((brokerId) =>
-        sendStep(this.brokers.send, brokerId, { name: 'count' }).catch(() => undefined),
+        sendStep(this.brokers.send, brokerId, { name: 'count' }).catch(() => []),
       ),
     );
-    return counts
-      .flatMap((ofBroker) => ofBroker ?? [])
-      .filter((count) => exporterId === undefined || count.exporterId === exporterId);
+    return counts.flat().filter((count) => exporterId === undefined || count.exporterId === exporterId);
   }
 
   async #listFiles(exporterId: string | undefined): Promise<RefusedRecordsReport> {

@@ -16,8 +16,8 @@ export type UnresolvedRecords = Omit<RefusedRecordsFile, 'path'>;
 /** What each step is given and returns. They travel between brokers as JSON. */
 export interface Steps {
   list: { given: object; result: readonly RefusedRecordsFile[] };
-  /** The counts of the partitions that the broker leads. A broker of 1.4 does not know this step. */
-  count: { given: object; result: readonly UnresolvedRecords[] | undefined };
+  /** The counts of the partitions that the broker leads. */
+  count: { given: object; result: readonly UnresolvedRecords[] };
   /** For the leader: resets its count. */
   forget: { given: { readonly file: FileId }; result: unknown };
   claim: { given: { readonly file: FileId }; result: RefusedClaim };

@@ -24,10 +24,7 @@ export interface CasesQuery {
   readonly sort: readonly SortField[];
   /** Words that the name must contain. For a user task they may also be in its own name or in that of its process. */
   readonly text: string;
-  /**
-   * Searches the words in all values of process instances, in the order of `casesByValue`, and does not name the cases. A broker
-   * of 1.4 ignores this, and so finds those of the matches that have the words in their name.
-   */
+  /** Searches the words in all values of process instances, in the order of `casesByValue`, and does not name the cases. */
   readonly isInValues?: boolean;
   readonly limit: number;
   /** Neither these variables nor copies of their values name a case. */
@@ -59,13 +56,10 @@ export const CASES: QueryDefinition<CasesQuery, Cases> = {
       .flatMap((result) => result.items.map((item, rank) => ({ item, rank })))
       .sort((one, other) => one.rank - other.rank)
       .map(({ item }) => item);
-    const isInValues = query.isInValues === true;
-    const isWhole = ({ isComplete, searchedInstances }: Cases) =>
-      isComplete && (!isInValues || searchedInstances !== undefined);
     return {
       items: items.slice(0, query.limit),
-      isComplete: items.length <= query.limit && results.every(isWhole),
-      ...(isInValues && {
+      isComplete: items.length <= query.limit && results.every(({ isComplete }) => isComplete),
+      ...(query.isInValues === true && {
         searchedInstances: results.reduce((sum, { searchedInstances = 0 }) => sum + searchedInstances, 0),
       }),
     };

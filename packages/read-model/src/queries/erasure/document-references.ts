@@ -20,7 +20,7 @@ export interface ReleasedReferencesQuery {
   /** The last reference of the previous page, or the time at which the first page begins. */
   readonly after: Partial<DocumentReference> & Pick<DocumentReference, 'releasedMs'>;
   readonly isOnlyErased: boolean;
-  /** The result is empty if the `checksumOf` all these references adds up to this number. A broker of 1.4 ignores it. */
+  /** The result is empty if the `checksumOf` all these references adds up to this number. */
   readonly knownChecksum?: number;
 }
 
