@@ -1,6 +1,7 @@
 /** @grevy/bpmn: from a BPMN file to the model that the engine executes. */
 export { ZEEBE_NAMESPACE } from './document/namespaces.js';
 export { evaluateConstant, readsClusterVariables } from './expression/evaluation-failure.js';
+export { feelTextOf } from './expression/feel-text.js';
 export { computesTimes, modelKindOf } from './model-text.js';
 export { SEMANTICS_LEVELS, type ModelFeature, type Semantics } from './document/semantics.js';
 export type { Binding } from './model/binding.js';

@@ -82,6 +82,59 @@ it.each([
   },
 );
 
+it.each([
+  ['get or else(x, 0) + 1', false],
+  ['get or else(value: x.rate, default: 0)', false],
+  ['if x = null then 0 else x', false],
+  ['if is defined(x) then x else 0', false],
+  ['x > 5 and x != null', false],
+  ['x instance of number', false],
+  ['get or else(y, x)', true],
+  ['get or else(x, 0) + x', true],
+  ['x = true and y', true],
+  ['x = 1 and y', true],
+  ['if y != null then x else 0', true],
+])('a script "%s" misses the variable of a skipped step: %s', (script, isMissing) => {
+  expect(missingAtWait(`read: scriptTask script="=${script}" result=z\n f3: wait -> read`)).toEqual(
+    isMissing ? ['read'] : [],
+  );
+});
+
+it.each([
+  ['x != null', []],
+  ['y != null', ['read']],
+  ['x = true', ['f4']],
+])('behind the condition "%s", these miss the variable of a skipped step: %j', (condition, readers) => {
+  const rest = `g: exclusiveGateway default=f5
+    read: serviceTask type=t in.z="=x"
+    end: endEvent
+    f3: wait -> g
+    f4: g -> read if "=${condition}"
+    f5: g -> end`;
+
+  expect(missingAtWait(rest)).toEqual(readers);
+});
+
+it('takes an earlier field of an input for no variable', () => {
+  expect(missingAtWait('read: serviceTask type=t in.o.x="=1" in.o.z="=x"\n f3: wait -> read')).toEqual([]);
+});
+
+/** The readers that miss `x`, which is written before the token. */
+function missingAtWait(rest: string) {
+  const model = `process p
+    s: startEvent
+    write: scriptTask script="=y" result=x
+    wait: serviceTask type=t
+    f1: s -> write
+    f2: write -> wait
+    ${rest}`;
+  const bytes = new TextEncoder().encode(modelToXml(model));
+  const { processes } = readDeployedBpmn({ name: 'p', bytes });
+  const models = readModelData([{ file: 'p', kind: 'bpmn', xml: parseXml(bytes).document, processes }]);
+  const state = { variables: ['y'], tokens: [{ elementId: 'wait', locals: [] }] };
+  return new SkippedWrites(processes[0], models).of(state).map(({ readBy }) => readBy);
+}
+
 /** `x` comes from the start event, and is read in the main flow and in three event sub-processes. */
 const WITH_EVENT_SUB_PROCESSES = (interrupts: boolean) => `process p
   s: startEvent out.x="=1"

@@ -311,6 +311,7 @@ describe.each([true, false])('with a contract: %s', (hasContract) => {
   it.each([
     `${CALL} ${QUOTES}; s > k; ${CHILD}`,
     `${CALL} ${LOOP} propagateAllParentVariables=false in.part="=line"; s > k; ${CHILD}`,
+    `${CALL} ${LOOP} propagateAllChildVariables=false in.lines="=[]"; s > k; ${CHILD}`,
     beside(`${CALL} propagateAllChildVariables=false`),
     beside(`${CALL} out.done="=true"`),
     beside(CALL, 'w: task'),
@@ -345,6 +346,7 @@ it.each([
   [inputs('in.sum.net="=1" in.rate="=rate" in.sum.tax="=rate"'), '8.3'],
   [inputs('in.order.state="=1" in.order.id="=order.id"'), '8.3'],
   [inputs('in.sum.rate="=1" in.rate="=2" in.sum.tax="=rate"'), '8.3'],
+  [inputs('in.sum.net="=1" in.rate="=2 /* the rate */" in.sum.tax="=rate"'), '8.3', /^warning input-order/],
   [afterError('b > x'), '8.3', /^note unknown-variable: .*'total'.*returns no variables/],
   [afterError('b > x; k > x'), '8.3'],
 ])('finds a null without a contract: %s in %s', async (text, platform, ...findings) => {

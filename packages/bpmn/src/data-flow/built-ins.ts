@@ -1,5 +1,10 @@
 /** The types of FEEL's built-in functions, as far as they are fixed. */
-import { CAUGHT_ERROR, type Node } from '@grevy/feel/syntax';
+import {
+  argumentsOf as argumentsByParameter,
+  CAUGHT_ERROR,
+  type CallNode,
+  type Node,
+} from '@grevy/feel/syntax';
 import {
   BOOLEAN,
   listOf,
@@ -62,4 +67,9 @@ export function argumentsOf(node: Node): readonly Node[] {
   if (!('arguments' in node)) return [];
   const { arguments: given } = node;
   return given.kind === 'positional' ? given.values : given.values.map(({ value }) => value);
+}
+
+/** The argument that `is defined` and `get or else` test for null. */
+export function testedArgumentOf(call: CallNode): Node | undefined {
+  return argumentsByParameter(call, ['value']).get('value');
 }

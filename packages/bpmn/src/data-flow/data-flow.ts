@@ -296,7 +296,7 @@ export abstract class DataFlow {
       const infer = this.#shapes.lazy(assignments, () => this.stored(this.#joined(by, parts)));
       this.add(by, stage, name, { source, infer });
       if (kind !== 'input' && kind !== 'output') continue;
-      for (const part of parts) this.#mappingScopes.set(part.source, earlier[kind]);
+      for (const part of parts) this.#mappingScopes.set(part.source, withEarlierFields(earlier[kind], part));
       const isWhole = parts.some(({ path }) => path.length === 0);
       const fields = new Map(isWhole ? [[name, this.#targetOf(by, stage, name).local(name)]] : []);
       const resolve = (read: string): Value | undefined =>
@@ -374,4 +374,11 @@ export abstract class DataFlow {
       if (!done.has(form)) form.read({ parent: undefined, fields: form.submitted('partial') }, recorder());
     for (const decision of decisions.values()) if (!decision.wasRead) decision.read(EMPTY_SCOPE, recorder());
   }
+}
+
+/** The input `sum.tax` sees the earlier input `sum.rate` as `rate`, which is then no variable. */
+function withEarlierFields(parent: Scope, { variable, target }: Assignment): Scope {
+  const names =
+    target?.reads.flatMap((read) => (read.target?.path[0] === variable ? read.path.slice(0, 1) : [])) ?? [];
+  return names.length === 0 ? parent : { ...withNames(parent, names, UNKNOWN), isContext: true };
 }

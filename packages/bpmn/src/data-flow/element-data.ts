@@ -15,6 +15,7 @@ import { ZEEBE_NAMESPACE } from '../document/namespaces.js';
 import { isFeel } from '../expression/expression-compiler.js';
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { JobDefinition } from '../model/job-definition.js';
+import { allTargetsOf, mappedTargetsOf, type MappedTarget } from '../model/mapped-targets.js';
 import { EXECUTED_EXTENSIONS, type ExecutedExtension } from '../warnings/executed-extensions.js';
 import type { ExpectedResult } from '../warnings/failing-constants.js';
 import { entryOf, EXPRESSION_ATTRIBUTES, EXPRESSION_ELEMENTS } from '../warnings/ignored-parts.js';
@@ -43,6 +44,8 @@ export interface Assignment {
   /** The fields behind the variable in the target of a mapping. */
   readonly path: readonly string[];
   readonly source: ModelText;
+  /** Of an input mapping. Undefined also if a later mapping has replaced the target's variable. */
+  readonly target?: MappedTarget | undefined;
 }
 
 export interface ElementData {
@@ -81,6 +84,7 @@ export function elementDataOf(
     const xml = document.element(element.id);
     if (xml === undefined || element.elementType === 'MULTI_INSTANCE_BODY') return [];
     const texts = [...textsOf(xml, document)];
+    const inputs = inputsByTarget(element);
     const form = extensionOf(xml, 'formDefinition');
     const example = parseForm(settingOf(xml, EXAMPLE_PROPERTY) ?? 'null');
     const worker = 'event' in element ? element.event : element;
@@ -90,7 +94,7 @@ export function elementDataOf(
       process,
       element,
       texts,
-      assignments: texts.flatMap(assignmentsOf),
+      assignments: texts.flatMap((text) => assignmentsOf(text, inputs)),
       form: form && formOf(form.attribute('formId') ?? form.attribute('formKey') ?? ''),
       job: 'job' in worker ? worker.job : undefined,
       listeners: listenersOf(element),
@@ -164,11 +168,18 @@ const TARGETS: Readonly<Record<string, readonly [kind: Assignment['kind'], attri
   outputElement: ['collection', 'outputCollection'],
 };
 
-function assignmentsOf(source: ModelText): readonly Assignment[] {
+function inputsByTarget(element: ProcessElement): ReadonlyMap<string, MappedTarget> {
+  const targets = mappedTargetsOf('inputMappings' in element ? element.inputMappings : undefined);
+  return new Map(allTargetsOf(targets).map((target) => [target.path.join('.'), target]));
+}
+
+function assignmentsOf(source: ModelText, inputs: ReadonlyMap<string, MappedTarget>): readonly Assignment[] {
   const { xml, name } = source;
   if (xml.localName === 'input' || xml.localName === 'output') {
-    const [variable = '', ...path] = (xml.attribute('target') ?? '').split('.');
-    return [{ kind: xml.localName, variable, path, source }];
+    const written = xml.attribute('target') ?? '';
+    const [variable = '', ...path] = written.split('.');
+    const target = xml.localName === 'input' ? inputs.get(written) : undefined;
+    return [{ kind: xml.localName, variable, path, source, target }];
   }
   const [kind, attribute = ''] = entryOf(TARGETS, name) ?? [];
   const variable = xml.attribute(attribute);

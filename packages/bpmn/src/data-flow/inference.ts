@@ -15,7 +15,7 @@ import {
   type Node,
 } from '@grevy/feel/syntax';
 import type { Budget } from './budget.js';
-import { AGGREGATES, argumentsOf, SIGNATURES, strictArguments } from './built-ins.js';
+import { AGGREGATES, argumentsOf, SIGNATURES, strictArguments, testedArgumentOf } from './built-ins.js';
 import {
   narrowed,
   nonNullPaths,
@@ -52,18 +52,21 @@ import {
   type Kind,
   type Shape,
 } from './shape.js';
+import { isOrderTest, partsOfTest } from './unary-tests.js';
 
 /** What the conditions around a part of an expression have tested. */
 interface Assumptions {
   readonly nonNull: readonly NamePath[];
   readonly tested: readonly string[];
   readonly expectsNull: boolean;
+  /** The part is tested for null itself, or has a default. */
+  readonly handlesNull: boolean;
 }
 
 export class Inference {
   /** The variables that were read so far. */
   readonly readNames: string[] = [];
-  #assumed: Assumptions = { nonNull: [], tested: [], expectsNull: false };
+  #assumed: Assumptions = { nonNull: [], tested: [], expectsNull: false, handlesNull: false };
 
   /** @param source a decision lists all its results, whereas without a contract a worker may replace the literal of a mapping */
   constructor(
@@ -158,7 +161,7 @@ export class Inference {
           : BOOLEAN;
       }
       case 'instance of':
-        return this.#assuming({ expectsNull: true }, () => after([node.value], BOOLEAN));
+        return this.#assuming({ expectsNull: true, handlesNull: true }, () => after([node.value], BOOLEAN));
       case 'input comparison':
       case 'test':
       case 'range':
@@ -184,7 +187,7 @@ export class Inference {
   }
 
   #assuming<Result>(
-    { nonNull = [], tested = [], expectsNull = false }: Partial<Assumptions>,
+    { nonNull = [], tested = [], expectsNull = false, handlesNull = false }: Partial<Assumptions>,
     infer: () => Result,
   ): Result {
     const outer = this.#assumed;
@@ -192,6 +195,7 @@ export class Inference {
       nonNull: [...outer.nonNull, ...nonNull],
       tested: [...outer.tested, ...tested],
       expectsNull: outer.expectsNull || expectsNull,
+      handlesNull: outer.handlesNull || handlesNull,
     };
     this.budget.spend((this.#assumed.nonNull.length + this.#assumed.tested.length) / 64);
     const result = infer();
@@ -244,7 +248,7 @@ export class Inference {
     const expectsNull =
       isEquality && literals.some(({ value }) => value === null || typeof value === 'boolean');
     const [left, right] = this.#assuming(
-      { expectsNull },
+      { expectsNull, handlesNull: isEquality && literals.some(({ value }) => value === null) },
       () => [this.#operand(node.left, scope), this.#operand(node.right, scope)] as const,
     );
     this.#compare(left, node.right, scope, isEquality);
@@ -257,7 +261,11 @@ export class Inference {
     const { name } = node;
     const nodes = argumentsOf(node);
     const expectsNull = name === 'is defined' || name === 'get or else';
-    const operands = this.#assuming({ expectsNull }, () => nodes.map((each) => this.#operand(each, scope)));
+    const operands = nodes.map((each) =>
+      this.#assuming({ expectsNull, handlesNull: expectsNull && each === testedArgumentOf(node) }, () =>
+        this.#operand(each, scope),
+      ),
+    );
     const [first, second] = node.arguments.kind === 'positional' ? operands : [];
     if (name === 'get or else' && first && second)
       return this.budget.union([withoutNull(first.shape), second.shape]);
@@ -291,12 +299,12 @@ export class Inference {
       if (found !== undefined) break;
       isOpen ||= each.isOpen === true;
     }
-    const { nonNull, tested, expectsNull } = this.#assumed;
+    const { nonNull, tested, expectsNull, handlesNull } = this.#assumed;
     // In `if express then fee else 0`, the condition may be the one under which the fee was written.
     const isChosen = value?.chosenBy.some((each) => tested.includes(each)) === true;
     const isGuarded = expectsNull || isChosen || nonNull.some(([first]) => first === name);
     this.readNames.push(name);
-    this.#report({ kind: 'variable', name, scope, found, mayBeField: isOpen, value, isGuarded });
+    this.#report({ kind: 'variable', name, scope, found, mayBeField: isOpen, value, isGuarded, handlesNull });
     if (isOpen) return UNKNOWN;
     const shape = narrowed(name, value?.shape ?? valueOf(found), nonNull);
     return isChosen ? withUnprovenNull(shape) : shape;
@@ -426,18 +434,4 @@ function valueOf(field: Field | undefined): Shape {
   if (isUnknown(shape)) return orElse(shape, 'unknown');
   if (field?.isOptional !== true) return shape;
   return orElse(shape, field.isDeclaredOptional === true ? 'null' : 'unproven-null');
-}
-
-/** The values that a unary test compares its input with; undefined if the node is such a value itself. */
-function partsOfTest(node: Node): readonly Node[] | undefined {
-  if (node.kind === 'test') return [node.expression];
-  if (node.kind === 'input comparison') return [node.right];
-  if (node.kind === 'range') return [node.start.value, node.end.value];
-  return node.kind === 'list' ? node.items : undefined;
-}
-
-function isOrderTest(node: Node): boolean {
-  return node.kind === 'test'
-    ? isOrderTest(node.expression)
-    : node.kind === 'range' || node.kind === 'input comparison';
 }

@@ -46,13 +46,13 @@ export class ReachingWrites {
   readonly #solved = new Map<VariableScope, Map<string, Map<Point, Origins>>>();
   /** Processes may call each other in a cycle. */
   readonly #visiting = new Set<Point>();
-  readonly #guards: Guards;
+  readonly guards: Guards;
 
   constructor(
     private readonly processes: Processes,
     private readonly budget: Budget,
   ) {
-    this.#guards = new Guards(budget);
+    this.guards = new Guards(budget);
   }
 
   originsOf(name: string, position: Position): Origins {
@@ -138,7 +138,7 @@ export class ReachingWrites {
     }
     const writer = this.unlistedWriters.get(point);
     if (writer?.scopeOf(name) === scope) return writer.from ? this.#returned(name, writer.from) : UNDECLARED;
-    const guards = this.#guards.at(point);
+    const guards = this.guards.at(point);
     return guards.length === 0 ? UNWRITTEN : unwritten(...guards);
   }
 

@@ -89,6 +89,8 @@ type ReadSubject =
       readonly value: Value | undefined;
       /** The expression expects that the variable may be null. */
       readonly isGuarded: boolean;
+      /** The read is a test for null, or has a default. `paid = true` expects null, but does not say what null means. */
+      readonly handlesNull: boolean;
     }
   /** The shape of the owner has no field of this name. */
   | { readonly kind: 'missing-field'; readonly name: string; readonly owner: Operand }

@@ -46,9 +46,14 @@ export function mappedTargetsOf(mapping: { readonly targets: Entries } | undefin
   return targets;
 }
 
+/** All targets at any depth, each before its fields. */
+export function allTargetsOf(targets: readonly MappedTarget[]): readonly MappedTarget[] {
+  return targets.flatMap((target) => [target, ...allTargetsOf(target.fields)]);
+}
+
 /** The targets without fields, in the order of evaluation. */
 export function leavesOf(targets: readonly MappedTarget[]): readonly MappedTarget[] {
-  return targets.flatMap((target) => (target.fields.length === 0 ? target : leavesOf(target.fields)));
+  return allTargetsOf(targets).filter(({ fields }) => fields.length === 0);
 }
 
 /** The paths of outer variables on which a target depends, directly or through earlier targets. Each appears once. */
@@ -67,7 +72,7 @@ export function outerReadsOf(target: MappedTarget): readonly Pick<MappedRead, 'p
 }
 
 /** The path of the outer variable whose value a target gets unchanged, also through earlier targets. */
-export function originOf({ passes }: MappedTarget): readonly string[] | undefined {
+export function originOf({ passes }: Pick<MappedTarget, 'passes'>): readonly string[] | undefined {
   const end = passes && follow(passes);
   return end?.target === undefined ? end?.path : undefined;
 }

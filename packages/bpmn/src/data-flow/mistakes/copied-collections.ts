@@ -1,6 +1,8 @@
 /** Finds calls in a loop that give each called instance a copy of the loop's whole collection. */
 import { readExpression } from '@grevy/feel/syntax';
+import type { CallActivity } from '../../model/elements.js';
 import type { LoopCharacteristics } from '../../model/loop-characteristics.js';
+import { mappedTargetsOf, outerReadsOf } from '../../model/mapped-targets.js';
 import type { DataFlow } from '../data-flow.js';
 import { withFlowScopes } from '../reachability.js';
 import type { Mistake } from './mistake.js';
@@ -12,12 +14,18 @@ export function* copiedCollections({ models }: DataFlow): Generator<Mistake> {
     const [collection] = withFlowScopes(element).flatMap((scope) =>
       'loop' in scope ? (longCollectionOf(scope.loop) ?? []) : [],
     );
-    if (collection === undefined) continue;
+    if (collection === undefined || isHidden(collection, element)) continue;
     const message =
       `This call passes all variables, so each called instance stores a copy of '${collection}', and the data grows with the square of the items. ` +
       'For long lists, set propagateAllParentVariables="false", and pass the item with an input mapping.';
     yield { kind: 'copied-collection', place: { file, xml }, message };
   }
+}
+
+/** The called instance gets an input of that name instead, which is short unless it is computed from the list. */
+function isHidden(collection: string, { inputMappings }: CallActivity): boolean {
+  const input = mappedTargetsOf(inputMappings).find(({ name }) => name === collection);
+  return input !== undefined && outerReadsOf(input).every(({ path }) => path[0] !== collection);
 }
 
 /** A list that the model spells out is short. A computed one is in no variable, but its output collection is as long. */

@@ -22,14 +22,14 @@ function mistakeOf({ read, by, text, place }: PlacedRead): Mistake | undefined {
   const inputs = by?.assignments.filter(({ kind }) => kind === 'input') ?? [];
   const reader = inputs.find(({ source }) => source === text);
   if (reader === undefined) return undefined;
-  // The fields of a nested target see those before them.
-  const before = inputs.slice(0, inputs.indexOf(reader));
-  if (before.some(({ variable, path }) => variable === reader.variable && path.includes(read.name)))
-    return undefined;
-  const entryOf = (name: string) => inputs.findIndex(({ variable }) => variable === name);
-  if (entryOf(read.name) < entryOf(reader.variable)) return undefined;
+  const paths = outerPathsOf(reader, read.name);
+  // A mapping that reads its own variable shows that there is an outer one, such as `order.id` from `order.id`.
   const meant = inputs.find(
-    (each) => each !== reader && each.variable === read.name && isMeant(each, reader),
+    (each) =>
+      each !== reader &&
+      each.variable === read.name &&
+      paths.some((path) => overlap(path.slice(1), each.path)) &&
+      outerPathsOf(each, each.variable).length === 0,
   );
   if (meant === undefined) return undefined;
   const isWrittenBefore = inputs.indexOf(meant) < inputs.indexOf(reader);
@@ -46,14 +46,18 @@ function mistakeOf({ read, by, text, place }: PlacedRead): Mistake | undefined {
   };
 }
 
-/** A mapping that reads its own variable shows that there is an outer one, such as `order.id` from `order.id`. */
-function isMeant(mapping: Assignment, reader: Assignment): boolean {
-  return mentions(reader, targetOf(mapping)) && !mentions(mapping, mapping.variable);
+/** The paths with this first name that no earlier input supplies. */
+function outerPathsOf({ target }: Assignment, name: string): readonly (readonly string[])[] {
+  return (
+    target?.reads.flatMap((read) =>
+      read.target === undefined && read.path[0] === name ? [read.path] : [],
+    ) ?? []
+  );
 }
 
-function mentions({ source }: Assignment, path: string): boolean {
-  const paths = source.feel?.match(/[\p{L}\p{N}_.]+/gu) ?? [];
-  return paths.some((each) => `${each}.`.startsWith(`${path}.`) || path.startsWith(`${each}.`));
+/** Whether one path begins with the other. */
+function overlap(one: readonly string[], other: readonly string[]): boolean {
+  return one.every((name, index) => index >= other.length || name === other[index]);
 }
 
 function targetOf({ variable, path }: Assignment): string {

@@ -1,5 +1,6 @@
 /** Lists the variables that the models read and that workers need, each with the writes that can supply it. */
 import { propertyOf } from '@grevy/forms';
+import { groupBy } from '../../group-by.js';
 import type { ExecutableProcess } from '../../model/elements.js';
 import type { ContractFlow } from '../contract-flow.js';
 import type { Point } from '../control-flow.js';
@@ -32,11 +33,17 @@ export interface Need {
   readonly presence: Value['presence'];
   /** The reader copes without the variable, or a condition keeps instances without it away. */
   readonly isOptional: boolean;
+  /** The expression says what happens without the variable, as `get or else(tip, 0)` and `if tip = null then 0 else tip` do. */
+  readonly hasFallback?: boolean;
   /** Present if the contract demands the variable. */
   readonly input?: { readonly exchange: Exchange; readonly shape: Shape };
 }
 
 export function* needsOf(flow: ContractFlow): Generator<Need> {
+  const nullTests = groupBy(
+    flow.reads.filter(({ read }) => read.kind === 'variable' && read.handlesNull),
+    ({ place }) => place.field ?? place.xml,
+  );
   for (const placed of flow.reads) {
     const { read, by, place, text } = placed;
     const position = flow.positionOfRead(placed);
@@ -46,12 +53,16 @@ export function* needsOf(flow: ContractFlow): Generator<Need> {
     const isOptional =
       !suppliesRequiredChoice(placed) &&
       (expectsAbsence(placed, flow) || (!text && toleratesNull(name, placed, flow)));
+    const isTested = ({ read: test }: PlacedRead): boolean => 'name' in test && test.name === name;
     // A task gets its form when it is created.
     const { point } = place.field ? flow.positionOf(by, 'active') : position;
     yield {
       ...needAt(flow, by, name, position, isOptional),
       point,
       place,
+      hasFallback:
+        read.isGuarded &&
+        (read.handlesNull || nullTests.get(place.field ?? place.xml)?.some(isTested) === true),
       feel: text?.feel ?? (place.xml && textIn(place.xml)),
     };
   }

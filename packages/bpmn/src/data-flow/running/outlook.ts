@@ -67,14 +67,17 @@ export class Outlook {
     return this.ahead.has(by.form && !source ? this.version.flow.positionOf(by, 'active').point : point);
   }
 
-  /** Whether the instance can arrive at a need without its variable. */
-  lacks(need: Need): boolean {
+  /**
+   * Whether the instance can arrive at a need without its variable.
+   * @param isBarred whether the instance cannot pass a point then
+   */
+  lacks(need: Need, isBarred?: (point: Point) => boolean): boolean {
     const isPresent = this.state.variables.includes(need.name) && this.version.inherits(need.by.process);
-    return !isPresent && this.arrivesUnwritten(need);
+    return !isPresent && this.arrivesUnwritten(need, isBarred);
   }
 
   /** Whether the instance can arrive at a need with the variable of the root scope as it is now. */
-  arrivesUnwritten(need: Need): boolean {
+  arrivesUnwritten(need: Need, isBarred?: (point: Point) => boolean): boolean {
     if (!this.reaches(need)) return false;
     const { name, by, point, input, presence } = need;
     const isDemanded = input !== undefined && !need.isOptional;
@@ -91,7 +94,7 @@ export class Outlook {
     if (isSupplied && !(isDemanded && presence !== 'present')) return false;
     const stops = new Set(writes.flatMap((write) => this.#pointsOf(write)));
     const unwritten = (points: readonly Point[]): readonly Point[] =>
-      points.filter((each) => !stops.has(each));
+      points.filter((each) => !stops.has(each) && isBarred?.(each) !== true);
     const readers = [by, ...this.version.callsTo(by.process)];
     const isVisible = (local: Token['locals'][number]): boolean =>
       local.name === name && readers.some(({ element }) => isWithin(element, local.elementId));

@@ -1,5 +1,6 @@
 /** Finds the variables that a process needs ahead of a migrated instance, but writes only in steps that the instance has passed. */
 import type { ExecutableProcess } from '../../model/elements.js';
+import type { Point } from '../control-flow.js';
 import type { ModelData } from '../model-data.js';
 import type { InstanceState } from './instance-state.js';
 import { keptMisfits } from './kept-misfits.js';
@@ -54,11 +55,12 @@ export class SkippedWrites {
     return keptMisfits(link, new Outlook(this.#version, state), needs).map(({ message }) => message);
   }
 
-  /** Reads that expect null count too: without its variable, `isFraud = true` silently takes the wrong flow. */
+  /** Only a stated fallback excuses a read: without its variable, `isFraud = true` silently takes the wrong flow. */
   #find(outlook: Outlook): readonly SkippedWrite[] {
     const skipped = new Map<string, SkippedWrite>();
     const results = new Set(outlook.state.isCalled ? this.#results : []);
     for (const need of [...this.#version.needs, ...results]) {
+      if (need.hasFallback === true) continue;
       const writer = need.writes.find((write) => !write.isDeclaredOptional && outlook.hasPassed(write));
       // The output mapping `total` = `total` reads the worker's result.
       const readsResult =
@@ -70,7 +72,9 @@ export class SkippedWrites {
           ? !need.isOptional && (writer !== undefined || !outlook.meetsUnknownWriter(need))
           : writer !== undefined && !readsResult;
       const missing =
-        isExpected && (outlook.lacks(need) || lacksInReplacedForm(need, outlook))
+        isExpected &&
+        (outlook.lacks(need, (point) => this.#needsValue(point, need.name)) ||
+          lacksInReplacedForm(need, outlook))
           ? [need]
           : storedMisfits(need, outlook).filter(({ types }) => !types);
       for (const { name } of missing)
@@ -82,6 +86,12 @@ export class SkippedWrites {
           });
     }
     return [...skipped.values()];
+  }
+
+  /** Whether the conditions of a gateway, such as `tip != null`, keep an instance without the variable off a flow. */
+  #needsValue(point: Point, name: string): boolean {
+    const guards = this.#version.flow.reaching.guards.at(point);
+    return guards.some(({ nonNull }) => nonNull.some(([first]) => first === name));
   }
 }
 

@@ -1,0 +1,16 @@
+/** The parts of FEEL's unary tests, such as `< 5` and `[1..10]`. */
+import type { Node } from '@grevy/feel/syntax';
+
+/** The values that a unary test compares its input with; undefined if the node is such a value itself. */
+export function partsOfTest(node: Node): readonly Node[] | undefined {
+  if (node.kind === 'test') return [node.expression];
+  if (node.kind === 'input comparison') return [node.right];
+  if (node.kind === 'range') return [node.start.value, node.end.value];
+  return node.kind === 'list' ? node.items : undefined;
+}
+
+export function isOrderTest(node: Node): boolean {
+  return node.kind === 'test'
+    ? isOrderTest(node.expression)
+    : node.kind === 'range' || node.kind === 'input comparison';
+}
