@@ -3,9 +3,12 @@ import type { EventOmission } from '@grevy/api';
 import { type Access, type Key, partitionOfKey } from '@grevy/protocol';
 import { AUDIT_LOG_FIELDS } from '../../entities/audit-logs/fields.js';
 import type { ProcessInstanceRow } from '../../entities/process-instances/row.js';
+import { ofDefinition, PROCESS_ID } from '../../entities/shared-fields.js';
 import { MAX_CALLS_WITH_EVENTS } from '../../limits.js';
 import type { Condition } from '../../search/field.js';
 import { matchingCondition } from '../../search/matching.js';
+import { permissionCondition, READ_INSTANCES } from '../../search/permissions.js';
+import { ALWAYS } from '../../search/sql-conditions.js';
 import { readGaps } from '../../storage/history-gaps.js';
 import type { Database } from '../../storage/sqlite.js';
 import type { UnknownOutcome } from '../../storage/states.js';
@@ -18,7 +21,12 @@ export interface TreeInstance extends ProcessInstanceRow, UnknownOutcome {
 export interface CallTree {
   readonly top: number;
   readonly instances: ReadonlyMap<number, TreeInstance>;
-  /** Defines the table `tree` with the keys of the instances, and `audit` with their audit entries that the caller may read. */
+  /** The elements of processes that an instance has left by a migration, and that the caller may not read. */
+  readonly hiddenElements: ReadonlySet<number>;
+  /**
+   * Defines the table `tree` with the keys of the instances, `audit` with their audit entries that the caller may read, and
+   * `hiddenDefinitions` and `hiddenElements`.
+   */
   readonly tables: Condition;
   readonly omissions: readonly EventOmission[];
 }
@@ -37,6 +45,16 @@ const LOSSES = `SELECT
       AND NOT EXISTS (SELECT 1 FROM processInstances WHERE key = e.called)) AS hasRemovals,
   (SELECT count(*) FROM auditLog WHERE instance IN tree AND result IS NOT NULL) > (SELECT count(*) FROM audit) AS hasHiddenEntries`;
 
+/** The definitions on which the instances `?` have run. */
+const DEFINITIONS = `WITH tree AS MATERIALIZED (SELECT value FROM json_each(?)), used AS MATERIALIZED (
+  SELECT definition FROM elements WHERE id IN (
+    SELECT element FROM elementInstances WHERE instance IN tree UNION SELECT element FROM incidents WHERE instance IN tree
+    UNION SELECT element FROM jobs WHERE instance IN tree)
+  UNION SELECT definition FROM correlations WHERE instance IN tree)`;
+
+const ELEMENTS_OF_DEFINITIONS =
+  'SELECT id FROM elements WHERE definition IN (SELECT value FROM json_each(?))';
+
 export function callTreeOf(database: Database, top: number, access: Access): CallTree {
   const omissions = new Set<EventOmission>();
   const keys = [top];
@@ -50,10 +68,13 @@ export function callTreeOf(database: Database, top: number, access: Access): Cal
   }
   const instances = database.prepare<TreeInstance>(INSTANCES).all(JSON.stringify(keys));
   const readable = matchingCondition(database, AUDIT_LOG_FIELDS, { kind: 'all', filters: [] }, access);
+  const hidden = JSON.stringify(hiddenDefinitionsOf(database, keys, access));
+  if (hidden !== '[]') omissions.add('NOT_PERMITTED');
   const tables = {
     sql: `WITH tree AS MATERIALIZED (SELECT value AS key FROM json_each(?)), audit AS MATERIALIZED (
-      SELECT * FROM auditLog INDEXED BY auditLogByInstance WHERE instance IS NOT NULL AND instance IN tree AND ${readable.sql})`,
-    parameters: [JSON.stringify(keys), ...readable.parameters],
+      SELECT * FROM auditLog INDEXED BY auditLogByInstance WHERE instance IS NOT NULL AND instance IN tree AND ${readable.sql}),
+      hiddenDefinitions AS (SELECT value FROM json_each(?)), hiddenElements AS (${ELEMENTS_OF_DEFINITIONS})`,
+    parameters: [JSON.stringify(keys), ...readable.parameters, hidden, hidden],
   };
   const losses = database
     .prepare<{ hasRemovals: number; hasHiddenEntries: number }>(`${tables.sql} ${LOSSES}`)
@@ -70,7 +91,30 @@ export function callTreeOf(database: Database, top: number, access: Access): Cal
   return {
     top,
     instances: new Map(instances.map((row) => [row.key, row])),
+    hiddenElements: new Set(
+      database
+        .prepare<{ id: number }>(ELEMENTS_OF_DEFINITIONS)
+        .all(hidden)
+        .map(({ id }) => id),
+    ),
     tables,
     omissions: [...omissions],
   };
+}
+
+/** A migration keeps the tenant, so only the permission decides. Searches withhold the rows of the same definitions. */
+function hiddenDefinitionsOf(
+  database: Database,
+  instances: readonly number[],
+  access: Access,
+): readonly number[] {
+  const permission = { name: READ_INSTANCES, resourceId: ofDefinition('definition', PROCESS_ID) } as const;
+  const { sql, parameters } = permissionCondition(database, permission, access);
+  if (sql === ALWAYS.sql) return [];
+  return database
+    .prepare<{ definition: number }>(
+      `${DEFINITIONS} SELECT definition FROM used EXCEPT SELECT definition FROM used WHERE ${sql}`,
+    )
+    .all(JSON.stringify(instances), ...parameters)
+    .map(({ definition }) => definition);
 }

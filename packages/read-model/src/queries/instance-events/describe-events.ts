@@ -33,12 +33,15 @@ const FIRST_START_EVENT = `SELECT min(key) AS key FROM elementInstances
 /** The task and the job of each of the element instances `?2`, which are among those of the instances `?1`. */
 const OF_ELEMENTS = `instance IN (SELECT value FROM json_each(?1)) AND +elementInstance IN (SELECT value FROM json_each(?2))`;
 const WORK = `
-  SELECT key, elementInstance, (SELECT assignee FROM userTasks WHERE key = jobs.key) AS assignee, worker, state, errorCode, errorMessage
+  SELECT key, element, elementInstance, (SELECT assignee FROM userTasks WHERE key = jobs.key) AS assignee, worker, state, errorCode, errorMessage
   FROM jobs INDEXED BY jobsByInstance WHERE ${OF_ELEMENTS} AND kind = ${JOB_KINDS.indexOf('BPMN_ELEMENT')}
-  UNION ALL SELECT key, elementInstance, assignee, '', NULL, NULL, NULL FROM userTasks INDEXED BY userTasksByInstance
+  UNION ALL SELECT key, element, elementInstance, assignee, '', NULL, NULL, NULL FROM userTasks INDEXED BY userTasksByInstance
   WHERE ${OF_ELEMENTS} AND NOT EXISTS (SELECT 1 FROM jobs WHERE key = userTasks.key) ORDER BY key`;
 
-interface Work extends Pick<JobRow, 'key' | 'elementInstance' | 'worker' | 'errorCode' | 'errorMessage'> {
+interface Work extends Pick<
+  JobRow,
+  'key' | 'element' | 'elementInstance' | 'worker' | 'errorCode' | 'errorMessage'
+> {
   readonly assignee: string | null;
   /** Null for a native user task. */
   readonly state: number | null;
@@ -91,10 +94,8 @@ class EventSources implements Record<EventSource, (row: EventRow, instance: Tree
     const ended = rows.filter(({ source }) => EVENT_SOURCES[source] === 'element');
     const work = database
       .prepare<Work>(WORK)
-      .all(
-        JSON.stringify(ended.map(({ instance }) => instance)),
-        JSON.stringify(ended.map(({ key }) => key)),
-      );
+      .all(JSON.stringify(ended.map(({ instance }) => instance)), JSON.stringify(ended.map(({ key }) => key)))
+      .filter(({ element }) => !tree.hiddenElements.has(element));
     this.#work = new Map(work.map((each) => [each.elementInstance, each]));
     this.#audit = new AuditEntries(
       database,

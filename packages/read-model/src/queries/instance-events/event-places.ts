@@ -50,7 +50,7 @@ export function placesOf(
       next = elementOf(next.scope) ?? callOf(next.instance)
     )
       if (next.isItem === 1 || BPMN_ELEMENT_TYPES[next.type] === 'CALL_ACTIVITY') scopes.unshift(next);
-    return scopes;
+    return scopes.filter(({ element }) => !tree.hiddenElements.has(element));
   };
   const found = subjects.map(({ elementInstance, element, instance }) => {
     const own = elementOf(elementInstance);
@@ -75,10 +75,11 @@ export function placesOf(
       .prepare<{ id: string; name: string; type: string | null }>(
         `SELECT elementId AS id, ${NAME}, type FROM elements m WHERE m.id = ?`,
       )
-      .get(element);
+      .get(element !== null && tree.hiddenElements.has(element) ? null : element);
     const isOwn = own !== undefined && own.elementId === named?.id;
     const type = (isOwn ? BPMN_ELEMENT_TYPES[own.type] : named?.type) ?? 'UNSPECIFIED';
-    const around = own?.isItem === 1 && !isOwn ? [...scopes, own] : scopes;
+    const around =
+      own?.isItem === 1 && !isOwn && !tree.hiddenElements.has(own.element) ? [...scopes, own] : scopes;
     return {
       element: named === undefined ? null : { ...named, type, item: isOwn ? scopeOf(own).item : null },
       scopes: around.map(scopeOf),

@@ -87,6 +87,8 @@ const IS_AUDIT_EVENT = `description LIKE '${DENIED_BY_LISTENER}%' AND ${isAbout(
 const ENDED_WITH_ELEMENT = `n.key NOT IN (SELECT entityKey FROM audit WHERE ${isOperation('RESOLVE')} AND ${SUCCEEDED} AND entityKey IS NOT NULL)
   AND EXISTS (SELECT 1 FROM elementInstances WHERE key = n.elementInstance AND state = ${TERMINATED} AND endedMs = resolvedMs)`;
 
+const IS_READABLE = 'instance IN tree AND element NOT IN hiddenElements';
+
 /** Each selects the position, the key, the instance, the time, and whether the event is folded. */
 const SELECTIONS: Readonly<Record<EventSource, string>> = {
   start: `since, key, key, startedMs, coalesce(parent IN tree, 0) FROM processInstances WHERE key IN tree`,
@@ -94,16 +96,17 @@ const SELECTIONS: Readonly<Record<EventSource, string>> = {
     FROM audit l WHERE ${IS_AUDIT_EVENT}`,
   // The message of a start event is correlated before its instance is activated.
   message: `max(c.key % ${KEYS_PER_PARTITION}, i.since), c.key, instance, correlatedMs, 0
-    FROM correlations c CROSS JOIN processInstances i ON i.key = c.instance WHERE instance IN tree`,
+    FROM correlations c CROSS JOIN processInstances i ON i.key = c.instance
+    WHERE instance IN tree AND c.definition NOT IN hiddenDefinitions`,
   // A failure without retries has an incident. Of several failures with the same message, the last one stands for all.
   failure: `f.since, job, instance, failedMs, f.retries <= 0 OR f.message IS (
       SELECT message FROM jobFailures WHERE job = f.job AND since > f.since ORDER BY since LIMIT 1)
-    FROM jobs INDEXED BY jobsByInstance CROSS JOIN jobFailures f ON f.job = jobs.key WHERE instance IN tree`,
-  incident: `since, key, instance, createdMs, 0 FROM incidents WHERE instance IN tree`,
+    FROM jobs INDEXED BY jobsByInstance CROSS JOIN jobFailures f ON f.job = jobs.key WHERE ${IS_READABLE}`,
+  incident: `since, key, instance, createdMs, 0 FROM incidents WHERE ${IS_READABLE}`,
   resolution: `until, key, instance, resolvedMs, ${ENDED_WITH_ELEMENT}
-    FROM incidents n LEFT JOIN incidentResolutions ON incident = n.key WHERE instance IN tree AND until IS NOT NULL`,
+    FROM incidents n LEFT JOIN incidentResolutions ON incident = n.key WHERE ${IS_READABLE} AND until IS NOT NULL`,
   element: `until, key, instance, endedMs, ${IS_FOLDED_ELEMENT}
-    FROM elementInstances e WHERE instance IN tree AND endedMs IS NOT NULL`,
+    FROM elementInstances e WHERE ${IS_READABLE} AND endedMs IS NOT NULL`,
   // An imported instance may be suspended without an audit entry.
   suspension: `0, instance, instance, suspendedMs, 0 FROM suspendedInstances s WHERE instance IN tree
     AND (SELECT since FROM processInstances WHERE key = s.instance) = 0
